@@ -1,5 +1,5 @@
 /** Defines `PsephosError`, the client's only error class, and its error codes. */
-import { ok, type CodedError, type Result, refuse } from '../core/base/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../core/base/index.ts'
 
 /** Machine-readable cause of a {@link PsephosError}; `message` has the explanation for people. */
 export type PsephosErrorCode =

@@ -19,18 +19,18 @@ export type { ShuffleVerifier } from './archive/count.ts'
 export * from './archive/declaration.ts'
 export { type ArchiveSink, type CertifiedExport, noBoardText } from './archive/export.ts'
 export { factorProofsOf, proofsFileOf } from './archive/proofs.ts'
-export { type TallyCheckOptions, createRecount, type TallyCheck } from './archive/recount.ts'
+export { createRecount, type TallyCheck, type TallyCheckOptions } from './archive/recount.ts'
 export type { UrnCounts } from './archive/urn.ts'
-export { readOldBlocks, type VerifiedBlock } from './queries/blocks.ts'
 export { type Client, wrapReader } from './connection/client.ts'
 export { type ClientConnection, connect, createClientTransport } from './connection/connect.ts'
+export type * from './connection/options.ts'
 export * from './custody/holders.ts'
 export type * from './custody/types.ts'
 export { logInAddress } from './enrolment/address.ts'
-export { readDesk, fetchToken } from './enrolment/requests.ts'
 export { personBytes } from './enrolment/enrolled-as.ts'
 export type * from './enrolment/messages.ts'
 export * from './enrolment/receipts.ts'
+export { fetchToken, readDesk } from './enrolment/requests.ts'
 export type * from './enrolment/types.ts'
 export {
   asResult,
@@ -40,54 +40,65 @@ export {
   type PsephosErrorCode,
   unlessUnknown,
 } from './error.ts'
-export { createSemaphore } from './rpc/semaphore.ts'
+export {
+  compareCheckpoints,
+  floorOf,
+  NO_CHANGES,
+  trustedStart,
+  verifyAgainstCheckpoint,
+} from './light/checkpoint.ts'
+export { checkpointFile, parseCheckpoint } from './light/checkpoint-file.ts'
+export { forkFile, verifyForkFile } from './light/fork-file.ts'
 export {
   type Checkpoint,
   certifiedHead,
   changesValidatorSet,
   type LightBlock,
-  type TrustedHead,
   lightBlockOf,
   type SignedHead,
   signedHead,
+  type TrustedHead,
 } from './light/light-block.ts'
-export { compareCheckpoints, floorOf, NO_CHANGES, trustedStart, verifyAgainstCheckpoint } from './light/checkpoint.ts'
-export { checkpointFile, parseCheckpoint } from './light/checkpoint-file.ts'
-export { forkFile, verifyForkFile } from './light/fork-file.ts'
-export { type ForkEvidence, type LightStore, memoryLightStore, openLightStore } from './light/trusted-store.ts'
 export type { LightSyncResult } from './light/sync.ts'
+export {
+  type ForkEvidence,
+  type LightStore,
+  memoryLightStore,
+  openLightStore,
+} from './light/trusted-store.ts'
 export * from './limits.ts'
-export type * from './connection/options.ts'
+export { recordBehind } from './queries/api-election.ts'
+export { toApiQuestion } from './queries/api-question.ts'
 export { ballotIdOf } from './queries/ballots.ts'
+export { readOldBlocks, type VerifiedBlock } from './queries/blocks.ts'
 export { chosenIn } from './queries/chosen-answers.ts'
-export { type CertifiedExchange, noVoteText } from './queries/exchanges.ts'
 export { methodOf, type QuestionMethod } from './queries/counting-method.ts'
+export { type CertifiedExchange, noVoteText } from './queries/exchanges.ts'
 export * from './queries/motions.ts'
 export { certifiedGenesis } from './queries/offices.ts'
 export { gapOf } from './queries/results.ts'
 export * from './queries/same-questions.ts'
 export * from './queries/series.ts'
-export { toApiQuestion } from './queries/api-question.ts'
-export { recordBehind } from './queries/api-election.ts'
 export { canChange, invalidText } from './queries/status.ts'
 export { splitTelephone, withoutTelephone, withTelephone } from './queries/telephone.ts'
 export * from './queries/translations.ts'
 export { ElectionWatch } from './queries/watch.ts'
 export * from './records/compare-audit.ts'
+export * from './records/condense.ts'
 export * from './records/figures.ts'
 export { type ActLocale, actSentence } from './records/phrases.ts'
 export * from './records/reconciliation.ts'
 export { madeStrikes } from './records/strikes.ts'
-export * from './records/condense.ts'
 export * from './records/trustees.ts'
 export type * from './records/types.ts'
 export * from './result/index.ts'
-export type * from './types.ts'
+export { createSemaphore } from './rpc/semaphore.ts'
 export { knownValidators, pageAt, validatorAddresses, validatorPages } from './rpc/validator-addresses.ts'
+export type * from './types.ts'
 export { type BallotName, ballotName, isBallotName, parseBallotName } from './voting/ballot-name.ts'
 export { verifyChallenge } from './voting/challenge.ts'
-export type { BallotStore } from './voting/pending-ballots.ts'
 export { type LetterLink, letterLink, parseLetterLink, parsePageAddress } from './voting/letter-link.ts'
+export type { BallotStore } from './voting/pending-ballots.ts'
 export { credentialOf, notOnRoll } from './voting/prepare.ts'
 export { verifyReceipt } from './voting/receipt.ts'
 export { joinReceipts, splitReceipts } from './voting/receipt-file.ts'

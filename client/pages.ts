@@ -8,7 +8,7 @@ import { isWebAddress } from '../network/index.ts'
 import { openSharedDatabase } from '../storage/browser.ts'
 import type * as api from './api.ts'
 import { SECRETS_WAIT_MS } from './limits.ts'
-import { openLightClient, openVoter, type ClientPlatform } from './voter.ts'
+import { type ClientPlatform, openLightClient, openVoter } from './voter.ts'
 
 export * from './public.ts'
 

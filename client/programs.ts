@@ -6,7 +6,7 @@ import { openLevelDatabase } from '../storage/index.ts'
 import type * as api from './api.ts'
 import { withCheckedOptions } from './connection/arguments.ts'
 import { createClientTransport } from './connection/connect.ts'
-import { openLightClient, openVoter, type ClientPlatform } from './voter.ts'
+import { type ClientPlatform, openLightClient, openVoter } from './voter.ts'
 
 export * from './public.ts'
 

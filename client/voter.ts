@@ -24,11 +24,8 @@ import type { Choice, Election, Head, LightClient, OpenOptions, PreparedBallot, 
 import { type ConnectDependencies, connect } from './connection/connect.ts'
 import { logInAddress } from './enrolment/address.ts'
 import { orThrow, PsephosError } from './error.ts'
-import type { TrustedHead } from './light/light-block.ts'
 import { parseCheckpoint } from './light/checkpoint-file.ts'
-import { ballotIdOf, readBallotStatus, readStatus } from './queries/ballots.ts'
-import { type CertifiedElectionList, listCurrentElections, listElections } from './queries/elections.ts'
-import { readExchanges } from './queries/exchanges.ts'
+import type { TrustedHead } from './light/light-block.ts'
 import {
   correctionOf,
   listedElections,
@@ -37,9 +34,12 @@ import {
   toApiElection,
   votesOf,
 } from './queries/api-election.ts'
+import { ballotIdOf, readBallotStatus, readStatus } from './queries/ballots.ts'
 import { electionWithoutVotes, readElection, withVotes } from './queries/certified-reads.ts'
-import type { CertifiedElection, VerifiedReceipt, TrustRoot } from './types.ts'
+import { type CertifiedElectionList, listCurrentElections, listElections } from './queries/elections.ts'
+import { readExchanges } from './queries/exchanges.ts'
 import { knownValidators, validatorAddresses } from './rpc/validator-addresses.ts'
+import type { CertifiedElection, TrustRoot, VerifiedReceipt } from './types.ts'
 import { resumeBallot } from './voting/cast.ts'
 import { lookUpElection, lookUpPaper } from './voting/look-up.ts'
 import { credentialOf, prepareBallot } from './voting/prepare.ts'
@@ -263,7 +263,10 @@ function headOf({ height, time, blockId, validators }: TrustedHead): Head {
 type Session = Awaited<ReturnType<typeof openSession>>
 
 /** Connects to the network that `options` describes. */
-async function openSession(options: OpenOptions, { canDial, openDatabase, dials, ...platform }: ClientPlatform) {
+async function openSession(
+  options: OpenOptions,
+  { canDial, openDatabase, dials, ...platform }: ClientPlatform,
+) {
   const { peers, ownNode, store, trustingPeriodMs, onWarning, onBusy, fetch: send } = options
   const trust = trustIn(options)
   const named = peers ?? validatorAddresses(knownValidators(trust))

@@ -2,7 +2,7 @@
  * Encodes, decodes and verifies certificates. A certificate is a quorum of commits for one block, and proves
  * to any third party that the block is final. Decoding a certificate does not verify it.
  */
-import { assert, fromHex, ok, type CodedError, type Result, refuse, toHex } from '../core/base/index.ts'
+import { assert, type CodedError, fromHex, ok, type Result, refuse, toHex } from '../core/base/index.ts'
 import * as ssz from '../core/base/ssz/index.ts'
 import { SIGNATURE_BYTES } from '../core/crypto/index.ts'
 import { verifySigned } from './authenticate.ts'

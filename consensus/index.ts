@@ -11,6 +11,7 @@ export {
   verifyCertificate,
 } from './certificate.ts'
 export { decodeEvidence, EVIDENCE_BYTES, encodeEvidence, verifyEvidence } from './evidence.ts'
+export { NONCE_BYTES, reachedBytes, verifyReached } from './height-attestation.ts'
 export { isFlawed } from './justification.ts'
 export {
   MAX_BLOCKS_REMEMBERED,
@@ -30,7 +31,6 @@ export {
   SIGNED_BYTES,
 } from './message.ts'
 export { maxFaulty, proposerOf, quorum } from './quorum.ts'
-export { NONCE_BYTES, reachedBytes, verifyReached } from './height-attestation.ts'
 export { phaseOf, report } from './report.ts'
 export { RULES, type Rule } from './rule-numbers.ts'
 export { createState, type State, timeoutMs } from './state.ts'

@@ -5,7 +5,6 @@ import { isSigned } from './message.ts'
 import { proposerOf, quorum } from './quorum.ts'
 import { preparedKey, type RoundVotes } from './state.ts'
 import {
-  sendRoundChange,
   begin,
   counts,
   enterRound,
@@ -13,8 +12,9 @@ import {
   noteRequestedRound,
   refuseMessage,
   rememberBlock,
-  startTimer,
   type StepContext,
+  sendRoundChange,
+  startTimer,
   withNeededCertificates,
 } from './step-context.ts'
 import type { Certificate, Message, Signed } from './types.ts'
@@ -24,13 +24,22 @@ import { decidedBlock, votesOf, withEntry, withVotes } from './vote-counting.ts'
  * Accepts the first justified proposal of a round. The round may be any distance ahead of ours, because the
  * proposal's quorum of round changes proves that an honest validator has reached it [R16].
  */
-export function onProposal(context: StepContext, message: Message & { kind: 'proposal' }, isLate: boolean): void {
+export function onProposal(
+  context: StepContext,
+  message: Message & { kind: 'proposal' },
+  isLate: boolean,
+): void {
   const { signed } = message
   const { height, round, blockId } = signed.statement
   const { n } = context.state
   const proposer = proposerOf(height, round, n)
   if (signed.validator !== proposer) {
-    refuseMessage(context, signed, 'not-the-proposer', `the proposer of round ${round} is validator ${proposer}`)
+    refuseMessage(
+      context,
+      signed,
+      'not-the-proposer',
+      `the proposer of round ${round} is validator ${proposer}`,
+    )
     return
   }
   if (!counts(context, signed)) return
@@ -121,7 +130,10 @@ export function onRoundChange(context: StepContext, message: Message & { kind: '
     refuseMessage(context, signed, 'unjustified-round-change', error)
     return
   }
-  const isKept = round > context.state.round + MAX_ROUNDS_AHEAD ? storeFarRoundChange(context, signed) : storeNearRoundChange(context, signed)
+  const isKept =
+    round > context.state.round + MAX_ROUNDS_AHEAD
+      ? storeFarRoundChange(context, signed)
+      : storeNearRoundChange(context, signed)
   if (!isKept) return
   noteRequestedRound(context, signed)
   storePreparedCertificate(context, message)
@@ -140,7 +152,10 @@ function storeFarRoundChange(context: StepContext, signed: Signed<'roundChange'>
   const { validator, statement } = signed
   const before = context.state.farRoundChanges.get(validator)
   if (before !== undefined && before.statement.round > statement.round) return false
-  context.state = { ...context.state, farRoundChanges: withEntry(context.state.farRoundChanges, validator, signed) }
+  context.state = {
+    ...context.state,
+    farRoundChanges: withEntry(context.state.farRoundChanges, validator, signed),
+  }
   return true
 }
 

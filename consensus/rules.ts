@@ -5,7 +5,7 @@
  */
 import { hasSupport, justificationOf, roundToFollow } from './justification.ts'
 import { proposerOf, quorum } from './quorum.ts'
-import { sendRoundChange, enterRound, fire, sign, startTimer, type StepContext } from './step-context.ts'
+import { enterRound, fire, type StepContext, sendRoundChange, sign, startTimer } from './step-context.ts'
 import type { BlockId } from './types.ts'
 import { decidedBlock, votesOf } from './vote-counting.ts'
 

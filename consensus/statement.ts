@@ -117,7 +117,8 @@ function toFields(statement: Statement): AllFields {
 function fromFields(fields: AllFields): Statement {
   const { kind, height, round, isPrepared, preparedRound } = fields
   const blockId = toHex(fields.blockId)
-  if (isPrepared && kind !== 'roundChange') throw new ssz.SszDecodeError(`a ${kind} carries no prepared block`)
+  if (isPrepared && kind !== 'roundChange')
+    throw new ssz.SszDecodeError(`a ${kind} carries no prepared block`)
   if (!isPrepared && preparedRound !== 0)
     throw new ssz.SszDecodeError('a prepared round where nothing is prepared')
   if (!isPrepared && kind === 'roundChange' && fields.blockId.some((byte) => byte !== 0))

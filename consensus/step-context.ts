@@ -23,7 +23,12 @@ export function fire(context: StepContext, ...rules: readonly Rule[]): void {
 }
 
 /** Refuses a message. The effect names the message's author; the state does not change. */
-export function refuseMessage(context: StepContext, signed: Signed, code: MessageRefusalCode, detail: string): void {
+export function refuseMessage(
+  context: StepContext,
+  signed: Signed,
+  code: MessageRefusalCode,
+  detail: string,
+): void {
   const reason: CodedError<MessageRefusalCode> = refuse(code, detail).error
   context.effects.push({ type: 'refuse', validator: signed.validator, reason })
 }
@@ -56,7 +61,10 @@ function reportEvidence(context: StepContext, first: Signed, second: Signed): vo
 }
 
 /** Records the round that a validator asked to enter, unless it has already asked for a higher round. */
-export function noteRequestedRound(context: StepContext, { validator, statement }: Signed<'roundChange'>): void {
+export function noteRequestedRound(
+  context: StepContext,
+  { validator, statement }: Signed<'roundChange'>,
+): void {
   const { askedRounds } = context.state
   const asked = askedRounds[validator]
   if (asked === undefined || asked >= statement.round) return

@@ -43,7 +43,12 @@ function onMessage(context: StepContext, message: AuthenticMessage, isLate: bool
   const { signed } = message
   const { height, n } = context.state
   if (signed.statement.height !== height) {
-    refuseMessage(context, signed, 'wrong-height', `height ${signed.statement.height} while we are at ${height}`)
+    refuseMessage(
+      context,
+      signed,
+      'wrong-height',
+      `height ${signed.statement.height} while we are at ${height}`,
+    )
     return
   }
   if (signed.validator >= n) {

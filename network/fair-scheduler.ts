@@ -17,9 +17,9 @@
  */
 import { LruMap } from '../core/base/index.ts'
 import { abortedBy } from './deadline.ts'
-import { MAX_CHARGE_MS, MAX_SLICE_MS, MAX_SCHEDULER_QUEUES, MIN_SLICE_MS } from './limits.ts'
+import { MAX_CHARGE_MS, MAX_SCHEDULER_QUEUES, MAX_SLICE_MS, MIN_SLICE_MS } from './limits.ts'
 import { monotonic } from './tuning.ts'
-import type { IsPersistentPeer, FairScheduler } from './types.ts'
+import type { FairScheduler, IsPersistentPeer } from './types.ts'
 
 interface WorkQueue {
   /**
@@ -91,7 +91,10 @@ class Group {
  * Creates the scheduler for one host. The clock `now` must never run backwards. If the clock stands still,
  * the lines simply take turns.
  */
-export function createFairScheduler(isKept: IsPersistentPeer, now: () => number = monotonic): FairScheduler {
+export function createFairScheduler(
+  isPersistent: IsPersistentPeer,
+  now: () => number = monotonic,
+): FairScheduler {
   const kept = new Group()
   const others = new Group()
   /**
@@ -129,7 +132,7 @@ export function createFairScheduler(isKept: IsPersistentPeer, now: () => number 
   return (peer, work, signal) =>
     new Promise((resolve, reject) => {
       if (signal?.aborted) return reject(abortedBy(signal, work))
-      const group = isKept(peer) ? kept : others
+      const group = isPersistent(peer) ? kept : others
       const key = `${work} ${peer}`
       const begin = (): void => {
         signal?.removeEventListener('abort', giveUp)

@@ -89,7 +89,7 @@ export interface Transport {
   stop(): Promise<void>
   peers(): readonly Peer[]
   /** Tells which peers this host stays connected to. If absent, there are no such peers. */
-  readonly isKept?: IsPersistentPeer
+  readonly isPersistent?: IsPersistentPeer
   /**
    * Waits for a peer's turn on the main thread (`fair-scheduler.ts`). A handler already has a turn when it starts.
    * After any wait, the handler must take a new turn before it does costly work.

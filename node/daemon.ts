@@ -10,54 +10,54 @@ import { equalBytes } from '../core/base/index.ts'
 import { publicKeyOf } from '../core/crypto/index.ts'
 import { genesisAt, type State } from '../core/ledger/index.ts'
 import {
-  type HttpResponder,
   createLibp2pTransport,
-  type Libp2pTransport,
   type GossipValidators,
+  type HttpResponder,
+  type Libp2pTransport,
   withHttpResponder,
 } from '../network/index.ts'
 import { usableAddresses } from '../network/multiaddrs.ts'
 import {
-  memoryWal,
   memoryLastSigned,
+  memoryWal,
   openFileDatabase,
   openLevelDatabase,
   storedHeight,
   systemFiles,
 } from '../storage/index.ts'
-import { startCacheFile } from './chain/start-cache-file.ts'
 import { CheckpointUpdater } from './chain/checkpoint-updater.ts'
-import { type Clock, systemClock } from './system/time/clock.ts'
+import { startCacheFile } from './chain/start-cache-file.ts'
+import { movedValidators, validatorsForGossip } from './gossip/validator-peers.ts'
 import type { Diagnostics } from './health/diagnostics.ts'
-import { fitHeapTo } from './system/process/garbage-collection.ts'
-import { type GuardedClock, guardClock } from './system/time/guarded-clock.ts'
-import { watchIncidents } from './health/incidents.ts'
 import { loadHomeFacts } from './health/home-facts.ts'
+import { watchIncidents } from './health/incidents.ts'
 import { type MachineReadings, watchMachine, withReadings } from './health/machine.ts'
-import { PeerReleases } from './health/peer-releases.ts'
 import type { HomeFacts } from './health/operator-tasks.ts'
+import { PeerReleases } from './health/peer-releases.ts'
 import { dataPaths, genesisPath, type Home } from './home/home.ts'
 import { damageNoter } from './home/notes.ts'
 import { createReload } from './home/reload.ts'
 import { inForce } from './home/settings.ts'
 import { openDecryptions } from './home/trustee-decryptions.ts'
-import { endpointsOf } from './operator-api/endpoints.ts'
-import { type HttpServer, startHttpServer } from './operator-api/server.ts'
 import { readHttpToken } from './keys/keys.ts'
-import { createLifetime, type ServiceLifetime, nodeError, stopWith } from './system/process/lifetime.ts'
-import type { RootLogger } from './system/log/logger.ts'
 import { NO_METER } from './metrics/meter.ts'
 import { createMetrics, type Metrics } from './metrics/metrics.ts'
-import { hashNatively } from './system/process/native-hasher.ts'
 import { type NodePorts, type RunningNode, startNode } from './node.ts'
-import { readFileLimit, socketShares } from './system/process/open-file-limit.ts'
-import { movedValidators, validatorsForGossip } from './gossip/validator-peers.ts'
-import { portableFiles } from './system/files/portable-files.ts'
-import { systemRandom } from './system/random.ts'
+import { endpointsOf } from './operator-api/endpoints.ts'
+import { type HttpServer, startHttpServer } from './operator-api/server.ts'
 import { findRunning } from './repair/peer-heads.ts'
 import { HomeGuards } from './repair/restored-home.ts'
+import { portableFiles } from './system/files/portable-files.ts'
 import { fileScratch } from './system/files/scratch.ts'
+import type { RootLogger } from './system/log/logger.ts'
+import { fitHeapTo } from './system/process/garbage-collection.ts'
+import { createLifetime, nodeError, type ServiceLifetime, stopWith } from './system/process/lifetime.ts'
+import { hashNatively } from './system/process/native-hasher.ts'
+import { readFileLimit, socketShares } from './system/process/open-file-limit.ts'
+import { systemRandom } from './system/random.ts'
 import { startThread } from './system/threads/start-thread.ts'
+import { type Clock, systemClock } from './system/time/clock.ts'
+import { type GuardedClock, guardClock } from './system/time/guarded-clock.ts'
 import { createVerifierPool } from './verifier/verifier-pool.ts'
 import { otherHosts } from './web/hosts.ts'
 import { parseHttpListen, type RunningWeb, startWeb } from './web/index.ts'
@@ -284,8 +284,8 @@ async function openPorts(
     const database = keep(await (isPractice ? openFileDatabase : openLevelDatabase)(paths.database))
     const own =
       home.keys.validator && (await HomeGuards.open(home.directory, await storedHeight(database), files))
-    const { journal, lastSigned } = own ?? { journal: memoryWal(), lastSigned: memoryLastSigned() }
-    keep(journal)
+    const { wal, lastSigned } = own ?? { wal: memoryWal(), lastSigned: memoryLastSigned() }
+    keep(wal)
     keep(lastSigned)
     const libp2p = await createLibp2pTransport({
       networkId: home.networkId,
@@ -317,7 +317,7 @@ async function openPorts(
         startCache: startCacheFile(paths.startCache, systemFiles),
       }),
     }
-    const guards = { journal, lastSigned, ...(own && { guards: own }) }
+    const guards = { wal, lastSigned, ...(own && { guards: own }) }
     const ports = { ...system, ...guards, database, transport, logger, verifier, machine }
     return { ...ports, ...metrics?.over(ports), keep: (peers) => transport.keep(peers), answer }
   } catch (error) {

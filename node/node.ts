@@ -7,41 +7,41 @@ import { toHex } from '../core/base/index.ts'
 import { arithmetic, createSigner, type Random } from '../core/crypto/index.ts'
 import type { Genesis, Release } from '../core/ledger/index.ts'
 import type { SentLightBlock, Transport } from '../network/index.ts'
-import { type Database, type WriteAheadLog, type LastSigned, MAX_WAL_BYTES } from '../storage/index.ts'
-import { ConsensusReactor } from './consensus/reactor.ts'
-import { ValidatorSets } from './consensus/validator-sets.ts'
+import { type Database, type LastSigned, MAX_WAL_BYTES, type WriteAheadLog } from '../storage/index.ts'
+import { BlockSync } from './block-sync/block-sync.ts'
 import { type BoardArchive, createBallotArchive } from './chain/ballot-archive.ts'
-import { Chain, type CommittedBlock, type CommonDependencies, type CheckpointPin } from './chain/chain.ts'
+import { BallotRecheck } from './chain/ballot-recheck.ts'
+import { Chain, type CheckpointPin, type CommittedBlock, type CommonDependencies } from './chain/chain.ts'
+import { CountReviewer } from './chain/count-reviewer.ts'
 import type { ListDamage } from './chain/list-loader.ts'
 import { openStoredChain } from './chain/migration.ts'
 import { UpgradeWatch } from './chain/protocol-upgrade.ts'
-import { BallotRecheck } from './chain/ballot-recheck.ts'
-import { CountReviewer } from './chain/count-reviewer.ts'
 import type { StartCacheFile } from './chain/start-cache-file.ts'
-import type { Clock } from './system/time/clock.ts'
-import { type Diagnostics, diagnose } from './health/diagnostics.ts'
+import { ConsensusReactor } from './consensus/reactor.ts'
+import { ValidatorSets } from './consensus/validator-sets.ts'
 import { NodeError } from './error.ts'
+import { announceBlock, receiveGossip } from './gossip/handlers.ts'
+import { OwnTransactions } from './gossip/own-transactions.ts'
+import { publisherOn } from './gossip/publish.ts'
 import { watchReadiness } from './health/checks.ts'
+import { type Diagnostics, diagnose } from './health/diagnostics.ts'
 import { watchHeights } from './health/heights.ts'
 import type { MachineMonitor } from './health/machine.ts'
 import type { PeerReleases } from './health/peer-releases.ts'
 import { type Vitals, vitalsOf } from './health/vitals.ts'
 import { type DecryptionRecords, memoryDecryptions } from './home/trustee-decryptions.ts'
+import { RestScheduler } from './idle/rest-scheduler.ts'
 import type { HomeKeys } from './keys/keys.ts'
-import type { Logger } from './system/log/logger.ts'
-import { type Meter, NO_METER, type QueueFill } from './metrics/meter.ts'
-import { announceBlock, receiveGossip } from './gossip/handlers.ts'
-import { lightBlockAt } from './rpc/light-blocks.ts'
-import { OwnTransactions } from './gossip/own-transactions.ts'
-import { publisherOn } from './gossip/publish.ts'
-import { registerRpcHandlers } from './rpc/handlers.ts'
 import { Mempool } from './mempool/mempool.ts'
+import { type Meter, NO_METER, type QueueFill } from './metrics/meter.ts'
+import { DoubleSignGate } from './repair/double-sign-gate.ts'
 import { LiveCopies } from './repair/live-copies.ts'
 import type { HomeGuards } from './repair/restored-home.ts'
-import { DoubleSignGate } from './repair/double-sign-gate.ts'
-import { RestScheduler } from './idle/rest-scheduler.ts'
+import { registerRpcHandlers } from './rpc/handlers.ts'
+import { lightBlockAt } from './rpc/light-blocks.ts'
 import { memoryScratch, type ScratchSpace } from './system/files/scratch.ts'
-import { BlockSync } from './block-sync/block-sync.ts'
+import type { Logger } from './system/log/logger.ts'
+import type { Clock } from './system/time/clock.ts'
 import { createChainBoard } from './trustee/board.ts'
 import { EnvelopeHandler } from './trustee/envelopes.ts'
 import { type Mixer, mixOnThread } from './trustee/mixer.ts'
@@ -75,7 +75,7 @@ export interface NodePorts {
   readonly clock: Clock
   readonly transport: Transport
   readonly database: Database
-  readonly journal: WriteAheadLog
+  readonly wal: WriteAheadLog
   readonly lastSigned: LastSigned
   /**
    * The owner of `journal` and `lastSigned`, with which a validator recovers (`repair/double-sign-gate.ts`).
@@ -115,7 +115,7 @@ export interface RunningNode {
   /** Whether the node expects no block for now, even if it hears no quorum. */
   isResting(): boolean
   readonly chain: Chain
-  readonly pool: Mempool
+  readonly mempool: Mempool
   /** Returns the light block at a height that the chain has reached. */
   lightBlock(height: number): Promise<SentLightBlock>
   queues(): readonly QueueFill[]
@@ -152,8 +152,8 @@ export async function startNode(
     return node
   } catch (error) {
     ports.machine?.stop()
-    const { transport, verifier, lastSigned, journal, database } = ports
-    const closing = [transport.stop(), verifier.stop(), lastSigned.close(), journal.close()]
+    const { transport, verifier, lastSigned, wal, database } = ports
+    const closing = [transport.stop(), verifier.stop(), lastSigned.close(), wal.close()]
     for (const port of closing) await port?.catch(() => undefined)
     await database.close().catch(() => undefined)
     throw error
@@ -166,7 +166,7 @@ async function assemble(
   onFailure: (error: unknown) => void,
 ): Promise<RunningNode> {
   const parts = await createParts(options, ports, onFailure)
-  const { clock, chain, pool, logger } = parts
+  const { clock, chain, mempool, logger } = parts
   const vitals = (): Vitals => vitalsOf({ ...parts, ...presentOf(parts) })
   const isTrustee = parts.trustee !== undefined
   const diagnostics = (): Diagnostics => diagnose({ ...parts, ...presentOf(parts), isTrustee })
@@ -179,7 +179,7 @@ async function assemble(
     vitals,
     isResting: () => parts.rest.isResting,
     chain,
-    pool,
+    mempool,
     lightBlock: (height) => lightBlockAt(height, parts),
     queues: () => queuesOf(parts),
     stop: () => {
@@ -198,7 +198,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
   const {
     clock,
     transport,
-    journal,
+    wal,
     lastSigned,
     random,
     verifier,
@@ -225,15 +225,15 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
   const validatorSets = new ValidatorSets(keys.validator && createSigner(keys.validator), chain)
   const network = { networkId, validatorSets, pin }
   const upgrades = new UpgradeWatch(chain, logger)
-  const pool = new Mempool({}, { chain, verifier, clock, meter, transport })
-  const common = { clock, chain, pool, transport, logger, onFailure }
+  const mempool = new Mempool({}, { chain, verifier, clock, meter, transport })
+  const common = { clock, chain, mempool, transport, logger, onFailure }
   const publish = publisherOn(transport, logger)
-  const ownTransactions = new OwnTransactions({ clock, pool, publish })
+  const ownTransactions = new OwnTransactions({ clock, mempool, publish })
   const sync = new BlockSync(network, common)
-  const rest = new RestScheduler(network, { ...common, journal, publish, sync })
-  const agreement = new ConsensusReactor(network, keys.validator, {
+  const rest = new RestScheduler(network, { ...common, wal, publish, sync })
+  const consensus = new ConsensusReactor(network, keys.validator, {
     ...common,
-    journal,
+    wal,
     lastSigned,
     sync,
     rest,
@@ -250,10 +250,10 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     findRunning: ports.findRunning,
     decryptions: trustee && decryptions,
     copies,
-    agreement,
+    consensus,
     random,
     onMayAct: (mayAct) => {
-      for (const part of [rest, agreement, reviewer, trustee]) part?.allow(mayAct)
+      for (const part of [rest, consensus, reviewer, trustee]) part?.allow(mayAct)
     },
     onUnlocked: () => rest.call(),
     onCopied: () => trustee?.look(),
@@ -263,7 +263,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     ...common,
     ...network,
     name,
-    journal,
+    wal,
     lastSigned,
     verifier,
     peers,
@@ -279,7 +279,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     ownTransactions,
     sync,
     rest,
-    agreement,
+    consensus,
     copies,
     recovery,
     trustee,
@@ -290,7 +290,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     ),
     reviewer,
     recheck,
-    heights: watchHeights(validatorSets, { clock, agreement, logger }),
+    heights: watchHeights(validatorSets, { clock, consensus, logger }),
   }
 }
 
@@ -303,13 +303,13 @@ function afterCommit(parts: Parts, committed: CommittedBlock): void {
   const transactions = block.transactions.length
   parts.logger.info('finalised', { height, blockId: block.id, round, transactions })
   parts.upgrades.afterCommit()
-  parts.pool.afterCommit(committed)
+  parts.mempool.afterCommit(committed)
   parts.rest.afterCommit(committed)
   parts.recovery.look()
   // Call `heights` before `agreement`. `heights` needs the report that `agreement` keeps on the finished
   // height, and that report is gone once `agreement` starts the next height.
   parts.heights.afterCommit(committed)
-  parts.agreement.afterCommit(committed)
+  parts.consensus.afterCommit(committed)
   parts.sync.afterCommit()
   parts.recheck.afterCommit()
   parts.reviewer.look()
@@ -319,12 +319,12 @@ function afterCommit(parts: Parts, committed: CommittedBlock): void {
 }
 
 async function start(parts: Parts): Promise<void> {
-  const { chain, agreement, ownTransactions, sync, rest, recovery, trustee, recheck, transport } = parts
+  const { chain, consensus, ownTransactions, sync, rest, recovery, trustee, recheck, transport } = parts
   chain.onCommit((committed) => afterCommit(parts, committed))
   receiveGossip(parts, parts)
   ownTransactions.start()
   await recovery.start()
-  await agreement.start(parts.store)
+  await consensus.start(parts.store)
   await transport.start()
   rest.start()
   parts.logger.info('started', {
@@ -362,13 +362,13 @@ async function stop(parts: Parts): Promise<void> {
   await parts.recovery.stop()
   await parts.recheck.stop()
   parts.ownTransactions.stop()
-  await parts.agreement.stop()
+  await parts.consensus.stop()
   await parts.transport.stop()
   await parts.sealer.stop()
   await parts.verifier.stop()
   await parts.chain.stop()
   await parts.lastSigned.close()
-  await parts.journal.close()
+  await parts.wal.close()
   await parts.store.close()
   parts.machine?.stop()
   parts.logger.info('stopped', { height: parts.chain.height() })
@@ -382,21 +382,21 @@ function presentOf({ validatorSets, chain }: Parts): {
 }
 
 function queuesOf({
-  pool,
+  mempool,
   verifier,
   ownTransactions,
-  agreement,
-  journal,
+  consensus,
+  wal,
   envelopes,
 }: Parts): readonly QueueFill[] {
-  const journalBytes = journal.records().reduce((sum, record) => sum + record.length, 0)
+  const walBytes = wal.records().reduce((sum, record) => sum + record.length, 0)
   return [
-    ...pool.queues(),
+    ...mempool.queues(),
     { queue: 'verifier', length: verifier.pending(), limit: MAX_VERIFIER_JOBS },
     ownTransactions.queue(),
-    ...agreement.queues(),
+    ...consensus.queues(),
     envelopes.queue(),
-    { queue: 'journal bytes', length: journalBytes, limit: MAX_WAL_BYTES },
+    { queue: 'journal bytes', length: walBytes, limit: MAX_WAL_BYTES },
   ]
 }
 
@@ -405,7 +405,7 @@ function createCounting(
   { networkId, keys, trusteeMinVoters: minVoters = 0 }: NodeOptions,
   { random, mixer = mixOnThread, scratch = memoryScratch }: NodePorts,
   dependencies: CommonDependencies & {
-    readonly pool: Mempool
+    readonly mempool: Mempool
     readonly ballots: BoardArchive
     readonly decryptions: DecryptionRecords
     readonly copies: LiveCopies

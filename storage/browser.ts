@@ -2,4 +2,4 @@
 export { StorageError, type StorageErrorCode } from './errors.ts'
 export { type IndexedDb, openIndexedDatabase, openSharedDatabase } from './indexed-database.ts'
 export { MAX_BATCH_OPERATIONS, MAX_KEY_BYTES, MAX_VALUE_BYTES } from './limits.ts'
-export type { Database, BatchOperation, DatabaseRange } from './types.ts'
+export type { BatchOperation, Database, DatabaseRange } from './types.ts'

@@ -11,11 +11,12 @@
  * checks the root of the stored state when it starts.
  */
 import { assert, concat, equalBytes, toHex } from '../core/base/index.ts'
+import { pack, unpack } from './block-compression.ts'
 import {
   BUCKET,
-  type KeyBucket,
   fromUint32,
   fromUint64,
+  type KeyBucket,
   keyIn,
   rangeOf,
   SCHEMA_VERSION,
@@ -23,9 +24,16 @@ import {
   uint64,
 } from './buckets.ts'
 import { damaged, StorageError } from './errors.ts'
-import { migrate, OLDEST_SCHEMA, schemaOf, type MigrationHooks } from './migrations.ts'
-import { pack, unpack } from './block-compression.ts'
-import type { ChainStore, Database, FinalisedHeight, BatchOperation, TransactionLocation, DatabaseRange, StateRange } from './types.ts'
+import { type MigrationHooks, migrate, OLDEST_SCHEMA, schemaOf } from './migrations.ts'
+import type {
+  BatchOperation,
+  ChainStore,
+  Database,
+  DatabaseRange,
+  FinalisedHeight,
+  StateRange,
+  TransactionLocation,
+} from './types.ts'
 
 const ID_BYTES = 32
 /**
@@ -144,18 +152,18 @@ class DatabaseChainStore implements ChainStore {
   }
 
   async locations(id: Uint8Array): Promise<readonly TransactionLocation[]> {
-    return id.length === ID_BYTES ? this.#placesIn(locationsOf(id), id) : []
+    return id.length === ID_BYTES ? this.#locationsIn(locationsOf(id), id) : []
   }
 
   async heightsWithId(beginning: Uint8Array, limit: number): Promise<readonly number[]> {
     assert(beginning.length <= INDEXED_BYTES, 'the index has only the first bytes of an id')
     const from = keyIn(BUCKET.transaction, beginning)
     const to = concat(from, new Uint8Array(INDEXED_BYTES + 1).fill(255))
-    const locations = await this.#placesIn({ from, to, limit }, beginning)
+    const locations = await this.#locationsIn({ from, to, limit }, beginning)
     return locations.map(({ height }) => height).sort((a, b) => a - b)
   }
 
-  async #placesIn(range: DatabaseRange, id: Uint8Array): Promise<readonly TransactionLocation[]> {
+  async #locationsIn(range: DatabaseRange, id: Uint8Array): Promise<readonly TransactionLocation[]> {
     const locations: TransactionLocation[] = []
     for await (const [key] of this.#database.entries(range)) {
       const location = key.subarray(1 + INDEXED_BYTES)

@@ -12,9 +12,9 @@
  */
 import { StorageError } from './errors.ts'
 import { systemFiles } from './files.ts'
-import { openWal, readWal } from './wal.ts'
 import { openLastSigned, readLastSigned, saveLastSigned } from './last-signed.ts'
-import type { DurableFiles, WriteAheadLog, LastSigned } from './types.ts'
+import type { DurableFiles, LastSigned, WriteAheadLog } from './types.ts'
+import { openWal, readWal } from './wal.ts'
 
 export interface GuardPaths {
   readonly journal: string
@@ -29,7 +29,7 @@ export async function openGuards(
   paths: GuardPaths,
   chainHeight: number,
   files: DurableFiles = systemFiles,
-): Promise<{ readonly journal: WriteAheadLog; readonly lastSigned: LastSigned }> {
+): Promise<{ readonly wal: WriteAheadLog; readonly lastSigned: LastSigned }> {
   const record = await readLastSigned(paths.lastSigned, files)
   const content = await readWal(paths.journal, files)
   const journalHeight = content === undefined ? 0 : content.height
@@ -44,11 +44,11 @@ export async function openGuards(
   if (content?.ok && signedAt > content.height)
     throw missing(paths.journal, `of height ${signedAt}`, 'what this validator knew when it signed last')
   if (record === undefined) await saveLastSigned(paths.lastSigned, undefined, files)
-  const journal = await openWal(paths.journal, files)
+  const wal = await openWal(paths.journal, files)
   try {
-    return { journal, lastSigned: await openLastSigned(paths.lastSigned, files) }
+    return { wal, lastSigned: await openLastSigned(paths.lastSigned, files) }
   } catch (error) {
-    await journal.close().catch(() => undefined)
+    await wal.close().catch(() => undefined)
     throw error
   }
 }

@@ -12,10 +12,10 @@ import { Mutex } from '../core/base/index.ts'
 import { checkBatch } from './argument-checks.ts'
 import { StorageError } from './errors.ts'
 import { systemFiles, withFailure } from './files.ts'
-import { decodeWal, encodeFrame, encodeHeader } from './wal-format.ts'
 import { MAX_FILE_DATABASE_BYTES } from './limits.ts'
 import { memoryDatabase } from './memory-database.ts'
-import type { Database, OpenFile, BatchOperation } from './types.ts'
+import type { BatchOperation, Database, OpenFile } from './types.ts'
+import { decodeWal, encodeFrame, encodeHeader } from './wal-format.ts'
 
 const KEY_AT = 5
 
@@ -31,7 +31,7 @@ export async function openFileDatabase(
   for (const record of content.records) await memory.write([operationOf(record)])
   let length = content.intactBytes
   const file = await withFailure(path, () => openAt(path, length))
-  const turns = new Mutex()
+  const mutex = new Mutex()
   let isOpen = true
   const append = async (frame: Uint8Array): Promise<void> => {
     if (length + frame.length > bytesMax)
@@ -46,14 +46,14 @@ export async function openFileDatabase(
     write: async (batch) => {
       checkBatch(batch)
       const records = batch.map(recordOf)
-      await turns.runExclusive(async () => {
+      await mutex.runExclusive(async () => {
         if (!isOpen) throw new StorageError('closed', `${path} is closed`)
         if (records.length > 0) await withFailure(path, () => append(encodeFrame(records)))
         await memory.write(records.map(operationOf))
       })
     },
     close: () =>
-      turns.runExclusive(async () => {
+      mutex.runExclusive(async () => {
         isOpen = false
         await memory.close()
         await file.close()

@@ -4,7 +4,7 @@
  */
 import { createHash, type Hash } from 'node:crypto'
 import { BUCKET, type KeyBucket, keyIn, rangeOf, uint64 } from './buckets.ts'
-import type { DatabaseRange, DatabaseMaintenance } from './types.ts'
+import type { DatabaseMaintenance, DatabaseRange } from './types.ts'
 
 type Bounds = Pick<DatabaseRange, 'from' | 'to'>
 
@@ -55,7 +55,10 @@ class EntryHash {
  * Returns for each of the ascending heights a digest of the blocks, certificates and index entries up to it.
  * Reads each entry once.
  */
-export async function digestBlocks(database: DatabaseMaintenance, heights: readonly number[]): Promise<readonly string[]> {
+export async function digestBlocks(
+  database: DatabaseMaintenance,
+  heights: readonly number[],
+): Promise<readonly string[]> {
   const digests = heights.map(() => '')
   for (const bucket of [BUCKET.block, BUCKET.certificate]) {
     const hash = new EntryHash()

@@ -4,13 +4,11 @@
  */
 
 export { openChainStore, storedHeight } from './chain-store.ts'
+export { type GuardPaths, openGuards } from './double-sign-guards.ts'
 export { StorageError, type StorageErrorCode } from './errors.ts'
 export { openFileDatabase } from './file-database.ts'
 export { copyAside, moveAside, syncDirectory, systemFiles } from './files.ts'
-export { type GuardPaths, openGuards } from './double-sign-guards.ts'
 export { digestBlocks, digestState } from './history-digest.ts'
-export { memoryWal, openWal, readWal, saveWal } from './wal.ts'
-export type { WalContent } from './wal-format.ts'
 export {
   compareSlots,
   type LastSignedContent,
@@ -24,25 +22,27 @@ export { copyLevelDatabase } from './level-copy.ts'
 export { checkLevelTables, mendLevelDatabase, openLevelDatabase, requireUnlocked } from './level-database.ts'
 export {
   MAX_BATCH_OPERATIONS,
-  MAX_WAL_BYTES,
-  MAX_WAL_RECORD_BYTES,
   MAX_KEY_BYTES,
   MAX_VALUE_BYTES,
+  MAX_WAL_BYTES,
+  MAX_WAL_RECORD_BYTES,
 } from './limits.ts'
 export { memoryFiles } from './memory-files.ts'
 export type { MigrationHooks } from './migrations.ts'
 export { type DataKind, sizeOfHeights, sizesByKind } from './sizes.ts'
 export type {
+  BatchOperation,
   ChainStore,
   Database,
+  DatabaseMaintenance,
+  DatabaseRange,
   DurableFiles,
   FinalisedHeight,
-  WriteAheadLog,
   LastSigned,
   OpenFile,
-  BatchOperation,
-  TransactionLocation,
-  DatabaseRange,
   SigningSlot,
-  DatabaseMaintenance,
+  TransactionLocation,
+  WriteAheadLog,
 } from './types.ts'
+export { memoryWal, openWal, readWal, saveWal } from './wal.ts'
+export type { WalContent } from './wal-format.ts'

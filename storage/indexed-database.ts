@@ -16,7 +16,7 @@ import { compareBytes, reasonOf } from '../core/base/index.ts'
 import { checkBatch, checkKey, checkRange } from './argument-checks.ts'
 import { StorageError } from './errors.ts'
 import { LOCK_TIMEOUT_MS } from './limits.ts'
-import type { Database, BatchOperation, DatabaseRange } from './types.ts'
+import type { BatchOperation, Database, DatabaseRange } from './types.ts'
 
 /** The browser interfaces that this file uses, under their usual names. */
 export interface IndexedDb extends Pick<typeof globalThis, 'indexedDB' | 'IDBKeyRange'> {

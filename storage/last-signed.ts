@@ -14,15 +14,15 @@
 import { crc32 } from 'node:zlib'
 import {
   assert,
+  type CodedError,
   equalBytes,
   fromHex,
   fromUtf8,
+  Mutex,
   ok,
-  type CodedError,
   type Result,
   refuse,
   sha256,
-  Mutex,
   toHex,
   utf8,
 } from '../core/base/index.ts'
@@ -88,7 +88,7 @@ export function memoryLastSigned(): LastSigned {
 class FileLastSigned implements LastSigned {
   readonly #path: string
   readonly #files: DurableFiles
-  readonly #turns = new Mutex()
+  readonly #mutex = new Mutex()
   #recorded: SignedSlot | undefined
   /** The signature for the recorded slot, if this process has made it. */
   #signature: Uint8Array | undefined
@@ -107,7 +107,7 @@ class FileLastSigned implements LastSigned {
   ): Promise<Result<Uint8Array, CodedError<'slot-regression' | 'conflicting-statement'>>> {
     assertSlot(slot)
     const own = bytes.slice()
-    return this.#turns.runExclusive(async () => {
+    return this.#mutex.runExclusive(async () => {
       if (this.#refusal !== undefined) throw this.#refusal
       const hash = sha256(own)
       const order = this.#recorded === undefined ? 1 : compareSlots(slot, this.#recorded.slot)
@@ -118,7 +118,10 @@ class FileLastSigned implements LastSigned {
         )
       }
       if (order === 0 && !equalBytes(hash, this.#recorded!.hash)) {
-        return refuse('conflicting-statement', `another statement was already signed for ${describeSlot(slot)}`)
+        return refuse(
+          'conflicting-statement',
+          `another statement was already signed for ${describeSlot(slot)}`,
+        )
       }
       if (order > 0) await this.#record({ slot: { ...slot }, hash })
       this.#signature ??= sign(own).slice()
@@ -138,7 +141,7 @@ class FileLastSigned implements LastSigned {
   }
 
   close(): Promise<void> {
-    return this.#turns.runExclusive(async () => {
+    return this.#mutex.runExclusive(async () => {
       this.#refusal = new StorageError('closed', `${this.#path}: the last-signed record is closed`)
     })
   }

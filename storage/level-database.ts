@@ -16,7 +16,7 @@ import { checkBatch, checkKey, checkRange } from './argument-checks.ts'
 import { StorageError, type StorageErrorCode } from './errors.ts'
 import { damagedTables } from './level-tables.ts'
 import { MAX_OPEN_FILES, SCAN_BYTES, SCAN_ENTRIES } from './limits.ts'
-import type { Database, BatchOperation, DatabaseRange, DatabaseMaintenance } from './types.ts'
+import type { BatchOperation, Database, DatabaseMaintenance, DatabaseRange } from './types.ts'
 
 /** Opens the database in a directory, or creates one there. Rejects with `locked`, `damaged` or `failed`. */
 export async function openLevelDatabase(path: string): Promise<Database & DatabaseMaintenance> {

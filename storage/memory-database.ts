@@ -6,7 +6,7 @@
 import { compareBytes, toHex } from '../core/base/index.ts'
 import { checkBatch, checkKey, checkRange } from './argument-checks.ts'
 import { StorageError } from './errors.ts'
-import type { Database, BatchOperation, DatabaseRange } from './types.ts'
+import type { BatchOperation, Database, DatabaseRange } from './types.ts'
 
 /** Creates an empty database in memory. */
 export function memoryDatabase(): Database {

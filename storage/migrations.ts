@@ -9,11 +9,11 @@
  * `test/fixtures` holds a sample database for each schema version that can be upgraded.
  */
 import { assert } from '../core/base/index.ts'
+import { unpack } from './block-compression.ts'
 import { BUCKET, fromUint32, fromUint64, keyIn, SCHEMA_VERSION, uint32, uint64 } from './buckets.ts'
 import { damaged } from './errors.ts'
 import { BLOCKS_PER_MIGRATION_CHUNK } from './limits.ts'
-import { unpack } from './block-compression.ts'
-import type { Database, BatchOperation } from './types.ts'
+import type { BatchOperation, Database } from './types.ts'
 
 /**
  * The callbacks of a migration. The storage code cannot decode blocks, so the caller supplies a function that

@@ -13,7 +13,9 @@ const KINDS: Readonly<Record<DataKind, KeyBucket>> = {
   state: BUCKET.state,
 }
 
-export async function sizesByKind(database: DatabaseMaintenance): Promise<Readonly<Record<DataKind, number>>> {
+export async function sizesByKind(
+  database: DatabaseMaintenance,
+): Promise<Readonly<Record<DataKind, number>>> {
   const sizes = Object.entries(KINDS).map(
     async ([kind, bucket]) => [kind, await database.sizeOf(rangeOf(bucket))] as const,
   )

@@ -54,7 +54,10 @@ export interface DatabaseMaintenance {
    */
   compact(): Promise<void>
   /** Visits the entries of a range in order. For many entries, this is several times as fast as `entries`. */
-  scan(range: Pick<DatabaseRange, 'from' | 'to'>, visit: (key: Uint8Array, value: Uint8Array) => void): Promise<void>
+  scan(
+    range: Pick<DatabaseRange, 'from' | 'to'>,
+    visit: (key: Uint8Array, value: Uint8Array) => void,
+  ): Promise<void>
 }
 
 /**

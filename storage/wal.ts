@@ -13,17 +13,17 @@
 import { assert, concat, Mutex } from '../core/base/index.ts'
 import { StorageError } from './errors.ts'
 import { failure, NO_FILE, NO_FILES, systemFiles, withFailure } from './files.ts'
+import { MAX_WAL_BYTES, MAX_WAL_RECORD_BYTES } from './limits.ts'
+import type { DurableFiles, OpenFile, WriteAheadLog } from './types.ts'
 import {
   decodeWal,
   encodeFrame,
   encodeHeader,
   FRAME_HEADER_BYTES,
   HEADER_BYTES,
-  type WalContent,
   RECORD_HEADER_BYTES,
+  type WalContent,
 } from './wal-format.ts'
-import { MAX_WAL_BYTES, MAX_WAL_RECORD_BYTES } from './limits.ts'
-import type { DurableFiles, WriteAheadLog, OpenFile } from './types.ts'
 
 /**
  * Opens the journal in a file, or creates one for height 0. Drops the last frame if a power cut left it
@@ -84,7 +84,7 @@ export async function saveWal(
 export class FileWal implements WriteAheadLog {
   readonly #path: string
   readonly #files: DurableFiles
-  readonly #turns = new Mutex()
+  readonly #mutex = new Mutex()
   #file: OpenFile
   #height: number
   #records: Uint8Array[]
@@ -164,7 +164,7 @@ export class FileWal implements WriteAheadLog {
   }
 
   close(): Promise<void> {
-    return this.#turns.runExclusive(async () => {
+    return this.#mutex.runExclusive(async () => {
       if (this.#refusal?.code === 'closed') return
       try {
         if (this.#refusal === undefined) await this.#flush()
@@ -176,7 +176,7 @@ export class FileWal implements WriteAheadLog {
   }
 
   #take(work: () => Promise<void>): Promise<void> {
-    return this.#turns.runExclusive(() => {
+    return this.#mutex.runExclusive(() => {
       if (this.#refusal !== undefined) throw this.#refusal
       return work()
     })

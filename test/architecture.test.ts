@@ -265,7 +265,7 @@ describe('the check of imports', () => {
 
   it('convicts an import past an index.ts, and acquits what is allowed', () => {
     const found = checkFolders([
-      aSourceFile('core/ledger/a.ts', "import { x } from '../election/ballot.ts'"),
+      aSourceFile('core/ledger/a.ts', "import { x } from '../election/ballots/tracker.ts'"),
       aSourceFile(
         'apps/cli/a.ts',
         "import { x } from '../../client/voter.ts'\nimport { y } from '../../node/daemon.ts'",

@@ -22,7 +22,14 @@ export interface GivenArgs {
 }
 
 /** Returns the words that repeat these options. */
-export function givenIn({ home, genesis, checkpoint, peer, key, passphraseFile }: RepeatedOptions): GivenArgs {
+export function givenIn({
+  home,
+  genesis,
+  checkpoint,
+  peer,
+  key,
+  passphraseFile,
+}: RepeatedOptions): GivenArgs {
   const file = genesis ?? (home === undefined ? 'FILE' : join(home, 'genesis.json'))
   const source = genesis === undefined ? optionArgs('--home', home ?? 'DIR') : optionArgs('--genesis', file)
   const changes = optionArgs('--checkpoint', checkpoint)

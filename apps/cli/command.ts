@@ -45,7 +45,8 @@ export class Command extends Base {
     return this.action(async (...given) => {
       const body = await load()
       const values = given.slice(0, -1) as never[]
-      const run = async (context: CommandContext): Promise<void> => void (await body(...values, context as never))
+      const run = async (context: CommandContext): Promise<void> =>
+        void (await body(...values, context as never))
       await this.#invoke({ command: this, run })
     })
   }

@@ -1,9 +1,9 @@
 /** Shows a plan at the terminal, and gets the user's approval. */
 
-import { OfficeError } from '../office/error.ts'
-import { type ApprovedPlan, approve, hashOfPlan, type ActPlan } from '../office/signing/plan.ts'
-import { isAboutCustody } from '../office/plans/drafts/custody.ts'
 import { problemLine } from '../office/diagnostics/problem.ts'
+import { OfficeError } from '../office/error.ts'
+import { isAboutCustody } from '../office/plans/drafts/custody.ts'
+import { type ActPlan, type ApprovedPlan, approve, hashOfPlan } from '../office/signing/plan.ts'
 import type { Prompter } from './prompter.ts'
 
 /** Prints a plan's problems and warnings, except those in the commands' text about who can decrypt. */

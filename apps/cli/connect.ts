@@ -6,8 +6,14 @@ import { isWebSocket, withoutWebSockets } from '../../network/multiaddrs.ts'
 import { openHome, type PublicHome, readHome } from '../../node/home/home.ts'
 import { loadKey } from '../../node/keys/keys.ts'
 import { isFailure, OfficeError } from '../office/error.ts'
-import { type NetworkConnection, knownPeers, type ConnectionOptions, trustOf, withClient } from '../office/network/connection.ts'
-import { openSession, type SigningSession, type SigningOffice } from '../office/signing/session.ts'
+import {
+  type ConnectionOptions,
+  knownPeers,
+  type NetworkConnection,
+  trustOf,
+  withClient,
+} from '../office/network/connection.ts'
+import { openSession, type SigningOffice, type SigningSession } from '../office/signing/session.ts'
 import { completeCommands, givenIn } from './advice.ts'
 import type { Prompter } from './prompter.ts'
 /**

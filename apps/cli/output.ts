@@ -12,7 +12,7 @@
  */
 import { assert } from '../../core/base/index.ts'
 import { toJson } from '../office/format/text.ts'
-import { columnsOf, layOut, type OutputPassage, plainText, type OutputSink } from './layout/layout.ts'
+import { columnsOf, layOut, type OutputPassage, type OutputSink, plainText } from './layout/layout.ts'
 import type { Prompter } from './prompter.ts'
 
 export interface CommandOutput extends Pick<Prompter, 'progress' | 'warn'> {
@@ -35,7 +35,12 @@ export interface CommandOutput extends Pick<Prompter, 'progress' | 'warn'> {
   fail(code: string, detail: string): void
 }
 
-export function createOutput(isJson: boolean, stdout: OutputSink, stderr: OutputSink, hasColours = false): CommandOutput {
+export function createOutput(
+  isJson: boolean,
+  stdout: OutputSink,
+  stderr: OutputSink,
+  hasColours = false,
+): CommandOutput {
   const print = (sink: OutputSink, passages: readonly OutputPassage[]): void => {
     const columns = columnsOf(sink)
     const text =

@@ -6,11 +6,11 @@ import { type Command, CommanderError } from 'commander'
 import { OfficeError } from '../office/error.ts'
 import { givenIn } from './advice.ts'
 import type { Invocation } from './command.ts'
-import type { PromptOptions, CommandContext, CommandEnvironment } from './context.ts'
+import type { CommandContext, CommandEnvironment, PromptOptions } from './context.ts'
 import { crashOf, type ExitCode, failureOf } from './error.ts'
 import { layOutHelp } from './layout/help.ts'
 import { COLUMNS_USUAL, columnsOf, type OutputSink } from './layout/layout.ts'
-import { createOutput, type CommandOutput } from './output.ts'
+import { type CommandOutput, createOutput } from './output.ts'
 import { createProgram } from './program.ts'
 
 export interface ProcessEnvironment extends CommandEnvironment {
@@ -67,7 +67,10 @@ function isAmong(commands: readonly string[], command: string): boolean {
  * Runs the command in `args`, which does not include the paths of the executable and the script. Resolves to
  * the exit code and never rejects.
  */
-export async function runCommandLine(args: readonly string[], around: ProcessEnvironment): Promise<0 | ExitCode> {
+export async function runCommandLine(
+  args: readonly string[],
+  around: ProcessEnvironment,
+): Promise<0 | ExitCode> {
   const { stdout, stderr, uncaught, ...environment } = around
   // Look for --json before parsing, so that parse errors are printed as JSON too.
   const output = createOutput(args.includes('--json'), stdout, stderr, around.hasColours)
@@ -116,7 +119,11 @@ async function invoke(invocation: Invocation, context: CommandContext): Promise<
   return (await import('./service.ts')).runInHome(name, invocation, context)
 }
 
-function createContext(environment: CommandEnvironment, output: CommandOutput, answers: PromptOptions): CommandContext {
+function createContext(
+  environment: CommandEnvironment,
+  output: CommandOutput,
+  answers: PromptOptions,
+): CommandContext {
   const { terminal } = environment
   const { passphraseFile, yes } = answers
   return {

@@ -11,7 +11,11 @@ import { hasSystemd, startUnit } from './setup/systemd.ts'
 const OWN_RUN = ['observe', 'logLevel', 'stopWithStdin', 'peer', 'genesis']
 
 /** Runs a daemon, or another command that writes into a home. */
-export async function runInHome(name: string, { command, run }: Invocation, given: CommandContext): Promise<void> {
+export async function runInHome(
+  name: string,
+  { command, run }: Invocation,
+  given: CommandContext,
+): Promise<void> {
   const options = command.opts()
   const context = notifying(given)
   const home: string | undefined = options.home

@@ -22,7 +22,9 @@ export function isAsset(name: string): boolean {
 
 /** Reads an asset from the installed package or, when the desk runs from source, from `dist/desk`. */
 export async function readAsset(name: string): Promise<{ readonly content: Buffer; readonly type: string }> {
-  const folders = ['../desk', '../../dist/desk'].map((folder) => fileURLToPath(new URL(folder, import.meta.url)))
+  const folders = ['../desk', '../../dist/desk'].map((folder) =>
+    fileURLToPath(new URL(folder, import.meta.url)),
+  )
   const directory = folders.find((folder) => existsSync(join(folder, 'script.js')))
   if (directory === undefined)
     throw new Error(`there is no ${join(folders[0]!, name)}: run npm run build, or install psephos again`)

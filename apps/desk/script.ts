@@ -5,8 +5,8 @@
 
 import { Mutex } from '../../core/base/index.ts'
 import { connectPicker, sendChosenFiles } from './pages/appearance/upload.ts'
-import { leftText } from './pages/frame/time-left.ts'
 import { hasChanges, preserveFields } from './pages/frame/preserve-fields.ts'
+import { leftText } from './pages/frame/time-left.ts'
 import { followForm } from './pages/trial/follow.ts'
 
 /** How often the countdown is updated. It shows whole minutes. */

@@ -4,7 +4,7 @@ import type { DeskRefusal, DeskRefusalCode } from '../../client/index.ts'
 import type { CodedError } from '../../core/base/index.ts'
 
 export class RejectedEntryError extends Error {
-  override readonly name: string = 'RefusedEntry'
+  override readonly name: string = 'RejectedEntryError'
   readonly code: DeskRefusalCode
   constructor(code: DeskRefusalCode, message: string) {
     super(message)

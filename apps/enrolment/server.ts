@@ -15,8 +15,8 @@ import {
   guardHttp,
   type HttpAddress,
   hostOfIp,
-  type WatchedCertificate,
   MemoryQuota,
+  type WatchedCertificate,
   watchCertificate,
 } from '../../node/web/index.ts'
 import { OfficeError } from '../office/error.ts'
@@ -160,7 +160,10 @@ function defineAddresses(
     const { nonce = '', return: to = '', by } = request.query as Readonly<Record<string, unknown>>
     const returnTo = enrolment.returnAddress(String(to))
     if (returnTo === undefined)
-      throw new RejectedEntryError('malformed', 'a log-in returns to a page that the settings of this server name')
+      throw new RejectedEntryError(
+        'malformed',
+        'a log-in returns to a page that the settings of this server name',
+      )
     const address = await enrolment
       .logIn(String(nonce), returnTo, by === 'reference')
       .catch((error: unknown) => {
@@ -221,7 +224,8 @@ async function readJson(body: Readable, isForm: boolean, take: (bytes: number) =
       if (end > maxBytes) throw new RejectedEntryError('malformed', 'the request is malformed or too long')
       if (end > bytes.length) bytes = Buffer.concat([bytes], Math.min(2 * end, maxBytes))
       if (end > SMALL_REQUEST_BYTES && bytes.length > taken) {
-        if (!take(bytes.length - taken)) throw new RejectedEntryError('busy', 'the server is busy; try again later')
+        if (!take(bytes.length - taken))
+          throw new RejectedEntryError('busy', 'the server is busy; try again later')
         taken = bytes.length
       }
       length += part.copy(bytes, length)
@@ -234,7 +238,9 @@ async function readJson(body: Readable, isForm: boolean, take: (bytes: number) =
       throw new RejectedEntryError('malformed', 'the request has too many values')
     return JSON.parse(text)
   } catch (error) {
-    throw error instanceof RejectedEntryError ? error : new RejectedEntryError('malformed', 'the body is no JSON')
+    throw error instanceof RejectedEntryError
+      ? error
+      : new RejectedEntryError('malformed', 'the body is no JSON')
   }
 }
 

@@ -4,23 +4,23 @@ import type { Logger } from '../../node/system/log/logger.ts'
 import { parseHttpListen } from '../../node/web/index.ts'
 import type { Database } from '../../storage/index.ts'
 import type { VoterList } from '../office/index.ts'
-import { EntryStore } from './entries/entry-store.ts'
 import { EntryCheck } from './entries/entry.ts'
+import { EntryStore } from './entries/entry-store.ts'
 import { VoterIndex } from './entries/people.ts'
-import { exchangesOf, type EnrolmentTerms, termsOf } from './entries/terms.ts'
+import { type EnrolmentTerms, exchangesOf, termsOf } from './entries/terms.ts'
 import { STATE_LENGTH_MAX } from './limits.ts'
-import { ProviderFailureLog } from './log-in/provider-failures.ts'
 import { ProviderKeyCache } from './log-in/key-cache.ts'
 import { impostureOf } from './log-in/kinds.ts'
 import { LogInStates } from './log-in/log-in-state.ts'
 import { OidcProvider } from './log-in/provider.ts'
+import { ProviderFailureLog } from './log-in/provider-failures.ts'
 import { logInTime, unverifiedClaims, unverifiedParts } from './log-in/token.ts'
 import { type RunningServer, startServer } from './server.ts'
 import { BallotSubmitter, type SubmitterOptions } from './serving/ballot-submitter.ts'
 import { type CancellationOptions, untilCancelled } from './serving/cancellation.ts'
+import { type AddresseeLookup, ConfirmationMailer } from './serving/confirmation-mailer.ts'
 import { DayCount } from './serving/day-count.ts'
 import { EnrolmentServer, type EnrolmentSigner } from './serving/enrolment-server.ts'
-import { type AddresseeLookup, ConfirmationMailer } from './serving/confirmation-mailer.ts'
 import { type MeteredServer, serveMetrics } from './serving/metrics.ts'
 import { messagesOf } from './serving/notice-text.ts'
 import type { EnrolmentSettings } from './settings.ts'
@@ -176,7 +176,12 @@ export async function startEnrolmentServer(
 }
 
 /** Opens the stored entries, and logs how many no longer count because the list or a setting has changed. */
-async function openBook(database: Database, people: VoterIndex, terms: EnrolmentTerms, logger: Logger): Promise<EntryStore> {
+async function openBook(
+  database: Database,
+  people: VoterIndex,
+  terms: EnrolmentTerms,
+  logger: Logger,
+): Promise<EntryStore> {
   let unfit = 0
   let unverified = 0
   const { book, strangers } = await EntryStore.open(database, (entry) => {

@@ -4,7 +4,7 @@
  * and no browser on this machine. Its nonce is random and fits no ticket, so its token cannot enrol anybody.
  */
 import { randomBytes } from 'node:crypto'
-import { listText, type CodedError, type Result, refuse } from '../../core/base/index.ts'
+import { type CodedError, listText, type Result, refuse } from '../../core/base/index.ts'
 import { ownVotes } from '../office/reading/voters/scale.ts'
 import { personOf } from './entries/entry.ts'
 import { type IdentityClaims, type IndexedVoter, VoterIndex } from './entries/people.ts'
@@ -35,7 +35,11 @@ export async function tryLogIn(
   visit: (address: string, redirect: string) => Promise<string>,
 ): Promise<TrialLogIn> {
   const { clientSecret } = files
-  const provider = new OidcProvider({ ...settings.provider, claims: Object.keys(settings.person), clientSecret })
+  const provider = new OidcProvider({
+    ...settings.provider,
+    claims: Object.keys(settings.person),
+    clientSecret,
+  })
   const redirect = new URL('logged-in', settings.address).href
   const random = (): string => randomBytes(32).toString('hex')
   const request = { redirect, nonce: random(), state: TRIAL_STATE + random(), verifier: random() }

@@ -4,4 +4,9 @@
  */
 
 export { listSummary } from './reading/voters/list-summary.ts'
-export { readVoterList, type ListedVoter, type VoterList, type VoterOptions } from './reading/voters/voter-list.ts'
+export {
+  type ListedVoter,
+  readVoterList,
+  type VoterList,
+  type VoterOptions,
+} from './reading/voters/voter-list.ts'

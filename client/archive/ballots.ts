@@ -1,5 +1,5 @@
 /** Reads the id and the public credential of each ballot, and the roll, in a verified archive. */
-import { fromUtf8, ok, type CodedError, type Result, refuse, toHex } from '../../core/base/index.ts'
+import { type CodedError, fromUtf8, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
 import {
   archiveParts,
   type ByteSource,

@@ -6,12 +6,12 @@
  * files since the most recent event.
  */
 import {
+  type CodedError,
   equalBytes,
   fromHex,
   fromUtf8,
   jsonOf,
   ok,
-  type CodedError,
   type Result,
   refuse,
   toHex,

@@ -28,12 +28,12 @@ import {
   verifyAuthor,
 } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
-import { readGovernance } from '../queries/offices.ts'
 import { type ChainReader, readTransaction } from '../queries/certified-reads.ts'
+import { readGovernance } from '../queries/offices.ts'
 import {
-  type RegistrarAgreement,
   agreementsIn,
   isChange,
+  type RegistrarAgreement,
   type RegistrarSignature,
   type SignatureTransaction,
   seatOfAuthor,
@@ -52,7 +52,11 @@ export function urnError(detail: string): PsephosError {
 /**
  * Fetches the transaction of a registrar's act, and verifies that one of the election's registrars signed it.
  */
-export async function signedAct(reader: ChainReader, record: ElectionRecord, act: RecordedAct): Promise<Transaction> {
+export async function signedAct(
+  reader: ChainReader,
+  record: ElectionRecord,
+  act: RecordedAct,
+): Promise<Transaction> {
   const found = await transactionOf(reader, act)
   if (seatOfAuthor(record, act) < 0) throw unsigned(act)
   return found
@@ -68,7 +72,8 @@ async function transactionOf(reader: ChainReader, act: RecordedAct): Promise<Tra
 }
 
 const actName = ({ kind, height }: RecordedAct): string => `${NAMES[kind] ?? 'request'} in block ${height}`
-const unsigned = (act: RecordedAct): PsephosError => urnError(`the ${actName(act)} is not signed by its registrar`)
+const unsigned = (act: RecordedAct): PsephosError =>
+  urnError(`the ${actName(act)} is not signed by its registrar`)
 
 const NAMES: Readonly<Partial<Record<RecordedAct['kind'], string>>> = {
   rollStrike: 'list of struck-off voters',

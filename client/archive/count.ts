@@ -16,11 +16,11 @@
  */
 import {
   assert,
+  type CodedError,
   concatAll,
   equalBytes,
   fromHex,
   fromUtf8,
-  type CodedError,
   type Result,
   toHex,
 } from '../../core/base/index.ts'

@@ -26,16 +26,16 @@ import { encodeUuid, MAX_PROOF_BYTES } from '../../network/index.ts'
 import { orThrow, PsephosError } from '../error.ts'
 import type { SignedHead } from '../light/light-block.ts'
 import { DECLARATION_PARTS_MAX } from '../limits.ts'
-import { certifiedGenesis } from '../queries/offices.ts'
 import {
-  queryProved,
-  electionCheck,
-  requireElection,
   type ChainReader,
+  electionCheck,
+  queryProved,
   readTransaction,
+  requireElection,
   votesPiecesOf,
   withPieces,
 } from '../queries/certified-reads.ts'
+import { certifiedGenesis } from '../queries/offices.ts'
 import { provingBlock } from '../records/proving-block.ts'
 import type { ProvingBlock } from '../records/types.ts'
 import type { CertifiedGenesis, TrustRoot } from '../types.ts'

@@ -14,23 +14,23 @@ import { encodeUuid } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import {
-  ARCHIVE_BYTES_MAX,
   ARCHIVE_BUSY_TIMEOUT_MS,
+  ARCHIVE_BYTES_MAX,
   BUSY_WAIT_MS,
   EXPORT_BYTES_PER_MS,
   READ_PEERS,
   SLOWEST_BYTES_PER_MS,
 } from '../limits.ts'
-import type { PeerResponses, StreamingQuery } from '../rpc/peer-set.ts'
 import {
+  type ChainReader,
   checkProof,
   credibleResponses,
   electionCheck,
   type ProvedValue,
-  type ChainReader,
   readElection,
   withVotes,
 } from '../queries/certified-reads.ts'
+import type { PeerResponses, StreamingQuery } from '../rpc/peer-set.ts'
 import { createBoardCheck } from './board-check.ts'
 import { pacedParts } from './download-limits.ts'
 

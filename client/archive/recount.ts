@@ -17,7 +17,7 @@ import { asResult } from '../error.ts'
 import { RECOUNT_BATCH, RECOUNT_BYTES_PER_MS, REPLACED_BATCH_MS, REPLACED_TRIES } from '../limits.ts'
 import { collectResponse } from '../rpc/query.ts'
 import type { ElectionWithCeremony } from '../types.ts'
-import { type ShuffleVerifier, BoardCounter, type CountVerifier, type TallyCheck } from './count.ts'
+import { BoardCounter, type CountVerifier, type ShuffleVerifier, type TallyCheck } from './count.ts'
 import { pacedParts } from './download-limits.ts'
 import { ReviewedShuffles } from './reviewed-shuffles.ts'
 

@@ -3,7 +3,7 @@
  * their pieces, not from the archive. So a later check of the same election continues after the last verified
  * shuffle, and reads no ballot again.
  */
-import { ok, LruMap, refuse, toHex } from '../../core/base/index.ts'
+import { LruMap, ok, refuse, toHex } from '../../core/base/index.ts'
 import {
   electionOf,
   type FlatRows,
@@ -13,7 +13,7 @@ import {
   rowsAfter,
 } from '../../core/ledger/index.ts'
 import type { ElectionWithCeremony } from '../types.ts'
-import { type ShuffleVerifier, lackOfShufflers, type TallyCheck } from './count.ts'
+import { lackOfShufflers, type ShuffleVerifier, type TallyCheck } from './count.ts'
 
 /** Maximum number of elections whose verified ciphertexts are kept. */
 const MAX_CACHED = 4

@@ -9,7 +9,7 @@
  * - The registrars' signed lists of struck-off voters. The signatures are verified here.
  * - The tickets that trustees have opened. These are verified in `records/opened-tickets.ts`.
  */
-import { equalBytes, ok, type CodedError, type Result, refuse, toHex } from '../../core/base/index.ts'
+import { type CodedError, equalBytes, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
 import { type ByteSource, ballotId, type RollEntry, sourceOf, tracker } from '../../core/election/index.ts'
 import {
   ballotsRootOf,
@@ -23,15 +23,15 @@ import {
 import { decodeIndexedBallot, encodeLeftOutRequest } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
 import { LEFT_OUT_BYTES_MAX, LEFT_OUT_CHUNKS_MAX } from '../limits.ts'
-import type { PeerQuery } from '../rpc/peer-set.ts'
-import { credibleResponses, type ChainReader, retryWhileLoading } from '../queries/certified-reads.ts'
+import { type ChainReader, credibleResponses, retryWhileLoading } from '../queries/certified-reads.ts'
 import { needsUrn } from '../records/compare-audit.ts'
 import { readActs } from '../records/read.ts'
 import { namedByEnough } from '../records/strikes.ts'
-import type { RecordedAct, ElectionRecords } from '../records/types.ts'
+import type { ElectionRecords, RecordedAct } from '../records/types.ts'
+import type { PeerQuery } from '../rpc/peer-set.ts'
 import type { BufferedQuery } from '../rpc/query.ts'
 import { type ArchivedBallot, archivedBallots, archivedRoll } from './ballots.ts'
-import { type SpareIssues, signedAct, verifyChanges, verifySpares, urnError } from './changes.ts'
+import { type SpareIssues, signedAct, urnError, verifyChanges, verifySpares } from './changes.ts'
 import type { CertifiedExport } from './export.ts'
 
 /** How many ballots and struck-off voters a closed election has. */
@@ -177,7 +177,11 @@ async function verifiedStrikes(
 type PositionedBallot = readonly [position: number, ballot: ArchivedBallot]
 
 /** Verifies that no spare voted before it was given out, and that no code voted more often than allowed. */
-function verifyAdmission(record: ElectionRecord, spares: SpareIssues, ballots: Iterable<PositionedBallot>): void {
+function verifyAdmission(
+  record: ElectionRecord,
+  spares: SpareIssues,
+  ballots: Iterable<PositionedBallot>,
+): void {
   const { oneBallot } = provisionsOf(record)
   if (spares.size === 0 && !oneBallot) return
   const voted = new Set<string>()
@@ -191,7 +195,10 @@ function verifyAdmission(record: ElectionRecord, spares: SpareIssues, ballots: I
 }
 
 /** Yields the ballots of the archive, and then those left out, with their positions among all ballots. */
-function* positionedBallots(archive: ByteSource, leftOut: LeftOut = new Map()): Generator<PositionedBallot, void> {
+function* positionedBallots(
+  archive: ByteSource,
+  leftOut: LeftOut = new Map(),
+): Generator<PositionedBallot, void> {
   let position = 0
   for (const ballot of archivedBallots(archive)) {
     if (!ballot.ok) throw new PsephosError('untrusted-answer', ballot.error.detail)
@@ -245,7 +252,11 @@ type LeftOut = ReadonlyMap<number, ArchivedBallot>
  * Reads the ballots that were left out. All of them must come from the same peer, because the list can only
  * be verified as a whole. If that peer lies, the next one is asked.
  */
-async function readLeftOut(reader: ChainReader, record: ElectionRecord, archived: Uint8Array): Promise<LeftOut> {
+async function readLeftOut(
+  reader: ChainReader,
+  record: ElectionRecord,
+  archived: Uint8Array,
+): Promise<LeftOut> {
   const { draft, ballots } = record
   const { uuid } = draft
   const stop = new AbortController()
@@ -272,7 +283,8 @@ async function readLeftOut(reader: ChainReader, record: ElectionRecord, archived
       : refuse('bad-proof', 'its ballots and those of the archive are not all that were cast')
   }
   try {
-    const read = async () => credibleResponses(reader, await reader.peers.query({ ...pageAt(0), check }, 1))[0]!
+    const read = async () =>
+      credibleResponses(reader, await reader.peers.query({ ...pageAt(0), check }, 1))[0]!
     return await retryWhileLoading(reader, read)
   } finally {
     stop.abort()

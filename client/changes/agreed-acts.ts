@@ -1,7 +1,7 @@
 /** Lists the acts that an election's registrars have made, each with its sentence and its signers. */
 import {
-  type MadeAct,
   type ElectionRecord,
+  type MadeAct,
   madeChanges,
   registrarsOf,
   type Succession,

@@ -1,8 +1,8 @@
 /** The client object of `node/` and the apps. Each function in `methods.ts` becomes a method. */
 import type { HeaderClient } from '../light/light-client.ts'
-import * as methods from './methods.ts'
 import type { VotingReader } from '../voting/cast.ts'
 import { prepareBallot } from '../voting/prepare.ts'
+import * as methods from './methods.ts'
 
 const METHODS = { ...methods, prepare: prepareBallot }
 

@@ -1,15 +1,20 @@
 /** Sets up a client. Commands, trustees, other programs and web pages all use {@link connect} for this. */
 
 import { randomBytes } from '@noble/hashes/utils.js'
-import { createHybridTransport, createLibp2pTransport, type Fetch, type Transport } from '../../network/index.ts'
+import {
+  createHybridTransport,
+  createLibp2pTransport,
+  type Fetch,
+  type Transport,
+} from '../../network/index.ts'
 import type { Database } from '../../storage/index.ts'
 import { orThrow } from '../error.ts'
 import { HeaderClient } from '../light/light-client.ts'
 import { openLightStore } from '../light/trusted-store.ts'
-import type { ClientDependencies, ClientOptions } from './options.ts'
 import { createPeerSet } from '../rpc/peer-set.ts'
 import type { VotingReader } from '../voting/cast.ts'
-import { databaseBallotStore, pendingBallots, memoryBallotStore } from '../voting/pending-ballots.ts'
+import { databaseBallotStore, memoryBallotStore, pendingBallots } from '../voting/pending-ballots.ts'
+import type { ClientDependencies, ClientOptions } from './options.ts'
 
 /**
  * The dependencies of {@link connect}. It takes factories for the transport and the database, because it

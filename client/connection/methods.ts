@@ -5,16 +5,17 @@
 export { readDeclarationProof as declarationProof } from '../archive/declaration.ts'
 export { exportArchive as export, exportArchiveTo as exportTo } from '../archive/export.ts'
 export { readUrn as urn } from '../archive/urn.ts'
-export { readBlock as block, readBlocks as blocks, readHeader as header } from '../queries/blocks.ts'
 export { handIn, prepareExchange, prepareLogIn } from '../enrolment/log-ins.ts'
 export {
-  readCounting as counting,
   readBallotPosition as ballot,
   readBallotStatus as standing,
+  readCounting as counting,
   readStatus as status,
   readVoter as voter,
 } from '../queries/ballots.ts'
+export { readBlock as block, readBlocks as blocks, readHeader as header } from '../queries/blocks.ts'
 export { readGrowth as extends, readTurnout as turnout } from '../queries/boards.ts'
+export { readTransaction as transaction } from '../queries/certified-reads.ts'
 export {
   fetchCheckpoints as checkpoints,
   fetchNewerCheckpoint as newerCheckpoint,
@@ -39,13 +40,18 @@ export {
 } from '../queries/offices.ts'
 export { readPoll as poll, readResult as result } from '../queries/results.ts'
 export { waitFor } from '../queries/wait.ts'
-export { readTransaction as transaction } from '../queries/certified-reads.ts'
-export { fetchWithExchanges as election, fetchWithoutVotes as electionWithoutVotes } from '../records/awaited-trustees.ts'
+export {
+  fetchWithExchanges as election,
+  fetchWithoutVotes as electionWithoutVotes,
+} from '../records/awaited-trustees.ts'
 export { readMotionsLike as motionsLike } from '../records/motions.ts'
 export { readRecords as records } from '../records/read.ts'
 export { readStruckOff as struckOff } from '../records/struck-off.ts'
 export { fetchReceipt as receipt, resumeBallot as resume } from '../voting/cast.ts'
 export { findPapers as papers } from '../voting/papers.ts'
 export { castVote as vote } from '../voting/prepare.ts'
-export { fetchReturnMembers as returnMembers, fetchReturnCodes as returnCodes } from '../voting/return-codes.ts'
+export {
+  fetchReturnCodes as returnCodes,
+  fetchReturnMembers as returnMembers,
+} from '../voting/return-codes.ts'
 export { submit } from '../voting/submit.ts'

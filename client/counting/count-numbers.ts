@@ -1,11 +1,11 @@
 /** Counts the rankings or grades for a question, using the counting method that the question specifies. */
 
 import {
+  type BrokenTie,
+  type CountingMethod,
   type CountSettings,
   countBallots,
-  type CountingMethod,
   type MethodOutcome,
-  type BrokenTie,
 } from '../../core/election/counting/index.ts'
 import { type NumbersQuestion, statedMethod } from '../../core/election/internal.ts'
 
@@ -29,7 +29,10 @@ export interface CountedNumbers {
 }
 
 /** Whether the lot broke this tie. Its question's other ties by order do not change who wins. */
-export function isByLot({ by, answers, narrowed = answers, chosen }: BrokenTie, lot: CountedNumbers['lot'] = []): boolean {
+export function isByLot(
+  { by, answers, narrowed = answers, chosen }: BrokenTie,
+  lot: CountedNumbers['lot'] = [],
+): boolean {
   const drawn = narrowed.filter((answer) => lot.includes(answer))
   return by === 'order' && drawn.length > 1 && drawn.includes(chosen[0]!)
 }

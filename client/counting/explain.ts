@@ -3,7 +3,12 @@
  * pictures, in the language that the caller supplies.
  */
 
-import { type CountingMethod, type MistakeRule, remainingAnswers, type BrokenTie } from '../../core/election/counting/index.ts'
+import {
+  type BrokenTie,
+  type CountingMethod,
+  type MistakeRule,
+  remainingAnswers,
+} from '../../core/election/counting/index.ts'
 import {
   type AnyQuestion,
   exchangeIn,
@@ -12,7 +17,13 @@ import {
   type StatedMethod,
   statedMethod,
 } from '../../core/election/internal.ts'
-import { blankIn, type CountedNumbers, countNumbers, isByLot, type DecryptedNumbers } from './count-numbers.ts'
+import {
+  blankIn,
+  type CountedNumbers,
+  countNumbers,
+  type DecryptedNumbers,
+  isByLot,
+} from './count-numbers.ts'
 import { arePositions, gradeLabels } from './grade-labels.ts'
 import { type CountPart, type TextPart, textPart } from './parts.ts'
 import { gradeColumns, gradesParts, pairsParts, pointsParts } from './rankings.ts'
@@ -159,7 +170,8 @@ function tableParts(
 ): readonly CountPart[] {
   switch (outcome.kind) {
     case 'rounds': {
-      if (openTie !== undefined) return [unfinishedRounds(outcome, answers, remainingAnswers(settings), locale)]
+      if (openTie !== undefined)
+        return [unfinishedRounds(outcome, answers, remainingAnswers(settings), locale)]
       // An answer without a vote may still be ranked on an invalid ballot, or after a mistake.
       const isAllCounted = outcome.invalid.length === 0 && mistakesOf(method, settings.mistakes) === 'invalid'
       return roundsParts(outcome, answers, remainingAnswers(settings), isAllCounted, locale)

@@ -2,7 +2,13 @@
  * Counts rankings and grades with the counting method that each question specifies, and explains the result
  * in any language. Web pages load this module only if an election needs it.
  */
-export { blankIn, type CountedNumbers, countNumbers, isByLot, type DecryptedNumbers } from './count-numbers.ts'
+export {
+  blankIn,
+  type CountedNumbers,
+  countNumbers,
+  type DecryptedNumbers,
+  isByLot,
+} from './count-numbers.ts'
 export {
   explainCount,
   explainDetails,
@@ -16,6 +22,6 @@ export {
   type PicturePart,
   winnerLines,
 } from './parts.ts'
-export { COUNT_TEXTS, type CountTexts, type CountLocale, PLAIN_ENGLISH } from './texts.ts'
+export { COUNT_TEXTS, type CountLocale, type CountTexts, PLAIN_ENGLISH } from './texts.ts'
 export { countView } from './view.ts'
 export type { CountJson } from './view-types.ts'

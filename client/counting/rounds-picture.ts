@@ -1,9 +1,9 @@
 /** Prepares the chart of a count in rounds: the bars of each round, and where their votes came from. */
 import {
   addFractions,
+  type CountRound,
   decimalText,
   type Fraction,
-  type CountRound,
   type RoundsOutcome,
 } from '../../core/election/counting/index.ts'
 import { type RoundBar, type RoundPicture, type RoundsPart, votesText } from './parts.ts'
@@ -72,7 +72,11 @@ export function fateOf(
     : { kind: 'elected', label: texts.electedInRound({ round }) }
 }
 
-function lineOf({ majority }: CountRound, quota: number, { texts, number }: CountLocale): RoundPicture['line'] {
+function lineOf(
+  { majority }: CountRound,
+  quota: number,
+  { texts, number }: CountLocale,
+): RoundPicture['line'] {
   if (majority === undefined)
     return { votes: quota, label: texts.quota({ count: quota, votes: number(quota) }) }
   const { needed, of } = majority

@@ -3,9 +3,9 @@
  * per round says what happened.
  */
 import {
+  type CountRound,
   compareFractions,
   type Fraction,
-  type CountRound,
   type RoundsOutcome,
 } from '../../core/election/counting/index.ts'
 import { type CountPart, decimalsFor, textPart, votesText } from './parts.ts'

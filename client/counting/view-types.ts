@@ -1,5 +1,10 @@
 /** The type of a count for programs: `--json` and the HTTP API share it. */
-import type { CountingMethod, MistakeRule, DefeatStrength, BrokenTie } from '../../core/election/counting/index.ts'
+import type {
+  BrokenTie,
+  CountingMethod,
+  DefeatStrength,
+  MistakeRule,
+} from '../../core/election/counting/index.ts'
 
 /**
  * The count of rankings or grades, which `election result` and `election show` give as `counts`. It includes

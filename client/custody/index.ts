@@ -3,4 +3,4 @@
  * module without the rest of the client.
  */
 export { type CustodyLines, custodyLines, holderText, loneRegistrarLines } from './lines.ts'
-export { CUSTODY_TEXTS, type CustodyTexts, type CustodyLocale, ENGLISH_CUSTODY } from './texts.ts'
+export { CUSTODY_TEXTS, type CustodyLocale, type CustodyTexts, ENGLISH_CUSTODY } from './texts.ts'

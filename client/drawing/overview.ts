@@ -1,5 +1,5 @@
 /** Draws the table of a whole vote. In a narrow window, the cells of a row stand below each other. */
-import type { VerdictChart, OverviewRow, VerdictTexts } from '../verdict/index.ts'
+import type { OverviewRow, VerdictChart, VerdictTexts } from '../verdict/index.ts'
 import { drawBar } from './pictures.ts'
 import { type Drawing, draw } from './tree.ts'
 

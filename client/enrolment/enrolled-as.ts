@@ -18,8 +18,8 @@
  */
 import { utf8 } from '../../core/base/index.ts'
 import { sha256Hex } from '../../core/crypto/index.ts'
-import { parsePerson } from './responses.ts'
 import { isSigned, type ReceiptFacts, registrarsIn, ticketsHash } from './receipts.ts'
+import { parsePerson } from './responses.ts'
 import type { DeskReceipt, EnrolledAs } from './types.ts'
 
 /** An entry's tickets, log-in token, network and election. */

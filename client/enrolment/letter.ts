@@ -18,12 +18,12 @@ import {
 } from '../../core/ledger/index.ts'
 import type { PreparedExchange } from '../api.ts'
 import { PsephosError } from '../error.ts'
+import { electionWithoutVotes, readBallot, requireElection } from '../queries/certified-reads.ts'
 import { readExchanges } from '../queries/exchanges.ts'
-import { electionWithoutVotes, requireElection, readBallot } from '../queries/certified-reads.ts'
 import type { CertifiedElection } from '../types.ts'
 import { castBallot, type VotingReader } from '../voting/cast.ts'
-import { prepareReplacement, timeLookUp } from '../voting/replacement.ts'
 import { credentialOf } from '../voting/prepare.ts'
+import { prepareReplacement, timeLookUp } from '../voting/replacement.ts'
 
 /**
  * Creates a new credential, and a ballot that exchanges the letter's ticket for that credential. `uuid` is
@@ -58,9 +58,14 @@ export async function prepareExchange(
   const belenios = electionOf(record)
   if (belenios === undefined)
     throw new PsephosError('untrusted-answer', 'the record of an open exchange has no key')
-  const named = prepareReplacement(reader, { record, counting: ballotId, isPrompt: isPrompt() }, secret, () => ({
-    ballot: createExchangeBallot(belenios, secret, point, reader.random),
-  }))
+  const named = prepareReplacement(
+    reader,
+    { record, counting: ballotId, isPrompt: isPrompt() },
+    secret,
+    () => ({
+      ballot: createExchangeBallot(belenios, secret, point, reader.random),
+    }),
+  )
   return {
     exchange: held,
     election: own,

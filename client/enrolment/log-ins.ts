@@ -6,13 +6,13 @@ import { toHex } from '../../core/base/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
 import { registrarsOf } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
-import { electionWithoutVotes, type ChainReader } from '../queries/certified-reads.ts'
+import { type ChainReader, electionWithoutVotes } from '../queries/certified-reads.ts'
 import { handInAt } from './requests.ts'
 import type { HandedIn, LoggedIn } from './types.ts'
 
-export { fetchEnrolmentStatus, readDesk, fetchToken } from './requests.ts'
 export { prepareExchange } from './letter.ts'
 export { prepareLogIn } from './prepare.ts'
+export { fetchEnrolmentStatus, fetchToken, readDesk } from './requests.ts'
 
 /**
  * Sends an entry to the enrolment servers. Receipts are accepted only from the registrars listed in the

@@ -11,10 +11,10 @@ import { post, webAddress } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
 import { DESK_RESPONSE_BYTES_MAX, DESK_TIMEOUT_MS } from '../limits.ts'
 import { deskAddress } from './address.ts'
-import { parseNotice, parseReceipt, parseDeskRejection } from './responses.ts'
 import { agreedPerson, type NamedReceipt, signedPerson } from './enrolled-as.ts'
 import type { DeskNotice, Entry } from './messages.ts'
 import { type ReceiptFacts, receiptError, registrarsIn } from './receipts.ts'
+import { parseDeskRejection, parseNotice, parseReceipt } from './responses.ts'
 import type { DeskFailure, EnrolmentStanding, HandedIn, LoggedIn } from './types.ts'
 
 type Fields = Readonly<Record<string, unknown>>
@@ -61,7 +61,11 @@ export async function fetchToken(logIn: {
   readonly reference: string
 }): Promise<string> {
   const desk = deskAddress(logIn.desk)
-  const { json, status, isOk } = await sendRequest(desk, 'token', JSON.stringify({ reference: logIn.reference }))
+  const { json, status, isOk } = await sendRequest(
+    desk,
+    'token',
+    JSON.stringify({ reference: logIn.reference }),
+  )
   const { token } = (json ?? {}) as Fields
   if (isOk && typeof token === 'string') return token
   throw failed(desk, parseDeskRejection(json)?.message ?? `its answer makes no sense (status ${status})`)

@@ -7,17 +7,35 @@
  * That search ends at the floor of the checkpoint: a peer that differs there or below has lied, and proves no
  * fork.
  */
-import { equalBytes, ok, type CodedError, type Result, refuse } from '../../core/base/index.ts'
+import { type CodedError, equalBytes, ok, type Result, refuse } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
-import { LIGHT_TIMEOUT_MS } from '../limits.ts'
 import type { ClientOptions } from '../connection/options.ts'
+import { LIGHT_TIMEOUT_MS } from '../limits.ts'
 import type { PeerSet } from '../rpc/peer-set.ts'
 import { anySignal } from '../rpc/query.ts'
-import { type LightBlock, type TrustedHead, type SignedHead, type SignedHeader, trustedFrom } from './light-block.ts'
 import { trustedStart, verifyAgainstCheckpoint } from './checkpoint.ts'
-import { type LightBlockProvider, verifySkipping, lightBlocksOf, lightBlockQuery, type LightTrace } from './verify-skipping.ts'
+import {
+  type LightBlock,
+  type SignedHead,
+  type SignedHeader,
+  type TrustedHead,
+  trustedFrom,
+} from './light-block.ts'
 import type { ForkEvidence, LightStore } from './trusted-store.ts'
-import { type LightRejection, type TrustLevel, type TrustTiming, verifyHeaderCommit, verifyHeader } from './verify-header.ts'
+import {
+  type LightRejection,
+  type TrustLevel,
+  type TrustTiming,
+  verifyHeader,
+  verifyHeaderCommit,
+} from './verify-header.ts'
+import {
+  type LightBlockProvider,
+  type LightTrace,
+  lightBlockQuery,
+  lightBlocksOf,
+  verifySkipping,
+} from './verify-skipping.ts'
 
 const TWO_HEADS = refuse('bad-proof', 'answers under one head and shows another of its height')
 
@@ -94,11 +112,21 @@ export class AncestryVerifier {
     peer: PeerName,
     signal?: AbortSignal,
   ): Promise<Result<LightTrace, CodedError>> {
-    return verifySkipping(trusted, response, this.providerFor(peer, signal), this.#enforcedTiming(), this.#overlap)
+    return verifySkipping(
+      trusted,
+      response,
+      this.providerFor(peer, signal),
+      this.#enforcedTiming(),
+      this.#overlap,
+    )
   }
 
   /** Verifies the path to `target` from a trusted block below it. */
-  async climbTo(target: LightBlock, peer: PeerName, signal?: AbortSignal): Promise<Result<LightTrace, CodedError>> {
+  async climbTo(
+    target: LightBlock,
+    peer: PeerName,
+    signal?: AbortSignal,
+  ): Promise<Result<LightTrace, CodedError>> {
     const fit = verifyAgainstCheckpoint(this.#options.trust, target)
     const step = fit.ok ? this.#step(target) : fit
     if (step !== undefined) return step.ok ? ok([target]) : step
@@ -177,7 +205,11 @@ export class AncestryVerifier {
   }
 
   /** Verifies a peer's head from a lower verified header that the peer has shown. */
-  async link(peer: PeerName, lower: SignedHeader, higher: SignedHeader): Promise<Result<LightTrace, CodedError>> {
+  async link(
+    peer: PeerName,
+    lower: SignedHeader,
+    higher: SignedHeader,
+  ): Promise<Result<LightTrace, CodedError>> {
     const from = await this.#blockAt(peer, lower.header.height)
     if (!from.ok) return from
     return from.value.id === lower.id ? this.#pathTo(higher, trustedFrom(from.value), peer) : TWO_HEADS

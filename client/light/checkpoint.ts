@@ -15,18 +15,18 @@
  * - Exported pages keep their checkpoint until they are exported again. `pages check` compares the sites'
  *   checkpoints.
  */
-import { equalBytes, ok, type CodedError, type Result, refuse } from '../../core/base/index.ts'
+import { type CodedError, equalBytes, ok, type Result, refuse } from '../../core/base/index.ts'
 import { CHECKPOINT_CHANGES_MAX } from '../limits.ts'
 import type { TrustRoot } from '../types.ts'
 import {
   type Checkpoint,
-  trustedGenesis,
   changesValidatorSet,
-  matchesValidatorsRoot,
   type LightBlock,
-  type TrustedHead,
+  matchesValidatorsRoot,
   type SignedHead,
+  type TrustedHead,
   trustedFrom,
+  trustedGenesis,
 } from './light-block.ts'
 import { verifyHeader } from './verify-header.ts'
 

@@ -7,23 +7,24 @@ import { ok, type Result } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
 import type { ClientError } from '../error.ts'
 import { STORED_ENDS_MAX } from '../limits.ts'
-import { type PeerSet, type PeerQuery, noResponseError } from '../rpc/peer-set.ts'
+import { noResponseError, type PeerQuery, type PeerSet } from '../rpc/peer-set.ts'
 import type { TrustRoot } from '../types.ts'
-import type { SignedHead } from './light-block.ts'
 import { trustedStart } from './checkpoint.ts'
-import { type LightBlockProvider, verifySkipping, lightBlocksOf, lightBlockQuery } from './verify-skipping.ts'
-import { verifySequential, type HeaderProof, buildHeaderProof, trimToQuorum } from './verify-sequential.ts'
+import type { SignedHead } from './light-block.ts'
+import { buildHeaderProof, type HeaderProof, trimToQuorum, verifySequential } from './verify-sequential.ts'
+import { type LightBlockProvider, lightBlockQuery, lightBlocksOf, verifySkipping } from './verify-skipping.ts'
 
 /** Returns `stored` if it leads from the genesis to the head. Otherwise asks peers for a `HeaderProof` that does. */
 export async function fetchHeaderProof(
   head: SignedHead,
   stored: HeaderProof,
   trust: TrustRoot,
-  peers: Pick<PeerSet, 'ask'>,
+  peers: Pick<PeerSet, 'query'>,
   asks: (peer: PeerName) => LightBlockProvider,
 ): Promise<Result<HeaderProof, ClientError>> {
   const arrives = (headerProof: HeaderProof): boolean =>
-    headerProof.path.length <= STORED_ENDS_MAX && verifySequential(headerProof, trimToQuorum(head, headerProof, trust), trust).ok
+    headerProof.path.length <= STORED_ENDS_MAX &&
+    verifySequential(headerProof, trimToQuorum(head, headerProof, trust), trust).ok
   if (arrives(stored)) return ok(stored)
   const start = trustedStart(trust)
   const given = trust.checkpoint?.changes ?? []
@@ -34,7 +35,12 @@ export async function fetchHeaderProof(
       const response = lightBlocksOf(chunks, request)
       const path = response.ok ? await verifySkipping(start, response.value, asks(peer)) : response
       if (!path.ok) return path
-      const headerProof = buildHeaderProof([...given, ...path.value.slice(0, -1)], head, path.value.at(-1)!.validators, trust)
+      const headerProof = buildHeaderProof(
+        [...given, ...path.value.slice(0, -1)],
+        head,
+        path.value.at(-1)!.validators,
+        trust,
+      )
       // The peer has not lied, so throw instead of returning a refusal. The peer is then treated as if it had
       // not answered, and may be asked again.
       if (!arrives(headerProof)) throw new Error('shows no way from the genesis that can be verified offline')

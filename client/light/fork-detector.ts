@@ -14,7 +14,7 @@
  * Two different blocks below the checkpoint's floor are no fork, because former validators could then stop
  * every client. The client only refuses to use a block that another peer disputes.
  */
-import { equalBytes, ok, LruMap, type CodedError, type Result, toHex } from '../../core/base/index.ts'
+import { type CodedError, equalBytes, LruMap, ok, type Result, toHex } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
 import { ADDRESSES_MAX, CACHED_HEADS_MAX } from '../limits.ts'
 import type { PeerSet } from '../rpc/peer-set.ts'
@@ -63,7 +63,7 @@ interface Requests {
 /** Creates the object that compares peers' heads. */
 export function createForkDetector(
   store: LightStore,
-  peers: Pick<PeerSet, 'leaveOut' | 'doubt' | 'promptly'>,
+  peers: Pick<PeerSet, 'ban' | 'discardResponse' | 'promptly'>,
   requests: Requests,
   isFreshHead: (head: SignedHeader) => boolean,
 ): ForkDetector {
@@ -115,7 +115,10 @@ export function createForkDetector(
 
   /** The heads that were verified from another validator set, by the set's root and the head's id. */
   const linked = new LruMap<true>(CACHED_HEADS_MAX)
-  const verifyDescent = async (lower: SignedHeader, { head, peer }: Seen): Promise<Result<void, CodedError>> => {
+  const verifyDescent = async (
+    lower: SignedHeader,
+    { head, peer }: Seen,
+  ): Promise<Result<void, CodedError>> => {
     const same = await compare(lower, peer)
     if (!same.ok || store.fork() !== undefined) return same
     const announced = lower.header.nextValidatorsRoot

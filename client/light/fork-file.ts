@@ -8,7 +8,7 @@
  * `certificate` and `validators`. Headers and certificates are in their wire format, encoded as base64.
  * Hashes and public keys are hexadecimal.
  */
-import { equalBytes, ok, type CodedError, type Result, refuse, toHex } from '../../core/base/index.ts'
+import { type CodedError, equalBytes, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
 import {
   arrayShape,
   base64Shape,
@@ -22,7 +22,7 @@ import { blockId } from '../../core/ledger/index.ts'
 import { MAX_CERTIFICATE_BYTES, MAX_HEADER_BYTES, MAX_VALIDATOR_KEYS } from '../../network/index.ts'
 import { FORK_CHARACTERS_MAX } from '../limits.ts'
 import type { TrustRoot } from '../types.ts'
-import { certifiedHead, type ValidatorKeys, type SignedHeader, signedHeaderOf } from './light-block.ts'
+import { certifiedHead, type SignedHeader, signedHeaderOf, type ValidatorKeys } from './light-block.ts'
 import { type ForkEvidence, isFork, type LightStore } from './trusted-store.ts'
 import { verifyHeader } from './verify-header.ts'
 

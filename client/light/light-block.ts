@@ -5,7 +5,7 @@
  */
 
 import { type Certificate, decodeCertificate, encodeCertificate } from '../../consensus/index.ts'
-import { equalBytes, ok, type CodedError, type Result, refuse, toHex } from '../../core/base/index.ts'
+import { type CodedError, equalBytes, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
 import {
   type BlockHeader,
   blockId,

@@ -12,34 +12,34 @@
  * same height above the checkpoint prove a fork. The client then stores the proof and fails all later calls,
  * because people must decide which chain is the real one.
  */
-import { equalBytes, ok, type CodedError, type Result } from '../../core/base/index.ts'
+import { type CodedError, equalBytes, ok, type Result } from '../../core/base/index.ts'
 import { longestHeartbeatMs, longestRestMs, NEWEST_VERSION } from '../../core/ledger/index.ts'
 import type { CertifiedHead, PeerName } from '../../network/index.ts'
+import type { ClientDependencies, ClientOptions } from '../connection/options.ts'
 import type { ClientError } from '../error.ts'
 import { CACHED_HEADS_MAX, MAX_DRIFT_MS, READ_PEERS, SAFE_VALIDATORS, WITNESS_MS } from '../limits.ts'
-import type { ClientDependencies, ClientOptions } from '../connection/options.ts'
-import { createPeerSet, type PeerSet, type PeerQuery } from '../rpc/peer-set.ts'
+import { createPeerSet, type PeerQuery, type PeerSet } from '../rpc/peer-set.ts'
 import type { QueryWaitRules } from '../rpc/query.ts'
+import { AncestryVerifier } from './ancestry.ts'
+import { isOutdated, refuseOutdated, trustedStart } from './checkpoint.ts'
+import { fetchHeaderProof } from './fetch-header-proof.ts'
+import { createForkDetector, type ForkDetector } from './fork-detector.ts'
 import {
   type Checkpoint,
   certifiedHead,
   changesValidatorSet,
   type LightBlock,
-  type TrustedHead,
   type SignedHead,
   type SignedHeader,
   signedHead,
+  type TrustedHead,
 } from './light-block.ts'
-import { isOutdated, refuseOutdated, trustedStart } from './checkpoint.ts'
-import { lightBlocksOf, lightBlockQuery } from './verify-skipping.ts'
-import { fetchHeaderProof } from './fetch-header-proof.ts'
-import { AncestryVerifier } from './ancestry.ts'
 import { NetworkClock } from './network-clock.ts'
-import { type ForkEvidence, forkError, type LightStore, memoryLightStore } from './trusted-store.ts'
 import { type LightSyncResult, syncToLatest } from './sync.ts'
+import { type ForkEvidence, forkError, type LightStore, memoryLightStore } from './trusted-store.ts'
 import { isExpired } from './verify-header.ts'
 import { type HeaderProof, storedHeaderProof } from './verify-sequential.ts'
-import { createForkDetector, type ForkDetector } from './fork-detector.ts'
+import { lightBlockQuery, lightBlocksOf } from './verify-skipping.ts'
 
 /** Follows the block headers of one network. This object must be the only writer to its store. */
 export class HeaderClient {
@@ -103,7 +103,9 @@ export class HeaderClient {
    * `head` must already be verified. Asks peers if the store lacks the blocks.
    */
   verifiedHeaderProof(head: SignedHead): Promise<Result<HeaderProof, ClientError>> {
-    return fetchHeaderProof(head, this.way(head), this.#options.trust, this.#peers, (peer) => this.#lineage.providerFor(peer))
+    return fetchHeaderProof(head, this.way(head), this.#options.trust, this.#peers, (peer) =>
+      this.#lineage.providerFor(peer),
+    )
   }
 
   /**
@@ -188,7 +190,11 @@ export class HeaderClient {
    * trusted head is older than the trusting period. Fails with `untrusted-answer` if the stored head is above
    * all peers' heads and does not follow from the highest. Rejects if the signal is aborted.
    */
-  async sync({ signal }: { readonly signal?: AbortSignal } = {}): Promise<Result<LightSyncResult, ClientError>> {
+  async sync({
+    signal,
+  }: {
+    readonly signal?: AbortSignal
+  } = {}): Promise<Result<LightSyncResult, ClientError>> {
     const refused = this.#refusal()
     if (refused !== undefined) return { ok: false, error: refused }
     const parts = {
@@ -225,7 +231,11 @@ export class HeaderClient {
    * the head with other peers' heads. Pass false only if the peer's answer is used for nothing but scheduling
    * the next request.
    */
-  async verify(head: CertifiedHead, peer: PeerName, isCompared = true): Promise<Result<SignedHead, CodedError>> {
+  async verify(
+    head: CertifiedHead,
+    peer: PeerName,
+    isCompared = true,
+  ): Promise<Result<SignedHead, CodedError>> {
     const signed = signedHead(head)
     if (!signed.ok) return signed
     if (signed.value.header.height < this.#start.height) return refuseOutdated(signed.value)

@@ -3,8 +3,8 @@
  * false blocks or a fork into the store while its client had no checkpoint, or an older one.
  */
 import type { TrustRoot } from '../types.ts'
-import { type LightBlock, type TrustedHead, type SignedHeader, trustedFrom } from './light-block.ts'
 import { trustedStart } from './checkpoint.ts'
+import { type LightBlock, type SignedHeader, type TrustedHead, trustedFrom } from './light-block.ts'
 import { verifyLink } from './verify-header.ts'
 
 /** Returns the stored blocks that follow from the floor. */

@@ -1,18 +1,24 @@
 /** Follows the chain to the newest head that the peers report, and stores that head. */
-import { ok, type CodedError, type Result, refuse } from '../../core/base/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
 import type { ClientError } from '../error.ts'
 import { LIGHT_PEERS_MAX, READ_PEERS, STALE_AFTER_MS } from '../limits.ts'
-import { type PeerResponse, type PeerResponses, type PeerSet, type PeerQuery, noResponseError } from '../rpc/peer-set.ts'
+import {
+  noResponseError,
+  type PeerQuery,
+  type PeerResponse,
+  type PeerResponses,
+  type PeerSet,
+} from '../rpc/peer-set.ts'
 import type { QueryWaitRules } from '../rpc/query.ts'
 import type { TrustRoot } from '../types.ts'
-import type { LightBlock, TrustedHead } from './light-block.ts'
-import { refuseOutdated, trustedStart } from './checkpoint.ts'
-import { lightBlocksOf, lightBlockQuery, type LightTrace } from './verify-skipping.ts'
 import type { AncestryVerifier } from './ancestry.ts'
-import { forkError, type LightStore } from './trusted-store.ts'
+import { refuseOutdated, trustedStart } from './checkpoint.ts'
 import type { ForkDetector } from './fork-detector.ts'
+import type { LightBlock, TrustedHead } from './light-block.ts'
+import { forkError, type LightStore } from './trusted-store.ts'
+import { type LightTrace, lightBlockQuery, lightBlocksOf } from './verify-skipping.ts'
 
 /** The outcome of following the chain. */
 export interface LightSyncResult {
@@ -64,7 +70,9 @@ export async function syncToLatest(
     check: async (chunks, peer) => {
       lineage.count(chunks)
       const response = lightBlocksOf(chunks, request)
-      const shown = response.ok ? await verifyResponse(parts, trusted, response.value, peer, signal) : response
+      const shown = response.ok
+        ? await verifyResponse(parts, trusted, response.value, peer, signal)
+        : response
       if (shown.ok) blocks += shown.value.path.length
       return shown
     },

@@ -19,37 +19,37 @@
  */
 import {
   assert,
+  type CodedError,
   concat,
   equalBytes,
+  Mutex,
   ok,
-  type CodedError,
   type Result,
   refuse,
-  Mutex,
   toBigEndian,
   toHex,
   utf8,
 } from '../../core/base/index.ts'
 import { decodeLightBlock, encodeLightBlock, type SentLightBlock } from '../../network/index.ts'
-import type { Database, BatchOperation } from '../../storage/index.ts'
+import type { BatchOperation, Database } from '../../storage/index.ts'
 import type { ClientError } from '../error.ts'
 import { STORED_ENDS_MAX, STORED_HEADS_MAX } from '../limits.ts'
 import type { TrustRoot } from '../types.ts'
+import { trustedStart, verifyAgainstCheckpoint } from './checkpoint.ts'
 import {
-  trustedGenesis,
   changesValidatorSet,
-  matchesValidatorsRoot,
-  type ValidatorKeys,
   type LightBlock,
-  type TrustedHead,
   lightBlockOf,
+  matchesValidatorsRoot,
   type SignedHeader,
   sentHeader,
   sentLightBlock,
   signedHeaderOf,
+  type TrustedHead,
   trustedFrom,
+  trustedGenesis,
+  type ValidatorKeys,
 } from './light-block.ts'
-import { trustedStart, verifyAgainstCheckpoint } from './checkpoint.ts'
 import { followingBlocks, isAboveFloor } from './prune-store.ts'
 import { verifyHeaderCommit } from './verify-header.ts'
 
@@ -194,7 +194,9 @@ async function healed(
     : []
   if (removed.length > 0 || isSettled) await database.write([...removed.map(removal), ...moves])
   // An old block that is true is removed, too, and needs no warning.
-  const doubtful = removed.find((block) => block.header.height > start.height || !verifyAgainstCheckpoint(trust, block).ok)
+  const doubtful = removed.find(
+    (block) => block.header.height > start.height || !verifyAgainstCheckpoint(trust, block).ok,
+  )
   if (doubtful !== undefined)
     warn?.(
       `stored blocks from height ${doubtful.header.height} on are removed: the checkpoint does not lead there`,

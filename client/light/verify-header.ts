@@ -35,10 +35,15 @@
  */
 
 import { quorum, type ValidatorSet, verifyCertificate } from '../../consensus/index.ts'
-import { equalBytes, ok, type CodedError, type Result, refuse, toHex } from '../../core/base/index.ts'
+import { type CodedError, equalBytes, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
 import { NEWEST_VERSION } from '../../core/ledger/index.ts'
 import { MAX_DRIFT_MS } from '../limits.ts'
-import { matchesValidatorsRoot, type ValidatorKeys, type TrustedHead, type SignedHeader } from './light-block.ts'
+import {
+  matchesValidatorsRoot,
+  type SignedHeader,
+  type TrustedHead,
+  type ValidatorKeys,
+} from './light-block.ts'
 
 /**
  * Why a header is refused. If the code is `not-enough-trust`, the header may still be valid. The client must
@@ -90,7 +95,7 @@ export function verifyHeader(
   return timely.ok ? verifyLink(trusted, next, overlap) : timely
 }
 
-/** Like {@link verifyStep} without a clock, for a header that has passed {@link verifyOwn}. */
+/** Like {@link verifyHeader} without a clock, for a header that has passed {@link verifyHeaderCommit}. */
 export function verifyLink(
   trusted: TrustedHead,
   next: SignedHeader,
@@ -182,7 +187,11 @@ function verifyAdjacent(
 }
 
 /** Checks rule L5: enough validators of the trusted set signed the later header. */
-function verifyNonAdjacent(trusted: TrustedHead, next: SignedHeader, overlap: TrustLevel): Result<void, LightRejection> {
+function verifyNonAdjacent(
+  trusted: TrustedHead,
+  next: SignedHeader,
+  overlap: TrustLevel,
+): Result<void, LightRejection> {
   const waiting = new Set(trusted.validators.map(toHex))
   const all = waiting.size
   for (const { validator } of next.certificate.signatures) {

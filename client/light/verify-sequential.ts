@@ -10,23 +10,23 @@ import { equalBytes, type Result, refuse } from '../../core/base/index.ts'
 import { type BlockHeader, validatorsRoot } from '../../core/ledger/index.ts'
 import type { CertifiedHead, SentLightBlock } from '../../network/index.ts'
 import type { TrustRoot } from '../types.ts'
+import { trustedStart, verifyAgainstCheckpoint } from './checkpoint.ts'
 import {
   certifiedHead,
-  trustedGenesis,
   changesValidatorSet,
-  type ValidatorKeys,
   type LightBlock,
-  type TrustedHead,
   lightBlockOf,
   type SignedHead,
   type SignedHeader,
   sentLightBlock,
   signedHead,
+  type TrustedHead,
   trustedFrom,
+  trustedGenesis,
+  type ValidatorKeys,
 } from './light-block.ts'
-import { trustedStart, verifyAgainstCheckpoint } from './checkpoint.ts'
 import type { LightStore } from './trusted-store.ts'
-import { type LightRejection, verifyLink, verifyHeader } from './verify-header.ts'
+import { type LightRejection, verifyHeader, verifyLink } from './verify-header.ts'
 
 /** The light blocks and validator keys that link the genesis to a head. */
 export interface HeaderProof {
@@ -41,7 +41,9 @@ export interface HeaderProof {
 /** Builds the way to a verified head from the store. */
 export function storedHeaderProof(head: SignedHead, store: LightStore, trust: TrustRoot): HeaderProof {
   const { header } = head
-  const ends = store.blocks().filter((block) => changesValidatorSet(block) && block.header.height < header.height)
+  const ends = store
+    .blocks()
+    .filter((block) => changesValidatorSet(block) && block.header.height < header.height)
   return buildHeaderProof(ends, head, store.keysOf(header.validatorsRoot) ?? [], trust)
 }
 
@@ -85,7 +87,11 @@ export function verifySequential(
   return step.ok ? signed : step
 }
 
-function verifySequentialStep(trusted: TrustedHead, next: SignedHeader, trust: TrustRoot): Result<void, LightRejection> {
+function verifySequentialStep(
+  trusted: TrustedHead,
+  next: SignedHeader,
+  trust: TrustRoot,
+): Result<void, LightRejection> {
   const step = verifyHeader(trusted, next)
   if (!step.ok) return step
   const start = trustedStart(trust)
@@ -97,7 +103,11 @@ function verifySequentialStep(trusted: TrustedHead, next: SignedHeader, trust: T
  * Encodes a head with just enough signatures for a quorum, since extra signatures add nothing to the proof.
  * Keeps all signatures if the head's validators differ from those announced by the way's last block.
  */
-export function trimToQuorum(head: SignedHead, { path, validators }: HeaderProof, trust: TrustRoot): CertifiedHead {
+export function trimToQuorum(
+  head: SignedHead,
+  { path, validators }: HeaderProof,
+  trust: TrustRoot,
+): CertifiedHead {
   if (validators.length > 0) return certifiedHead(head)
   const last = path.at(-1)
   const announced =

@@ -17,9 +17,14 @@ import {
   type LightRequest,
   MAX_LIGHT_BLOCKS,
 } from '../../network/index.ts'
-import { LIGHT_RESPONSE_BYTES_MAX, LIGHT_BLOCKS_MAX, LIGHT_REQUESTS_MAX, LIGHT_TIMEOUT_MS } from '../limits.ts'
+import {
+  LIGHT_BLOCKS_MAX,
+  LIGHT_REQUESTS_MAX,
+  LIGHT_RESPONSE_BYTES_MAX,
+  LIGHT_TIMEOUT_MS,
+} from '../limits.ts'
 import type { BufferedQuery } from '../rpc/query.ts'
-import { type LightBlock, type TrustedHead, lightBlockOf, trustedFrom } from './light-block.ts'
+import { type LightBlock, lightBlockOf, type TrustedHead, trustedFrom } from './light-block.ts'
 import { type LightRejection, type TrustLevel, type TrustTiming, verifyHeader } from './verify-header.ts'
 
 /** Sends a request for light blocks to one peer. Rejects if the peer does not answer. */

@@ -2,8 +2,9 @@
  * Reads the addresses of the current validators. Import this module only on demand: a module that the voters'
  * page imports in both ways splits that page into more files.
  */
-import type { ChainReader } from './certified-reads.ts'
+
 import { validatorAddresses } from '../rpc/validator-addresses.ts'
+import type { ChainReader } from './certified-reads.ts'
 import { readGenesis } from './offices.ts'
 
 /** Returns the certified addresses of the validators of the next block. */

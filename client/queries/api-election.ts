@@ -22,9 +22,9 @@ import {
   statusOf,
 } from '../../core/ledger/index.ts'
 import type { ChangedPlans, Election, ListedElection, PaperCount, Votes, WithdrawnAnswer } from '../api.ts'
-import { electionWithoutVotes, type ChainReader } from './certified-reads.ts'
 import type { CertifiedElection } from '../types.ts'
 import { toApiQuestion } from './api-question.ts'
+import { type ChainReader, electionWithoutVotes } from './certified-reads.ts'
 import { splitTelephone } from './telephone.ts'
 
 const records = new WeakMap<Election, ElectionRecord>()

@@ -7,16 +7,16 @@ import { type AnyBallot, ballotId, tracker as trackerOf } from '../../core/elect
 import { countingIn, isVoid } from '../../core/ledger/index.ts'
 import type { ReadAt, Standing, VoterStatus } from '../api.ts'
 import { PsephosError } from '../error.ts'
-import {
-  requireElection,
-  type ProvedBallot,
-  type ChainReader,
-  readBallot,
-  readTransaction,
-  requireUuid,
-} from './certified-reads.ts'
 import type { CertifiedElection, CertifiedVoter } from '../types.ts'
 import { withoutBlanks } from '../voting/ballot-name.ts'
+import {
+  type ChainReader,
+  type ProvedBallot,
+  readBallot,
+  readTransaction,
+  requireElection,
+  requireUuid,
+} from './certified-reads.ts'
 import { knownOrRead, readElectionStatus, whyInvalidOf } from './status.ts'
 
 /**
@@ -146,7 +146,11 @@ export async function readBallotStatus(
 }
 
 /** Returns the ballot with this id; undefined if no peer has it. */
-async function storedBallot(reader: ChainReader, uuid: string, id: Uint8Array): Promise<AnyBallot | undefined> {
+async function storedBallot(
+  reader: ChainReader,
+  uuid: string,
+  id: Uint8Array,
+): Promise<AnyBallot | undefined> {
   const found = await readTransaction(reader, id)
   if (found?.kind !== 'ballot' || found.ballot.uuid !== uuid) return undefined
   return equalBytes(ballotId(found.ballot), id) ? found.ballot : undefined

@@ -3,7 +3,7 @@
  * verify that a peer has sent the newest block. It can verify a block's content: a quorum's certificate
  * covers the header, and the header contains the Merkle root of the transactions.
  */
-import { equalBytes, ok, type CodedError, type Result, refuse } from '../../core/base/index.ts'
+import { type CodedError, equalBytes, ok, type Result, refuse } from '../../core/base/index.ts'
 import { decodeBlock, encodeHeader, transactionsRoot } from '../../core/ledger/index.ts'
 import {
   type BlocksRequest,
@@ -15,8 +15,8 @@ import {
 import type { LightBlock, SignedHead } from '../light/light-block.ts'
 import { RESPONSE_BYTES_MAX } from '../limits.ts'
 import type { PeerQuery } from '../rpc/peer-set.ts'
-import { credibleResponses, type ChainReader } from './certified-reads.ts'
 import type { FinalisedBlock } from '../types.ts'
+import { type ChainReader, credibleResponses } from './certified-reads.ts'
 
 /** A block with its signed header. */
 export interface VerifiedBlock extends FinalisedBlock {

@@ -10,8 +10,14 @@ import {
 } from '../../core/ledger/index.ts'
 import { encodeGrowthRequest, encodeUuid } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
-import { queryProved, requireElection, type ChainReader, requireUuid, retryWhileLoading } from './certified-reads.ts'
 import type { BoardMark, CertifiedTurnout } from '../types.ts'
+import {
+  type ChainReader,
+  queryProved,
+  requireElection,
+  requireUuid,
+  retryWhileLoading,
+} from './certified-reads.ts'
 
 /**
  * Reads the phase and the numbers of voters and ballots. The answer is small, whatever the size of the

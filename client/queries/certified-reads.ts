@@ -19,14 +19,14 @@
  *   node that served it, if their clocks agree, because that node could serve false code anyway.
  */
 import {
+  type CodedError,
   concatAll,
   equalBytes,
-  ok,
   LruMap,
-  type CodedError,
+  memoize,
+  ok,
   type Result,
   refuse,
-  memoize,
   toHex,
 } from '../../core/base/index.ts'
 import { isNumbers, isUuid } from '../../core/election/index.ts'
@@ -61,15 +61,15 @@ import type { SignedHead } from '../light/light-block.ts'
 import type { HeaderClient } from '../light/light-client.ts'
 import { forkError } from '../light/trusted-store.ts'
 import {
-  RESPONSE_BYTES_MAX,
   BEHIND_REPEATS_MAX,
+  CACHED_VOTES_PIECES_MAX,
   POLL_INTERVAL_MS,
   READ_IN_LINE_MS,
   READ_PEERS,
   RECORD_READS_MAX,
-  CACHED_VOTES_PIECES_MAX,
+  RESPONSE_BYTES_MAX,
 } from '../limits.ts'
-import { type PeerResponses, type PeerSet, type PeerQuery, noResponseError } from '../rpc/peer-set.ts'
+import { noResponseError, type PeerQuery, type PeerResponses, type PeerSet } from '../rpc/peer-set.ts'
 import type { CertifiedElection, ElectionWithCeremony, TrustRoot } from '../types.ts'
 import { backOffMs } from '../voting/schedule.ts'
 
@@ -219,7 +219,7 @@ export function retryWhileBusy<T>(reader: ChainReader, read: () => Promise<T>): 
   return retryOn(busyErrors, reader, read)
 }
 
-/** Like {@link inLine}, but only while peers load an ended election, which can outlast one request. */
+/** Like {@link retryWhileBusy}, but only while peers load an ended election, which can outlast one request. */
 export function retryWhileLoading<T>(reader: ChainReader, read: () => Promise<T>): Promise<T> {
   return retryOn(loadingErrors, reader, read)
 }
@@ -247,7 +247,10 @@ export function requireUuid(uuid: string): void {
  * Returns a proved value with its height and time. Throws `unknown-election` if the value is undefined, which
  * means that the peer proved the election's absence.
  */
-export function requireElection<T extends object>(uuid: string, { head, value }: ProvedValue<T | undefined>): T & ReadAt {
+export function requireElection<T extends object>(
+  uuid: string,
+  { head, value }: ProvedValue<T | undefined>,
+): T & ReadAt {
   const { height, time } = head.header
   if (value !== undefined) return { ...value, height, time }
   throw new PsephosError('unknown-election', `there is no election ${uuid} at height ${height}`)
@@ -297,7 +300,8 @@ export async function withVotes<T extends Pick<ElectionWithCeremony, 'record'>>(
   const known = piecesOf(reader.peers)
   const pieces: Uint8Array[] = []
   for (const id of votesPiecesOf(read.record)) {
-    const piece = known.get(toHex(id)) ?? credibleResponses(reader, await reader.peers.query(pieceQuery(id), 1))[0]!
+    const piece =
+      known.get(toHex(id)) ?? credibleResponses(reader, await reader.peers.query(pieceQuery(id), 1))[0]!
     known.set(toHex(id), piece)
     pieces.push(piece)
   }

@@ -2,15 +2,15 @@
  * Asks peers for the changes of validators that follow a client's checkpoint. Former validators can sign a
  * false list, so a list is returned only if two peers show it, or if a person vouches for it.
  */
-import { ok, type CodedError, type Result } from '../../core/base/index.ts'
+import { type CodedError, ok, type Result } from '../../core/base/index.ts'
 import { MAX_LIGHT_BLOCKS, type PeerName } from '../../network/index.ts'
-import { type Checkpoint, changesValidatorSet } from '../light/light-block.ts'
 import { NO_CHANGES, sharedChanges, trustedStart, verifyChanges } from '../light/checkpoint.ts'
-import { lightBlocksOf, lightBlockQuery } from '../light/verify-skipping.ts'
+import { type Checkpoint, changesValidatorSet } from '../light/light-block.ts'
+import { lightBlockQuery, lightBlocksOf } from '../light/verify-skipping.ts'
 import { ADDRESSES_MAX, CHECKPOINT_CHANGES_MAX, READ_PEERS } from '../limits.ts'
 import type { PeerQuery } from '../rpc/peer-set.ts'
-import type { ChainReader } from './certified-reads.ts'
 import type { TrustRoot } from '../types.ts'
+import type { ChainReader } from './certified-reads.ts'
 
 /**
  * Returns the client's checkpoint with the further changes that two peers show; undefined if there are none.

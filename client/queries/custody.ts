@@ -3,9 +3,9 @@
 import { decodeGovernanceProof, verifyGovernance } from '../../core/ledger/index.ts'
 import type { Custody } from '../api.ts'
 import { custodyOf } from '../custody/holders.ts'
-import { electionWithoutVotes, oneChunk, type ChainReader } from './certified-reads.ts'
 import type { CertifiedGovernance } from '../types.ts'
-import { type VoterLookUp, recentLookUp } from '../voting/look-up.ts'
+import { recentLookUp, type VoterLookUp } from '../voting/look-up.ts'
+import { type ChainReader, electionWithoutVotes, oneChunk } from './certified-reads.ts'
 import { officesAfter, readGenesis } from './offices.ts'
 
 /**

@@ -10,7 +10,7 @@
  * Pages, desk and commands begin with a *selection* (`core/ledger/proofs/selection.ts`), also merged
  * from two peers. With fewer answers they read the list as above, so that one peer cannot hide an election.
  */
-import { ok, type CodedError, type Result, refuse } from '../../core/base/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../../core/base/index.ts'
 import {
   decodeSummaryProof,
   type ElectionSummary,
@@ -23,14 +23,21 @@ import {
 import { encodeElectionsRequest } from '../../network/index.ts'
 import type { SignedHead } from '../light/light-block.ts'
 import {
-  RESPONSE_BYTES_MAX,
   ELECTIONS_MAX,
   ELECTIONS_PAGE_MIN,
   READ_PEERS,
+  RESPONSE_BYTES_MAX,
   WHOLE_LIST_MAX,
 } from '../limits.ts'
-import type { PeerResponses, PeerSet, PeerQuery } from '../rpc/peer-set.ts'
-import { queryCertified, queryNewest, checkProof, credibleResponses, type ProvedValue, type ChainReader } from './certified-reads.ts'
+import type { PeerQuery, PeerResponses, PeerSet } from '../rpc/peer-set.ts'
+import {
+  type ChainReader,
+  checkProof,
+  credibleResponses,
+  type ProvedValue,
+  queryCertified,
+  queryNewest,
+} from './certified-reads.ts'
 
 interface ProvenElection {
   readonly place: number
@@ -76,7 +83,10 @@ export async function fetchList(reader: ChainReader, from: number): Promise<Prov
 }
 
 /** Reads a selection of the list; see `selectionFrom` for `newest`. The result may have further elections. */
-export async function fetchSelection(reader: ChainReader, newest: number): Promise<ProvedValue<ElectionListPage>> {
+export async function fetchSelection(
+  reader: ChainReader,
+  newest: number,
+): Promise<ProvedValue<ElectionListPage>> {
   if (newest > NEWEST_MAX) return fetchWholeList(reader)
   const pages: ProvedValue<ElectionListPage>[] = []
   for (let from = 0; from < Number.POSITIVE_INFINITY; ) {
@@ -128,13 +138,16 @@ export function fetchWholeList(reader: ChainReader): Promise<ProvedValue<Electio
 }
 
 /** Reads consecutive pieces. Stops early if the rest of the list has more than `max` elections. */
-async function readToEnd(reader: ChainReader, from: number, max = WHOLE_LIST_MAX): Promise<ProvedValue<ElectionListPage>> {
+async function readToEnd(
+  reader: ChainReader,
+  from: number,
+  max = WHOLE_LIST_MAX,
+): Promise<ProvedValue<ElectionListPage>> {
   const entries: ProvenElection[] = []
   for (;;) {
     const { head, value } = await queryNewest(reader, pageQuery(reader, from + entries.length))
     entries.push(...value.entries)
-    if (isAtEnd(value) || value.length - from > max)
-      return { head, value: { entries, length: value.length } }
+    if (isAtEnd(value) || value.length - from > max) return { head, value: { entries, length: value.length } }
   }
 }
 
@@ -142,12 +155,17 @@ async function readToEnd(reader: ChainReader, from: number, max = WHOLE_LIST_MAX
  * Asks peers for the live (unfinished) elections. Undefined if too few peers answer, for example because
  * peers of earlier releases refuse the request.
  */
-async function fetchLive(reader: ChainReader, long: LongList): Promise<readonly ProvenElection[] | undefined> {
+async function fetchLive(
+  reader: ChainReader,
+  long: LongList,
+): Promise<readonly ProvenElection[] | undefined> {
   const found = new Map<number, ProvenElection>()
   for (let from = 0; from < Number.POSITIVE_INFINITY; ) {
     const answered = await queryCertified(reader, pageQuery(reader, LIVE_FROM + from), READ_PEERS)
     if (!rulesOutHiding(reader, answered)) return undefined
-    const oldestFirst = credibleResponses(reader, answered).sort((a, b) => a.head.header.height - b.head.header.height)
+    const oldestFirst = credibleResponses(reader, answered).sort(
+      (a, b) => a.head.header.height - b.head.header.height,
+    )
     from = Number.POSITIVE_INFINITY
     for (const { value } of oldestFirst) {
       for (const entry of value.entries) found.set(entry.place, entry)

@@ -2,8 +2,8 @@
 import { toHex } from '../../core/base/index.ts'
 import { applies, type ElectionSummary } from '../../core/ledger/index.ts'
 import type { ReadAt } from '../api.ts'
-import type { ProvedValue, ChainReader } from './certified-reads.ts'
-import { fetchList, fetchSelection, fetchWholeList, type ElectionListPage } from './election-list.ts'
+import type { ChainReader, ProvedValue } from './certified-reads.ts'
+import { type ElectionListPage, fetchList, fetchSelection, fetchWholeList } from './election-list.ts'
 
 export interface CertifiedElectionList extends ReadAt {
   /** The elections, in the order in which they were drafted. */

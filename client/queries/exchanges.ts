@@ -6,8 +6,8 @@ import { type ExchangeTerms, exchangeIn, exchangeUuid } from '../../core/electio
 import { countingExchanges, type ElectionDraft, isDraftedAfter } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { ELECTORATES_AT_ONCE, EXCHANGES_MAX } from '../limits.ts'
-import { electionWithoutVotes, type ChainReader } from './certified-reads.ts'
 import type { CertifiedElection } from '../types.ts'
+import { type ChainReader, electionWithoutVotes } from './certified-reads.ts'
 
 /**
  * A certified exchange. An exchange is stored as an election, and the question of that election holds its

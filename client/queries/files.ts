@@ -23,7 +23,7 @@ import {
 import { encodeIds } from '../../network/index.ts'
 import { orThrow, PsephosError } from '../error.ts'
 import type { PeerQuery } from '../rpc/peer-set.ts'
-import { credibleResponses, type ChainReader } from './certified-reads.ts'
+import { type ChainReader, credibleResponses } from './certified-reads.ts'
 
 /** Fetches the organiser's logo; undefined if there is none. */
 export async function fetchLogo(reader: ChainReader, record: ElectionRecord): Promise<Picture | undefined> {
@@ -32,7 +32,10 @@ export async function fetchLogo(reader: ChainReader, record: ElectionRecord): Pr
 }
 
 /** Fetches all statements and pictures; undefined if there are none. */
-export async function fetchBooklet(reader: ChainReader, record: ElectionRecord): Promise<Booklet | undefined> {
+export async function fetchBooklet(
+  reader: ChainReader,
+  record: ElectionRecord,
+): Promise<Booklet | undefined> {
   const { appearance } = companionOf(record)
   if (appearance?.booklet === undefined) return undefined
   const bytes = await fetchFile(reader, record, appearance.booklet)
@@ -52,7 +55,10 @@ export async function fetchDocument(
 }
 
 /** Fetches all files in the order of `filesOf`. Checks their hashes, but not their formats. */
-export async function fetchFiles(reader: ChainReader, record: ElectionRecord): Promise<readonly Uint8Array[]> {
+export async function fetchFiles(
+  reader: ChainReader,
+  record: ElectionRecord,
+): Promise<readonly Uint8Array[]> {
   const files: Uint8Array[] = []
   for (const file of filesOf(companionOf(record).appearance))
     files.push(await fetchFile(reader, record, file))
@@ -60,7 +66,11 @@ export async function fetchFiles(reader: ChainReader, record: ElectionRecord): P
 }
 
 /** Asks for one piece after the other, which leaves room on a slow connection for a voter's other requests. */
-async function fetchFile(reader: ChainReader, record: ElectionRecord, file: FileReference): Promise<Uint8Array> {
+async function fetchFile(
+  reader: ChainReader,
+  record: ElectionRecord,
+  file: FileReference,
+): Promise<Uint8Array> {
   const pieces: Uint8Array[] = []
   for (const name of pieceNames(file)) {
     const id = pieceId(record, name)

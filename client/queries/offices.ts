@@ -15,10 +15,10 @@ import {
   verifyGovernance,
   verifyValidators,
 } from '../../core/ledger/index.ts'
-import { readOldBlocks } from './blocks.ts'
 import { lonePeriodOf } from '../custody/lone-validator.ts'
-import { queryProved, type ChainReader } from './certified-reads.ts'
 import type { CertifiedGenesis, CertifiedGovernance, CertifiedValidators } from '../types.ts'
+import { readOldBlocks } from './blocks.ts'
+import { type ChainReader, queryProved } from './certified-reads.ts'
 
 /**
  * Reads the validators of the next block. Also reads which validators have been convicted of signing

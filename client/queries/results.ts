@@ -26,9 +26,9 @@ import {
 import { encodeUuid } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
 import { ELECTORATES_AT_ONCE } from '../limits.ts'
-import { queryProved, electionCheck, type ChainReader, readElection } from './certified-reads.ts'
 import type { gapInSum } from '../result/figures.ts'
-import type { CertifiedElection, CertifiedPoll, CertifiedElectorate } from '../types.ts'
+import type { CertifiedElection, CertifiedElectorate, CertifiedPoll } from '../types.ts'
+import { type ChainReader, electionCheck, queryProved, readElection } from './certified-reads.ts'
 import { withOtherQuestions } from './same-questions.ts'
 import { latestCopy } from './series.ts'
 

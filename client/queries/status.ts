@@ -19,8 +19,8 @@ import {
   statusOf,
 } from '../../core/ledger/index.ts'
 import type { VoterStatus, WhyInvalid } from '../api.ts'
-import { electionSince, electionWithoutVotes, type ChainReader } from './certified-reads.ts'
 import type { CertifiedElection } from '../types.ts'
+import { type ChainReader, electionSince, electionWithoutVotes } from './certified-reads.ts'
 
 /** A credential on an election's roll, as proved at one height. */
 export interface ProvedCredential {

@@ -2,8 +2,8 @@
 import { type Ceremony, type ElectionRecord, isVoid, statusOf } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { POLL_INTERVAL_MAX_MS, POLL_INTERVAL_MS, READ_ANYWAY_MS } from '../limits.ts'
-import { type ChainReader, readElection } from './certified-reads.ts'
 import type { CertifiedElection } from '../types.ts'
+import { type ChainReader, readElection } from './certified-reads.ts'
 import { ElectionWatch } from './watch.ts'
 
 /**

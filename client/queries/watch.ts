@@ -7,9 +7,8 @@
  * All waiting is done by short calls of the reader's `sleep`, one after the other. So no timer outlives a
  * wait, and a caller can end the wait by making `sleep` throw.
  */
-import { ok, memoize } from '../../core/base/index.ts'
+import { memoize, ok } from '../../core/base/index.ts'
 import {
-  type WatchResponse,
   decodeChanges,
   encodeWatchRequest,
   MAX_WATCH_MS,
@@ -17,6 +16,7 @@ import {
   type PeerName,
   PROTOCOL_LIMITS,
   type VoterRequest,
+  type WatchResponse,
   type WatchScope,
 } from '../../network/index.ts'
 import {
@@ -30,8 +30,8 @@ import {
   WATCHES_MAX,
 } from '../limits.ts'
 import type { PeerSet } from '../rpc/peer-set.ts'
-import { oneChunk, type ChainReader } from './certified-reads.ts'
 import type { ChangeHint, UncheckedResponse } from '../rpc/query.ts'
+import { type ChainReader, oneChunk } from './certified-reads.ts'
 
 export interface WatchWait {
   /** The uuids of the elections. The id of a poll or a series stands for its members, and '' for all. */

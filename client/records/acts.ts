@@ -16,7 +16,7 @@ import type { CertifiedGenesis } from '../types.ts'
 import { requestPhrase } from './changes.ts'
 import { type ActPhrase, entriesPhrase, inAttempt, phrase, withPhraseText } from './phrases.ts'
 import { actFields, type SignatureTransaction, signatureIn } from './registrars.ts'
-import type { RecordedAct, ActAuthor, ActTransaction } from './types.ts'
+import type { ActAuthor, ActTransaction, RecordedAct } from './types.ts'
 
 /**
  * The data for looking up the name of an act's author: the office holders at each height, and the election's
@@ -30,8 +30,18 @@ export interface ActAuthors {
 }
 
 /** Returns the act that a transaction represents. `id` is the transaction's id in hexadecimal. */
-export function actOf(transaction: ActTransaction, id: string, height: number, registers: ActAuthors): RecordedAct {
-  const act = (office: ActAuthor['office'], key: Uint8Array, told: ActPhrase, more: Partial<RecordedAct> = {}): RecordedAct => {
+export function actOf(
+  transaction: ActTransaction,
+  id: string,
+  height: number,
+  registers: ActAuthors,
+): RecordedAct {
+  const act = (
+    office: ActAuthor['office'],
+    key: Uint8Array,
+    told: ActPhrase,
+    more: Partial<RecordedAct> = {},
+  ): RecordedAct => {
     const by = actorOf(office, key, height, registers)
     return { kind: transaction.kind, ...withPhraseText(told), by, height, transaction: id, ...more }
   }

@@ -10,7 +10,7 @@ import {
   statusOf,
 } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
-import { electionWithoutVotes, type ChainReader, withVotes } from '../queries/certified-reads.ts'
+import { type ChainReader, electionWithoutVotes, withVotes } from '../queries/certified-reads.ts'
 import type { CertifiedElection, ElectionWithCeremony, ExchangeCeremony } from '../types.ts'
 
 /**
@@ -33,7 +33,7 @@ export async function fetchWithExchanges(reader: ChainReader, uuid: string): Pro
   return withVotes(reader, await fetchWithoutVotes(reader, uuid))
 }
 
-/** Like {@link askWithExchanges}, but omits the decrypted rankings and grades of a large count. */
+/** Like {@link fetchWithExchanges}, but omits the decrypted rankings and grades of a large count. */
 export async function fetchWithoutVotes(reader: ChainReader, uuid: string): Promise<CertifiedElection> {
   const read = await electionWithoutVotes(reader, uuid)
   const exchanges: ExchangeCeremony[] = []

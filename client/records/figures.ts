@@ -31,10 +31,10 @@ import { haveSameQuestions } from '../queries/same-questions.ts'
 import { readDescription } from '../queries/translations.ts'
 import {
   type ElectionFigures,
-  type ResultFinality,
   lacksPaperDetails,
   lacksPaperTotals,
   type PaperFigures,
+  type ResultFinality,
 } from '../result/figures.ts'
 import { formerPaperGap } from '../result/former-rule.ts'
 import type { VerdictGap } from '../result/gap.ts'
@@ -165,7 +165,8 @@ export function addFigures(electorates: readonly ElectionFigures[]): ElectionFig
   const finality = pollFinality(all)
   const gap = all.length < counted.length ? 'electorates' : pollGap(electorates)
   const add = (of: (figures: ElectionFigures) => number): number => all.reduce((sum, one) => sum + of(one), 0)
-  const weigh = (of: (figures: ElectionFigures) => bigint): bigint => all.reduce((sum, one) => sum + of(one), 0n)
+  const weigh = (of: (figures: ElectionFigures) => bigint): bigint =>
+    all.reduce((sum, one) => sum + of(one), 0n)
   return {
     ...shared,
     ...(gap && { gap }),
@@ -192,7 +193,10 @@ export function addFigures(electorates: readonly ElectionFigures[]): ElectionFig
   }
 }
 
-function areAlike(electorates: readonly ElectionFigures[], part: (figures: ElectionFigures) => unknown): boolean {
+function areAlike(
+  electorates: readonly ElectionFigures[],
+  part: (figures: ElectionFigures) => unknown,
+): boolean {
   return new Set(electorates.map((one) => JSON.stringify(part(one)))).size === 1
 }
 

@@ -26,7 +26,7 @@ import {
 import type { CertifiedElection } from '../types.ts'
 import { workParts } from './mixing.ts'
 import { agreementsIn, seatOfAuthor } from './registrars.ts'
-import type { RecordedAct, ActKind } from './types.ts'
+import type { ActKind, RecordedAct } from './types.ts'
 
 /**
  * Declares that an act must exist. `name` describes the act in error messages. `of` tells apart acts of the

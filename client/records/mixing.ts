@@ -71,7 +71,8 @@ function publicationsIn(acts: readonly RecordedAct[]): readonly Publication[] {
     const author = act.by?.publicKey
     const { hash, index } = act.work
     const begun = latest.get(author)
-    const publication = index > 0 && begun?.hash === hash ? begun : { author, hash, parts: [] as RecordedAct[] }
+    const publication =
+      index > 0 && begun?.hash === hash ? begun : { author, hash, parts: [] as RecordedAct[] }
     if (publication !== begun) all.push(publication)
     publication.parts.push(act)
     latest.set(author, publication)
@@ -123,7 +124,10 @@ function statusesOf(
 }
 
 /** Merges the parts of each shuffle or decryption into one act, which takes the position of the last part. */
-export function joinedWork(election: ElectionWithCeremony, acts: readonly RecordedAct[]): readonly RecordedAct[] {
+export function joinedWork(
+  election: ElectionWithCeremony,
+  acts: readonly RecordedAct[],
+): readonly RecordedAct[] {
   const all = publicationsIn(acts)
   const standings = statusesOf(election, all)
   const byLastPart = new Map(all.map((publication) => [publication.parts.at(-1), publication]))

@@ -5,9 +5,9 @@
  */
 import { decodeTransaction, isEncodedBallot, transactionId } from '../../core/ledger/index.ts'
 import { idSubject } from '../../network/index.ts'
-import { readOldBlocks } from '../queries/blocks.ts'
 import { errorOf } from '../error.ts'
 import { BLOCKS_WITH_LIKE_IDS_MAX, LIGHT_PEERS_MAX } from '../limits.ts'
+import { readOldBlocks } from '../queries/blocks.ts'
 import type { ChainReader } from '../queries/certified-reads.ts'
 import { readHeights } from './read.ts'
 

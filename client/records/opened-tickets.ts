@@ -22,11 +22,11 @@ import {
 } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import { readCounting, readVoter } from '../queries/ballots.ts'
-import { type CertifiedExchange, readExchanges } from '../queries/exchanges.ts'
 import { type ChainReader, readTransaction } from '../queries/certified-reads.ts'
+import { type CertifiedExchange, readExchanges } from '../queries/exchanges.ts'
 import { signatureIn } from './registrars.ts'
 import { madeStrikes } from './strikes.ts'
-import type { RecordedAct, ElectionRecords } from './types.ts'
+import type { ElectionRecords, RecordedAct } from './types.ts'
 
 /** Maximum number of requests that are sent to peers in parallel. */
 const AT_ONCE = 8

@@ -2,9 +2,9 @@
 import { equalBytes, ok } from '../../core/base/index.ts'
 import { validatorsRoot } from '../../core/ledger/index.ts'
 import { certifiedHead, type SignedHead } from '../light/light-block.ts'
-import { lightBlocksOf, lightBlockQuery } from '../light/verify-skipping.ts'
+import { lightBlockQuery, lightBlocksOf } from '../light/verify-skipping.ts'
+import { type ChainReader, credibleResponses } from '../queries/certified-reads.ts'
 import type { PeerQuery } from '../rpc/peer-set.ts'
-import { credibleResponses, type ChainReader } from '../queries/certified-reads.ts'
 import type { CertifiedGenesis } from '../types.ts'
 import type { ProvingBlock } from './types.ts'
 
@@ -43,7 +43,11 @@ export async function firstBlockAt(
 }
 
 /** Reads the certified header of an existing block. */
-async function readHeader(reader: ChainReader, height: number, genesis: CertifiedGenesis): Promise<ProvingBlock> {
+async function readHeader(
+  reader: ChainReader,
+  height: number,
+  genesis: CertifiedGenesis,
+): Promise<ProvingBlock> {
   const request = { from: height - 1, to: height }
   const query: PeerQuery<ProvingBlock> = {
     ...lightBlockQuery(request),

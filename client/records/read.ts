@@ -23,19 +23,19 @@ import {
   MAX_BLOCKS_PER_REQUEST,
   type PeerName,
 } from '../../network/index.ts'
-import { readOldBlocks, type VerifiedBlock } from '../queries/blocks.ts'
 import { errorOf } from '../error.ts'
-import { RESPONSE_BYTES_MAX, LIGHT_PEERS_MAX, READ_PEERS } from '../limits.ts'
-import { type PeerQuery, noResponseError } from '../rpc/peer-set.ts'
+import { LIGHT_PEERS_MAX, READ_PEERS, RESPONSE_BYTES_MAX } from '../limits.ts'
+import { readOldBlocks, type VerifiedBlock } from '../queries/blocks.ts'
+import { type ChainReader, electionSince, oneChunk } from '../queries/certified-reads.ts'
 import { readGenesis, readValidators } from '../queries/offices.ts'
-import { electionSince, oneChunk, type ChainReader } from '../queries/certified-reads.ts'
+import { noResponseError, type PeerQuery } from '../rpc/peer-set.ts'
 import type { CertifiedElection } from '../types.ts'
-import { actOf, type ActAuthors } from './acts.ts'
+import { type ActAuthors, actOf } from './acts.ts'
 import { readDays } from './days.ts'
 import { missingActs } from './missing-acts.ts'
 import { firstBlockAt, provingBlock } from './proving-block.ts'
-import { timelineOf, type TransitionHeights, transitionsOf } from './timeline.ts'
-import type { RecordedAct, ActTransaction, ElectionRecords, ProvingBlock } from './types.ts'
+import { type TransitionHeights, timelineOf, transitionsOf } from './timeline.ts'
+import type { ActTransaction, ElectionRecords, ProvingBlock, RecordedAct } from './types.ts'
 
 /** Maximum number of missing acts that an error message names. Further missing acts are only counted. */
 const NAMED = 4

@@ -1,8 +1,8 @@
 /** Collects the figures that registrars compare with their own lists before they release a count. */
 import {
-  type CountAwaits,
   agreedTotals,
   awaitsCount,
+  type CountAwaits,
   countDeadlineOf,
   type ElectionRecord,
   eligibleOf,

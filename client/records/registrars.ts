@@ -17,7 +17,7 @@ import {
   type TransactionOf,
   type WholeAct,
 } from '../../core/ledger/index.ts'
-import type { RecordedAct, ActRequest } from './types.ts'
+import type { ActRequest, RecordedAct } from './types.ts'
 
 export type SignatureTransaction = TransactionOf<
   'rollStrike' | 'ticketStrike' | 'paperTotals' | 'change' | 'request'
@@ -108,7 +108,10 @@ export interface RegistrarAgreement {
 }
 
 /** Lists the acts that a record states as made, apart from strikes and the roll. */
-export function agreementsIn(record: ElectionRecord, acts: readonly RecordedAct[]): readonly RegistrarAgreement[] {
+export function agreementsIn(
+  record: ElectionRecord,
+  acts: readonly RecordedAct[],
+): readonly RegistrarAgreement[] {
   const requests = new Map<string, readonly number[]>()
   for (const [index, { request, by }] of acts.entries()) {
     if (request === undefined || by === undefined) continue

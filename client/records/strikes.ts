@@ -12,7 +12,7 @@ import {
   type WaitingStrike,
 } from '../../core/ledger/index.ts'
 import { agreementsIn, seatOfAuthor, withSuccessions } from './registrars.ts'
-import type { RecordedAct, ElectionRecords } from './types.ts'
+import type { ElectionRecords, RecordedAct } from './types.ts'
 
 type History = Pick<ElectionRecords, 'acts' | 'genesis'>
 

@@ -4,7 +4,7 @@
  */
 
 import { errorOf } from '../error.ts'
-import { electionWithoutVotes, type ChainReader } from '../queries/certified-reads.ts'
+import { type ChainReader, electionWithoutVotes } from '../queries/certified-reads.ts'
 import { readActs } from './read.ts'
 import { namedByEnough } from './strikes.ts'
 

@@ -30,7 +30,7 @@ import { isChangeable, requestPhrase } from './changes.ts'
 import { accuserOf } from './missing-acts.ts'
 import { faultOfMixing, joinedWork } from './mixing.ts'
 import { type ActPhrase, inAttempt, phrase, withPhraseText } from './phrases.ts'
-import { type RegistrarAgreement, agreementsIn, seatOfAuthor } from './registrars.ts'
+import { agreementsIn, type RegistrarAgreement, seatOfAuthor } from './registrars.ts'
 import type { RecordedAct } from './types.ts'
 
 /** Heights of the first blocks that reached the times at which the clock moved an election. */
@@ -52,7 +52,9 @@ interface OrderedAct {
 }
 
 /** Returns the turns that an election has made, with their times. The caller looks up their blocks. */
-export function transitionsOf(read: CertifiedElection): readonly (readonly [keyof TransitionHeights, number])[] {
+export function transitionsOf(
+  read: CertifiedElection,
+): readonly (readonly [keyof TransitionHeights, number])[] {
   const { record, ceremony } = read
   const { board, course = {}, ending } = record
   const opening = ['opening', openingOf(record)] as const
@@ -69,7 +71,11 @@ export function transitionsOf(read: CertifiedElection): readonly (readonly [keyo
 }
 
 /** Returns all events of an election in order. `all` must hold every act that has a transaction, in order. */
-export function timelineOf(read: CertifiedElection, all: readonly RecordedAct[], turns: TransitionHeights): readonly RecordedAct[] {
+export function timelineOf(
+  read: CertifiedElection,
+  all: readonly RecordedAct[],
+  turns: TransitionHeights,
+): readonly RecordedAct[] {
   const acts = joinedWork(read, all)
   const { record, ceremony } = read
   const { roll, board, voted } = record
@@ -172,7 +178,11 @@ function countEvents(
 }
 
 /** Returns the event of sealed ballots. If the count had to open tickets first, it follows the last of them. */
-function sealing(record: ElectionRecord, acts: readonly RecordedAct[], count: number | undefined): readonly OrderedAct[] {
+function sealing(
+  record: ElectionRecord,
+  acts: readonly RecordedAct[],
+  count: number | undefined,
+): readonly OrderedAct[] {
   const { sealed } = record.reconciliation ?? {}
   if (sealed === undefined) return []
   const told = phrase('sealed', { ballots: sealed.ballots, least: provisionsOf(record).leastBallots ?? 0 })
@@ -256,7 +266,11 @@ function agreedPhrase(
  * right before the first act of the next attempt. If there is no such act, the event comes after the last act
  * of the failed attempt.
  */
-function leftOut({ record }: CertifiedElection, acts: readonly RecordedAct[], fault: CeremonyFault): OrderedAct {
+function leftOut(
+  { record }: CertifiedElection,
+  acts: readonly RecordedAct[],
+  fault: CeremonyFault,
+): OrderedAct {
   const { attempt } = fault
   // The ceremony cannot continue without a mandatory trustee.
   const isMandatory = fault.place < record.draft.mandatoryTrustees.length
@@ -321,7 +335,12 @@ function endOf({ attempt, faults }: CertifiedElection['ceremony']): CeremonyFaul
 }
 
 /** Returns an event that is sorted directly after the act that caused it, in the same block. */
-function after(acts: readonly RecordedAct[], place: number, kind: RecordedAct['kind'], told: ActPhrase): OrderedAct {
+function after(
+  acts: readonly RecordedAct[],
+  place: number,
+  kind: RecordedAct['kind'],
+  told: ActPhrase,
+): OrderedAct {
   const cause = acts[place]
   assert(cause !== undefined, 'what follows from an act has that act before it')
   return { act: { kind, ...withPhraseText(told), height: cause.height }, order: place + 0.1 }

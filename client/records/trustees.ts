@@ -26,7 +26,7 @@ import {
   stepText,
 } from '../../core/ledger/index.ts'
 import { TEXTS, type Texts } from '../compiled/acts.ts'
-import { keyHolder, type CertifiedOffices } from '../custody/holders.ts'
+import { type CertifiedOffices, keyHolder } from '../custody/holders.ts'
 import { holderText } from '../custody/index.ts'
 import type { ElectionWithCeremony } from '../types.ts'
 import { missingForTickets, type TicketStep, ticketSteps } from './awaited-trustees.ts'
@@ -189,7 +189,10 @@ const PARTS: Readonly<Record<CeremonyStep, 'certificate' | 'commitment' | 'deali
  * Describes the trustees needed to decrypt: `any 3 of 4 trustees`, or `A and B with any 2 of 3 others`. If
  * `offices` is not given, the names come from the draft and are not verified.
  */
-export function thresholdText({ record, ceremony }: ElectionWithCeremony, offices?: CertifiedOffices): string {
+export function thresholdText(
+  { record, ceremony }: ElectionWithCeremony,
+  offices?: CertifiedOffices,
+): string {
   const { mandatoryTrustees, trustees, trusteeThreshold } = record.draft
   const mandatory = listText(
     mandatoryTrustees.map((party) =>

@@ -4,7 +4,7 @@
  */
 
 import type { AnyQuestion, Counts } from '../../core/election/index.ts'
-import type { ElectionOrganiser, TurnoutQuorum, ElectionRules } from '../../core/election/rules/index.ts'
+import type { ElectionOrganiser, ElectionRules, TurnoutQuorum } from '../../core/election/rules/index.ts'
 import type { Lot, PaperTotals, UncertainBallots, Withdrawal } from '../../core/ledger/index.ts'
 import type { DecryptedNumbers } from '../counting/count-numbers.ts'
 import type { VerdictGap } from './gap.ts'

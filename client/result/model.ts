@@ -8,7 +8,7 @@ import type { Question } from '../../core/election/index.ts'
 import type { ListsQuestion, NumbersQuestion } from '../../core/election/internal.ts'
 import type { DecryptedNumbers } from '../counting/count-numbers.ts'
 import { type ElectionFigures, lacksPaperDetails, lacksPaperTotals, statedEligible } from './figures.ts'
-import { type VoteAmounts, amountsOf, type ResultRow, voteRows } from './rows.ts'
+import { amountsOf, type ResultRow, type VoteAmounts, voteRows } from './rows.ts'
 
 /** The result of an election, or the summed result of a poll's electorates. */
 export interface ResultModel {
@@ -89,7 +89,10 @@ export interface ResultTurnout {
  * Computes the result from figures. Pass `archive` as `source` if the figures come from an archive, because
  * an archive does not show whether people voted on paper.
  */
-export function resultModel(figures: ElectionFigures, source: 'network' | 'archive' = 'network'): ResultModel {
+export function resultModel(
+  figures: ElectionFigures,
+  source: 'network' | 'archive' = 'network',
+): ResultModel {
   const { result, paper } = figures
   const lacksPaper = lacksPaperDetails(figures)
   const paperCounts = paper?.totals?.counts

@@ -73,7 +73,7 @@ export function rowName(row: RowLabel, blank: string): string {
   return row.kind === 'blank' ? blank : row.name
 }
 
-/** Returns the numbers of a row, in the order of `ElectionResult.columns`. */
+/** Returns the numbers of a row, in the order of `ResultModel.columns`. */
 export function rowCells({ electronic, paper, sum }: VoteAmounts): readonly bigint[] {
   return paper === undefined ? [sum] : [electronic, paper, sum]
 }

@@ -9,20 +9,20 @@
 import type { CodedError, Result } from '../../core/base/index.ts'
 import { NetworkError, type PeerName, PROTOCOL_LIMITS, type Transport } from '../../network/index.ts'
 import type { ClientError } from '../error.ts'
-import { createSemaphore } from './semaphore.ts'
 import { ADDRESSES_MAX, ENDING_REQUESTS, GRACE_MS, LATE_FOR_MS, SHORT_GRACE_MS } from '../limits.ts'
-import { sendHedged, type StartTimer, systemTimer } from './hedged-request.ts'
+import { type StartTimer, sendHedged, systemTimer } from './hedged-request.ts'
 import {
-  streamResponse,
-  collectResponse,
   anySignal,
-  TOO_SLOW,
-  type StreamingQuery,
-  type PeerQuery,
   type BufferedQuery,
+  collectResponse,
+  type PeerQuery,
+  type StreamingQuery,
+  streamResponse,
+  TOO_SLOW,
 } from './query.ts'
+import { createSemaphore } from './semaphore.ts'
 
-export type { StreamingQuery, PeerQuery }
+export type { PeerQuery, StreamingQuery }
 
 /** A peer, and why its answer was not accepted. */
 export interface PeerFailure {
@@ -268,7 +268,10 @@ export function createPeerSet(
     }
   }
 
-  const ask = async <T>(query: PeerQuery<T> | StreamingQuery<T>, enough: number): Promise<PeerResponses<T>> => {
+  const ask = async <T>(
+    query: PeerQuery<T> | StreamingQuery<T>,
+    enough: number,
+  ): Promise<PeerResponses<T>> => {
     /** The outcome for each peer, in the order of asking; undefined until the peer has answered. */
     const outcomes = new Map<KnownPeer, PeerResult<T> | undefined>()
     const asked = new Set(query.except)
@@ -315,7 +318,10 @@ export function createPeerSet(
     for (const entry of late) {
       if (firstMs !== undefined && now() - askedAt.get(entry)! > firstMs) entry.lateAt = now()
       if (outcomes.get(entry) === undefined)
-        outcomes.set(entry, { kind: 'silent', fault: { peer: entry.name ?? entry.address, detail: TOO_SLOW } })
+        outcomes.set(entry, {
+          kind: 'silent',
+          fault: { peer: entry.name ?? entry.address, detail: TOO_SLOW },
+        })
     }
     for (const entry of entries) if (doubted.get(entry.name ?? '')?.size) entry.isSilent = true
     return found()

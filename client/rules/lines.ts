@@ -3,20 +3,20 @@ import {
   abstentionsOf,
   BASE_PARTS,
   type BasePart,
-  baseOf,
   type BaseQuestion,
+  baseOf,
   type ContestRule,
+  type ElectionRules,
   type ListsRule,
   type Majority,
   majoritiesOf,
   type QuestionRule,
-  type ElectionRules,
   type RequiredShare,
   type StatedBase,
 } from '../../core/election/rules/index.ts'
 import { votesText } from '../format/index.ts'
 import { amountText } from './money.ts'
-import { type RuleTexts, type RuleLocale, weightText } from './texts.ts'
+import { type RuleLocale, type RuleTexts, weightText } from './texts.ts'
 
 /** The answers of a question. A question with lists has a row for each list, which begins with its name. */
 export interface QuestionAnswers {

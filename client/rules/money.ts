@@ -10,7 +10,11 @@ export function amountText(amount: number, rule: BudgetRule, { format }: MoneyLo
 }
 
 /** Writes what an answer costs; undefined if it is not a project of a budget. */
-export function costText(answer: number, rule: QuestionRule | undefined, locale: MoneyLocale): string | undefined {
+export function costText(
+  answer: number,
+  rule: QuestionRule | undefined,
+  locale: MoneyLocale,
+): string | undefined {
   if (rule?.kind !== 'budget' || rule.cannotWin?.includes(answer)) return undefined
   const cost = rule.costs[answer]
   return cost === undefined ? undefined : amountText(cost, rule, locale)

@@ -17,7 +17,10 @@ export interface RuleLocale {
 }
 
 /** Returns words that write numbers of votes in the unit of these rules. */
-export function localeForRules<Words extends RuleLocale>(rules: ElectionRules | undefined, locale: Words): Words {
+export function localeForRules<Words extends RuleLocale>(
+  rules: ElectionRules | undefined,
+  locale: Words,
+): Words {
   return { ...locale, weightScale: rules?.weightScale }
 }
 

@@ -2,9 +2,9 @@
 import { decimalText, type Fraction, remainingAnswers } from '../../core/election/counting/index.ts'
 import type { CountedNumbers } from '../counting/count-numbers.ts'
 import { votesText } from '../counting/parts.ts'
-import type { DecidedQuestion, DecidedElection } from './types.ts'
-import type { QuestionView, VotesTable } from './view-types.ts'
 import { countLocaleOf, type VerdictLocale } from './texts.ts'
+import type { DecidedElection, DecidedQuestion } from './types.ts'
+import type { QuestionView, VotesTable } from './view-types.ts'
 
 export interface VerdictChart {
   /** Says what the figures are, unless they are plain votes, and how many answers are left out. */

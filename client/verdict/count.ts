@@ -1,5 +1,5 @@
 /** Gives the verdict on a ranked or graded question, with the lot if the question has one for its ties. */
-import { type DecisiveTie, decisiveTie, type BrokenTie } from '../../core/election/counting/index.ts'
+import { type BrokenTie, type DecisiveTie, decisiveTie } from '../../core/election/counting/index.ts'
 import { statedMethod } from '../../core/election/internal.ts'
 import { type CountedNumbers, countNumbers } from '../counting/count-numbers.ts'
 import { withdrawnAnswers } from './rows.ts'

@@ -13,44 +13,44 @@ import {
 } from '../../core/election/rules/index.ts'
 import {
   apportionSeats,
+  type BaseTotals,
   decideMotion,
   electAnswers,
   fundProjects,
   groupsByVotes,
-  type MajorityHurdle,
   hurdlesOf,
+  type MajorityHurdle,
   neededFor,
-  sizeOf,
-  type BaseTotals,
   type SummedVotes,
+  sizeOf,
   verdictStands,
 } from '../../core/election/verdict/index.ts'
 import type { Withdrawal } from '../../core/ledger/index.ts'
 import {
-  type ResultModel,
   type ElectionFigures,
   formerPaperGap,
-  type VerdictGap,
   isQuorumUncertain,
   lacksPaperDetails,
   type NumbersResult,
   type QuorumFigures,
+  type ResultModel,
   resultModel,
   statedEligible,
+  type VerdictGap,
   type VotesResult,
 } from '../result/index.ts'
 import { dependsOnEligible, namedBase } from '../rules/index.ts'
 import { countByRule, countVerdict } from './count.ts'
 import { answerRows, candidateRows, withdrawnAnswers, withdrawnCandidates } from './rows.ts'
 import type {
+  DecidedElection,
   DecidedNumbers,
   DecidedQuestion,
   DecidedVotes,
-  DecidedElection,
   NoDecision,
   NoVerdict,
 } from './types.ts'
-import { type UncertaintyBounds, boundsOf, canChangeQuorum, type FiguresWithRows } from './uncertain.ts'
+import { boundsOf, canChangeQuorum, type FiguresWithRows, type UncertaintyBounds } from './uncertain.ts'
 
 const NO_VERDICT: NoVerdict = { kind: 'none', status: 'none', equal: [] }
 
@@ -143,7 +143,11 @@ function quorumFigures(
   }
 }
 
-function gapOf(figures: ElectionFigures, result: ResultModel, quorum: QuorumFigures | undefined): VerdictGap | undefined {
+function gapOf(
+  figures: ElectionFigures,
+  result: ResultModel,
+  quorum: QuorumFigures | undefined,
+): VerdictGap | undefined {
   if (figures.gap !== undefined) return figures.gap
   if (result.lacksPaperTotals) return 'paper'
   const former = formerPaperGap([figures])
@@ -180,7 +184,11 @@ function decideVotes(result: VotesResult, setting: Setting): DecidedVotes {
   return stands ? decided : { ...decided, isUncertain: true }
 }
 
-function votesIn({ figures, result }: FiguresWithRows, out: readonly number[], { index, withdrawn }: Setting): SummedVotes {
+function votesIn(
+  { figures, result }: FiguresWithRows,
+  out: readonly number[],
+  { index, withdrawn }: Setting,
+): SummedVotes {
   const asked = result.questions[index] as VotesResult
   const rows = answerRows(asked)
   return {

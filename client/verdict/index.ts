@@ -25,7 +25,7 @@ export {
   withdrawnNames,
 } from './rows.ts'
 export { type VerdictSentences, verdictSentences } from './sentences.ts'
+export { countLocaleOf, ENGLISH_VERDICTS, type VerdictLocale, type VerdictTexts } from './texts.ts'
 export type * from './types.ts'
 export { caveatLines, finalityLines, resultView, turnoutShare, uncertainLines } from './view.ts'
 export type * from './view-types.ts'
-export { countLocaleOf, ENGLISH_VERDICTS, type VerdictTexts, type VerdictLocale } from './texts.ts'

@@ -2,7 +2,7 @@
 
 import { isoTime } from '../../core/base/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
-import type { MajorityHurdle, ListsVerdict, SeatsVerdict } from '../../core/election/verdict/index.ts'
+import type { ListsVerdict, MajorityHurdle, SeatsVerdict } from '../../core/election/verdict/index.ts'
 import { blankIn, type CountedNumbers, isByLot } from '../counting/count-numbers.ts'
 import { countView } from '../counting/view.ts'
 import type { CountJson } from '../counting/view-types.ts'
@@ -16,9 +16,9 @@ import type {
   QuestionDecision,
 } from './json-types.ts'
 import { answerRows, candidateNames, withdrawnNames } from './rows.ts'
-import type { DecidedNumbers, DecidedQuestion, DecidedVotes, DecidedElection } from './types.ts'
-import { resultView } from './view.ts'
 import { ENGLISH_VERDICTS } from './texts.ts'
+import type { DecidedElection, DecidedNumbers, DecidedQuestion, DecidedVotes } from './types.ts'
+import { resultView } from './view.ts'
 
 type Fields = Partial<QuestionDecision>
 

@@ -4,12 +4,12 @@
  * up, because the papers share their voters.
  */
 import { answerNames } from '../rules/index.ts'
-import { type VerdictChart, chartOf } from './chart.ts'
+import { chartOf, type VerdictChart } from './chart.ts'
 import { openTieOf } from './lots.ts'
-import type { DecidedQuestion, DecidedElection, QuestionVerdict } from './types.ts'
+import type { VerdictLocale } from './texts.ts'
+import type { DecidedElection, DecidedQuestion, QuestionVerdict } from './types.ts'
 import { paperWarnings, resultView, turnoutShare } from './view.ts'
 import type { QuestionView } from './view-types.ts'
-import type { VerdictLocale } from './texts.ts'
 
 /** A ballot paper, a motion, or the sum of a poll. */
 export interface OverviewPaper {

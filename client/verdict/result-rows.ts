@@ -5,13 +5,13 @@ import { type AnyQuestion, type Counts, isNumbers } from '../../core/election/in
 import { type ElectionRecord, lacksTotals } from '../../core/ledger/index.ts'
 import { votesText } from '../format/index.ts'
 import { pollFigures, publishedPollFigures, recordFigures } from '../records/figures.ts'
-import { type VoteAmounts, inChoiceOrder, rowName } from '../result/index.ts'
-import type { CertifiedPoll, CertifiedElectorate } from '../types.ts'
+import { inChoiceOrder, rowName, type VoteAmounts } from '../result/index.ts'
+import type { CertifiedElectorate, CertifiedPoll } from '../types.ts'
 import { decide } from './decide.ts'
-import type { DecidedNumbers, DecidedElection } from './types.ts'
+import { ENGLISH_VERDICTS } from './texts.ts'
+import type { DecidedElection, DecidedNumbers } from './types.ts'
 import { resultView } from './view.ts'
 import type { QuestionView } from './view-types.ts'
-import { ENGLISH_VERDICTS } from './texts.ts'
 
 /** The column headings of an election's result. */
 export const RESULT_HEADING: readonly string[] = ['question', 'answer', 'electronic', 'paper', 'sum']

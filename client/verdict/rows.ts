@@ -1,7 +1,7 @@
 /** Finds the rows of a result by the numbers that rules and verdicts give to answers and candidates. */
 import type { Withdrawal } from '../../core/ledger/index.ts'
 import type { ResultRow, VotesResult } from '../result/index.ts'
-import { type QuestionAnswers, answerNames } from '../rules/index.ts'
+import { answerNames, type QuestionAnswers } from '../rules/index.ts'
 
 /** Returns the row of each answer or list, in the order of the question. */
 export function answerRows({ rows }: VotesResult): readonly ResultRow[] {
@@ -28,7 +28,10 @@ export function withdrawnCandidates(withdrawn: readonly Withdrawal[], list: numb
   return withdrawn.filter(({ answer }) => answer === list).flatMap(({ candidate }) => candidate ?? [])
 }
 
-export function withdrawnNames(question: QuestionAnswers, withdrawn: readonly Withdrawal[]): readonly string[] {
+export function withdrawnNames(
+  question: QuestionAnswers,
+  withdrawn: readonly Withdrawal[],
+): readonly string[] {
   return withdrawn.map(({ answer, candidate }) =>
     candidate === undefined ? answerNames(question)[answer]! : candidateNames(question, answer)[candidate]!,
   )

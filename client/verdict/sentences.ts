@@ -9,11 +9,11 @@ import type {
   SeatsVerdict,
   SeatTie,
 } from '../../core/election/verdict/index.ts'
-import { type QuestionAnswers, amountText, answerNames, majorityText, weightText } from '../rules/index.ts'
+import { amountText, answerNames, majorityText, type QuestionAnswers, weightText } from '../rules/index.ts'
 import { candidateNames } from './rows.ts'
+import type { VerdictLocale } from './texts.ts'
 import type { DecidedVotes } from './types.ts'
 import type { QuestionView } from './view-types.ts'
-import type { VerdictLocale } from './texts.ts'
 
 export type VerdictSentences = Pick<QuestionView, 'headline' | 'reasons'>
 

@@ -2,13 +2,20 @@
 import { abstentionsOf } from '../../core/election/rules/index.ts'
 import { compareVotes } from '../../core/election/verdict/index.ts'
 import { sideOf } from '../format/shares.ts'
-import { type VoteAmounts, amountsOf, barPercent, type ResultRow, rowCells, rowName } from '../result/index.ts'
+import {
+  amountsOf,
+  barPercent,
+  type ResultRow,
+  rowCells,
+  rowName,
+  type VoteAmounts,
+} from '../result/index.ts'
 import { baseText, costText, weightText } from '../rules/index.ts'
 import { openTieOf } from './lots.ts'
 import { answerRows, candidateRows, withdrawnAnswers, withdrawnCandidates } from './rows.ts'
-import type { DecidedVotes, DecidedElection } from './types.ts'
-import type { VotesRow, VotesTable } from './view-types.ts'
 import type { VerdictLocale } from './texts.ts'
+import type { DecidedElection, DecidedVotes } from './types.ts'
+import type { VotesRow, VotesTable } from './view-types.ts'
 
 type Mark = Pick<VotesRow, 'mark' | 'isWinner'>
 
@@ -29,7 +36,11 @@ interface Column {
 const UNMARKED: Mark = { isWinner: false }
 
 /** Builds the table of one of a decision's questions. */
-export function votesTable(question: DecidedVotes, decision: DecidedElection, locale: VerdictLocale): VotesTable {
+export function votesTable(
+  question: DecidedVotes,
+  decision: DecidedElection,
+  locale: VerdictLocale,
+): VotesTable {
   const { verdict: t } = locale
   const columns = columnsOf(question, decision, locale)
   const whole = question.base?.votes ?? 0n
@@ -152,7 +163,11 @@ function candidateMark(
     : { mark: marks.substitute({ number: format.number(place + 1) }), isWinner: false }
 }
 
-function columnsOf(question: DecidedVotes, decision: DecidedElection, locale: VerdictLocale): readonly Column[] {
+function columnsOf(
+  question: DecidedVotes,
+  decision: DecidedElection,
+  locale: VerdictLocale,
+): readonly Column[] {
   const { verdict: t, format } = locale
   const { rule, verdict, base } = question
   const columns = decision.columns.map(

@@ -1,6 +1,6 @@
 /** The texts of verdicts. The build compiles the English ones from `apps/locales/en/verdict.json`. */
 import { TEXTS, type Texts } from '../compiled/verdict.ts'
-import { type CountTexts, type CountLocale, PLAIN_ENGLISH } from '../counting/texts.ts'
+import { type CountLocale, type CountTexts, PLAIN_ENGLISH } from '../counting/texts.ts'
 import { ENGLISH_RULES, type RuleLocale } from '../rules/index.ts'
 
 export type VerdictTexts = Texts

@@ -1,6 +1,6 @@
 /** The types of a decision: an election's result with the verdict on each question. */
 
-import type { BasePart, Majority, QuestionRule, ElectionRules } from '../../core/election/rules/index.ts'
+import type { BasePart, ElectionRules, Majority, QuestionRule } from '../../core/election/rules/index.ts'
 import type {
   BudgetVerdict,
   ListsVerdict,
@@ -10,11 +10,11 @@ import type {
 import type { Withdrawal } from '../../core/ledger/index.ts'
 import type { CountedNumbers } from '../counting/count-numbers.ts'
 import type {
-  ResultModel,
-  ResultFinality,
-  VerdictGap,
   NumbersResult,
   QuorumFigures,
+  ResultFinality,
+  ResultModel,
+  VerdictGap,
   VotesResult,
 } from '../result/index.ts'
 import type { NamedBase } from '../rules/index.ts'

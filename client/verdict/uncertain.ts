@@ -10,7 +10,7 @@
  */
 import { sumOf } from '../../core/election/verdict/index.ts'
 import { MAX_TOTAL_WEIGHT } from '../../core/ledger/index.ts'
-import { type ResultModel, type ElectionFigures, type QuorumFigures, resultModel } from '../result/index.ts'
+import { type ElectionFigures, type QuorumFigures, type ResultModel, resultModel } from '../result/index.ts'
 import type { Uncertainty } from './json-types.ts'
 
 /** The maximum weights of the ballots that a result should not have, and that it lacks. */
@@ -83,7 +83,10 @@ function paperWeights(figures: ElectionFigures): Weights {
 }
 
 /** Whether the uncertain ballots can decide the quorum. People count by their strikes, weights by ballots. */
-export function canChangeQuorum({ counts, needed, reached }: QuorumFigures, bounds: UncertaintyBounds): boolean {
+export function canChangeQuorum(
+  { counts, needed, reached }: QuorumFigures,
+  bounds: UncertaintyBounds,
+): boolean {
   const { surplus, missing } = bounds.uncertainty
   const { mixUps, tooMany, tooFew, sealedWeight } = bounds
   const [fewer, more] =

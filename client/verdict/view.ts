@@ -4,13 +4,13 @@ import { isByLot } from '../counting/count-numbers.ts'
 import { explainDetails, explainNumbers, givenNumbers, tieLines, winnersPart } from '../counting/explain.ts'
 import { type CountPart, textPart, winnerLines } from '../counting/parts.ts'
 import { votesText } from '../format/index.ts'
-import { answerNames, quorumLines, ruleLines, localeForRules } from '../rules/index.ts'
+import { answerNames, localeForRules, quorumLines, ruleLines } from '../rules/index.ts'
 import { withdrawnNames } from './rows.ts'
 import { decidedTieLines, verdictSentences } from './sentences.ts'
 import { votesTable } from './table.ts'
-import type { DecidedNumbers, DecidedQuestion, DecidedVotes, DecidedElection } from './types.ts'
-import type { QuestionView, ResultView, SeatGroup } from './view-types.ts'
 import { countLocaleOf, type VerdictLocale } from './texts.ts'
+import type { DecidedElection, DecidedNumbers, DecidedQuestion, DecidedVotes } from './types.ts'
+import type { QuestionView, ResultView, SeatGroup } from './view-types.ts'
 
 type Content = Omit<QuestionView, 'question' | 'rule'>
 
@@ -43,7 +43,10 @@ function questionView(one: DecidedQuestion, decision: DecidedElection, locale: V
   const content =
     one.kind === 'votes' ? votesContent(one, decision, locale) : numbersContent(one, decision, locale)
   const { kind } = one.verdict
-  const reasons = [...content.reasons, ...(content.headline.length > 0 ? paperWarnings(decision, locale) : [])]
+  const reasons = [
+    ...content.reasons,
+    ...(content.headline.length > 0 ? paperWarnings(decision, locale) : []),
+  ]
   reasons.push(...certaintyLines(one, decision, locale))
   const withdrawn = withdrawnNames(one.question, one.withdrawn).map(locale.name)
   if (withdrawn.length > 0) reasons.unshift(locale.verdict.withdrawn({ names: locale.format.all(withdrawn) }))

@@ -6,7 +6,7 @@
  * The format is `psephos:ballot/1/NETWORK/UUID/TRACKER`, where 1 is the version. NETWORK and TRACKER are
  * base64url without padding (RFC 4648, section 5).
  */
-import { fromBase64, ok, type CodedError, type Result, refuse, toBase64 } from '../../core/base/index.ts'
+import { type CodedError, fromBase64, ok, type Result, refuse, toBase64 } from '../../core/base/index.ts'
 import { isUuid } from '../../core/election/index.ts'
 
 /** Identifies a ballot uniquely across all networks. */

@@ -18,7 +18,7 @@ import { type AnyBallot, ballotId, tracker } from '../../core/election/index.ts'
 import type { CastBallot, CastOptions } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { type ChainReader, readTransaction, retryWhileLoading } from '../queries/certified-reads.ts'
-import { deliverBallot, receiptIfFinal, startCastDeadline, type DeliveryTerms } from './delivery.ts'
+import { type DeliveryTerms, deliverBallot, receiptIfFinal, startCastDeadline } from './delivery.ts'
 import type { PendingBallots } from './pending-ballots.ts'
 import type { SignedBallot } from './signed-ballot.ts'
 
@@ -54,7 +54,13 @@ export async function castBallot(
   { credential, earlier, sign, closesAt, time, timeoutMs, closing, rule }: CastOrder,
   { ignoreEarlier = false, onProgress = () => {}, leaving, beforeSending }: CastOptions,
 ): Promise<CastBallot> {
-  const terms: DeliveryTerms = { patience: startCastDeadline(reader, timeoutMs), closing, rule, onProgress, leaving }
+  const terms: DeliveryTerms = {
+    patience: startCastDeadline(reader, timeoutMs),
+    closing,
+    rule,
+    onProgress,
+    leaving,
+  }
   const keeping = keepingWith(reader)
   const finishOthers = async (own: AnyBallot | undefined): Promise<void> => {
     if (rule === 'last' && !ignoreEarlier) await finishEarlier(reader, credential, own, terms, keeping)
@@ -148,7 +154,9 @@ async function finishEarlier(
 export async function fetchReceipt(reader: ChainReader, id: Uint8Array): Promise<CastBallot> {
   const found = await readTransaction(reader, id)
   const cast =
-    found?.kind === 'ballot' ? await retryWhileLoading(reader, () => receiptIfFinal(reader, found.ballot)) : undefined
+    found?.kind === 'ballot'
+      ? await retryWhileLoading(reader, () => receiptIfFinal(reader, found.ballot))
+      : undefined
   if (cast?.tracker === tracker(id)) return cast
   throw new PsephosError('no-peer', `no peer proves that ballot ${tracker(id)} is on the board`)
 }

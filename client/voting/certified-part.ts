@@ -12,7 +12,7 @@
  * These fields hold only data that the verifier checks. The builder leaves out signatures beyond a quorum and
  * any extra data from a peer, and the verifier refuses a file that contains either.
  */
-import { ok, type CodedError, type Result, refuse } from '../../core/base/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../../core/base/index.ts'
 import { arrayShape, base64Shape, hashShape, type Shape } from '../../core/election/index.ts'
 import {
   type BallotQuestion,
@@ -32,7 +32,7 @@ import {
   type SentLightBlock,
 } from '../../network/index.ts'
 import type { SignedHead } from '../light/light-block.ts'
-import { verifySequential, type HeaderProof, trimToQuorum } from '../light/verify-sequential.ts'
+import { type HeaderProof, trimToQuorum, verifySequential } from '../light/verify-sequential.ts'
 import { LIGHT_RESPONSE_BYTES_MAX, STORED_ENDS_MAX } from '../limits.ts'
 import type { ProvedBallot } from '../queries/certified-reads.ts'
 import type { TrustRoot } from '../types.ts'
@@ -77,9 +77,20 @@ export function certifiedPart(
 }
 
 /** Joins any encoded proof with the head and the way that certify it. */
-export function partWith(proof: Uint8Array, head: SignedHead, headerProof: HeaderProof, trust: TrustRoot): CertifiedPart {
+export function partWith(
+  proof: Uint8Array,
+  head: SignedHead,
+  headerProof: HeaderProof,
+  trust: TrustRoot,
+): CertifiedPart {
   const { header, certificate } = trimToQuorum(head, headerProof, trust)
-  return { path: headerProof.path.map(encodeLightBlock), header, certificate, validators: headerProof.validators, proof }
+  return {
+    path: headerProof.path.map(encodeLightBlock),
+    header,
+    certificate,
+    validators: headerProof.validators,
+    proof,
+  }
 }
 
 /** Verifies that the head of a part descends from the genesis. The caller verifies the part's proof. */
@@ -110,7 +121,10 @@ export function verifyCertifiedPart<Malformed extends string>(
   query: BallotQuestion,
   trust: TrustRoot,
   malformed: Malformed,
-): Result<{ readonly header: BlockHeader; readonly standing: BallotStanding }, CertifiedPartRejection<Malformed>> {
+): Result<
+  { readonly header: BlockHeader; readonly standing: BallotStanding },
+  CertifiedPartRejection<Malformed>
+> {
   const proof = decodeBallotProof(part.proof)
   if (!proof.ok) return refuse(malformed, `proof: ${proof.error.detail}`)
   const { absence, notOnBoard, notOnRoll } = proof.value

@@ -40,9 +40,9 @@ import {
   verifyOpening,
 } from '../../core/election/index.ts'
 import { CHALLENGE_CHARACTERS_MAX, CHALLENGE_LIST_MAX } from '../limits.ts'
+import { toApiQuestion } from '../queries/api-question.ts'
 import { chosenIn } from '../queries/chosen-answers.ts'
 import { uncountableIn } from '../queries/counting-method.ts'
-import { toApiQuestion } from '../queries/api-question.ts'
 import type { ChallengeContent, TrustRoot } from '../types.ts'
 import {
   CERTIFIED_PART,
@@ -76,7 +76,9 @@ type ChallengeFile = Parameters<typeof CHALLENGE.write>[0]
  * Why a challenge file is refused: it is malformed, is for another network or election, or proves that the
  * device lied.
  */
-export type ChallengeRejection = CertifiedPartRejection<'challenge-malformed' | 'wrong-election' | 'device-lies'>
+export type ChallengeRejection = CertifiedPartRejection<
+  'challenge-malformed' | 'wrong-election' | 'device-lies'
+>
 
 /** The inputs for creating a challenge file. */
 export interface ChallengeParts {

@@ -3,7 +3,7 @@
  * request, whose answer has the proof once the ballot is final. The first proof ends all other attempts.
  * `cast.ts` says which refusals the client believes.
  */
-import { ok, type CodedError, type Result } from '../../core/base/index.ts'
+import { type CodedError, ok, type Result } from '../../core/base/index.ts'
 import { type AnyBallot, ballotId, tracker } from '../../core/election/index.ts'
 import { type BallotQuestion, encodeTransaction } from '../../core/ledger/index.ts'
 import {
@@ -18,7 +18,6 @@ import type { CastBallot, CastProgress } from '../api.ts'
 import { errorOf, PsephosError } from '../error.ts'
 import { forkError } from '../light/trusted-store.ts'
 import {
-  RESPONSE_BYTES_MAX,
   CAST_TIMEOUT_MS,
   GRACE_MS,
   IN_LINE_MAX_MS,
@@ -26,16 +25,24 @@ import {
   POLL_INTERVAL_MAX_MS,
   POLL_INTERVAL_MS,
   READ_PEERS,
+  RESPONSE_BYTES_MAX,
   SUBMIT_PEERS_MAX,
 } from '../limits.ts'
-import { type PeerFailure, type PeerQuery, noResponseError } from '../rpc/peer-set.ts'
-import { queryBallot, queryPeer, ballotCheck, checkProof, type ProvedBallot, type ChainReader } from '../queries/certified-reads.ts'
+import {
+  ballotCheck,
+  type ChainReader,
+  checkProof,
+  type ProvedBallot,
+  queryBallot,
+  queryPeer,
+} from '../queries/certified-reads.ts'
+import { noResponseError, type PeerFailure, type PeerQuery } from '../rpc/peer-set.ts'
 import { forgetLookUp } from './look-up.ts'
 import { createReceipt } from './receipt.ts'
 import { agreedRejection, PROVABLE_REJECTIONS, provedRejection, reworded } from './rejections.ts'
 import { type AttemptEnd, CastSchedule } from './schedule.ts'
 import type { SignedBallot } from './signed-ballot.ts'
-import { summariseSubmission, isTaken, outcomesIn, type PeerRejection } from './submit.ts'
+import { isTaken, outcomesIn, type PeerRejection, summariseSubmission } from './submit.ts'
 
 /** The time that a voter waits. The earlier ballots of the voter's credential share it. */
 export interface CastDeadline {
@@ -66,12 +73,19 @@ export interface DeliveryTerms {
 }
 
 /** Sends a ballot until a proof shows it on the board. Throws if it is refused or the deadline passes. */
-export function deliverBallot(reader: ChainReader, signed: SignedBallot, terms: DeliveryTerms): Promise<CastBallot> {
+export function deliverBallot(
+  reader: ChainReader,
+  signed: SignedBallot,
+  terms: DeliveryTerms,
+): Promise<CastBallot> {
   return new Delivery(reader, signed, terms).run()
 }
 
 /** Returns the receipt of a ballot; undefined if it is not on the board. Asks two peers. */
-export async function receiptIfFinal(reader: ChainReader, ballot: AnyBallot): Promise<CastBallot | undefined> {
+export async function receiptIfFinal(
+  reader: ChainReader,
+  ballot: AnyBallot,
+): Promise<CastBallot | undefined> {
   return provedCast(reader, ballot, await queryBallot(reader, questionAbout(ballot)))
 }
 
@@ -86,7 +100,9 @@ async function provedCast(
 ): Promise<CastBallot | undefined> {
   if (proved.proof.onBoard === undefined) return undefined
   const headerProof = await reader.light.verifiedHeaderProof(proved.head)
-  const receipt = headerProof.ok ? createReceipt(ballot.uuid, proved, headerProof.value, reader.trust) : undefined
+  const receipt = headerProof.ok
+    ? createReceipt(ballot.uuid, proved, headerProof.value, reader.trust)
+    : undefined
   if (receipt === undefined) return undefined
   return { tracker: tracker(ballotId(ballot)), receipt, height: proved.head.header.height }
 }

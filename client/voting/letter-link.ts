@@ -6,7 +6,7 @@
  * Browsers do not send the part after `#` to the server. The page removes that part from the address bar and
  * the tab's history at once. The browser's list of visited pages keeps it.
  */
-import { assert, ok, type CodedError, type Result, refuse } from '../../core/base/index.ts'
+import { assert, type CodedError, ok, type Result, refuse } from '../../core/base/index.ts'
 import { isCredential, isUuid, parseCredential } from '../../core/election/index.ts'
 import { withoutBlanks } from './ballot-name.ts'
 

@@ -6,7 +6,7 @@
  * has no bad news for the voter. Otherwise a second peer is asked, and the newer proofs win. So a peer cannot
  * keep a voter out with an old block. If it hides a recent change, the network refuses the ballot with a proof.
  */
-import { ok, LruMap, type CodedError, type Result, memoize, toHex } from '../../core/base/index.ts'
+import { type CodedError, LruMap, memoize, ok, type Result, toHex } from '../../core/base/index.ts'
 import {
   closingOf,
   countingIn,
@@ -19,28 +19,34 @@ import {
 import { encodeBallotRequest, encodeUuid, encodeVoterRequest, type PeerName } from '../../network/index.ts'
 import type { OwnPaper } from '../api.ts'
 import type { SignedHead } from '../light/light-block.ts'
-import { RESPONSE_BYTES_MAX, CLOSING_NEAR_MS, LOOK_UP_CACHE_MS, CACHED_LOOK_UPS_MAX, READ_PEERS } from '../limits.ts'
-import type { PeerSet, PeerQuery } from '../rpc/peer-set.ts'
-import { certifiedVoterIn, statusFrom } from '../queries/ballots.ts'
-import { correctionOf, toApiElection } from '../queries/api-election.ts'
 import {
-  queryCertified,
-  queryNewest,
-  queryPeer,
+  CACHED_LOOK_UPS_MAX,
+  CLOSING_NEAR_MS,
+  LOOK_UP_CACHE_MS,
+  READ_PEERS,
+  RESPONSE_BYTES_MAX,
+} from '../limits.ts'
+import { correctionOf, toApiElection } from '../queries/api-election.ts'
+import { certifiedVoterIn, statusFrom } from '../queries/ballots.ts'
+import {
   ballotCheck,
+  type ChainReader,
   checkProof,
   credibleResponses,
   electionCheck,
-  requireElection,
-  retryWhileBusy,
   oneChunk,
-  type ProvedValue,
   type ProvedBallot,
+  type ProvedValue,
   provedQuery,
-  type ChainReader,
+  queryCertified,
+  queryNewest,
+  queryPeer,
+  requireElection,
   requireUuid,
+  retryWhileBusy,
   withVotes,
 } from '../queries/certified-reads.ts'
+import type { PeerQuery, PeerSet } from '../rpc/peer-set.ts'
 import type { ChangeHint } from '../rpc/query.ts'
 import type { CertifiedElection, ElectionWithCeremony } from '../types.ts'
 
@@ -82,7 +88,10 @@ export async function lookUp(
       reliesOn &&
       (({ head, election, voter }: Shown, peer: PeerName): boolean =>
         head.header.height >= since && reliesOn(head, peer) && !hasBadNews(election.value, voter))
-    return credibleResponses(reader, await queryCertified(reader, { ...query, ...hints, suffices }, READ_PEERS))
+    return credibleResponses(
+      reader,
+      await queryCertified(reader, { ...query, ...hints, suffices }, READ_PEERS),
+    )
   })
   const { voter, offices } = newest(responses, (one) => one.voter.head)
   const read = requireElection(uuid, newest(responses, (one) => one.election.head).election)
@@ -126,7 +135,11 @@ export async function lookUpPaper(
 }
 
 /** Returns the latest look-up in an election, if it still holds. Pass `credential` to need that voter's. */
-export function recentLookUp(reader: ChainReader, uuid: string, credential?: Uint8Array): VoterLookUp | undefined {
+export function recentLookUp(
+  reader: ChainReader,
+  uuid: string,
+  credential?: Uint8Array,
+): VoterLookUp | undefined {
   const kept = cacheOf(reader.peers).get(uuid)
   if (kept === undefined || (credential !== undefined && toHex(credential) !== kept.credential)) return
   // The opening of a refused ballot would stay on the device, so return codes need the newest standing.

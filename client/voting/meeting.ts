@@ -20,9 +20,15 @@ import type { Following, OwnPaper } from '../api.ts'
 import { PsephosError } from '../error.ts'
 import { MEETING_PAUSE_MS, MEETING_READS_MAX, MEETING_ROUNDS_PER_SURVEY, READ_PEERS } from '../limits.ts'
 import { recordBehind } from '../queries/api-election.ts'
+import {
+  type ChainReader,
+  credibleResponses,
+  type ProvedValue,
+  provedQuery,
+  queryCertified,
+} from '../queries/certified-reads.ts'
 import { canChange } from '../queries/status.ts'
 import { ElectionWatch } from '../queries/watch.ts'
-import { queryCertified, credibleResponses, type ProvedValue, provedQuery, type ChainReader } from '../queries/certified-reads.ts'
 import { meetingSoFar, membersOf, motionOf, motionsAmong } from './papers.ts'
 import { credentialOf } from './prepare.ts'
 
@@ -87,7 +93,10 @@ class Agenda {
   #round = 0
   #expected: VoterRequest | undefined
 
-  constructor(meeting: Meeting, { reader, watch }: { readonly reader: ChainReader; readonly watch: ElectionWatch }) {
+  constructor(
+    meeting: Meeting,
+    { reader, watch }: { readonly reader: ChainReader; readonly watch: ElectionWatch },
+  ) {
     this.#meeting = meeting
     this.#reader = reader
     this.#watch = watch
@@ -214,7 +223,10 @@ function createGlance(reader: ChainReader): Glance {
       verify: ({ header }, proof) => verifySummary(header.stateRoot, uuid, proof),
       matters: () => false,
     })
-    const found = credibleResponses(reader, await queryCertified(reader, { ...query, askedLast, onAsk }, peers))
+    const found = credibleResponses(
+      reader,
+      await queryCertified(reader, { ...query, askedLast, onAsk }, peers),
+    )
     return found.sort((a, b) => b.head.header.height - a.head.header.height)[0]!
   }
 }

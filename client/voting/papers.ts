@@ -19,7 +19,10 @@ import { lookUpPaper } from './look-up.ts'
 import { credentialOf } from './prepare.ts'
 
 /** Reads the ballot papers of a voting code, or the motions of its meeting. */
-export async function findPapers(reader: ChainReader, { series, credential }: SeriesLetter): Promise<OwnPapers> {
+export async function findPapers(
+  reader: ChainReader,
+  { series, credential }: SeriesLetter,
+): Promise<OwnPapers> {
   const { uuids, isMeeting } = await membersOf(reader, series)
   if (isMeeting) {
     const members = await meetingSoFar(reader, uuids, credential)
@@ -71,7 +74,12 @@ async function findPaper(
 }
 
 /** Reads an election, and the status of a voting code in it. */
-export async function paperOf(reader: ChainReader, uuid: string, code: string, news?: ChangeHint): Promise<OwnPaper> {
+export async function paperOf(
+  reader: ChainReader,
+  uuid: string,
+  code: string,
+  news?: ChangeHint,
+): Promise<OwnPaper> {
   return lookUpPaper(reader, uuid, credentialOf(uuid, code).credential, news)
 }
 

@@ -26,16 +26,16 @@ import {
 import type { CastBallot, CastOptions, PreparedBallot } from '../api.ts'
 import { errorOf, PsephosError } from '../error.ts'
 import { SUBMIT_PEERS_MAX } from '../limits.ts'
-import { noVoteText } from '../queries/exchanges.ts'
 import { requireElection } from '../queries/certified-reads.ts'
+import { noVoteText } from '../queries/exchanges.ts'
 import { castBallot, type VotingReader } from './cast.ts'
 import { certifiedPart } from './certified-part.ts'
 import { createChallenge } from './challenge.ts'
 import { encryptAnswers } from './encrypt.ts'
 import { lookUp, recentLookUp } from './look-up.ts'
-import { prepareReplacement, timeLookUp } from './replacement.ts'
 import { openingText } from './opening-text.ts'
 import { notOpenText, voterRejection } from './rejections.ts'
+import { prepareReplacement, timeLookUp } from './replacement.ts'
 
 /**
  * Parses the private credential that a voter typed. Returns the secret key and the public credential that are

@@ -26,7 +26,7 @@ import { trustedStart } from '../light/checkpoint.ts'
 import type { HeaderProof } from '../light/verify-sequential.ts'
 import { RECEIPT_CHARACTERS_MAX } from '../limits.ts'
 import type { ProvedBallot } from '../queries/certified-reads.ts'
-import type { VerifiedReceipt, TrustRoot } from '../types.ts'
+import type { TrustRoot, VerifiedReceipt } from '../types.ts'
 import { withoutBlanks } from './ballot-name.ts'
 import {
   CERTIFIED_PART,

@@ -20,8 +20,8 @@ import {
 } from '../../core/ledger/index.ts'
 import type { SubmitOutcome } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
+import { type ChainReader, electionWithoutVotes, queryBallot } from '../queries/certified-reads.ts'
 import { invalidText, whyInvalidOf } from '../queries/status.ts'
-import { queryBallot, electionWithoutVotes, type ChainReader } from '../queries/certified-reads.ts'
 import type { CertifiedElection } from '../types.ts'
 import type { PeerRejection } from './submit.ts'
 
@@ -147,7 +147,8 @@ export async function provedRejection(
   if (!isUnderWay(election)) return undefined
   const rejection = await voterRejection(reader, read, counting, height)
   const other = countingIn(counting).ballotId
-  if (rejection !== undefined || other === undefined || !applies('replacements', read.record)) return rejection
+  if (rejection !== undefined || other === undefined || !applies('replacements', read.record))
+    return rejection
   if (replaced === undefined) return otherBallot(other)
   if (equalBytes(other, replaced)) return undefined
   // A state from before the named ballot proves nothing, because it shows that ballot's predecessor.

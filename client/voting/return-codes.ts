@@ -15,7 +15,7 @@
  * - Until the codes arrive, the device keeps a proof of the vote, possibly on disk. The codes on the screen
  *   reveal how many answers were chosen, and a person who also sees the letter learns the vote.
  */
-import { ok, type CodedError, type Result } from '../../core/base/index.ts'
+import { type CodedError, ok, type Result } from '../../core/base/index.ts'
 import { isHomomorphic } from '../../core/election/index.ts'
 import {
   MAX_ENVELOPES_BYTES,
@@ -34,8 +34,8 @@ import {
   MEMBERS_TIMEOUT_MS,
   POLL_INTERVAL_MAX_MS,
 } from '../limits.ts'
-import { type PeerFailure, peerFailuresText, type PeerQuery } from '../rpc/peer-set.ts'
-import { electionWithoutVotes, type ChainReader } from '../queries/certified-reads.ts'
+import { type ChainReader, electionWithoutVotes } from '../queries/certified-reads.ts'
+import { type PeerFailure, type PeerQuery, peerFailuresText } from '../rpc/peer-set.ts'
 import type { CertifiedElection } from '../types.ts'
 import { parseOpeningText } from './opening-text.ts'
 

@@ -20,8 +20,8 @@ import {
 } from '../../network/index.ts'
 import { errorOf } from '../error.ts'
 import { RESPONSE_BYTES_MAX, SUBMIT_BATCH_BYTES_MAX, SUBMIT_BATCH_MAX, SUBMIT_PEERS_MAX } from '../limits.ts'
-import { type PeerQuery, noResponseError } from '../rpc/peer-set.ts'
-import { oneChunk, type ChainReader } from '../queries/certified-reads.ts'
+import { type ChainReader, oneChunk } from '../queries/certified-reads.ts'
+import { noResponseError, type PeerQuery } from '../rpc/peer-set.ts'
 import type { SubmitResponse } from '../types.ts'
 
 /**

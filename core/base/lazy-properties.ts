@@ -20,7 +20,9 @@ export type AddLazyProperties<P> = <T extends object>(object: T, make: () => P) 
  * Declares lazy properties with these names. They are enumerable, so copies and comparisons treat them like
  * normal properties.
  */
-export function lazyProperties<P extends object>(...names: readonly (keyof P & string)[]): AddLazyProperties<P> {
+export function lazyProperties<P extends object>(
+  ...names: readonly (keyof P & string)[]
+): AddLazyProperties<P> {
   const getters = names.map((name) => ({
     enumerable: true,
     get(this: Lazy<P>): unknown {

@@ -1,9 +1,9 @@
 /** Chooses the operations on lists of PUBLIC points, and implements them for short lists and without a kernel. */
 import { assert, concat, concatAll } from '../base/index.ts'
 import {
-  type GroupArithmetic,
   type BulkArithmetic,
   GOOD_POINT,
+  type GroupArithmetic,
   MALFORMED_POINT,
   type PairSums,
   type WeightedPoints,
@@ -40,7 +40,8 @@ export function plainBulk(by: GroupArithmetic): BulkArithmetic {
   }
   return {
     sumsOfPairs: (pairs, lists, within) => {
-      if (within === 'subgroup' && by.check(pairs).some((validity) => validity !== GOOD_POINT)) return undefined
+      if (within === 'subgroup' && by.check(pairs).some((validity) => validity !== GOOD_POINT))
+        return undefined
       const length = pairs.length / (2 * POINT_BYTES)
       const pointAt = (i: number): Uint8Array => pairs.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES)
       const sums = lists.map((list): PairSums | undefined => {

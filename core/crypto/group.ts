@@ -11,7 +11,16 @@
  * a secret scalar, use `secrets.ts`.
  */
 import { ed25519 } from '@noble/curves/ed25519.js'
-import { assert, fromHex, littleEndian, ok, type CodedError, type Result, refuse, toHex } from '../base/index.ts'
+import {
+  assert,
+  type CodedError,
+  fromHex,
+  littleEndian,
+  ok,
+  type Result,
+  refuse,
+  toHex,
+} from '../base/index.ts'
 
 /** A point in extended coordinates. Compare points with `.equals`, never with `===`. */
 export type Point = InstanceType<typeof ed25519.Point>

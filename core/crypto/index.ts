@@ -3,13 +3,13 @@
  * in this folder is pure and knows nothing about elections.
  */
 export {
-  type GroupArithmetic,
   type CiphertextCommitments,
-  type CiphertextGroup,
-  type EncodedPair,
   type CiphertextEquation,
-  GOOD_POINT,
+  type CiphertextGroup,
   type DiscreteLogs,
+  type EncodedPair,
+  GOOD_POINT,
+  type GroupArithmetic,
   MALFORMED_POINT,
   OUTSIDE_SUBGROUP,
   type PointValidity,
@@ -57,9 +57,9 @@ export { MAX_BATCH_POINTS, MAX_BULK_PAIRS, MAX_LOGARITHM } from './limits.ts'
 export type { SecretSum } from './plain-secrets.ts'
 export {
   arithmetic,
-  linearCombination,
   decodePoint,
   decodePoints,
+  linearCombination,
   loadArithmetic,
   pointFromHex,
   pointRejections,

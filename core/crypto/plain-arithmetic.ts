@@ -4,10 +4,10 @@
  */
 import { assert, concatAll } from '../base/index.ts'
 import {
-  type GroupArithmetic,
   type CiphertextCommitments,
   type CiphertextGroup,
   GOOD_POINT,
+  type GroupArithmetic,
   MALFORMED_POINT,
   OUTSIDE_SUBGROUP,
   type PointValidity,

@@ -3,7 +3,7 @@
  * arithmetic that this JavaScript engine supports.
  */
 import { fromHex, ok, type Result, refuse } from '../base/index.ts'
-import { type GroupArithmetic, GOOD_POINT, MALFORMED_POINT } from './arithmetic.ts'
+import { GOOD_POINT, type GroupArithmetic, MALFORMED_POINT } from './arithmetic.ts'
 import { decodeCoordinates } from './coordinates.ts'
 import { outsideSubgroup, POINT_BYTES, type Point, type PointRejection, type RejectedPoint } from './group.ts'
 import { loadKernel, startKernel } from './kernel/start.ts'

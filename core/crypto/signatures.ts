@@ -32,7 +32,7 @@ import { assert, concat, equalBytes, toHex } from '../base/index.ts'
 import { GENERATOR, IDENTITY, modOrder, ORDER, type Point } from './group.ts'
 import { MAX_CACHED_KEYS } from './limits.ts'
 import { OPENSSL } from './openssl.ts'
-import { linearCombination, decodePoint } from './points.ts'
+import { decodePoint, linearCombination } from './points.ts'
 
 /** Length of a public key, of a private key (seed) and of a signature. */
 export const PUBLIC_KEY_BYTES = 32

@@ -3,7 +3,6 @@
  * on the chain.
  */
 
-export { accelerateBallot, acceleratorBytes } from './batch-verification/accelerator.ts'
 export {
   type ArchiveEntry,
   type ArchivePart,
@@ -17,10 +16,51 @@ export {
   readArchive,
   writeArchive,
 } from './archive/archive.ts'
+export { compareArchives } from './archive/compare.ts'
+export {
+  followingEvent,
+  hasPayload,
+  headAfterBallots,
+  nextEvent,
+  ownedDecryptionJson,
+  parseEvent,
+  parseOwned,
+  parseSetup,
+  payloadHash,
+  setupJson,
+} from './archive/events.ts'
+export { type ByteSource, sourceOf } from './archive/tar.ts'
 export { auditArchive } from './audit/audit.ts'
 export { encodeProofsFile, type FactorProofs, proofsJson } from './audit/proofs-file.ts'
 export type * from './audit/report.ts'
+export {
+  type AcceleratedBallot,
+  createAcceleratedBallot,
+  createBallot,
+  type EncryptedBallot,
+  encryptBallot,
+  signBallot,
+} from './ballots/create-ballot.ts'
+export { EncodedBallot } from './ballots/encoded-ballot.ts'
+export {
+  encryptionBytes,
+  type Opening,
+  type OpeningRefusalCode,
+  recorded,
+  shareRandomness,
+  verifyOpening,
+} from './ballots/opening.ts'
+export { type BallotReplacement, signReplacement, verifyReplacement } from './ballots/replacement.ts'
 export { ballotId, ballotIdOf, isEncoded, tracker } from './ballots/tracker.ts'
+export { verifyAnyBallots, verifyBallot, verifyBallots } from './ballots/verify-ballot.ts'
+export { accelerateBallot, acceleratorBytes } from './batch-verification/accelerator.ts'
+export {
+  type BallotOutcome,
+  type BatchTools,
+  type SentBallot,
+  verifyAccelerated,
+  verifySentBallots,
+} from './batch-verification/verify-accelerated.ts'
 export {
   ceremonyKeys,
   createCertificate,
@@ -51,48 +91,18 @@ export {
   verifyPublicPolynomial,
 } from './dkg/polynomial.ts'
 export { createShare, decodeShare, encodeShare, openShare, type ShareRefusal } from './dkg/share.ts'
+export {
+  createTrusteeKey,
+  decodeTrusteeKey,
+  electionKey,
+  encodeTrusteeKey,
+  parseTrustees,
+  trusteesJson,
+  verificationKeys,
+  verifyTrusteeKey,
+  verifyTrustees,
+} from './dkg/trustee-keys.ts'
 export type * from './dkg/types.ts'
-export { compareArchives } from './archive/compare.ts'
-export {
-  type AcceleratedBallot,
-  createAcceleratedBallot,
-  createBallot,
-  type EncryptedBallot,
-  encryptBallot,
-  signBallot,
-} from './ballots/create-ballot.ts'
-export {
-  base58Digits,
-  createCredential,
-  credentialSecret,
-  isCredential,
-  parseCredential,
-  publicCredential,
-  publicCredentials,
-} from './voters/credentials.ts'
-export { createPartialDecryption, partialDecryptionJson, verifyPartialDecryption } from './tally/partial-decryption.ts'
-export { createElection, createUuid, isUuid, parseElection } from './setup/election.ts'
-export { EncodedBallot } from './ballots/encoded-ballot.ts'
-export {
-  createEnrolment,
-  type Enrolment,
-  type EnrolmentTexts,
-  enrolmentTexts,
-  verifyEnrolment,
-} from './voters/enrolment.ts'
-export {
-  followingEvent,
-  hasPayload,
-  headAfterBallots,
-  nextEvent,
-  ownedDecryptionJson,
-  parseEvent,
-  parseOwned,
-  parseSetup,
-  payloadHash,
-  setupJson,
-} from './archive/events.ts'
-export { proveFactors, verifyCheckedFactors, verifyFactors } from './proofs/factor-proof.ts'
 export { decodeAnyBallot, encodeAnyBallot, isJsonBallot } from './formats/ballot-bytes.ts'
 export {
   anyBallotCommitment,
@@ -121,15 +131,45 @@ export {
 export { base64HashShape, base64Shape, hashShape } from './formats/json-values.ts'
 export { anyQuestionsJson, parseAnyQuestions, questionIn } from './formats/questions-json.ts'
 export { FACTOR_PROOF_BYTES, MAX_ARCHIVE_BALLOTS } from './limits.ts'
-export { logInNonce, MAX_TICKETS, SALT_BYTES, type Ticket } from './voters/log-in.ts'
+export { proveFactors, verifyCheckedFactors, verifyFactors } from './proofs/factor-proof.ts'
+export * from './question-types.ts'
+export { createElection, createUuid, isUuid, parseElection } from './setup/election.ts'
+export { choiceCount, choiceNames, isForSeveral, parseQuestions, questionsJson } from './setup/questions.ts'
 export {
-  encryptionBytes,
-  type Opening,
-  type OpeningRefusalCode,
-  recorded,
-  shareRandomness,
-  verifyOpening,
-} from './ballots/opening.ts'
+  addBallots,
+  addToTally,
+  decodeTally,
+  emptyTally,
+  encodeTally,
+  parseSizedTally,
+  sizedTallyJson,
+  tallyJson,
+  type WeightedBallot,
+} from './tally/encrypted-tally.ts'
+export {
+  createPartialDecryption,
+  partialDecryptionJson,
+  verifyPartialDecryption,
+} from './tally/partial-decryption.ts'
+export { addCounts, canCombine, computeResult, fewestToBlock, resultJson } from './tally/result.ts'
+export type * from './types.ts'
+export {
+  base58Digits,
+  createCredential,
+  credentialSecret,
+  isCredential,
+  parseCredential,
+  publicCredential,
+  publicCredentials,
+} from './voters/credentials.ts'
+export {
+  createEnrolment,
+  type Enrolment,
+  type EnrolmentTexts,
+  enrolmentTexts,
+  verifyEnrolment,
+} from './voters/enrolment.ts'
+export { logInNonce, MAX_TICKETS, SALT_BYTES, type Ticket } from './voters/log-in.ts'
 export {
   createPaperCode,
   isPaperCode,
@@ -139,10 +179,6 @@ export {
   plainStation,
   verifyPaperCode,
 } from './voters/paper-code.ts'
-export * from './question-types.ts'
-export { choiceCount, choiceNames, isForSeveral, parseQuestions, questionsJson } from './setup/questions.ts'
-export { type BallotReplacement, signReplacement, verifyReplacement } from './ballots/replacement.ts'
-export { addCounts, canCombine, computeResult, fewestToBlock, resultJson } from './tally/result.ts'
 export {
   compareCredentials,
   flatRoll,
@@ -163,36 +199,4 @@ export {
   sealFingerprint,
   verifySeal,
 } from './voters/seal.ts'
-export {
-  addBallots,
-  addToTally,
-  decodeTally,
-  emptyTally,
-  encodeTally,
-  parseSizedTally,
-  sizedTallyJson,
-  tallyJson,
-  type WeightedBallot,
-} from './tally/encrypted-tally.ts'
-export { type ByteSource, sourceOf } from './archive/tar.ts'
-export {
-  createTrusteeKey,
-  decodeTrusteeKey,
-  electionKey,
-  encodeTrusteeKey,
-  parseTrustees,
-  trusteesJson,
-  verificationKeys,
-  verifyTrusteeKey,
-  verifyTrustees,
-} from './dkg/trustee-keys.ts'
-export type * from './types.ts'
-export {
-  type BallotOutcome,
-  type BatchTools,
-  type SentBallot,
-  verifyAccelerated,
-  verifySentBallots,
-} from './batch-verification/verify-accelerated.ts'
-export { verifyAnyBallots, verifyBallot, verifyBallots } from './ballots/verify-ballot.ts'
 export { coarserWeights, isTooReadable, readableVotes, weightGroups } from './voters/weight-secrecy.ts'

@@ -3,7 +3,13 @@
  * functions for questions of any type.
  */
 
-export { createAnyBallot, encryptAnyBallot, type PlainAnswer, signAnyBallot } from './ballots/create-ballot.ts'
+export {
+  createAnyBallot,
+  encryptAnyBallot,
+  type PlainAnswer,
+  signAnyBallot,
+} from './ballots/create-ballot.ts'
+export { anyBallotRejections } from './ballots/verify-ballot.ts'
 export { createExchangeBallot } from './exchange/ballot.ts'
 export {
   checkedExchangesAmong,
@@ -46,13 +52,12 @@ export {
   makeDecryption,
   provedDecryptionBytes,
 } from './mixnet/proved-decryption.ts'
+export { allChunksIn, equalParts, joined, type StoredBytes, sliceOf, wholeOf } from './mixnet/record-list.ts'
 export { type FlatTally, flatRow, flatTally, sortRow } from './mixnet/rows.ts'
 export { parseShuffle, type Shuffle, type ShuffleProof, shuffleJson } from './mixnet/shuffle.ts'
-export { allChunksIn, equalParts, joined, type StoredBytes, sliceOf, wholeOf } from './mixnet/record-list.ts'
 export { decryptionText, resultText, shuffleText, tallyText } from './mixnet/texts.ts'
-export { shuffleError, questionShuffleError } from './mixnet/verify-shuffle.ts'
+export { questionShuffleError, shuffleError } from './mixnet/verify-shuffle.ts'
 export { methodExtra, type StatedMethod, statedMethod } from './numbers/stated-method.ts'
 export { decodeRow, encodeRow, numbersRows, sortedRow, withNumbers } from './numbers/tally.ts'
 export * from './question-types.ts'
 export { combineDecryptions, computeAnyResult, decryptTally } from './tally/result.ts'
-export { anyBallotRejections } from './ballots/verify-ballot.ts'

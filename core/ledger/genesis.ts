@@ -6,8 +6,8 @@
  * The parser is strict. It refuses unknown fields, wrong types, parties that share a name or a public key,
  * and values beyond the limits.
  */
-import { fromHex, fromUtf8, type CodedError, type Result, refuse, toHex, utf8 } from '../base/index.ts'
-import { checkedJson, throwJsonError, list, object } from '../base/json/index.ts'
+import { type CodedError, fromHex, fromUtf8, type Result, refuse, toHex, utf8 } from '../base/index.ts'
+import { checkedJson, list, object, throwJsonError } from '../base/json/index.ts'
 import { PUBLIC_KEY_BYTES, sha256 } from '../crypto/index.ts'
 import * as limits from './limits.ts'
 import { PARAMETER_NAMES } from './parameters.ts'
@@ -132,7 +132,8 @@ export function parseGenesis(bytes: Uint8Array): Result<Genesis, CodedError<'gen
   return checkedJson('genesis-invalid', () => {
     const keys = ['network', 'time', 'validators', 'administrators', 'registrars', 'trustees']
     const fields = object(JSON.parse(text), 'genesis', keys, ['parameters', 'protocolVersion', 'practice'])
-    if (fields.practice !== undefined && fields.practice !== true) throwJsonError('practice', 'must be true or absent')
+    if (fields.practice !== undefined && fields.practice !== true)
+      throwJsonError('practice', 'must be true or absent')
     return {
       network: name(fields.network, 'network'),
       ...(fields.practice === true && { practice: true as const }),

@@ -80,7 +80,9 @@ export function causeOf<C extends CauseCode>(code: C, values: Values<C>): Cause 
 
 /** Words a cause in English. Braces in the values stay as they are. */
 export function causeSentence({ code, values }: Cause): string {
-  const texts = values.map((value) => (typeof value === 'string' ? value : value.map(causeSentence).join('; ')))
+  const texts = values.map((value) =>
+    typeof value === 'string' ? value : value.map(causeSentence).join('; '),
+  )
   return TEMPLATES[code].replace(BLANK, () => texts.shift() ?? '')
 }
 

@@ -16,26 +16,26 @@ import {
 } from '@chainsafe/libp2p-gossipsub'
 import { fromHex, sha256HexOf, toHex, utf8 } from '../../core/base/index.ts'
 import { createDeadline } from '../deadline.ts'
+import { createFairScheduler } from '../fair-scheduler.ts'
 import * as limits from '../limits.ts'
-import { topicName } from '../protocol-ids.ts'
 import { gossipDirectly } from '../patches/direct-gossip.ts'
+import { validateDuplicates } from '../patches/duplicate-validation.ts'
 import { forgetOnClockStep } from '../patches/gossip-clock.ts'
 import { meterFrames } from '../patches/gossip-frames.ts'
 import { detachMessages, dropMessagesOf, reporterOf } from '../patches/gossip-messages.ts'
 import { separateOpenings } from '../patches/gossip-openings.ts'
 import { limitTables } from '../patches/gossip-tables.ts'
-import { validateDuplicates } from '../patches/duplicate-validation.ts'
 import { sendVotesFirst } from '../patches/votes-first.ts'
+import { topicName } from '../protocol-ids.ts'
 import { TOPIC_LIMITS } from '../protocol-limits.ts'
-import { createFairScheduler } from '../fair-scheduler.ts'
 import {
+  type FairScheduler,
   type GossipHandler,
+  type GossipValidators,
   type IsPersistentPeer,
   NetworkError,
   type PeerName,
-  type FairScheduler,
   type Topic,
-  type GossipValidators,
   type ValidationResult,
 } from '../types.ts'
 import { createValidationQueue } from './validation-queue.ts'
@@ -199,7 +199,7 @@ export function createGossip(
   networkId: Uint8Array,
   onVerdict: (from: PeerName, topic: Topic, result: ValidationResult) => void,
   onOverflow: (from: PeerName, topic: Topic) => void,
-  isKept: IsPersistentPeer = () => false,
+  isPersistent: IsPersistentPeer = () => false,
   onBroken: (from: PeerName, reason: string) => void = () => undefined,
   validators?: () => GossipValidators,
 ): Gossip {
@@ -210,7 +210,7 @@ export function createGossip(
 
   separateOpenings(pubsub)
   limitTables(pubsub)
-  const takeTurn = createFairScheduler(isKept)
+  const takeTurn = createFairScheduler(isPersistent)
   meterFrames(pubsub, takeTurn, onBroken)
   detachMessages(pubsub)
   dropMessagesOf(pubsub, topicName(networkId, 'direct'))
@@ -239,7 +239,7 @@ export function createGossip(
   // Also validate duplicates from kept peers (the peers that this host stays connected to, such as
   // validators). Report the verdict to gossipsub only if it is `accept`, because any other verdict would stop
   // gossipsub from forwarding the message's first copy.
-  const copies = validateDuplicates(pubsub, votes, isKept, async (id, from, payload) => {
+  const copies = validateDuplicates(pubsub, votes, isPersistent, async (id, from, payload) => {
     const result = await queues.get('consensus')?.judge(from, payload)
     if (result === 'accept' && copies.noteAccepted(id)) report(id, from, result)
   })
@@ -275,7 +275,7 @@ export function createGossip(
           TOPIC_LIMITS[topic],
           (from) => onOverflow(from, topic),
           createDeadline,
-          isKept,
+          isPersistent,
           (from) => takeTurn(from, topic),
         ),
       )

@@ -12,9 +12,9 @@
  * peers' messages when the queue is full.
  */
 import { type CreateDeadline, createDeadline, orAborted } from '../deadline.ts'
+import { createFairScheduler } from '../fair-scheduler.ts'
 import { VALIDATION_TIMEOUT_MS } from '../limits.ts'
 import type { TopicLimits } from '../protocol-limits.ts'
-import { createFairScheduler } from '../fair-scheduler.ts'
 import type { GossipHandler, IsPersistentPeer, PeerName, ValidationResult } from '../types.ts'
 
 export interface ValidationQueue {
@@ -40,7 +40,7 @@ interface Load {
 
 interface PeerQueue extends Load {
   readonly from: PeerName
-  readonly isKept: boolean
+  readonly isPersistent: boolean
   readonly waiting: Waiting[]
   /**
    * Whether one of this peer's messages holds a validation slot and is waiting for its turn on the main
@@ -59,10 +59,10 @@ export function createValidationQueue(
   limits: TopicLimits,
   onOverflow: (from: PeerName) => void,
   deadlines: CreateDeadline = createDeadline,
-  isKept: IsPersistentPeer = () => false,
-  turnOf: (from: PeerName) => Promise<void> = ownTurns(isKept),
+  isPersistent: IsPersistentPeer = () => false,
+  turnOf: (from: PeerName) => Promise<void> = ownTurns(isPersistent),
 ): ValidationQueue {
-  const lines = new PeerQueues(limits, isKept, ({ from, resolve }) => {
+  const lines = new PeerQueues(limits, isPersistent, ({ from, resolve }) => {
     onOverflow(from)
     resolve('ignore')
   })
@@ -89,23 +89,23 @@ export function createValidationQueue(
   }
 }
 
-function ownTurns(isKept: IsPersistentPeer): (from: PeerName) => Promise<void> {
-  const takeTurn = createFairScheduler(isKept)
+function ownTurns(isPersistent: IsPersistentPeer): (from: PeerName) => Promise<void> {
+  const takeTurn = createFairScheduler(isPersistent)
   return (from) => takeTurn(from, 'consensus')
 }
 
 class PeerQueues {
   readonly #limits: TopicLimits
-  readonly #isKept: IsPersistentPeer
+  readonly #isPersistent: IsPersistentPeer
   readonly #drop: (message: Waiting) => void
   /** The queue of each peer that has messages, in the order in which the peers are served. */
   readonly #lines = new Map<PeerName, PeerQueue>()
   readonly #all: Load = { messages: 0, bytes: 0, running: 0 }
   #isTurnOfKept = true
 
-  constructor(limits: TopicLimits, isKept: IsPersistentPeer, drop: (message: Waiting) => void) {
+  constructor(limits: TopicLimits, isPersistent: IsPersistentPeer, drop: (message: Waiting) => void) {
     this.#limits = limits
-    this.#isKept = isKept
+    this.#isPersistent = isPersistent
     this.#drop = drop
   }
 
@@ -140,12 +140,12 @@ class PeerQueues {
     let next: PeerQueue | undefined
     for (const queue of this.#lines.values()) {
       if (queue.waiting.length === 0 || queue.isAtThread) continue
-      if (isReserve && (!queue.isKept || queue.running > 0)) continue
-      if (next === undefined || queue.isKept === this.#isTurnOfKept) next = queue
-      if (next.isKept === this.#isTurnOfKept) break
+      if (isReserve && (!queue.isPersistent || queue.running > 0)) continue
+      if (next === undefined || queue.isPersistent === this.#isTurnOfKept) next = queue
+      if (next.isPersistent === this.#isTurnOfKept) break
     }
     if (next === undefined) return undefined
-    this.#isTurnOfKept = !next.isKept
+    this.#isTurnOfKept = !next.isPersistent
     this.#lines.delete(next.from)
     this.#lines.set(next.from, next)
     for (const load of [next, this.#all]) load.running += 1
@@ -164,8 +164,8 @@ class PeerQueues {
   }
 
   #newLine(from: PeerName): PeerQueue {
-    const isKept = this.#isKept(from)
-    return { from, isKept, waiting: [], isAtThread: false, messages: 0, bytes: 0, running: 0 }
+    const isPersistent = this.#isPersistent(from)
+    return { from, isPersistent, waiting: [], isAtThread: false, messages: 0, bytes: 0, running: 0 }
   }
 
   /**
@@ -173,7 +173,7 @@ class PeerQueues {
    * queue first, and from the queues of kept peers (such as validators) last.
    */
   #makeSpace(own: PeerQueue, unit: 'messages' | 'bytes', needed: number, limit: number): boolean {
-    const rank = (queue: PeerQueue): number => queue[unit] + (queue.isKept ? 0 : limit)
+    const rank = (queue: PeerQueue): number => queue[unit] + (queue.isPersistent ? 0 : limit)
     while (this.#all[unit] + needed > limit) {
       let longest = own
       for (const queue of this.#lines.values()) {

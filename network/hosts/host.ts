@@ -1,7 +1,7 @@
 /** Declares the interface of a libp2p host and its options. */
 import type { ComponentLogger, Metrics } from '@libp2p/interface'
 import type { TransportTuning } from '../tuning.ts'
-import type { Topic, Transport, GossipValidators } from '../types.ts'
+import type { GossipValidators, Topic, Transport } from '../types.ts'
 
 /** The level of a log line: `info` is for operators, and `debug` for tracing a fault. */
 export type HostLogLevel = 'info' | 'debug'

@@ -14,21 +14,22 @@ import {
   GOSSIP_CHECK_MS,
   REJECTED_MESSAGE_POINTS,
 } from '../limits.ts'
-import { protocolId } from '../protocol-ids.ts'
 import { type AddressBook, createAddressBook } from '../peers/address-book.ts'
 import { parseAddress } from '../peers/addresses.ts'
 import { keepConnected } from '../peers/bootstrap.ts'
 import { ConnectionManager } from '../peers/connection-manager.ts'
-import { watchPeers } from '../peers/pings.ts'
 import { hostOf } from '../peers/connection-pruning.ts'
 import { createPeerScores, type PeerScores } from '../peers/peer-scoring.ts'
+import { watchPeers } from '../peers/pings.ts'
+import { protocolId } from '../protocol-ids.ts'
 import { createAdmission, refuseBusy } from '../rpc/admission.ts'
-import { scheduleChunks, isProtocolViolation } from '../rpc/response-frames.ts'
 import { EARLY } from '../rpc/early-streams.ts'
+import { handleRequest, sendRequest } from '../rpc/request-response.ts'
 import type { SlotHolder } from '../rpc/request-slots.ts'
-import { sendRequest, handleRequest } from '../rpc/request-response.ts'
+import { isProtocolViolation, scheduleChunks } from '../rpc/response-frames.ts'
 import { monotonic, protocolLimits } from '../tuning.ts'
 import {
+  type FairScheduler,
   type GossipHandler,
   type IsPersistentPeer,
   NetworkError,
@@ -36,11 +37,10 @@ import {
   type PeerName,
   type Protocol,
   type RequestHandler,
-  type FairScheduler,
   type Topic,
 } from '../types.ts'
 import type { HostLogLevel, Libp2pOptions, Libp2pTransport } from './host.ts'
-import { createLibp2pNode, type Libp2pNode, type DnsResolvers, type Libp2pTransports } from './libp2p-node.ts'
+import { createLibp2pNode, type DnsResolvers, type Libp2pNode, type Libp2pTransports } from './libp2p-node.ts'
 
 /** The parts of a host that depend on the platform. */
 export interface HostPlatform {
@@ -87,7 +87,7 @@ class Libp2pHost implements Libp2pTransport {
    * peer.
    */
   readonly #kept = new Map<PeerName, AbortController>()
-  readonly isKept: IsPersistentPeer = (peer) => this.#kept.has(peer)
+  readonly isPersistent: IsPersistentPeer = (peer) => this.#kept.has(peer)
   /**
    * Waits until it is a peer's turn to use the main thread. A host without gossip is a client, and never
    * waits.
@@ -125,7 +125,7 @@ class Libp2pHost implements Libp2pTransport {
       node,
       scores,
       book,
-      isImportant: this.isKept,
+      isImportant: this.isPersistent,
       stopping: signal,
       gossipCheckMs: options.tuning?.gossipCheckMs ?? GOSSIP_CHECK_MS,
       tuning: options.tuning,
@@ -145,7 +145,7 @@ class Libp2pHost implements Libp2pTransport {
           this.#log('gossip queue full', { from, topic })
           options.onOverflow?.(topic)
         },
-        this.isKept,
+        this.isPersistent,
         (from, reason) => this.penalise(from, BROKEN_FRAME_POINTS, reason),
         options.validators,
       )
@@ -249,7 +249,7 @@ class Libp2pHost implements Libp2pTransport {
 
   handle(protocol: Protocol, handler: RequestHandler): void {
     const limits = protocolLimits(this.#options.tuning, protocol)
-    const admission = createAdmission(limits, this.isKept)
+    const admission = createAdmission(limits, this.isPersistent)
     const { signal } = this.#stopping
     const id = protocolId(this.#options.networkId, protocol)
     this.#node.libp2p

@@ -74,7 +74,7 @@ export async function* responseBody(
   }
 }
 
-/** Like {@link answerBody}, for an answer in memory. Returns the parts that make up the body. */
+/** Like {@link responseBody}, for an answer in memory. Returns the parts that make up the body. */
 export function wholeBody(protocol: Protocol, response: WholeResponse): readonly Uint8Array[] {
   return wholeFrames(response, PROTOCOL_LIMITS[protocol]).flatMap((parts) => [
     prefixOf(parts.reduce((sum, { length }) => sum + length, 0)),

@@ -2,7 +2,7 @@
  * Messages for transactions that are not yet in a block: batches (the gossip topic `transactions` and the
  * `submit` request), the outcomes of submissions, and requests for transactions by id.
  */
-import { ok, memoize, utf8 } from '../../core/base/index.ts'
+import { memoize, ok, utf8 } from '../../core/base/index.ts'
 import * as ssz from '../../core/base/ssz/index.ts'
 import * as limits from '../limits.ts'
 import { batchParts, type OfferedTransaction } from './batch-parts.ts'

@@ -2,7 +2,7 @@
  * Shares the thread's time between connections.
  *
  * Node.js delivers up to 2 MiB from a socket at once, which may be 170,000 frames. So once a connection has
- * caused TURN_WORK units of work, it stops reading and waits for its next turn. This also slows down the
+ * caused SLICE_WORK units of work, it stops reading and waits for its next turn. This also slows down the
  * sender.
  *
  * Turns rotate among remote hosts (IP addresses) rather than connections, because one host may have hundreds

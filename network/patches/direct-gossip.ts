@@ -14,7 +14,7 @@
 import { fromHex } from '../../core/base/index.ts'
 import * as limits from '../limits.ts'
 import { topicName } from '../protocol-ids.ts'
-import type { PeerName, GossipValidators } from '../types.ts'
+import type { GossipValidators, PeerName } from '../types.ts'
 import { internalsOf } from './internals.ts'
 
 interface Message {
@@ -43,7 +43,11 @@ interface Routing {
 }
 
 /** Patches a gossipsub service. `validators` returns the current validators. */
-export function gossipDirectly(service: object, networkId: Uint8Array, validators: () => GossipValidators): void {
+export function gossipDirectly(
+  service: object,
+  networkId: Uint8Array,
+  validators: () => GossipValidators,
+): void {
   const pubsub = internalsOf<Routing>(service, 'gossipsub', {
     components: { peerId: 'object' },
     peers: 'map',

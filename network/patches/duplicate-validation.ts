@@ -45,7 +45,7 @@ export interface DuplicateValidation {
 export function validateDuplicates(
   service: object,
   topic: string,
-  isKept: IsPersistentPeer,
+  isPersistent: IsPersistentPeer,
   onCopy: (id: string, from: PeerName, payload: Uint8Array) => void,
 ): DuplicateValidation {
   const pubsub = internalsOf<Receiving>(service, 'gossipsub', {
@@ -63,7 +63,7 @@ export function validateDuplicates(
     return validated.then((result) => {
       const { code, msgIdStr: id } = result
       const from = String(peer)
-      if (code !== 'duplicate' || id === undefined || settled.has(id) || !isKept(from)) return result
+      if (code !== 'duplicate' || id === undefined || settled.has(id) || !isPersistent(from)) return result
       if (!heard.has(`${id} ${from}`)) onCopy(id, from, message.data ?? new Uint8Array())
       heard.set(`${id} ${from}`, true)
       return result

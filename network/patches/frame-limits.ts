@@ -12,9 +12,9 @@ import { Uint8ArrayList } from 'uint8arraylist'
 import { STREAM_WINDOW_BYTES } from '../limits.ts'
 import { NetworkError } from '../types.ts'
 import * as limits from '../wire-limits.ts'
+import { type ConnectionPacer, limitReplies, pacerOf } from './connection-pacing.ts'
 import { internalsOf } from './internals.ts'
 import { mergeChunksOfClass, unpinned } from './merged-chunks.ts'
-import { limitReplies, type ConnectionPacer, pacerOf } from './connection-pacing.ts'
 
 interface Frame {
   readonly header: { readonly flag: number }

@@ -8,7 +8,7 @@
 import type { Stream } from '@libp2p/interface'
 import { fieldsOf } from '../gossip/gossip-fields.ts'
 import * as limits from '../limits.ts'
-import { NetworkError, type PeerName, type FairScheduler } from '../types.ts'
+import { type FairScheduler, NetworkError, type PeerName } from '../types.ts'
 import { MAX_GOSSIP_UNREAD_CHUNKS } from '../wire-limits.ts'
 import { internalsOf } from './internals.ts'
 

@@ -20,9 +20,9 @@ import { monotonic, socketLimit, type TransportTuning } from '../tuning.ts'
 import { NetworkError, type Peer, type PeerName } from '../types.ts'
 import type { AddressBook } from './address-book.ts'
 import { parseAddress, peerAt, peerOf, toPeerId, usablePeerAt, withPeer } from './addresses.ts'
+import { connectionToPrune, hostOf, isOpen } from './connection-pruning.ts'
 import { createDial, type Dial } from './dials.ts'
 import { raceStaggered } from './happy-eyeballs.ts'
-import { connectionToPrune, hostOf, isOpen } from './connection-pruning.ts'
 import type { PeerScores } from './peer-scoring.ts'
 
 export interface ConnectionManagerOptions {
@@ -140,7 +140,12 @@ export class ConnectionManager {
       return [await this.#dial(target, ended), target]
     }
     try {
-      const [connection, answered] = await raceStaggered(targets, limits.NEXT_ADDRESS_MS, deadline.signal, dial)
+      const [connection, answered] = await raceStaggered(
+        targets,
+        limits.NEXT_ADDRESS_MS,
+        deadline.signal,
+        dial,
+      )
       deadline.restart()
       if (waits) await this.identified(connection, what, deadline.signal)
       const name = connection.remotePeer.toString()
@@ -179,8 +184,8 @@ export class ConnectionManager {
       const peer = connection.remotePeer.toString()
       const usedAt = connection.streams.some(isRequest) ? monotonic() : (this.#usedAt.get(peer) ?? 0)
       const index = this.#connectionsTo(peer).indexOf(connection)
-      const isKept = isImportant(peer) && index < limits.MAX_CONNECTIONS_PER_PERSISTENT_PEER
-      return { connection, peer, host: hostOf(connection.remoteAddr), isKept, usedAt }
+      const isPersistent = isImportant(peer) && index < limits.MAX_CONNECTIONS_PER_PERSISTENT_PEER
+      return { connection, peer, host: hostOf(connection.remoteAddr), isPersistent, usedAt }
     })
     const leaver = connectionToPrune(
       guests,

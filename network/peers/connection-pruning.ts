@@ -11,7 +11,7 @@ import type { Multiaddr } from '@multiformats/multiaddr'
 
 export interface PruningCandidate {
   readonly host: string
-  readonly isKept: boolean
+  readonly isPersistent: boolean
   /** When the peer last sent a request, an answer or new gossip, in milliseconds. Any clock will do. */
   readonly usedAt: number
 }
@@ -20,8 +20,11 @@ export interface PruningCandidate {
  * Picks the connection to close, or returns undefined if all are marked `isKept`. A host with more than
  * `share` connections is the first to lose one.
  */
-export function connectionToPrune<T extends PruningCandidate>(connections: readonly T[], share: number): T | undefined {
-  const others = connections.filter(({ isKept }) => !isKept)
+export function connectionToPrune<T extends PruningCandidate>(
+  connections: readonly T[],
+  share: number,
+): T | undefined {
+  const others = connections.filter(({ isPersistent }) => !isPersistent)
   const ofHosts = new Map<string, T[]>()
   for (const one of others) ofHosts.set(one.host, [...(ofHosts.get(one.host) ?? []), one])
   const largest = [...ofHosts.values()].reduce((a, b) => (b.length > a.length ? b : a), [])

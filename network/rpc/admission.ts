@@ -24,14 +24,17 @@ export interface RequestAdmission {
 /** All requests whose host is unknown count as coming from one host. */
 const UNKNOWN: SlotHolder = { host: '', end: () => undefined }
 
-export function createAdmission(limits: ProtocolLimits, isKept: IsPersistentPeer = () => false): RequestAdmission {
+export function createAdmission(
+  limits: ProtocolLimits,
+  isPersistent: IsPersistentPeer = () => false,
+): RequestAdmission {
   const slots = new Set<SlotHolder & { readonly peer: PeerName; readonly holder: SlotHolder }>()
   return {
     enter: (peer, holder = UNKNOWN) => {
       const all = [...slots]
       if (all.filter((one) => one.peer === peer).length >= limits.streamsPerPeer) return false
-      const common = all.filter((one) => !isKept(one.peer))
-      if (!isKept(peer) && common.length >= limits.streams) {
+      const common = all.filter((one) => !isPersistent(one.peer))
+      if (!isPersistent(peer) && common.length >= limits.streams) {
         const freed = displace(common, holder.host)
         if (freed === undefined) return false
         slots.delete(freed)

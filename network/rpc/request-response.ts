@@ -11,9 +11,9 @@ import type { Uint8ArrayList } from 'uint8arraylist'
 import { abortedBy, createDeadline } from '../deadline.ts'
 import type { ProtocolLimits } from '../protocol-limits.ts'
 import { NetworkError, type PeerName, type RequestHandler } from '../types.ts'
-import { responseFrames, maxFrameBytes, readResponse } from './response-frames.ts'
-import { afterAgreement, choiceOf } from './early-streams.ts'
 import { coalesce } from './coalesce.ts'
+import { afterAgreement, choiceOf } from './early-streams.ts'
+import { maxFrameBytes, readResponse, responseFrames } from './response-frames.ts'
 import { bytesOf, send, sendAll } from './stream-bytes.ts'
 
 /** Maximum bytes of a frame's length prefix. 4 bytes are enough for lengths up to 256 MiB. */

@@ -49,8 +49,11 @@ export interface WholeResponse {
   readonly error?: unknown
 }
 
-/** Like {@link answerFrames}, for an answer in memory. Returns each frame in parts, to save a copy. */
-export function wholeFrames(response: WholeResponse, limits: ProtocolLimits): readonly (readonly Uint8Array[])[] {
+/** Like {@link responseFrames}, for an answer in memory. Returns each frame in parts, to save a copy. */
+export function wholeFrames(
+  response: WholeResponse,
+  limits: ProtocolLimits,
+): readonly (readonly Uint8Array[])[] {
   const frames: (readonly Uint8Array[])[] = []
   const fits = measuring(limits)
   try {

@@ -11,11 +11,11 @@ import {
   type ChainStore,
   checkLevelTables,
   type Database,
+  type DatabaseMaintenance,
   type DataKind,
   openLevelDatabase,
   sizeOfHeights,
   sizesByKind,
-  type DatabaseMaintenance,
 } from '../../storage/index.ts'
 import { openStoredChain } from '../chain/migration.ts'
 import { NodeError } from '../error.ts'

@@ -4,11 +4,11 @@
  */
 import { constants, open, readdir, stat } from 'node:fs/promises'
 import { join, relative, resolve } from 'node:path'
-import { TEMPORARY_NAME } from '../system/files/durable-writes.ts'
 import { BACKUP_MANIFEST, exists, type HomeOfNoNetwork } from '../home/home.ts'
 import { NOTE_FILES } from '../home/notes.ts'
 import type { NodeSettings } from '../home/settings.ts'
 import { ALLOWED_PATH, WAITING_PATH } from '../home/trustee-decryptions.ts'
+import { TEMPORARY_NAME } from '../system/files/durable-writes.ts'
 import { isInside } from './manifest.ts'
 
 /** Files that are true only for the present run. A restored trustee must ask its operator again. */

@@ -10,20 +10,20 @@ import { chmod, copyFile, mkdir, open, readdir, stat, statfs, utimes } from 'nod
 import { dirname, join, resolve } from 'node:path'
 import * as z from 'zod'
 import {
+  type CodedError,
   fromHex,
   fromJson,
   megabytes,
   ok,
-  type CodedError,
   type Result,
   refuse,
   utf8,
 } from '../../core/base/index.ts'
 import { NodeError } from '../error.ts'
-import { syncDirectory } from '../system/files/durable-writes.ts'
 import { BACKUP_MANIFEST, exists } from '../home/home.ts'
 import { MAX_NAME_LENGTH } from '../home/limits.ts'
 import { asCaller } from '../home/owner.ts'
+import { syncDirectory } from '../system/files/durable-writes.ts'
 import { BACKUP_SLACK_BYTES, MAX_BACKUP_FILES, MAX_BACKUP_MANIFEST_BYTES } from './limits.ts'
 
 /**

@@ -9,18 +9,18 @@
 import { dirname, join, resolve } from 'node:path'
 import { toHex } from '../../core/base/index.ts'
 import { NodeError } from '../error.ts'
-import { createDirectory } from '../system/files/durable-writes.ts'
 import { BACKUP_MANIFEST, dataPaths, exists, homeKeyFiles } from '../home/home.ts'
 import type { NodeSettings } from '../home/settings.ts'
 import { openDecryptions } from '../home/trustee-decryptions.ts'
-import { throwNodeError } from '../system/process/lifetime.ts'
-import { type RepairAdvice, adviceFor } from '../repair/advice.ts'
+import { adviceFor, type RepairAdvice } from '../repair/advice.ts'
 import type { OnHeight } from '../repair/check-chain.ts'
 import { type CheckedHome, checkHome, damageOfCopy } from '../repair/check-home.ts'
 import { aheadOf, planRepair } from '../repair/plan.ts'
-import { canQueryOthers } from '../repair/signing-recovery.ts'
+import { gatherRepairContext, type RepairContextOptions } from '../repair/repair-context.ts'
 import { markRestored } from '../repair/restored-home.ts'
-import { type RepairContextOptions, gatherRepairContext } from '../repair/repair-context.ts'
+import { canQueryOthers } from '../repair/signing-recovery.ts'
+import { createDirectory } from '../system/files/durable-writes.ts'
+import { throwNodeError } from '../system/process/lifetime.ts'
 import {
   type BackupManifest,
   copyInto,
@@ -163,7 +163,10 @@ async function settleHome(
   )
   const findings = { ...checked.findings, faults: [], isRestored: files.hasValidatorKey }
   // The old node may still run, because a restore is also the way to look at a running node's database.
-  const story = await gatherRepairContext({ ...checked, findings }, { ...options, backup, asksOwnAddress: false })
+  const story = await gatherRepairContext(
+    { ...checked, findings },
+    { ...options, backup, asksOwnAddress: false },
+  )
   const canAsk = canQueryOthers(aheadOf(story)?.validators.length ?? members.count)
   const vote = files.hasValidatorKey ? (canAsk ? 'waits' : 'alone') : 'observes'
   return { ...restored, vote, advice: adviceFor(planRepair(story), story) }

@@ -21,15 +21,15 @@ import {
   NetworkError,
 } from '../../network/index.ts'
 import {
+  type BlockImportOptions,
   commitFetched,
   commitProven,
-  type BlockImportOptions,
   type ProvenBlock,
   proveBlock,
 } from '../chain/block-import.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
-import { sleep, type Timer } from '../system/time/clock.ts'
 import { linkAbort } from '../system/linked-abort.ts'
+import { sleep, type Timer } from '../system/time/clock.ts'
 import { type FetchRange, planFetches } from './fetch-plan.ts'
 import {
   BLOCKS_TIMEOUT_MS,
@@ -45,7 +45,7 @@ import {
 import type { PeerHeights } from './peer-heights.ts'
 
 export interface BlockFetcherDependencies extends Omit<CommonDependencies, 'onFailure'> {
-  readonly standings: PeerHeights
+  readonly peerHeights: PeerHeights
   /** Called when `isBehind` may have changed. */
   readonly onChange: () => void
 }
@@ -199,14 +199,16 @@ export class BlockFetcher {
   }
 
   #plan(): readonly FetchRange[] {
-    const { chain, clock, standings, transport } = this.#dependencies
+    const { chain, clock, peerHeights, transport } = this.#dependencies
     const head = chain.height()
     if (this.#options.validatorSets.isCertain(this.#unknownFrom)) this.#unknownFrom = Number.POSITIVE_INFINITY
-    const free = standings.above(head).filter(({ peer }) => !this.#underWay.has(peer))
-    const isKept = ({ peer }: { readonly peer: PeerName }): boolean => transport.isKept?.(peer) === true
+    const free = peerHeights.above(head).filter(({ peer }) => !this.#underWay.has(peer))
+    const isPersistent = ({ peer }: { readonly peer: PeerName }): boolean =>
+      transport.isPersistent?.(peer) === true
     // If a validator or configured peer has the next block, ask that peer for the block even if other peers
     // have already been asked.
-    const counts = (range: UnderWay): boolean => range.from > head + 1 || isKept(range) || !free.some(isKept)
+    const counts = (range: UnderWay): boolean =>
+      range.from > head + 1 || isPersistent(range) || !free.some(isPersistent)
     return planFetches({
       head,
       end: this.#unknownFrom,
@@ -219,10 +221,10 @@ export class BlockFetcher {
   }
 
   async #begin(range: FetchRange): Promise<void> {
-    const { clock, standings } = this.#dependencies
+    const { clock, peerHeights } = this.#dependencies
     const underWay: UnderWay = { ...range, sinceMs: clock.monotonic(), done: new AbortController() }
     this.#underWay.set(range.peer, underWay)
-    standings.asked(range.peer)
+    peerHeights.asked(range.peer)
     try {
       await this.#receive(underWay, (block) => this.#keep(block))
     } catch (error) {
@@ -234,7 +236,7 @@ export class BlockFetcher {
   }
 
   async #receive(range: UnderWay, keep: (block: ProvenBlock) => void, signal?: AbortSignal): Promise<void> {
-    const { clock, transport, standings, logger } = this.#dependencies
+    const { clock, transport, peerHeights, logger } = this.#dependencies
     const { peer, to, done } = range
     const ends = linkAbort(done.signal, signal)
     const startTimer = (): Timer => clock.setTimer(BLOCKS_TIMEOUT_MS, ends.abort)
@@ -259,7 +261,7 @@ export class BlockFetcher {
           const { code, detail } = proven.error
           logger.warn('a peer sent a wrong block', { peer, height: range.from, code, detail })
           transport.penalise(peer, PENALTY_BAD_BLOCK, `a wrong block: ${code}`)
-          return standings.avoid(peer, SYNC_AVOID_MS)
+          return peerHeights.avoid(peer, SYNC_AVOID_MS)
         }
         range.from++
         bytes += chunk.length
@@ -274,12 +276,12 @@ export class BlockFetcher {
       timer.cancel()
       ends.letGo()
     }
-    if (range.from === to && clock.monotonic() - range.sinceMs < SYNC_HEDGE_MS) standings.served(peer)
+    if (range.from === to && clock.monotonic() - range.sinceMs < SYNC_HEDGE_MS) peerHeights.served(peer)
     if (range.from === to || done.signal.aborted || signal?.aborted === true) return
-    if (range.from === first) standings.avoid(peer, SYNC_PATIENCE_MS)
+    if (range.from === first) peerHeights.avoid(peer, SYNC_PATIENCE_MS)
     // Lower the peer's assumed height only if its answer is well below the size limit. A longer answer may
     // have ended because of that limit, and not because the peer has no more blocks.
-    if (bytes <= SYNC_RANGE_BYTES - MAX_BLOCK_BYTES) standings.showed(peer, range.from - 1)
+    if (bytes <= SYNC_RANGE_BYTES - MAX_BLOCK_BYTES) peerHeights.showed(peer, range.from - 1)
   }
 
   #prove(chunk: Uint8Array, height: number): Result<ProvenBlock, CodedError<string>> {
@@ -321,24 +323,24 @@ export class BlockFetcher {
    * peer is not asked for a while.
    */
   #endOvertaken(): void {
-    const { chain, clock, standings } = this.#dependencies
+    const { chain, clock, peerHeights } = this.#dependencies
     for (const { peer, from, to, sinceMs, done } of this.#underWay.values()) {
       let missing = Math.max(from, chain.height() + 1)
       while (missing < to && this.#arrived.has(missing)) missing++
       if (missing < to || from === to || done.signal.aborted) continue
-      if (clock.monotonic() - sinceMs >= SYNC_HEDGE_MS) standings.avoid(peer, SYNC_AVOID_MS)
+      if (clock.monotonic() - sinceMs >= SYNC_HEDGE_MS) peerHeights.avoid(peer, SYNC_AVOID_MS)
       done.abort()
     }
   }
 
   #createProgress(): () => void {
-    const { chain, clock, standings, logger } = this.#dependencies
+    const { chain, clock, peerHeights, logger } = this.#dependencies
     let last = { at: clock.monotonic(), height: chain.height() }
     return () => {
       const height = chain.height()
       const at = clock.monotonic()
       if (at - last.at < SYNC_PROGRESS_MS) return
-      const claimed = standings.above(height).map((peer) => peer.height)
+      const claimed = peerHeights.above(height).map((peer) => peer.height)
       const remaining = Math.max(0, this.#highestProven - height, ...claimed.map((one) => one - height))
       const blocksPerSecond = Math.round((1000 * (height - last.height)) / (at - last.at))
       logger.info('fetching blocks', { height, remaining, blocksPerSecond, peers: this.#underWay.size })

@@ -23,11 +23,11 @@ import { setMaxListeners } from 'node:events'
 import { quorum } from '../../consensus/index.ts'
 import { equalBytes } from '../../core/base/index.ts'
 import { decodeStatus, NetworkError, type PeerName } from '../../network/index.ts'
-import type { ConsensusOptions } from '../consensus/validator-sets.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
-import { sleep, type Timer } from '../system/time/clock.ts'
+import type { ConsensusOptions } from '../consensus/validator-sets.ts'
 import { NodeError } from '../error.ts'
 import { linkAbort } from '../system/linked-abort.ts'
+import { sleep, type Timer } from '../system/time/clock.ts'
 import { BlockFetcher } from './block-fetcher.ts'
 import {
   BLOCKS_TIMEOUT_MS,
@@ -70,7 +70,7 @@ export interface BlockSyncListener {
 export class BlockSync {
   readonly #options: ConsensusOptions
   readonly #dependencies: CommonDependencies
-  readonly #standings: PeerHeights
+  readonly #peerHeights: PeerHeights
   readonly #fetching: BlockFetcher
   readonly #stopping = new AbortController()
   #listener: BlockSyncListener | undefined
@@ -96,10 +96,10 @@ export class BlockSync {
   constructor(options: ConsensusOptions, dependencies: CommonDependencies) {
     this.#options = options
     this.#dependencies = dependencies
-    this.#standings = new PeerHeights(dependencies)
+    this.#peerHeights = new PeerHeights(dependencies)
     this.#fetching = new BlockFetcher(options, {
       ...dependencies,
-      standings: this.#standings,
+      peerHeights: this.#peerHeights,
       onChange: () => this.#updateCaughtUp(),
     })
   }
@@ -143,7 +143,7 @@ export class BlockSync {
 
   /** Whether a peer is a node rather than a client. Only nodes answer status requests. */
   isNode(peer: PeerName): boolean {
-    return this.#standings.hasAnswered(peer)
+    return this.#peerHeights.hasAnswered(peer)
   }
 
   nodes(): readonly PeerName[] {
@@ -152,7 +152,7 @@ export class BlockSync {
   }
 
   heightOf(peer: PeerName): number | undefined {
-    return this.#standings.heightOf(peer)
+    return this.#peerHeights.heightOf(peer)
   }
 
   /**
@@ -160,11 +160,11 @@ export class BlockSync {
    * missed the last one.
    */
   answersSince(peer: PeerName): number | undefined {
-    return this.#standings.answersSince(peer)
+    return this.#peerHeights.answersSince(peer)
   }
 
   clockLeadMs(peer: PeerName): number | undefined {
-    return this.#standings.clockLeadMs(peer)
+    return this.#peerHeights.clockLeadMs(peer)
   }
 
   /**
@@ -173,7 +173,7 @@ export class BlockSync {
    */
   noteHeight(peer: PeerName, height: number): void {
     const { chain, clock } = this.#dependencies
-    if (!this.#standings.claims(peer, height) || height <= chain.height()) return
+    if (!this.#peerHeights.claims(peer, height) || height <= chain.height()) return
     if (height > chain.height() + 1) this.#wake()
     this.#graceTimer ??= clock.setTimer(SYNC_GRACE_MS, () => {
       this.#graceTimer = undefined
@@ -183,7 +183,7 @@ export class BlockSync {
 
   /** Requests a missing final block at once. */
   wantBlock(height: number): void {
-    this.#standings.claimForAll(height)
+    this.#peerHeights.claimForAll(height)
     this.#wake()
   }
 
@@ -202,7 +202,7 @@ export class BlockSync {
     if (this.#stopping.signal.aborted) return
     this.#overdueTimer = clock.setTimer(OVERDUE_STATUS_INTERVAL_MS, () => {
       const nodes = this.nodes()
-      const kept = nodes.filter((peer) => transport.isKept?.(peer) === true)
+      const kept = nodes.filter((peer) => transport.isPersistent?.(peer) === true)
       const others = nodes.filter((peer) => !kept.includes(peer))
       for (const peer of [kept, others].flatMap((group) => pick(group, OVERDUE_STATUS_PEERS, turn)))
         this.#onceAtATime(this.#overdueAsks, peer, () => this.#askOne(peer))
@@ -233,7 +233,7 @@ export class BlockSync {
   }
 
   #isHigherKnown(): boolean {
-    return this.#standings.above(this.#dependencies.chain.height()).length > 0
+    return this.#peerHeights.above(this.#dependencies.chain.height()).length > 0
   }
 
   #wake(): void {
@@ -282,11 +282,11 @@ export class BlockSync {
     }
     const nodes = this.#isStarting
       ? transport.peers().map(({ id }) => id)
-      : this.#standings.worthAsking(pauseMs)
+      : this.#peerHeights.worthAsking(pauseMs)
     // Pick validators and configured peers separately from other peers, so that unknown peers cannot crowd
     // them out.
-    const isKept = (peer: PeerName): boolean => transport.isKept?.(peer) === true
-    const groups = [nodes.filter(isKept), nodes.filter((peer) => !isKept(peer))]
+    const isPersistent = (peer: PeerName): boolean => transport.isPersistent?.(peer) === true
+    const groups = [nodes.filter(isPersistent), nodes.filter((peer) => !isPersistent(peer))]
     const turn = this.#turns++
     const asked = groups.flatMap((group) => pick(group, MAX_STATUS_PEERS, turn))
     await Promise.all(asked.map((peer) => this.#askOne(peer)))
@@ -316,7 +316,7 @@ export class BlockSync {
           return transport.penalise(peer, PENALTY_BAD_BLOCK, 'a status of another network')
         }
         const { height, blockId: id } = status.value
-        this.#standings.answered(peer, status.value, askedAt)
+        this.#peerHeights.answered(peer, status.value, askedAt)
         await this.#listener?.onNode(peer, status.value, signal)
         if (height > chain.height()) this.#wake()
         // The peer claims a different block at our height: either it lies or the chain has forked. Fetch its
@@ -328,8 +328,9 @@ export class BlockSync {
       if (error instanceof NodeError || !(error instanceof NetworkError)) throw error
       // Clients are not logged, because no log may link a client's connection to the arrival of a ballot
       // (T38).
-      if (this.#standings.hasAnswered(peer)) logger.debug('a peer sent no status', { peer, code: error.code })
-      this.#standings.silent(peer)
+      if (this.#peerHeights.hasAnswered(peer))
+        logger.debug('a peer sent no status', { peer, code: error.code })
+      this.#peerHeights.silent(peer)
     } finally {
       timer.cancel()
       ends.letGo()

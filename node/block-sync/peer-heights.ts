@@ -150,11 +150,15 @@ export class PeerHeights {
   above(height: number): readonly { readonly peer: PeerName; readonly height: number }[] {
     const now = this.#clock.monotonic()
     return this.#connected()
-      .map((peer) => ({ peer, isKept: this.#transport.isKept?.(peer) === true, ...this.#of(peer) }))
+      .map((peer) => ({
+        peer,
+        isPersistent: this.#transport.isPersistent?.(peer) === true,
+        ...this.#of(peer),
+      }))
       .filter((one) => one.height > height && one.avoidedUntil <= now)
       .sort(
         (a, b) =>
-          Number(b.isKept) - Number(a.isKept) ||
+          Number(b.isPersistent) - Number(a.isPersistent) ||
           Number(b.hasServed) - Number(a.hasServed) ||
           a.askedAt - b.askedAt,
       )

@@ -18,8 +18,8 @@ import {
   type FindBelenios,
 } from '../../core/ledger/index.ts'
 import type { ChainStore } from '../../storage/index.ts'
-import { NodeError } from '../error.ts'
 import { SYNC_PROGRESS_MS } from '../block-sync/limits.ts'
+import { NodeError } from '../error.ts'
 import { type BallotJob, type BallotVerifier, ballotJob } from '../verifier/verifier.ts'
 import type { CommonDependencies } from './chain.ts'
 import { unproven } from './divergence.ts'

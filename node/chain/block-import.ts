@@ -1,7 +1,7 @@
 /** Checks and imports certified blocks from peers. */
 
 import { type Certificate, decodeCertificate, verifyCertificate } from '../../consensus/index.ts'
-import { equalBytes, ok, type CodedError, type Result, refuse, toHex } from '../../core/base/index.ts'
+import { type CodedError, equalBytes, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
 import type {
   BlockHeader,
   BlockRejection,
@@ -23,7 +23,7 @@ import {
 import type { CertifiedBlock } from '../../network/index.ts'
 import type { ValidatorSets } from '../consensus/validator-sets.ts'
 import type { Logger } from '../system/log/logger.ts'
-import { type Chain, type FinalBlock, isWhole, type CheckpointPin, type ProofsBy } from './chain.ts'
+import { type Chain, type CheckpointPin, type FinalBlock, isWhole, type ProofsBy } from './chain.ts'
 import { divergence, fork, offCheckpoint } from './divergence.ts'
 import { knowsNextVersion } from './protocol-upgrade.ts'
 

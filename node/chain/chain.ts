@@ -9,12 +9,12 @@ import { encodeCertificate } from '../../consensus/index.ts'
 import {
   assert,
   equalBytes,
-  ok,
   LruMap,
+  Mutex,
+  memoize,
+  ok,
   type Result,
   refuse,
-  memoize,
-  Mutex,
   toHex,
 } from '../../core/base/index.ts'
 import type { AnyBallot } from '../../core/election/index.ts'
@@ -48,9 +48,9 @@ import {
 } from '../../core/ledger/index.ts'
 import type { Transport } from '../../network/index.ts'
 import type { ChainStore, FinalisedHeight } from '../../storage/index.ts'
-import type { Clock } from '../system/time/clock.ts'
 import { NodeError } from '../error.ts'
 import type { Logger } from '../system/log/logger.ts'
+import type { Clock } from '../system/time/clock.ts'
 import { type BallotVerifier, ballotJob } from '../verifier/verifier.ts'
 import type { BallotArchive } from './ballot-archive.ts'
 import { fork, offCheckpoint } from './divergence.ts'

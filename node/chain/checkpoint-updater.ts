@@ -15,19 +15,19 @@ import {
   type TrustRoot,
   verifyAgainstCheckpoint,
 } from '../../client/index.ts'
-import { equalBytes, reasonOf, Mutex, unwrap } from '../../core/base/index.ts'
+import { equalBytes, Mutex, reasonOf, unwrap } from '../../core/base/index.ts'
 import { genesisAt, setEnds } from '../../core/ledger/index.ts'
-import type { CheckpointPin } from './chain.ts'
-import { offCheckpoint } from './divergence.ts'
 import { saveCheckpoint, trustIn } from '../home/checkpoint.ts'
 import type { PublicHome } from '../home/home.ts'
-import type { Logger } from '../system/log/logger.ts'
 import type { RunningNode } from '../node.ts'
+import type { Logger } from '../system/log/logger.ts'
+import type { CheckpointPin } from './chain.ts'
+import { offCheckpoint } from './divergence.ts'
 
 export class CheckpointUpdater {
   readonly #home: PublicHome
   readonly #logger: Logger
-  readonly #turns = new Mutex()
+  readonly #mutex = new Mutex()
   #checkpoint: Checkpoint
   #isStopped = false
   /** The changes in the node's own chain that have been read so far. */
@@ -66,7 +66,10 @@ export class CheckpointUpdater {
   /** Returns the rule by which the node refuses blocks that contradict the checkpoint. */
   pin(): CheckpointPin {
     const given = { checkpoint: this.#checkpoint }
-    return { height: floorOf(given)?.header.height ?? 0, fits: (block) => verifyAgainstCheckpoint(given, block).ok }
+    return {
+      height: floorOf(given)?.header.height ?? 0,
+      fits: (block) => verifyAgainstCheckpoint(given, block).ok,
+    }
   }
 
   /**
@@ -74,7 +77,7 @@ export class CheckpointUpdater {
    * `checkpoint-conflict` if the chain contradicts the file.
    */
   update(node: Pick<RunningNode, 'chain' | 'lightBlock'>): Promise<void> {
-    return this.#turns.runExclusive(async () => {
+    return this.#mutex.runExclusive(async () => {
       if (this.#isStopped) return
       const state = node.chain.state()
       const heights = setEnds(state, 1, state.head.height, CHECKPOINT_CHANGES_MAX)
@@ -95,7 +98,7 @@ export class CheckpointUpdater {
   /** Waits for the running update, and ignores further ones. */
   async stop(): Promise<void> {
     this.#isStopped = true
-    await this.#turns.waitForUnlock()
+    await this.#mutex.waitForUnlock()
   }
 
   async #replace(checkpoint: Checkpoint): Promise<void> {

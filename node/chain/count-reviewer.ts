@@ -33,10 +33,10 @@ import {
   statusOf,
   type Transaction,
 } from '../../core/ledger/index.ts'
-import type { Timer } from '../system/time/clock.ts'
 import { NodeError } from '../error.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import type { ScratchSpace } from '../system/files/scratch.ts'
+import type { Timer } from '../system/time/clock.ts'
 import type { Mixer } from '../trustee/mixer.ts'
 import type { BoardArchive } from './ballot-archive.ts'
 import type { CommonDependencies } from './chain.ts'
@@ -44,7 +44,7 @@ import { misjudged } from './divergence.ts'
 import { PIECES_AT_ONCE, REVIEW_RETRY_MS } from './limits.ts'
 
 interface Dependencies extends Omit<CommonDependencies, 'transport'> {
-  readonly pool: { add(...offer: Parameters<Mempool['add']>): Promise<unknown> }
+  readonly mempool: { add(...offer: Parameters<Mempool['add']>): Promise<unknown> }
   readonly ballots: Pick<BoardArchive, 'piece'>
   readonly mixer: Mixer
   readonly scratch: ScratchSpace
@@ -158,8 +158,8 @@ export class CountReviewer {
   }
 
   #submit(transaction: Transaction): void {
-    const { pool, onFailure } = this.#dependencies
-    pool.add(encodeTransaction(transaction), undefined, true).catch(onFailure)
+    const { mempool, onFailure } = this.#dependencies
+    mempool.add(encodeTransaction(transaction), undefined, true).catch(onFailure)
   }
 
   async #verify(record: ElectionRecord, count: Progress, work: ReviewedWork): Promise<void> {

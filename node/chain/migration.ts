@@ -4,8 +4,8 @@
  */
 import { subjectsOfBlock } from '../../core/ledger/index.ts'
 import { type ChainStore, type Database, openChainStore } from '../../storage/index.ts'
-import type { Clock } from '../system/time/clock.ts'
 import { type Logger, SILENT } from '../system/log/logger.ts'
+import type { Clock } from '../system/time/clock.ts'
 import { PROGRESS_INTERVAL_MS } from './limits.ts'
 
 export function openStoredChain(

@@ -23,12 +23,11 @@ import type { Decoded, FindBelenios, ReferringBlock, WholeBlock } from '../../co
 import { decodeSparingWithId, MAX_BLOCK_BYTES, missingFrom, resolve } from '../../core/ledger/index.ts'
 import { NetworkError, type PeerName } from '../../network/index.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
-import { sleep } from '../system/time/clock.ts'
 import { MAX_PEER_RATE_LIMITERS } from '../limits.ts'
-import { linkAbort } from '../system/linked-abort.ts'
-import type { QueueFill } from '../metrics/meter.ts'
 import { fitting } from '../mempool/entry.ts'
-import { type FetchedTransactions, PartialBlocks } from './partial-blocks.ts'
+import type { QueueFill } from '../metrics/meter.ts'
+import { linkAbort } from '../system/linked-abort.ts'
+import { sleep } from '../system/time/clock.ts'
 import {
   ASSEMBLY_HEDGE_MS,
   ASSEMBLY_HEDGE_PEERS,
@@ -37,6 +36,7 @@ import {
   MAX_ASSEMBLIES_PER_PEER,
   MAX_WHOLE_BLOCKS,
 } from './limits.ts'
+import { type FetchedTransactions, PartialBlocks } from './partial-blocks.ts'
 import { SharedStreams } from './shared-streams.ts'
 import { TransactionsById } from './transactions-by-id.ts'
 
@@ -84,14 +84,16 @@ export class BlockAssembly {
     if (known !== undefined) return haveSameItems(known.transactions, block.items) && known
     const missing = missingFrom(block, find)
     if (missing.size === 0) return this.#resolve(block, find) ?? false
-    const isKept = this.#isKept(from)
+    const isPersistent = this.#isPersistent(from)
     const joined = [...this.#fetches].find(
       (one) =>
-        one.block.id === block.id && one.isKept === isKept && haveSameItems(one.block.items, block.items),
+        one.block.id === block.id &&
+        one.isPersistent === isPersistent &&
+        haveSameItems(one.block.items, block.items),
     )
     joined?.senders.add(from)
     if ((this.#ofPeer.get(from) ?? 0) >= MAX_ASSEMBLIES_PER_PEER) return undefined
-    if (!isKept && this.#waitingOfStrangers() >= MAX_ASSEMBLIES) return undefined
+    if (!isPersistent && this.#waitingOfStrangers() >= MAX_ASSEMBLIES) return undefined
     this.#count(from, 1)
     try {
       return await (joined ?? this.#begin(block, missing, from)).whole
@@ -103,7 +105,7 @@ export class BlockAssembly {
   #begin(block: ReferringBlock, missing: ReadonlySet<string>, from: PeerName): Fetch {
     const senders = new Set([from])
     const whole = this.#complete(block, missing, from, senders).finally(() => this.#fetches.delete(begun))
-    const begun: Fetch = { block, isKept: this.#isKept(from), senders, whole }
+    const begun: Fetch = { block, isPersistent: this.#isPersistent(from), senders, whole }
     this.#fetches.add(begun)
     return begun
   }
@@ -115,14 +117,14 @@ export class BlockAssembly {
     senders: ReadonlySet<PeerName>,
   ): Promise<WholeBlock | undefined> {
     const { find, logger } = this.#dependencies
-    const isKept = this.#isKept(from)
+    const isPersistent = this.#isPersistent(from)
     const fetched = this.#partly.resume(block.id, missing)
     await this.#fetch(missing, fetched, from, senders)
     const all = (id: string): Decoded | undefined => fetched.find(id) ?? find(id)
     const isWhole = missingFrom(block, all).size === 0
     const counts = { height: block.header.height, missing: missing.size, fetched: fetched.count }
     logger.debug('the transactions of a block are fetched', counts)
-    if (!isWhole) this.#partly.keep(block.id, fetched, senders, isKept)
+    if (!isWhole) this.#partly.keep(block.id, fetched, senders, isPersistent)
     return isWhole ? this.#resolve(block, all) : undefined
   }
 
@@ -147,12 +149,12 @@ export class BlockAssembly {
     this.#answerMs.set(peer, ((this.#answerMs.get(peer) ?? tookMs) + tookMs) / 2)
   }
 
-  #isKept(peer: PeerName): boolean {
-    return this.#dependencies.transport.isKept?.(peer) === true
+  #isPersistent(peer: PeerName): boolean {
+    return this.#dependencies.transport.isPersistent?.(peer) === true
   }
 
   #waitingOfStrangers(): number {
-    return [...this.#ofPeer].reduce((sum, [peer, count]) => sum + (this.#isKept(peer) ? 0 : count), 0)
+    return [...this.#ofPeer].reduce((sum, [peer, count]) => sum + (this.#isPersistent(peer) ? 0 : count), 0)
   }
 
   #count(from: PeerName, change: 1 | -1): void {
@@ -197,8 +199,8 @@ export class BlockAssembly {
       await Promise.race([first, sleep(clock, patienceMs, over.signal)])
       if (over.signal.aborted) return
       const all = [...new Set([...senders, ...nodes()])].filter(isNew)
-      const kept = this.#isKept(from) ? all.filter((peer) => this.#isKept(peer)) : []
-      const others = [...kept, ...all.filter((peer) => !this.#isKept(peer))]
+      const kept = this.#isPersistent(from) ? all.filter((peer) => this.#isPersistent(peer)) : []
+      const others = [...kept, ...all.filter((peer) => !this.#isPersistent(peer))]
       const asking = [first, ...others.slice(0, ASSEMBLY_HEDGE_PEERS).map(hedge)]
       // Peers that send the block later are asked one at a time, because each answer may be as large as a
       // block.
@@ -253,7 +255,7 @@ export class BlockAssembly {
 interface Fetch {
   readonly block: ReferringBlock
   /** Whether the block's senders are validators or configured peers (`Transport.isKept`). */
-  readonly isKept: boolean
+  readonly isPersistent: boolean
   /** The peers that have sent this block with the same list of transactions. */
   readonly senders: Set<PeerName>
   readonly whole: Promise<WholeBlock | undefined>

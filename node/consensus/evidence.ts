@@ -20,7 +20,7 @@ import type { Mempool } from '../mempool/mempool.ts'
 import type { ConsensusOptions } from './validator-sets.ts'
 
 export interface EvidenceSubmitterDependencies extends Omit<CommonDependencies, 'clock' | 'transport'> {
-  readonly pool: Mempool
+  readonly mempool: Mempool
 }
 
 export class EvidenceSubmitter {
@@ -63,7 +63,7 @@ export class EvidenceSubmitter {
   }
 
   #offer(publicKey: string): void {
-    const { chain, pool, logger, onFailure } = this.#dependencies
+    const { chain, mempool, logger, onFailure } = this.#dependencies
     const waiting = this.#waiting.get(publicKey)
     if (waiting === undefined) return
     const { height, bytes } = waiting
@@ -71,7 +71,7 @@ export class EvidenceSubmitter {
       this.#waiting.delete(publicKey)
       return
     }
-    pool.add(bytes, undefined, true).then(({ code, detail }) => {
+    mempool.add(bytes, undefined, true).then(({ code, detail }) => {
       if (code === 'accepted') logger.info('evidence waits in the pool', { height, publicKey })
       else if (code !== 'known')
         logger.debug('the pool refuses evidence for now', { height, publicKey, code, detail })

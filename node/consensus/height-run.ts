@@ -33,24 +33,24 @@ import {
   step,
   wasPrepared,
 } from '../../consensus/index.ts'
-import { assert, present, LruMap, type CodedError, toHex } from '../../core/base/index.ts'
+import { assert, type CodedError, LruMap, present, toHex } from '../../core/base/index.ts'
 import { type Decoded, decodeWholeBlock, transactionIn, type WholeBlock } from '../../core/ledger/index.ts'
 import type { WriteAheadLog } from '../../storage/index.ts'
+import type { BlockSync } from '../block-sync/block-sync.ts'
 import type { Chain } from '../chain/chain.ts'
 import { divergence } from '../chain/divergence.ts'
-import type { Timer } from '../system/time/clock.ts'
 import { NodeError } from '../error.ts'
 import type { Meter, QueueFill } from '../metrics/meter.ts'
-import type { BlockSync } from '../block-sync/block-sync.ts'
+import type { Timer } from '../system/time/clock.ts'
 import type { BlockTimes } from './block-times.ts'
 import { blockIdOf } from './consensus-message.ts'
-import { decodeRecord, encodeRecord, isSilent } from './wal-record.ts'
 import { MAX_BLOCKS_PER_HEIGHT } from './limits.ts'
-import { PendingEffects, type PendingEffect } from './pending-effects.ts'
+import { type PendingEffect, PendingEffects } from './pending-effects.ts'
 import type { Proposer } from './proposer.ts'
 import { completedInput, shortInput } from './short-round-change.ts'
 import type { OwnSeat } from './validator-sets.ts'
 import { VoteSigner, type VoteSignerDependencies, type VoteSignerOptions } from './vote-signer.ts'
+import { decodeRecord, encodeRecord, isSilent } from './wal-record.ts'
 
 export interface HeightRunOptions extends Omit<VoteSignerOptions, 'self'> {
   /** Undefined for an observer. */
@@ -59,7 +59,7 @@ export interface HeightRunOptions extends Omit<VoteSignerOptions, 'self'> {
 
 export interface HeightRunDependencies extends VoteSignerDependencies {
   readonly chain: Chain
-  readonly journal: WriteAheadLog
+  readonly wal: WriteAheadLog
   readonly meter: Meter
   /** Fetches a final block that this node does not have. */
   readonly sync: Pick<BlockSync, 'wantBlock' | 'expectBlock'>
@@ -147,14 +147,14 @@ export class HeightRun {
     if (this.#isOver || this.#isActive) return
     this.#isActive = true
     this.#signer?.start()
-    this.#dependencies.meter.agreement(phaseOf(this.#state))
+    this.#dependencies.meter.consensus(phaseOf(this.#state))
     await this.#carryOutRequests([])
   }
 
   /** Stops signing until the next call of `takePart`. */
   pause(): void {
     this.#isActive = false
-    this.#dependencies.meter.agreement(undefined)
+    this.#dependencies.meter.consensus(undefined)
     this.#signer?.stop()
   }
 
@@ -185,7 +185,7 @@ export class HeightRun {
    */
   async feed(input: Input, block?: WholeBlock): Promise<CodedError<MessageRefusalCode> | undefined> {
     if (this.#isOver) return undefined
-    const effects = await this.#stepAndJournal(
+    const effects = await this.#stepAndLog(
       this.#isLate(input, block) ? { ...input, isLate: true } : input,
       block,
     )
@@ -203,7 +203,7 @@ export class HeightRun {
     return times.isLate(block, signed.statement.round)
   }
 
-  async #stepAndJournal(input: Input, brought?: WholeBlock): Promise<readonly Effect[]> {
+  async #stepAndLog(input: Input, brought?: WholeBlock): Promise<readonly Effect[]> {
     const isCommit = input.type === 'message' && input.message.kind === 'commit'
     if (isCommit && this.#signer !== undefined) this.#dependencies.sync.expectBlock(this.height)
     const before = this.#state
@@ -219,7 +219,7 @@ export class HeightRun {
     }
     const block = id === undefined || this.#journalledBlocks.has(id) ? undefined : this.#blocks.get(id)
     const written = this.#hasShortForms ? shortInput(input, before) : input
-    await this.#dependencies.journal.append(encodeRecord(present({ input: written, block: block?.bytes })))
+    await this.#dependencies.wal.append(encodeRecord(present({ input: written, block: block?.bytes })))
     if (id !== undefined && block !== undefined) this.#journalledBlocks.add(id)
     return effects
   }
@@ -238,7 +238,7 @@ export class HeightRun {
     if (next.fired.size > 0) this.#trace(input.type, [...next.fired])
     if (next.fired.has('R23') && input.type === 'message') this.#logLate(input.message)
     this.#state = next.state
-    if (this.#isActive) this.#dependencies.meter.agreement(phaseOf(next.state))
+    if (this.#isActive) this.#dependencies.meter.consensus(phaseOf(next.state))
     if (phaseOf(next.state) !== 'waiting-for-work') this.begunAt ??= this.#dependencies.clock.monotonic()
     this.#requests.answered(input)
     for (const effect of next.effects) this.#requests.add(effect)
@@ -253,7 +253,7 @@ export class HeightRun {
       const requests = this.#requests.begin((request) => this.#mayBegin(request))
       if (requests.length === 0) return
       if (requests.some(({ type }) => type === 'sign' || type === 'finalise')) {
-        await this.#dependencies.journal.sync()
+        await this.#dependencies.wal.sync()
       }
       const own: AuthenticMessage[] = []
       for (const request of requests) {
@@ -261,8 +261,7 @@ export class HeightRun {
         const message = await this.#carryOut(request)
         if (message !== undefined) own.push(message)
       }
-      for (const message of own)
-        this.#repeatAndReport(await this.#stepAndJournal({ type: 'message', message }))
+      for (const message of own) this.#repeatAndReport(await this.#stepAndLog({ type: 'message', message }))
     }
   }
 

@@ -16,9 +16,9 @@ import { toHex } from '../../core/base/index.ts'
 import { type ChainStore, compareSlots, type WriteAheadLog } from '../../storage/index.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { slotOf } from './consensus-message.ts'
-import { decodeRecord } from './wal-record.ts'
 import { LATE_VOTE_INTERVAL_MS, MAX_HEIGHTS_AHEAD, RECALLED_CERTIFICATES } from './limits.ts'
 import type { ValidatorSets } from './validator-sets.ts'
+import { decodeRecord } from './wal-record.ts'
 
 /** The last message received from a validator. `at` is its arrival time on the monotonic clock. */
 export interface LastHeard {
@@ -85,8 +85,8 @@ export class LatestVotes {
    * Older statements are not needed, because a validator that restarts could only contradict its recent
    * votes.
    */
-  async recall(store: ChainStore, journal: WriteAheadLog): Promise<void> {
-    for (const record of journal.records()) {
+  async recall(store: ChainStore, wal: WriteAheadLog): Promise<void> {
+    for (const record of wal.records()) {
       const decoded = decodeRecord(record)
       if (decoded.ok && decoded.value.input.type === 'message') this.noteMessage(decoded.value.input.message)
     }

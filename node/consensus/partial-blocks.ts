@@ -36,12 +36,17 @@ export class FetchedTransactions {
  * separately, so other peers (`#ofStrangers`) can never evict them.
  */
 export class PartialBlocks {
-  readonly #ofKept = new LruMap<LruMap<FetchedTransactions>>(MAX_PARTIAL_PERSISTENT_PEERS)
+  readonly #ofPersistent = new LruMap<LruMap<FetchedTransactions>>(MAX_PARTIAL_PERSISTENT_PEERS)
   readonly #ofStrangers = new LruMap<LruMap<FetchedTransactions>>(MAX_PARTIAL_STRANGERS)
 
-  keep(blockId: string, fetched: FetchedTransactions, senders: Iterable<PeerName>, areKept: boolean): void {
+  keep(
+    blockId: string,
+    fetched: FetchedTransactions,
+    senders: Iterable<PeerName>,
+    arePersistent: boolean,
+  ): void {
     if (fetched.count === 0) return
-    const bySender = areKept ? this.#ofKept : this.#ofStrangers
+    const bySender = arePersistent ? this.#ofPersistent : this.#ofStrangers
     for (const sender of senders) {
       const blocks = bySender.get(sender) ?? new LruMap<FetchedTransactions>(MAX_PARTIAL_BLOCKS_PER_PEER)
       if (fetched.isTooLarge) blocks.delete(blockId)
@@ -69,6 +74,6 @@ export class PartialBlocks {
   }
 
   #all(): readonly LruMap<FetchedTransactions>[] {
-    return [...this.#ofKept.entries(), ...this.#ofStrangers.entries()].map(([, blocks]) => blocks)
+    return [...this.#ofPersistent.entries(), ...this.#ofStrangers.entries()].map(([, blocks]) => blocks)
   }
 }

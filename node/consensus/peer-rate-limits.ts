@@ -6,13 +6,17 @@
 import { decodeMessage } from '../../consensus/index.ts'
 import { RateLimiter, toHex } from '../../core/base/index.ts'
 import { decodeEnvelope, type PeerName } from '../../network/index.ts'
-import type { Clock } from '../system/time/clock.ts'
-import { MAX_PEER_RATE_LIMITERS } from '../limits.ts'
 import { isPeerOf } from '../gossip/validator-peers.ts'
+import { MAX_PEER_RATE_LIMITERS } from '../limits.ts'
+import type { Clock } from '../system/time/clock.ts'
 import { PEER_MESSAGES_BURST, PEER_MESSAGES_PER_SECOND } from './limits.ts'
 import type { ValidatorSets } from './validator-sets.ts'
 
-const LIMITS = { perSecond: PEER_MESSAGES_PER_SECOND, burst: PEER_MESSAGES_BURST, keys: MAX_PEER_RATE_LIMITERS }
+const LIMITS = {
+  perSecond: PEER_MESSAGES_PER_SECOND,
+  burst: PEER_MESSAGES_BURST,
+  keys: MAX_PEER_RATE_LIMITERS,
+}
 
 export class PeerRateLimits {
   readonly #validatorSets: Pick<ValidatorSets, 'genesis' | 'nameOf'>

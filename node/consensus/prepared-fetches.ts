@@ -12,7 +12,8 @@ import type { CommonDependencies } from '../chain/chain.ts'
 import { sleep } from '../system/time/clock.ts'
 import { PREPARED_HEDGE_MS } from './limits.ts'
 
-export interface PreparedFetchesDependencies extends Pick<CommonDependencies, 'clock' | 'transport' | 'logger'> {
+export interface PreparedFetchesDependencies
+  extends Pick<CommonDependencies, 'clock' | 'transport' | 'logger'> {
   /** Whether the node still lacks the prepares or the block that a round change names. */
   readonly isMissing: (signed: Signed) => boolean
   /** Checks and handles a consensus message, like one from gossip. */

@@ -10,10 +10,10 @@ import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS, type Parameters } from '../../
 import type { CommittedBlock, CommonDependencies, ExecutedBlock } from '../chain/chain.ts'
 import type { OwnTransactions } from '../gossip/own-transactions.ts'
 import type { Mempool } from '../mempool/mempool.ts'
-import { CONSENSUS_ROUND_FRACTION, BUILD_ROUND_FRACTION, MIN_PROPOSED_TRANSACTIONS } from './limits.ts'
+import { BUILD_ROUND_FRACTION, CONSENSUS_ROUND_FRACTION, MIN_PROPOSED_TRANSACTIONS } from './limits.ts'
 
 export interface ProposerDependencies extends Pick<CommonDependencies, 'clock' | 'chain'> {
-  readonly pool: Mempool
+  readonly mempool: Mempool
   readonly ownTransactions: Pick<OwnTransactions, 'flush'>
 }
 
@@ -43,16 +43,16 @@ export class Proposer {
    * pool.
    */
   async propose(): Promise<ExecutedBlock> {
-    const { chain, pool, clock, ownTransactions } = this.#dependencies
+    const { chain, mempool, clock, ownTransactions } = this.#dependencies
     // Gossip this node's unsent transactions now, so that peers get them before the proposal that names them.
     ownTransactions.flush()
     const time = Math.max(clock.now(), chain.state().head.time + 1)
-    const candidates = pool.candidates(this.#most(), MAX_BLOCK_BYTES)
+    const candidates = mempool.candidates(this.#max(), MAX_BLOCK_BYTES)
     const startedAt = clock.monotonic()
     const { block, rejected } = await chain.build(candidates, time)
     if (candidates.length >= MIN_PROPOSED_TRANSACTIONS)
       this.#transactionMs = (this.#transactionMs + (clock.monotonic() - startedAt) / candidates.length) / 2
-    pool.drop(rejected)
+    mempool.drop(rejected)
     return block
   }
 
@@ -76,10 +76,10 @@ export class Proposer {
     this.#agreeable = isSmall ? Math.max(agreeable, this.#agreeable) : agreeable
   }
 
-  #most(): number {
+  #max(): number {
     const budgetMs = this.#parameters().roundTimeoutMs / BUILD_ROUND_FRACTION
     const fitting = this.#transactionMs === 0 ? Number.POSITIVE_INFINITY : budgetMs / this.#transactionMs
-    const most = Math.floor(Math.min(fitting, this.#agreeable))
-    return Math.min(MAX_BLOCK_TRANSACTIONS, Math.max(MIN_PROPOSED_TRANSACTIONS, most))
+    const max = Math.floor(Math.min(fitting, this.#agreeable))
+    return Math.min(MAX_BLOCK_TRANSACTIONS, Math.max(MIN_PROPOSED_TRANSACTIONS, max))
   }
 }

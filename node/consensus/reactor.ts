@@ -10,7 +10,7 @@
 
 import type { AuthenticMessage, Evidence, Message, Signed, Statement } from '../../consensus/index.ts'
 import { authenticate, decodeMessage, isFlawed } from '../../consensus/index.ts'
-import { ok, LruMap } from '../../core/base/index.ts'
+import { LruMap, ok } from '../../core/base/index.ts'
 import { sha256Hex } from '../../core/crypto/index.ts'
 import {
   beleniosElection,
@@ -22,30 +22,31 @@ import {
 } from '../../core/ledger/index.ts'
 import { decodeEnvelope, type PeerName, type Transport, type ValidationResult } from '../../network/index.ts'
 import type { ChainStore } from '../../storage/index.ts'
+import type { BlockSync } from '../block-sync/block-sync.ts'
 import type { CommittedBlock } from '../chain/chain.ts'
-import type { QueueFill } from '../metrics/meter.ts'
 import type { OwnTransactions } from '../gossip/own-transactions.ts'
 import type { Mempool } from '../mempool/mempool.ts'
-import type { BlockSync } from '../block-sync/block-sync.ts'
-import { SeatAcceptance } from './seat-acceptance.ts'
-import { BlockAssembly } from './block-assembly.ts'
+import type { QueueFill } from '../metrics/meter.ts'
 import { hasOnlyIds, isAttached, isPadded } from './attached-block.ts'
+import { BlockAssembly } from './block-assembly.ts'
 import { envelopeOf } from './consensus-message.ts'
 import { EvidenceSubmitter } from './evidence.ts'
 import { KnownStatements } from './known-statements.ts'
 import { type LastHeard, LatestVotes } from './latest-votes.ts'
 import { MAX_HEIGHTS_AHEAD, MAX_SEEN_MESSAGES, REPEAT_INTERVAL_MS } from './limits.ts'
-import { type TwinDetectorDependencies, TwinDetector } from './twin-detection.ts'
 import { PeerRateLimits } from './peer-rate-limits.ts'
 import { PreparedFetches } from './prepared-fetches.ts'
 import { Proposer } from './proposer.ts'
 import { ConsensusRunner, type ConsensusRunnerDependencies } from './runner.ts'
+import { SeatAcceptance } from './seat-acceptance.ts'
 import { hasShortForms, isShort } from './short-round-change.ts'
 import { SignerRateLimits } from './signer-rate-limits.ts'
+import { TwinDetector, type TwinDetectorDependencies } from './twin-detection.ts'
 import type { ConsensusOptions } from './validator-sets.ts'
 
-export interface ConsensusReactorDependencies extends Omit<ConsensusRunnerDependencies, 'proposer' | 'onEvidence'> {
-  readonly pool: Mempool
+export interface ConsensusReactorDependencies
+  extends Omit<ConsensusRunnerDependencies, 'proposer' | 'onEvidence'> {
+  readonly mempool: Mempool
   readonly sync: BlockSync
   readonly transport: Transport
   readonly ownTransactions: OwnTransactions
@@ -65,16 +66,20 @@ export class ConsensusReactor {
   /** When each message was last forwarded, by the hash of the message without its envelope. */
   readonly #passed = new LruMap<number>(MAX_SEEN_MESSAGES)
   readonly #known = new KnownStatements()
-  readonly #budgets: PeerRateLimits
+  readonly #rateLimits: PeerRateLimits
   readonly #signers: SignerRateLimits
 
   /** `key` is the validator's private key. Without a key, the node follows the chain as an observer. */
-  constructor(options: ConsensusOptions, key: Uint8Array | undefined, dependencies: ConsensusReactorDependencies) {
+  constructor(
+    options: ConsensusOptions,
+    key: Uint8Array | undefined,
+    dependencies: ConsensusReactorDependencies,
+  ) {
     this.#options = options
     this.#dependencies = dependencies
     const { networkId, validatorSets } = options
     const { clock, sync } = dependencies
-    this.#budgets = new PeerRateLimits(validatorSets, clock)
+    this.#rateLimits = new PeerRateLimits(validatorSets, clock)
     this.#signers = new SignerRateLimits(clock)
     const onFailure = (error: unknown): void => this.#runner.halt(error)
     this.#ownKey = new TwinDetector(options, { ...dependencies, onFailure })
@@ -98,7 +103,7 @@ export class ConsensusReactor {
 
   /** Recovers the current height from the journal. The node sends no vote until `allow(true)` is called. */
   async start(store: ChainStore): Promise<void> {
-    await this.#latestVotes.recall(store, this.#dependencies.journal)
+    await this.#latestVotes.recall(store, this.#dependencies.wal)
     await this.#runner.start()
   }
 
@@ -124,7 +129,7 @@ export class ConsensusReactor {
   /** Checks a gossiped consensus message, with the cheap checks first, and gives it to the consensus core. */
   async receive(from: PeerName, payload: Uint8Array): Promise<ValidationResult> {
     const { clock, chain, sync, meter } = this.#dependencies
-    if (!this.#budgets.take(from, payload)) return 'ignore'
+    if (!this.#rateLimits.take(from, payload)) return 'ignore'
     const envelope = decodeEnvelope(payload)
     if (!envelope.ok) return 'reject'
     const hash = sha256Hex(envelope.value.message)
@@ -240,7 +245,7 @@ export class ConsensusReactor {
 
   /** Finds a transaction that is not final yet, by id: in the pool or in a proposed block. */
   transaction(id: string): Decoded | undefined {
-    return this.#dependencies.pool.find(id) ?? this.#runner.transaction(id)
+    return this.#dependencies.mempool.find(id) ?? this.#runner.transaction(id)
   }
 
   /**

@@ -10,21 +10,21 @@ import { assert, Mutex } from '../../core/base/index.ts'
 import type { Decoded, WholeBlock } from '../../core/ledger/index.ts'
 import type { CommittedBlock } from '../chain/chain.ts'
 import { demandKnownVersion } from '../chain/protocol-upgrade.ts'
-import type { QueueFill } from '../metrics/meter.ts'
-import type { Mempool } from '../mempool/mempool.ts'
 import type { RestScheduler } from '../idle/rest-scheduler.ts'
+import type { Mempool } from '../mempool/mempool.ts'
+import type { QueueFill } from '../metrics/meter.ts'
+import { BlockPacer } from './block-pacing.ts'
 import { BlockTimes } from './block-times.ts'
 import { isHeld } from './consensus-message.ts'
-import { HeightRun, type HeightRunDependencies } from './height-run.ts'
 import { FutureMessages } from './future-messages.ts'
-import { isSilent } from './wal-record.ts'
+import { HeightRun, type HeightRunDependencies } from './height-run.ts'
 import { MAX_INBOX_PER_VALIDATOR, MAX_MAILBOX } from './limits.ts'
-import { BlockPacer } from './block-pacing.ts'
 import { hasShortForms } from './short-round-change.ts'
 import type { ConsensusOptions } from './validator-sets.ts'
+import { isSilent } from './wal-record.ts'
 
 export interface ConsensusRunnerDependencies extends Omit<HeightRunDependencies, 'times' | 'post'> {
-  readonly pool: Pick<Mempool, 'dueAt' | 'onAdded'>
+  readonly mempool: Pick<Mempool, 'dueAt' | 'onAdded'>
   readonly rest: Pick<RestScheduler, 'isResting' | 'heartbeatMs' | 'onWake'>
   /** Called with a fatal error. The function must stop the node. */
   readonly onFailure: (error: unknown) => void
@@ -42,7 +42,7 @@ export class ConsensusRunner {
   readonly #pace: BlockPacer
   readonly #times: BlockTimes
   readonly #inbox = new FutureMessages()
-  readonly #turns = new Mutex()
+  readonly #mutex = new Mutex()
   #run: HeightRun | undefined
   /** Number of queued consensus messages. */
   #messages = 0
@@ -55,18 +55,18 @@ export class ConsensusRunner {
     this.#options = options
     this.#dependencies = dependencies
     this.#times = new BlockTimes(dependencies)
-    const { clock, chain, pool, rest } = dependencies
+    const { clock, chain, mempool, rest } = dependencies
     this.#pace = new BlockPacer(() => options.validatorSets.genesis().parameters, {
       clock,
       chain,
-      workDueAt: () => pool.dueAt(),
+      workDueAt: () => mempool.dueAt(),
       idleMs: () => (rest.isResting ? undefined : rest.heartbeatMs),
       onWork: (height) => this.#work(height),
     })
     rest.onWake(() => this.#pace.reconsider())
-    pool.onAdded((entry) => {
+    mempool.onAdded((entry) => {
       const { workDueAt } = this.#pace
-      if (workDueAt > 0 && pool.dueAt([entry]) < workDueAt) this.#pace.reconsider()
+      if (workDueAt > 0 && mempool.dueAt([entry]) < workDueAt) this.#pace.reconsider()
     })
   }
 
@@ -198,7 +198,7 @@ export class ConsensusRunner {
    * journal write may have been lost.
    */
   #post(work: () => Promise<void>): Promise<void> {
-    return this.#turns.runExclusive(async () => {
+    return this.#mutex.runExclusive(async () => {
       if (!this.#isStopped) await work().catch((error: unknown) => this.halt(error))
     })
   }
@@ -208,30 +208,30 @@ export class ConsensusRunner {
    * height's protocol version.
    */
   async #follow(): Promise<void> {
-    const { chain, journal, logger } = this.#dependencies
+    const { chain, wal, logger } = this.#dependencies
     const height = chain.height() + 1
     if (this.#run !== undefined && this.#run.height >= height) return
     this.#run?.end()
     this.#run = undefined
     demandKnownVersion(chain.state())
-    if (journal.height() > height) {
+    if (wal.height() > height) {
       // The journal is ahead of the chain if the database was lost and its blocks are being fetched again. Do
       // not reset the journal, because this validator must not contradict the statements in it.
-      if (!this.#isBehindJournal && journal.height() < MAX_HEIGHT) {
-        logger.warn('the journal is ahead of the chain', { height, journal: journal.height() })
+      if (!this.#isBehindJournal && wal.height() < MAX_HEIGHT) {
+        logger.warn('the journal is ahead of the chain', { height, journal: wal.height() })
       }
       this.#isBehindJournal = true
       return
     }
     this.#isBehindJournal = false
-    const isRecovered = journal.height() === height
-    if (!isRecovered) await journal.reset(height)
+    const isRecovered = wal.height() === height
+    if (!isRecovered) await wal.reset(height)
     if (this.#isStopped) return
-    const run = this.#createRun(height, isRecovered && isSilent(journal.records()))
+    const run = this.#createRun(height, isRecovered && isSilent(wal.records()))
     this.#run = run
-    if (isRecovered && journal.records().length > 0) {
-      run.replay(journal.records())
-      logger.info('height recovered from the journal', { height, records: journal.records().length })
+    if (isRecovered && wal.records().length > 0) {
+      run.replay(wal.records())
+      logger.info('height recovered from the journal', { height, records: wal.records().length })
       await run.recover()
     }
     if (this.#isAllowed) await this.#begin()

@@ -29,7 +29,7 @@ export class SeatAcceptance {
    * the node has caught up and could vote.
    */
   submit(): void {
-    const { chain, pool, logger, onFailure } = this.#dependencies
+    const { chain, mempool, logger, onFailure } = this.#dependencies
     const state = chain.state()
     const validator = this.#publicKey
     const awaited = awaitedSeat(state, validator)
@@ -38,7 +38,7 @@ export class SeatAcceptance {
     const acceptance = signTransaction(this.#networkId, { kind: 'acceptance', validator, decided }, this.#key)
     const isNews = this.#answered !== decided
     this.#answered = decided
-    pool.add(encodeTransaction(acceptance), undefined, true).then(({ code, detail }) => {
+    mempool.add(encodeTransaction(acceptance), undefined, true).then(({ code, detail }) => {
       if (code !== 'accepted' && code !== 'known')
         logger.debug('the pool refuses the acceptance of a seat for now', { code, detail })
       else if (isNews)

@@ -7,7 +7,7 @@
  */
 
 import { MAX_ROUNDS_AHEAD, type Signed } from '../../consensus/index.ts'
-import { RateLimiter, LruMap } from '../../core/base/index.ts'
+import { LruMap, RateLimiter } from '../../core/base/index.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { slotKey, statementKey } from './consensus-message.ts'
 import {

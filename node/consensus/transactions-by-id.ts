@@ -12,8 +12,8 @@ import {
   type PeerName,
   type Transport,
 } from '../../network/index.ts'
-import type { Clock } from '../system/time/clock.ts'
 import { MAX_KNOWN_PEERS } from '../block-sync/limits.ts'
+import type { Clock } from '../system/time/clock.ts'
 import { OLDER_PEER_MS } from './limits.ts'
 
 export class TransactionsById {

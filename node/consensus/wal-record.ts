@@ -7,10 +7,10 @@ import type { ValueOf } from '@chainsafe/ssz'
 import { BooleanType, ByteListType, ContainerType, OptionalType, UintNumberType } from '@chainsafe/ssz'
 import { type AuthenticMessage, decodeMessage, encodeMessage, type Input } from '../../consensus/index.ts'
 import {
+  type CodedError,
   equalBytes,
   fromHex,
   ok,
-  type CodedError,
   type Result,
   refuse,
   toHex,

@@ -9,34 +9,34 @@ import { proposerOf } from '../../consensus/index.ts'
 import { decodeHeaderOf, encodeReferring, type ReferringBlock } from '../../core/ledger/index.ts'
 import type { GossipHandler, PeerName, Topic, ValidationResult } from '../../network/index.ts'
 import { decodeCertifiedBlock, decodeTransactionBatch, encodeCertifiedBlock } from '../../network/index.ts'
-import type { ConsensusReactor } from '../consensus/reactor.ts'
-import type { ConsensusOptions } from '../consensus/validator-sets.ts'
+import type { BlockSync } from '../block-sync/block-sync.ts'
 import { importAnnounced } from '../chain/block-import.ts'
 import type { CommittedBlock, CommonDependencies } from '../chain/chain.ts'
+import type { ConsensusReactor } from '../consensus/reactor.ts'
+import type { ConsensusOptions } from '../consensus/validator-sets.ts'
+import type { RestScheduler } from '../idle/rest-scheduler.ts'
 import { isNeverValid } from '../mempool/entry.ts'
 import type { Mempool } from '../mempool/mempool.ts'
-import type { RestScheduler } from '../idle/rest-scheduler.ts'
-import type { BlockSync } from '../block-sync/block-sync.ts'
 import { MAX_ACCELERATOR_RATIO } from '../rpc/limits.ts'
 import type { Publish } from './publish.ts'
 import { isPeerOf } from './validator-peers.ts'
 
 export interface GossipDependencies extends Omit<CommonDependencies, 'clock'> {
-  readonly pool: Mempool
-  readonly agreement: ConsensusReactor
+  readonly mempool: Mempool
+  readonly consensus: ConsensusReactor
   readonly sync: BlockSync
   readonly rest: Pick<RestScheduler, 'receive'>
 }
 
 export function receiveGossip(options: ConsensusOptions, dependencies: GossipDependencies): void {
-  const { transport, agreement } = dependencies
+  const { transport, consensus } = dependencies
   const subscribe = (topic: Topic, judge: GossipHandler): void =>
     transport.subscribe(topic, async (from, payload) => {
       const result = await judge(from, payload)
       return result === 'reject' && isValidator(from, options) ? 'ignore' : result
     })
   subscribe('transactions', (from, payload) => receiveTransactions(dependencies, from, payload))
-  subscribe('consensus', (from, payload) => agreement.receive(from, payload))
+  subscribe('consensus', (from, payload) => consensus.receive(from, payload))
   subscribe('pulses', async (from, payload) => dependencies.rest.receive(from, payload))
   subscribe('blocks', (from, payload) => receiveBlock(options, dependencies, from, payload))
 }
@@ -51,7 +51,7 @@ function isValidator(peer: PeerName, { validatorSets }: ConsensusOptions): boole
 }
 
 async function receiveTransactions(
-  { pool, transport }: GossipDependencies,
+  { mempool, transport }: GossipDependencies,
   from: PeerName,
   payload: Uint8Array,
 ): Promise<ValidationResult> {
@@ -59,9 +59,9 @@ async function receiveTransactions(
   if (!batch.ok) return 'reject'
   // Wait until the verifier has space. Meanwhile further messages stay in the gossip queue, which has a limit
   // for each peer. So a node reads transactions no faster than it can verify them.
-  await pool.room()
+  await mempool.room()
   await transport.takeTurn?.(from, 'transactions')
-  const outcomes = await pool.addMany(batch.value, from, false)
+  const outcomes = await mempool.addMany(batch.value, from, false)
   const bad = outcomes.filter(
     ({ code, hasWrongAccelerator }) => isNeverValid(code) || hasWrongAccelerator === true,
   )
@@ -79,7 +79,7 @@ async function receiveTransactions(
 
 async function receiveBlock(
   options: ConsensusOptions,
-  { chain, sync, agreement, logger, onFailure }: GossipDependencies,
+  { chain, sync, consensus, logger, onFailure }: GossipDependencies,
   from: PeerName,
   payload: Uint8Array,
 ): Promise<ValidationResult> {
@@ -92,7 +92,7 @@ async function receiveBlock(
   if (height > chain.height()) sync.noteHeight(from, height)
   try {
     const complete = (block: ReferringBlock): ReturnType<ConsensusReactor['complete']> =>
-      agreement.complete(block, from)
+      consensus.complete(block, from)
     const imported = await importAnnounced(header.value, certified.value, complete, options, {
       chain,
       logger,

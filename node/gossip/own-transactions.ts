@@ -3,10 +3,9 @@
  * for a short time, so that one message carries many of them. They are resent until they are final (T27).
  */
 import { encodeTransactionBatch, type OfferedTransaction } from '../../network/index.ts'
-import type { Clock, Timer } from '../system/time/clock.ts'
-import type { QueueFill } from '../metrics/meter.ts'
 import type { MempoolEntry } from '../mempool/entry.ts'
 import type { Mempool } from '../mempool/mempool.ts'
+import type { QueueFill } from '../metrics/meter.ts'
 import {
   GOSSIP_BATCH_INTERVAL_MS,
   GOSSIP_BATCH_TRANSACTION_MS,
@@ -18,12 +17,13 @@ import {
   REPUBLISH_PAUSE_MAX_MS,
   SETTLED_PER_REPUBLISHED,
 } from '../rpc/limits.ts'
+import type { Clock, Timer } from '../system/time/clock.ts'
 import type { Publish } from './publish.ts'
 
 export interface OwnTransactionsDependencies {
   readonly clock: Clock
   /** The pool of waiting transactions. A transaction that is no longer in the pool is not sent again. */
-  readonly pool: Pick<Mempool, 'get' | 'onAdded' | 'onAdopted'>
+  readonly mempool: Pick<Mempool, 'get' | 'onAdded' | 'onAdopted'>
   readonly publish: Publish
 }
 
@@ -59,12 +59,12 @@ export class OwnTransactions {
 
   constructor(dependencies: OwnTransactionsDependencies) {
     this.#dependencies = dependencies
-    dependencies.pool.onAdded((entry) => {
+    dependencies.mempool.onAdded((entry) => {
       if (entry.isOurs && !this.#isStopped) this.#gather(entry, false)
     })
     // The pool "adopts" a transaction if a client submits it after it has arrived by gossip. Treat it as
     // already sent, because another node has usually just gossiped it.
-    dependencies.pool.onAdopted(({ id }) => {
+    dependencies.mempool.onAdopted(({ id }) => {
       if (this.#offered.has(id)) return
       const now = dependencies.clock.monotonic()
       this.#offered.set(id, { firstAt: now, at: now, pauseMs: REPUBLISH_AFTER_MS })
@@ -130,12 +130,12 @@ export class OwnTransactions {
    * first. Each resend doubles the pause before that transaction's next resend.
    */
   #repeat(): void {
-    const { clock, pool } = this.#dependencies
+    const { clock, mempool } = this.#dependencies
     const now = clock.monotonic()
     let settled = 0
     let newestSettledAt = Number.NEGATIVE_INFINITY
     for (const [id, { firstAt }] of this.#offered) {
-      if (pool.get(id) !== undefined) continue
+      if (mempool.get(id) !== undefined) continue
       this.#offered.delete(id)
       settled++
       newestSettledAt = Math.max(newestSettledAt, firstAt)
@@ -145,7 +145,7 @@ export class OwnTransactions {
     for (const [id, { firstAt, at, pauseMs }] of this.#offered) {
       if (due.length >= Math.min(max, MAX_REPUBLISHED_TRANSACTIONS)) break
       const mayBeLost = settled === 0 || firstAt <= newestSettledAt
-      if (mayBeLost && at + pauseMs <= now) due.push(pool.get(id)!)
+      if (mayBeLost && at + pauseMs <= now) due.push(mempool.get(id)!)
     }
     this.#repeats++
     for (const entry of due) this.#gather(entry, true)

@@ -2,7 +2,7 @@
 import { decodeSigned, quorum, SIGNED_BYTES } from '../../consensus/index.ts'
 import { equalBytes, memoize } from '../../core/base/index.ts'
 import type { Genesis, GenesisValidator } from '../../core/ledger/index.ts'
-import { decodeEnvelope, type PeerName, type GossipValidators } from '../../network/index.ts'
+import { decodeEnvelope, type GossipValidators, type PeerName } from '../../network/index.ts'
 import { peerAt, usableAddresses } from '../../network/multiaddrs.ts'
 
 const peersAt = memoize((addresses: readonly string[]) => usableAddresses(addresses).map(peerAt))

@@ -4,8 +4,8 @@
  */
 import { durationText } from '../../core/base/index.ts'
 import { MAX_CLOCK_LEAD_MS } from '../consensus/limits.ts'
-import type { Clock, Timer } from '../system/time/clock.ts'
 import type { Logger } from '../system/log/logger.ts'
+import type { Clock, Timer } from '../system/time/clock.ts'
 import { MAX_SUBMITTED_JOBS, MAX_VERIFIER_JOBS } from '../verifier/limits.ts'
 import {
   HEALTH_INTERVAL_MS,

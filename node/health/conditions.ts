@@ -11,7 +11,7 @@ import { MAX_CLOCK_LEAD_MS } from '../consensus/limits.ts'
 import { machineWarnings, timeText } from './checks.ts'
 import { type PastHeight, slowHeightText } from './heights.ts'
 import { SLOW_HEIGHT_MEMORY_MS, WAITING_AFTER_HEARTBEATS } from './limits.ts'
-import { type ValidatorPresence, silenceLimitMs, type Vitals } from './vitals.ts'
+import { silenceLimitMs, type ValidatorPresence, type Vitals } from './vitals.ts'
 
 export interface ConditionInputs {
   readonly timing: Pick<Parameters, 'heartbeatMs' | 'roundTimeoutMs'>
@@ -87,9 +87,13 @@ export function conditionsOf(scene: ConditionInputs): readonly NodeCondition[] {
   return found
 }
 
-function cutOff({ restored, vitals: { peers, validators, isCatchingUp } }: ConditionInputs): string | undefined {
+function cutOff({
+  restored,
+  vitals: { peers, validators, isCatchingUp },
+}: ConditionInputs): string | undefined {
   const others = validators.filter(({ isSelf }) => !isSelf)
-  const isUnheard = ({ isSilent, answersForMs }: ValidatorPresence): boolean => isSilent && answersForMs === undefined
+  const isUnheard = ({ isSilent, answersForMs }: ValidatorPresence): boolean =>
+    isSilent && answersForMs === undefined
   if (others.length === 0 || !others.every(isUnheard)) return undefined
   // A connection proves little: a sentry stays connected, and a cut line takes long to time out.
   if (peers > 0 && (isCatchingUp || restored !== undefined)) return undefined
@@ -101,14 +105,19 @@ function cutOff({ restored, vitals: { peers, validators, isCatchingUp } }: Condi
   )
 }
 
-function catchingUp({ vitals: { isCatchingUp, height, othersHeight = 0 } }: ConditionInputs): string | undefined {
+function catchingUp({
+  vitals: { isCatchingUp, height, othersHeight = 0 },
+}: ConditionInputs): string | undefined {
   if (!isCatchingUp) return undefined
   return othersHeight > height
     ? `catching up: at height ${height}, the others are at ${othersHeight}`
     : 'catching up: asking the peers where they stand and for what is missing'
 }
 
-function noQuorum({ timing, vitals: { validators, quorum, progressAgeMs } }: ConditionInputs): string | undefined {
+function noQuorum({
+  timing,
+  vitals: { validators, quorum, progressAgeMs },
+}: ConditionInputs): string | undefined {
   const silent = validators.filter(({ isSilent }) => isSilent)
   if (validators.length - silent.length >= quorum) return undefined
   const whom = silent.length === 1 ? 'it' : 'them'
@@ -162,7 +171,11 @@ function stalled({ timing, report, vitals }: ConditionInputs): string | undefine
   return `nothing was finalised for ${durationText(progressAgeMs)}; height ${height}, round ${round}: ${what[phase]()}`
 }
 
-function silentValidators({ timing, restored, vitals: { validators, quorum } }: ConditionInputs): string | undefined {
+function silentValidators({
+  timing,
+  restored,
+  vitals: { validators, quorum },
+}: ConditionInputs): string | undefined {
   // A restored node that does not vote yet cannot know whether the network is still making blocks. The
   // `restored` situation already names the validators that the node is waiting for.
   if (restored !== undefined) return undefined
@@ -199,7 +212,11 @@ function silentText(silent: readonly ValidatorPresence[], timing: ConditionInput
   return `${text} (${notes.join('; ')})`
 }
 
-function presenceText(all: readonly ValidatorPresence[], silent: readonly ValidatorPresence[], quorum: number): string {
+function presenceText(
+  all: readonly ValidatorPresence[],
+  silent: readonly ValidatorPresence[],
+  quorum: number,
+): string {
   const there = all.length - silent.length
   return `${there} of ${all.length} validators ${there === 1 ? 'is' : 'are'} there, ${quorum} are needed`
 }

@@ -26,21 +26,21 @@ import {
 } from '../../core/ledger/index.ts'
 import type { Peer, Transport } from '../../network/index.ts'
 import type { WriteAheadLog } from '../../storage/index.ts'
-import type { ConsensusReactor } from '../consensus/reactor.ts'
+import type { BlockSync } from '../block-sync/block-sync.ts'
 import type { Chain } from '../chain/chain.ts'
 import type { ProtocolStatus, UpgradeWatch } from '../chain/protocol-upgrade.ts'
-import { type HealthCheck, checksOf } from './checks.ts'
-import { type CopyReport, copyReport } from './copies.ts'
-import type { Incidents } from './incidents.ts'
-import type { PastHeight, PastHeights } from './heights.ts'
-import { MAX_TASKS_OF_A_KIND, MAX_WAITING_ELECTIONS, NEAR_LIMIT_SHARE } from './limits.ts'
-import type { PeerRelease, PeerReleases } from './peer-releases.ts'
-import { type NodeCondition, conditionsOf } from './conditions.ts'
-import { type ValidatorPresence, type VitalsSources, vitalsOf } from './vitals.ts'
+import type { ConsensusReactor } from '../consensus/reactor.ts'
 import { isPeerOf } from '../gossip/validator-peers.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import type { DoubleSignGate } from '../repair/double-sign-gate.ts'
-import type { BlockSync } from '../block-sync/block-sync.ts'
+import { checksOf, type HealthCheck } from './checks.ts'
+import { conditionsOf, type NodeCondition } from './conditions.ts'
+import { type CopyReport, copyReport } from './copies.ts'
+import type { PastHeight, PastHeights } from './heights.ts'
+import type { Incidents } from './incidents.ts'
+import { MAX_TASKS_OF_A_KIND, MAX_WAITING_ELECTIONS, NEAR_LIMIT_SHARE } from './limits.ts'
+import type { PeerRelease, PeerReleases } from './peer-releases.ts'
+import { type ValidatorPresence, type VitalsSources, vitalsOf } from './vitals.ts'
 
 /**
  * An equivocation that is recorded on the chain: a validator signed two conflicting statements in the same
@@ -177,9 +177,9 @@ interface Sources extends VitalsSources {
   readonly releases: PeerReleases | undefined
   readonly isTrustee: boolean
   readonly chain: Chain
-  readonly pool: Mempool
-  readonly agreement: ConsensusReactor
-  readonly journal: Pick<WriteAheadLog, 'height'>
+  readonly mempool: Mempool
+  readonly consensus: ConsensusReactor
+  readonly wal: Pick<WriteAheadLog, 'height'>
   readonly sync: BlockSync
   readonly transport: Transport
   readonly upgrades: UpgradeWatch
@@ -213,10 +213,9 @@ const NO_STATUSES: Readonly<Record<ElectionStatus, number>> = {
 }
 
 export function diagnose(sources: Sources): Diagnostics {
-  const { genesis, self, clock, chain, pool, agreement, sync, transport, heights, journal, recovery } =
-    sources
+  const { genesis, self, clock, chain, mempool, consensus, sync, transport, heights, wal, recovery } = sources
   const state = chain.state()
-  const consensus = agreement.current()?.report
+  const heightReport = consensus.current()?.report
   const waitingElections = waitingElectionsOf(state)
   const vitals = vitalsOf(sources)
   const slow = heights.slow()
@@ -224,8 +223,8 @@ export function diagnose(sources: Sources): Diagnostics {
     timing: genesis.parameters,
     vitals,
     restored: recovery.waiting,
-    report: consensus,
-    isBehindJournal: journal.height() > chain.height() + 1,
+    report: heightReport,
+    isBehindJournal: wal.height() > chain.height() + 1,
     slow: slow && { ...slow, agoMs: clock.monotonic() - slow.at },
   })
   const peers = transport.peers()
@@ -255,7 +254,7 @@ export function diagnose(sources: Sources): Diagnostics {
     isCatchingUp: !sync.isCaughtUp,
     isResting: vitals.isResting,
     proofsVerifiedTo: chain.proofsVerifiedTo(),
-    consensus,
+    consensus: heightReport,
     lastHeight: heights.last(),
     checks: checksOf(vitals),
     situations,
@@ -263,7 +262,7 @@ export function diagnose(sources: Sources): Diagnostics {
     liveCopies: recovery.copies().map((copy) => copyReport(copy, vitals)),
     awaitsConsent: recovery.awaitsConsent,
     nearLimits: lifetimeUsage(state).filter(({ used, max }) => used >= NEAR_LIMIT_SHARE * max),
-    pool: { transactions: pool.size, bytes: pool.bytes, verifying: pool.verifying },
+    pool: { transactions: mempool.size, bytes: mempool.bytes, verifying: mempool.verifying },
     ...electionsReport(state),
     waitingElections,
     waiting: situations.find(({ isWaiting }) => isWaiting)?.text ?? electionsWait(waitingElections),

@@ -5,11 +5,11 @@
 
 import { type HeightReport, maxFaulty, proposerOf, quorum } from '../../consensus/index.ts'
 import { durationText, listText } from '../../core/base/index.ts'
+import type { CommittedBlock } from '../chain/chain.ts'
 import type { ConsensusReactor } from '../consensus/reactor.ts'
 import type { ValidatorSets } from '../consensus/validator-sets.ts'
-import type { CommittedBlock } from '../chain/chain.ts'
-import type { Clock } from '../system/time/clock.ts'
 import type { Logger } from '../system/log/logger.ts'
+import type { Clock } from '../system/time/clock.ts'
 import { SLOW_HEIGHT_ROUNDS, SLOW_HEIGHTS_OVER_MS, SLOW_HEIGHTS_REMINDER_MS } from './limits.ts'
 import { progressLimitMs } from './vitals.ts'
 
@@ -28,9 +28,9 @@ export function watchHeights(
   validatorSets: Pick<ValidatorSets, 'genesis'>,
   {
     clock,
-    agreement,
+    consensus,
     logger,
-  }: { readonly clock: Clock; readonly agreement: ConsensusReactor; readonly logger: Logger },
+  }: { readonly clock: Clock; readonly consensus: ConsensusReactor; readonly logger: Logger },
 ): PastHeights {
   const telling = new SlowHeights(logger)
   let last: PastHeight | undefined
@@ -42,7 +42,7 @@ export function watchHeights(
     const { parameters, validators } = present
     const n = validators.length
     present = validatorSets.genesis()
-    const { report, begunAt } = agreement.current() ?? {}
+    const { report, begunAt } = consensus.current() ?? {}
     if (begunAt === undefined || report?.height !== height) return
     const at = clock.monotonic()
     const late = lateIn(report, round, n).map((index) => validators[index]?.name ?? '')

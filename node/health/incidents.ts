@@ -2,9 +2,10 @@
  * Collects the faults that a daemon outlives, from which tasks follow (`operator-tasks.ts`). A passing fault is
  * remembered for a while, so that its alert fires and the operator still finds it.
  */
+
+import type { Logger } from '../system/log/logger.ts'
 import type { Clock } from '../system/time/clock.ts'
 import type { GuardedClock } from '../system/time/guarded-clock.ts'
-import type { Logger } from '../system/log/logger.ts'
 import type { ClosedPort } from '../web/closed-port.ts'
 import { INCIDENT_MEMORY_MS, MIN_JUMP_DURATION_MS } from './limits.ts'
 

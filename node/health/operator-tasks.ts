@@ -9,11 +9,11 @@
 import { dirname } from 'node:path'
 import { durationText, listText, optionArgs, shell } from '../../core/base/index.ts'
 import { applies } from '../../core/ledger/index.ts'
-import type { Diagnostics } from './diagnostics.ts'
 import type { HomeNotes } from '../home/notes.ts'
 import type { WaitingDecryption } from '../home/trustee-decryptions.ts'
 import { CLOCK_HOLD_MS } from '../limits.ts'
 import { closedPortText } from '../web/closed-port.ts'
+import type { Diagnostics } from './diagnostics.ts'
 import {
   BACKUP_AGE_MS,
   CERTIFICATE_LEFT,

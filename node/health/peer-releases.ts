@@ -4,7 +4,7 @@
  * answer is the peer's own word, and only people act on it.
  */
 import * as z from 'zod'
-import { fromJson, present, Mutex } from '../../core/base/index.ts'
+import { fromJson, Mutex, present } from '../../core/base/index.ts'
 import type { PeerName, Transport } from '../../network/index.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { RELEASE_RETRY_MS } from './limits.ts'
@@ -32,13 +32,13 @@ interface Asked {
 }
 
 interface Dependencies {
-  readonly transport: Pick<Transport, 'peers' | 'isKept' | 'request'>
+  readonly transport: Pick<Transport, 'peers' | 'isPersistent' | 'request'>
   readonly clock: Clock
 }
 
 export class PeerReleases {
   readonly #dependencies: Dependencies
-  readonly #turns = new Mutex()
+  readonly #mutex = new Mutex()
   #asked = new Map<PeerName, Asked>()
 
   constructor(dependencies: Dependencies) {
@@ -57,14 +57,14 @@ export class PeerReleases {
     const before = this.#asked
     this.#asked = new Map()
     for (const { id, connectedAt } of transport.peers()) {
-      if (transport.isKept?.(id) !== true) continue
+      if (transport.isPersistent?.(id) !== true) continue
       const known = before.get(id)
       const isCurrent = known !== undefined && known.connectedAt === connectedAt
       const isSettled = isCurrent && (known.retryAt === undefined || now < known.retryAt)
       // The last answer holds until the request ends, because a peer can open a second connection.
       const asked = isSettled ? known : { connectedAt, answer: known?.answer }
       this.#asked.set(id, asked)
-      if (asked !== known) void this.#turns.runExclusive(() => this.#ask(id, asked))
+      if (asked !== known) void this.#mutex.runExclusive(() => this.#ask(id, asked))
     }
   }
 

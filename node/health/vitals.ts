@@ -11,14 +11,14 @@ import { maxFaulty, quorum, type StatementKind, timeoutMs } from '../../consensu
 import { present, toHex } from '../../core/base/index.ts'
 import type { Genesis, Parameters } from '../../core/ledger/index.ts'
 import type { PeerName, Transport } from '../../network/index.ts'
-import type { ConsensusReactor } from '../consensus/reactor.ts'
+import type { BlockSync } from '../block-sync/block-sync.ts'
 import type { Chain } from '../chain/chain.ts'
-import type { Clock } from '../system/time/clock.ts'
+import type { ConsensusReactor } from '../consensus/reactor.ts'
 import { isPeerOf } from '../gossip/validator-peers.ts'
-import type { Mempool } from '../mempool/mempool.ts'
 import { EXCUSED_SILENCE_MS } from '../idle/limits.ts'
 import type { RestScheduler } from '../idle/rest-scheduler.ts'
-import type { BlockSync } from '../block-sync/block-sync.ts'
+import type { Mempool } from '../mempool/mempool.ts'
+import type { Clock } from '../system/time/clock.ts'
 import { MAX_LOST_ROUNDS, SILENT_ROUNDS } from './limits.ts'
 import type { MachineMonitor, MachineReadings } from './machine.ts'
 
@@ -89,19 +89,19 @@ export interface VitalsSources {
   /** When this node started, by the monotonic clock. */
   readonly startedAt: number
   readonly clock: Clock
-  readonly agreement: Pick<ConsensusReactor, 'heard'>
+  readonly consensus: Pick<ConsensusReactor, 'heard'>
   readonly rest: Pick<RestScheduler, 'isResting' | 'restedSince' | 'heardAt'>
   readonly sync: Pick<BlockSync, 'isNode' | 'heightOf' | 'clockLeadMs' | 'answersSince'> & {
     readonly isCaughtUp: boolean
   }
   readonly transport: Pick<Transport, 'peers'>
   readonly chain: Pick<Chain, 'height' | 'committedAt' | 'state'>
-  readonly pool: Pick<Mempool, 'verifying'>
+  readonly mempool: Pick<Mempool, 'verifying'>
   readonly machine?: MachineMonitor | undefined
 }
 
 export function vitalsOf(sources: VitalsSources): Vitals {
-  const { genesis, self, clock, sync, chain, transport, pool, rest, machine } = sources
+  const { genesis, self, clock, sync, chain, transport, mempool, rest, machine } = sources
   const n = genesis.validators.length
   const nodes = transport.peers().flatMap(({ id }) => (sync.isNode(id) ? [id] : []))
   const claims = claimsOf(sources, nodes)
@@ -122,7 +122,7 @@ export function vitalsOf(sources: VitalsSources): Vitals {
     peers: nodes.length,
     validators,
     quorum: quorum(n),
-    verifying: pool.verifying,
+    verifying: mempool.verifying,
     // `0 - lead` avoids the value -0, which would look odd in reports.
     clockOffsetMs: lead === undefined ? undefined : 0 - lead,
     chainLeadMs: Math.max(0, chain.state().head.time - clock.now()),
@@ -131,11 +131,11 @@ export function vitalsOf(sources: VitalsSources): Vitals {
 }
 
 function presencesOf(sources: VitalsSources, nodes: readonly PeerName[]): readonly ValidatorPresence[] {
-  const { genesis, self, startedAt, clock, agreement, sync, rest } = sources
+  const { genesis, self, startedAt, clock, consensus, sync, rest } = sources
   const now = clock.monotonic()
   const limitMs = silenceLimitMs(genesis.parameters)
   return genesis.validators.map(({ name, publicKey, addresses }, index) => {
-    const heard = agreement.heard().get(toHex(publicKey))
+    const heard = consensus.heard().get(toHex(publicKey))
     const isSelf = index === self
     const votedAt = heard?.at ?? startedAt
     const heardAt = Math.max(votedAt, rest.heardAt(toHex(publicKey)) ?? votedAt)

@@ -19,9 +19,9 @@
 import * as z from 'zod'
 import {
   assert,
+  type CodedError,
   fromHex,
   ok,
-  type CodedError,
   type Result,
   refuse,
   toHex,

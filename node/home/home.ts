@@ -26,10 +26,10 @@ import { type Genesis, networkIdOf, parseGenesis } from '../../core/ledger/index
 import { peerNameOf } from '../../network/index.ts'
 import { peerAt } from '../../network/multiaddrs.ts'
 import { NodeError } from '../error.ts'
-import { createDirectory, createFile } from '../system/files/durable-writes.ts'
 import { type AskPassphrase, type HomeKeys, loadKey, type NodeKeys, saveKey } from '../keys/keys.ts'
-import type { KeyPurpose, KeyProtection } from '../keys/keystore.ts'
+import type { KeyProtection, KeyPurpose } from '../keys/keystore.ts'
 import { joinTrusteeKeys, splitTrusteeKeys } from '../keys/trustee-months.ts'
+import { createDirectory, createFile } from '../system/files/durable-writes.ts'
 import { encodeCard, trusteeCard } from './card.ts'
 import { type NodeSettings, parseSettings, settingsFile } from './settings.ts'
 

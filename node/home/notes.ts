@@ -8,8 +8,8 @@ import { isAbsolute, join } from 'node:path'
 import * as z from 'zod'
 import { fromJson, Mutex, utf8 } from '../../core/base/index.ts'
 import { systemFiles } from '../../storage/index.ts'
-import { replaceFile } from '../system/files/durable-writes.ts'
 import { KIB } from '../limits.ts'
+import { replaceFile } from '../system/files/durable-writes.ts'
 
 /** Maximum size of a note, which has a few times, two sentences and a list of indexes. */
 const MAX_NOTE_BYTES = 16 * KIB
@@ -78,7 +78,10 @@ const SCHEMAS: { readonly [K in keyof HomeNotes]: z.ZodType<HomeNotes[K]> } = {
 }
 
 /** Loads a note. Returns undefined if it is missing or unreadable, and never rejects. */
-export async function loadNote<K extends keyof HomeNotes>(home: string, kind: K): Promise<HomeNotes[K] | undefined> {
+export async function loadNote<K extends keyof HomeNotes>(
+  home: string,
+  kind: K,
+): Promise<HomeNotes[K] | undefined> {
   const path = join(home, NOTE_FILES[kind])
   const bytes = await systemFiles.read(path, MAX_NOTE_BYTES).catch(() => undefined)
   return bytes && SCHEMAS[kind].safeParse(fromJson(bytes)).data
@@ -91,7 +94,11 @@ export async function chosenBackupFolder(home: string): Promise<string | undefin
 }
 
 /** Replaces a note atomically. If root writes it, the home's owner gets the file. */
-export async function saveNote<K extends keyof HomeNotes>(home: string, kind: K, note: HomeNotes[K]): Promise<void> {
+export async function saveNote<K extends keyof HomeNotes>(
+  home: string,
+  kind: K,
+  note: HomeNotes[K],
+): Promise<void> {
   const path = join(home, NOTE_FILES[kind])
   await replaceFile(path, utf8(`${JSON.stringify(note)}\n`), 0o644)
   if (process.geteuid?.() !== 0) return
@@ -110,5 +117,7 @@ export function damageNoter(
 ): (election: Omit<HomeNotes['damage'], 'at'>) => void {
   const writes = new Mutex()
   return ({ uuid, name }) =>
-    void writes.runExclusive(() => saveNote(home, 'damage', { at: clock.now(), uuid, name })).catch(() => undefined)
+    void writes
+      .runExclusive(() => saveNote(home, 'damage', { at: clock.now(), uuid, name }))
+      .catch(() => undefined)
 }

@@ -20,7 +20,11 @@ export function isWithin(path: string, folder: string): boolean {
 }
 
 /** Runs `act` with the owner's user and groups. Only root may call it. */
-export async function asOwner<T>(owner: HomeOwner, named: readonly string[], act: () => Promise<T>): Promise<T> {
+export async function asOwner<T>(
+  owner: HomeOwner,
+  named: readonly string[],
+  act: () => Promise<T>,
+): Promise<T> {
   const [groups, gid] = [process.getgroups!(), process.getegid!()]
   try {
     ;(process as unknown as { initgroups(uid: number, gid: number): void }).initgroups(owner.uid, owner.gid)

@@ -7,7 +7,7 @@
  * the file.
  */
 import { isDeepStrictEqual } from 'node:util'
-import { reasonOf, Mutex } from '../../core/base/index.ts'
+import { Mutex, reasonOf } from '../../core/base/index.ts'
 import type { RootLogger } from '../system/log/logger.ts'
 import { type Home, readSettings } from './home.ts'
 import { type NodeSettings, SETTING_NAMES } from './settings.ts'

@@ -30,7 +30,7 @@ import {
   MAX_PEER_ADDRESSES,
   MAX_SETTINGS_CHARACTERS,
 } from './limits.ts'
-import { type YamlError, parseYaml } from './yaml-file.ts'
+import { parseYaml, type YamlError } from './yaml-file.ts'
 
 /** A node's settings. The schema `NODE_SETTINGS` describes each setting and its default. */
 export interface NodeSettings {

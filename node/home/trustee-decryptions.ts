@@ -272,7 +272,9 @@ export class DecryptionRecords {
 
   async #allOf(of: DecryptionOf): Promise<readonly RecordedDecryption[]> {
     const [shared, own] = [await this.#decrypted(), await this.#decrypted(ownPath(of))]
-    return [...shared.decryptions, ...own.decryptions].filter((one) => isSame(one, of)) as RecordedDecryption[]
+    return [...shared.decryptions, ...own.decryptions].filter((one) =>
+      isSame(one, of),
+    ) as RecordedDecryption[]
   }
 
   /** Adds a decryption to `decrypted.json` or, once that file is full, to the election's own file. */

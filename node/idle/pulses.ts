@@ -5,14 +5,20 @@
  * A pulse counts only at its height, and only if it is newer than its author's last one. So a peer cannot
  * make a dead validator look alive by sending a known pulse again. The receiver's wall clock plays no part.
  */
-import { RateLimiter, concatAll, toHex, utf8 } from '../../core/base/index.ts'
+import { concatAll, RateLimiter, toHex, utf8 } from '../../core/base/index.ts'
 import { SIGNATURE_BYTES, verifySignature } from '../../core/crypto/index.ts'
-import { decodePulse, encodePulse, type PeerName, type Pulse, type ValidationResult } from '../../network/index.ts'
-import type { ConsensusOptions, OwnSeat } from '../consensus/validator-sets.ts'
-import type { CommonDependencies } from '../chain/chain.ts'
-import { MAX_PEER_RATE_LIMITERS } from '../limits.ts'
-import type { Publish } from '../gossip/publish.ts'
+import {
+  decodePulse,
+  encodePulse,
+  type PeerName,
+  type Pulse,
+  type ValidationResult,
+} from '../../network/index.ts'
 import type { BlockSync } from '../block-sync/block-sync.ts'
+import type { CommonDependencies } from '../chain/chain.ts'
+import type { ConsensusOptions, OwnSeat } from '../consensus/validator-sets.ts'
+import type { Publish } from '../gossip/publish.ts'
+import { MAX_PEER_RATE_LIMITERS } from '../limits.ts'
 import { MIN_PULSE_GAP_MS, PEER_PULSES_PER_SECOND } from './limits.ts'
 
 export interface PulsesDependencies extends Pick<CommonDependencies, 'clock' | 'chain'> {
@@ -21,7 +27,11 @@ export interface PulsesDependencies extends Pick<CommonDependencies, 'clock' | '
 }
 
 const DOMAIN = utf8('psephos/pulse/1'.padEnd(32, '\0'))
-const BUDGET = { perSecond: PEER_PULSES_PER_SECOND, burst: PEER_PULSES_PER_SECOND, keys: MAX_PEER_RATE_LIMITERS }
+const BUDGET = {
+  perSecond: PEER_PULSES_PER_SECOND,
+  burst: PEER_PULSES_PER_SECOND,
+  keys: MAX_PEER_RATE_LIMITERS,
+}
 
 /** Returns the bytes to sign: domain tag, network id, and the pulse with a signature of zeros. */
 export function pulseBytes(networkId: Uint8Array, pulse: Omit<Pulse, 'signature'>): Uint8Array {
@@ -31,7 +41,7 @@ export function pulseBytes(networkId: Uint8Array, pulse: Omit<Pulse, 'signature'
 export class Pulses {
   readonly #options: ConsensusOptions
   readonly #dependencies: PulsesDependencies
-  readonly #budget = new RateLimiter(BUDGET)
+  readonly #rateLimiter = new RateLimiter(BUDGET)
   /** Each validator's last pulse and its arrival on the monotonic clock, by public key in hexadecimal. */
   readonly #last = new Map<string, Pick<Pulse, 'height' | 'sequence'> & { readonly at: number }>()
   #sequence = 0
@@ -70,7 +80,7 @@ export class Pulses {
     const at = clock.monotonic()
     const last = this.#last.get(author)
     const isNews = last?.height !== height || (sequence > last.sequence && at - last.at >= MIN_PULSE_GAP_MS)
-    if (!(isNews || isUrgent(pulse)) || !this.#budget.consume(from, 1, at)) return 'ignore'
+    if (!(isNews || isUrgent(pulse)) || !this.#rateLimiter.consume(from, 1, at)) return 'ignore'
     if (!verifySignature(pulseBytes(networkId, pulse), pulse.signature, key)) return 'reject'
     this.#last.set(author, { height, sequence, at })
     return { ...pulse, author }

@@ -17,17 +17,17 @@ import { MAX_HEIGHT } from '../../consensus/index.ts'
 import { heartbeatAfter, isGoverning, restsUntil, restTimesOf } from '../../core/ledger/index.ts'
 import type { PeerName, Pulse, ValidationResult } from '../../network/index.ts'
 import type { WriteAheadLog } from '../../storage/index.ts'
-import { isSilent } from '../consensus/wal-record.ts'
-import type { ConsensusOptions, OwnSeat } from '../consensus/validator-sets.ts'
 import type { CommittedBlock } from '../chain/chain.ts'
-import type { Timer } from '../system/time/clock.ts'
+import type { ConsensusOptions, OwnSeat } from '../consensus/validator-sets.ts'
+import { isSilent } from '../consensus/wal-record.ts'
 import type { Mempool } from '../mempool/mempool.ts'
+import type { Timer } from '../system/time/clock.ts'
 import { CLOCK_STEP_MS, MIN_AWAKE_BLOCKS, PULSE_INTERVAL_MS, REST_LOOK_MS } from './limits.ts'
 import { Pulses, type PulsesDependencies } from './pulses.ts'
 
 export interface RestSchedulerDependencies extends PulsesDependencies {
-  readonly pool: Pick<Mempool, 'dueAt' | 'onAdded'>
-  readonly journal: Pick<WriteAheadLog, 'height' | 'records'>
+  readonly mempool: Pick<Mempool, 'dueAt' | 'onAdded'>
+  readonly wal: Pick<WriteAheadLog, 'height' | 'records'>
 }
 
 export class RestScheduler {
@@ -56,7 +56,7 @@ export class RestScheduler {
     this.#options = options
     this.#dependencies = dependencies
     this.#pulses = new Pulses(options, dependencies)
-    dependencies.pool.onAdded(() => {
+    dependencies.mempool.onAdded(() => {
       if (this.isResting) this.#callForTransaction()
     })
   }
@@ -136,7 +136,7 @@ export class RestScheduler {
 
   /** Begins a rest after the last block, if the ledger allows one and no validator has asked for more blocks. */
   #follow(): void {
-    const { chain, clock, pool } = this.#dependencies
+    const { chain, clock, mempool } = this.#dependencies
     const now = clock.monotonic()
     this.#until = restsUntil(chain.state())
     this.#slowdownMs = heartbeatAfter(chain.state()) - this.#usualHeartbeatMs()
@@ -144,7 +144,7 @@ export class RestScheduler {
     if (this.#until !== undefined && chain.height() >= this.#awakeUntil) this.#span = { from: now }
     else if (this.#isSlow()) this.#span = { from: now, to: now + this.#slowdownMs }
     this.#pulseDueAt = now + REST_LOOK_MS + (this.isResting ? 0 : this.heartbeatMs)
-    if (this.isResting && Number.isFinite(pool.dueAt())) this.call()
+    if (this.isResting && Number.isFinite(mempool.dueAt())) this.call()
     if ((this.isResting || this.#isSlow()) && this.#mustPassHeights()) this.call()
     if (this.#timer === undefined && restTimesOf(chain.state()) !== undefined) this.#keepLooking()
   }
@@ -179,15 +179,15 @@ export class RestScheduler {
 
   /** Calls if a transaction has waited from one look to the next, because the others may not have it. */
   #callIfWaiting(): void {
-    const { pool, chain, clock } = this.#dependencies
-    if (clock.monotonic() - chain.committedAt() < REST_LOOK_MS || pool.dueAt() > clock.now()) return
+    const { mempool, chain, clock } = this.#dependencies
+    if (clock.monotonic() - chain.committedAt() < REST_LOOK_MS || mempool.dueAt() > clock.now()) return
     if (this.#waitingAt === chain.height()) this.#callForTransaction()
     this.#waitingAt = chain.height()
   }
 
   #mustPassHeights(): boolean {
-    const { journal, chain } = this.#dependencies
-    return journal.height() + (isSilent(journal.records()) ? 1 : 0) > chain.height() + 1
+    const { wal, chain } = this.#dependencies
+    return wal.height() + (isSilent(wal.records()) ? 1 : 0) > chain.height() + 1
   }
 
   #wake(height: number): void {
@@ -209,8 +209,8 @@ export class RestScheduler {
   }
 
   #self(): OwnSeat | undefined {
-    const { chain, journal } = this.#dependencies
-    const isLocked = journal.height() >= MAX_HEIGHT
+    const { chain, wal } = this.#dependencies
+    const isLocked = wal.height() >= MAX_HEIGHT
     if (!this.#isAllowed || this.#isStopped || isLocked) return undefined
     return this.#options.validatorSets.selfAt(chain.height() + 1)
   }

@@ -3,8 +3,8 @@ import { mkdir, readdir, unlink } from 'node:fs/promises'
 import { join } from 'node:path'
 import { openLevelDatabase, StorageError } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'
-import { TEMPORARY_NAME, syncDirectory } from '../system/files/durable-writes.ts'
 import { dataPaths } from '../home/home.ts'
+import { syncDirectory, TEMPORARY_NAME } from '../system/files/durable-writes.ts'
 
 /**
  * Runs `change` while no other command can rewrite the home's keys. Otherwise a change of passphrase could

@@ -9,8 +9,8 @@ import { resolve } from 'node:path'
 import { fromHex, shell, toHex, unicodeText, utf8 } from '../../core/base/index.ts'
 import { PRIVATE_KEY_BYTES, type Random } from '../../core/crypto/index.ts'
 import { NodeError } from '../error.ts'
-import { createFile } from '../system/files/durable-writes.ts'
 import { MAX_HTTP_TOKEN_LENGTH } from '../operator-api/limits.ts'
+import { createFile } from '../system/files/durable-writes.ts'
 import { systemRandom } from '../system/random.ts'
 import {
   decodeKeystore,
@@ -18,8 +18,8 @@ import {
   encryptKey,
   isKeyFor,
   isKeystore,
-  type KeyPurpose,
   type KeyProtection,
+  type KeyPurpose,
 } from './keystore.ts'
 import { MAX_KEY_FILE_BYTES, MIN_PASSPHRASE_LENGTH } from './limits.ts'
 import type { MonthKey } from './trustee-months.ts'

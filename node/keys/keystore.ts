@@ -21,10 +21,10 @@ import { promisify } from 'node:util'
 import * as z from 'zod'
 import {
   assert,
+  type CodedError,
   concat,
   fromHex,
   ok,
-  type CodedError,
   type Result,
   refuse,
   toHex,

@@ -4,11 +4,11 @@
  * Copies of the old key files may remain on the disk or in backups.
  */
 
-import { replaceFile } from '../system/files/durable-writes.ts'
 import { exists, homeKeyFiles, type KeyFile, once, readAnyHome, savePeerId } from '../home/home.ts'
+import { replaceFile } from '../system/files/durable-writes.ts'
 import { sweepKeyDrafts, withKeyLock } from './key-lock.ts'
 import { type AskPassphrase, keyFile, openKey, readKeyFile } from './keys.ts'
-import { isKeystore, type KeyPurpose, type KeyProtection } from './keystore.ts'
+import { isKeystore, type KeyProtection, type KeyPurpose } from './keystore.ts'
 
 export interface ProtectedKeys {
   readonly changed: readonly string[]

@@ -12,7 +12,7 @@
  */
 
 import * as z from 'zod'
-import { fromHex, ok, type CodedError, type Result, refuse, toHex } from '../../core/base/index.ts'
+import { type CodedError, fromHex, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
 import { PUBLIC_KEY_BYTES, type Random } from '../../core/crypto/index.ts'
 import { isPartyName, trusteeCard } from '../home/card.ts'
 import {

@@ -48,13 +48,19 @@ export const BUSY: MempoolOutcome = {
   code: 'busy',
   detail: 'the pool, or the share of this election or sender, is full',
 }
-export const SLOT_FULL: MempoolOutcome = { code: 'busy', detail: 'others for the same purpose wait for a block' }
+export const SLOT_FULL: MempoolOutcome = {
+  code: 'busy',
+  detail: 'others for the same purpose wait for a block',
+}
 /**
  * The outcome for the transactions that the pool skips after it has found too many malformed ones in a batch.
  * The code is `busy`, not `malformed`, so that the sender is not blamed. The sender may be an honest node
  * that could not check the whole batch, and forwarded it because of one good transaction.
  */
-export const UNREAD: MempoolOutcome = { code: 'busy', detail: 'not read, because many before it were malformed' }
+export const UNREAD: MempoolOutcome = {
+  code: 'busy',
+  detail: 'not read, because many before it were malformed',
+}
 export const RATE_LIMITED: MempoolOutcome = { code: 'busy', detail: 'too many transactions from this peer' }
 
 export async function outcomesOf(

@@ -13,21 +13,27 @@ import type { Chain, CommittedBlock } from '../chain/chain.ts'
 import type { Meter, QueueFill } from '../metrics/meter.ts'
 import { MAX_SUBMITTED_JOBS } from '../verifier/limits.ts'
 import { EARLY } from './admission.ts'
-import type { TransactionSender } from './unverified-quota.ts'
 import { candidatesOf } from './block-candidates.ts'
 import {
-  type QuotaClaim,
   detached,
   fitting,
   isNeverValid,
-  mayShareMessage,
   type MempoolEntry,
   type MempoolOutcome,
+  mayShareMessage,
+  type QuotaClaim,
   slotOf,
   withAccelerator,
 } from './entry.ts'
-import { BUSY, type HeldTransaction, KNOWN, RATE_LIMITED, outcomesOf, type PrecheckResult, UNREAD } from './held-transaction.ts'
-import { MempoolStore } from './transaction-store.ts'
+import {
+  BUSY,
+  type HeldTransaction,
+  KNOWN,
+  outcomesOf,
+  type PrecheckResult,
+  RATE_LIMITED,
+  UNREAD,
+} from './held-transaction.ts'
 import {
   MAX_MEMPOOL_BYTES,
   MAX_MEMPOOL_EARLY,
@@ -37,6 +43,8 @@ import {
 } from './limits.ts'
 import { TransactionRateLimits } from './rate-limits.ts'
 import type { MempoolLimits, MempoolSpace } from './space.ts'
+import { MempoolStore } from './transaction-store.ts'
+import type { TransactionSender } from './unverified-quota.ts'
 import { type TransactionVerification, type VerificationDependencies, verifyEntries } from './verification.ts'
 
 /** Overrides of the pool's limits, for tests. */
@@ -314,7 +322,11 @@ export class Mempool {
     return one
   }
 
-  #settleAll(entries: readonly HeldTransaction[], results: readonly TransactionVerification[], from: string | undefined): void {
+  #settleAll(
+    entries: readonly HeldTransaction[],
+    results: readonly TransactionVerification[],
+    from: string | undefined,
+  ): void {
     const isShared =
       results.every(({ fault, accelerator }) => fault === undefined && accelerator !== 'wrong') &&
       entries.every(({ entry }) => !this.#space.slots.wouldRepeat(entry.slot)) &&
@@ -322,7 +334,12 @@ export class Mempool {
     for (const [i, one] of entries.entries()) one.outcome = this.#settle(one, results[i]!, from, isShared)
   }
 
-  #settle(one: HeldTransaction, verification: TransactionVerification, from: TransactionSender, isShared: boolean): MempoolOutcome {
+  #settle(
+    one: HeldTransaction,
+    verification: TransactionVerification,
+    from: TransactionSender,
+    isShared: boolean,
+  ): MempoolOutcome {
     const { fault, accelerator, made } = verification
     const entry = isShared ? one.entry : this.#space.sorted(one.entry)
     if (fault !== undefined && isNeverValid(fault.code)) this.#refused.set(entry.id, fault)

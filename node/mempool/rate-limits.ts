@@ -4,10 +4,10 @@
  * prevent that, a peer also has a small extra budget for each party.
  */
 import { RateLimiter } from '../../core/base/index.ts'
-import type { Clock } from '../system/time/clock.ts'
 import { MAX_PEER_RATE_LIMITERS } from '../limits.ts'
-import type { TransactionSender } from './unverified-quota.ts'
+import type { Clock } from '../system/time/clock.ts'
 import { PEER_TRANSACTIONS_BURST, PEER_TRANSACTIONS_PER_SECOND } from './limits.ts'
+import type { TransactionSender } from './unverified-quota.ts'
 
 export class TransactionRateLimits {
   readonly #clock: Clock

@@ -17,12 +17,12 @@
 import { assert } from '../../core/base/index.ts'
 import type { Transaction } from '../../core/ledger/index.ts'
 import { MAX_VERIFIER_JOBS } from '../verifier/limits.ts'
-import { UnverifiedQuota, type TransactionSender } from './unverified-quota.ts'
 import { isAboutValidators, type MempoolEntry } from './entry.ts'
 import { GROUP_MINIMUM, MAX_VERIFYING_BYTES, VALIDATORS_RESERVE } from './limits.ts'
 import type { LinkedListNode } from './linked-list.ts'
 import { type AdministratorOf, type IsDeferred, MempoolShares } from './shares.ts'
 import { MempoolSlots } from './slots.ts'
+import { type TransactionSender, UnverifiedQuota } from './unverified-quota.ts'
 import { isBelow, type SpaceUsed } from './usage.ts'
 
 export type MempoolLimits = Readonly<

@@ -19,7 +19,7 @@ import type { OfferedTransaction, PeerName, Transport } from '../../network/inde
 import type { Chain } from '../chain/chain.ts'
 import type { Clock, Timer } from '../system/time/clock.ts'
 import { MAX_SUBMITTED_JOBS } from '../verifier/limits.ts'
-import type { QuotaClaim, MempoolOutcome } from './entry.ts'
+import type { MempoolOutcome, QuotaClaim } from './entry.ts'
 import {
   MIN_WAITING_TRANSACTIONS,
   ROOM_SHARE,
@@ -34,7 +34,7 @@ import type { Mempool } from './mempool.ts'
 export interface SubmissionQueueDependencies {
   readonly clock: Clock
   readonly chain: Pick<Chain, 'onCommit'>
-  readonly pool: Pick<Mempool, 'ballots' | 'verifying' | 'addMany' | 'claimOf' | 'placesOf' | 'hasMinimum'>
+  readonly mempool: Pick<Mempool, 'ballots' | 'verifying' | 'addMany' | 'claimOf' | 'placesOf' | 'hasMinimum'>
   readonly transport?: Pick<Transport, 'takeTurn'>
 }
 
@@ -68,14 +68,14 @@ export class SubmissionQueue {
   /** Number of transactions in each recent block. */
   #blocks: readonly number[] = []
   /** Maximum number of ballots that wait for a block. */
-  #most = MIN_WAITING_TRANSACTIONS
+  #max = MIN_WAITING_TRANSACTIONS
   #timer: Timer | undefined
 
   constructor(dependencies: SubmissionQueueDependencies) {
     this.#dependencies = dependencies
     dependencies.chain.onCommit(({ block }) => {
       this.#blocks = [...this.#blocks, block.transactions.length].slice(-WAITING_BLOCKS_MEMORY)
-      this.#most = Math.max(MIN_WAITING_TRANSACTIONS, WAITING_BLOCKS * Math.max(...this.#blocks))
+      this.#max = Math.max(MIN_WAITING_TRANSACTIONS, WAITING_BLOCKS * Math.max(...this.#blocks))
     })
   }
 
@@ -119,8 +119,8 @@ export class SubmissionQueue {
    * limit, but other waiting transactions do not, so that drafts and rolls cannot keep voters out.
    */
   #places(): number {
-    const { pool } = this.#dependencies
-    return Math.min(this.#most - pool.ballots, MAX_VERIFYING) - pool.verifying
+    const { mempool } = this.#dependencies
+    return Math.min(this.#max - mempool.ballots, MAX_VERIFYING) - mempool.verifying
   }
 
   /**
@@ -129,20 +129,21 @@ export class SubmissionQueue {
    * (`space.ts`).
    */
   #mayPass({ claim, from }: Waiting): boolean {
-    const { pool } = this.#dependencies
+    const { mempool } = this.#dependencies
     // An empty request or a malformed transaction needs no place.
     if (claim === undefined) return true
-    if (pool.verifying < MAX_VERIFYING && pool.verifying < pool.placesOf(claim, this.#most)) return true
-    return pool.hasMinimum(claim, from)
+    if (mempool.verifying < MAX_VERIFYING && mempool.verifying < mempool.placesOf(claim, this.#max))
+      return true
+    return mempool.hasMinimum(claim, from)
   }
 
   /** Gives the next part of a request to the pool. Returns false if there is no place for it. */
   #serve(one: Waiting): boolean {
-    const { pool } = this.#dependencies
+    const { mempool } = this.#dependencies
     const places = this.#places()
     if (places <= 0) {
       const next = one.batch[one.taken]
-      one.claim ??= next && pool.claimOf(next.bytes)
+      one.claim ??= next && mempool.claimOf(next.bytes)
       if (!this.#mayPass(one)) return false
     }
     // Split a request into small parts only if other requests wait, because a large batch is cheaper to
@@ -151,7 +152,7 @@ export class SubmissionQueue {
     const part = one.batch.slice(one.taken, one.taken + Math.max(1, Math.min(turn, places)))
     one.taken += part.length
     one.claim = undefined
-    const outcomes = pool.addMany(part, one.from, true)
+    const outcomes = mempool.addMany(part, one.from, true)
     // Prevents an unhandled rejection: `take` awaits the outcomes only after the request has left the queue.
     outcomes.catch(() => undefined)
     one.parts.push(outcomes)

@@ -17,12 +17,18 @@ import {
 import type { Chain, CommittedBlock } from '../chain/chain.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { admissionOf, COME_LATER, EARLY, minuteAfter, nextBlockTime, TOO_MANY } from './admission.ts'
-import type { TransactionSender } from './unverified-quota.ts'
 import { EarlyBallots } from './early-ballots.ts'
-import { MAY_BECOME_VALID, type MempoolEntry, type MempoolOutcome, type MempoolSlot, slotOf } from './entry.ts'
+import {
+  MAY_BECOME_VALID,
+  type MempoolEntry,
+  type MempoolOutcome,
+  type MempoolSlot,
+  slotOf,
+} from './entry.ts'
 import { BUSY, type HeldTransaction, SLOT_FULL } from './held-transaction.ts'
 import { MempoolRechecks } from './rechecks.ts'
 import { type MempoolLimits, MempoolSpace } from './space.ts'
+import type { TransactionSender } from './unverified-quota.ts'
 
 export class MempoolStore {
   readonly space: MempoolSpace

@@ -11,7 +11,7 @@
 import { MAX_SUBMITTED_JOBS } from '../verifier/limits.ts'
 import { MAX_VERIFYING_BYTES } from './limits.ts'
 import { fits } from './shares.ts'
-import { isBelow, type SpaceUsed, MempoolUsage } from './usage.ts'
+import { isBelow, MempoolUsage, type SpaceUsed } from './usage.ts'
 
 /** The peer that sent a transaction; undefined if this node made the transaction. */
 export type TransactionSender = string | undefined

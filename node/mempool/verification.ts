@@ -14,9 +14,9 @@ import type { Transport } from '../../network/index.ts'
 import type { Chain, CommonDependencies } from '../chain/chain.ts'
 import { MAX_VERIFIER_BATCH } from '../verifier/limits.ts'
 import { type BallotJob, type BallotVerifier, ballotJob } from '../verifier/verifier.ts'
-import type { TransactionSender } from './unverified-quota.ts'
 import type { MempoolEntry, MempoolOutcome } from './entry.ts'
 import type { HeldTransaction } from './held-transaction.ts'
+import type { TransactionSender } from './unverified-quota.ts'
 
 export interface VerificationDependencies extends Pick<CommonDependencies, 'clock' | 'chain'> {
   readonly verifier: BallotVerifier
@@ -166,4 +166,7 @@ async function verifyBallots(
   })
 }
 
-const BUSY: TransactionVerification = { ...VALID, fault: { code: 'busy', detail: 'many ballots wait to be verified' } }
+const BUSY: TransactionVerification = {
+  ...VALID,
+  fault: { code: 'busy', detail: 'many ballots wait to be verified' },
+}

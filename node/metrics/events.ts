@@ -2,8 +2,8 @@
 import { NetworkError, type Transport } from '../../network/index.ts'
 import type { Database } from '../../storage/index.ts'
 import type { Chain } from '../chain/chain.ts'
-import type { ConsensusStep, Meter } from './meter.ts'
 import { type Instruments, LONG_TIMES, SHORT_TIMES } from './instruments.ts'
+import type { ConsensusStep, Meter } from './meter.ts'
 
 const MS = 1000
 
@@ -47,7 +47,7 @@ export function createMeter(instruments: Instruments, now: () => number): Meter 
   )
   let current: { readonly step: ConsensusStep; readonly since: number } | undefined
   return {
-    agreement: (step) => {
+    consensus: (step) => {
       if (step === current?.step) return
       const at = now()
       if (current !== undefined) steps.observe({ step: current.step }, (at - current.since) / MS)
@@ -174,7 +174,7 @@ export function meteredTransport(transport: Transport, instruments: Instruments)
     start: () => transport.start(),
     stop: () => transport.stop(),
     peers: () => transport.peers(),
-    isKept: (peer) => transport.isKept?.(peer) === true,
+    isPersistent: (peer) => transport.isPersistent?.(peer) === true,
     takeTurn: async (...turn) => transport.takeTurn?.(...turn),
     dial: (address, signal) => transport.dial(address, signal),
     penalise: (peer, points, reason) => transport.penalise(peer, points, reason),

@@ -28,7 +28,7 @@ export interface QueueFill {
 /** Receives events of a node. Never throws. */
 export interface Meter {
   /** Reports the step that consensus has reached, or `undefined` if this node is not taking part. */
-  agreement(step: ConsensusStep | undefined): void
+  consensus(step: ConsensusStep | undefined): void
   lateVote(kind: StatementKind): void
   offered(code: MempoolOutcome['code']): void
   verified(batch: VerifiedBatch): void
@@ -39,7 +39,7 @@ export interface Meter {
 const nothing = (): void => {}
 
 export const NO_METER: Meter = {
-  agreement: nothing,
+  consensus: nothing,
   lateVote: nothing,
   offered: nothing,
   verified: nothing,

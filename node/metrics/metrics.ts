@@ -10,11 +10,11 @@ import { electionBriefs } from '../../core/ledger/index.ts'
 import type { Libp2pOptions } from '../../network/index.ts'
 import { LAG_SAMPLE_MS } from '../health/limits.ts'
 import type { HomeFacts } from '../health/operator-tasks.ts'
-import type { OperatorEndpoint } from '../operator-api/server.ts'
-import type { Meter } from './meter.ts'
 import type { NodePorts, RunningNode } from '../node.ts'
+import type { OperatorEndpoint } from '../operator-api/server.ts'
 import { createMeter, meteredDatabase, meteredTransport, watchBlocks } from './events.ts'
 import { Instruments } from './instruments.ts'
+import type { Meter } from './meter.ts'
 import { createMissedBlocks, createReadings } from './readings.ts'
 
 export interface Metrics {

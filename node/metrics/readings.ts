@@ -5,12 +5,12 @@
  * that voters choose (T36).
  */
 import type { ElectionBrief } from '../../core/ledger/index.ts'
-import type { Diagnostics } from '../health/diagnostics.ts'
 import { CONDITION_CODES } from '../health/conditions.ts'
+import type { Diagnostics } from '../health/diagnostics.ts'
 import { type HomeFacts, TASK_CODES, tasksOf, URGENCIES } from '../health/operator-tasks.ts'
 import type { ValidatorPresence, Vitals } from '../health/vitals.ts'
-import type { QueueFill } from './meter.ts'
 import type { Instruments } from './instruments.ts'
+import type { QueueFill } from './meter.ts'
 
 export interface MetricsSnapshot {
   readonly report: Diagnostics
@@ -41,7 +41,10 @@ const one = (help: string, read: (moment: MetricsSnapshot) => number | undefined
  * Defines a metric with a value for each validator. The metric is omitted while the node catches up, because
  * a node that is behind does not track the consensus in progress.
  */
-const each = (help: string, read: (validator: ValidatorPresence, moment: MetricsSnapshot) => number | undefined): Reading => ({
+const each = (
+  help: string,
+  read: (validator: ValidatorPresence, moment: MetricsSnapshot) => number | undefined,
+): Reading => ({
   help,
   label: 'validator',
   read: (moment) =>
@@ -54,7 +57,10 @@ const queue = (help: string, read: (fill: QueueFill) => number): Reading => ({
   read: ({ queues }) => queues.map((fill) => [fill.queue, read(fill)]),
 })
 
-const peerHeight = ({ report }: MetricsSnapshot, pick: (...heights: number[]) => number): number | undefined => {
+const peerHeight = (
+  { report }: MetricsSnapshot,
+  pick: (...heights: number[]) => number,
+): number | undefined => {
   const heights = report.peers.flatMap(({ height }) => height ?? [])
   return heights.length === 0 ? undefined : pick(...heights)
 }

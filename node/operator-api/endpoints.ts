@@ -1,9 +1,9 @@
 import { proposerOf } from '../../consensus/index.ts'
-import type { Diagnostics } from '../health/diagnostics.ts'
 import { checksOf, isReady } from '../health/checks.ts'
+import type { Diagnostics } from '../health/diagnostics.ts'
 import { type HomeFacts, tasksOf } from '../health/operator-tasks.ts'
 import type { Vitals } from '../health/vitals.ts'
-import { type OperatorEndpoint, type EndpointResponse, jsonResponse } from './server.ts'
+import { type EndpointResponse, jsonResponse, type OperatorEndpoint } from './server.ts'
 import type { ConsensusStatus } from './types.ts'
 
 /** Creates the operator's routes. Without `loadHome`, `/status` has only the tasks of the node. */

@@ -2,8 +2,8 @@
  * The answers at `httpListen`. docs/reference/openapi.json is generated from these types and their comments.
  */
 import type { HeightReport } from '../../consensus/index.ts'
-import type { Diagnostics } from '../health/diagnostics.ts'
 import type { HealthCheck } from '../health/checks.ts'
+import type { Diagnostics } from '../health/diagnostics.ts'
 import type { OperatorTask } from '../health/operator-tasks.ts'
 
 /** The answer at each path. */

@@ -3,20 +3,20 @@
  * and `restore` print these as `loss` and `next`.
  */
 import { listText, optionArgs, shell } from '../../core/base/index.ts'
-import { OperatorConsent, type CopyWait } from './consent.ts'
-import type { RespondingNode, OtherNode } from './peer-heads.ts'
+import { type CopyWait, OperatorConsent } from './consent.ts'
+import type { OtherNode, RespondingNode } from './peer-heads.ts'
 import {
   aheadOf,
   areCopiesEnough,
   canOthersGoOn,
   finalHeight,
+  type HomeState,
   heightOf,
   needsBackup,
   type RepairObstacle,
   type RepairPlan,
   type RepairStep,
   rivalOf,
-  type HomeState,
 } from './plan.ts'
 import { slotText } from './signed-slots.ts'
 

@@ -227,7 +227,10 @@ export interface StoredSets {
  * the blocks: the last block that each set signed must have a valid certificate and must announce the next
  * set. Returns undefined if the check fails.
  */
-async function storedSets(store: ChainStore, { genesis, networkId }: TrustRoot): Promise<StoredSets | undefined> {
+async function storedSets(
+  store: ChainStore,
+  { genesis, networkId }: TrustRoot,
+): Promise<StoredSets | undefined> {
   const list = await amendmentsIn(store.stateEntries())
   if (!list.ok) return undefined
   const amended: Amended = { genesis, inside: { amendments: list.value } }

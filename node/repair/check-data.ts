@@ -9,8 +9,8 @@ import {
   MAX_WAL_BYTES,
   MAX_WAL_RECORD_BYTES,
   openLevelDatabase,
-  readWal,
   readLastSigned,
+  readWal,
   type SignedSlot,
   StorageError,
 } from '../../storage/index.ts'

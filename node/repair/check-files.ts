@@ -31,9 +31,15 @@ import type { NodeSettings } from '../home/settings.ts'
 import { isLastingRecord, openDecryptions } from '../home/trustee-decryptions.ts'
 import { FORGOTTEN_FOLDER, loadRecord } from '../home/trustee-forgotten.ts'
 import { readHttpToken } from '../keys/keys.ts'
-import { damageAgainstBackup } from './compare-backup.ts'
 import { damageOf } from './check-chain.ts'
-import { type CheckedKeys, type KeyClaims, checkKeys, type FileDamage, type KeyCheckOptions } from './check-keys.ts'
+import {
+  type CheckedKeys,
+  checkKeys,
+  type FileDamage,
+  type KeyCheckOptions,
+  type KeyClaims,
+} from './check-keys.ts'
+import { damageAgainstBackup } from './compare-backup.ts'
 
 export interface FileCheckOptions extends KeyCheckOptions {
   /** The home of which the directory is a fresh copy. Its note names the last backup. */

@@ -8,16 +8,16 @@ import type { GenesisValidator, State } from '../../core/ledger/index.ts'
 import { usableAddresses } from '../../network/multiaddrs.ts'
 import { dataPaths, exists, genesisPath } from '../home/home.ts'
 import type { OnHeight } from './check-chain.ts'
-import { type CheckedFiles, checkFiles, type FileCheckOptions } from './check-files.ts'
-import type { FileDamage } from './check-keys.ts'
 import {
   type CheckedDatabase,
   checkDatabase,
-  databaseCondition,
-  type DataConditions,
   checkGuards,
+  type DataConditions,
+  databaseCondition,
   NO_DATABASE,
 } from './check-data.ts'
+import { type CheckedFiles, checkFiles, type FileCheckOptions } from './check-files.ts'
+import type { FileDamage } from './check-keys.ts'
 import { isRestored } from './restored-home.ts'
 import type { Signatory } from './signed-slots.ts'
 
@@ -91,7 +91,11 @@ function damageBesideChain(directory: string, files: CheckedFiles, chain: Checke
 }
 
 /** If the chain is not sound, the validators are assumed to be those in the genesis file. */
-function signatoryOf({ genesis, networkId }: TrustRoot, files: CheckedFiles, chain: CheckedDatabase): Signatory {
+function signatoryOf(
+  { genesis, networkId }: TrustRoot,
+  files: CheckedFiles,
+  chain: CheckedDatabase,
+): Signatory {
   const sets = chain.count === 0 && files.validator !== undefined ? chain.sets : undefined
   return {
     networkId,
@@ -103,7 +107,10 @@ function signatoryOf({ genesis, networkId }: TrustRoot, files: CheckedFiles, cha
 }
 
 /** Takes the validators from the newest of the chain, the checkpoint and the genesis file. */
-function membersOf({ trust, validator, hasValidatorKey }: CheckedFiles, chain: CheckedDatabase): KnownValidators {
+function membersOf(
+  { trust, validator, hasValidatorKey }: CheckedFiles,
+  chain: CheckedDatabase,
+): KnownValidators {
   if (trust === undefined) return { count: 0, isLone: false, isJoinDecided: false, addresses: [] }
   const { validators } = chain.sets?.genesisAt(chain.height + 1) ?? trust.genesis
   const isCheckpointNewer = (floorOf(trust)?.header.height ?? 0) > (chain.state?.head.height ?? 0)

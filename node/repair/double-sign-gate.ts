@@ -27,18 +27,18 @@ import { heartbeatAfter } from '../../core/ledger/index.ts'
 import type { PeerName } from '../../network/index.ts'
 import { peerAt, usableAddresses } from '../../network/multiaddrs.ts'
 import { compareSlots, type SigningSlot } from '../../storage/index.ts'
-import type { ConsensusReactor } from '../consensus/reactor.ts'
+import type { PeerHead } from '../block-sync/block-sync.ts'
+import type { CommonDependencies } from '../chain/chain.ts'
 import { slotOf } from '../consensus/consensus-message.ts'
+import type { ConsensusReactor } from '../consensus/reactor.ts'
 import { keyInUse } from '../consensus/twin-detection.ts'
 import type { ConsensusOptions } from '../consensus/validator-sets.ts'
-import type { CommonDependencies } from '../chain/chain.ts'
 import type { DecryptionRecords } from '../home/trustee-decryptions.ts'
-import type { PeerHead } from '../block-sync/block-sync.ts'
 import type { CopyWait } from './consent.ts'
 import { COPY_PATIENCE_MS, MAX_UNEXPLAINED_GROWTHS } from './limits.ts'
 import type { LiveCopies, LiveCopy } from './live-copies.ts'
-import { SigningRecovery } from './signing-recovery.ts'
 import type { HomeGuards, VotingStart } from './restored-home.ts'
+import { SigningRecovery } from './signing-recovery.ts'
 
 interface Dependencies extends CommonDependencies {
   /** Without guards, the gate is always open. */
@@ -47,7 +47,10 @@ interface Dependencies extends CommonDependencies {
   readonly decryptions: DecryptionRecords | undefined
   readonly copies: LiveCopies
   readonly findRunning: ((addresses: readonly string[]) => Promise<string | undefined>) | undefined
-  readonly agreement: Pick<ConsensusReactor, 'askForOwnVote' | 'hearOwnVote' | 'ownVote' | 'locked' | 'unlocked'>
+  readonly consensus: Pick<
+    ConsensusReactor,
+    'askForOwnVote' | 'hearOwnVote' | 'ownVote' | 'locked' | 'unlocked'
+  >
   readonly random: Random
   /** Called when the node may begin to sign and decrypt, or must pause. */
   readonly onMayAct: (mayAct: boolean) => void
@@ -59,7 +62,7 @@ interface Dependencies extends CommonDependencies {
 export class DoubleSignGate {
   readonly #options: ConsensusOptions
   readonly #dependencies: Dependencies
-  readonly #turns = new Mutex()
+  readonly #mutex = new Mutex()
   #recovery: SigningRecovery | undefined
   /** Rule 1: whether the node has found its disk to be old, and whether the marks are being written. */
   #isOld = false
@@ -102,7 +105,7 @@ export class DoubleSignGate {
 
   async stop(): Promise<void> {
     this.#isStopped = true
-    await this.#turns.waitForUnlock()
+    await this.#mutex.waitForUnlock()
   }
 
   copies(): readonly LiveCopy[] {
@@ -154,7 +157,7 @@ export class DoubleSignGate {
 
   /** Begins a recovery because of an unknown signature of this key. Returns false if it is too late. */
   takeOver(slot: SigningSlot): boolean {
-    const { guards, agreement, logger } = this.#dependencies
+    const { guards, consensus, logger } = this.#dependencies
     if (guards === undefined || guards.hasSigned || this.#recovery !== undefined) return false
     logger.warn('this home is older than a signature of its key: it recovers as a restored one', { ...slot })
     guards.lock()
@@ -167,7 +170,7 @@ export class DoubleSignGate {
       // The trustee comes first, because a home with the other mark does not get here again.
       await this.#markTrustee()
       await guards.markRestored()
-      await agreement.locked()
+      await consensus.locked()
       this.#isMarking = false
     })
     return true
@@ -175,9 +178,9 @@ export class DoubleSignGate {
 
   /** Asks a peer that has just named its head for all else that the rules need. */
   async ask(peer: PeerName, head: PeerHead, signal: AbortSignal): Promise<void> {
-    const { agreement, copies, guards } = this.#dependencies
+    const { consensus, copies, guards } = this.#dependencies
     const isAgain = guards !== undefined && !guards.hasSigned && this.#recovery !== undefined
-    if (!(await agreement.askForOwnVote(peer, signal, isAgain && !this.#isCleared))) return
+    if (!(await consensus.askForOwnVote(peer, signal, isAgain && !this.#isCleared))) return
     if (head.height >= this.#silentHeight) this.#lowestHead = Math.min(head.height, this.#lowestHead)
     copies.hear(peer, head)
     if (!copies.isLone && !this.#isMarking) await this.#recovery?.ask(peer, signal)
@@ -197,7 +200,7 @@ export class DoubleSignGate {
 
   #post(work: () => Promise<void>): void {
     if (this.#isStopped) return
-    void this.#turns.runExclusive(work).then(() => this.#update(), this.#dependencies.onFailure)
+    void this.#mutex.runExclusive(work).then(() => this.#update(), this.#dependencies.onFailure)
   }
 
   #update(): void {
@@ -274,33 +277,33 @@ export class DoubleSignGate {
   }
 
   #recover(guards: HomeGuards): void {
-    const { agreement, copies } = this.#dependencies
+    const { consensus, copies } = this.#dependencies
     this.#recovery = new SigningRecovery(this.#options, {
       ...this.#dependencies,
       goesFirst: guards.goesFirst,
       hasCopies: copies.list().length > 0,
       lastSlot: () => {
-        const heard = agreement.ownVote()
+        const heard = consensus.ownVote()
         const slots = [heard && slotOf(heard), guards.recordedSlot].filter((slot) => slot !== undefined)
         return slots.sort(compareSlots).at(-1)
       },
-      onOwnVote: (bytes) => agreement.hearOwnVote(bytes),
+      onOwnVote: (bytes) => consensus.hearOwnVote(bytes),
       standsStill: () => this.#standsStill(),
       open: (start) => this.#unlock(guards, start),
     })
   }
 
   async #unlock(guards: HomeGuards, start: VotingStart): Promise<void> {
-    const { agreement, copies, onUnlocked } = this.#dependencies
+    const { consensus, copies, onUnlocked } = this.#dependencies
     // The clock may be as old as the disk, but the chain's time is now up to date.
     if (this.#isOld || copies.isLone) await this.#markTrustee()
     await guards.unlock(start)
     if (start.isSilent) {
-      this.#silentHeight = guards.journal.height()
+      this.#silentHeight = guards.wal.height()
       this.#lowestHead = Number.POSITIVE_INFINITY
     }
     this.#update()
-    agreement.unlocked()
+    consensus.unlocked()
     onUnlocked()
   }
 

@@ -7,17 +7,17 @@ import { setTimeout as wait } from 'node:timers/promises'
 import {
   asResult,
   type ClientConnection,
-  wrapReader,
   connect,
   createClientTransport,
   readOldBlocks,
   type TrustRoot,
+  wrapReader,
 } from '../../client/index.ts'
 import { toHex, unwrap } from '../../core/base/index.ts'
 import { amendedAt, blockId, decodeHeaderOf } from '../../core/ledger/index.ts'
 import { peerAt } from '../../network/multiaddrs.ts'
 import type { ChainStore } from '../../storage/index.ts'
-import { QUERY_OTHERS_MS, FIND_TWIN_MS } from './limits.ts'
+import { FIND_TWIN_MS, QUERY_OTHERS_MS } from './limits.ts'
 
 /** A node that has shown a certified head. `validators` has the names of those of the next block. */
 export interface RespondingNode {
@@ -61,7 +61,11 @@ export async function findRunning(
   }
 }
 
-async function queryNode(trust: TrustRoot, address: string, store: ChainStore | undefined): Promise<OtherNode> {
+async function queryNode(
+  trust: TrustRoot,
+  address: string,
+  store: ChainStore | undefined,
+): Promise<OtherNode> {
   const connection = await connect({ trust, peers: [address] }, { createTransport: createClientTransport })
   const timer = new AbortController()
   try {

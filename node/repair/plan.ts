@@ -27,12 +27,12 @@
  */
 import { MAX_ROUND, quorum } from '../../consensus/index.ts'
 import { compareSlots, type SignedSlot } from '../../storage/index.ts'
+import type { DatabaseCondition, DataConditions, GuardConditions } from './check-data.ts'
 import type { KnownValidators } from './check-home.ts'
 import type { FileDamage } from './check-keys.ts'
-import type { DatabaseCondition, DataConditions, GuardConditions } from './check-data.ts'
-import type { RespondingNode, OtherNode } from './peer-heads.ts'
-import { canGoFirst } from './signing-recovery.ts'
+import type { OtherNode, RespondingNode } from './peer-heads.ts'
 import { barrierAt, COMMIT_STEP } from './signed-slots.ts'
+import { canGoFirst } from './signing-recovery.ts'
 
 export interface KnownBackup {
   readonly place: string
@@ -120,7 +120,10 @@ export type RepairPlan =
   | { readonly ok: false; readonly obstacle: RepairObstacle }
 
 const refused = (obstacle: RepairObstacle): RepairPlan => ({ ok: false, obstacle })
-const planned = (steps: readonly RepairStep[], next: 'start' | 'repair' | 'catch-up' = 'start'): RepairPlan => ({
+const planned = (
+  steps: readonly RepairStep[],
+  next: 'start' | 'repair' | 'catch-up' = 'start',
+): RepairPlan => ({
   ok: true,
   steps,
   next,

@@ -12,7 +12,7 @@ import type { LiveElection, RepairContext } from './advice.ts'
 import type { CheckedHome } from './check-home.ts'
 import { copiesAmong } from './live-copies.ts'
 import { queryOtherNodes } from './peer-heads.ts'
-import { type RepairChoices, canOthersGoOn, type KnownBackup, planRepair } from './plan.ts'
+import { canOthersGoOn, type KnownBackup, planRepair, type RepairChoices } from './plan.ts'
 
 export interface RepairContextOptions {
   /** The home's path in commands. A home that is being restored does not lie there yet. */
@@ -36,7 +36,10 @@ export interface RepairContextOptions {
  * have a twin, or if a validator that the network cannot spare has something to repair. In a larger network
  * the daemon asks (`signing-recovery.ts`).
  */
-export async function gatherRepairContext(checked: CheckedHome, options: RepairContextOptions): Promise<RepairContext> {
+export async function gatherRepairContext(
+  checked: CheckedHome,
+  options: RepairContextOptions,
+): Promise<RepairContext> {
   const { directory, files, chain, findings, members } = checked
   const { home } = options
   const { good, keyless } = (await loadNote(directory, 'backup')) ?? {}

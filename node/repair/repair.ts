@@ -15,29 +15,29 @@ import {
   openLevelDatabase,
   requireUnlocked,
   StorageError,
-  saveWal,
   saveLastSigned,
+  saveWal,
   systemFiles,
 } from '../../storage/index.ts'
-import { SILENCE } from '../consensus/wal-record.ts'
 import { loadManifest } from '../backup/manifest.ts'
-import { replaceFile } from '../system/files/durable-writes.ts'
+import { SILENCE } from '../consensus/wal-record.ts'
 import { dataPaths, exists, once, readHome } from '../home/home.ts'
 import { loadNote, removeNote, saveNote } from '../home/notes.ts'
 import { DECRYPTED_PATH, openDecryptions } from '../home/trustee-decryptions.ts'
 import type { AskPassphrase } from '../keys/keys.ts'
+import { replaceFile } from '../system/files/durable-writes.ts'
 import { throwNodeError } from '../system/process/lifetime.ts'
-import { type RepairAdvice, adviceFor, type RepairContext } from './advice.ts'
-import { isAsInBackup } from './compare-backup.ts'
+import { adviceFor, type RepairAdvice, type RepairContext } from './advice.ts'
 import type { OnHeight } from './check-chain.ts'
+import { checkDatabase } from './check-data.ts'
 import { checkFiles } from './check-files.ts'
 import { type CheckedHome, checkHome } from './check-home.ts'
-import { OperatorConsent, type CopyWait } from './consent.ts'
-import { checkDatabase } from './check-data.ts'
-import { type RepairChoices, needsBackup, type RepairPlan, planRepair, type RepairStep } from './plan.ts'
+import { isAsInBackup } from './compare-backup.ts'
+import { type CopyWait, OperatorConsent } from './consent.ts'
+import { needsBackup, planRepair, type RepairChoices, type RepairPlan, type RepairStep } from './plan.ts'
+import { gatherRepairContext, type RepairContextOptions } from './repair-context.ts'
+import { loadReplacementFiles, type ReplacementFiles } from './replacement-files.ts'
 import { markFirst, markRestored, unmarkRestored } from './restored-home.ts'
-import { type RepairContextOptions, gatherRepairContext } from './repair-context.ts'
-import { type ReplacementFiles, loadReplacementFiles } from './replacement-files.ts'
 
 export interface RepairOptions
   extends Pick<RepairContextOptions, 'home' | 'peers' | 'now' | 'onAsk' | 'lacksPassphrase'> {

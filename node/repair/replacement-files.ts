@@ -5,8 +5,8 @@ import { type BackupManifest, hashIn, invalidBackup, loadManifest } from '../bac
 import { asCaller } from '../home/owner.ts'
 import { FORGOTTEN_FOLDER } from '../home/trustee-forgotten.ts'
 import type { AskPassphrase } from '../keys/keys.ts'
-import { isAsInBackup } from './compare-backup.ts'
 import { checkFiles } from './check-files.ts'
+import { isAsInBackup } from './compare-backup.ts'
 
 const SEED = 'keys/trustee.seed'
 

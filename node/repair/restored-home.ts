@@ -8,28 +8,28 @@
  * at its machine's next boot.
  */
 import { MAX_HEIGHT, MAX_ROUND } from '../../consensus/index.ts'
-import { assert, refuse, Mutex, utf8 } from '../../core/base/index.ts'
+import { assert, Mutex, refuse, utf8 } from '../../core/base/index.ts'
 import {
   compareSlots,
   type DurableFiles,
-  type WriteAheadLog,
   type LastSigned,
   openGuards,
   readLastSigned,
   type SignedSlot,
   type SigningSlot,
-  saveWal,
   saveLastSigned,
+  saveWal,
   systemFiles,
+  type WriteAheadLog,
 } from '../../storage/index.ts'
-import { SILENCE } from '../consensus/wal-record.ts'
 import { keyInUse } from '../consensus/twin-detection.ts'
+import { SILENCE } from '../consensus/wal-record.ts'
 import { type DataPaths, dataPaths, exists } from '../home/home.ts'
 import { OperatorConsent } from './consent.ts'
 import { MAX_MARK_BYTES } from './limits.ts'
 
 interface Guards {
-  readonly journal: WriteAheadLog
+  readonly wal: WriteAheadLog
   readonly lastSigned: LastSigned
 }
 
@@ -64,7 +64,11 @@ export class HomeGuards implements Guards {
   }
 
   /** Opens the guards, locked if the home is restored. Rejects like `openGuards`, or with `key-in-use`. */
-  static async open(home: string, chainHeight: number, files: DurableFiles = systemFiles): Promise<HomeGuards> {
+  static async open(
+    home: string,
+    chainHeight: number,
+    files: DurableFiles = systemFiles,
+  ): Promise<HomeGuards> {
     const guards = new HomeGuards(home, files)
     const paths = guards.#paths
     const has = async (path: string): Promise<boolean> =>
@@ -97,15 +101,15 @@ export class HomeGuards implements Guards {
     return this.#recordedSlot
   }
 
-  readonly journal: WriteAheadLog = {
+  readonly wal: WriteAheadLog = {
     // While locked, the journal reports a height that no chain can reach, so the consensus runner never
     // starts a height.
-    height: () => (this.#isLocked ? MAX_HEIGHT : this.#opened.journal.height()),
-    records: () => (this.#isLocked ? [] : this.#opened.journal.records()),
-    append: (record) => this.#opened.journal.append(record),
-    sync: () => this.#opened.journal.sync(),
-    reset: (height) => this.#opened.journal.reset(height),
-    close: () => this.#writes.runExclusive(async () => this.#inner?.journal.close()),
+    height: () => (this.#isLocked ? MAX_HEIGHT : this.#opened.wal.height()),
+    records: () => (this.#isLocked ? [] : this.#opened.wal.records()),
+    append: (record) => this.#opened.wal.append(record),
+    sync: () => this.#opened.wal.sync(),
+    reset: (height) => this.#opened.wal.reset(height),
+    close: () => this.#writes.runExclusive(async () => this.#inner?.wal.close()),
   }
 
   readonly lastSigned: LastSigned = {
@@ -134,7 +138,9 @@ export class HomeGuards implements Guards {
 
   /** Makes the lock last beyond this run. */
   markRestored(): Promise<void> {
-    return this.#writes.runExclusive(() => markRestored(this.#paths, 'Older than its own signature.', this.#files))
+    return this.#writes.runExclusive(() =>
+      markRestored(this.#paths, 'Older than its own signature.', this.#files),
+    )
   }
 
   /** Keeps the validator from starting until `psephos repair` has run. */
@@ -150,7 +156,7 @@ export class HomeGuards implements Guards {
   unlock(start: VotingStart): Promise<void> {
     const [paths, files] = [this.#paths, this.#files]
     return this.#writes.runExclusive(async () => {
-      await this.#inner?.journal.close()
+      await this.#inner?.wal.close()
       await this.#inner?.lastSigned.close()
       this.#inner = undefined
       // If a crash interrupted an earlier unlock, a later last-signed record may already be on disk. Keep

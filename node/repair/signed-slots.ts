@@ -55,10 +55,10 @@ export function barrierAt(height: number): SignedSlot {
  * signing anything at the journal's height.
  */
 export function signedAccordingTo(
-  journal: { readonly height: number; readonly records: readonly Uint8Array[] },
+  wal: { readonly height: number; readonly records: readonly Uint8Array[] },
   { networkId, publicKey, genesisAt, isCertain }: Signatory,
 ): SignedSlot | undefined {
-  const { height, records } = journal
+  const { height, records } = wal
   if (height === 0) return undefined
   if (isSilent(records)) return barrierAt(height)
   const { validators: seats, parameters: timing } = genesisAt(height)

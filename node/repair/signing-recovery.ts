@@ -49,7 +49,7 @@ import {
   verifyCertificate,
   verifyReached,
 } from '../../consensus/index.ts'
-import { listText, LruMap, toHex } from '../../core/base/index.ts'
+import { LruMap, listText, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import type { Genesis } from '../../core/ledger/index.ts'
 import {
@@ -63,11 +63,11 @@ import {
   type Transport,
 } from '../../network/index.ts'
 import type { SigningSlot } from '../../storage/index.ts'
+import { MAX_KNOWN_PEERS } from '../block-sync/limits.ts'
+import type { Chain } from '../chain/chain.ts'
 import { PENALTY_BAD_STATEMENT } from '../consensus/limits.ts'
 import type { ValidatorSets } from '../consensus/validator-sets.ts'
-import type { Chain } from '../chain/chain.ts'
 import type { Logger } from '../system/log/logger.ts'
-import { MAX_KNOWN_PEERS } from '../block-sync/limits.ts'
 import { afterSilence, type VotingStart } from './restored-home.ts'
 import { barrierAt, COMMIT_STEP } from './signed-slots.ts'
 

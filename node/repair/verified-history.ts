@@ -11,7 +11,7 @@ import {
   listRanges,
   type State,
 } from '../../core/ledger/index.ts'
-import { digestBlocks, digestState, type DatabaseMaintenance } from '../../storage/index.ts'
+import { type DatabaseMaintenance, digestBlocks, digestState } from '../../storage/index.ts'
 import type { VerifiedHistory } from '../home/notes.ts'
 import { MAX_UNHASHED_ELECTIONS } from './limits.ts'
 

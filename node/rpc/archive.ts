@@ -15,13 +15,13 @@ import {
   encodeElectionProof,
   proveElection,
 } from '../../core/ledger/index.ts'
-import { decodeUuid, displace, type SlotHolder, NetworkError } from '../../network/index.ts'
+import { decodeUuid, displace, NetworkError, type SlotHolder } from '../../network/index.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
 import type { Clock } from '../system/time/clock.ts'
-import { type QuerySource, accepted, certified } from './election-queries.ts'
+import { accepted, certified, type QuerySource } from './election-queries.ts'
 import {
-  ARCHIVE_PATIENCE_MS,
   ARCHIVE_CHUNK_BYTES,
+  ARCHIVE_PATIENCE_MS,
   MAX_ARCHIVES_AT_ONCE,
   MIN_ARCHIVE_BYTES_PER_SECOND,
 } from './limits.ts'

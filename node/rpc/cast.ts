@@ -11,21 +11,21 @@ import {
   type RequestHandler,
 } from '../../network/index.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
-import type { Timer } from '../system/time/clock.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import type { SubmissionQueue } from '../mempool/submission-queue.ts'
-import { accepted, certified } from './election-queries.ts'
+import type { Timer } from '../system/time/clock.ts'
 import { createCastBatches } from './cast-batches.ts'
+import { accepted, certified } from './election-queries.ts'
 import { CAST_LOOK_MS, PROOFS_AT_ONCE } from './limits.ts'
 
 export interface CastDependencies extends Pick<CommonDependencies, 'chain' | 'clock'> {
-  readonly pool: Pick<Mempool, 'get' | 'dueAt'>
+  readonly mempool: Pick<Mempool, 'get' | 'dueAt'>
   readonly submissions: Pick<SubmissionQueue, 'take'>
   readonly slackMs: () => number
 }
 
 export function createCastHandler(dependencies: CastDependencies): RequestHandler {
-  const { chain, clock, pool, submissions } = dependencies
+  const { chain, clock, mempool, submissions } = dependencies
   const waitUntil = createWaits(dependencies)
   const nextBatch = createCastBatches(dependencies)
   return async function* (from, request, signal, host = from) {
@@ -35,11 +35,12 @@ export function createCastHandler(dependencies: CastDependencies): RequestHandle
     await nextBatch()
     const outcomes = await submissions.take([cast], from, signal)
     const id = toHex(replacingId(cast.bytes) ?? ballotId)
-    const isOver = (): boolean => pool.get(id) === undefined || clock.monotonic() >= until || signal.aborted
+    const isOver = (): boolean =>
+      mempool.get(id) === undefined || clock.monotonic() >= until || signal.aborted
     // Wait only if this request's ballot can go into the next block. Otherwise a stranger could occupy slots
     // by naming a ballot that stays in the pool.
-    const entry = pool.get(id)
-    const isDue = entry !== undefined && equalBytes(entry.bytes, cast.bytes) && pool.dueAt([entry]) === 0
+    const entry = mempool.get(id)
+    const isDue = entry !== undefined && equalBytes(entry.bytes, cast.bytes) && mempool.dueAt([entry]) === 0
     if (isDue && !isOver()) await waitUntil(isOver)
     yield encodeOutcomes(outcomes)
     // A refused ballot must not make the node load an ended election.

@@ -3,7 +3,7 @@
  * that header, so clients need not trust this node. The cost of an answer does not grow with the amount of
  * unrelated data in the state.
  */
-import { LruMap, type CodedError, type Result, memoize } from '../../core/base/index.ts'
+import { type CodedError, LruMap, memoize, type Result } from '../../core/base/index.ts'
 import {
   encodeBallotProof,
   encodeBoardGrowthProof,
@@ -33,7 +33,7 @@ import {
 } from '../../network/index.ts'
 import type { Chain, ChainSnapshot } from '../chain/chain.ts'
 import type { Clock } from '../system/time/clock.ts'
-import { MAX_CACHED_ELECTION_PROOFS, LISTED_AT_ONCE, MAX_ENCLOSED_OFFICES_BYTES } from './limits.ts'
+import { LISTED_AT_ONCE, MAX_CACHED_ELECTION_PROOFS, MAX_ENCLOSED_OFFICES_BYTES } from './limits.ts'
 
 export interface QuerySource {
   readonly chain: Pick<Chain, 'state' | 'head' | 'snapshot' | 'pinLists'>

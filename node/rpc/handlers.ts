@@ -24,32 +24,32 @@ import {
   MAX_ACT_HEIGHTS,
 } from '../../network/index.ts'
 import type { ChainStore, LastSigned } from '../../storage/index.ts'
-import type { ConsensusReactor } from '../consensus/reactor.ts'
-import type { ValidatorSets } from '../consensus/validator-sets.ts'
+import type { BlockSync } from '../block-sync/block-sync.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
+import type { ConsensusReactor } from '../consensus/reactor.ts'
+import type { ValidatorSets } from '../consensus/validator-sets.ts'
 import { type Diagnostics, reportForPeers } from '../health/diagnostics.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import { SubmissionQueue } from '../mempool/submission-queue.ts'
 import type { LiveCopies } from '../repair/live-copies.ts'
 import { mayReportHeight } from '../repair/signing-recovery.ts'
-import type { BlockSync } from '../block-sync/block-sync.ts'
 import type { EnvelopeHandler } from '../trustee/envelopes.ts'
-import { accepted, serveElectionQueries, voterResponse } from './election-queries.ts'
 import { createArchiveHandler } from './archive.ts'
 import { createCastHandler } from './cast.ts'
+import { accepted, serveElectionQueries, voterResponse } from './election-queries.ts'
 import { leftOutResponse } from './left-out.ts'
 import { lightResponse } from './light-blocks.ts'
 import { MAX_BLOCKS_RESPONSE_BYTES } from './limits.ts'
 import { offeredResponse } from './offered.ts'
 import { createAroundHandler, createEnvelopesHandler, type RelayDependencies } from './relay.ts'
-import { type WatchDependencies, createWatchHandler } from './watch.ts'
+import { createWatchHandler, type WatchDependencies } from './watch.ts'
 
 export interface RpcDependencies extends Omit<CommonDependencies, 'logger' | 'onFailure'>, RelayDependencies {
   readonly store: ChainStore
   readonly ballots: BoardArchive
-  readonly pool: Mempool
-  readonly agreement: ConsensusReactor
+  readonly mempool: Mempool
+  readonly consensus: ConsensusReactor
   readonly lastSigned: LastSigned
   readonly validatorSets: ValidatorSets
   readonly sync: Pick<BlockSync, 'isCaughtUp' | 'nodes'>
@@ -88,7 +88,7 @@ export function registerRpcHandlers(dependencies: RpcDependencies): void {
 
 /** Serves blocks and transactions, and accepts submitted transactions. */
 function serveChain(dependencies: RpcDependencies): void {
-  const { transport, store, ballots, agreement } = dependencies
+  const { transport, store, ballots, consensus } = dependencies
   transport.handle('blocks', async function* (peer, request) {
     const { from, count } = accepted(decodeBlocksRequest(request))
     dependencies.copies.noteMissing(peer, from)
@@ -104,13 +104,13 @@ function serveChain(dependencies: RpcDependencies): void {
   })
   transport.handle('transactions', async function* (_from, request, signal) {
     for (const id of wantedIds(request, signal)) {
-      const found = agreement.transaction(toHex(id))?.bytes ?? (await ballots.transaction(id))
+      const found = consensus.transaction(toHex(id))?.bytes ?? (await ballots.transaction(id))
       if (found !== undefined) yield found
     }
   })
   transport.handle('offered', async function* (_from, request, signal) {
     yield* offeredResponse(wantedIds(request, signal), async (id) => {
-      const waiting = agreement.transaction(toHex(id))
+      const waiting = consensus.transaction(toHex(id))
       if (waiting !== undefined) return waiting
       const bytes = await ballots.transaction(id)
       return bytes && { bytes }
@@ -122,7 +122,10 @@ function serveChain(dependencies: RpcDependencies): void {
     await transport.takeTurn?.(from, 'transactions', signal)
     yield encodeOutcomes(outcomes)
   })
-  transport.handle('cast', createCastHandler({ ...dependencies, submissions, slackMs: () => agreement.slackMs() }))
+  transport.handle(
+    'cast',
+    createCastHandler({ ...dependencies, submissions, slackMs: () => consensus.slackMs() }),
+  )
   transport.handle('acts', async function* (_from, request) {
     const { uuid, from } = accepted(decodeActsRequest(request))
     yield encodeHeights(await actHeights(store, uuid, from))
@@ -153,17 +156,17 @@ function* wantedIds(request: Uint8Array, signal: AbortSignal): Generator<Uint8Ar
 
 /** Serves this node's height, diagnostics, and the latest votes that it has heard. */
 function serveNode(dependencies: RpcDependencies): void {
-  const { transport, chain, clock, agreement, validatorSets, lastSigned, sync, diagnostics } = dependencies
+  const { transport, chain, clock, consensus, validatorSets, lastSigned, sync, diagnostics } = dependencies
   transport.handle('status', async function* () {
     const { networkId, head } = chain.state()
     yield encodeStatus({ networkId, height: head.height, blockId: head.id, time: clock.now() })
   })
   transport.handle('statement', async function* (_from, request) {
-    const signed = agreement.latestVote(accepted(decodeStatementRequest(request)).validator)
+    const signed = consensus.latestVote(accepted(decodeStatementRequest(request)).validator)
     if (signed !== undefined) yield encodeSigned(signed)
   })
   transport.handle('prepared', async function* (_from, request) {
-    const whole = agreement.wholeRoundChange(accepted(decodeSigned(request)))
+    const whole = consensus.wholeRoundChange(accepted(decodeSigned(request)))
     if (whole !== undefined) yield whole
   })
   // A restored validator sends this request to learn our height (`repair/signing-recovery.ts`). Answer only if this

@@ -21,15 +21,15 @@ import {
   webAddress,
 } from '../../network/index.ts'
 import { peerAt } from '../../network/multiaddrs.ts'
-import type { ValidatorSets } from '../consensus/validator-sets.ts'
-import type { Clock } from '../system/time/clock.ts'
-import { linkAbort } from '../system/linked-abort.ts'
 import type { BlockSync } from '../block-sync/block-sync.ts'
+import type { ValidatorSets } from '../consensus/validator-sets.ts'
+import { isPeerOf } from '../gossip/validator-peers.ts'
+import { linkAbort } from '../system/linked-abort.ts'
+import type { Clock } from '../system/time/clock.ts'
 import { MAX_LATEST_REQUESTS, MAX_OLDER_HOST_REQUESTS } from '../trustee/limits.ts'
 import { RequestQueue } from '../web/request-queue.ts'
 import { accepted } from './election-queries.ts'
 import { MAX_RELAY_STRANGERS, RELAY_HOP_MS } from './limits.ts'
-import { isPeerOf } from '../gossip/validator-peers.ts'
 
 export interface RelayDependencies {
   readonly clock: Clock
@@ -44,7 +44,7 @@ export interface RelayDependencies {
 
 /** Answers `around`: asks this node's neighbours on behalf of a restored validator. */
 export function createAroundHandler({ clock, transport, sync }: RelayDependencies): RequestHandler {
-  const isKept = (peer: PeerName): boolean => transport.isKept?.(peer) === true
+  const isPersistent = (peer: PeerName): boolean => transport.isPersistent?.(peer) === true
   return async function* (from, request, signal) {
     const asked = accepted(decodeAroundRequest(request))
     const hops = Math.min(asked.hops, MAX_RELAY_HOPS)
@@ -62,12 +62,16 @@ export function createAroundHandler({ clock, transport, sync }: RelayDependencie
       ])
       if (reached !== undefined) return [encodeRelayed({ reached, statement })]
       // A peer of the settings that tells no height may be another validator's sentry.
-      return hops > 1 && isKept(peer) ? ask(peer, 'around', encodeAroundRequest({ ...asked, hops: 1 })) : []
+      return hops > 1 && isPersistent(peer)
+        ? ask(peer, 'around', encodeAroundRequest({ ...asked, hops: 1 }))
+        : []
     }
     const nodes = sync.nodes().filter((peer) => peer !== from)
-    const strangers = nodes.filter((peer) => !isKept(peer)).slice(0, MAX_RELAY_STRANGERS)
+    const strangers = nodes.filter((peer) => !isPersistent(peer)).slice(0, MAX_RELAY_STRANGERS)
     try {
-      const asking = [...nodes.filter(isKept), ...strangers].map((peer) => answersOf(peer).catch(noResponse))
+      const asking = [...nodes.filter(isPersistent), ...strangers].map((peer) =>
+        answersOf(peer).catch(noResponse),
+      )
       // Short lists come first, so that one neighbour cannot crowd out the others.
       const answers = (await Promise.all(asking)).sort((a, b) => a.length - b.length)
       yield* answers.flat().slice(0, PROTOCOL_LIMITS.around.chunks)

@@ -5,7 +5,6 @@
  */
 import { changedElections, type State } from '../../core/ledger/index.ts'
 import {
-  type WatchResponse,
   decodeWatchRequest,
   encodeChanges,
   MAX_WATCHED_CHANGES,
@@ -14,6 +13,7 @@ import {
   type VoterRequest,
   WATCH_MS,
   type WatchRequest,
+  type WatchResponse,
 } from '../../network/index.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { accepted } from './election-queries.ts'

@@ -3,7 +3,7 @@
  * inside a daemon uses the daemon's chain, and a standalone trustee asks peers.
  */
 
-import type { TallyCheckOptions, ElectionWithCeremony, TallyCheck } from '../../client/index.ts'
+import type { ElectionWithCeremony, TallyCheck, TallyCheckOptions } from '../../client/index.ts'
 import { ok, refuse } from '../../core/base/index.ts'
 import { exchangeUuid } from '../../core/election/internal.ts'
 import {
@@ -90,12 +90,12 @@ export interface TrusteeBoard {
  */
 export function createChainBoard({
   chain,
-  pool,
+  mempool,
   ballots,
   reviewer,
 }: {
   readonly chain: Chain
-  readonly pool: Mempool
+  readonly mempool: Mempool
   readonly ballots: BallotArchive
   /** Without it, the trustee takes no part in a count that validators review. */
   readonly reviewer?: Pick<CountReviewer, 'rows'>
@@ -152,8 +152,8 @@ export function createChainBoard({
       const decoded = bytes && decodeTransaction(bytes)
       return decoded?.ok === true ? decoded.value : undefined
     },
-    submit: (bytes) => pool.add(bytes, undefined, true),
-    isWaiting: (id) => pool.get(id) !== undefined,
+    submit: (bytes) => mempool.add(bytes, undefined, true),
+    isWaiting: (id) => mempool.get(id) !== undefined,
     hasLeft: async (publicKey) => hasLeft(chain.state(), 'trustee', publicKey, chain.height() + 1),
   }
 }

@@ -43,14 +43,14 @@ import {
   successionsOf,
   tooFewBallots,
 } from '../../core/ledger/index.ts'
-import type { Clock, Timer } from '../system/time/clock.ts'
 import type {
-  RecordedDecryption,
   DecryptionRecords,
+  RecordedDecryption,
   TicketDecryption,
   WaitingDecryption,
 } from '../home/trustee-decryptions.ts'
 import type { Logger } from '../system/log/logger.ts'
+import type { Clock, Timer } from '../system/time/clock.ts'
 import type { OpenBatch, TrusteeBoard } from './board.ts'
 import { JobLanes } from './lanes.ts'
 import { TRUSTEE_RETRY_MS } from './limits.ts'

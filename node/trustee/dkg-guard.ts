@@ -15,18 +15,18 @@
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
-import { ok, LruMap, type Result, reasonOf, refuse, toHex } from '../../core/base/index.ts'
+import { LruMap, ok, type Result, reasonOf, refuse, toHex } from '../../core/base/index.ts'
 import { type ElectionRecord, isDraft, type Transaction } from '../../core/ledger/index.ts'
-import type { Clock } from '../system/time/clock.ts'
 import type { CeremonyRecord, DecryptionRecords } from '../home/trustee-decryptions.ts'
 import { recordNumber, trusteePublicKey } from '../keys/trustee-secrets.ts'
-import type { DutyResult, TrusteeIdentity, DutyRejection } from './transactions.ts'
+import type { Clock } from '../system/time/clock.ts'
 import type { TrusteeBoard } from './board.ts'
-import type { TrusteeDuty } from './duty.ts'
 import type { DecryptionGate } from './decryption-gate.ts'
+import { attemptSecrets } from './dkg-secrets.ts'
+import type { TrusteeDuty } from './duty.ts'
 import { JobLanes } from './lanes.ts'
 import { MAX_SETTLED_ELECTIONS } from './limits.ts'
-import { attemptSecrets } from './dkg-secrets.ts'
+import type { DutyRejection, DutyResult, TrusteeIdentity } from './transactions.ts'
 import { draftHash, stepView } from './view-hashes.ts'
 
 interface Dependencies {
@@ -81,7 +81,11 @@ export class DkgGuard {
    * Records the trustee's transaction for a step of a key ceremony, and returns the transaction if it may be
    * sent. Returns undefined if the trustee needs the operator's permission first.
    */
-  async release(duty: TrusteeDuty, election: ElectionWithCeremony, answer: Transaction): Promise<DutyResult | undefined> {
+  async release(
+    duty: TrusteeDuty,
+    election: ElectionWithCeremony,
+    answer: Transaction,
+  ): Promise<DutyResult | undefined> {
     const { record, ceremony } = election
     const isComplaint = answer.kind === 'ceremonyComplaint'
     if (isComplaint && this.#dependencies.clock.now() >= record.draft.opensAt)

@@ -4,7 +4,7 @@
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
-import { concat, equalBytes, ok, type CodedError, type Result, refuse } from '../../core/base/index.ts'
+import { type CodedError, concat, equalBytes, ok, type Result, refuse } from '../../core/base/index.ts'
 import { encodePoint, GENERATOR, multiplySecret, POINT_BYTES } from '../../core/crypto/index.ts'
 import {
   type CeremonyKeys,

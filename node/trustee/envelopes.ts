@@ -36,12 +36,12 @@ import type { BallotArchive } from '../chain/ballot-archive.ts'
 import type { Chain, CommittedBlock } from '../chain/chain.ts'
 import type { MonthKey } from '../keys/trustee-months.ts'
 import { trusteePublicKey } from '../keys/trustee-secrets.ts'
-import type { Logger } from '../system/log/logger.ts'
 import type { QueueFill } from '../metrics/meter.ts'
+import type { Logger } from '../system/log/logger.ts'
 import { RequestQueue } from '../web/request-queue.ts'
+import { attemptSecrets } from './dkg-secrets.ts'
 import * as limits from './limits.ts'
 import type { Sealer } from './sealer.ts'
-import { attemptSecrets } from './dkg-secrets.ts'
 
 interface Options {
   readonly networkId: Uint8Array

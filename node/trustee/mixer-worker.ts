@@ -3,8 +3,8 @@ import { getPriority, setPriority } from 'node:os'
 import { parentPort, workerData } from 'node:worker_threads'
 import { adoptGenerators, knownGenerators } from '../../core/election/internal.ts'
 import { type MixJob, mix } from '../../core/ledger/index.ts'
-import { systemRandom } from '../system/random.ts'
 import { restoreScratch } from '../system/files/scratch.ts'
+import { systemRandom } from '../system/random.ts'
 import { WORKER_NICENESS } from '../verifier/limits.ts'
 
 export interface MixerInput {

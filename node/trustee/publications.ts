@@ -34,13 +34,13 @@ import {
   type Unsigned,
 } from '../../core/ledger/index.ts'
 import { PIECES_AT_ONCE } from '../chain/limits.ts'
-import type { Clock } from '../system/time/clock.ts'
 import type { Logger } from '../system/log/logger.ts'
-import { type TrusteeIdentity, type DutyRejection, decryptionKey } from './transactions.ts'
+import type { Clock } from '../system/time/clock.ts'
 import type { TrusteeDuty } from './duty.ts'
 import { JobLanes } from './lanes.ts'
 import { TRUSTEE_RETRY_MS } from './limits.ts'
 import type { Mixer } from './mixer.ts'
+import { type DutyRejection, decryptionKey, type TrusteeIdentity } from './transactions.ts'
 
 type Part = Unsigned<TransactionOf<'mixingPart'>>
 

@@ -5,13 +5,13 @@ import { ok, toHex } from '../../core/base/index.ts'
 import { isDraft, isPaused, ownerOf, signTransaction, statusOf, withStep } from '../../core/ledger/index.ts'
 import { trusteeSigningKey } from '../keys/trustee-secrets.ts'
 import type { Logger } from '../system/log/logger.ts'
-import { type DutyResult, type TrusteeIdentity, performDuty } from './transactions.ts'
-import type { DkgGuard } from './dkg-guard.ts'
 import type { OpenBatch, TrusteeBoard } from './board.ts'
-import { type TrusteeDuty, dutyOf, isSentForReview, owedDutyOf } from './duty.ts'
 import type { DecryptionGate } from './decryption-gate.ts'
+import type { DkgGuard } from './dkg-guard.ts'
+import { dutyOf, isSentForReview, owedDutyOf, type TrusteeDuty } from './duty.ts'
 import { mixingJob, type Publications } from './publications.ts'
 import type { TicketOpener } from './tickets.ts'
+import { type DutyResult, performDuty, type TrusteeIdentity } from './transactions.ts'
 import { hashOf, workView } from './view-hashes.ts'
 
 /** A duty for which the trustee submits one transaction. */
@@ -120,7 +120,11 @@ export class TrusteeTasks {
   }
 
   /** Creates the transaction for a step of a key ceremony. Returns undefined if the trustee has to wait. */
-  async #answer(actor: TrusteeIdentity, duty: TrusteeDuty, election: ElectionWithCeremony): Promise<DutyResult | undefined> {
+  async #answer(
+    actor: TrusteeIdentity,
+    duty: TrusteeDuty,
+    election: ElectionWithCeremony,
+  ): Promise<DutyResult | undefined> {
     const made = await performDuty(actor, duty, election)
     return made.ok ? await this.#answers.release(duty, election, made.value) : made
   }

@@ -43,13 +43,13 @@ import {
   ticketRow,
   trusteePlace,
 } from '../../core/ledger/index.ts'
-import type { Clock } from '../system/time/clock.ts'
 import { trusteeSigningKey } from '../keys/trustee-secrets.ts'
-import { type DutyResult, type TrusteeIdentity, type DutyRejection, decryptionKey } from './transactions.ts'
-import type { DkgGuard } from './dkg-guard.ts'
+import type { Clock } from '../system/time/clock.ts'
 import type { OpenBatch } from './board.ts'
 import { type DecryptionGate, successorsOf } from './decryption-gate.ts'
+import type { DkgGuard } from './dkg-guard.ts'
 import type { Mixer } from './mixer.ts'
+import { type DutyRejection, type DutyResult, decryptionKey, type TrusteeIdentity } from './transactions.ts'
 import { draftHash, hashOf, stepView } from './view-hashes.ts'
 
 interface Dependencies {

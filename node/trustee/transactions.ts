@@ -6,7 +6,7 @@
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
-import { assert, equalBytes, ok, type CodedError, type Result, refuse } from '../../core/base/index.ts'
+import { assert, type CodedError, equalBytes, ok, type Result, refuse } from '../../core/base/index.ts'
 import { modOrder, type Random } from '../../core/crypto/index.ts'
 import {
   type CeremonyKeys,
@@ -47,8 +47,14 @@ import {
   verifyAuthor,
 } from '../../core/ledger/index.ts'
 import { trusteePublicKey, trusteeSigningKey } from '../keys/trustee-secrets.ts'
+import {
+  type AttemptSecrets,
+  attemptSecrets,
+  commitmentOf,
+  type NoSecrets,
+  type SecretHolder,
+} from './dkg-secrets.ts'
 import type { TrusteeDuty } from './duty.ts'
-import { type AttemptSecrets, attemptSecrets, commitmentOf, type SecretHolder, type NoSecrets } from './dkg-secrets.ts'
 
 export interface TrusteeIdentity extends SecretHolder {
   readonly random: Random
@@ -65,7 +71,11 @@ export interface TrusteeIdentity extends SecretHolder {
 export type DutyResult = Result<Transaction, DutyRejection>
 export type DutyRejection = CodedError<'later' | 'refused'> | NoSecrets
 
-export async function performDuty(actor: TrusteeIdentity, duty: TrusteeDuty, election: ElectionWithCeremony): Promise<DutyResult> {
+export async function performDuty(
+  actor: TrusteeIdentity,
+  duty: TrusteeDuty,
+  election: ElectionWithCeremony,
+): Promise<DutyResult> {
   assert(duty.kind !== 'shuffle', 'a mixer makes the shuffles')
   const secrets = attemptSecrets(actor, duty.index, election)
   if (!secrets.ok) return secrets

@@ -10,25 +10,25 @@
  * step, and accepts only one draft for each election (`dkg-guard.ts`). Each administrator's elections have
  * their own queue of work (`lanes.ts`), and the trustee keeps polling for new duties while that work runs.
  */
-import { AssertionFailure, refuse, Mutex, toHex } from '../../core/base/index.ts'
+import { AssertionFailure, Mutex, refuse, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import { encodeTransaction, transactionId } from '../../core/ledger/index.ts'
-import type { Clock, Timer } from '../system/time/clock.ts'
 import type { DecryptionRecords } from '../home/trustee-decryptions.ts'
 import type { TrusteeKeys } from '../keys/trustee-months.ts'
 import { trusteePublicKey } from '../keys/trustee-secrets.ts'
 import type { Logger } from '../system/log/logger.ts'
-import type { TrusteeIdentity } from './transactions.ts'
-import { DkgGuard } from './dkg-guard.ts'
+import type { Clock, Timer } from '../system/time/clock.ts'
 import type { TrusteeBoard } from './board.ts'
-import { DownloadCache } from './download-cache.ts'
 import { DecryptionGate } from './decryption-gate.ts'
+import { DkgGuard } from './dkg-guard.ts'
+import { DownloadCache } from './download-cache.ts'
 import { JobLanes } from './lanes.ts'
 import { MAX_ACTS_PER_ADMINISTRATOR, TRUSTEE_RETRY_MS } from './limits.ts'
 import { type Mixer, mixOnThread } from './mixer.ts'
 import { Publications } from './publications.ts'
 import { type TrusteeTask, TrusteeTasks } from './tasks.ts'
 import { TicketOpener } from './tickets.ts'
+import type { TrusteeIdentity } from './transactions.ts'
 
 interface Options extends TrusteeKeys {
   readonly networkId: Uint8Array

@@ -16,10 +16,15 @@
  */
 import type { Worker } from 'node:worker_threads'
 import { assert, concatAll, equalBytes, ok, toHex } from '../../core/base/index.ts'
-import type { AnyElection, BallotOutcome, BallotRefusal, BallotReplacement } from '../../core/election/index.ts'
+import type {
+  AnyElection,
+  BallotOutcome,
+  BallotRefusal,
+  BallotReplacement,
+} from '../../core/election/index.ts'
 import { NodeError } from '../error.ts'
-import type { Logger } from '../system/log/logger.ts'
 import { type Meter, NO_METER } from '../metrics/meter.ts'
+import type { Logger } from '../system/log/logger.ts'
 import { startThread } from '../system/threads/start-thread.ts'
 import { VerifierElectionCache } from './election-cache.ts'
 import {
@@ -37,7 +42,7 @@ import {
   WORKER_YOUNG_MIB,
 } from './limits.ts'
 import type { BallotJob, BallotVerifier, VerificationPriority } from './verifier.ts'
-import type { VerifierBatch, BatchElection, BatchResults } from './verifier-worker.ts'
+import type { BatchElection, BatchResults, VerifierBatch } from './verifier-worker.ts'
 
 export interface VerifierPoolOptions {
   readonly threads: number
@@ -108,7 +113,11 @@ class VerifierPool implements BallotVerifier {
   readonly #meter: Meter
   readonly #threads = new Set<Thread>()
   /** The waiting ballots by urgency, in order of arrival. */
-  readonly #queues: Readonly<Record<VerificationPriority, Item[]>> = { urgent: [], normal: [], background: [] }
+  readonly #queues: Readonly<Record<VerificationPriority, Item[]>> = {
+    urgent: [],
+    normal: [],
+    background: [],
+  }
   /** The ballots that are queued or being verified, by id. */
   readonly #items = new Map<string, Item>()
   #waiting: (() => void)[] = []
@@ -132,7 +141,10 @@ class VerifierPool implements BallotVerifier {
     for (let count = 0; count < options.threads; count++) this.#start()
   }
 
-  verify(jobs: readonly BallotJob[], urgency: VerificationPriority): Promise<readonly BallotOutcome[] | 'busy'> {
+  verify(
+    jobs: readonly BallotJob[],
+    urgency: VerificationPriority,
+  ): Promise<readonly BallotOutcome[] | 'busy'> {
     const isFull = urgency !== 'urgent' && this.#queues[urgency].length + jobs.length > this.#maxJobs
     if (isFull) this.#meter.turnedAway(jobs.length)
     if (this.#isStopped || isFull) return Promise.resolve('busy')
@@ -303,7 +315,10 @@ class VerifierPool implements BallotVerifier {
     thread.since = now
     for (const [index, item] of items.entries()) {
       this.#items.delete(item.job.id)
-      deliverResult(item, outcomeOf(faults[index] ?? null, accelerators[index] ?? 'none', made[index] ?? null))
+      deliverResult(
+        item,
+        outcomeOf(faults[index] ?? null, accelerators[index] ?? 'none', made[index] ?? null),
+      )
     }
     this.#dispatch()
   }

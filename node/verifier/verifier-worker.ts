@@ -82,7 +82,14 @@ function electionOf({ hash, json }: BatchElection): AnyElection {
   return parsed
 }
 
-function verifyBatch({ number, elections, bytes, lengths, wanted, replacements }: VerifierBatch): BatchResults {
+function verifyBatch({
+  number,
+  elections,
+  bytes,
+  lengths,
+  wanted,
+  replacements,
+}: VerifierBatch): BatchResults {
   const electionOfEach = elections.flatMap((one) => Array<AnyElection>(one.ballots).fill(electionOf(one)))
   let at = 0
   const sent: AnySentBallot[] = []

@@ -48,7 +48,10 @@ export interface BallotVerifier {
    * Verifies ballots, and returns the outcomes in the order of the jobs. Returns `busy` without verifying
    * anything if the queue has no space for all jobs.
    */
-  verify(jobs: readonly BallotJob[], urgency: VerificationPriority): Promise<readonly BallotOutcome[] | 'busy'>
+  verify(
+    jobs: readonly BallotJob[],
+    urgency: VerificationPriority,
+  ): Promise<readonly BallotOutcome[] | 'busy'>
   /** Returns the number of ballots that are queued or being verified, not counting `background` jobs. */
   pending(): number
   /** Resolves when the `normal` queue is less than half full. Await it before submitting many ballots. */

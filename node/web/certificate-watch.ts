@@ -2,13 +2,13 @@
 import { stat } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { ok, type Result } from '../../core/base/index.ts'
+import { CERTIFICATE_LOOK_MS, CERTIFICATE_WARNING_MS } from './limits.ts'
 import {
   type CertificateError,
   type CertificateSettings,
   type DatedCertificate,
   readCertificate,
 } from './tls-certificate.ts'
-import { CERTIFICATE_LOOK_MS, CERTIFICATE_WARNING_MS } from './limits.ts'
 
 /** A TLS certificate that is reloaded when its files change. */
 export interface WatchedCertificate {

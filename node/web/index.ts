@@ -2,12 +2,11 @@
 
 export { CHECKPOINT_FILE, parseSite, SITE_FILE, type SiteSettings } from '../../client/site.ts'
 export { guardHttp, hostOfIp } from '../../network/index.ts'
-export { type CertificateError, loadRoots, readCertificate } from './tls-certificate.ts'
 export { type WatchedCertificate, watchCertificate } from './certificate-watch.ts'
 export { GENESIS_FILE, type SiteFile, type SiteOptions, siteFiles } from './files.ts'
 export type { HttpHeaders } from './headers.ts'
 export { type HttpAddress, httpSockets, parseHttpListen } from './listen-address.ts'
-export { RequestQueue, MemoryQuota } from './request-queue.ts'
+export { MemoryQuota, RequestQueue } from './request-queue.ts'
 export { type RunningWeb, startWeb, type WebOptions } from './server.ts'
 export {
   type AcmeSettings,
@@ -18,3 +17,4 @@ export {
   type PagesSettings,
   pagesSettingErrors,
 } from './settings.ts'
+export { type CertificateError, loadRoots, readCertificate } from './tls-certificate.ts'

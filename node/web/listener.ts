@@ -7,7 +7,6 @@ import { createServer as createTlsServer, type Server as TlsServer } from 'node:
 import type { AddressInfo, Socket } from 'node:net'
 import type { SecureContextOptions, TLSSocket } from 'node:tls'
 import { guardRequests } from '../../network/index.ts'
-import type { TlsCertificate } from './tls-certificate.ts'
 import type { CallHandler, CallWire } from './connections/call.ts'
 import type { WebConnection } from './connections/connection.ts'
 import { Http2Control } from './connections/http2.ts'
@@ -21,6 +20,7 @@ import {
   TLS_CHUNK_BYTES,
 } from './limits.ts'
 import { parseHttpListen } from './listen-address.ts'
+import type { TlsCertificate } from './tls-certificate.ts'
 
 export interface WebListener {
   readonly port: number

@@ -2,15 +2,20 @@
  * Keeps the certificate of the pages, which comes from the operator's files or by ACME. A missing or unusable
  * certificate closes the pages, but never stops the node. The home's note `certificate` tells the operator.
  */
-import { reasonOf, Mutex } from '../../core/base/index.ts'
-import { type Clock, sleep } from '../system/time/clock.ts'
+import { Mutex, reasonOf } from '../../core/base/index.ts'
 import { saveNote } from '../home/notes.ts'
+import { type Clock, sleep } from '../system/time/clock.ts'
 import { CertificateRenewal } from './acme/renewal.ts'
-import type { TlsCertificate, CertificateError, CertificateState, DatedCertificate } from './tls-certificate.ts'
 import { type CertificateLog, watchCertificate } from './certificate-watch.ts'
 import { CERTIFICATE_LOOK_MS } from './limits.ts'
-import type { ThreadLog, WebThreadOptions } from './thread-messages.ts'
 import type { PagesSettings } from './settings.ts'
+import type { ThreadLog, WebThreadOptions } from './thread-messages.ts'
+import type {
+  CertificateError,
+  CertificateState,
+  DatedCertificate,
+  TlsCertificate,
+} from './tls-certificate.ts'
 
 export interface CertificateOptions extends Pick<WebThreadOptions, 'socketShare'> {
   readonly home: string
@@ -55,10 +60,10 @@ export function keepCertificate(
     const { acme, address } = settings
     if (acme === undefined) void followFiles(options, dependencies, report)
     else
-      void new CertificateRenewal({ ...settings, home, address: address!, acme, socketShare }, dependencies).run(
-        report,
-        signal,
-      )
+      void new CertificateRenewal(
+        { ...settings, home, address: address!, acme, socketShare },
+        dependencies,
+      ).run(report, signal)
   })
 }
 

@@ -5,11 +5,11 @@
 import { hash } from 'node:crypto'
 import { isIP } from 'node:net'
 import { hostOfIp, WEB_PROTOCOLS, webPath } from '../../network/index.ts'
-import type { Api } from './api/routes.ts'
 import { sendArchive } from './api/download.ts'
+import type { Api } from './api/routes.ts'
 import type { CallConnection, CallHandler, HttpCall } from './connections/call.ts'
 import type { HttpHeaders } from './headers.ts'
-import { type RpcOutcome, type WebRpc, refuseBusy, withinHold } from './rpc.ts'
+import { type RpcOutcome, refuseBusy, type WebRpc, withinHold } from './rpc.ts'
 import { type ReadyFile, sendFile } from './static.ts'
 import { translationsAt } from './translations.ts'
 

@@ -6,14 +6,14 @@
 
 import { toHex } from '../../core/base/index.ts'
 import {
-  RESPONSE_TYPE,
-  type HttpResponder,
-  responseBody,
   encodeIds,
+  type HttpResponder,
   MAX_HOLD_MS,
   NetworkError,
   PROTOCOL_LIMITS,
   type Protocol,
+  RESPONSE_TYPE,
+  responseBody,
   type WholeResponse,
   wholeBody,
 } from '../../network/index.ts'
@@ -23,13 +23,13 @@ import {
   MAX_HELD_BYTES,
   MAX_HELD_HOST_BYTES,
   MAX_SHARED_BYTES,
-  RPC_QUEUES,
   READING_MS,
   RETRY_AFTER_S,
+  RPC_QUEUES,
   SHARED_MS,
 } from './limits.ts'
 import { receiveRequest } from './request-body.ts'
-import { type ReleaseSlot, RequestQueue, MemoryQuota } from './request-queue.ts'
+import { MemoryQuota, type ReleaseSlot, RequestQueue } from './request-queue.ts'
 import { ResponseCache } from './response-cache.ts'
 import type { BridgeClient } from './thread-bridge.ts'
 import { UnreadResponses } from './unread-responses.ts'
@@ -179,8 +179,7 @@ export class WebRpc {
   /** Returns the whole answer in frames, ready to send, or undefined if the queue is too long. */
   async #whole(query: RpcRequest): Promise<Uint8Array | undefined> {
     const { protocol, host, body, call } = query
-    const key =
-      SHARED.has(protocol) || isForOneTransaction(query) ? `${protocol} ${toHex(body)}` : undefined
+    const key = SHARED.has(protocol) || isForOneTransaction(query) ? `${protocol} ${toHex(body)}` : undefined
     const known = key === undefined ? undefined : this.#shared.known(key)
     if (known !== undefined) return known
     const leave = await this.#enter(query)

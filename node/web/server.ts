@@ -9,9 +9,16 @@ import type { startThread } from '../system/threads/start-thread.ts'
 import type { ClosedPort } from './closed-port.ts'
 import { RESTART_MAX_MS, RESTART_MS, THREAD_OLD_MIB, THREAD_YOUNG_MIB } from './limits.ts'
 import { parseHttpListen } from './listen-address.ts'
-import type { WebMeasurements, ThreadLogLevel, OfValidators, WebThreadOptions, ToNode, ToThread } from './thread-messages.ts'
-import { ThreadOutbox } from './thread-outbox.ts'
 import { createBridgeServer } from './thread-bridge.ts'
+import type {
+  OfValidators,
+  ThreadLogLevel,
+  ToNode,
+  ToThread,
+  WebMeasurements,
+  WebThreadOptions,
+} from './thread-messages.ts'
+import { ThreadOutbox } from './thread-outbox.ts'
 
 export interface WebOptions extends WebThreadOptions {
   /** Answers queries about the chain. */

@@ -108,7 +108,10 @@ export function createBridgeServer(
 }
 
 /** Calls `answer` inside a generator, so that a synchronous exception becomes a rejected promise. */
-async function* answered(answer: HttpResponder, ...question: Parameters<HttpResponder>): AsyncGenerator<Uint8Array> {
+async function* answered(
+  answer: HttpResponder,
+  ...question: Parameters<HttpResponder>
+): AsyncGenerator<Uint8Array> {
   yield* answer(...question)
 }
 
@@ -134,7 +137,9 @@ const GATHERED: ReadonlySet<Protocol> = new Set<Protocol>(['voter', 'cast', 'wat
 const CANCELLED = new NetworkError('aborted', 'the client has left')
 
 /** Creates the web thread's end of the bridge. */
-export function createBridgeClient(outbox: Pick<ThreadOutbox<BridgeRequest>, 'send' | 'gather'>): BridgeClient {
+export function createBridgeClient(
+  outbox: Pick<ThreadOutbox<BridgeRequest>, 'send' | 'gather'>,
+): BridgeClient {
   /** For each running query, the function that takes its next piece, or undefined if it is cancelled. */
   const running = new Map<number, (piece: BridgeResponse | undefined) => void>()
   let count = 0

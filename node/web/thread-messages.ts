@@ -4,7 +4,7 @@
 
 import type { ClosedPort } from './closed-port.ts'
 import type { PagesSettings } from './settings.ts'
-import type { BridgeResponse, BridgeRequest } from './thread-bridge.ts'
+import type { BridgeRequest, BridgeResponse } from './thread-bridge.ts'
 
 /** The options with which the web server's thread is started. */
 export interface WebThreadOptions {
@@ -40,7 +40,11 @@ export interface WebMeasurements {
 
 /** The levels at which the web server's thread may log. */
 export type ThreadLogLevel = 'error' | 'warn' | 'info'
-export type ThreadLog = (level: ThreadLogLevel, message: string, fields: Readonly<Record<string, unknown>>) => void
+export type ThreadLog = (
+  level: ThreadLogLevel,
+  message: string,
+  fields: Readonly<Record<string, unknown>>,
+) => void
 
 /** The parts of a site that follow the validators. */
 export interface OfValidators extends Pick<WebThreadOptions, 'checkpoint'> {
@@ -49,7 +53,10 @@ export interface OfValidators extends Pick<WebThreadOptions, 'checkpoint'> {
 }
 
 /** Messages from the node to the thread. `block` says that a further block is final. */
-export type ToThread = BridgeResponse | { readonly kind: 'block' } | ({ readonly kind: 'validators' } & OfValidators)
+export type ToThread =
+  | BridgeResponse
+  | { readonly kind: 'block' }
+  | ({ readonly kind: 'validators' } & OfValidators)
 
 /** Messages from the thread to the node. */
 export type ToNode =

@@ -9,23 +9,30 @@ import { parentPort, workerData } from 'node:worker_threads'
 import { OWN_HOST, type SiteSettings } from '../../client/site.ts'
 import { reasonOf, toHex } from '../../core/base/index.ts'
 import { systemClock } from '../system/time/clock.ts'
-import { createApi } from './api/routes.ts'
 import { openApiReader } from './api/chain-reader.ts'
-import type { TlsCertificate } from './tls-certificate.ts'
+import { createApi } from './api/routes.ts'
 import type { CallHandler } from './connections/call.ts'
 import { siteFiles } from './files.ts'
 import { siteHeaders } from './headers.ts'
 import { FIGURES_MS, MAX_CONNECTIONS, THREAD_NICENESS } from './limits.ts'
 import { parseHttpListen } from './listen-address.ts'
-import { type WebListener, listen } from './listener.ts'
-import type { WebMeasurements, ThreadLog, OfValidators, WebThreadOptions, ToNode, ToThread } from './thread-messages.ts'
-import { ThreadOutbox } from './thread-outbox.ts'
+import { listen, type WebListener } from './listener.ts'
 import { keepCertificate } from './pages-certificate.ts'
 import { PortOpener } from './port-opener.ts'
-import { WebRpc } from './rpc.ts'
 import { createHandler, type ServedSite as Served } from './router.ts'
+import { WebRpc } from './rpc.ts'
 import { readyFiles } from './static.ts'
 import { createBridgeClient } from './thread-bridge.ts'
+import type {
+  OfValidators,
+  ThreadLog,
+  ToNode,
+  ToThread,
+  WebMeasurements,
+  WebThreadOptions,
+} from './thread-messages.ts'
+import { ThreadOutbox } from './thread-outbox.ts'
+import type { TlsCertificate } from './tls-certificate.ts'
 
 /** Lowers this thread's priority, but only on Linux. Elsewhere the call would affect the whole process. */
 if (process.platform === 'linux') setPriority(Math.min(getPriority() + THREAD_NICENESS, 19))

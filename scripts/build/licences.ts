@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { type PackageManifest, manifestIn, packagesOf } from './packages.ts'
+import { manifestIn, type PackageManifest, packagesOf } from './packages.ts'
 import { ROOT } from './settings.ts'
 
 /** The licences that allow a package to be distributed as part of psephos. */

@@ -46,7 +46,11 @@ const UNIX = 3
 const TIME = new Date(2026, 0, 1)
 
 /** Makes the zip file of the clerk's desk for one operating system. */
-export function deskArchive(system: TargetSystem, { node, licence }: NodeRuntime, level: Level = 6): Uint8Array {
+export function deskArchive(
+  system: TargetSystem,
+  { node, licence }: NodeRuntime,
+  level: Level = 6,
+): Uint8Array {
   const { name, version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as Manifest
   const dist = join(ROOT, 'dist')
   const files = new Map<string, Uint8Array>([

@@ -7,7 +7,16 @@ import { STATUS } from '../../apps/enrolment/error.ts'
 import { PERSON_BURST, PERSON_PER_HOUR, REFERENCE_MS } from '../../apps/enrolment/limits.ts'
 import type { TypeCompiler } from './compiler.ts'
 import { code } from './markdown.ts'
-import { type RouteResponse, response, type RouteOperation, type RoutePaths, query, route, server, TEXT } from './routes.ts'
+import {
+  query,
+  type RouteOperation,
+  type RoutePaths,
+  type RouteResponse,
+  response,
+  route,
+  server,
+  TEXT,
+} from './routes.ts'
 import type { JsonSchema } from './schema-tables.ts'
 import type { TypeSchemas } from './type-schemas.ts'
 
@@ -96,7 +105,12 @@ export function enrolment({ typeOf }: TypeCompiler, schemas: TypeSchemas): reado
   ]
 }
 
-function atDesk(path: string, description: string, responses: RouteOperation['responses'], more = {}): RoutePaths {
+function atDesk(
+  path: string,
+  description: string,
+  responses: RouteOperation['responses'],
+  more = {},
+): RoutePaths {
   const servers = server('https://enrol.town.example', 'The address of an enrolment server')
   return route('Enrolment', path, description, responses, { servers, ...more })
 }

@@ -8,7 +8,16 @@ import manifest from '../../package.json' with { type: 'json' }
 import type { TypeCompiler } from './compiler.ts'
 import { ENROLMENT_TEXT, enrolment } from './enrolment-routes.ts'
 import { oneLine } from './markdown.ts'
-import { type RouteResponse, response, type RoutePaths, query, route, server, type RouteTag, TEXT } from './routes.ts'
+import {
+  query,
+  type RoutePaths,
+  type RouteResponse,
+  type RouteTag,
+  response,
+  route,
+  server,
+  TEXT,
+} from './routes.ts'
 import type { JsonSchema } from './schema-tables.ts'
 import { TypeSchemas } from './type-schemas.ts'
 
@@ -41,7 +50,9 @@ const TAGS: Readonly<Record<RouteTag, string>> = {
 }
 
 const UNCHANGED: RouteResponse = { description: 'The content still has the tag in `If-None-Match`.' }
-const BUSY: RouteResponse = { description: 'The node is busy. Wait as `Retry-After` says, or ask another node.' }
+const BUSY: RouteResponse = {
+  description: 'The node is busy. Wait as `Retry-After` says, or ask another node.',
+}
 const BYTES: JsonSchema = { ...TEXT, format: 'binary' }
 const CHAIN_PATHS = /^(?:head|blocks|validators)\b|\/(?:ballots|archive)\b/
 const NOT_READ = 'The method is neither GET nor HEAD.'
@@ -90,7 +101,7 @@ export function withOpenEnums(document: OpenApi): object {
 }
 
 function results({ typeOf }: TypeCompiler, schemas: TypeSchemas): readonly RoutePaths[] {
-  const answers = schemas.propertiesOf(typeOf('node/web/api/types.ts', 'ApiAnswers'))
+  const answers = schemas.propertiesOf(typeOf('node/web/api/types.ts', 'ApiResponses'))
   const failure = schemas.of(typeOf('node/web/api/types.ts', 'ApiFailure'))
   return Object.entries(answers).map(([path, { description = '', ...schema }]) =>
     route(CHAIN_PATHS.test(path) ? 'Chain' : 'Results', `/api/${path}`, description, {
@@ -113,14 +124,17 @@ function results({ typeOf }: TypeCompiler, schemas: TypeSchemas): readonly Route
 }
 
 function health({ typeOf }: TypeCompiler, schemas: TypeSchemas): readonly RoutePaths[] {
-  const answers = schemas.propertiesOf(typeOf('node/operator-api/types.ts', 'OperatorAnswers'))
+  const answers = schemas.propertiesOf(typeOf('node/operator-api/types.ts', 'OperatorResponses'))
   const failure: JsonSchema = { type: 'object', properties: { error: TEXT }, required: ['error'] }
   const verbose = query('verbose', 'optional', 'Adds all checks.')
   return Object.entries(answers).map(([path, { description = '', ...schema }]) => {
     const responses = {
       200: response('The answer.', schema),
       401: response('The node has `httpTokenFile`, and `Authorization: Bearer` lacks that token.', failure),
-      403: response('The node has no token, and `Host` is neither localhost nor a loopback address.', failure),
+      403: response(
+        'The node has no token, and `Host` is neither localhost nor a loopback address.',
+        failure,
+      ),
       ...(path === '/readyz' && { 503: response('The node is not ready.', schema) }),
     }
     return route('Health', path, description, responses, {
@@ -146,7 +160,7 @@ function pages({ typeOf }: TypeCompiler, schemas: TypeSchemas): readonly RoutePa
   }
   return [
     file('', 'The first page, `index.html`.', TEXT, 'text/html'),
-    file(SITE_FILE, 'The settings of this site.', schemas.of(typeOf('client/site.ts', 'Site'))),
+    file(SITE_FILE, 'The settings of this site.', schemas.of(typeOf('client/site.ts', 'SiteSettings'))),
     file(GENESIS_FILE, 'The genesis file, byte for byte. Its SHA-256 hash is the network id.', {
       type: 'object',
     }),

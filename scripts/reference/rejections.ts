@@ -14,7 +14,7 @@ import { rejectionSites } from './rejection-sites.ts'
 
 /** Code that judges no transaction, block or genesis file. */
 const ELSEWHERE = [
-  /^(loading|proofs|trees)\/|^reasons#|^count\/recount|^blocks\/subjects|ticket-evidence|#draftOf$/,
+  /^(loading|proofs|trees)\/|^reasons#|^count\/recount|^blocks\/election-index|ticket-evidence|#draftOf$/,
   /^record\/(annex|ending-ssz|exchange|poll|record|trustees)#|#AMENDMENT$|#WHOLE_ACT$/,
 ]
 
@@ -27,7 +27,7 @@ const FRAGMENTS = [
 const SUBJECTS: readonly (readonly [title: string, rules: string, places: RegExp])[] = [
   ['All transactions', 'transactions', /^(kinds|transactions)\/|-ssz#|^state\/measure|#decodePiles/],
   ['Drafts', 'drafts', /^drafts\/|^record\/(companion|series)|^changes\/copy/],
-  ['Ceremonies', 'ceremony', /^ceremony\//],
+  ['Ceremonies', 'ceremony', /^dkg\//],
   ['Rolls', 'rolls', /^roll\/|pending-roll|#checkSpares/],
   ['Ballots', 'checks', /^ballots\//],
   ['Requests and changes', 'requests', /^(requests|changes)\/|^record\/group/],
@@ -44,18 +44,18 @@ const BY_ACT = 'change-invalid roll-invalid totals-invalid wrong-phase'
 const CODES: readonly (readonly [places: RegExp, codes: string])[] = [
   [/-ssz#|^state\/measure|#decodePiles|^blocks\/block#/, 'malformed'],
   [/#checkNotRemoved/, 'unknown-administrator unknown-registrar unknown-trustee'],
-  [/#faultOfCopy$/, 'draft-invalid roll-invalid'],
+  [/#copyError$/, 'draft-invalid roll-invalid'],
   [/^drafts\/|^record\/(companion|series)|^changes\/copy/, 'draft-invalid'],
-  [/#faultOfMandatoryKey/, 'key-invalid'],
+  [/#mandatoryKeyError/, 'key-invalid'],
   [/#proofsOf/, 'ceremony-invalid key-invalid'],
-  [/^ceremony\//, 'ceremony-invalid'],
+  [/^dkg\//, 'ceremony-invalid'],
   [/^roll\//, 'roll-invalid'],
   [/#INCOMPLETE_POLL/, `draft-invalid ${BY_ACT}`],
-  [/#(STATUS_FAULTS|faultOfAct|checkPossible)$/, BY_ACT],
-  [/#faultOfActs$/, 'change-invalid roll-invalid'],
+  [/#(STATUS_ERRORS|actError|checkPossible)$/, BY_ACT],
+  [/#actsError$/, 'change-invalid roll-invalid'],
   [/#NO_PAPER/, 'totals-invalid wrong-phase'],
-  [/#faultOfNewTotals|paper-totals|paper-details|piles#/, 'totals-invalid'],
-  [/^(requests|changes)\/|#faultOfUnstruck/, 'change-invalid'],
+  [/#newTotalsError|paper-totals|paper-details|piles#/, 'totals-invalid'],
+  [/^(requests|changes)\/|#unstruck\w*Error/, 'change-invalid'],
   [/#NO_FACTOR_PROOF/, 'decryption-invalid'],
   [/#verifyTicketWork/, 'shuffle-invalid decryption-invalid'],
   [/^governance\//, 'measure-invalid'],

@@ -51,7 +51,11 @@ export function installedPackages(): readonly string[] {
 }
 
 /** Writes the package into `directory`, and returns the file's name. `tarball` is the path of npm's package. */
-export function writeDebianPackage(tarball: string, { node, licence }: NodeRuntime, directory: string): string {
+export function writeDebianPackage(
+  tarball: string,
+  { node, licence }: NodeRuntime,
+  directory: string,
+): string {
   const root = mkdtempSync(join(tmpdir(), 'psephos-debian-'))
   const put = (path: string, content: string | Uint8Array, mode = 0o644): void => {
     mkdirSync(dirname(join(root, path)), { recursive: true })

@@ -21,10 +21,10 @@ import { assert } from '../../core/base/index.ts'
 import { dataPaths } from '../../node/home/home.ts'
 import { startChromium } from '../browser/chromium.ts'
 import { type AgedNetwork, withAgedNetwork } from './aged-network.ts'
-import { cast, cpuMsOf, type BenchDaemons, residentMemory, withDaemons, withProcesses } from './daemons.ts'
+import { type BenchDaemons, cast, cpuMsOf, residentMemory, withDaemons, withProcesses } from './daemons.ts'
 import { atTheDesk, makeFolder } from './growth/desk.ts'
 import { measured } from './measured.ts'
-import { median, type BenchOptions, progress, type BenchReporter } from './report.ts'
+import { type BenchOptions, type BenchReporter, median, progress } from './report.ts'
 
 const HALF_YEARS = 20
 const STARTS = 3
@@ -35,7 +35,11 @@ const PAGE_TIMEOUT_MS = 180_000
 
 type Figures = Readonly<Record<string, readonly [value: number, unit: string]>>
 
-export async function run(report: BenchReporter, { scale, seconds }: BenchOptions, hasBackups = true): Promise<void> {
+export async function run(
+  report: BenchReporter,
+  { scale, seconds }: BenchOptions,
+  hasBackups = true,
+): Promise<void> {
   const young = await withAgedNetwork(0, (network) => measure(network, seconds))
   await withAgedNetwork(Math.ceil((HALF_YEARS * scale) / 100), async (network) => {
     const { old, nodes, directory } = network

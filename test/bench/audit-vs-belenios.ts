@@ -16,7 +16,7 @@ import { aQuestion } from '../support/election/builders.ts'
 import { aWholeElection } from '../support/election/whole-election.ts'
 import { beleniosTool } from '../support/programs/belenios-tool.ts'
 import { PSEPHOS } from './daemons.ts'
-import { median, type BenchOptions, progress, type BenchReporter } from './report.ts'
+import { type BenchOptions, type BenchReporter, median, progress } from './report.ts'
 
 const SIX = [aQuestion({ answers: ['a', 'b', 'c', 'd', 'e', 'f'], min: 1, max: 1 })]
 const ROUNDS = 5

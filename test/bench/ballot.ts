@@ -11,8 +11,8 @@ import { findChromium, startChromium } from '../browser/chromium.ts'
 import { callsOf, filesOf } from '../browser/pages.ts'
 import { policyOf, serve } from '../browser/site.ts'
 import type { BallotPage } from './ballot-page.ts'
-import { fastestMs, median, msOf, type BenchReporter } from './report.ts'
-import { aBallot, oneOf, random, type BallotSample, yesOrNo } from './sample.ts'
+import { type BenchReporter, fastestMs, median, msOf } from './report.ts'
+import { aBallot, type BallotSample, oneOf, random, yesOrNo } from './sample.ts'
 
 const BALLOTS = 30
 const WARM_UP = 10

@@ -5,7 +5,7 @@
  * multiplications and squarings.
  */
 import { unwrap } from '../../core/base/index.ts'
-import { type GroupArithmetic, arithmetic } from '../../core/crypto/index.ts'
+import { arithmetic, type GroupArithmetic } from '../../core/crypto/index.ts'
 import { createKernelArithmetic } from '../../core/crypto/kernel/kernel-arithmetic.ts'
 import type { KernelKind } from '../../core/crypto/kernel/kinds.ts'
 import { KernelMemory } from '../../core/crypto/kernel/memory.ts'
@@ -18,7 +18,7 @@ import {
   verifySentBallots,
 } from '../../core/election/index.ts'
 import { compileKernel } from '../../scripts/build-kernel.ts'
-import { fastestMs, type BenchReporter } from './report.ts'
+import { type BenchReporter, fastestMs } from './report.ts'
 import { oneOf, random, yesOrNo } from './sample.ts'
 
 const BALLOTS = 256
@@ -65,7 +65,9 @@ export async function run(report: BenchReporter): Promise<void> {
  * Returns a function that counts the multiplications and squarings of `work`, without those for tables that
  * are made once.
  */
-async function createCountingKernel(kind: KernelKind): Promise<(work: (by: GroupArithmetic) => void) => number> {
+async function createCountingKernel(
+  kind: KernelKind,
+): Promise<(work: (by: GroupArithmetic) => void) => number> {
   const binary = await compileKernel(kind, ['--use', 'COUNT_OPERATIONS=ASC_TARGET'])
   const memory = new KernelMemory(new WebAssembly.Module(binary), kind)
   const { functions } = memory

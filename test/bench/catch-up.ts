@@ -13,9 +13,9 @@ import { freePorts } from '../../apps/cli/ports.ts'
 import type { NetworkConnection } from '../../apps/office/network/connection.ts'
 import { fromUtf8 } from '../../core/base/index.ts'
 import type { Diagnostics } from '../../node/index.ts'
-import { castAtOnce, type BenchDaemons, withDaemons, withProcesses } from './daemons.ts'
+import { type BenchDaemons, castAtOnce, withDaemons, withProcesses } from './daemons.ts'
 import { withNetwork } from './made-network.ts'
-import { type BenchOptions, progress, type BenchReporter } from './report.ts'
+import { type BenchOptions, type BenchReporter, progress } from './report.ts'
 
 const VALIDATORS = 4
 /** Ballots that the daemons finalise: enough that the first and last blocks do not distort the rate. */

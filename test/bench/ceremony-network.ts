@@ -4,8 +4,8 @@
  * this machine's cores.
  */
 
-import { createClientBoard } from '../../apps/office/plans/trustee/client-board.ts'
 import { sendAndWait } from '../../apps/office/network/transactions.ts'
+import { createClientBoard } from '../../apps/office/plans/trustee/client-board.ts'
 import { quorum } from '../../consensus/index.ts'
 import { toHex } from '../../core/base/index.ts'
 import type { Transaction } from '../../core/ledger/index.ts'

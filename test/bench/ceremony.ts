@@ -22,12 +22,12 @@ import {
   transactionId,
 } from '../../core/ledger/index.ts'
 import { systemRandom, trusteePublicKey } from '../../node/index.ts'
-import { performDuty } from '../../node/trustee/transactions.ts'
 import { dutyOf } from '../../node/trustee/duty.ts'
+import { performDuty } from '../../node/trustee/transactions.ts'
 import { keyOf } from '../support/basics/parties.ts'
 import { aChain, aDraft, aGenesis, extend, signed } from '../support/ledger/ledger-builders.ts'
 import { ceremonyOnDaemons, VALIDATORS } from './ceremony-network.ts'
-import { fastestMs, median, msOf, type BenchReporter } from './report.ts'
+import { type BenchReporter, fastestMs, median, msOf } from './report.ts'
 
 const SIZES = [4, 8, 16, 32]
 const HOUR_MS = 3_600_000

@@ -6,8 +6,8 @@
  * Reference: the same load once more, on the same daemons.
  */
 import { ballotsNeeded } from '../../apps/cli/load/run.ts'
-import { castWithCosts, withDaemons } from './daemons.ts'
 import { withCachedNetwork } from './cached-network.ts'
+import { castWithCosts, withDaemons } from './daemons.ts'
 import type { BenchOptions, BenchReporter } from './report.ts'
 
 /** Prints `cold-start.*`. */

@@ -26,7 +26,7 @@ import { shortened } from '../../node/consensus/short-round-change.ts'
 import type { Timer } from '../../node/index.ts'
 import { VirtualClock } from '../simulator/world/clock.ts'
 import { block, messageOf, someValidators } from '../support/consensus/builders.ts'
-import { median, type BenchOptions, type BenchReporter } from './report.ts'
+import { type BenchOptions, type BenchReporter, median } from './report.ts'
 import { FEW, measureBesideFew } from './validators.ts'
 
 const SIZES = [31, 100, 200]

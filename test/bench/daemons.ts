@@ -7,8 +7,8 @@ import { cp, readFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { type DaemonToStart, startDaemons } from '../../apps/cli/daemons.ts'
 import { steadyClock } from '../../apps/cli/load/load.ts'
+import { type LoadOutcome, type LoadSettings, runLoad } from '../../apps/cli/load/run.ts'
 import { reachTargets } from '../../apps/cli/load/submit.ts'
-import { type LoadSettings, type LoadOutcome, runLoad } from '../../apps/cli/load/run.ts'
 import { type NetworkConnection, withClient } from '../../apps/office/network/connection.ts'
 import { quorum, statementBytes } from '../../consensus/index.ts'
 import { unwrap } from '../../core/base/index.ts'
@@ -80,13 +80,13 @@ export async function prepareHome(
   if (existsSync(paths.lastSigned)) return
   const { database } = dataPaths(nodes[0]!.home)
   if (paths.database !== database) await cp(database, paths.database, { recursive: true })
-  const { journal, lastSigned } = await openGuards(paths, 0)
+  const { wal, lastSigned } = await openGuards(paths, 0)
   const [height, round] = [head.height, 0]
-  await journal.reset(height)
+  await wal.reset(height)
   const bytes = statementBytes(trust.networkId, { kind: 'commit', height, round, blockId: head.id })
   const slot = { height, round, step: COMMIT_STEP }
   unwrap(await lastSigned.sign(slot, bytes, (signed) => sign(signed, privateKeyOf(node.name))))
-  await journal.close()
+  await wal.close()
   await lastSigned.close()
 }
 
@@ -107,7 +107,9 @@ const SETTLE_S = 600
  * final. If the signal is aborted, it ends early.
  */
 export async function cast(
-  daemons: NetworkConnection & { readonly network: { readonly nodes: readonly { readonly address: string }[] } },
+  daemons: NetworkConnection & {
+    readonly network: { readonly nodes: readonly { readonly address: string }[] }
+  },
   load: Omit<LoadSettings, 'settle'>,
   signal: AbortSignal = new AbortController().signal,
 ): Promise<LoadOutcome> {
@@ -169,7 +171,10 @@ export interface CostedOutcome extends LoadOutcome {
 }
 
 /** Like `cast`, and measures the processor time. */
-export async function castWithCosts(daemons: BenchDaemons, load: Omit<LoadSettings, 'settle'>): Promise<CostedOutcome> {
+export async function castWithCosts(
+  daemons: BenchDaemons,
+  load: Omit<LoadSettings, 'settle'>,
+): Promise<CostedOutcome> {
   let outcome: LoadOutcome | undefined
   const { cpuMs } = await costsOf([...daemons.pids, process.pid], async () => {
     outcome = await cast(daemons, load)

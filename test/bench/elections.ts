@@ -22,9 +22,9 @@ import {
   type Transaction,
 } from '../../core/ledger/index.ts'
 import { aBallot, aPreparation, aRoll } from '../support/ledger/ledger-builders.ts'
-import { cast, costsOf, type BenchDaemons, draftFor, residentMemory, withDaemons } from './daemons.ts'
+import { type BenchDaemons, cast, costsOf, draftFor, residentMemory, withDaemons } from './daemons.ts'
 import { offer, withNetwork } from './made-network.ts'
-import { type BenchOptions, progress, type BenchReporter } from './report.ts'
+import { type BenchOptions, type BenchReporter, progress } from './report.ts'
 
 const VALIDATORS = 4
 /** Elections that are prepared first, to measure how long this takes. */

@@ -5,7 +5,7 @@
 import { once } from 'node:events'
 import { writeEvidence } from '../../apps/enrolment/evidence/file.ts'
 import { openLevelDatabase } from '../../storage/index.ts'
-import { anEnrolmentSigner, anEnrolmentServer } from '../support/enrolment/enrolment-server.ts'
+import { anEnrolmentServer, anEnrolmentSigner } from '../support/enrolment/enrolment-server.ts'
 import { privateKeyOf } from '../support/ledger/ledger-builders.ts'
 
 /** What the process is told at its start. */

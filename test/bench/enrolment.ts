@@ -22,7 +22,7 @@ import { anOpenEntry } from '../support/enrolment/log-in-entries.ts'
 import { mergeEvidence } from '../support/enrolment/merge.ts'
 import { bytesIn } from './daemons.ts'
 import type { DeskOrder, DeskUse } from './enrolment-desk.ts'
-import { type BenchOptions, progress, type BenchReporter } from './report.ts'
+import { type BenchOptions, type BenchReporter, progress } from './report.ts'
 
 /** Devices that make or hand in entries at the same time. */
 const AT_ONCE = 32

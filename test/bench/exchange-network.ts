@@ -19,10 +19,10 @@ import { dataPaths } from '../../node/home/home.ts'
 import { hashNatively } from '../../node/system/process/native-hasher.ts'
 import { ballotsWithPoints, castInWaves } from '../rehearsals/city/ballots.ts'
 import { networkOptions, publishRoll, reached, sendDraft, TIMEOUT_S } from '../rehearsals/city/office.ts'
-import { bytesIn, type BenchDaemons, draftFor, residentMemory, withDaemons } from './daemons.ts'
+import { type BenchDaemons, bytesIn, draftFor, residentMemory, withDaemons } from './daemons.ts'
 import { fillingCredentials, withNetwork } from './made-network.ts'
 import { measured } from './measured.ts'
-import { type BenchOptions, progress, type BenchReporter } from './report.ts'
+import { type BenchOptions, type BenchReporter, progress } from './report.ts'
 
 const VALIDATORS = 4
 /** How long the key and each ticket may take before the opening, as a multiple of the time for a ballot. */

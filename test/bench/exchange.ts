@@ -12,7 +12,7 @@ import { archiveTimestamp, boardEntries } from '../../core/ledger/index.ts'
 import { draftExchanges, exchangingVoters, holdExchange, openExchange } from '../support/ledger/exchanges.ts'
 import { aChain, aGenesis, recordOf } from '../support/ledger/ledger-builders.ts'
 import { type Measured, measured } from './measured.ts'
-import { median, type BenchOptions, progress, type BenchReporter } from './report.ts'
+import { type BenchOptions, type BenchReporter, median, progress } from './report.ts'
 
 const RUNS = 3
 

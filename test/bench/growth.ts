@@ -10,7 +10,7 @@
  */
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { SETTINGS } from './growth/settings.ts'
-import { createReport, progress, type BenchReporter } from './report.ts'
+import { type BenchReporter, createReport, progress } from './report.ts'
 
 const FACTOR = 10
 /**

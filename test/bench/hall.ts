@@ -6,10 +6,10 @@
  * daemons are warmed up by a crowd of other voters, and share this machine with the imitated telephones.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { percentile } from '../../apps/cli/load/recorder.ts'
 import { readyBallot } from '../../apps/cli/load/crowd.ts'
 import { SimulatedBrowser } from '../../apps/cli/load/device.ts'
-import { chunksOf, PageSession, type ReadyBallot, type LoadSite } from '../../apps/cli/load/page-session.ts'
+import { chunksOf, type LoadSite, PageSession, type ReadyBallot } from '../../apps/cli/load/page-session.ts'
+import { percentile } from '../../apps/cli/load/recorder.ts'
 import { sendAndWait } from '../../apps/office/network/transactions.ts'
 import { MEETING_PAUSE_MS, POLL_INTERVAL_MS, WATCHED_PROOFS_MS } from '../../client/index.ts'
 import { unwrap } from '../../core/base/index.ts'
@@ -25,11 +25,11 @@ import {
 import { systemRandom } from '../../node/index.ts'
 import { quickBallots } from '../support/election/quick-ballots.ts'
 import { aPreparation } from '../support/ledger/ledger-builders.ts'
+import { withCachedNetwork } from './cached-network.ts'
 import { costedCrowd, withServedPages } from './crowd/served.ts'
 import { type BenchDaemons, draftFor } from './daemons.ts'
-import { withCachedNetwork } from './cached-network.ts'
 import { fillingCredentials, offer } from './made-network.ts'
-import { type BenchOptions, progress, type BenchReporter } from './report.ts'
+import { type BenchOptions, type BenchReporter, progress } from './report.ts'
 
 const VERSION = 4
 const WARM_UP = { rate: 100, seconds: 45, warmUp: 0 } as const

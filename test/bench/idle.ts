@@ -15,9 +15,9 @@ import { longestRestMs, NEWEST_VERSION } from '../../core/ledger/index.ts'
 import { dataPaths } from '../../node/home/home.ts'
 import { releasedProgram } from '../support/releases/released.ts'
 import { diagnosticsOf, withNewNode } from './catch-up.ts'
-import { bytesIn, cast, cpuMsOf, type BenchDaemons, withDaemons } from './daemons.ts'
+import { type BenchDaemons, bytesIn, cast, cpuMsOf, withDaemons } from './daemons.ts'
 import { withNetwork } from './made-network.ts'
-import { type BenchOptions, progress, type BenchReporter } from './report.ts'
+import { type BenchOptions, type BenchReporter, progress } from './report.ts'
 
 const YEAR_S = 365 * 86_400
 const PLAN = { validators: 4, spare: 1, logLevel: 'info', protocolVersion: NEWEST_VERSION } as const

@@ -27,7 +27,7 @@ import {
 } from '../support/ledger/ledger-builders.ts'
 import { aLightChain, validatorNames } from '../support/light/chain.ts'
 import { aLightTransport, honest } from '../support/light/peers.ts'
-import { fastestMs, type BenchReporter } from './report.ts'
+import { type BenchReporter, fastestMs } from './report.ts'
 
 const VALIDATORS = 100
 const REPLACED = 10

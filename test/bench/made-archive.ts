@@ -17,10 +17,9 @@ import {
   type Random,
   randomScalar,
 } from '../../core/crypto/index.ts'
-import { accelerateBallot } from '../../core/election/batch-verification/accelerator.ts'
 import { archivePieces, type HashedEntry } from '../../core/election/archive/archive.ts'
 import { hintsHead } from '../../core/election/audit/hints.ts'
-import { publicCredential, publicCredentials } from '../../core/election/voters/credentials.ts'
+import { accelerateBallot } from '../../core/election/batch-verification/accelerator.ts'
 import {
   addBallots,
   type BoardHead,
@@ -46,6 +45,7 @@ import {
   tallyJson,
   trusteesJson,
 } from '../../core/election/index.ts'
+import { publicCredential, publicCredentials } from '../../core/election/voters/credentials.ts'
 import { aQuestion, seeded } from '../support/election/builders.ts'
 import { quickBallots } from '../support/election/quick-ballots.ts'
 import { progress } from './report.ts'

@@ -133,7 +133,10 @@ const PROGRESS_MS = 5000
 /**
  * Makes a network in a temporary directory, and removes it after `use`. Without voters, it has no election.
  */
-export async function withNetwork<T>(plan: MadeNetworkPlan, use: (network: MadeNetwork) => Promise<T>): Promise<T> {
+export async function withNetwork<T>(
+  plan: MadeNetworkPlan,
+  use: (network: MadeNetwork) => Promise<T>,
+): Promise<T> {
   const directory = plan.directory ?? (await mkdtemp(join(tmpdir(), 'psephos-bench-')))
   try {
     if (plan.directory !== undefined) await mkdir(directory)

@@ -3,7 +3,7 @@
  * `run` and add it to the table.
  */
 import { hashNatively } from '../../node/system/process/native-hasher.ts'
-import { createReport, type BenchOptions, type BenchReporter } from './report.ts'
+import { type BenchOptions, type BenchReporter, createReport } from './report.ts'
 
 interface Measurement {
   readonly what: string

@@ -24,9 +24,16 @@ import { spareProcessors } from '../../apps/cli/load/load.ts'
 import { ballotsNeeded } from '../../apps/cli/load/run.ts'
 import { freePorts } from '../../apps/cli/ports.ts'
 import { releasedProgram } from '../support/releases/released.ts'
-import { type CostedOutcome, cast, castWithCosts, type BenchDaemons, PSEPHOS, withDaemons } from './daemons.ts'
 import { withCachedNetwork } from './cached-network.ts'
-import { type BenchOptions, progress, type BenchReporter } from './report.ts'
+import {
+  type BenchDaemons,
+  type CostedOutcome,
+  cast,
+  castWithCosts,
+  PSEPHOS,
+  withDaemons,
+} from './daemons.ts'
+import { type BenchOptions, type BenchReporter, progress } from './report.ts'
 
 const execute = promisify(execFile)
 const MEMBERS = 3

@@ -20,9 +20,9 @@ import { encodeAnyBallot, type SentBallot, verifySentBallots } from '../../core/
 import { choiceElectionOf, decodeTransaction } from '../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../network/index.ts'
 import { systemRandom } from '../../node/index.ts'
-import { cast, castAtOnce, costsOf, type BenchDaemons, withDaemons } from './daemons.ts'
+import { type BenchDaemons, cast, castAtOnce, costsOf, withDaemons } from './daemons.ts'
 import { withNetwork } from './made-network.ts'
-import { fastestMs, type BenchOptions, progress, type BenchReporter } from './report.ts'
+import { type BenchOptions, type BenchReporter, fastestMs, progress } from './report.ts'
 
 const VALIDATORS = 4
 const WARM_UP_S = 3

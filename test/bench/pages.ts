@@ -17,8 +17,8 @@ import { startThread } from '../../node/system/threads/start-thread.ts'
 import { THREAD_NICENESS } from '../../node/web/limits.ts'
 import { cast, withDaemons } from './daemons.ts'
 import { withNetwork } from './made-network.ts'
-import { type BenchOptions, progress, type BenchReporter } from './report.ts'
-import type { VoterVisit, VisitPlan } from './visitors.ts'
+import { type BenchOptions, type BenchReporter, progress } from './report.ts'
+import type { VisitPlan, VoterVisit } from './visitors.ts'
 
 const VALIDATORS = 4
 

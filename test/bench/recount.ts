@@ -14,7 +14,7 @@ import type { LoopbackSite } from '../browser/site.ts'
 import { aLargeArchive } from '../support/election/large-archive.ts'
 import { timed } from './audit-vs-belenios.ts'
 import { PSEPHOS } from './daemons.ts'
-import { median, type BenchOptions, progress, type BenchReporter } from './report.ts'
+import { type BenchOptions, type BenchReporter, median, progress } from './report.ts'
 
 const ROUNDS = 3
 const LIMIT_MS = 600_000

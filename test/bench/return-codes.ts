@@ -32,9 +32,9 @@ import {
   PRINTERS_SECRET,
   sheetOf,
 } from '../support/election/envelopes.ts'
-import { median, type BenchOptions, type BenchReporter } from './report.ts'
+import { type BenchOptions, type BenchReporter, median } from './report.ts'
 import type { EnvelopesPage, ReturnCodeInputs } from './return-codes-page.ts'
-import { aBallot, oneOf, random, type BallotSample } from './sample.ts'
+import { aBallot, type BallotSample, oneOf, random } from './sample.ts'
 
 const RUNS = 3
 const SLOWDOWN = 4
@@ -116,7 +116,10 @@ async function inChromium(report: BenchReporter, samples: readonly BallotSample[
 }
 
 /** Returns what a page has when three of four trustees have answered, and the digits that it must show. */
-function answersTo({ election, answers }: BallotSample): { readonly received: ReturnCodeInputs; readonly digits: string } {
+function answersTo({ election, answers }: BallotSample): {
+  readonly received: ReturnCodeInputs
+  readonly digits: string
+} {
   const { key, shares } = aDealtKey(election.uuid, 4, 3)
   const { asked, opening } = anEnvelopeSubject(election, key, answers)
   const received = {

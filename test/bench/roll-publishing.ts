@@ -6,17 +6,17 @@
 import { writeFile } from 'node:fs/promises'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
-import { saveOfficeKey } from '../../apps/office/signing/keys.ts'
 import { send } from '../../apps/office/network/transactions.ts'
+import { saveOfficeKey } from '../../apps/office/signing/keys.ts'
 import { pointRejections } from '../../core/crypto/index.ts'
 import { publicCredentialsJson } from '../../core/election/index.ts'
 import { NEWEST_VERSION } from '../../core/ledger/index.ts'
 import { keyOf, privateKeyOf, signed } from '../support/basics/parties.ts'
-import { costsOf, type BenchDaemons, draftFor, withDaemons } from './daemons.ts'
+import { type BenchDaemons, costsOf, draftFor, withDaemons } from './daemons.ts'
 import { largestMemory } from './elections.ts'
 import { fillingCredentials, withNetwork } from './made-network.ts'
 import { type Measured, measured } from './measured.ts'
-import { fastestMs, type BenchOptions, type BenchReporter } from './report.ts'
+import { type BenchOptions, type BenchReporter, fastestMs } from './report.ts'
 
 const VALIDATORS = 4
 const HOUR_MS = 3_600_000

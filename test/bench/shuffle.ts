@@ -12,7 +12,7 @@ import { ownedDecryptionJson, payloadHash, writeArchive } from '../../core/elect
 import { aTalliedBoardOfAnyType } from '../support/election/any-election.ts'
 import { beleniosTool, inToolDirectory } from '../support/programs/belenios-tool.ts'
 import { bareMixingSeconds, measureBareSteps } from './bare-mixing.ts'
-import { type BenchOptions, progress, type BenchReporter } from './report.ts'
+import { type BenchOptions, type BenchReporter, progress } from './report.ts'
 
 const RANKING = { type: 'NonHomomorphic', question: 'In which order?', answers: ['a', 'b', 'c'] } as const
 

@@ -8,7 +8,7 @@ import { promisify } from 'node:util'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { PSEPHOS, withDaemons } from './daemons.ts'
 import { withNetwork } from './made-network.ts'
-import { median, type BenchOptions, type BenchReporter } from './report.ts'
+import { type BenchOptions, type BenchReporter, median } from './report.ts'
 
 const ROUNDS = 15
 const DEMOS = 3

@@ -48,7 +48,11 @@ export async function run(report: BenchReporter, { ballots }: BenchOptions): Pro
   reportMemory(report)
 }
 
-async function reportDisk(report: BenchReporter, { nodes, head }: MadeNetwork, ballots: number): Promise<void> {
+async function reportDisk(
+  report: BenchReporter,
+  { nodes, head }: MadeNetwork,
+  ballots: number,
+): Promise<void> {
   const path = dataPaths(nodes[0]!.home).database
   const database = await openLevelDatabase(path)
   await database.compact()
@@ -65,7 +69,10 @@ async function reportDisk(report: BenchReporter, { nodes, head }: MadeNetwork, b
  * Reports the bytes for each ballot in messages that carry ballots, and in a proof that a ballot is on the
  * board or not.
  */
-async function reportMessages(report: BenchReporter, { nodes, trust, head, uuid }: MadeNetwork): Promise<void> {
+async function reportMessages(
+  report: BenchReporter,
+  { nodes, trust, head, uuid }: MadeNetwork,
+): Promise<void> {
   const store = await openChainStore(
     await openLevelDatabase(dataPaths(nodes[0]!.home).database),
     trust.networkId,

@@ -8,7 +8,7 @@ import { assert } from '../../core/base/index.ts'
 import { startChromium } from '../browser/chromium.ts'
 import { withDigitsTown } from '../browser/vote/digits-town.ts'
 import { DRAFT, type TownOffices } from '../e2e/town.ts'
-import { median, type BenchReporter } from './report.ts'
+import { type BenchReporter, median } from './report.ts'
 import { onTelephone, ROUNDS } from './telephone.ts'
 
 const GOAL_MS = 2000

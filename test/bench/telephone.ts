@@ -14,7 +14,7 @@ import { startChromium } from '../browser/chromium.ts'
 import { aCouncil, aCouncilDraft } from '../support/ledger/appearance.ts'
 import { withDaemons } from './daemons.ts'
 import { type MadeNetworkPlan, withNetwork } from './made-network.ts'
-import { median, type BenchReporter } from './report.ts'
+import { type BenchReporter, median } from './report.ts'
 
 export const ROUNDS = 5
 const SLOWER = 4

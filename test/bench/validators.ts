@@ -9,9 +9,9 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { freePorts } from '../../apps/cli/ports.ts'
 import { releasedProgram } from '../support/releases/released.ts'
-import { cast, cpuMsOf, type BenchDaemons, PSEPHOS, withDaemons } from './daemons.ts'
+import { type BenchDaemons, cast, cpuMsOf, PSEPHOS, withDaemons } from './daemons.ts'
 import { withNetwork } from './made-network.ts'
-import { type BenchOptions, progress, type BenchReporter } from './report.ts'
+import { type BenchOptions, type BenchReporter, progress } from './report.ts'
 
 /** The number of validators in the reference network. */
 export const FEW = 4
@@ -68,7 +68,12 @@ function paceOf({ validators, seconds }: BenchOptions): Pace {
   return { pauseS, ballots: Math.ceil(seconds / pauseS) }
 }
 
-function tell(report: BenchReporter, n: number, figures: Figures, [name, reference]: [string, Figures]): void {
+function tell(
+  report: BenchReporter,
+  n: number,
+  figures: Figures,
+  [name, reference]: [string, Figures],
+): void {
   for (const figure of Object.keys(FIGURES) as (keyof Figures)[]) {
     const [unit, note] = FIGURES[figure]
     report(`validators.${n}.${figure}`, figures[figure], unit, { note, against: [name, reference[figure]] })

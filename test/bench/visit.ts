@@ -25,7 +25,7 @@ import {
   type OpenPages,
 } from './crowd/visits.ts'
 import { filesIn, type PageFiles, wholeVisit } from './crowd/whole-visit.ts'
-import { type BenchOptions, progress, type BenchReporter } from './report.ts'
+import { type BenchOptions, type BenchReporter, progress } from './report.ts'
 
 /** The release closes a connection after 10 idle seconds, so a longer reading would change only the duration. */
 const RELEASED_READING_S = 6
@@ -48,7 +48,9 @@ export async function run(report: BenchReporter, options: BenchOptions): Promise
 
 export async function runOwn(report: BenchReporter, options: BenchOptions): Promise<MeasuredVisits> {
   const [own, files, withBare] = await withPage(ballotsOf(options), 'own', async (servers, files) => {
-    const withBare = await recordResponses(servers, (...voter) => wholeVisit(...voter, { files, readingMs: 0 }))
+    const withBare = await recordResponses(servers, (...voter) =>
+      wholeVisit(...voter, { files, readingMs: 0 }),
+    )
     await sleep(1000 * options.idle)
     return [await measureVisits(servers, files, options), files, withBare] as const
   })
@@ -91,7 +93,12 @@ function withPage<T>(
   })
 }
 
-function reportVisits(report: BenchReporter, bench: string, visits: MeasuredVisits, { rate }: BenchOptions): void {
+function reportVisits(
+  report: BenchReporter,
+  bench: string,
+  visits: MeasuredVisits,
+  { rate }: BenchOptions,
+): void {
   const { serversMs, votersMs, failed } = visits
   const share = (ms: number): string =>
     `${Math.round((ms * visits.rate) / 10 / availableParallelism())}% of the cores`
@@ -108,7 +115,11 @@ function reportVisits(report: BenchReporter, bench: string, visits: MeasuredVisi
   report(`${bench}.failed`, failed.length, 'voters', { note: [...new Set(failed)].join(', ') })
 }
 
-function reportMemory(report: BenchReporter, bench: string, { memory, pages, openConnections }: OpenPages): void {
+function reportMemory(
+  report: BenchReporter,
+  bench: string,
+  { memory, pages, openConnections }: OpenPages,
+): void {
   report(`${bench}.memory`, memory, 'MB', {
     note: `the highest peak of a daemon; ${pages} open pages have ${openConnections} connections`,
   })

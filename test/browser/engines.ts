@@ -16,7 +16,14 @@ import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { startChromium } from './chromium.ts'
 import { olderBrowser } from './older-browser.ts'
 import { freePorts } from './town.ts'
-import { COMMANDS, createDriverPage, DriverError, type AriaRole, type SendDriverCommand, type DriverPage } from './web-driver.ts'
+import {
+  type AriaRole,
+  COMMANDS,
+  createDriverPage,
+  DriverError,
+  type DriverPage,
+  type SendDriverCommand,
+} from './web-driver.ts'
 
 /** Opens a browser for as long as `use` takes. */
 export type BrowserEngine = <T>(use: (visitor: DriverPage) => Promise<T>) => Promise<T>

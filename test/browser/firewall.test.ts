@@ -157,7 +157,11 @@ describe('voters behind Apache with ModSecurity', () => {
       )
       const entry = withToken(hash.replace('#log-in=', ''))
       assert.equal((await fetch(`${at.desk}entries`, post(Buffer.from(JSON.stringify(entry))))).status, 200)
-      const standing = await fetchEnrolmentStatus({ desk: at.desk, entry: JSON.stringify(entry), token: entry.token })
+      const standing = await fetchEnrolmentStatus({
+        desk: at.desk,
+        entry: JSON.stringify(entry),
+        token: entry.token,
+      })
       assert.deepEqual(standing, { enrolled: true, isOwn: true })
     } finally {
       await desk.stop()

@@ -31,7 +31,11 @@ function aGate(): Gate {
 }
 
 /** Opens a page of the desk in a real browser. */
-async function openPage(chromium: Chromium, { host, place, cookie }: DeskBrowser, path: string): Promise<Page> {
+async function openPage(
+  chromium: Chromium,
+  { host, place, cookie }: DeskBrowser,
+  path: string,
+): Promise<Page> {
   const context = await chromium.newContext()
   const [name = '', value = ''] = cookie.split('=')
   await context.addCookies([{ name, value, domain: '127.0.0.1', path: `/${place}/` }])

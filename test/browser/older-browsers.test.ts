@@ -17,7 +17,7 @@ import { aVotersElection, CREDENTIALS, VOTERS_UUID } from '../support/ledger/vot
 import { startChromium } from './chromium.ts'
 import { olderBrowser } from './older-browser.ts'
 import { callsOf, filesOf } from './pages.ts'
-import { policyOf, type LoopbackSite, serve } from './site.ts'
+import { type LoopbackSite, policyOf, serve } from './site.ts'
 import type { VotingPage } from './voting-page.ts'
 
 /** Whether a page has functions that came after the oldest supported browsers. */

@@ -1,7 +1,7 @@
 /** Pages of the tests in a browser: made, served, and called. */
 import type { Page } from 'playwright-core'
 import { bundleForBrowsers } from '../support/source/bundle.ts'
-import { type StaticFiles, pageOf } from './site.ts'
+import { pageOf, type StaticFiles } from './site.ts'
 
 /** A page with one script, by its path from the checkout, and more files of its site. */
 export async function filesOf(script: string, more: StaticFiles = {}): Promise<StaticFiles> {

@@ -1,5 +1,5 @@
 /** Prepares elections an hour ago. No step is late, no test waits, and browsers keep their own clock. */
-import { aRoll, DRAFT, draft, type TownOffices, type OpenTownElection, skipToOpening } from '../e2e/town.ts'
+import { aRoll, DRAFT, draft, type OpenTownElection, skipToOpening, type TownOffices } from '../e2e/town.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 
 const HOUR_MS = 3_600_000

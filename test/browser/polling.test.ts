@@ -24,7 +24,11 @@ import { aTownWithPages, type PagesTown } from './town.ts'
  * Opens the desk of a registrar, with the files that the commands have made. Only the first registrar has the
  * voting codes.
  */
-function aDesk(town: PagesTown, registrar: 0 | 1, { uuid, letters }: PreparedTownElection): Promise<SettledDesk> {
+function aDesk(
+  town: PagesTown,
+  registrar: 0 | 1,
+  { uuid, letters }: PreparedTownElection,
+): Promise<SettledDesk> {
   const folder = join(town.directory, `desk-${registrar + 1}`)
   if (registrar === 0)
     cpSync(join(letters[0]!, '../..'), join(folder, 'elections', uuid, 'credentials'), { recursive: true })

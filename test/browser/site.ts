@@ -6,7 +6,9 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 
 /** What a site serves, by path. */
-export type StaticFiles = Readonly<Record<string, { readonly type: string; readonly content: Uint8Array | string }>>
+export type StaticFiles = Readonly<
+  Record<string, { readonly type: string; readonly content: Uint8Array | string }>
+>
 
 export interface LoopbackSite {
   /** Without a slash at its end. */

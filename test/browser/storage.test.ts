@@ -3,7 +3,7 @@ import type { Browser, Page } from 'playwright-core'
 import { startChromium } from './chromium.ts'
 import type { ContractPage } from './contract-page.ts'
 import { callsOf, filesOf } from './pages.ts'
-import { policyOf, type LoopbackSite, serve } from './site.ts'
+import { type LoopbackSite, policyOf, serve } from './site.ts'
 
 describe('IndexedDB in Chromium', () => {
   let browser: Browser

@@ -3,7 +3,7 @@ import { appendFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { reservePorts } from '../e2e/ports.ts'
 import { HERE, MAIN } from '../e2e/processes.ts'
-import { aStartedTown, type TownOffices, someOffices, type RunningTown } from '../e2e/town.ts'
+import { aStartedTown, type RunningTown, someOffices, type TownOffices } from '../e2e/town.ts'
 import { SERVER_CERTIFICATE, SERVER_KEY } from '../support/programs/pebble.ts'
 import { aLiar, type LyingProxy } from './liar.ts'
 

@@ -13,7 +13,7 @@ import { aTownHere, DRAFT, type PreparedTownElection, type RunningTown } from '.
 import { startChromium } from './chromium.ts'
 import { callsOf, filesOf } from './pages.ts'
 import { anHourAgo, openAtPresent } from './past.ts'
-import { policyOf, type LoopbackSite, serve } from './site.ts'
+import { type LoopbackSite, policyOf, serve } from './site.ts'
 import { aroundTests } from './suite.ts'
 import type { VotingPage } from './voting-page.ts'
 

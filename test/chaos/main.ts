@@ -10,9 +10,9 @@ import { requireBuild } from '../e2e/processes.ts'
 import { createDice } from '../simulator/dice.ts'
 import { parseOptions } from './options.ts'
 import { type ChaosReport, reportOf, reportText } from './report.ts'
-import type { ScenarioFigures } from './scenario.ts'
 import { judgeRun } from './result.ts'
-import { closeWorld, openWorld, type ChaosWorld } from './world.ts'
+import type { ScenarioFigures } from './scenario.ts'
+import { type ChaosWorld, closeWorld, openWorld } from './world.ts'
 
 /** A run that takes longer hangs. */
 const RUN_LIMIT_MS = 30 * 60_000

@@ -2,9 +2,9 @@
 import { percentile } from '../../apps/cli/load/recorder.ts'
 import type { ChaosViolation } from './facts.ts'
 import { boundMs, recoveries } from './recovery.ts'
-import type { ScenarioFigures } from './scenario.ts'
 import type { ChaosResult } from './result.ts'
-import { QUORUM, type ChaosWorld } from './world.ts'
+import type { ScenarioFigures } from './scenario.ts'
+import { type ChaosWorld, QUORUM } from './world.ts'
 
 export interface ChaosReport {
   readonly ok: boolean

@@ -9,10 +9,10 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { quorum } from '../../consensus/index.ts'
 import { choiceElectionOf } from '../../core/ledger/index.ts'
 import type { Transport } from '../../network/index.ts'
-import { aRoll, DRAFT, draft, type TownOffices, someOffices } from '../e2e/town.ts'
+import { aRoll, DRAFT, draft, someOffices, type TownOffices } from '../e2e/town.ts'
 import type { Dice } from '../simulator/types.ts'
 import { ChaosDaemon, type LogLine } from './daemon.ts'
-import type { Sighting, ChaosViolation } from './facts.ts'
+import type { ChaosViolation, Sighting } from './facts.ts'
 import { ChaosLoad } from './load.ts'
 import { readWalStatements } from './records.ts'
 import { Statements, startEavesdropper } from './statements.ts'
@@ -189,7 +189,10 @@ export interface Ballots {
  * Makes the network, starts the daemons, opens the election, and lets voters vote. Whatever was begun is on
  * `onWorld`'s world.
  */
-export async function openWorld(options: ChaosWorldOptions, onWorld: (world: ChaosWorld) => void): Promise<ChaosWorld> {
+export async function openWorld(
+  options: ChaosWorldOptions,
+  onWorld: (world: ChaosWorld) => void,
+): Promise<ChaosWorld> {
   const { directory, dice, say } = options
   const offices = await someOffices(join(directory, 'network'), VALIDATORS)
   const world = new ChaosWorld(options, offices)

@@ -4,12 +4,12 @@ import { ed25519 } from '@noble/curves/ed25519.js'
 import fc from 'fast-check'
 import { concatAll, toBigEndian, toHex } from '../../core/base/index.ts'
 import {
-  type GroupArithmetic,
   type CiphertextGroup,
   encodeCoordinates,
   encodePoint,
   GENERATOR,
   GOOD_POINT,
+  type GroupArithmetic,
   IDENTITY,
   MALFORMED_POINT,
   MAX_LOGARITHM,

@@ -2,9 +2,9 @@
 import { strict as assert } from 'node:assert'
 import { concatAll, equalBytes, toHex } from '../../core/base/index.ts'
 import {
-  type GroupArithmetic,
   encodePoint,
   GENERATOR,
+  type GroupArithmetic,
   MAX_BATCH_POINTS,
   modOrder,
   ORDER,
@@ -54,7 +54,8 @@ describe('the kernel', () => {
           arithmetic.withBatch(groups, random, (batch) => work({ ...batch, vanishes: () => true })),
       },
     ]
-    for (const part of twisted) assert.ok(!passesSelfTest({ ...arithmetic, ...part }), Object.keys(part).join())
+    for (const part of twisted)
+      assert.ok(!passesSelfTest({ ...arithmetic, ...part }), Object.keys(part).join())
   })
 
   it('gives the same answers beyond what it computes at once', () => {

@@ -12,8 +12,11 @@ export function testBallotVerifier(name: string, create: (maxJobs: number) => Ba
   describe(`the ballot verifier ${name}`, () => {
     let verifier: BallotVerifier
     const all = ballotsOf(election, 24)
-    const verify = (from: number, to: number, urgency: VerificationPriority): ReturnType<BallotVerifier['verify']> =>
-      verifier.verify(jobsOf(election, all.slice(from, to)), urgency)
+    const verify = (
+      from: number,
+      to: number,
+      urgency: VerificationPriority,
+    ): ReturnType<BallotVerifier['verify']> => verifier.verify(jobsOf(election, all.slice(from, to)), urgency)
 
     // One for all, because a thread takes half a second of a processor to start. Each test waits for its own
     // ballots.

@@ -27,7 +27,11 @@ export const someScalars = (length: number): readonly bigint[] =>
 export const timesG = (scalar: bigint): Point => multiply(GENERATOR, modOrder(scalar))
 
 /** Tests an implementation with lists of up to `longest` pairs. */
-export function bulkSuite(title: string, bulk: () => BulkArithmetic, longest: number = MIN_SUBSET_PAIRS): void {
+export function bulkSuite(
+  title: string,
+  bulk: () => BulkArithmetic,
+  longest: number = MIN_SUBSET_PAIRS,
+): void {
   describe(`bulk operations: ${title}`, () => {
     it('add up multiples, with a scalar for each pair or for each point', () => {
       for (const count of [0, 1, longest]) checkSums(bulk(), count)

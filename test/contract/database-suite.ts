@@ -5,7 +5,12 @@
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
 import { AssertionFailure, compareBytes, equalBytes } from '../../core/base/index.ts'
-import { type Database, MAX_KEY_BYTES, type BatchOperation, type DatabaseRange } from '../../storage/browser.ts'
+import {
+  type BatchOperation,
+  type Database,
+  type DatabaseRange,
+  MAX_KEY_BYTES,
+} from '../../storage/browser.ts'
 
 /** How a suite gets at databases. */
 export interface DatabaseHarness {

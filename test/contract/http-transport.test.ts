@@ -8,11 +8,11 @@ import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { createHttpTransport } from '../../network/http/transport.ts'
 import {
-  RESPONSE_TYPE,
-  responseBody,
   decodeForm,
   NetworkError,
   PROTOCOL_LIMITS,
+  RESPONSE_TYPE,
+  responseBody,
   type Transport,
   webPath,
 } from '../../network/index.ts'

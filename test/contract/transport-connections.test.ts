@@ -15,8 +15,8 @@ import { gossipService } from '../../network/gossip/gossip.ts'
 import { createLibp2pNode, type Libp2pNode } from '../../network/hosts/libp2p-node.ts'
 import { createLibp2pTransport, type Libp2pOptions, type Libp2pTransport } from '../../network/index.ts'
 import { SEEN_MS } from '../../network/limits.ts'
-import { topicName } from '../../network/protocol-ids.ts'
 import { type Muxer, muxerOf } from '../../network/patches/muxer.ts'
+import { topicName } from '../../network/protocol-ids.ts'
 import { eventually } from './transport-suite.ts'
 
 const NETWORK_ID = new Uint8Array(32).fill(11)

@@ -5,7 +5,7 @@ import { quorum } from '../../consensus/index.ts'
 import { utf8 } from '../../core/base/index.ts'
 import { createGossip, gossipService } from '../../network/gossip/gossip.ts'
 import { createHost } from '../../network/hosts/libp2p-host.ts'
-import { peerNameOf, type Transport, type GossipValidators } from '../../network/index.ts'
+import { type GossipValidators, peerNameOf, type Transport } from '../../network/index.ts'
 import { topicName } from '../../network/protocol-ids.ts'
 import { eventually } from './transport-suite.ts'
 

@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict'
 import { createLibp2pTransport, type Transport } from '../../network/index.ts'
-import { type TripCounter, fewestTrips } from '../support/network/far-away.ts'
+import { fewestTrips, type TripCounter } from '../support/network/far-away.ts'
 import { collect } from './transport-suite.ts'
 
 const NETWORK_ID = new Uint8Array(32).fill(13)

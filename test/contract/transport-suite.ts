@@ -34,8 +34,10 @@ export interface TransportHarness {
 }
 
 /** The tuning of one of several. */
-export const tuningOf = (tuning: TransportTuning | readonly TransportTuning[] | undefined, index: number): TransportTuning =>
-  (Array.isArray(tuning) ? tuning[index] : (tuning as TransportTuning | undefined)) ?? {}
+export const tuningOf = (
+  tuning: TransportTuning | readonly TransportTuning[] | undefined,
+  index: number,
+): TransportTuning => (Array.isArray(tuning) ? tuning[index] : (tuning as TransportTuning | undefined)) ?? {}
 
 const LINE_OF_4 = [
   [0, 1],
@@ -293,7 +295,9 @@ function gossip(harness: TransportHarness): void {
 }
 
 function requests(harness: TransportHarness): void {
-  const pair = async (tuning?: TransportTuning | readonly TransportTuning[]): Promise<readonly [Transport, Transport]> => {
+  const pair = async (
+    tuning?: TransportTuning | readonly TransportTuning[],
+  ): Promise<readonly [Transport, Transport]> => {
     const [asking, serving] = await harness.create(2, tuning)
     await harness.connect([asking!, serving!], PAIR)
     return [asking!, serving!]

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { type WriteAheadLog, memoryWal, openWal } from '../../storage/index.ts'
+import { memoryWal, openWal, type WriteAheadLog } from '../../storage/index.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { walSuite } from './wal-suite.ts'
 
@@ -10,16 +10,16 @@ walSuite('in a file', {
   with: (use) =>
     inTemporaryDirectory(async (directory) => {
       const path = join(directory, 'journal')
-      let journal: WriteAheadLog = await openWal(path)
+      let wal: WriteAheadLog = await openWal(path)
       const reopen = async (): Promise<WriteAheadLog> => {
-        await journal.close()
-        journal = await openWal(path)
-        return journal
+        await wal.close()
+        wal = await openWal(path)
+        return wal
       }
       try {
-        await use(journal, reopen)
+        await use(wal, reopen)
       } finally {
-        await journal.close()
+        await wal.close()
       }
     }),
 })

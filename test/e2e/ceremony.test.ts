@@ -24,9 +24,9 @@ import {
   DRAFT,
   draft,
   type PreparedTownElection,
+  type RunningTown,
   skipToOpening,
   skipToResult,
-  type RunningTown,
   untilFrozen,
 } from './town.ts'
 

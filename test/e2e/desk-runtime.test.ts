@@ -105,7 +105,11 @@ describe('Node.js in the archive of the desk', () => {
   it('can be put into the folder by hand if the download fails, as the error says', () =>
     withRelease(async ({ source, linux }) => {
       const file = readFileSync(join(source.downloads, '../../release', LINUX))
-      const fails = async (reason: RegExp, changes: Partial<RuntimeSource> = {}, system = linux): Promise<void> => {
+      const fails = async (
+        reason: RegExp,
+        changes: Partial<RuntimeSource> = {},
+        system = linux,
+      ): Promise<void> => {
         const from = { ...source, ...changes }
         await assert.rejects(fetchRuntime(system, from), ({ message }: Error) => {
           assert.match(message, reason)

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { appendFileSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { resultMakers, type DoctorResult, resultsView } from '../../apps/cli/doctor/check-results.ts'
+import { type DoctorResult, resultMakers, resultsView } from '../../apps/cli/doctor/check-results.ts'
 import { checkClock, publishedAddresses } from '../../apps/cli/doctor/peer.ts'
 import { plainText } from '../../apps/cli/layout/layout.ts'
 import { toHex } from '../../core/base/index.ts'
@@ -92,7 +92,9 @@ describe('psephos doctor', () => {
   })
 
   it("keeps a server's text on one marked line of limited length", () => {
-    const finding = resultMakers('health', 'claimed').ok(`a\nok${' '.repeat(99)}\u001b[2J\r${'x'.repeat(9999)}`)
+    const finding = resultMakers('health', 'claimed').ok(
+      `a\nok${' '.repeat(99)}\u001b[2J\r${'x'.repeat(9999)}`,
+    )
     assert.match(
       plainText(resultsView([finding])),
       /^ok +health +the node's own word: a ok �\[2J�x{1,700}\.{3}\n\n1 ok/,

@@ -12,7 +12,14 @@ import { BELENIOS_TOOL } from '../support/programs/belenios-tool.ts'
 import { has } from '../support/programs/needs.ts'
 import { officialRejections } from './official-tool.ts'
 import { requireBuild, until } from './processes.ts'
-import { anElectionOpenAtOnce, aTown, type PreparedTownElection, skipToClosing, statusOf, type RunningTown } from './town.ts'
+import {
+  anElectionOpenAtOnce,
+  aTown,
+  type PreparedTownElection,
+  type RunningTown,
+  skipToClosing,
+  statusOf,
+} from './town.ts'
 
 const VALIDATORS = 4
 /** Longer than a height takes with every round's timer running out once. */
@@ -56,7 +63,11 @@ async function vote(
 }
 
 /** SIGKILLs a random daemon at a random moment while three voters vote; then two more vote without it. */
-async function killOneWhileVoting(town: RunningTown, election: PreparedTownElection, reported: Reported): Promise<number> {
+async function killOneWhileVoting(
+  town: RunningTown,
+  election: PreparedTownElection,
+  reported: Reported,
+): Promise<number> {
   const victim = randomInt(VALIDATORS)
   const afterMs = randomInt(2000)
   const said = `daemon ${victim + 1} killed after ${afterMs} ms`

@@ -23,15 +23,22 @@ import {
   openOn,
   PROTECTION,
   reachMonth,
-  type TrusteeHomesScene,
   startWithMonthKeys,
   succeeds,
+  type TrusteeHomesScene,
   withHomes,
 } from '../support/trustees/forgetting.ts'
 import { heldBy } from '../support/trustees/material.ts'
 import { recoverKey } from '../support/trustees/old-keys.ts'
 import { expectFailure, HERE, MAIN, psephosJson, requireBuild, startTrustee, until } from './processes.ts'
-import { anElectionOpenAtOnce, aStartedTown, skipToResult, someOffices, statusOf, type RunningTown } from './town.ts'
+import {
+  anElectionOpenAtOnce,
+  aStartedTown,
+  type RunningTown,
+  skipToResult,
+  someOffices,
+  statusOf,
+} from './town.ts'
 
 const MORTAL = fileURLToPath(new URL('../support/desk/mortal-process.mjs', import.meta.url))
 
@@ -94,7 +101,10 @@ describe('four validators with month keys', () => {
 })
 
 /** Holds an election with one Yes. */
-async function hold(town: RunningTown, skipTo: (time: number) => void): Promise<{ uuid: string; closesAt: number }> {
+async function hold(
+  town: RunningTown,
+  skipTo: (time: number) => void,
+): Promise<{ uuid: string; closesAt: number }> {
   const election = await anElectionOpenAtOnce(town, 1, skipTo)
   await town.client.vote(election.uuid, election.credentials[0]!, [[1, 0]], MAX_WAIT_MS)
   assert.deepEqual((await skipToResult(town, election.uuid, skipTo)).result, [[1n, 0n]])

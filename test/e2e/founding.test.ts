@@ -13,7 +13,7 @@ import { program, skipWithout } from '../support/programs/needs.ts'
 import { commandsOf } from '../support/source/document-commands.ts'
 import { ROOT } from '../support/source/source-files.ts'
 import { reservePorts } from './ports.ts'
-import { type ProcessRun, MAIN, psephosJson, requireBuild, until } from './processes.ts'
+import { MAIN, type ProcessRun, psephosJson, requireBuild, until } from './processes.ts'
 import { skipToClosingAt, statusOf } from './town.ts'
 
 /** What the script prints before each of its loops that wait for a time of the election. */

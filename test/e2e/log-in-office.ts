@@ -19,7 +19,7 @@ import {
   logInByForm,
 } from '../support/enrolment/identity-provider.ts'
 import { officialRejections } from './official-tool.ts'
-import { type ProcessRun, type NodeProcess, psephosJson, startDesk } from './processes.ts'
+import { type NodeProcess, type ProcessRun, psephosJson, startDesk } from './processes.ts'
 import { DRAFT, type RunningTown } from './town.ts'
 
 const DESKS: readonly number[] = [1, 2, 3]

@@ -20,9 +20,9 @@ import {
   enrolByCommand,
   type LogInOffice,
   type LogInTimes,
-  type SpawnedEnrolmentServer,
   openDesks,
   rollOfTickets,
+  type SpawnedEnrolmentServer,
   settled,
   signRoll,
 } from './log-in-office.ts'

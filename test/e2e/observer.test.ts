@@ -10,7 +10,7 @@ import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-cl
 import { reservePorts } from './ports.ts'
 import { expectFailure, HERE, type NodeProcess, psephos, psephosJson, startNode, until } from './processes.ts'
 import { aroundSuite } from './suite.ts'
-import { anElectionOpenAtOnce, aTownHere, statusOf, type RunningTown } from './town.ts'
+import { anElectionOpenAtOnce, aTownHere, type RunningTown, statusOf } from './town.ts'
 
 interface Head {
   readonly height: number
@@ -141,7 +141,12 @@ async function serves(town: RunningTown, home: string, uuid: string, out: string
 }
 
 /** The addresses of the other validators are in the genesis file. */
-async function outlivesItsPeer(town: RunningTown, home: string, credential: string, uuid: string): Promise<void> {
+async function outlivesItsPeer(
+  town: RunningTown,
+  home: string,
+  credential: string,
+  uuid: string,
+): Promise<void> {
   await town.kill(0)
   await town.client.vote(uuid, credential, [[0, 1]], MAX_WAIT_MS)
   await reaches(home, town.homes[1] ?? '')

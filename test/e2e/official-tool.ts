@@ -12,7 +12,11 @@ import { inToolDirectory } from '../support/programs/belenios-tool.ts'
  * Everything that the tool refuses, a line each; empty when it accepts the whole archive and every ballot. Of
  * a large archive, it verifies at most so many ballots one by one, spread over all of them.
  */
-export function officialRejections(archive: Uint8Array, uuid: string, ballotsMax?: number): readonly string[] {
+export function officialRejections(
+  archive: Uint8Array,
+  uuid: string,
+  ballotsMax?: number,
+): readonly string[] {
   return inToolDirectory((directory) => {
     const files = unpack(archive)
     const events = files.flatMap(({ kind, text }, at) =>

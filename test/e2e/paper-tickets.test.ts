@@ -10,10 +10,14 @@ import type { ElectionRecord } from '../../core/ledger/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { psephos, psephosJson, requireBuild } from './processes.ts'
-import { aTownHere, DRAFT, draft, publish, skipToClosing, type RunningTown, untilFrozen } from './town.ts'
+import { aTownHere, DRAFT, draft, publish, type RunningTown, skipToClosing, untilFrozen } from './town.ts'
 
 /** Waits until voting begins, or for the result. Fails if the election was abandoned, or is already over. */
-async function reaches({ client }: RunningTown, uuid: string, phase: 'open' | 'tallied'): Promise<ElectionRecord> {
+async function reaches(
+  { client }: RunningTown,
+  uuid: string,
+  phase: 'open' | 'tallied',
+): Promise<ElectionRecord> {
   const before: readonly string[] = [
     'draft',
     'frozen',

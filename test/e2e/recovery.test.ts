@@ -16,9 +16,9 @@ import {
   anElectionOpenAtOnce,
   aTownHere,
   type OpenTownElection,
+  type RunningTown,
   skipToResult,
   statusOf,
-  type RunningTown,
 } from './town.ts'
 
 interface Printed {

@@ -19,8 +19,8 @@ import {
   DRAFT,
   draft,
   type PreparedTownElection,
-  statusOf,
   type RunningTown,
+  statusOf,
 } from './town.ts'
 
 describe('bad input', () => {

@@ -9,7 +9,7 @@ import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expectFailure, HERE, psephos, psephosJson, requireBuild, startNode, until } from './processes.ts'
-import { aTownHere, statusOf, type RunningTown, untilBlocksOrRest } from './town.ts'
+import { aTownHere, type RunningTown, statusOf, untilBlocksOrRest } from './town.ts'
 
 const VICTIM = 3
 const OTHER = 0

@@ -15,7 +15,15 @@ import { type Diagnostics, readHome } from '../../node/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { createClient } from '../support/client/client.ts'
 import { reservePorts } from './ports.ts'
-import { HERE, MAIN, type NodeProcess, psephosJson, type ProcessRunOptions, startNode, until } from './processes.ts'
+import {
+  HERE,
+  MAIN,
+  type NodeProcess,
+  type ProcessRunOptions,
+  psephosJson,
+  startNode,
+  until,
+} from './processes.ts'
 
 /** Homes, keys and a client of a network; whether its nodes run is another matter. */
 export interface TownOffices {
@@ -138,7 +146,10 @@ export async function aTownHere(
  * Starts the nodes of a network, each with the program of its place if it has one there, and waits until all
  * have finalised a block.
  */
-export async function aStartedTown(offices: TownOffices, programs: readonly string[] = []): Promise<RunningTown> {
+export async function aStartedTown(
+  offices: TownOffices,
+  programs: readonly string[] = [],
+): Promise<RunningTown> {
   const { homes, transport } = offices
   const nodes = new Map<number, NodeProcess>()
   const town: RunningTown = {
@@ -305,7 +316,10 @@ export async function anElectionOpenAtOnce(
 }
 
 /** Drafts an election without a roll, and skips to its opening, at which it is abandoned. Returns its id. */
-export async function anAbandonedElection(town: TownOffices, skipTo: (time: number) => unknown): Promise<string> {
+export async function anAbandonedElection(
+  town: TownOffices,
+  skipTo: (time: number) => unknown,
+): Promise<string> {
   const uuid = await draft(town, { ...DRAFT, name: 'Abandoned vote', opensAt: '+10m' })
   await skipTo((await town.client.election(uuid)).record.draft.opensAt)
   await town.client.waitFor(uuid, ({ phase }) => phase === 'abandoned', MAX_WAIT_MS)

@@ -32,10 +32,10 @@ import {
   DRAFT,
   draft,
   type PreparedTownElection,
+  type RunningTown,
   skipToClosing,
   skipToOpening,
   statusOf,
-  type RunningTown,
   type TrusteeHome,
   untilFrozen,
 } from './town.ts'

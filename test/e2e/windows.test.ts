@@ -16,7 +16,7 @@ import { previewList } from '../support/desk/lists.ts'
 import { settingsOf } from '../support/desk/mail-desk.ts'
 import { aMailServer } from '../support/office/mail-server.ts'
 import { MAIN, psephosJson, requireBuild, until } from './processes.ts'
-import { aTownHere, skipToOpening, skipToResult, type RunningTown } from './town.ts'
+import { aTownHere, type RunningTown, skipToOpening, skipToResult } from './town.ts'
 
 const WINDOWS = ['--import', new URL('../support/desk/windows-process.mjs', import.meta.url).href]
 const LIST = Buffer.from('Name;E-mail\nAda;ada@athens.example\nBen;ben@athens.example\nCy;\n')

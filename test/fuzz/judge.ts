@@ -1,7 +1,7 @@
 /** Feeds one target with inputs and says which promises were broken. */
 import { equalBytes, fromUtf8, toHex, utf8 } from '../../core/base/index.ts'
 import { inputOf } from './inputs.ts'
-import type { FuzzFailure, FuzzPlan, DecodeOutcome, FuzzTarget, FuzzReport } from './types.ts'
+import type { DecodeOutcome, FuzzFailure, FuzzPlan, FuzzReport, FuzzTarget } from './types.ts'
 
 /**
  * An input that takes longer is a hang, unless a plan says otherwise: on a machine that does something else
@@ -74,7 +74,11 @@ export async function judge(
 }
 
 /** One input alone, as a replay. Where it hangs, it hangs. */
-export async function judgeOne(target: FuzzTarget, seed: number, number: number): Promise<readonly FuzzFailure[]> {
+export async function judgeOne(
+  target: FuzzTarget,
+  seed: number,
+  number: number,
+): Promise<readonly FuzzFailure[]> {
   const tally: Tally = {
     slowMs: SLOW_MS,
     taken: 0,

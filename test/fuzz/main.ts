@@ -9,7 +9,7 @@ import { toHex } from '../../core/base/index.ts'
 import { inputOf } from './inputs.ts'
 import { judgeOne } from './judge.ts'
 import { allTargets } from './registry.ts'
-import type { FuzzTarget, FuzzReport } from './types.ts'
+import type { FuzzReport, FuzzTarget } from './types.ts'
 import { watch } from './watchdog.ts'
 
 const USAGE =

@@ -208,7 +208,11 @@ function changedArray(items: readonly Json[], dice: SeededDice): Json {
   }
 }
 
-function changedObject(node: Readonly<Record<string, Json>>, dice: SeededDice, raw: (text: string) => Json): Json {
+function changedObject(
+  node: Readonly<Record<string, Json>>,
+  dice: SeededDice,
+  raw: (text: string) => Json,
+): Json {
   const entries = Object.entries(node)
   const at = dice.between(0, Math.max(0, entries.length - 1))
   const entry = entries[at]

@@ -15,7 +15,7 @@ import { chainDecoders, paperDecoders, stateDecoders } from './targets/ledger.ts
 import { lightDecoders } from './targets/light.ts'
 import { peoplesLists } from './targets/lists.ts'
 import { logIns } from './targets/log-ins.ts'
-import { responses, gossip } from './targets/network.ts'
+import { gossip, responses } from './targets/network.ts'
 import { commandFiles, homeFiles, preparedBallots, reports } from './targets/node.ts'
 import { baseDecoders, consensusDecoders, cryptoDecoders } from './targets/primitives.ts'
 import { questionTypes } from './targets/question-types.ts'
@@ -30,7 +30,7 @@ import type { FuzzTarget } from './types.ts'
 
 /** Functions that are named like decoders and are exercised by the targets of others, and why. */
 export const EXCEPTIONS: Readonly<Record<string, string>> = {
-  'core/crypto/kernel/point-checks.ts decodeChecked': 'inside decodePoint and pointRefusals',
+  'core/crypto/kernel/point-checks.ts decodeChecked': 'inside decodePoint and pointRejections',
   'core/crypto/kernel/kernel-texts.ts readTexts': 'inside auditArchive',
   'core/election/audit/plain-files.ts readPlainFiles': 'inside auditArchive',
   'core/election/formats/json.ts decodeJson':
@@ -62,7 +62,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'client/verdict/lots.ts openTies': 'nothing: it finds the ties that are open',
   'apps/office/reading/voters/open-columns.ts openColumns':
     'nothing: it finds the columns whose meaning is open',
-  'apps/office/reading/voters/open-columns.ts openColumnDoubt': 'nothing: it words a doubt',
+  'apps/office/reading/voters/open-columns.ts openColumnWarning': 'nothing: it words a doubt',
   'node/system/log/writer.ts openStderr': 'nothing: it only writes',
   'node/system/process/open-file-limit.ts readFileLimit': 'nothing foreign: one number from the kernel',
   'apps/office/plans/changes/scope.ts readOrigin': 'decodeElectionProof',
@@ -81,8 +81,8 @@ export const READERS: Readonly<Record<string, string>> = {
   'client/queries/certified-reads.ts readBallot': 'decodeBallotProof, verifyBallot',
   'client/queries/ballots.ts readVoter': 'readBallot',
   'client/queries/ballots.ts readStatus': 'readBallot, readElection',
-  'client/queries/ballots.ts readPlace': 'readBallot',
-  'client/queries/ballots.ts readStanding': 'readTransaction, readBallot',
+  'client/queries/ballots.ts readBallotPosition': 'readBallot',
+  'client/queries/ballots.ts readBallotStatus': 'readTransaction, readBallot',
   'client/queries/ballots.ts readCounting': 'readBallot, readTransaction',
   'client/queries/exchanges.ts readExchanges': 'readElection',
   'client/queries/exchanges.ts readIfThere': 'readElection',
@@ -96,7 +96,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'client/queries/results.ts readResult': 'readElection',
   'client/queries/results.ts readPoll': 'readElection, verifyPoll',
   'client/queries/follow.ts readDecision': 'readPoll, readResult',
-  'client/archive/urn.ts readUrn': 'decodePlacedBallot, decodeTransaction, readRecords',
+  'client/archive/urn.ts readUrn': 'decodeIndexedBallot, decodeTransaction, readRecords',
   'client/records/read.ts readRecords': 'decodeHeights, readOldBlocks, readElection',
   'client/records/read.ts readActs': 'decodeHeights, readOldBlocks, readElection',
   'client/records/read.ts readHeights': 'decodeHeights',
@@ -129,7 +129,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/office/reading/archives/file-source.ts openShared': 'a file as it is; what is in it, auditArchive',
   'node/home/trustee-decryptions.ts openDecryptions': 'nothing yet; each file is read under a schema of zod',
   'core/ledger/blocks/execute.ts openWorkspace': 'nothing: a state that is there already',
-  'storage/file-database.ts openFileDatabase': 'decodeJournal; what is in the file, openChainStore',
+  'storage/file-database.ts openFileDatabase': 'decodeWal; what is in the file, openChainStore',
   'storage/level-database.ts openLevelDatabase':
     "LevelDB's own files, which it checks; what is in them, openChainStore",
   'storage/indexed-database.ts openSharedDatabase': 'nothing: it calls openIndexedDatabase',
@@ -185,14 +185,15 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/desk/model/voters/comparison.ts readPart': 'nothing: what the desk itself has stored',
   'apps/desk/store/keys.ts openKey': 'loadKey',
   'apps/desk/assets.ts readAsset': 'nothing: files of psephos itself',
-  'node/web/api/chain-reader.ts openReading': 'parseGenesis',
+  'node/web/api/chain-reader.ts openApiReader': 'parseGenesis',
   'node/web/tls-certificate.ts readCertificate': 'nothing: OpenSSL reads certificates and keys',
   'apps/pages/parts/translation.ts openTranslation': "nothing: the page's own texts",
   'apps/pages/results/network.ts openNetwork': 'parseGenesis',
   'apps/pages/results/recount/page.ts openRecount': 'auditArchive',
   'apps/pages/vote/network.ts openVoter': 'parseGenesis, openLightStore',
   'apps/pages/vote/receipts.ts openOwnBallots': 'nothing: what the page itself has stored in this browser',
-  'apps/pages/vote/return-codes/tab.ts openTabBallots': 'nothing: what the page itself has stored in this tab',
+  'apps/pages/vote/return-codes/tab.ts openTabBallots':
+    'nothing: what the page itself has stored in this tab',
   'apps/pages/vote/enrolment/enrolment.ts openEnrolment': "nothing: the page's own texts",
   'apps/pages/vote/enrolment/keys.ts openKeys': 'nothing: what the page itself has stored in this browser',
   'apps/pages/vote/reading.ts readElection': 'readElection of client/queries/certified-reads.ts',

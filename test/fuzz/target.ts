@@ -1,7 +1,7 @@
 /** How targets are made of decoders: of bytes, of text, of a JSON value. */
 import { type Result, utf8 } from '../../core/base/index.ts'
 import { textOf } from './inputs.ts'
-import type { InputForm, DecodeOutcome, FuzzTarget } from './types.ts'
+import type { DecodeOutcome, FuzzTarget, InputForm } from './types.ts'
 
 type Refused = { readonly code: string; readonly detail?: string }
 type Encode<T> = (value: T) => Uint8Array

@@ -5,7 +5,11 @@ import { type ArchiveEntry, writeArchive } from '../../core/election/index.ts'
 import { archiveTimestamp, boardEntries, resultOf, statusOf } from '../../core/ledger/index.ts'
 import { unpack } from '../support/election/archive-files.ts'
 import { isContinuationByTool, refusedByTool } from '../support/election/oracle.ts'
-import { aChangeableElection, aChangedElection, type ChangeableElection } from '../support/ledger/changed-election.ts'
+import {
+  aChangeableElection,
+  aChangedElection,
+  type ChangeableElection,
+} from '../support/ledger/changed-election.ts'
 import { atSecond, replacing } from '../support/ledger/changes.ts'
 import { extend, recordOf } from '../support/ledger/ledger-builders.ts'
 import { aCountedElectionWithReturnCodes } from '../support/ledger/return-codes.ts'

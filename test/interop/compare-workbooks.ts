@@ -95,7 +95,10 @@ function isEqual(read: string, { text, attributes }: Shown): boolean {
 }
 
 /** Lists the cells that differ. A cell is `named` if psephos reports it as unclear. */
-function differences(sheets: readonly TableSheet[], xml: string): readonly { isNamed: boolean; text: string }[] {
+function differences(
+  sheets: readonly TableSheet[],
+  xml: string,
+): readonly { isNamed: boolean; text: string }[] {
   // LibreOffice renames a sheet "sheet1" to "sheet1 -1".
   const ownName = (name: string): string =>
     sheets.some((sheet) => sheet.name === name) ? name : name.replace(/ -1$/, '')

@@ -3,7 +3,7 @@
  * elections are compared for each method.
  */
 import { strict as assert } from 'node:assert'
-import { type ToolComparison, COMPARISONS } from '../support/counting/tool-counts.ts'
+import { COMPARISONS, type ToolComparison } from '../support/counting/tool-counts.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 
 const ELECTIONS = Number(process.env.PSEPHOS_ELECTIONS ?? 15)

@@ -12,7 +12,7 @@ import {
   resultFigures,
   statusOf,
 } from '../../core/ledger/index.ts'
-import { agreed, aVote, rollIndexesOf, published, replacing } from '../support/ledger/changes.ts'
+import { agreed, aVote, published, replacing, rollIndexesOf } from '../support/ledger/changes.ts'
 import { aDraftWith } from '../support/ledger/companions.ts'
 import { aChange, aMotionFor, anApproval } from '../support/ledger/governance-builders.ts'
 import {

@@ -50,9 +50,9 @@ import {
   aNodeNetwork,
   anOpenElection,
   castThrough,
+  chainViewIn,
   type NodeNetwork,
   nameOf,
-  chainViewIn,
 } from '../support/node/node-network.ts'
 import { assertDocumented } from '../support/node/openapi.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'

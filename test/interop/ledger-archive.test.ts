@@ -26,9 +26,9 @@ import {
   aRoll,
   aStrike,
   beleniosOf,
+  type ChainElectionOptions,
   cast,
   closeElection,
-  type ChainElectionOptions,
   extend,
   recordOf,
   type TestChain,
@@ -87,50 +87,51 @@ describe('an election that the ledger ran, before the official tool', () => {
     requireBeleniosTool(this)
   })
 
-  const cases: readonly (readonly [string, ChainElectionOptions, Parameters<typeof archives>[1], unknown])[] = [
+  const cases: readonly (readonly [string, ChainElectionOptions, Parameters<typeof archives>[1], unknown])[] =
     [
-      'with weights, a blank vote and one voter who voted twice',
-      { draft: { questions: QUESTIONS, administratorName: 'Ada' }, weights: [1n, 20n, 300n] },
       [
+        'with weights, a blank vote and one voter who voted twice',
+        { draft: { questions: QUESTIONS, administratorName: 'Ada' }, weights: [1n, 20n, 300n] },
         [
-          0,
           [
-            [1, 0],
-            [0, 1, 1, 0],
+            0,
+            [
+              [1, 0],
+              [0, 1, 1, 0],
+            ],
+          ],
+          [
+            1,
+            [
+              [0, 1],
+              [0, 0, 1, 1],
+            ],
+          ],
+          [
+            2,
+            [
+              [1, 0],
+              [0, 0, 0, 1],
+            ],
+          ],
+          [
+            0,
+            [
+              [0, 1],
+              [1, 0, 0, 0],
+            ],
           ],
         ],
-        [
-          1,
-          [
-            [0, 1],
-            [0, 0, 1, 1],
+        {
+          result: [
+            [300, 21],
+            [1, 0, 20, 320],
           ],
-        ],
-        [
-          2,
-          [
-            [1, 0],
-            [0, 0, 0, 1],
-          ],
-        ],
-        [
-          0,
-          [
-            [0, 1],
-            [1, 0, 0, 0],
-          ],
-        ],
+        },
       ],
-      {
-        result: [
-          [300, 21],
-          [1, 0, 20, 320],
-        ],
-      },
-    ],
-    ['with one voter and one question', { voters: 1 }, [[0, [[0, 1]]]], { result: [[0, 1]] }],
-    ['in which nobody voted', { voters: 2 }, [], { result: [[0, 0]] }],
-  ]
+      ['with one voter and one question', { voters: 1 }, [[0, [[0, 1]]]], { result: [[0, 1]] }],
+      ['in which nobody voted', { voters: 2 }, [], { result: [[0, 0]] }],
+    ]
   for (const [what, options, ballots, result] of cases)
     it(`is accepted at every height, ${what}`, async () => {
       const { uuid, chain, all } = await archives(options, ballots)

@@ -44,9 +44,9 @@ import { answersOf } from '../support/ledger/mixing-builders.ts'
 import {
   anEmptyElection,
   aRankedElection,
-  queryPeer,
   aWeightedElection,
   type HeldElection,
+  queryPeer,
   withBoard,
   withRecord,
 } from '../support/ledger/plain-evidence.ts'

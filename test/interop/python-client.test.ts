@@ -25,9 +25,9 @@ import {
   aNodeNetwork,
   anOpenElection,
   castThrough,
+  chainViewIn,
   type NodeNetwork,
   nameOf,
-  chainViewIn,
 } from '../support/node/node-network.ts'
 import { skipWithout } from '../support/programs/needs.ts'
 import { ROOT } from '../support/source/source-files.ts'

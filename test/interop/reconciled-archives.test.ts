@@ -13,7 +13,7 @@ import {
   closeElection,
   recordOf,
 } from '../support/ledger/ledger-builders.ts'
-import { queryPeer, type HeldElection, withRecord } from '../support/ledger/plain-evidence.ts'
+import { type HeldElection, queryPeer, withRecord } from '../support/ledger/plain-evidence.ts'
 import { RECONCILED, type ReconciledElection, SEALED, UNSTRUCK } from '../support/ledger/reconciled.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 

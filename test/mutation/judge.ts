@@ -1,6 +1,6 @@
 /** Chooses the tests for a mutant, and finds one that fails with the mutant and passes without it. */
 import type { Mutant } from './mutants.ts'
-import { type TesterCost, type TesterJob, type TesterReport, runAlone, Tester } from './tester.ts'
+import { runAlone, Tester, type TesterCost, type TesterJob, type TesterReport } from './tester.ts'
 
 /** Maximum processor time of the tests that a mutant gets in one round, as measured without the mutant. */
 const BUDGET_MS = 40_000

@@ -6,10 +6,17 @@ import { parseArgs } from 'node:util'
 import { edited } from '../simulator/planted/copy.ts'
 import { filesBelow, ROOT, SOURCE_FOLDERS } from '../support/source/source-files.ts'
 import { HARMLESS } from './harmless.ts'
-import { type BaselineRun, type MutantCatch, catchOf, FILE_LIMIT_MS, quickCatchOf, trialsOf } from './judge.ts'
+import {
+  type BaselineRun,
+  catchOf,
+  FILE_LIMIT_MS,
+  type MutantCatch,
+  quickCatchOf,
+  trialsOf,
+} from './judge.ts'
 import { compiled, drawn, type Mutant, mutantsOf, withSwitches } from './mutants.ts'
 import { PLANTED } from './planted.ts'
-import { type TesterReport, runAlone, Tester } from './tester.ts'
+import { runAlone, Tester, type TesterReport } from './tester.ts'
 
 const HELP = `usage: npm run mutate -- [--seed S] [--count N] [--only TEXT]... [--planted]
 
@@ -140,7 +147,11 @@ async function survivorsOf(mutants: readonly Mutant[], shared: Tester): Promise<
   return [...left]
 }
 
-async function baselinesOf(pattern: RegExp, version: string, shared: Tester): Promise<readonly BaselineRun[]> {
+async function baselinesOf(
+  pattern: RegExp,
+  version: string,
+  shared: Tester,
+): Promise<readonly BaselineRun[]> {
   const files = filesBelow('test').filter((file) => file.endsWith('.test.ts') && pattern.test(file))
   const baselines: BaselineRun[] = []
   for (const [i, file] of files.entries()) {

@@ -32,7 +32,11 @@ export interface TesterReport {
   readonly failure?: string
 }
 
-const ENDED: TesterReport = { loading: { ms: 0, reached: [] }, tests: [], failure: 'the process hung or crashed' }
+const ENDED: TesterReport = {
+  loading: { ms: 0, reached: [] },
+  tests: [],
+  failure: 'the process hung or crashed',
+}
 
 /** Runs one job at a time. Starts a process when it needs one. */
 export class Tester {

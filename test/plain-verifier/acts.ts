@@ -4,7 +4,7 @@
  */
 import { demand, demandSame, type Hex, hash as hashOf } from './basics.ts'
 import { provisionsOf } from './provisions.ts'
-import { DRAFT, type PlainRecord, type PlainPaperTotals } from './record.ts'
+import { DRAFT, type PlainPaperTotals, type PlainRecord } from './record.ts'
 import type { PlainSetupElection } from './setup.ts'
 import type { PlainAct } from './transactions.ts'
 
@@ -14,7 +14,8 @@ const WRONG_STEP = 'a transaction is signed for another step'
 export const ROLL_RETRACTION = -1
 export const SUCCESSION = -2
 
-export const ofKind = (acts: readonly PlainAct[], kind: number): PlainAct[] => acts.filter((act) => act.kind === kind)
+export const ofKind = (acts: readonly PlainAct[], kind: number): PlainAct[] =>
+  acts.filter((act) => act.kind === kind)
 
 /**
  * Checks that the administrator signed the draft, and that enough registrars signed the roll, each in its
@@ -88,7 +89,11 @@ export function checkDraftAndRoll(record: PlainRecord, acts: readonly PlainAct[]
 /**
  * Checks that the trustees signed their shuffles and factor proofs, and that the steps of their parts rise.
  */
-export function checkTrusteesActs(record: PlainRecord, { owners }: PlainSetupElection, acts: readonly PlainAct[]): void {
+export function checkTrusteesActs(
+  record: PlainRecord,
+  { owners }: PlainSetupElection,
+  acts: readonly PlainAct[],
+): void {
   const steps = new Map<Hex, number>()
   for (const { author, index, step } of ofKind(acts, 18)) {
     // A silent turn also raises the step, and leaves no transaction.
@@ -109,7 +114,8 @@ export function checkTrusteesActs(record: PlainRecord, { owners }: PlainSetupEle
   }
 }
 
-const isSame = (one?: PlainPaperTotals, other?: PlainPaperTotals) => JSON.stringify(one) === JSON.stringify(other)
+const isSame = (one?: PlainPaperTotals, other?: PlainPaperTotals) =>
+  JSON.stringify(one) === JSON.stringify(other)
 
 /** Returns the totals on paper that the registrars' statements of protocol version 4 agree on. */
 export function statedTotals(record: PlainRecord, acts: readonly PlainAct[]): PlainPaperTotals | undefined {

@@ -1,13 +1,13 @@
 /** The proofs of a ballot (specification 4.11 to 4.17). */
 import { base64, demand, demandSame, type Hex, hash, range } from './basics.ts'
 import {
-  type PlainCiphertext,
   type CiphertextJson,
-  type LogarithmClaim,
   challengeOf,
   ciphertext,
   combine,
   G,
+  type LogarithmClaim,
+  type PlainCiphertext,
   type PlainPoint,
   type PlainProof,
   point,
@@ -140,7 +140,11 @@ function checkShuffled({ y, s0 }: Context, answer: ShuffledAnswer) {
 /**
  * Verifies the ballot with this id, and returns its ciphertexts by question, with the rows of lists joined.
  */
-export function checkBallot(election: PlainSetupElection, id: Hex, ballot: PlainBallot): List<List<PlainCiphertext>> {
+export function checkBallot(
+  election: PlainSetupElection,
+  id: Hex,
+  ballot: PlainBallot,
+): List<List<PlainCiphertext>> {
   const { election_uuid, election_hash, credential, answers, signature } = ballot
   const unsigned = { election_uuid, election_hash, credential, answers }
   demand(hash(JSON.stringify({ ...unsigned, signature })) === id, 'a ballot is not in compact form')

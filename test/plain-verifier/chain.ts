@@ -124,7 +124,10 @@ export function provedElection(
 export type PlainCertified = Readonly<{ encoded: Uint8Array; time: number }>
 
 /** Returns the transactions in chunks of answers to `blocks`. The blocks must ascend, and can have gaps. */
-export function certifiedTransactions(chain: PlainChain, chunks: readonly Uint8Array[]): readonly PlainCertified[] {
+export function certifiedTransactions(
+  chain: PlainChain,
+  chunks: readonly Uint8Array[],
+): readonly PlainCertified[] {
   const blocks = chunks.map(CERTIFIED_BLOCK.decode).map(({ block, certificate }) => {
     const { header, transactions } = BLOCK.decode(block)
     const { height, time, transactionsRoot } = certifiedHeader(chain, {

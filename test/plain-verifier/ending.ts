@@ -1,7 +1,7 @@
 /** The release and the declaration of an election of protocol version 5 or later ("Closed elections"). */
 import { bigEndian, demand, demandSame, type Hex, hashHex, hexOf } from './basics.ts'
 import { provisionsOf } from './provisions.ts'
-import { type PlainDeclaration, type PlainRecord, LOTS } from './record.ts'
+import { LOTS, type PlainDeclaration, type PlainRecord } from './record.ts'
 import { ACCEPT, bodyOf, type PlainRequested } from './requests.ts'
 import { bytes, container } from './ssz.ts'
 

@@ -44,7 +44,8 @@ export const modQ = (value: bigint): bigint => ((value % Q) + Q) % Q
 export const divide = (above: bigint, below: bigint): bigint => ed25519.Point.Fn.div(modQ(above), modQ(below))
 export const times = (base: PlainPoint, factor: bigint | number): PlainPoint =>
   base.multiplyUnsafe(modQ(BigInt(factor)))
-export const sum = (values: readonly PlainPoint[]): PlainPoint => values.reduce((all, one) => all.add(one), NEUTRAL)
+export const sum = (values: readonly PlainPoint[]): PlainPoint =>
+  values.reduce((all, one) => all.add(one), NEUTRAL)
 export const challengeOf = (text: string): bigint => numberOf(hash(text)) % Q
 
 /** Adds up each point times the factor at its place. */
@@ -67,7 +68,8 @@ export const sumCiphertexts = (values: readonly PlainCiphertext[]): PlainCiphert
 })
 
 /** Writes a proof as the ledger does. */
-export const proofBytes = ({ challenge, response }: PlainProof): Hex => bigEndian(challenge) + bigEndian(response)
+export const proofBytes = ({ challenge, response }: PlainProof): Hex =>
+  bigEndian(challenge) + bigEndian(response)
 
 /** Claims that each second point is the same multiple of its first one. */
 export type LogarithmClaim = readonly (readonly [base: PlainPoint, multiple: PlainPoint])[]
@@ -75,7 +77,11 @@ export type LogarithmClaim = readonly (readonly [base: PlainPoint, multiple: Pla
 /**
  * Verifies that one of the claims holds. The challenges add up to the hash of `prefix|` and the commitments.
  */
-export function provesOneOf(prefix: string, claims: readonly LogarithmClaim[], proofs: readonly PlainProof[]): boolean {
+export function provesOneOf(
+  prefix: string,
+  claims: readonly LogarithmClaim[],
+  proofs: readonly PlainProof[],
+): boolean {
   if (proofs.length !== claims.length) return false
   const commitments = proofs.flatMap(({ challenge, response }, index) =>
     claims[index]!.map((pair) => combine(pair, [scalar(response), scalar(challenge)])),

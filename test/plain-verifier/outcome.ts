@@ -16,15 +16,15 @@ import {
   reversed,
 } from './basics.ts'
 import {
-  type PlainCiphertext,
   type CiphertextJson,
-  type LogarithmClaim,
   ciphertext,
   ciphertextJson,
   combine,
   divide,
   G,
+  type LogarithmClaim,
   modQ,
+  type PlainCiphertext,
   type PlainPoint,
   type PlainProof,
   point,
@@ -46,7 +46,11 @@ type Decryption = Readonly<{ decryption_factors: List<List<Hex>>; decryption_pro
 export type CountedBallot = Readonly<{ weight: number; ciphertexts: Tally }>
 /** For each question the counts, the counts of each list, or each voter's numbers. */
 export type PlainResult = List<List<number> | List<List<number>>>
-export type OutcomeInputs = Readonly<{ election: PlainSetupElection; record: PlainRecord; archive: PlainArchive }>
+export type OutcomeInputs = Readonly<{
+  election: PlainSetupElection
+  record: PlainRecord
+  archive: PlainArchive
+}>
 
 const isShuffled = (question: PlainSetupQuestion): boolean => question.type === 'NonHomomorphic'
 
@@ -56,7 +60,11 @@ function inRows<T>(question: PlainSetupQuestion, values: List<T>): List<T> | Lis
   return question.type === 'Lists' ? question.value.answers.map((row) => rest.splice(0, row.length)) : values
 }
 
-function addUp(question: PlainSetupQuestion, index: number, counted: List<CountedBallot>): List<PlainCiphertext> {
+function addUp(
+  question: PlainSetupQuestion,
+  index: number,
+  counted: List<CountedBallot>,
+): List<PlainCiphertext> {
   if (question.type === 'NonHomomorphic') {
     demand(
       counted.every(({ weight }) => weight === 1),
@@ -123,9 +131,10 @@ function checkShuffles({ election, record, archive }: OutcomeInputs, tally: Tall
   )
   const current = [...tally]
   const published = acts.map(({ owner, payload }) => {
-    const { ciphertexts, proofs } = archive.read<{ ciphertexts: CiphertextJson[][]; proofs: PlainShuffleProof[] }>(
-      payload,
-    )
+    const { ciphertexts, proofs } = archive.read<{
+      ciphertexts: CiphertextJson[][]
+      proofs: PlainShuffleProof[]
+    }>(payload)
     const parts = shuffled.map((index, i) => {
       const after = ciphertexts[i]!.map(ciphertext)
       checkShuffle(election, current[index]!, after, proofs[i]!)

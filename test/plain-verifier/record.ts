@@ -20,13 +20,21 @@ type List<T> = readonly T[]
 
 export type PlainParty = Readonly<{ publicKey: Hex }>
 type PaperDetails = Readonly<{ weight: number; invalid: List<number>; numbers: List<Hex> }>
-export type PlainPaperTotals = Readonly<{ ballots: number; counts: List<List<number>>; details?: PaperDetails }>
+export type PlainPaperTotals = Readonly<{
+  ballots: number
+  counts: List<List<number>>
+  details?: PaperDetails
+}>
 export type PlainRollEntry = Readonly<{ credential: Hex; weight: number }>
 
 export type PlainChangeRequest = Readonly<{ change: Hex; reason: string; expiresAt: number }>
 
 /** What registrars sign from protocol version 5 on. An act is its kind's byte and its body. */
-export type PlainRequest = Readonly<{ parts: List<{ uuid: string; act: Hex }>; reason: string; expiresAt: number }>
+export type PlainRequest = Readonly<{
+  parts: List<{ uuid: string; act: Hex }>
+  reason: string
+  expiresAt: number
+}>
 /** When registrars made an act, and with the signatures of which seats. */
 export type PlainAgreed = Readonly<{ time: number; signers: List<number> }>
 export type PlainLot = Readonly<{ question: number; order: List<number> }>
@@ -126,11 +134,12 @@ export const PAPER_TOTALS: PlainSszType<PlainPaperTotals> = container({ ballots:
 const details = container({ weight: u64, invalid: list(u64, 64), numbers: list(hexList(245761), 64) })
 export const DETAILED_TOTALS: PlainSszType<PlainPaperTotals> = container({ ballots: u32, counts, details })
 
-export const TOTALS_ACT: PlainSszType<Omit<PlainPaperTotals, 'details'> & { details: List<PaperDetails> }> = container({
-  ballots: u32,
-  counts,
-  details: optional(details),
-})
+export const TOTALS_ACT: PlainSszType<Omit<PlainPaperTotals, 'details'> & { details: List<PaperDetails> }> =
+  container({
+    ballots: u32,
+    counts,
+    details: optional(details),
+  })
 
 export const DRAFT: PlainSszType<PlainDraft> = container({
   uuid: text(64),
@@ -291,7 +300,10 @@ export const RETURN_KEY: PlainSszType<PlainReturnKey> = container({
 const act = hexList(262144)
 const seats = list(u8, 32)
 const agreed = { time: u64, signers: seats }
-export const LOTS: PlainSszType<List<PlainLot>> = list(container({ question: u16, order: list(u16, 256) }), 64)
+export const LOTS: PlainSszType<List<PlainLot>> = list(
+  container({ question: u16, order: list(u16, 256) }),
+  64,
+)
 export const WHOLE_REQUEST: PlainSszType<PlainRequest> = container({
   parts: list(container({ uuid: text(64), act }), 512),
   reason: text(300),

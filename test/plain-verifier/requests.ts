@@ -11,13 +11,13 @@ import { provisionsOf } from './provisions.ts'
 import {
   type PlainAgreed,
   type PlainChangeRequest,
-  type PlainRecord,
   type PlainPaperTotals,
+  type PlainRecord,
   TOTALS_ACT,
   WHOLE_REQUEST,
 } from './record.ts'
 import { bytes, container, list, type PlainSszType, uint } from './ssz.ts'
-import { type PlainAct, isStandIn, REGISTRAR } from './transactions.ts'
+import { isStandIn, type PlainAct, REGISTRAR } from './transactions.ts'
 import { credentialsIn, type PlainDecided } from './voters.ts'
 
 /** The first byte of each act. The changes of plans have the lower ones. */

@@ -7,7 +7,11 @@ import type { PlainCeremony, PlainRecord } from './record.ts'
 import type { PlainAct } from './transactions.ts'
 
 /** Checks that an election has a key exactly if it has return codes, and that its printer signed it in turn. */
-export function checkReturnKey(record: PlainRecord, { members }: PlainCeremony, acts: readonly PlainAct[]): void {
+export function checkReturnKey(
+  record: PlainRecord,
+  { members }: PlainCeremony,
+  acts: readonly PlainAct[],
+): void {
   const { oneBallot, returnCodes } = provisionsOf(record)
   const [key] = record.returnKey ?? []
   const sent = ofKind(acts, 34)

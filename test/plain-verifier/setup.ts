@@ -11,8 +11,24 @@ import {
   hexOf,
   littleEndian,
 } from './basics.ts'
-import { combine, NEUTRAL, type PlainPoint, type PlainProof, point, proofBytes, provesKey, show, sum } from './group.ts'
-import { type PlainCeremony, type PlainDraft, type PlainRecord, ROLL_ENTRY, type PlainRollEntry } from './record.ts'
+import {
+  combine,
+  NEUTRAL,
+  type PlainPoint,
+  type PlainProof,
+  point,
+  proofBytes,
+  provesKey,
+  show,
+  sum,
+} from './group.ts'
+import {
+  type PlainCeremony,
+  type PlainDraft,
+  type PlainRecord,
+  type PlainRollEntry,
+  ROLL_ENTRY,
+} from './record.ts'
 import { list } from './ssz.ts'
 
 export type PlainSetupQuestion =

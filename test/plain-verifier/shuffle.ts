@@ -1,13 +1,13 @@
 /** The proof of a shuffle (specification 4.19, and `CheckShuffleProof` in its section 6). */
 import { bigEndian, demand, type Hex, hash, numberOf, range } from './basics.ts'
 import {
-  type PlainCiphertext,
   type CiphertextJson,
   challengeOf,
   combine,
   G,
   modQ,
   onCurve,
+  type PlainCiphertext,
   type PlainPoint,
   point,
   scalar,

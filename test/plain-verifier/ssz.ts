@@ -46,7 +46,11 @@ const packedRoot = (digits: Hex, maxBytes: number): Hex =>
 
 const withLength = (root: Hex, length: number): Hex => hashHex(root + littleEndian(length, 32))
 
-const converted = <A, B>(type: PlainSszType<A>, read: (value: A) => B, write: (value: B) => A): PlainSszType<B> => ({
+const converted = <A, B>(
+  type: PlainSszType<A>,
+  read: (value: A) => B,
+  write: (value: B) => A,
+): PlainSszType<B> => ({
   size: type.size,
   decode: (bytes) => read(type.decode(bytes)),
   root: (value) => type.root(write(value)),

@@ -1,23 +1,34 @@
 /** Decodes the transactions of an election, and verifies their authors' signatures ("Transactions"). */
 import { bytesToHex } from '@noble/hashes/utils.js'
 import { base64, demand, type Hex, hash, hexOf, textOf } from './basics.ts'
-import { type PlainCertified, isSigned } from './chain.ts'
+import { isSigned, type PlainCertified } from './chain.ts'
 import {
-  type PlainChangeRequest,
   DETAILED_TOTALS,
   DRAFT,
-  type PlainDraft,
-  type PlainRecord,
   PAPER_TOTALS,
+  type PlainChangeRequest,
+  type PlainDraft,
   type PlainPaperTotals,
-  REQUEST,
-  RETURN_KEY,
+  type PlainRecord,
   type PlainRequest,
   type PlainReturnKey,
+  REQUEST,
+  RETURN_KEY,
   ROLL_ENTRY,
   WHOLE_REQUEST,
 } from './record.ts'
-import { boolean, byteList, bytes, container, decimal, list, pair, type PlainSszType, text, uint } from './ssz.ts'
+import {
+  boolean,
+  byteList,
+  bytes,
+  container,
+  decimal,
+  list,
+  type PlainSszType,
+  pair,
+  text,
+  uint,
+} from './ssz.ts'
 
 /**
  * A signed transaction. A longer form has the `kind` of its older form. Each kind has only some of the

@@ -29,7 +29,7 @@
  */
 import { checkDraftAndRoll, checkTotals, checkTrusteesActs } from './acts.ts'
 import { openArchive } from './archive.ts'
-import { type PlainBallot, checkBallot } from './ballots.ts'
+import { checkBallot, type PlainBallot } from './ballots.ts'
 import { ascends, demand, demandSame, type Hex, hash, ZEROS } from './basics.ts'
 import { certifiedTransactions, followChain, provedElection } from './chain.ts'
 import { checkEnding } from './ending.ts'

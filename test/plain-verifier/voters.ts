@@ -3,10 +3,10 @@ import { ofKind, statedTotals } from './acts.ts'
 import { demand, demandSame, type Hex } from './basics.ts'
 import {
   type PlainChangeRequest,
-  type PlainRecord,
   type PlainPaperTotals,
-  REQUEST,
+  type PlainRecord,
   type PlainRollEntry,
+  REQUEST,
 } from './record.ts'
 import type { PlainAct } from './transactions.ts'
 

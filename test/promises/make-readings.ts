@@ -10,7 +10,13 @@ import { brotliCompressSync, constants } from 'node:zlib'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { type ReleaseName, releasedDirectory, wholeRelease } from '../support/releases/released.ts'
 import { ROOT } from '../support/source/source-files.ts'
-import { type ReaderInput, outcomeOf, type ReleaseReaders, type RecordedReading, readingsFile } from './readings.ts'
+import {
+  outcomeOf,
+  type ReaderInput,
+  type RecordedReading,
+  type ReleaseReaders,
+  readingsFile,
+} from './readings.ts'
 
 const RELEASE = process.argv[2] as ReleaseName
 /** Maximum length of an input and of its outcome. Longer ones only test limits and speed. */

@@ -7,7 +7,12 @@ import fc from 'fast-check'
 import { fromUtf8, toHex, utf8 } from '../../core/base/index.ts'
 import { type GroupArithmetic, sha256 } from '../../core/crypto/index.ts'
 import { createPlainArithmetic } from '../../core/crypto/plain-arithmetic.ts'
-import { ballotPlan, ballotValues, isRecord, planBallots } from '../../core/election/batch-verification/batch-plan.ts'
+import {
+  ballotPlan,
+  ballotValues,
+  isRecord,
+  planBallots,
+} from '../../core/election/batch-verification/batch-plan.ts'
 import {
   accelerateBallot,
   type Ballot,

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import { equalBytes, unwrap } from '../../core/base/index.ts'
-import { linearCombination, GENERATOR, multiply, ORDER } from '../../core/crypto/index.ts'
+import { GENERATOR, linearCombination, multiply, ORDER } from '../../core/crypto/index.ts'
 import { isWellFormed } from '../../core/election/formats/json.ts'
 import {
   ballotJson,

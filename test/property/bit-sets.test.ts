@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { hasBit, EMPTY_BIT_SET, withBits } from '../../core/ledger/state/bit-set.ts'
+import { EMPTY_BIT_SET, hasBit, withBits } from '../../core/ledger/state/bit-set.ts'
 
 const ANY_PLACE = fc.oneof(fc.nat(20), fc.integer({ min: 4090, max: 4100 }), fc.nat(2 ** 24 - 1))
 

@@ -28,7 +28,12 @@ import {
   verifyTrustees,
 } from '../../core/election/index.ts'
 import { seeded } from '../support/election/builders.ts'
-import { ceremonyMembers, honestShare, type TestCeremonyMembers, shareContext } from '../support/election/ceremony.ts'
+import {
+  ceremonyMembers,
+  honestShare,
+  shareContext,
+  type TestCeremonyMembers,
+} from '../support/election/ceremony.ts'
 import { channelText, sealedTo, signedText } from '../support/election/cheating-dealer.ts'
 
 /** The value at 0 of the polynomial through the points (indexes[i], values[i]). */

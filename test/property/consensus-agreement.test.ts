@@ -7,10 +7,10 @@ import { usurper } from '../support/consensus/adversaries/usurper.ts'
 import { ConsensusViolation } from '../support/consensus/checker.ts'
 import {
   type ConsensusAdversary,
-  createNetwork,
   type ConsensusFaults,
   type ConsensusNetwork,
   type ConsensusNetworkOptions,
+  createNetwork,
 } from '../support/consensus/consensus-network.ts'
 import { dice } from '../support/consensus/random.ts'
 
@@ -31,7 +31,12 @@ const HEAL_AT_MS = 12_000
 const PROGRESS_MS = 60_000
 
 /** `count` adversaries of a kind, at places that vary with the seed. */
-function adversaries(n: number, count: number, seed: number, make: () => ConsensusAdversary): Map<number, ConsensusAdversary> {
+function adversaries(
+  n: number,
+  count: number,
+  seed: number,
+  make: () => ConsensusAdversary,
+): Map<number, ConsensusAdversary> {
   return new Map(Array.from({ length: count }, (_, i) => [(seed + i * 2) % n, make()]))
 }
 

@@ -191,7 +191,7 @@ async function requireNoSecondChain({ blocks }: Original, home: string): Promise
   if (guards === undefined) return
   const slot = { height: blocks.length, round: 0, step: 3 }
   const signed = await guards.lastSigned.sign(slot, Uint8Array.of(1), (bytes) => bytes)
-  await guards.journal.close()
+  await guards.wal.close()
   await guards.lastSigned.close()
   assert.ok(!signed.ok, 'it signs again')
 }
@@ -211,9 +211,9 @@ async function requireContent(
   if (height === original.blocks.length) assert.ok(state.join() === original.state.join(), 'state')
   if (existsSync(dataPaths(home).restored))
     return assert.ok(original.validators > 1, 'it would wait for ever')
-  const { journal, lastSigned } = await openGuards(dataPaths(home), height)
+  const { wal, lastSigned } = await openGuards(dataPaths(home), height)
   const mayGoOn = original.validators > 1 || (lastSigned.last()?.height ?? 0) <= height
-  await journal.close()
+  await wal.close()
   await lastSigned.close()
   assert.ok(mayGoOn, 'it would never sign again')
 }

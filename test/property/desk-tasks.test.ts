@@ -6,12 +6,12 @@
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
 import fc from 'fast-check'
+import { BackgroundWork } from '../../apps/desk/model/background-work.ts'
 import { Keyring } from '../../apps/desk/model/keyring.ts'
 import { paperMembers, recordsOf, singleMember } from '../../apps/desk/model/members.ts'
 import { namedIn } from '../../apps/desk/model/paper/copies.ts'
 import { paperStatus } from '../../apps/desk/model/paper/status.ts'
 import { dueTasks } from '../../apps/desk/model/tasks/index.ts'
-import { BackgroundWork } from '../../apps/desk/model/background-work.ts'
 import { DeskFolder } from '../../apps/desk/store/folder.ts'
 import { vacanciesOf } from '../../apps/office/plans/ending/succession.ts'
 import { toHex } from '../../core/base/index.ts'
@@ -33,18 +33,18 @@ import {
   aRequest,
   aSignature,
   credentialOf,
-  rollIndexesOf,
   published,
   replacing,
+  rollIndexesOf,
 } from '../support/ledger/changes.ts'
 import { aDraftWith } from '../support/ledger/companions.ts'
 import {
-  type RequestedAct,
   agreeOn,
-  requestedBy,
   declaring,
   decryptBy,
   RELEASE,
+  type RequestedAct,
+  requestedBy,
   succeeding,
 } from '../support/ledger/endings.ts'
 import {
@@ -218,7 +218,13 @@ describe('an outstanding signature, spare letter or message to voters', () => {
   it('is a task of both registrars', () =>
     inTemporaryDirectory(async (directory) => {
       const folder = await DeskFolder.open(join(directory, 'desk'))
-      const desk = { folder, network: undefined, work: new BackgroundWork(), keyring: new Keyring(folder), now: 0 }
+      const desk = {
+        folder,
+        network: undefined,
+        work: new BackgroundWork(),
+        keyring: new Keyring(folder),
+        now: 0,
+      }
       const seen = new Set<Owed>()
       const property = fc.asyncProperty(SCRIPTS, async (script) => {
         const chain = aChain()

@@ -4,11 +4,11 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import {
-  type EnrolmentCheat,
   type CheatOutcome,
   type CheatPlan,
-  play,
   type CheatStep,
+  type EnrolmentCheat,
+  play,
 } from '../support/enrolment/cheating-enrolment.ts'
 import { anEnrolment, SERVERS, type TestEnrolment } from '../support/enrolment/merged-servers.ts'
 

@@ -4,11 +4,11 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import {
-  type EnrolmentCheat,
   type CheatOutcome,
   type CheatPlan,
-  play,
   type CheatStep,
+  type EnrolmentCheat,
+  play,
 } from '../support/enrolment/cheating-enrolment.ts'
 import { anEnrolment, type TestEnrolment } from '../support/enrolment/merged-servers.ts'
 
@@ -73,7 +73,12 @@ describe('the merge after log-ins at the server that cheats', () => {
     town = anEnrolment()
   })
   const ada: CheatStep = { does: 'enrol', name: 'ada', isOld: false, to: [0, 1] }
-  const planOf = (...steps: CheatStep[]): CheatPlan => ({ hasExchange: true, hasReserves: true, steps, file: [] })
+  const planOf = (...steps: CheatStep[]): CheatPlan => ({
+    hasExchange: true,
+    hasReserves: true,
+    steps,
+    file: [],
+  })
 
   it('names a voter whose ticket for another number of votes gets on a roll', async () => {
     const both = { isStripped: false, to: [0, 1] }

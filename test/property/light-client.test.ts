@@ -6,15 +6,15 @@ import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import {
   certifiedHead,
-  trustedGenesis,
   changesValidatorSet,
   sentLightBlock,
   trustedFrom,
+  trustedGenesis,
 } from '../../client/light/light-block.ts'
 import { HeaderClient } from '../../client/light/light-client.ts'
-import { verifySkipping } from '../../client/light/verify-skipping.ts'
 import { openLightStore } from '../../client/light/trusted-store.ts'
 import { verifyHeader } from '../../client/light/verify-header.ts'
+import { verifySkipping } from '../../client/light/verify-skipping.ts'
 import type { TrustRoot } from '../../client/types.ts'
 import { maxFaulty, quorum } from '../../consensus/index.ts'
 import { unwrap } from '../../core/base/index.ts'
@@ -165,7 +165,10 @@ function aForgery(chain: LightChain, at: number, length: number, evades: boolean
   const own = { ...forged, light }
   // An evading forger shows the true block whenever it is asked for a single one.
   const isSingle = ({ from, to }: { from: number; to: number }): boolean => to === from + 1 && to <= LENGTH
-  return { own, peer: sending((request) => honestResponse(evades && isSingle(request) ? chain : own, request)) }
+  return {
+    own,
+    peer: sending((request) => honestResponse(evades && isSingle(request) ? chain : own, request)),
+  }
 }
 
 describe('a light client with a checkpoint, whatever retired keys sign', () => {

@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import { unwrap } from '../../core/base/index.ts'
+import { DRAW_BYTES } from '../../core/election/ballots/opening.ts'
 import { type AnyQuestion, createAnyElection, recorded, verifyOpening } from '../../core/election/index.ts'
 import { encryptAnyBallot } from '../../core/election/internal.ts'
-import { DRAW_BYTES } from '../../core/election/ballots/opening.ts'
 import { anElection, aQuestion, aVoter, seeded } from '../support/election/builders.ts'
 
 /** A question with an answer to it, and another answer. */

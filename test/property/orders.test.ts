@@ -22,7 +22,7 @@
  * - Copies, tickets, late trustees, a second succession, and requests that expire before the count.
  */
 import { strict as assert } from 'node:assert'
-import { type ActAlphabet, explore, type ExplorationReport } from './orders/explore.ts'
+import { type ActAlphabet, type ExplorationReport, explore } from './orders/explore.ts'
 
 const ALPHABETS = {
   'a cancellation and a later closing': {

@@ -2,11 +2,11 @@ import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import { fromUtf8, toHex, unwrap, utf8 } from '../../core/base/index.ts'
 import {
-  type GroupArithmetic,
   decodeCoordinates,
   encodeCoordinates,
   encodePoint,
   GENERATOR,
+  type GroupArithmetic,
   multiplySecret,
   ORDER,
   randomScalar,

@@ -4,7 +4,7 @@
  */
 import { strict as assert } from 'node:assert'
 import * as fc from 'fast-check'
-import { type DurableFiles, openWal, openLastSigned, StorageError } from '../../storage/index.ts'
+import { type DurableFiles, openLastSigned, openWal, StorageError } from '../../storage/index.ts'
 import { encodeFrame, encodeHeader } from '../../storage/wal-format.ts'
 
 /** Bytes that a disk writes whole or not at all. */
@@ -58,11 +58,11 @@ async function opensWith(
   isWhole: boolean,
 ): Promise<void> {
   const { files } = fileOf(bytes)
-  const journal = await openWal(PATH, files)
-  assert.deepEqual(journal.records(), [...synced.flat(), ...(isWhole ? last : [])])
+  const wal = await openWal(PATH, files)
+  assert.deepEqual(wal.records(), [...synced.flat(), ...(isWhole ? last : [])])
   // It goes on from there, and what it appends is read again.
-  await journal.append(Uint8Array.of(9))
-  await journal.close()
+  await wal.append(Uint8Array.of(9))
+  await wal.close()
   const again = await openWal(PATH, files)
   assert.deepEqual(again.records().at(-1), Uint8Array.of(9))
   assert.equal(again.records().length, synced.flat().length + (isWhole ? last.length : 0) + 1)

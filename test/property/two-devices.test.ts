@@ -65,7 +65,8 @@ async function aScene(chain: TestChain, dice: Dice) {
     if (held.length === 0) held.push(transaction)
     return TAKEN
   }
-  const peer = async (name: string, lies: PeerLies) => (await aPeer(hub, name, () => viewOf(chain), lies)).address
+  const peer = async (name: string, lies: PeerLies) =>
+    (await aPeer(hub, name, () => viewOf(chain), lies)).address
   const honest = await Promise.all(['a', 'b'].map((name) => peer(name, { submit: (all) => all.map(take) })))
   const holder = await peer('holder', { submit: (all) => all.map(hold) })
   let isCutOff = true

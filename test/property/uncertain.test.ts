@@ -5,12 +5,12 @@ import { addFigures, type ElectionFigures } from '../../client/index.ts'
 import { decide, openTieOf, type QuestionVerdict } from '../../client/verdict/index.ts'
 import { present } from '../../core/base/index.ts'
 import {
-  type NumbersBallot,
+  type CountingMethod,
   countBallots,
   decisiveTie,
   METHODS,
-  type CountingMethod,
   MISTAKES,
+  type NumbersBallot,
   winnersStand,
 } from '../../core/election/counting/index.ts'
 import type { AnyQuestion } from '../../core/election/index.ts'
@@ -18,8 +18,8 @@ import {
   APPORTIONMENTS,
   BASES,
   COMPARISONS,
-  parseRules,
   type ElectionRules,
+  parseRules,
 } from '../../core/election/rules/index.ts'
 
 const RUNS = { numRuns: 120 }
@@ -35,7 +35,11 @@ function rows(length: number, min: number, max: number): readonly NumbersBallot[
 }
 
 /** Makes a ballot box from a few piles of equal ballots. */
-function boxOf(kinds: readonly NumbersBallot[], maxPile: number, maxPiles: number): fc.Arbitrary<readonly NumbersBallot[]> {
+function boxOf(
+  kinds: readonly NumbersBallot[],
+  maxPile: number,
+  maxPiles: number,
+): fc.Arbitrary<readonly NumbersBallot[]> {
   const pile = fc.tuple(fc.constantFrom(...kinds), fc.integer({ min: 1, max: maxPile }))
   const piles = fc.noBias(fc.array(pile, { maxLength: maxPiles }))
   return piles.map((all) => all.flatMap(([ballot, length]) => Array.from({ length }, () => ballot)))

@@ -25,9 +25,9 @@ import {
   enrolByCommand,
   type LogInOffice,
   type LogInTimes,
-  type SpawnedEnrolmentServer,
   openDesks,
   rollOfTickets,
+  type SpawnedEnrolmentServer,
   settled,
   signRoll,
 } from '../e2e/log-in-office.ts'

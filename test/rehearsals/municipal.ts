@@ -18,7 +18,7 @@ import {
 import type { OfferedTransaction } from '../../network/index.ts'
 import { cast } from '../bench/daemons.ts'
 import { psephos, psephosJson } from '../e2e/processes.ts'
-import { aTown, draft, skipToClosing, type RunningTown } from '../e2e/town.ts'
+import { aTown, draft, type RunningTown, skipToClosing } from '../e2e/town.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { NewspaperChecks } from './newspaper.ts'

@@ -3,7 +3,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
 import { READING_FRESH_MS } from '../../apps/desk/limits.ts'
-import { atTasks, beginDraft, type BrowserClerk, type FieldTime, finishDraft } from '../browser/desk/clerk.ts'
+import { atTasks, type BrowserClerk, beginDraft, type FieldTime, finishDraft } from '../browser/desk/clerk.ts'
 import { until } from '../e2e/processes.ts'
 import type { MailOffice } from './mail-office.ts'
 
@@ -41,7 +41,11 @@ export async function saveHandover(clerk: BrowserClerk): Promise<string> {
 }
 
 /** Chooses the other registrar's file, and presses the button that opens it. */
-export async function openHandover(clerk: BrowserClerk, file: string, button: string | RegExp): Promise<void> {
+export async function openHandover(
+  clerk: BrowserClerk,
+  file: string,
+  button: string | RegExp,
+): Promise<void> {
   await clerk.page.getByLabel('The file from the other registrar').setInputFiles(file)
   clerk.effort.fields++
   clerk.counts.files++

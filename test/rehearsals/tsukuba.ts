@@ -11,10 +11,10 @@ import { logInAddress } from '../../client/index.ts'
 import { unwrap } from '../../core/base/index.ts'
 import {
   type AnyBallot,
+  type BallotReplacement,
   ballotId,
   createBallot,
   credentialSecret,
-  type BallotReplacement,
   signReplacement,
 } from '../../core/election/index.ts'
 import { choiceElectionOf } from '../../core/ledger/index.ts'
@@ -31,9 +31,9 @@ import {
   type EnrollingElection,
   type LogInOffice,
   type LogInTimes,
-  type SpawnedEnrolmentServer,
   openDesks,
   rollOfTickets,
+  type SpawnedEnrolmentServer,
   signRoll,
 } from '../e2e/log-in-office.ts'
 import { reservePorts } from '../e2e/ports.ts'
@@ -146,7 +146,11 @@ const addressOf = ({ network }: Scene, voter: number, uuid: string): string =>
   `${network.pages[voter % network.pages.length]}#${uuid}`
 
 /** The first voters use telephones. */
-async function enrol(scene: Scene, { uuid }: EnrollingElection, desks: readonly SpawnedEnrolmentServer[]): Promise<Enrolled> {
+async function enrol(
+  scene: Scene,
+  { uuid }: EnrollingElection,
+  desks: readonly SpawnedEnrolmentServer[],
+): Promise<Enrolled> {
   const { office, telephones, browser, network } = scene
   const voters = office.voters.length
   const used = await together(telephones, AT_ONCE.telephones, async (voter) => {

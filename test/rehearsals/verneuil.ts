@@ -84,7 +84,14 @@ export function verneuil(size: VerneuilSize): Promise<void> {
     try {
       const clerks = await Promise.all(desks.map(({ url }) => aClerk(browser, url, true)))
       await hold(
-        { size, directory, network, browser, checks: new NewspaperChecks(), skipTo: skippingPages(browser, skipTo) },
+        {
+          size,
+          directory,
+          network,
+          browser,
+          checks: new NewspaperChecks(),
+          skipTo: skippingPages(browser, skipTo),
+        },
         clerks,
       ).catch(async (error) => {
         for (const { page } of clerks) say(`${page.url()}\n${await page.locator('main').innerText()}`)

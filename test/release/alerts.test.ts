@@ -13,10 +13,10 @@ import {
   anElectionOpenAtOnce,
   aStartedTown,
   aTownHere,
-  type TownOffices,
+  type RunningTown,
   skipToClosing,
   someOffices,
-  type RunningTown,
+  type TownOffices,
 } from '../e2e/town.ts'
 import { occupy, startTroubledNode, type TroubledNode, withVisitors } from '../e2e/troubled-node.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'

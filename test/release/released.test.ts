@@ -11,9 +11,9 @@ import {
   aStartedTown,
   type OpenTownElection,
   type PreparedTownElection,
+  type RunningTown,
   skipToClosing,
   someOffices,
-  type RunningTown,
 } from '../e2e/town.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'

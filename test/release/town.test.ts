@@ -10,7 +10,7 @@ import { missingParts } from '../promises/responses.ts'
 import { withShiftedClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { releasedFiles } from '../support/releases/old-database.ts'
-import { type StageObserver, ReleaseStage } from './town/stage.ts'
+import { ReleaseStage, type StageObserver } from './town/stage.ts'
 import { STORIES, type TownRelease } from './town/stories.ts'
 
 /** Plays one half of a release's story with this release, and fails if an answer lacks something. */

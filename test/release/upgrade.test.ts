@@ -41,7 +41,11 @@ describe('30508cf and this release', () => {
   it('hold an election together, and this release ends a ranking and an exchange that span the upgrade', () =>
     inTemporaryDirectory((directory) =>
       withShiftedClock(0, async (setHour) => {
-        const both = { old: new ReleaseStage(directory, released), young: new ReleaseStage(directory, MAIN), setHour }
+        const both = {
+          old: new ReleaseStage(directory, released),
+          young: new ReleaseStage(directory, MAIN),
+          setHour,
+        }
         try {
           const ids = await openElections(both)
           await holdTogether(both, ids)
@@ -80,7 +84,11 @@ describe('48e3addb, then ea5e889f9, beside this release', () => {
     const next = requireReleased(this, 'ea5e889f9')
     return inTemporaryDirectory((directory) =>
       withShiftedClock(0, async (setHour) => {
-        const both = { old: new ReleaseStage(directory, released), young: new ReleaseStage(directory, MAIN), setHour }
+        const both = {
+          old: new ReleaseStage(directory, released),
+          young: new ReleaseStage(directory, MAIN),
+          setHour,
+        }
         const later = { ...both, old: new ReleaseStage(directory, next) }
         try {
           const ids = await holdOnVersion4(both)

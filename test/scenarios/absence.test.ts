@@ -11,9 +11,9 @@ import {
   anOpenElection,
   aRunningNetwork,
   castThrough,
+  chainViewIn,
   minHeight,
   nameOf,
-  chainViewIn,
 } from '../support/node/node-network.ts'
 
 describe('absent validators', () => {
@@ -44,7 +44,8 @@ describe('absent validators', () => {
     const [from, values] = [network.height(0) + 16, { roundTimeoutMs: 2000 }]
     const motion = aMotionFor(chainViewIn(network), nameOf(0), { kind: 'parameters', values, from })
     assert.equal(await network.submit(0, motion), 'accepted')
-    const isOpen = (index: number): boolean => governance(chainViewIn(network, index).state).motions.length === 1
+    const isOpen = (index: number): boolean =>
+      governance(chainViewIn(network, index).state).motions.length === 1
     await network.runUntil(() => [1, 2].every(isOpen), 20_000, 'the motion')
     for (const index of [1, 2]) await network.submit(index, anApproval(network, nameOf(index), motion))
     await network.runUntil(() => minHeight(network) > from + 5, 100_000, 'the new timing')
@@ -52,7 +53,10 @@ describe('absent validators', () => {
     await network.stop(2)
     await network.start(3)
     await network.runUntil(() => network.record(3, uuid)?.phase === 'tallied', 180_000, 'the tally')
-    assert.equal(genesisAt(chainViewIn(network, 3).state, from).parameters.roundTimeoutMs, values.roundTimeoutMs)
+    assert.equal(
+      genesisAt(chainViewIn(network, 3).state, from).parameters.roundTimeoutMs,
+      values.roundTimeoutMs,
+    )
     assert.deepEqual(network.record(3, uuid)?.result, [[1n, 0n]])
     await network.stopAll()
   })

@@ -54,7 +54,7 @@ describe('a block by reference in a network', () => {
     const { network, uuid } = await threeOfFour(6, 2)
     for (let voter = 0; voter < 6; voter++) await castThrough(network, voter % 2, uuid, voter, [[1, 0]])
     await network.runUntil(() => votersAt(network, uuid).every((count) => count === 6), 60_000, 'the ballots')
-    assert.equal(network.running.get(2)!.node.pool.size, 0)
+    assert.equal(network.running.get(2)!.node.mempool.size, 0)
     await network.stopAll()
   })
 
@@ -122,7 +122,7 @@ describe('a block by reference in a network', () => {
     for (const [, { node, failures }] of network.running) {
       const queue = node.queues().find((one) => one.queue === 'blocks by reference')
       assert.equal(queue?.length, 0)
-      assert.equal(node.pool.find(hidden.id), undefined)
+      assert.equal(node.mempool.find(hidden.id), undefined)
       assert.deepEqual(failures, [])
     }
     await network.stopAll()

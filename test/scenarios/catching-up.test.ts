@@ -4,8 +4,8 @@ import { decodeMessage } from '../../consensus/index.ts'
 import { toHex } from '../../core/base/index.ts'
 import { blockId, type Genesis, stateRoot } from '../../core/ledger/index.ts'
 import { decodeEnvelope, type RequestHandler, type Transport } from '../../network/index.ts'
-import { sleep } from '../../node/index.ts'
 import { SYNC_BATCH_BLOCKS, SYNC_RANGES } from '../../node/block-sync/limits.ts'
+import { sleep } from '../../node/index.ts'
 import { aCertificate, certified } from '../support/ledger/forged-blocks.ts'
 import {
   aLongChain,

@@ -63,7 +63,7 @@ async function killInEachStep(
   const watch = (index: number): void => {
     const { node } = network.running.get(index)!
     node.chain.onCommit(() => strike(index, 'begins'))
-    node.pool.onAdded(({ isOurs }) => {
+    node.mempool.onAdded(({ isOurs }) => {
       if (isOurs) strike(index, 'handed in')
     })
   }

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { Writable } from 'node:stream'
 import { asResult, type BoardMark, type Client, verifyReceipt } from '../../client/index.ts'
-import { compareBytes, type CodedError, type Result, toBase64, toHex } from '../../core/base/index.ts'
+import { type CodedError, compareBytes, type Result, toBase64, toHex } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import {
   auditArchive,
@@ -68,7 +68,8 @@ async function askEverything(
   uuid: string,
   { early, trackers }: { readonly early: BoardMark; readonly trackers: readonly string[] },
 ): Promise<void> {
-  const ask = async <T>(work: Promise<Result<T, CodedError>>): Promise<T> => accepted(await done(network, work))
+  const ask = async <T>(work: Promise<Result<T, CodedError>>): Promise<T> =>
+    accepted(await done(network, work))
   const { elections } = await ask(asResult(client.elections()))
   assert.deepEqual(
     elections.map(({ uuid: id, phase, ballots, voted }) => [id, phase, ballots, voted]),

@@ -12,9 +12,9 @@ import {
   seriesId,
   statusOf,
 } from '../../core/ledger/index.ts'
-import { dueAt } from '../../node/consensus/block-pacing.ts'
 import type { Chain } from '../../node/chain/chain.ts'
 import { CountReviewer } from '../../node/chain/count-reviewer.ts'
+import { dueAt } from '../../node/consensus/block-pacing.ts'
 import { memoryDecryptions } from '../../node/home/trustee-decryptions.ts'
 import { SILENT } from '../../node/index.ts'
 import { memoryScratch } from '../../node/system/files/scratch.ts'
@@ -25,21 +25,21 @@ import { aDraftWith } from '../support/ledger/companions.ts'
 import * as ledger from '../support/ledger/ledger-builders.ts'
 import { ALL_TYPES, anAnyBallot } from '../support/ledger/mixing-builders.ts'
 import { ALWAYS_REVIEWING, pieceLoader } from '../support/ledger/review-builders.ts'
-import { aNodeChain, ballotOn, type NodeChain, chainViewOf } from '../support/node/node-chain.ts'
+import { aNodeChain, ballotOn, chainViewOf, type NodeChain } from '../support/node/node-chain.ts'
 import {
   aNodeNetwork,
   castThrough,
-  type NodeNetwork,
   chainViewIn,
   type GossipDelay,
+  type NodeNetwork,
 } from '../support/node/node-network.ts'
 import { createInlineMixer } from '../support/trustees/inline-mixer.ts'
 import { heldBy } from '../support/trustees/material.ts'
 import {
+  electionWithCeremonyOn,
   finaliseWaiting,
   passTo,
   recordOn,
-  electionWithCeremonyOn,
   startTrusteeOn,
   waitingOn,
 } from '../support/trustees/on-chain.ts'
@@ -106,7 +106,7 @@ describe('an outage over the closing', () => {
     const request = aRequest({ kind: 'cancel' }, { expiresAt: atSecond(72 * 3600) })
     for (const registrar of [1, 2]) {
       const signature = aSignature(chainViewOf(on), draft.uuid, registrar, request)
-      assert.equal((await on.pool.add(encodeTransaction(signature), undefined, true)).code, 'accepted')
+      assert.equal((await on.mempool.add(encodeTransaction(signature), undefined, true)).code, 'accepted')
     }
     // The first block does not even have the cancellation.
     await on.extend([], draft.closesAt + 60_000)
@@ -129,7 +129,7 @@ describe('an outage over the closing', () => {
       await untilStatus(network, uuid, 'closed', 120_000)
       assert.equal(await blocksIn(network, HEARTBEAT_MS), 1)
       assert.deepEqual(
-        [...network.running.values()].map(({ node }) => node.pool.size),
+        [...network.running.values()].map(({ node }) => node.mempool.size),
         [0, 0],
       )
     })
@@ -233,7 +233,7 @@ describe('a count that has failed', () => {
     const reviewer = new CountReviewer(ledger.privateKeyOf('validator 1'), {
       clock,
       chain: { state: () => chain.state } as Chain,
-      pool: { add: async () => assert.fail('it sends nothing') },
+      mempool: { add: async () => assert.fail('it sends nothing') },
       ballots: { piece: pieceLoader(chain) },
       scratch: memoryScratch,
       mixer: (job, signal) => {

@@ -6,14 +6,14 @@ import { encodeStatementRequest, encodeStatus, type Transport } from '../../netw
 import { SILENCE } from '../../node/consensus/wal-record.ts'
 import { NodeError } from '../../node/index.ts'
 import { barrierAt } from '../../node/repair/signed-slots.ts'
-import { memoryWal, memoryLastSigned } from '../../storage/index.ts'
+import { memoryLastSigned, memoryWal } from '../../storage/index.ts'
 import { aContradictionChecker, type ContradictionChecker } from '../support/consensus/contradictions.ts'
 import { keyOf, privateKeyOf } from '../support/ledger/ledger-builders.ts'
 import { withFaults } from '../support/network/faulty-transport.ts'
 import {
   aNodeNetwork,
-  type NodeDisk,
   minHeight,
+  type NodeDisk,
   type NodeNetwork,
   nameOf,
   type TestNode,
@@ -116,13 +116,13 @@ describe('a validator key on two machines', () => {
 
     // What `psephos repair --signed-up-to` leaves.
     const barrier = Math.max(...[0, 1, 2].map((index) => network.height(index))) + 2
-    const [journal, lastSigned] = [memoryWal(), memoryLastSigned()]
-    await journal.reset(barrier)
-    await journal.append(SILENCE)
+    const [wal, lastSigned] = [memoryWal(), memoryLastSigned()]
+    await wal.reset(barrier)
+    await wal.append(SILENCE)
     await lastSigned.sign(barrierAt(barrier).slot, new Uint8Array(0), (bytes) => bytes)
     const transport = mouthOf(network, nameOf(COPIED), checker)
     const before = checker.statements(COPIED)
-    const repaired = await network.start(COPIED, { database: disk.database, journal, lastSigned, transport })
+    const repaired = await network.start(COPIED, { database: disk.database, wal, lastSigned, transport })
     await network.runUntil(() => network.height(COPIED) >= barrier + 2, 120_000, 'going on')
     assert.ok(checker.statements(COPIED) > before, 'it votes again')
     assert.deepEqual(repaired.failures, [])

@@ -10,9 +10,9 @@ import { withFaults } from '../support/network/faulty-transport.ts'
 import {
   aDisk,
   aNodeNetwork,
-  type NodeDisk,
   heedless,
   minHeight,
+  type NodeDisk,
   type NodeNetwork,
   nameOf,
 } from '../support/node/node-network.ts'
@@ -52,9 +52,9 @@ type Lost = 'nothing' | 'journal' | 'last-signed record' | 'both'
 async function cutAt(moment: number, lost: Lost = 'nothing'): Promise<Outcome> {
   const network = aNodeNetwork(4)
   const checker = aContradictionChecker()
-  const journal = aVolatileWal()
+  const wal = aVolatileWal()
   const below = aDisk()
-  const first = aCrashingDisk(below, journal, moment)
+  const first = aCrashingDisk(below, wal, moment)
   const transport = overheard(network, checker, first)
   for (const index of OTHERS) await network.start(index)
   void network.start(VICTIM, { ...first.disk, transport })
@@ -68,7 +68,7 @@ async function cutAt(moment: number, lost: Lost = 'nothing'): Promise<Outcome> {
       // It does not look out for its own key: what is judged are the guards. `own-key.test.ts` has what it
       // would notice.
       isLost('last-signed record') ? { ...below, lastSigned: heedless(aDisk().lastSigned) } : below,
-      isLost('journal') ? aVolatileWal() : journal,
+      isLost('journal') ? aVolatileWal() : wal,
       Number.POSITIVE_INFINITY,
     )
     const { failures } = await network.start(VICTIM, {
@@ -144,8 +144,8 @@ describe('a validator alone whose power is cut', () => {
     let cuts = 0
     for (let moment = 0; moment < 30; moment++) {
       const network = aNodeNetwork(1)
-      const [journal, below] = [aVolatileWal(), aDisk()]
-      const crash = aCrashingDisk(below, journal, moment)
+      const [wal, below] = [aVolatileWal(), aDisk()]
+      const crash = aCrashingDisk(below, wal, moment)
       const proposed: string[] = []
       const transport = withFaults(network.hub.transport(nameOf(0)), {
         onPublish: async (_topic, payload) => {
@@ -158,7 +158,7 @@ describe('a validator alone whose power is cut', () => {
       await network.run(1500)
       await transport.stop()
       if (crash.isDead()) cuts++
-      const again = aCrashingDisk(below, journal, Number.POSITIVE_INFINITY)
+      const again = aCrashingDisk(below, wal, Number.POSITIVE_INFINITY)
       const { node, failures } = await network.start(0, again.disk)
       await network.runUntil(() => node.chain.height() > 0, 10_000, 'a block')
       const first = await firstBlockId(below, network.networkId)

@@ -12,11 +12,11 @@ import { aStrike, cast, secretOf, seededRandom } from '../support/ledger/ledger-
 import {
   aDisk,
   aNodeNetwork,
+  chainViewIn,
   electionAt,
   minHeight,
   type NodeNetwork,
   nameOf,
-  chainViewIn,
 } from '../support/node/node-network.ts'
 import { aNewestNetwork, anElectionWithReturnCodes } from '../support/node/return-codes.ts'
 import { createInlineSealer } from '../support/trustees/inline-sealer.ts'

@@ -28,6 +28,7 @@ import { decodeEnvelope, encodeEnvelope, encodeIds, type Transport } from '../..
 import { type RunningNode, SILENT, startNode } from '../../node/index.ts'
 import { privateKeyOf, seededRandom } from '../support/ledger/ledger-builders.ts'
 import { withFaults } from '../support/network/faulty-transport.ts'
+import { doubleSigner } from '../support/node/double-signer.ts'
 import { createInlineVerifier } from '../support/node/inline-verifier.ts'
 import {
   aDisk,
@@ -40,7 +41,6 @@ import {
   nameOf,
   validatorKey,
 } from '../support/node/node-network.ts'
-import { doubleSigner } from '../support/node/double-signer.ts'
 
 const LIAR = 3
 const HONEST = [0, 1, 2]
@@ -233,7 +233,7 @@ describe('T30 a validator that contradicts itself', () => {
     assert.ok(minHeight(network) > 20)
     assert.equal(evidence.length, 1)
     assert.equal(convictedAt(network.running.get(0)!.node).length, 1)
-    for (const index of HONEST) assert.equal(network.running.get(index)!.node.pool.size, 0)
+    for (const index of HONEST) assert.equal(network.running.get(index)!.node.mempool.size, 0)
     await network.stopAll()
   })
 
@@ -250,7 +250,7 @@ describe('T30 a validator that contradicts itself', () => {
     for (const node of nodesOf(network)) {
       assert.equal(node.chain.height(), 0)
       assert.deepEqual(
-        [...node.pool.entries()].map(({ transaction }) => transaction.kind),
+        [...node.mempool.entries()].map(({ transaction }) => transaction.kind),
         ['evidence'],
       )
     }

@@ -17,13 +17,7 @@ import { systemRandom } from '../../node/system/random.ts'
 import type { BallotVerifier } from '../../node/verifier/verifier.ts'
 import { aChange, aMotionFor, anAcceptance, anApproval } from '../support/ledger/governance-builders.ts'
 import { aBallot, cast, keyOf, signAs } from '../support/ledger/ledger-builders.ts'
-import {
-  aNodeNetwork,
-  anOpenElection,
-  electionAt,
-  minHeight,
-  nameOf,
-} from '../support/node/node-network.ts'
+import { aNodeNetwork, anOpenElection, electionAt, minHeight, nameOf } from '../support/node/node-network.ts'
 
 const HONEST = [0, 1, 2]
 /** More than a peer's points allow. */
@@ -82,9 +76,13 @@ describe('T30 a validator that frames an honest one', () => {
     const election = electionAt(net, 0, uuid)
     const ballot = cast(aBallot(election, 0, [[0, 1]]))
     const accelerator = unwrap(accelerateBallot(election, aBallot(election, 0, [[1, 0]], 'other')))
-    const { chain, pool } = net.running.get(0)!.node
+    const { chain, mempool } = net.running.get(0)!.node
     chain.rememberVerified(identified(ballot).id)
-    const [outcome] = await pool.addMany([{ bytes: encodeTransaction(ballot), accelerator }], 'cheat', false)
+    const [outcome] = await mempool.addMany(
+      [{ bytes: encodeTransaction(ballot), accelerator }],
+      'cheat',
+      false,
+    )
     assert.equal(outcome?.hasWrongAccelerator, true)
     await net.stop(0)
   })

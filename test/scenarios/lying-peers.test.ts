@@ -13,7 +13,14 @@ import { mute } from '../support/liars/mute.ts'
 import { oversized } from '../support/liars/oversized.ts'
 import { resultSwapper } from '../support/liars/result-swapper.ts'
 import { rollSwapper } from '../support/liars/roll-swapper.ts'
-import { aClientOf, aScene, honestResponses, type Liar, QUERIES, type LiarScene } from '../support/liars/scene.ts'
+import {
+  aClientOf,
+  aScene,
+  honestResponses,
+  type Liar,
+  type LiarScene,
+  QUERIES,
+} from '../support/liars/scene.ts'
 import { subjectChanger } from '../support/liars/subject-changer.ts'
 import { truncator } from '../support/liars/truncator.ts'
 

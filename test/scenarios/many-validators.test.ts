@@ -4,9 +4,9 @@ import { decodeMessage, encodeMessage, type Message, statementBytes } from '../.
 import { unwrap } from '../../core/base/index.ts'
 import { convictions, NEWEST_VERSION } from '../../core/ledger/index.ts'
 import { decodeEnvelope, encodeEnvelope, type Transport } from '../../network/index.ts'
-import { decodeRecord } from '../../node/consensus/wal-record.ts'
 import { SHORT_FORM_VALIDATORS as N } from '../../node/consensus/limits.ts'
 import { isShort } from '../../node/consensus/short-round-change.ts'
+import { decodeRecord } from '../../node/consensus/wal-record.ts'
 import { SILENT } from '../../node/index.ts'
 import { signAs } from '../support/basics/parties.ts'
 import { withFaults } from '../support/network/faulty-transport.ts'
@@ -100,7 +100,7 @@ describe('round changes of many validators', () => {
       isLost: ({ kind, signed }) => kind !== 'roundChange' && signed.statement.round > 0,
     })
     const shortRecords = (): number =>
-      network.disks[0]!.journal.records()
+      network.disks[0]!.wal.records()
         .map((bytes) => unwrap(decodeRecord(bytes)).input)
         .filter((input) => input.type === 'message' && isShort(input.message)).length
     await network.runUntil(() => shortRecords() === N, 20_000, 'all round changes')

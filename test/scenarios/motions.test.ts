@@ -16,7 +16,7 @@ import { memoryDecryptions } from '../../node/home/trustee-decryptions.ts'
 import { aRequest, aSignature, atSecond } from '../support/ledger/changes.ts'
 import { aDraftWith } from '../support/ledger/companions.ts'
 import { aDraft, aPreparation, aRoll, keyOf } from '../support/ledger/ledger-builders.ts'
-import { aNodeChain, ballotOn, type NodeChain, chainViewOf } from '../support/node/node-chain.ts'
+import { aNodeChain, ballotOn, chainViewOf, type NodeChain } from '../support/node/node-chain.ts'
 import { heldBy } from '../support/trustees/material.ts'
 import { finaliseWaiting, passTo, recordOn, startTrusteeOn } from '../support/trustees/on-chain.ts'
 

@@ -8,7 +8,7 @@ import { sign } from '../../core/crypto/index.ts'
 import { decodeEnvelope, encodeEnvelope, type Transport } from '../../network/index.ts'
 import { decodeRecord } from '../../node/consensus/wal-record.ts'
 import { NodeError } from '../../node/index.ts'
-import { type Database, memoryFiles, openWal, openLastSigned } from '../../storage/index.ts'
+import { type Database, memoryFiles, openLastSigned, openWal } from '../../storage/index.ts'
 import { memoryDatabase } from '../../storage/memory-database.ts'
 import { aContradictionChecker } from '../support/consensus/contradictions.ts'
 import { privateKeyOf } from '../support/ledger/ledger-builders.ts'
@@ -16,13 +16,13 @@ import { withFaults } from '../support/network/faulty-transport.ts'
 import {
   aDisk,
   aNodeNetwork,
-  type NodeDisk,
+  type GossipDelay,
   heedless,
   minHeight,
+  type NodeDisk,
   type NodeNetwork,
   nameOf,
   type TestNode,
-  type GossipDelay,
 } from '../support/node/node-network.ts'
 
 const VICTIM = 3
@@ -37,11 +37,11 @@ interface Home {
 
 async function aHome(
   database: Database = memoryDatabase(),
-  journalBytes?: Uint8Array,
+  walBytes?: Uint8Array,
   recordBytes?: Uint8Array,
 ): Promise<Home> {
   const files = memoryFiles()
-  if (journalBytes !== undefined) await files.replace('journal', journalBytes)
+  if (walBytes !== undefined) await files.replace('journal', walBytes)
   if (recordBytes !== undefined) await files.replace('last-signed', recordBytes)
   const close = async (): Promise<void> => {}
   return {
@@ -52,7 +52,7 @@ async function aHome(
         entries: (range) => database.entries(range),
         close,
       },
-      journal: await openWal('journal', files),
+      wal: await openWal('journal', files),
       lastSigned: await openLastSigned('last-signed', files),
     }),
     copy: async () => {
@@ -176,7 +176,7 @@ describe('T31 a copied key', () => {
     const backup = await home.copy()
     await goOn(network, 2)
     const hasSpoken = (): boolean =>
-      network.disks[0]!.journal.records().some((record) => {
+      network.disks[0]!.wal.records().some((record) => {
         const decoded = decodeRecord(record)
         const input = decoded.ok ? decoded.value.input : undefined
         return input?.type === 'message' && input.message.signed.validator === VICTIM

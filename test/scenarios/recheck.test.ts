@@ -211,8 +211,8 @@ describe('the proofs of ballots that came with a certificate', () => {
     const node = await network.start(VALIDATOR, { verifier })
     await network.runUntil(() => node.node.chain.height() === head, 10_000, 'the head')
     assert.equal(network.record(VALIDATOR, uuid)?.phase, 'decrypting')
-    const { chain, pool } = node.node
-    const board = createChainBoard({ chain, pool, ballots: undefined as never })
+    const { chain, mempool } = node.node
+    const board = createChainBoard({ chain, mempool, ballots: undefined as never })
     assert.deepEqual(await board.elections(), [])
     release()
     await network.runUntil(() => verifiedTo(node) === head, 10_000, 'the proofs')

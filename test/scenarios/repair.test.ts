@@ -4,12 +4,12 @@ import { decodeMessage } from '../../consensus/index.ts'
 import { decodeEnvelope } from '../../network/index.ts'
 import { SILENCE } from '../../node/consensus/wal-record.ts'
 import { barrierAt } from '../../node/repair/signed-slots.ts'
-import { memoryWal, memoryLastSigned } from '../../storage/index.ts'
+import { memoryLastSigned, memoryWal } from '../../storage/index.ts'
 import { withFaults } from '../support/network/faulty-transport.ts'
 import {
   aRunningNetwork,
-  type NodeDisk,
   minHeight,
+  type NodeDisk,
   type NodeNetwork,
   nameOf,
 } from '../support/node/node-network.ts'
@@ -47,10 +47,10 @@ describe('a validator after a repair', () => {
   it('T31 says nothing at the heights of the barrier, and votes again above it: the journal alone', async () => {
     const { network, head } = await stopped()
     const barrier = head + 3
-    const journal = memoryWal()
-    await journal.reset(barrier)
-    await journal.append(SILENCE)
-    const disk = { ...network.disks[REPAIRED]!, journal }
+    const wal = memoryWal()
+    await wal.reset(barrier)
+    await wal.append(SILENCE)
+    const disk = { ...network.disks[REPAIRED]!, wal }
     const heights = await spokenAt(network, disk, barrier + 2)
     assert.equal(Math.min(...heights), barrier + 1)
     await network.stopAll()
@@ -71,10 +71,10 @@ describe('a validator after a repair', () => {
   it('follows a silent height across restarts, and the others wait for it where they are too few', async () => {
     const { network, head } = await stopped()
     await network.stop(0)
-    const journal = memoryWal()
-    await journal.reset(head + 2)
-    await journal.append(SILENCE)
-    const disk = { ...network.disks[REPAIRED]!, journal: { ...openEnded(journal) } }
+    const wal = memoryWal()
+    await wal.reset(head + 2)
+    await wal.append(SILENCE)
+    const disk = { ...network.disks[REPAIRED]!, wal: { ...openEnded(wal) } }
     for (let life = 0; life < 2; life++) {
       const { failures } = await network.start(REPAIRED, disk)
       await network.run(20_000)
@@ -89,13 +89,13 @@ describe('a validator after a repair', () => {
 })
 
 /** A journal that outlives its node. */
-function openEnded(journal: NodeDisk['journal']): NodeDisk['journal'] {
+function openEnded(wal: NodeDisk['wal']): NodeDisk['wal'] {
   return {
-    height: () => journal.height(),
-    records: () => journal.records(),
-    append: (record) => journal.append(record),
-    sync: () => journal.sync(),
-    reset: (height) => journal.reset(height),
+    height: () => wal.height(),
+    records: () => wal.records(),
+    append: (record) => wal.append(record),
+    sync: () => wal.sync(),
+    reset: (height) => wal.reset(height),
     close: async () => {},
   }
 }

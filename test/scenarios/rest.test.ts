@@ -3,8 +3,8 @@ import { strict as assert } from 'node:assert'
 import { sign } from '../../core/crypto/index.ts'
 import { encodeTransaction, NEWEST_VERSION } from '../../core/ledger/index.ts'
 import { encodePulse } from '../../network/index.ts'
-import { type Diagnostics, SILENT } from '../../node/index.ts'
 import { pulseBytes } from '../../node/idle/pulses.ts'
+import { type Diagnostics, SILENT } from '../../node/index.ts'
 import { aMotion, anApproval } from '../support/ledger/governance-builders.ts'
 import { aBallot, cast, privateKeyOf } from '../support/ledger/ledger-builders.ts'
 import {
@@ -12,9 +12,9 @@ import {
   anOpenElection,
   castThrough,
   electionAt,
+  type GossipDelay,
   type NodeNetwork,
   nameOf,
-  type GossipDelay,
 } from '../support/node/node-network.ts'
 
 const MINUTE_MS = 60_000
@@ -103,7 +103,7 @@ describe('a network at rest', () => {
     const uuid = await aRestingElection()
     const height = network.height(0)
     const ballot = encodeTransaction(cast(aBallot(electionAt(network, 0, uuid), 0, [[1, 0]])))
-    await network.running.get(height % 4)!.node.pool.add(ballot, 'a peer', false)
+    await network.running.get(height % 4)!.node.mempool.add(ballot, 'a peer', false)
     await network.runUntil(() => network.height(0) > height, 100, 'a block')
     await network.runUntil(() => network.record(0, uuid)?.voted === 1, 3 * HEARTBEAT_MS, 'its turn')
   })
@@ -150,7 +150,7 @@ describe('a network at rest', () => {
     await start()
     const height = await untilRest()
     await network.stop(3)
-    await network.disks[3]!.journal.reset(height + 9)
+    await network.disks[3]!.wal.reset(height + 9)
     await network.start(3)
     const hasVoted = (): boolean => network.disks[3]!.lastSigned.last()!.height >= height + 9
     await network.runUntil(hasVoted, 2 * MINUTE_MS, 'its vote')

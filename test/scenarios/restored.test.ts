@@ -8,11 +8,11 @@ import { dataPaths } from '../../node/home/home.ts'
 import { NodeError } from '../../node/index.ts'
 import { HomeGuards, markFirst, markRestored } from '../../node/repair/restored-home.ts'
 import {
+  type BatchOperation,
   type Database,
   memoryFiles,
-  memoryWal,
   memoryLastSigned,
-  type BatchOperation,
+  memoryWal,
 } from '../../storage/index.ts'
 import { memoryDatabase } from '../../storage/memory-database.ts'
 import { aContradictionChecker, type ContradictionChecker } from '../support/consensus/contradictions.ts'
@@ -20,9 +20,9 @@ import { withFaults } from '../support/network/faulty-transport.ts'
 import {
   aDisk,
   aNodeNetwork,
-  type NodeDisk,
   heedless,
   minHeight,
+  type NodeDisk,
   type NodeNetwork,
   nameOf,
 } from '../support/node/node-network.ts'
@@ -80,8 +80,7 @@ async function restoredAfter(moment: number, restore: Restore): Promise<Outcome>
   const height = network.height(0)
   await network.runUntil(
     () =>
-      checker.contradictions.length > 0 ||
-      (heard.statements(VICTIM) > 0 && minHeight(network) > height + 4),
+      checker.contradictions.length > 0 || (heard.statements(VICTIM) > 0 && minHeight(network) > height + 4),
     60_000,
     'it votes again',
   )
@@ -111,14 +110,14 @@ function marked({ written = Promise.resolve(), goesFirst = false } = {}): Restor
     if (goesFirst) await markFirst(dataPaths('home'), files)
     const remove = (path: string): Promise<void> => written.then(() => files.remove(path))
     const guards = await HomeGuards.open('home', 0, { ...files, remove })
-    return { database, journal: guards.journal, lastSigned: guards.lastSigned, guards }
+    return { database, wal: guards.wal, lastSigned: guards.lastSigned, guards }
   }
 }
 
 /** As if nothing had been signed, and without looking out for its own key. */
 const forgetful: Restore = async (database) => ({
   database,
-  journal: memoryWal(),
+  wal: memoryWal(),
   lastSigned: heedless(memoryLastSigned()),
 })
 

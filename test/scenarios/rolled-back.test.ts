@@ -10,7 +10,10 @@ import { PROFILES, runRollback } from '../simulator/rollbacks/run.ts'
 import { addressOf, aWorld, HOME, RollbackMachine, type RollbackWorld } from '../simulator/rollbacks/world.ts'
 
 /** Runs a test in a network with an open election. `second` is the live copy if `n` is 1. */
-function inWorld(n: number, test: (world: RollbackWorld, first: RollbackMachine, second: RollbackMachine) => Promise<void>) {
+function inWorld(
+  n: number,
+  test: (world: RollbackWorld, first: RollbackMachine, second: RollbackMachine) => Promise<void>,
+) {
   return () =>
     withMemoized(async () => {
       const world = await aWorld(n, { dice: createDice('scenario') })

@@ -64,7 +64,7 @@ describe('a network with a ballot a minute', () => {
   it('speeds up for a ballot that only one validator holds, and records an outage of 20 seconds', async () => {
     await start()
     const ballot = encodeTransaction(cast(aBallot(electionAt(network, 0, uuid), 1, [[1, 0]])))
-    await network.running.get(network.height(0) % 4)!.node.pool.add(ballot, 'a peer', false)
+    await network.running.get(network.height(0) % 4)!.node.mempool.add(ballot, 'a peer', false)
     await network.runUntil(() => network.record(0, uuid)?.voted === 2, 8000, 'its turn')
     await network.run(10_000)
     await vote(2)

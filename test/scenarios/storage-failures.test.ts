@@ -61,8 +61,8 @@ describe('a node whose storage fails', () => {
 
   it('does not start on a journal that no runner wrote', async () => {
     const network = aNodeNetwork(1)
-    await network.disks[0]!.journal.reset(1)
-    await network.disks[0]!.journal.append(Uint8Array.of(1, 2, 3))
+    await network.disks[0]!.wal.reset(1)
+    await network.disks[0]!.wal.append(Uint8Array.of(1, 2, 3))
     await assert.rejects(network.start(0), (error: unknown) => {
       assert.ok(error instanceof NodeError)
       assert.equal(error.code, 'storage-damaged')
@@ -95,8 +95,8 @@ describe('a node whose storage fails', () => {
     for (let index = 0; index < 4; index++) await network.start(index)
     await network.runUntil(() => minHeight(network) >= 4, 20_000, 'four blocks')
     await network.stop(3)
-    const { journal, lastSigned } = network.disks[3]!
-    const bound = journal.height()
+    const { wal, lastSigned } = network.disks[3]!
+    const bound = wal.height()
     const heights: number[] = []
     const transport = withFaults(network.hub.transport(nameOf(3)), {
       onPublish: async (_topic, payload) => {
@@ -108,7 +108,7 @@ describe('a node whose storage fails', () => {
     // Its database is lost; journal and last-signed record are not.
     const fresh = memoryDatabase()
     const { logger, lines } = aCollectedLog()
-    await network.start(3, { database: fresh, journal, lastSigned, transport, logger })
+    await network.start(3, { database: fresh, wal, lastSigned, transport, logger })
     await network.runUntil(() => network.height(3) >= bound + 2, 30_000, 'catching up')
     assert.equal(lines.filter((line) => line.includes('the journal is ahead')).length, 1, 'said once')
     assert.ok(heights.length > 0)

@@ -20,10 +20,10 @@ import { aTicketStrike, credentialNumber, credentialOf, ELECTION } from '../supp
 import {
   aNodeNetwork,
   castThrough,
+  chainViewIn,
   minHeight,
   type NodeNetwork,
   nameOf,
-  chainViewIn,
   trusteeAt,
 } from '../support/node/node-network.ts'
 import { untilPhase } from '../support/trustees/on-network.ts'

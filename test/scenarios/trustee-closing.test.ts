@@ -7,7 +7,7 @@ import { createManualClock } from '../support/basics/manual-clock.ts'
 import { aRequest, aSignature, atSecond } from '../support/ledger/changes.ts'
 import { aDraftWith } from '../support/ledger/companions.ts'
 import { aBallot, aGenesis, aPreparation, aRoll, aStrike, cast } from '../support/ledger/ledger-builders.ts'
-import { aNodeChain, type NodeChain, chainViewOf } from '../support/node/node-chain.ts'
+import { aNodeChain, chainViewOf, type NodeChain } from '../support/node/node-chain.ts'
 import { type AloneOptions, showChain, startAloneOn } from '../support/trustees/alone.ts'
 import { heldBy } from '../support/trustees/material.ts'
 import { finaliseWaiting, passTo, recordOn, startTrusteeOn } from '../support/trustees/on-chain.ts'
@@ -36,7 +36,8 @@ async function closedAt(to: number, onPaper: readonly number[] = []): Promise<No
   await on.extend([0, 1, 2].map((voter) => cast(aBallot(election, voter, [[1, 0]]))))
   const move: PlanChange = { kind: 'move', from: PLANNED, to }
   await on.extend([1, 2].map((registrar) => aSignature(chainViewOf(on), uuid, registrar, aRequest(move))))
-  if (onPaper.length > 0) await on.extend(REGISTRARS.map((name) => aStrike(chainViewOf(on), uuid, name, onPaper)))
+  if (onPaper.length > 0)
+    await on.extend(REGISTRARS.map((name) => aStrike(chainViewOf(on), uuid, name, onPaper)))
   await passTo(on, to)
   assert.equal(recordOn(on, uuid).phase, 'decrypting')
   return on

@@ -11,7 +11,7 @@ import { memoryDecryptions } from '../../node/home/trustee-decryptions.ts'
 import { createManualClock, type ManualClock } from '../support/basics/manual-clock.ts'
 import { aBallot, aGenesis, aStrike, cast } from '../support/ledger/ledger-builders.ts'
 import { aCollectedLog } from '../support/node/collected-log.ts'
-import { aNodeChain, type NodeChain, chainViewOf } from '../support/node/node-chain.ts'
+import { aNodeChain, chainViewOf, type NodeChain } from '../support/node/node-chain.ts'
 import {
   type AloneOptions,
   revealed,

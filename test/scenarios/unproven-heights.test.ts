@@ -4,9 +4,9 @@
  */
 import { encodeBlock } from '../../core/ledger/index.ts'
 import { encodeCertifiedBlock, encodeStatus } from '../../network/index.ts'
-import { sleep } from '../../node/system/time/clock.ts'
-import { type Logger, SILENT } from '../../node/index.ts'
 import { BLOCKS_TIMEOUT_MS, SYNC_HEDGE_MS } from '../../node/block-sync/limits.ts'
+import { type Logger, SILENT } from '../../node/index.ts'
+import { sleep } from '../../node/system/time/clock.ts'
 import type { MemoryTransport } from '../support/network/memory-transport.ts'
 import { aNodeNetwork, minHeight, type NodeNetwork, nameOf } from '../support/node/node-network.ts'
 
@@ -81,16 +81,16 @@ describe('a validator that starts among strangers', () => {
     await network.runUntil(() => isReady, BLOCKS_TIMEOUT_MS / 2, 'the end of the start')
   })
 
-  for (const isKept of [true, false]) {
-    it(`gets its blocks from a validator ${isKept ? 'that it keeps' : 'later'} while they drip`, async () => {
+  for (const isPersistent of [true, false]) {
+    it(`gets its blocks from a validator ${isPersistent ? 'that it keeps' : 'later'} while they drip`, async () => {
       await network.runUntil(() => network.height(0) > 20, 120_000, 'blocks to miss')
       for (const name of ['a', 'b']) await aStranger(network, name, { height: () => FAR, dripMs: 9000 })
       for (const index of [0, 1, 2]) network.hub.cut(nameOf(index), nameOf(3))
       const { transport } = await network.start(3)
-      if (isKept) (transport as MemoryTransport).kept.add(nameOf(0))
+      if (isPersistent) (transport as MemoryTransport).kept.add(nameOf(0))
       await network.run(SYNC_HEDGE_MS + 500)
       for (const index of [0, 1, 2]) network.hub.heal(nameOf(index), nameOf(3))
-      const limitMs = isKept ? SYNC_HEDGE_MS : 2 * BLOCKS_TIMEOUT_MS
+      const limitMs = isPersistent ? SYNC_HEDGE_MS : 2 * BLOCKS_TIMEOUT_MS
       await network.runUntil(() => network.height(3) > 20, limitMs, 'the missed blocks')
       await network.runUntil(hasSignedAbove(network.height(0)), 2 * LONGEST_START_MS, 'a vote')
     })

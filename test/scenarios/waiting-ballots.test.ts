@@ -4,7 +4,12 @@ import { MAX_BALLOTS_PER_MINUTE, NEWEST_VERSION } from '../../core/ledger/index.
 import { agreed, atSecond } from '../support/ledger/changes.ts'
 import { aDraftWith } from '../support/ledger/companions.ts'
 import { aChain, aPreparation, aRoll } from '../support/ledger/ledger-builders.ts'
-import { aNodeNetwork, castThrough, type NodeNetwork, type GossipDelay } from '../support/node/node-network.ts'
+import {
+  aNodeNetwork,
+  castThrough,
+  type GossipDelay,
+  type NodeNetwork,
+} from '../support/node/node-network.ts'
 
 const HEARTBEAT_MS = 7000
 const YES = [[1, 0]]
@@ -58,7 +63,7 @@ describe('a ballot that must wait', () => {
       assert.equal(await blocksInHeartbeat(network), 1)
       await network.run(120_000)
       assert.equal(await blocksInHeartbeat(network), 0)
-      assert.deepEqual([network.record(0, uuid)?.voted, network.running.get(0)?.node.pool.size], [0, 1])
+      assert.deepEqual([network.record(0, uuid)?.voted, network.running.get(0)?.node.mempool.size], [0, 1])
       for (const one of agreed(aChain(network.genesis), uuid, {
         kind: 'move',
         from: atSecond(80),

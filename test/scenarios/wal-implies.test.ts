@@ -34,9 +34,9 @@ describe('the last-signed record out of the journal', () => {
     const network = aNodeNetwork(N)
     const steps = new Set<number>()
     for (let index = 0; index < N; index++) {
-      const { journal, lastSigned } = network.disks[index]!
+      const { wal, lastSigned } = network.disks[index]!
       const check = (signed: SignedSlot): void => {
-        const content = { height: journal.height(), records: journal.records() }
+        const content = { height: wal.height(), records: wal.records() }
         assert.equal(signed.slot.height, content.height)
         const implied = signedAccordingTo(content, signatory(network, index))
         assert.ok(implied !== undefined && compareSlots(implied.slot, signed.slot) >= 0)

@@ -1,5 +1,11 @@
 /** The bench of judges: every checker hears everything; the first broken promise ends the run. */
-import type { SimulationChecker, CreateSimulationChecker, SimulationFacts, Happening, SimulationViolation } from './types.ts'
+import type {
+  CreateSimulationChecker,
+  Happening,
+  SimulationChecker,
+  SimulationFacts,
+  SimulationViolation,
+} from './types.ts'
 
 /** What a node's own assertions, and whatever escapes, are held against. */
 const NOTHING_ESCAPES = 'crash'
@@ -9,7 +15,11 @@ export class Bench {
   readonly #clock: { now(): number }
   #violation: SimulationViolation | undefined
 
-  constructor(checkers: Readonly<Record<string, CreateSimulationChecker>>, facts: SimulationFacts, clock: { now(): number }) {
+  constructor(
+    checkers: Readonly<Record<string, CreateSimulationChecker>>,
+    facts: SimulationFacts,
+    clock: { now(): number },
+  ) {
     this.#clock = clock
     this.#checkers = Object.entries(checkers).map(
       ([name, create]) => [name, create(facts, (detail) => this.convict(name, detail))] as const,

@@ -6,7 +6,7 @@
 
 import { toHex } from '../../core/base/index.ts'
 import { decodeBlock, decodeTransaction, transactionId } from '../../core/ledger/index.ts'
-import type { SimulationFacts, Happening } from './types.ts'
+import type { Happening, SimulationFacts } from './types.ts'
 
 /** An election that closes so soon after faults ended is waited for. */
 const SOON_MS = 5000

@@ -6,7 +6,7 @@
 import { maxFaulty } from '../../consensus/index.ts'
 import { type Wish, wishes } from './changes.ts'
 import { choose, createDice } from './dice.ts'
-import { PROFILES, type SimulationProfile, profileNamed, type InclusiveRange } from './profiles.ts'
+import { type InclusiveRange, PROFILES, profileNamed, type SimulationProfile } from './profiles.ts'
 import type { AdversaryKind, Dice, Seat } from './types.ts'
 import type { Ailment } from './world/files.ts'
 
@@ -358,12 +358,21 @@ function networkOf(dice: Dice, knobs: SimulationProfile): NetworkPlan {
   }
 }
 
-function eventsOf(dice: Dice, knobs: SimulationProfile, seats: readonly Seat[], safetyMs: number): readonly Event[] {
+function eventsOf(
+  dice: Dice,
+  knobs: SimulationProfile,
+  seats: readonly Seat[],
+  safetyMs: number,
+): readonly Event[] {
   const names = seats.map(({ name }) => name)
   const correct = seats.filter(({ role }) => role === 'correct').map(({ name }) => name)
   const mortal = seats.filter(({ role }) => role !== 'puppet').map(({ name }) => name)
   const lastMs = safetyMs - QUIET_END_MS
-  const some = (name: string, range: InclusiveRange, make: (dice: Dice, atMs: number) => Event): readonly Event[] => {
+  const some = (
+    name: string,
+    range: InclusiveRange,
+    make: (dice: Dice, atMs: number) => Event,
+  ): readonly Event[] => {
     const own = dice.fork(name)
     return Array.from({ length: own.between(...range) }, () => make(own, own.between(200, lastMs)))
   }

@@ -257,7 +257,10 @@ export function profileNames(kinds: Readonly<Record<string, AdversaryKind>>): re
 /**
  * A profile by name; the name of a kind of adversary is the profile in which there is that kind and no other.
  */
-export function profileNamed(name: string, kinds: Readonly<Record<string, AdversaryKind>>): SimulationProfile {
+export function profileNamed(
+  name: string,
+  kinds: Readonly<Record<string, AdversaryKind>>,
+): SimulationProfile {
   const profile = PROFILES[name] ?? (Object.hasOwn(kinds, name) ? { ...BYZANTINE, only: name } : undefined)
   assert(profile !== undefined, `there is a profile ${name}`)
   return profile

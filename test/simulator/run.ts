@@ -8,17 +8,24 @@
  * until all are in one round, and for each of the heights that are needed in a row one round for each
  * adversary and one more. It is a bound, not an expectation.
  */
+
+import { START_WAIT_MS, STATUS_INTERVAL_MS } from '../../node/block-sync/limits.ts'
 import { maxDelayMs } from '../../node/consensus/block-times.ts'
 import { MAX_CLOCK_LEAD_MS } from '../../node/consensus/limits.ts'
 import { REPUBLISH_AFTER_MS } from '../../node/rpc/limits.ts'
-import { START_WAIT_MS, STATUS_INTERVAL_MS } from '../../node/block-sync/limits.ts'
 import { TRUSTEE_RETRY_MS } from '../../node/trustee/limits.ts'
 import { memoizeSignatures } from '../support/consensus/memoized-signatures.ts'
 import { validatorKey } from '../support/node/node-network.ts'
 import { Bench } from './bench.ts'
 import { Goals } from './goals.ts'
 import { createPlan, MAX_SKEW_MS, type SimulationPlan } from './plan.ts'
-import type { AdversaryKind, CreateSimulationChecker, SimulationFacts, Happening, SimulationViolation } from './types.ts'
+import type {
+  AdversaryKind,
+  CreateSimulationChecker,
+  Happening,
+  SimulationFacts,
+  SimulationViolation,
+} from './types.ts'
 import { VirtualClock } from './world/clock.ts'
 import { credentialsByTicket } from './world/exchange.ts'
 import { areTallied, type DecidedChanges, decidedBy, type EndedHead, headOf } from './world/heads.ts'

@@ -11,8 +11,8 @@ import { PLANTED } from './planted/index.ts'
 import { profileNames } from './profiles.ts'
 import { report, reportText } from './report.ts'
 import { ROLLBACKS } from './rollbacks/simulation.ts'
-import { type SimulationOutcome, run } from './run.ts'
-import type { Simulation, SeedTask } from './workers.ts'
+import { run, type SimulationOutcome } from './run.ts'
+import type { SeedTask, Simulation } from './workers.ts'
 import { createTally } from './world/tally.ts'
 
 export const NETWORKS: Simulation<SimulationOutcome> = {

@@ -149,7 +149,12 @@ export type Happening = { readonly atMs: number } & (
    * A voter handed a ballot to a correct node; the pool's answer. Or a friend to an adversary, which tells
    * nobody: `kept`.
    */
-  | { readonly type: 'cast'; readonly seat: string; readonly ballot: SimulatedBallot; readonly outcome: string }
+  | {
+      readonly type: 'cast'
+      readonly seat: string
+      readonly ballot: SimulatedBallot
+      readonly outcome: string
+    }
   /** Evidence of equivocation that a node produced: encoded. */
   | { readonly type: 'evidence'; readonly seat: string; readonly evidence: Uint8Array }
   /** What a node keeps in memory, looked at now and then. */

@@ -10,7 +10,7 @@ import { AGREE, CONFIRM, choosing, NEW_PASSPHRASE, type TerminalUser } from '../
 import { JourneyTown } from '../journeys/support/town.ts'
 import { until } from '../journeys/support/until.ts'
 import { program, skipWithout } from '../support/programs/needs.ts'
-import { DOMAIN, type SystemdMachine, type InstallMedia, withMachines } from './lan.ts'
+import { DOMAIN, type InstallMedia, type SystemdMachine, withMachines } from './lan.ts'
 import { makeMedia } from './media.ts'
 
 const HOME = '/var/lib/psephos/node'

@@ -4,8 +4,6 @@ import { strict as assert } from 'node:assert'
 import type { TaskId } from '../../apps/desk/model/tasks/task.ts'
 import { isFailure } from '../../apps/office/error.ts'
 import type { NetworkConnection } from '../../apps/office/network/connection.ts'
-import { openSession, type SigningSession } from '../../apps/office/signing/session.ts'
-import { type ApprovedPlan, approve, hashOfPlan, type ActPlan } from '../../apps/office/signing/plan.ts'
 import { type AnyPlan, planChange, signChange } from '../../apps/office/plans/changes/plan.ts'
 import { contestsOf, planDeclaration } from '../../apps/office/plans/ending/declaration.ts'
 import { planRelease, readOriginals } from '../../apps/office/plans/ending/release.ts'
@@ -18,12 +16,14 @@ import { planStrikes, requireAllStruck, signStrikes } from '../../apps/office/pl
 import { planUnstrike } from '../../apps/office/plans/voters/unstrike.ts'
 import { singleRegister } from '../../apps/office/register/codes/changes/added.ts'
 import { loadVoterRegister } from '../../apps/office/register/codes/voter-register.ts'
+import { type ActPlan, type ApprovedPlan, approve, hashOfPlan } from '../../apps/office/signing/plan.ts'
+import { openSession, type SigningSession } from '../../apps/office/signing/session.ts'
 import { type ElectionRecord, type PaperTotals, pilesOf, seatOf } from '../../core/ledger/index.ts'
 import { aChange, changeOffices } from '../support/ledger/governance-builders.ts'
 import { keyOf, privateKeyOf } from '../support/ledger/ledger-builders.ts'
 import type { ReadTasks } from './desks.ts'
-import { CHOICES, type TownContest, type Townsperson, sums, type PersonVote } from './people.ts'
-import { credentialOf, marksOf, type DraftingContext, type TownWard } from './ward.ts'
+import { CHOICES, type PersonVote, sums, type TownContest, type Townsperson } from './people.ts'
+import { credentialOf, type DraftingContext, marksOf, type TownWard } from './ward.ts'
 
 export interface TownOffice extends DraftingContext {
   readonly connection: NetworkConnection
@@ -138,7 +138,12 @@ export class TownClerks {
   }
 
   /** Replaces or removes a code. `signers` are the places of the clerks who sign now. */
-  async revoke(ward: TownWard, person: Townsperson, kind: 'replace' | 'remove', signers = [0, 1]): Promise<boolean> {
+  async revoke(
+    ward: TownWard,
+    person: Townsperson,
+    kind: 'replace' | 'remove',
+    signers = [0, 1],
+  ): Promise<boolean> {
     let spare: number | undefined
     const plan = async ({ client, key }: SigningSession): Promise<AnyPlan> => {
       const register = await loadVoterRegister(singleRegister(this.#records([ward])[0]!, ward.codes.register))
@@ -231,7 +236,11 @@ export class TownClerks {
     return contestsOf({ all, isPoll: wards.length > 1 }, {}, all)[0]?.ties[0]?.answers ?? []
   }
 
-  declare(wards: readonly TownWard[], order: readonly number[], acceptsDifference: boolean): Promise<boolean> {
+  declare(
+    wards: readonly TownWard[],
+    order: readonly number[],
+    acceptsDifference: boolean,
+  ): Promise<boolean> {
     const lots = order.length === 0 ? {} : { [wards[0]!.uuid]: [{ question: 0, order }] }
     return this.#request('declare the result', ({ key }) =>
       planDeclaration({ all: this.#records(wards), isPoll: wards.length > 1 }, key, {

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { isBeforeCount } from '../../core/ledger/index.ts'
 import { MINUTE_MS } from './network.ts'
-import { CHOICES, MIN_ONLINE_BALLOTS, paperVotes, type PersonVote } from './people.ts'
+import { CHOICES, MIN_ONLINE_BALLOTS, type PersonVote, paperVotes } from './people.ts'
 import type { TownModel } from './types.ts'
 import { wronglyStruck } from './voting.ts'
 import { RELEASE_MS, type TownWard } from './ward.ts'

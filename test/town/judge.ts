@@ -30,7 +30,11 @@ export function peoplesVerdict({ wards, setting }: TownModel, lot?: readonly num
 }
 
 /** What the figures of the wards can show. */
-export function visibleCauses(wards: readonly TownWard[]): { surplus: number; missing: number; sealed: number } {
+export function visibleCauses(wards: readonly TownWard[]): {
+  surplus: number
+  missing: number
+  sealed: number
+} {
   const causes = { surplus: 0, missing: 0, sealed: 0 }
   for (const { people, struck, stated = [] } of wards) {
     const online = people.filter((person) => person.online !== undefined && !struck.has(person)).length

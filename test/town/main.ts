@@ -4,7 +4,7 @@ import { groupBy } from '../../core/base/index.ts'
 import { hashNatively } from '../../node/system/process/native-hasher.ts'
 import { withMemoized } from '../simulator/elections/world/memoized.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { type TownRun, runTown } from './town.ts'
+import { runTown, type TownRun } from './town.ts'
 
 const { values } = parseArgs({
   options: {

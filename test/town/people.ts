@@ -54,7 +54,11 @@ export function sums(votes: readonly PersonVote[], answers: readonly number[]): 
 }
 
 /** Returns `carried`, `failed`, `nobody`, `tied` or `elected N`. `lot` has tied answers, the winner first. */
-export function plainVerdict(contest: TownContest, votes: readonly PersonVote[], lot: readonly number[] = []): string {
+export function plainVerdict(
+  contest: TownContest,
+  votes: readonly PersonVote[],
+  lot: readonly number[] = [],
+): string {
   if (contest === 'motion') {
     const [yes, no] = sums(votes, [0, 1])
     return yes! > no! ? 'carried' : 'failed'

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { withMemoized } from '../simulator/elections/world/memoized.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { type TownRun, runTown } from './town.ts'
+import { runTown, type TownRun } from './town.ts'
 
 /** Reading the task lists after each step takes longer than the rest of a seed. */
 const SEEDS_WITH_DESKS = 12

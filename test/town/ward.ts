@@ -27,7 +27,13 @@ import { remembering } from '../simulator/elections/world/memoized.ts'
 import { aDraftWith, draftBy } from '../support/ledger/companions.ts'
 import * as ledger from '../support/ledger/ledger-builders.ts'
 import { MINUTE_MS, type TownNetwork, TRUSTEE } from './network.ts'
-import { type PersonChoice, type TownContest, MIN_ONLINE_BALLOTS, type Townsperson, type PersonVote } from './people.ts'
+import {
+  MIN_ONLINE_BALLOTS,
+  type PersonChoice,
+  type PersonVote,
+  type TownContest,
+  type Townsperson,
+} from './people.ts'
 import type { TownSetting } from './setting.ts'
 
 /** How long a count with a deadline waits for its release. */
@@ -136,7 +142,11 @@ const keysFor = remembering(
   (networkId, { uuid }) => toHex(networkId) + uuid,
 )
 
-async function wardOf({ folder, setting }: DraftingContext, uuid: string, people: readonly Townsperson[]): Promise<TownWard> {
+async function wardOf(
+  { folder, setting }: DraftingContext,
+  uuid: string,
+  people: readonly Townsperson[],
+): Promise<TownWard> {
   const codes = await codesFor(folder, uuid, setting.isWeighted)
   return { uuid, people, codes, letters: new Map(), casts: new Map(), struck: new Set() }
 }

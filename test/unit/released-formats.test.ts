@@ -10,10 +10,10 @@ import { join } from 'node:path'
 import { toHex, unwrap } from '../../core/base/index.ts'
 import { credentialSecret, publicCredential } from '../../core/election/index.ts'
 import { electionRecord } from '../../core/ledger/index.ts'
-import { decodeRecord } from '../../node/consensus/wal-record.ts'
 import { createBallotArchive } from '../../node/chain/ballot-archive.ts'
 import { Chain } from '../../node/chain/chain.ts'
 import { openStoredChain } from '../../node/chain/migration.ts'
+import { decodeRecord } from '../../node/consensus/wal-record.ts'
 import { dataPaths, openHome, readHome } from '../../node/home/home.ts'
 import { loadKey } from '../../node/keys/keys.ts'
 import { openGuards, openLevelDatabase } from '../../storage/index.ts'
@@ -58,11 +58,11 @@ describe('what the released version wrote', () => {
     assert.deepEqual([phase, voted], ['open', 1])
     await store.close()
 
-    const { journal, lastSigned } = await openGuards(paths, height)
-    assert.deepEqual([journal.height(), lastSigned.last()?.height], [height + 1, height + 1])
-    const inputs = journal.records().map((record) => unwrap(decodeRecord(record)).input.type)
+    const { wal, lastSigned } = await openGuards(paths, height)
+    assert.deepEqual([wal.height(), lastSigned.last()?.height], [height + 1, height + 1])
+    const inputs = wal.records().map((record) => unwrap(decodeRecord(record)).input.type)
     assert.ok(inputs.includes('work') && inputs.includes('message'), inputs.join())
-    await Promise.all([journal.close(), lastSigned.close()])
+    await Promise.all([wal.close(), lastSigned.close()])
   })
 
   it('is keys and the home of a trustee, plain or under a passphrase', async () => {

@@ -12,10 +12,10 @@ import {
   agreed,
   atSecond,
   credentialOf,
-  rollIndexesOf,
   published,
   RANGE,
   replacing,
+  rollIndexesOf,
 } from '../support/ledger/changes.ts'
 import { aDraftWith } from '../support/ledger/companions.ts'
 import {

@@ -16,7 +16,7 @@
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { type TrustedHead, type SignedHeader, trustedFrom } from '../../client/light/light-block.ts'
+import { type SignedHeader, type TrustedHead, trustedFrom } from '../../client/light/light-block.ts'
 import { verifyHeader } from '../../client/light/verify-header.ts'
 import { MAX_DRIFT_MS } from '../../client/limits.ts'
 import { quorum, statementBytes } from '../../consensus/index.ts'

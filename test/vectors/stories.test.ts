@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { loadReportLocale } from '../../apps/office/output/report/locale.ts'
 import { causeText, storedCause, storedCauseText } from '../../client/causes/index.ts'
-import { type RecordedAct, actSentence, type CertifiedElection } from '../../client/index.ts'
+import { actSentence, type CertifiedElection, type RecordedAct } from '../../client/index.ts'
 import { certifiedGenesis } from '../../client/queries/offices.ts'
 import { actOf } from '../../client/records/acts.ts'
 import { timelineOf, transitionsOf } from '../../client/records/timeline.ts'

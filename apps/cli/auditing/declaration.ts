@@ -5,6 +5,7 @@ import { isoTime, shell } from '../../../core/base/index.ts'
 import { hasResult } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { readInput } from '../../office/files/read-write.ts'
+import { oneLine } from '../../office/format/text.ts'
 import { DECLARATION_BYTES_MAX } from '../../office/limits.ts'
 import { type ConnectionOptions, trustOf } from '../../office/network/connection.ts'
 import { verifyDeclaration } from '../../office/output/report/declaration.ts'
@@ -12,7 +13,6 @@ import { declaredFigures } from '../../office/output/report/declaration-layout.t
 import { checkArchives } from '../../office/output/report/declared-archives.ts'
 import { soundDecision } from '../../office/output/text/records-text.ts'
 import { resultText } from '../../office/output/text/result-text.ts'
-import { oneLine } from '../../office/format/text.ts'
 import type { CommandContext } from '../context.ts'
 
 export interface DeclarationOptions extends ConnectionOptions {

@@ -12,10 +12,11 @@ import {
 } from '../../../client/index.ts'
 import { optionArgs, shell } from '../../../core/base/index.ts'
 import { provisionsOf, statusOf } from '../../../core/ledger/index.ts'
+import { warn } from '../../office/diagnostics/message.ts'
 import { usageError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files/read-write.ts'
-import { warn } from '../../office/diagnostics/message.ts'
-import type { NetworkConnection, ConnectionOptions } from '../../office/network/connection.ts'
+import { oneLine } from '../../office/format/text.ts'
+import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
 import { reportElection, reportPoll, seriesReport } from '../../office/output/report/certified.ts'
 import { declarationPage } from '../../office/output/report/declaration.ts'
 import type { Language } from '../../office/output/report/languages.ts'
@@ -31,9 +32,8 @@ import { writeHints } from '../../office/reading/archives/hints.ts'
 import { auditFailure } from '../../office/reading/archives/verify.ts'
 import { otherQuestionsMessage } from '../../office/reading/chain/other-questions.ts'
 import { pollOf } from '../../office/reading/chain/polls.ts'
-import { type WholeSeries, wholeSeries } from '../../office/reading/chain/series.ts'
 import { statusText } from '../../office/reading/chain/request-status.ts'
-import { oneLine } from '../../office/format/text.ts'
+import { type WholeSeries, wholeSeries } from '../../office/reading/chain/series.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 
@@ -109,7 +109,11 @@ export interface RecordsOptions extends ConnectionOptions {
   readonly language?: Language
 }
 
-export async function runRecords(id: string, options: RecordsOptions, context: CommandContext): Promise<void> {
+export async function runRecords(
+  id: string,
+  options: RecordsOptions,
+  context: CommandContext,
+): Promise<void> {
   const { html, declaration, language } = options
   if (html !== undefined && declaration !== undefined)
     throw usageError('give --html or --declaration, not both')

@@ -16,9 +16,10 @@ import {
   provisionsOf,
   statusOf,
 } from '../../../core/ledger/index.ts'
+import { warn } from '../../office/diagnostics/message.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { localTime } from '../../office/format/local-time.ts'
-import { warn } from '../../office/diagnostics/message.ts'
+import { count, oneLine } from '../../office/format/text.ts'
 import { changedLines, courseFields } from '../../office/output/text/course.ts'
 import { withFile } from '../../office/reading/archives/file-source.ts'
 import { auditText } from '../../office/reading/archives/timed-audit.ts'
@@ -29,7 +30,6 @@ import {
   wholePoll,
   wholeSeries,
 } from '../../office/reading/chain/series.ts'
-import { count, oneLine } from '../../office/format/text.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { type DeclarationOptions, runVerifyDeclaration } from './declaration.ts'

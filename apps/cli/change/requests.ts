@@ -5,8 +5,8 @@ import type { CertifiedGenesis } from '../../../client/index.ts'
 import { isoTime, shell } from '../../../core/base/index.ts'
 import { applies, type ElectionRecord, madeChanges } from '../../../core/ledger/index.ts'
 import { ENGLISH_CHANGES } from '../../office/format/english.ts'
+import { indent, oneLine } from '../../office/format/text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
-import type { SigningSession } from '../../office/signing/session.ts'
 import { outcomeJson, outcomeLines, requestLines } from '../../office/output/text/changes.ts'
 import { notesOf, retractionLines } from '../../office/output/text/request-preview.ts'
 import { requestJson, requestText } from '../../office/output/text/requests.ts'
@@ -15,9 +15,9 @@ import { electionName } from '../../office/plans/changes/requests.ts'
 import { planRollRetraction, signRollRetraction } from '../../office/plans/changes/retract.ts'
 import { electionsOf } from '../../office/plans/changes/scope.ts'
 import { planNamedRetraction, planNamedSignature } from '../../office/plans/requests/by-name.ts'
-import { requestsOf, type SignatureRequest } from '../../office/reading/chain/requests.ts'
 import { dormantRequests, outcomeOf, waitingActs } from '../../office/reading/chain/request-status.ts'
-import { indent, oneLine } from '../../office/format/text.ts'
+import { requestsOf, type SignatureRequest } from '../../office/reading/chain/requests.ts'
+import type { SigningSession } from '../../office/signing/session.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { confirmAndSign, report, requireAgreement } from './signing.ts'
@@ -81,7 +81,12 @@ function listText(record: ElectionRecord, genesis: CertifiedGenesis, { given }: 
   return `Election ${electionName(record)}\n${indent(lines.join('\n'))}`
 }
 
-export function runSign(id: string, named: string, options: OfficeKeyOptions, context: CommandContext): Promise<void> {
+export function runSign(
+  id: string,
+  named: string,
+  options: OfficeKeyOptions,
+  context: CommandContext,
+): Promise<void> {
   return withOffice('registrar', options, context, async (session) => {
     const plan = await planNamedSignature(session, id, named)
     context.end(await confirmAndSign(session, plan, notesOf(plan, id), context))

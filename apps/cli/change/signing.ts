@@ -2,10 +2,8 @@
 
 import type { CertifiedGenesis } from '../../../client/index.ts'
 import { OfficeError } from '../../office/error.ts'
-import type { SigningSession } from '../../office/signing/session.ts'
 import { outcomeJson, outcomeLines } from '../../office/output/text/changes.ts'
 import { byElection, leftOutLines, previewLines } from '../../office/output/text/request-preview.ts'
-import type { ApprovedPlan, ActPlan } from '../../office/signing/plan.ts'
 import {
   type AnyPlan,
   isMade,
@@ -14,6 +12,8 @@ import {
   signChange,
 } from '../../office/plans/changes/plan.ts'
 import type { AnyStatus } from '../../office/reading/chain/request-status.ts'
+import type { ActPlan, ApprovedPlan } from '../../office/signing/plan.ts'
+import type { SigningSession } from '../../office/signing/session.ts'
 import { confirmPlan, warnOfProblems } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
 

@@ -1,6 +1,7 @@
 /** Implements `psephos change successor`. */
 import { shell, toHex } from '../../../core/base/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
+import { oneLine } from '../../office/format/text.ts'
 import { nameOf } from '../../office/network/party-names.ts'
 import { consequenceLines } from '../../office/output/text/changes.ts'
 import { changePlan } from '../../office/plans/changes/plan.ts'
@@ -11,7 +12,6 @@ import {
   requireSuccessors,
   vacanciesOf,
 } from '../../office/plans/ending/succession.ts'
-import { oneLine } from '../../office/format/text.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { confirmAndSign } from './signing.ts'

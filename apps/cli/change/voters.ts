@@ -2,19 +2,20 @@
 import type { Client } from '../../../client/index.ts'
 import { optionArgs, shell } from '../../../core/base/index.ts'
 import { isRoster, isSeriesId, seriesIdIn } from '../../../core/ledger/index.ts'
-import { OfficeError, usageError } from '../../office/error.ts'
 import { textOf, warn } from '../../office/diagnostics/message.ts'
+import { OfficeError, usageError } from '../../office/error.ts'
+import { oneLine } from '../../office/format/text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { entryText, mayHidePaperBallot } from '../../office/output/text/code-change.ts'
 import {
-  type VoterDecision,
   missedPapers,
   planVoterChange,
   unseenProblems,
+  type VoterDecision,
 } from '../../office/plans/voters/code-change.ts'
 import { checkRegisters } from '../../office/plans/voters/strike.ts'
-import { PersonDirectory, type ListedPerson, personKey } from '../../office/reading/voters/directory.ts'
-import { cleanName, voterNameError, nameKey } from '../../office/reading/voters/names.ts'
+import { type ListedPerson, PersonDirectory, personKey } from '../../office/reading/voters/directory.ts'
+import { cleanName, nameKey, voterNameError } from '../../office/reading/voters/names.ts'
 import { weightIn } from '../../office/reading/voters/weights.ts'
 import { notePerson } from '../../office/register/codes/changes/added.ts'
 import { labelOf } from '../../office/register/codes/compare.ts'
@@ -24,7 +25,6 @@ import {
   type VoterRegister,
 } from '../../office/register/codes/voter-register.ts'
 import { type PapersRegisters, withPapersRegisters } from '../../office/register/rolls/series/people.ts'
-import { oneLine } from '../../office/format/text.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { confirmAndSign } from './signing.ts'

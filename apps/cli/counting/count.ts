@@ -2,6 +2,7 @@
 import { extname } from 'node:path'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files/read-write.ts'
+import { count, oneLine } from '../../office/format/text.ts'
 import { budgetText, budgetView } from '../../office/output/text/budget-text.ts'
 import {
   type CountedFile,
@@ -21,7 +22,6 @@ import {
 import { countedPabulib } from '../../office/reading/budgets/write.ts'
 import { loadMapping, saveMapping } from '../../office/reading/tables/mapping-file.ts'
 import { mappingTable } from '../../office/reading/tables/mapping-table.ts'
-import { count, oneLine } from '../../office/format/text.ts'
 import type { CommandContext } from '../context.ts'
 import type { Prompter } from '../prompter.ts'
 
@@ -36,7 +36,11 @@ interface Options extends Omit<CountOptions, 'mapping'>, BudgetOptions {
 const BUDGET_OPTIONS: readonly string[] = ['funding', 'minimumVotes']
 const SHARED_OPTIONS: readonly string[] = ['tieOrder', 'withdraw', 'encoding', 'out', 'yes', 'json']
 
-export async function runCount(files: readonly string[], options: Options, context: CommandContext): Promise<void> {
+export async function runCount(
+  files: readonly string[],
+  options: Options,
+  context: CommandContext,
+): Promise<void> {
   const { out, mapping: mappingFile, saveMapping: savedFile, ...rest } = options
   const isBudget = files.some(isBudgetFile)
   await checkOptions(files, isBudget, options)

@@ -1,7 +1,8 @@
 /** Implements `psephos print FILE.bel --out ballots.html`. */
+
+import { count, oneLine } from '../../office/format/text.ts'
 import { BALLOTS_IN_FILE_MAX } from '../../office/limits.ts'
 import { type PrintOptions, printBallots } from '../../office/output/report/print-ballots.ts'
-import { count, oneLine } from '../../office/format/text.ts'
 import type { CommandContext } from '../context.ts'
 
 export async function runPrint(file: string, options: PrintOptions, context: CommandContext): Promise<void> {

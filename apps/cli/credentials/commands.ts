@@ -4,9 +4,9 @@
  */
 
 import { Option } from 'commander'
-import { FIELDS } from '../../office/output/letters/fields.ts'
 import { TABLE_FORMATS } from '../../office/files/table-format.ts'
 import { pairs } from '../../office/format/text.ts'
+import { FIELDS } from '../../office/output/letters/fields.ts'
 import type { Command } from '../command.ts'
 
 const LINKS =

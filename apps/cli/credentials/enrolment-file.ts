@@ -5,7 +5,7 @@
 import { readdir } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import * as z from 'zod'
-import { jsonOf, ok, type CodedError, type Result, refuse } from '../../../core/base/index.ts'
+import { type CodedError, jsonOf, ok, type Result, refuse } from '../../../core/base/index.ts'
 import { isFailure, ofFile } from '../../office/error.ts'
 import { readText, replaceFile } from '../../office/files/read-write.ts'
 

@@ -7,11 +7,11 @@ import { shell } from '../../../core/base/index.ts'
 import { isFailure, OfficeError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files/read-write.ts'
 import { localTime } from '../../office/format/local-time.ts'
+import { oneLine } from '../../office/format/text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { printCustody } from '../../office/plans/drafts/custody.ts'
-import { oneLine } from '../../office/format/text.ts'
 import { withNetwork } from '../connect.ts'
-import type { PromptOptions, CommandContext } from '../context.ts'
+import type { CommandContext, PromptOptions } from '../context.ts'
 import { readCredential } from '../credential.ts'
 import { requireOneStdin } from '../passphrase.ts'
 import { ballotFiles } from '../voting/ballot-files.ts'
@@ -25,7 +25,11 @@ export interface ExchangeCommandOptions extends ConnectionOptions, PromptOptions
   readonly keep?: string
 }
 
-export async function runExchange(uuid: string, options: ExchangeCommandOptions, context: CommandContext): Promise<void> {
+export async function runExchange(
+  uuid: string,
+  options: ExchangeCommandOptions,
+  context: CommandContext,
+): Promise<void> {
   const { letter, out, timeout, keep } = options
   requireOneStdin(letter, options.passphraseFile)
   const replaces = replacesIn(options)

@@ -76,7 +76,8 @@ export async function markAsSent(out: string, file: EnrolmentFile, server: strin
  */
 export function printHandedIn(out: string, file: EnrolmentFile, context: CommandContext): void {
   const { election, hidesWhoVotes, closesAt, receipts } = file
-  if (file.isInDoubt) context.warn(`a server has refused your entry, so you may not be enrolled. ${UNCONFIRMED_ADVICE}`)
+  if (file.isInDoubt)
+    context.warn(`a server has refused your entry, so you may not be enrolled. ${UNCONFIRMED_ADVICE}`)
   context.say(
     `The credential in ${out} was handed in before, ` +
       `and ${count(registrarsIn(receipts), 'server')} stored it. ` +
@@ -107,7 +108,11 @@ export function printHandedIn(out: string, file: EnrolmentFile, context: Command
  *   voter does, and then replace it.
  * - A server that has seen the nonce could already hold a token for that nonce, older than the voter's token.
  */
-export async function setAside(out: string, { nonce }: EnrolmentFile, { warn }: CommandContext): Promise<void> {
+export async function setAside(
+  out: string,
+  { nonce }: EnrolmentFile,
+  { warn }: CommandContext,
+): Promise<void> {
   const aside = `${out}.unconfirmed-${nonce.slice(0, 8)}`
   await moveDurably(out, aside)
   await moveDurably(enrolmentPath(out), enrolmentPath(aside))

@@ -15,21 +15,21 @@ import { setTimeout as wait } from 'node:timers/promises'
 import {
   type Client,
   type DeskNotice,
-  warningsIn,
+  fetchToken,
   type HandedIn,
   logInAddress,
   readDesk,
   registrarsIn,
-  fetchToken,
+  warningsIn,
 } from '../../../client/index.ts'
 import { reasonOf, shell, toHex } from '../../../core/base/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files/read-write.ts'
 import { localTime } from '../../office/format/local-time.ts'
-import type { NetworkConnection, ConnectionOptions } from '../../office/network/connection.ts'
+import { count, oneLine } from '../../office/format/text.ts'
+import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
 import { printCustody } from '../../office/plans/drafts/custody.ts'
 import { requireUuid } from '../../office/register/codes/credentials.ts'
-import { count, oneLine } from '../../office/format/text.ts'
 import { desktopOpener, openBrowser } from '../browser.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
@@ -41,13 +41,13 @@ import {
   writeEnrolmentFile,
 } from './enrolment-file.ts'
 import {
-  UNCONFIRMED_ADVICE,
   markAsSent,
   otherLogIn,
   printEnrolledAs,
   printHandedIn,
   serversAfter,
   setAside,
+  UNCONFIRMED_ADVICE,
   unconfirmed,
 } from './hand-in.ts'
 import {
@@ -57,7 +57,7 @@ import {
   openRedirectServer,
   type RedirectServer,
 } from './redirect-server.ts'
-import { AGAIN, OR_NEXT, explainRejection } from './rejections.ts'
+import { AGAIN, explainRejection, OR_NEXT } from './rejections.ts'
 
 export interface LogInCommandOptions extends ConnectionOptions {
   readonly election: string

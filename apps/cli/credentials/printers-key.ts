@@ -2,8 +2,8 @@
 import { publicKeyOf } from '../../../core/crypto/index.ts'
 import { openKey, readKeyFile } from '../../../node/keys/keys.ts'
 import { isKeystore } from '../../../node/keys/keystore.ts'
-import type { SigningKey } from '../../office/signing/session.ts'
 import { isEncrypted, returnSecretsIn } from '../../office/register/codes/return-secret.ts'
+import type { SigningKey } from '../../office/signing/session.ts'
 import type { Prompter } from '../prompter.ts'
 
 export interface KeyOption {

@@ -8,6 +8,7 @@ import { votesText } from '../../../client/format/index.ts'
 import { shell } from '../../../core/base/index.ts'
 import { isSeriesId } from '../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
+import { count, indent, pairs, table } from '../../office/format/text.ts'
 import { ENROLMENT_ERRORS_MAX, LETTERS_IN_FILE_MAX } from '../../office/limits.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { loadElection } from '../../office/output/letters/election-file.ts'
@@ -32,7 +33,6 @@ import { returnSecretsIn } from '../../office/register/codes/return-secret.ts'
 import { type CollectOptions, collectRoll } from '../../office/register/rolls/collect.ts'
 import { requireAcceptedCodes } from '../../office/register/rolls/series/codes.ts'
 import { generateTickets, type TicketsOptions } from '../../office/register/rolls/tickets.ts'
-import { count, indent, pairs, table } from '../../office/format/text.ts'
 import { publishCommand } from '../advice.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
@@ -81,7 +81,11 @@ async function withReturnCodes(options: GenerateOptions): Promise<CredentialsOpt
 }
 
 /** Makes a ticket for each voter's letter, and a roll for each exchange. */
-export async function runTickets(file: string, options: TicketsOptions, context: CommandContext): Promise<void> {
+export async function runTickets(
+  file: string,
+  options: TicketsOptions,
+  context: CommandContext,
+): Promise<void> {
   const { out } = options
   const list = await confirmVoters(options.voters, options, context)
   const { election, exchanges: made } = await generateTickets(file, list, options, context)

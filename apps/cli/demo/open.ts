@@ -11,13 +11,13 @@ import { type ElectionDraft, takesBallots } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/system/random.ts'
 import { isFailure } from '../../office/error.ts'
 import { clockTime } from '../../office/format/local-time.ts'
-import { resultText } from '../../office/output/text/result-text.ts'
-import type { IssuedCredential } from '../../office/register/codes/credentials.ts'
 import { count } from '../../office/format/text.ts'
 import { send } from '../../office/network/transactions.ts'
+import { resultText } from '../../office/output/text/result-text.ts'
+import type { IssuedCredential } from '../../office/register/codes/credentials.ts'
 import { openBrowser } from '../browser.ts'
 import { holdInTime, prepareElection } from './prepare.ts'
-import { awaitNetwork, pause, STEP_TIMEOUT_S, type DemoStage, withRetries } from './stage.ts'
+import { awaitNetwork, type DemoStage, pause, STEP_TIMEOUT_S, withRetries } from './stage.ts'
 import { awaitResult } from './story.ts'
 import { createVoters } from './voters.ts'
 
@@ -89,7 +89,10 @@ interface Invitation extends Pick<OpenElectionReport, 'voting' | 'results'> {
   readonly minutes: number
 }
 
-async function invite({ voting, results, closesAt, minutes }: Invitation, { context }: DemoStage): Promise<void> {
+async function invite(
+  { voting, results, closesAt, minutes }: Invitation,
+  { context }: DemoStage,
+): Promise<void> {
   const [own = '', ...others] = voting
   const time = clockTime(closesAt).slice(11, 16)
   const hasOpened = !context.isJson && (await openBrowser(own))

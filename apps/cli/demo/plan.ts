@@ -42,7 +42,11 @@ const SAMPLE_BALLOTS = 4
 const SAMPLE_MULTIPLICATIONS = 8
 
 /** Measures the cost of a ballot, in a throw-away election with the same questions. */
-export function measureBallot(questions: readonly AnyQuestion[], choice: RandomChoice, random: Random): BallotCost {
+export function measureBallot(
+  questions: readonly AnyQuestion[],
+  choice: RandomChoice,
+  random: Random,
+): BallotCost {
   const uuid = createUuid(random)
   const { publicKey } = createTrusteeKey(randomScalar(random), random)
   const scalar = randomScalar(random)

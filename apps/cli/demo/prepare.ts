@@ -22,14 +22,14 @@ import {
 import { systemRandom } from '../../../node/system/random.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
 import { writeNewFile } from '../../office/files/read-write.ts'
-import { loadPartyKey } from '../../office/signing/session.ts'
+import { sendAndWait } from '../../office/network/transactions.ts'
 import { publishRoll, signRoll } from '../../office/plans/rolls/roll-transactions.ts'
 import { attachCompanion } from '../../office/reading/drafts/translations.ts'
 import { type IssuedCredential, issueCredentials } from '../../office/register/codes/credentials.ts'
 import { readRoll } from '../../office/register/codes/roll.ts'
-import { sendAndWait } from '../../office/network/transactions.ts'
+import { loadPartyKey } from '../../office/signing/session.ts'
 import { measureBallot, planTimes } from './plan.ts'
-import { isTransient, STEP_TIMEOUT_S, type DemoStage, seconds, withRetries } from './stage.ts'
+import { type DemoStage, isTransient, STEP_TIMEOUT_S, seconds, withRetries } from './stage.ts'
 
 /**
  * Maximum factor by which the demo stretches an election's planned times. If that is still too short, the

@@ -1,6 +1,6 @@
 /** Provides the questions of a demo: either the defaults, or those in the `--election` file. */
 import * as z from 'zod'
-import { ok, type CodedError, type Result, refuse } from '../../../core/base/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../core/base/index.ts'
 import { type AnyQuestion, isNumbers } from '../../../core/election/index.ts'
 import type { ElectionRules } from '../../../core/election/rules/index.ts'
 import { readRuled } from '../../office/reading/drafts/rules.ts'

@@ -28,10 +28,10 @@ import {
 } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/system/random.ts'
 import { OfficeError } from '../../office/error.ts'
-import { loadPartyKey } from '../../office/signing/session.ts'
-import type { IssuedCredential } from '../../office/register/codes/credentials.ts'
 import { send } from '../../office/network/transactions.ts'
-import { pause, STEP_TIMEOUT_S, type DemoStage, seconds, withRetries } from './stage.ts'
+import type { IssuedCredential } from '../../office/register/codes/credentials.ts'
+import { loadPartyKey } from '../../office/signing/session.ts'
+import { type DemoStage, pause, STEP_TIMEOUT_S, seconds, withRetries } from './stage.ts'
 
 export interface DemoVoting {
   readonly cast: number

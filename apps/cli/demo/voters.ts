@@ -6,8 +6,8 @@ import { compareBytes } from '../../../core/base/index.ts'
 import type { Random } from '../../../core/crypto/index.ts'
 import { type AnyQuestion, choiceCount, isNumbers } from '../../../core/election/index.ts'
 import type { AnyResult } from '../../../core/election/internal.ts'
-import { type RandomChoice, randomChoice } from '../../office/random-choice.ts'
 import { toInteger, toJson } from '../../office/format/text.ts'
+import { type RandomChoice, randomChoice } from '../../office/random-choice.ts'
 
 export interface DemoVoter {
   readonly weight: bigint

@@ -2,10 +2,10 @@
 import type { TrustRoot } from '../../../client/index.ts'
 import { durationText, reasonOf } from '../../../core/base/index.ts'
 import { amendedAt, type Genesis, longestRestMs, NEWEST_VERSION } from '../../../core/ledger/index.ts'
-import { withClient } from '../../office/network/connection.ts'
 import { risksOf, versionIn } from '../../office/diagnostics/protocol-risks.ts'
+import { withClient } from '../../office/network/connection.ts'
 import type { CommandContext } from '../context.ts'
-import { resultMakers, type CheckBasis, type DoctorResult } from './check-results.ts'
+import { type CheckBasis, type DoctorResult, resultMakers } from './check-results.ts'
 import { BLOCK_DELAY_MS } from './limits.ts'
 
 /**

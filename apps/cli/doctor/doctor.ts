@@ -11,8 +11,8 @@ import type { CommandContext } from '../context.ts'
 import type { StatusReport } from '../operating/report.ts'
 import { loadTasks } from '../operating/status.ts'
 import { checkChain } from './chain.ts'
+import { completeResults, type DoctorResult, resultMakers, resultsView } from './check-results.ts'
 import { checkBackup, checkHomeFiles } from './files.ts'
-import { resultMakers, completeResults, type DoctorResult, resultsView } from './check-results.ts'
 import { checkPeer, publishedAddresses } from './peer.ts'
 import { checkReach, isThisMachine, type Reachability } from './reach.ts'
 import { checkSite } from './site.ts'
@@ -38,7 +38,9 @@ interface Target {
 }
 
 const NO_PAGES: Reachability = {
-  findings: [resultMakers('name').notChecked('the node serves no pages', 'docs/guides/pages.md says how it can')],
+  findings: [
+    resultMakers('name').notChecked('the node serves no pages', 'docs/guides/pages.md says how it can'),
+  ],
   hosts: [],
   isOpen: false,
 }
@@ -63,7 +65,11 @@ export async function runDoctor(
   if (!isSeen) throw new OfficeError('no-peer', 'this machine cannot reach the node: try from another one')
 }
 
-async function targetOf(url: string | undefined, options: DoctorOptions, context: CommandContext): Promise<Target> {
+async function targetOf(
+  url: string | undefined,
+  options: DoctorOptions,
+  context: CommandContext,
+): Promise<Target> {
   if (url === undefined && options.home === undefined)
     throw usageError("give the address of the node's pages, like vote.athens.example, or --home DIR")
   const typedId = options.network?.replace(/\s/g, '').toLowerCase()
@@ -107,7 +113,9 @@ async function examine(
     findings.push(...chain.findings, ...peer.findings)
     report = peer.report
   } else
-    findings.push(resultMakers('ports').notChecked('its port for other nodes is unknown', 'mend the pages first'))
+    findings.push(
+      resultMakers('ports').notChecked('its port for other nodes is unknown', 'mend the pages first'),
+    )
   const isProtocolTold = findings.some(({ check, state }) => check === 'protocol' && state === 'warn')
   const tasks = await loadTasks(report, options)
   findings.push(...taskResults(tasks.filter(({ code }) => code !== 'protocol' || !isProtocolTold)))

@@ -12,7 +12,7 @@ import { AcmeStore } from '../../../node/web/acme/store.ts'
 import { hostOf } from '../../../node/web/index.ts'
 import { slowProgress } from '../../office/diagnostics/reporter.ts'
 import type { CommandContext } from '../context.ts'
-import { resultMakers, type DoctorResult } from './check-results.ts'
+import { type DoctorResult, resultMakers } from './check-results.ts'
 import { BACKUP_AGE_MS } from './limits.ts'
 
 const BACKUP = resultMakers('backup')
@@ -35,7 +35,10 @@ async function fileFindings({ directory }: PublicHome): Promise<readonly DoctorR
 }
 
 /** Reports the last failed attempt to get a certificate by ACME, unless a later attempt has succeeded. */
-async function renewalFindings({ directory, settings: { pages } }: PublicHome): Promise<readonly DoctorResult[]> {
+async function renewalFindings({
+  directory,
+  settings: { pages },
+}: PublicHome): Promise<readonly DoctorResult[]> {
   if (pages?.acme === undefined) return []
   const failures = await new AcmeStore(directory, hostOf(pages.address!), pages.acme).loadFailures()
   const last = failures.findLast(({ reason }) => reason !== undefined)
@@ -92,7 +95,11 @@ function backupFinding(
 }
 
 /** Restores a backup into a temporary directory, and discards it. */
-async function requireSound(backup: string, manifest: BackupManifest, context: CommandContext): Promise<void> {
+async function requireSound(
+  backup: string,
+  manifest: BackupManifest,
+  context: CommandContext,
+): Promise<void> {
   const progress = slowProgress(context)
   const tell = (unit: string) => (done: number, total: number) => {
     context.signal().throwIfAborted()

@@ -9,7 +9,7 @@ import { HIGH_CLOCK_OFFSET_MS } from '../../../node/health/limits.ts'
 import { withClient } from '../../office/network/connection.ts'
 import type { CommandContext } from '../context.ts'
 import { fetchReport, type StatusReport } from '../operating/report.ts'
-import { resultMakers, type DoctorResult } from './check-results.ts'
+import { type DoctorResult, resultMakers } from './check-results.ts'
 import { ADDRESSES_MAX, LISTED_ERRORS_MAX } from './limits.ts'
 
 const PORTS = resultMakers('ports')

@@ -7,7 +7,7 @@ import { connect as connectTls } from 'node:tls'
 import { durationText } from '../../../core/base/index.ts'
 import { certificateUrgency } from '../../../node/health/operator-tasks.ts'
 import { hostOf } from '../../../node/web/index.ts'
-import { resultMakers, type DoctorResult } from './check-results.ts'
+import { type DoctorResult, resultMakers } from './check-results.ts'
 import { ADDRESSES_MAX, CONNECT_MS } from './limits.ts'
 
 export interface Reachability {

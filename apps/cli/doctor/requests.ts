@@ -7,7 +7,7 @@ import {
   NetworkError,
   type Protocol,
 } from '../../../network/index.ts'
-import { resultMakers, type DoctorResult } from './check-results.ts'
+import { type DoctorResult, resultMakers } from './check-results.ts'
 import { LARGE_BALLOT_BYTES, SMALL_BALLOT_BYTES } from './limits.ts'
 
 const PAGES = resultMakers('pages')

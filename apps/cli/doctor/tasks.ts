@@ -1,7 +1,7 @@
 /** Shows the operator's tasks as findings. */
 import type { OperatorTask, OperatorTaskCode } from '../../../node/health/operator-tasks.ts'
 import { oneLine } from '../../office/format/text.ts'
-import { resultMakers, type CheckBasis, type DoctorResult } from './check-results.ts'
+import { type CheckBasis, type DoctorResult, resultMakers } from './check-results.ts'
 
 /** How the command knows of each task. The check `protocol` has its own findings for `release`. */
 const BASES: Readonly<Record<OperatorTaskCode, CheckBasis | undefined>> = {

@@ -4,7 +4,7 @@ import { reconciliationOf } from '../../../client/index.ts'
 import { isoTime, present, shell } from '../../../core/base/index.ts'
 import { type ElectionRecord, isRoster, isSeriesId } from '../../../core/ledger/index.ts'
 import { usageError } from '../../office/error.ts'
-import type { SigningSession } from '../../office/signing/session.ts'
+import { oneLine } from '../../office/format/text.ts'
 import { notesOf } from '../../office/output/text/request-preview.ts'
 import { resultFields } from '../../office/output/text/result-text.ts'
 import { changePlan } from '../../office/plans/changes/plan.ts'
@@ -19,7 +19,7 @@ import { mayMissRevocations, missedRevocations } from '../../office/register/cod
 import { labelOf } from '../../office/register/codes/compare.ts'
 import { loadVoterRegister } from '../../office/register/codes/voter-register.ts'
 import { withPapersRegisters } from '../../office/register/rolls/series/people.ts'
-import { oneLine } from '../../office/format/text.ts'
+import type { SigningSession } from '../../office/signing/session.ts'
 import { confirmAndSign, leftOutJson } from '../change/signing.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
@@ -45,7 +45,12 @@ export function runRelease(
 }
 
 /** Revokes the codes that a corrected paper has missed. Returns the report of a request that still waits, if any. */
-async function revokeMissed(session: SigningSession, id: string, files: readonly string[], context: CommandContext) {
+async function revokeMissed(
+  session: SigningSession,
+  id: string,
+  files: readonly string[],
+  context: CommandContext,
+) {
   if (!isSeriesId(id))
     throw usageError('--register is only for several ballot papers; give the id of their series')
   const { client, key } = session

@@ -1,10 +1,10 @@
 /** `psephos election files`: saves an election's logo, pictures and documents, and shows its statements. */
 
 import { requireFree } from '../../office/files/read-write.ts'
+import { oneLine } from '../../office/format/text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { fetchPublished, savePublished } from '../../office/reading/drafts/appearance/published.ts'
 import { profileLines } from '../../office/reading/drafts/appearance/text.ts'
-import { oneLine } from '../../office/format/text.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 

@@ -4,15 +4,16 @@ import { dirname } from 'node:path'
 import type { CertifiedElection } from '../../../client/index.ts'
 import { ofFile } from '../../office/error.ts'
 import { readBytesAs } from '../../office/files/read-write.ts'
-import { DRAFT_BYTES_MAX } from '../../office/limits.ts'
 import { machineTimeZone } from '../../office/format/local-time.ts'
+import { oneLine } from '../../office/format/text.ts'
+import { DRAFT_BYTES_MAX } from '../../office/limits.ts'
 import { planLines, planWarnings } from '../../office/output/text/publication.ts'
 import { type PublicationPlan, planPublication } from '../../office/plans/drafts/plan.ts'
 import {
-  storeTranslations,
   planContextOf,
   requireUnusedUuid,
   signPublication,
+  storeTranslations,
 } from '../../office/plans/drafts/publish.ts'
 import { loadDraftFiles } from '../../office/reading/drafts/appearance/load.ts'
 import { timeZoneOf } from '../../office/reading/drafts/draft-file.ts'
@@ -20,7 +21,6 @@ import { readStructured } from '../../office/reading/tables/yaml-or-json.ts'
 import type { VoterFileOptions } from '../../office/reading/voters/voters-file.ts'
 import { warnOfWeights } from '../../office/register/codes/roll.ts'
 import type { WeightReport } from '../../office/register/codes/weight-report.ts'
-import { oneLine } from '../../office/format/text.ts'
 import { requireApproval, warnOfProblems } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'

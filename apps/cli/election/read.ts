@@ -25,6 +25,7 @@ import {
   statusOf,
 } from '../../../core/ledger/index.ts'
 import { isFailure, OfficeError, orFail } from '../../office/error.ts'
+import { oneLine, table, toIntegers } from '../../office/format/text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { organiserField } from '../../office/output/letters/organiser.ts'
 import { sheetsField } from '../../office/output/letters/sheets.ts'
@@ -49,7 +50,6 @@ import { electionsOf } from '../../office/plans/changes/scope.ts'
 import { custodyText } from '../../office/plans/drafts/custody.ts'
 import { pollOf, pollsAmong } from '../../office/reading/chain/polls.ts'
 import { statusText } from '../../office/reading/chain/request-status.ts'
-import { oneLine, table, toIntegers } from '../../office/format/text.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { runPapersResult, runShowPapers } from '../series/election.ts'
@@ -109,7 +109,11 @@ export async function runList(
   context.end({ ok: true, height, elections: views, polls, ...(omitted > 0 && { omitted }) })
 }
 
-export async function runShow(id: string, options: ConnectionOptions, context: CommandContext): Promise<void> {
+export async function runShow(
+  id: string,
+  options: ConnectionOptions,
+  context: CommandContext,
+): Promise<void> {
   if (isSeriesId(id)) return runShowPapers(id, options, context)
   await withNetwork(options, context, async ({ client, trust }) => {
     const poll = await pollOf(client, id)

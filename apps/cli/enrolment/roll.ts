@@ -6,7 +6,7 @@ import { type MadeRolls, type MakeRollOptions, makeRolls } from '../../enrolment
 import { readSettings } from '../../enrolment/settings.ts'
 import { publishCommand } from '../advice.ts'
 import type { CommandContext } from '../context.ts'
-import { type VoterListOption, listInUse } from '../voters.ts'
+import { listInUse, type VoterListOption } from '../voters.ts'
 
 export async function runExport(
   { config, out }: { readonly config: string; readonly out: string },
@@ -72,7 +72,10 @@ function rollsText({ rolls, empty, isExchange }: MadeRolls, { given }: CommandCo
   ]
 }
 
-export async function runForget({ config }: { readonly config: string }, context: CommandContext): Promise<void> {
+export async function runForget(
+  { config }: { readonly config: string },
+  context: CommandContext,
+): Promise<void> {
   const settings = await readSettings(config)
   const done = await forgetEntries(settings, context)
   context.say(

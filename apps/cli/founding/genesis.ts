@@ -8,15 +8,15 @@ import { genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
 import { NodeError } from '../../../node/error.ts'
 import { type Card, decodeCard } from '../../../node/home/card.ts'
 import { MAX_CARD_BYTES } from '../../../node/home/limits.ts'
+import { risksText } from '../../office/diagnostics/protocol-risks.ts'
 import { OfficeError, ofFile, orFail } from '../../office/error.ts'
 import { readInput, writeNewFile } from '../../office/files/read-write.ts'
+import { idText, indent } from '../../office/format/text.ts'
 import { GENESIS_BYTES_MAX } from '../../office/limits.ts'
 import { readTrust } from '../../office/network/connection.ts'
 import { giveCheckpoint, presentIdLines } from '../../office/plans/founding/checkpoint.ts'
 import { createFounderHome, joinNetwork } from '../../office/plans/founding/founder-home.ts'
 import { foundNetwork } from '../../office/plans/founding/founding.ts'
-import { risksText } from '../../office/diagnostics/protocol-risks.ts'
-import { idText, indent } from '../../office/format/text.ts'
 import type { CommandContext } from '../context.ts'
 import { chosenProtection, type ProtectionOptions } from '../passphrase.ts'
 import { genesisJson, genesisText } from './genesis-text.ts'
@@ -86,7 +86,10 @@ export interface GenesisCreateOptions {
   readonly protocol: number
 }
 
-export async function runGenesisCreate(options: GenesisCreateOptions, context: CommandContext): Promise<void> {
+export async function runGenesisCreate(
+  options: GenesisCreateOptions,
+  context: CommandContext,
+): Promise<void> {
   const cards = [
     ...(await readCards(options.card, 'validator')),
     ...(await readCards(options.administrator, 'administrator')),

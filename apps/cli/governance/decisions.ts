@@ -33,11 +33,11 @@ import {
   RELEASE,
   SETTLED_AHEAD,
 } from '../../../core/ledger/index.ts'
-import { localTime } from '../../office/format/local-time.ts'
-import { nameOf } from '../../office/network/party-names.ts'
-import type { NetworkConnection } from '../../office/network/connection.ts'
 import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
+import { localTime } from '../../office/format/local-time.ts'
 import { indent } from '../../office/format/text.ts'
+import type { NetworkConnection } from '../../office/network/connection.ts'
+import { nameOf } from '../../office/network/party-names.ts'
 import { addressLines } from './addresses.ts'
 import { heightText, isSameChange } from './intent.ts'
 

@@ -10,10 +10,10 @@ import {
   statusOf,
   vacantSeatsAt,
 } from '../../../core/ledger/index.ts'
+import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
 import type { NetworkConnection } from '../../office/network/connection.ts'
 import { electionName } from '../../office/plans/changes/requests.ts'
-import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
 import type { CommandContext } from '../context.ts'
 import { type GovernanceState, overtakenLines } from './decisions.ts'
 

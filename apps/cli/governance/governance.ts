@@ -14,12 +14,12 @@ import {
   type TransactionOf,
 } from '../../../core/ledger/index.ts'
 import { type Home, openHome } from '../../../node/home/home.ts'
+import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { POLL_INTERVAL_MS } from '../../office/limits.ts'
-import type { NetworkConnection, ConnectionOptions } from '../../office/network/connection.ts'
-import type { SigningKey } from '../../office/signing/session.ts'
-import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
+import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
 import { pollUntil, send } from '../../office/network/transactions.ts'
+import type { SigningKey } from '../../office/signing/session.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { genesisJson, membersText } from '../founding/genesis-text.ts'
@@ -138,7 +138,12 @@ async function confirmDelay(
 export async function withValidator(
   options: ConnectionOptions,
   context: CommandContext,
-  use: (connection: NetworkConnection, validator: SigningKey, state: GovernanceState, home: Home) => Promise<void>,
+  use: (
+    connection: NetworkConnection,
+    validator: SigningKey,
+    state: GovernanceState,
+    home: Home,
+  ) => Promise<void>,
 ): Promise<void> {
   const { home } = options
   if (home === undefined) throw usageError('validators decide with the key in their home: give --home DIR')

@@ -7,12 +7,12 @@
 
 import type { CertifiedGovernance } from '../../../client/index.ts'
 import {
+  type CodedError,
   durationText,
   equalBytes,
   fromHex,
   listText,
   ok,
-  type CodedError,
   type Result,
   refuse,
   shell,

@@ -9,11 +9,11 @@ import {
   MAX_MEASURE_BYTES,
 } from '../../../core/ledger/index.ts'
 import type { Home } from '../../../node/home/home.ts'
+import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import type { NetworkConnection } from '../../office/network/connection.ts'
 import { withPeerId } from '../../office/plans/founding/founder-home.ts'
-import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
-import type { PromptOptions, CommandContext } from '../context.ts'
+import type { CommandContext, PromptOptions } from '../context.ts'
 import { requireReachable } from '../founding/genesis.ts'
 import { requireAgreement } from '../setup/prompts.ts'
 import { publicAddresses } from '../setup/settings.ts'

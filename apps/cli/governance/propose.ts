@@ -17,11 +17,11 @@ import {
   signTransaction,
   transactionId,
 } from '../../../core/ledger/index.ts'
+import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import type { NetworkConnection } from '../../office/network/connection.ts'
-import type { SigningKey } from '../../office/signing/session.ts'
 import { checkAge } from '../../office/plans/founding/founding.ts'
-import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
+import type { SigningKey } from '../../office/signing/session.ts'
 import type { CommandContext } from '../context.ts'
 import { readCard } from '../founding/genesis.ts'
 import { requireUsableAddresses } from './addresses.ts'
@@ -31,11 +31,11 @@ import { type DecideOptions, decide, withValidator } from './governance.ts'
 import {
   defaultHeight,
   heightText,
-  type MeasureIntent,
   type IntentRejection,
   isSameChange,
   joiningOf,
   leavingOf,
+  type MeasureIntent,
   parameterOf,
   scheduled,
 } from './intent.ts'

@@ -60,7 +60,10 @@ export function plainText(passages: readonly OutputPassage[]): string {
 }
 
 /** Returns the lines for a terminal. A line is too wide only if a command or a single word is. */
-export function layOut(passages: readonly OutputPassage[], { columns, hasColours }: DisplayOptions): readonly string[] {
+export function layOut(
+  passages: readonly OutputPassage[],
+  { columns, hasColours }: DisplayOptions,
+): readonly string[] {
   const paint = (span: TextSpan, clean: (text: string) => string): string => {
     if (typeof span === 'string') return clean(span)
     // Each word has its own codes, because a line can break between them.

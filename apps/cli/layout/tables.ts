@@ -72,7 +72,11 @@ function drawGrid(table: readonly TerminalColumn[], room: number): readonly stri
 }
 
 /** Draws each row as its first cell, and below it the other cells with their headings. */
-function drawLists(first: TerminalColumn, others: readonly TerminalColumn[], room: number): readonly string[] {
+function drawLists(
+  first: TerminalColumn,
+  others: readonly TerminalColumn[],
+  room: number,
+): readonly string[] {
   const width = widest(others.map(({ cells }) => cells[0]!))
   return first.cells.slice(1).flatMap((title, i) => {
     const items = others

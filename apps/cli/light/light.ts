@@ -9,14 +9,14 @@ import {
   type CertifiedGenesis,
   type Client,
   FORK_CHARACTERS_MAX,
-  type LightSyncResult,
   type ForkEvidence,
   forkFile,
-  type TrustedHead,
   type LightStore,
+  type LightSyncResult,
   memoryLightStore,
   openLightStore,
   STALE_AFTER_MS,
+  type TrustedHead,
   type TrustRoot,
   verifyForkFile,
 } from '../../../client/index.ts'
@@ -27,9 +27,9 @@ import type { BlockDetails } from '../../../node/web/api/chain-types.ts'
 import { openLevelDatabase } from '../../../storage/index.ts'
 import { interrupted, isFailure, OfficeError, ofFile, orFail } from '../../office/error.ts'
 import { makePrivateDirectory, readText, writeNewFile } from '../../office/files/read-write.ts'
-import { foundersOf, namesOf } from '../../office/network/party-names.ts'
-import { type ConnectionOptions, trustOf, withClient } from '../../office/network/connection.ts'
 import { pairs, table } from '../../office/format/text.ts'
+import { type ConnectionOptions, trustOf, withClient } from '../../office/network/connection.ts'
+import { foundersOf, namesOf } from '../../office/network/party-names.ts'
 import { networkOf } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { LIGHT_WATCH_MS } from '../limits.ts'
@@ -111,7 +111,11 @@ export async function runLightWatch(options: LightOptions, context: CommandConte
   })
 }
 
-export async function runLightBlock(height: number, options: LightOptions, context: CommandContext): Promise<void> {
+export async function runLightBlock(
+  height: number,
+  options: LightOptions,
+  context: CommandContext,
+): Promise<void> {
   await withLight(options, context, async ({ store, client }) => {
     try {
       const { head } = orFail(await client.light.sync({ signal: context.signal() }).catch(interrupted))
@@ -251,7 +255,11 @@ async function filesIn(directory: string): Promise<readonly string[] | undefined
  * Saves the proof of a fork next to the `--store` directory, or in the working directory if there is no
  * store. An existing file is not overwritten.
  */
-async function keepFork(fork: ForkEvidence | undefined, { store }: LightOptions, context: CommandContext): Promise<void> {
+async function keepFork(
+  fork: ForkEvidence | undefined,
+  { store }: LightOptions,
+  context: CommandContext,
+): Promise<void> {
   if (fork === undefined) return
   const path = `${store?.replace(/\/+$/, '') ?? 'light'}.fork-${fork.first.header.height}.json`
   try {
@@ -262,7 +270,12 @@ async function keepFork(fork: ForkEvidence | undefined, { store }: LightOptions,
   }
 }
 
-function tellDoubts({ head, peers }: LightSyncResult, restMs: number, now: number, context: CommandContext): void {
+function tellDoubts(
+  { head, peers }: LightSyncResult,
+  restMs: number,
+  now: number,
+  context: CommandContext,
+): void {
   if (peers.length < 2)
     context.warn('only one peer was asked; name a second one with --peer, so that the two can be compared')
   if (now - head.time > restMs + STALE_AFTER_MS)

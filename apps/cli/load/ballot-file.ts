@@ -11,12 +11,12 @@
  */
 import {
   assert,
+  type CodedError,
   concat,
   concatAll,
   equalBytes,
   fromUtf8,
   ok,
-  type CodedError,
   type Result,
   refuse,
   utf8,
@@ -67,7 +67,9 @@ export async function* encodeBallotFile(
 }
 
 /** Decodes a whole file. Never throws. */
-export function decodeBallotFile(bytes: Uint8Array): Result<PreparedBallots, CodedError<'ballots-malformed'>> {
+export function decodeBallotFile(
+  bytes: Uint8Array,
+): Result<PreparedBallots, CodedError<'ballots-malformed'>> {
   const header = decodeHeader(bytes)
   if (header === undefined) return malformed('it is not a file of prepared ballots')
   const { purpose, count } = header

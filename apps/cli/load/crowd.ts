@@ -5,9 +5,9 @@ import type { AnyElection } from '../../../core/election/index.ts'
 import { carried, decodeSparing } from '../../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'
 import { CROWD_POLL_MS, LOAD_PROGRESS_MS } from '../limits.ts'
+import { type DeviceOptions, SimulatedBrowser } from './device.ts'
+import type { LoadSite, ReadyBallot } from './page-session.ts'
 import { evenly, type Percentiles, percentilesOf } from './recorder.ts'
-import { SimulatedBrowser, type DeviceOptions } from './device.ts'
-import type { ReadyBallot, LoadSite } from './page-session.ts'
 import { ballotsNeeded, type LoadSettings } from './run.ts'
 
 export interface CrowdOptions extends Omit<LoadSettings, 'ballots'>, LoadSite {

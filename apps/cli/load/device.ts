@@ -4,7 +4,7 @@
  */
 import { connect, type Socket } from 'node:net'
 import { connect as connectTls, type SecureContext, type TLSSocket } from 'node:tls'
-import { type DeviceRequest, FAILED, type HttpSession, type DeviceResponse } from './http.ts'
+import { type DeviceRequest, type DeviceResponse, FAILED, type HttpSession } from './http.ts'
 import { Http1Session } from './http1.ts'
 import { Http2Session } from './http2.ts'
 

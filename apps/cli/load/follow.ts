@@ -4,7 +4,7 @@ import type { PeerName } from '../../../network/index.ts'
 import { intervalAfter } from '../../../node/consensus/block-pacing.ts'
 import { type Clock, sleep } from '../../../node/system/time/clock.ts'
 import { OfficeError } from '../../office/error.ts'
-import { LOAD_RESPONSE_MS, LOAD_QUIET_MS } from '../limits.ts'
+import { LOAD_QUIET_MS, LOAD_RESPONSE_MS } from '../limits.ts'
 
 export interface FollowOptions {
   readonly from: number

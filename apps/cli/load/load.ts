@@ -3,21 +3,21 @@
 import { setFlagsFromString } from 'node:v8'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { closingOf, type ElectionRecord, statusOf, takesBallots } from '../../../core/ledger/index.ts'
-import { type Clock, systemClock } from '../../../node/system/time/clock.ts'
 import { hashNatively } from '../../../node/system/process/native-hasher.ts'
+import { type Clock, systemClock } from '../../../node/system/time/clock.ts'
 import { OfficeError, ofFile } from '../../office/error.ts'
 import { readInput } from '../../office/files/read-write.ts'
 import { localTime } from '../../office/format/local-time.ts'
-import { type ConnectionOptions, withClient } from '../../office/network/connection.ts'
 import { pairs, table } from '../../office/format/text.ts'
+import { type ConnectionOptions, withClient } from '../../office/network/connection.ts'
 import { networkOf } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { PREPARED_BYTES_MAX } from '../limits.ts'
-import { decodeBallotFile, type PreparedBallots, type BallotTarget } from './ballot-file.ts'
-import type { Percentiles } from './recorder.ts'
-import { reachTargets } from './submit.ts'
+import { type BallotTarget, decodeBallotFile, type PreparedBallots } from './ballot-file.ts'
 import { purposeOf } from './prepare.ts'
-import { ballotsNeeded, type LoadSettings, type LoadOutcome, runLoad } from './run.ts'
+import type { Percentiles } from './recorder.ts'
+import { ballotsNeeded, type LoadOutcome, type LoadSettings, runLoad } from './run.ts'
+import { reachTargets } from './submit.ts'
 
 export interface LoadRunOptions extends ConnectionOptions, Omit<LoadSettings, 'ballots'> {
   readonly ballots: string
@@ -29,7 +29,11 @@ export interface LoadRunOptions extends ConnectionOptions, Omit<LoadSettings, 'b
 export const steadyClock: Clock = { ...systemClock, now: () => performance.timeOrigin + performance.now() }
 
 /** Casts the ballots; fails with `ballots-lost` if an accepted ballot did not become final in time. */
-export async function runLoadRun(uuid: string, options: LoadRunOptions, context: CommandContext): Promise<void> {
+export async function runLoadRun(
+  uuid: string,
+  options: LoadRunOptions,
+  context: CommandContext,
+): Promise<void> {
   const signal = context.signal()
   await spareProcessors()
   const { ballots, ...purpose } = await ballotsFor(uuid, options)

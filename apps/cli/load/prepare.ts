@@ -17,7 +17,7 @@ import { readCredentials } from '../../office/register/codes/credentials-file.ts
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { BALLOTS_PER_ORDER, LOAD_PROGRESS_MS, MAX_PREPARED_BALLOTS } from '../limits.ts'
-import { encodeBallotFile, type BallotTarget } from './ballot-file.ts'
+import { type BallotTarget, encodeBallotFile } from './ballot-file.ts'
 import type { BallotBatch, CredentialBatch } from './ballot-worker.ts'
 
 export interface LoadPrepareOptions extends ConnectionOptions {
@@ -56,7 +56,10 @@ export async function runLoadPrepare(
  * Returns the network and the election that the ballots are for. Fails if the election does not have its key
  * and roll yet, or is an exchange.
  */
-export function purposeOf({ draft, electionHash, phase }: ElectionRecord, networkId: Uint8Array): BallotTarget {
+export function purposeOf(
+  { draft, electionHash, phase }: ElectionRecord,
+  networkId: Uint8Array,
+): BallotTarget {
   const exchange = exchangeIn(draft.questions)
   if (exchange !== undefined)
     throw new OfficeError(
@@ -110,7 +113,10 @@ async function* told(
  * Makes a ballot with random answers for each private credential. Yields encoded transactions in batches, in
  * any order. Uses one thread per core.
  */
-export function makeBallots(record: ElectionRecord, credentials: readonly string[]): AsyncGenerator<BallotBatch> {
+export function makeBallots(
+  record: ElectionRecord,
+  credentials: readonly string[],
+): AsyncGenerator<BallotBatch> {
   const encoded = encodeRecord(record)
   return onThreads(() => startThread('ballot-worker', import.meta.url, encoded), ordersOf(credentials))
 }

@@ -6,9 +6,15 @@ import type { Client } from '../../../client/index.ts'
 import { type Clock, sleep } from '../../../node/system/time/clock.ts'
 import { LOAD_POLL_MS, LOAD_PROGRESS_MS } from '../limits.ts'
 import type { BallotList } from './ballot-file.ts'
-import { type LoadRecorder, createLoadRecorder, evenly, type OutcomeCounts, type WindowFigures } from './recorder.ts'
 import { follow } from './follow.ts'
-import { submitBallots, type PeerSubmitCounts, type SubmitTarget } from './submit.ts'
+import {
+  createLoadRecorder,
+  evenly,
+  type LoadRecorder,
+  type OutcomeCounts,
+  type WindowFigures,
+} from './recorder.ts'
+import { type PeerSubmitCounts, type SubmitTarget, submitBallots } from './submit.ts'
 
 export interface LoadSettings {
   readonly ballots: BallotList

@@ -11,7 +11,7 @@ import { LOAD_RESPONSE_MS } from '../limits.ts'
 import { type CrowdOptions, readyBallot, runCrowd } from './crowd.ts'
 import { SimulatedBrowser } from './device.ts'
 import { ballotsFor, type LoadRunOptions, requirePurpose } from './load.ts'
-import { PageSession, type ReadyBallot, type LoadSite } from './page-session.ts'
+import { type LoadSite, PageSession, type ReadyBallot } from './page-session.ts'
 
 export interface LoadCrowdOptions extends LoadRunOptions {
   /** The nodes' web addresses, with commas between them. */
@@ -19,7 +19,11 @@ export interface LoadCrowdOptions extends LoadRunOptions {
 }
 
 /** Runs the load; fails with `ballots-lost` if a voter got no receipt. */
-export async function runLoadCrowd(uuid: string, load: LoadCrowdOptions, context: CommandContext): Promise<void> {
+export async function runLoadCrowd(
+  uuid: string,
+  load: LoadCrowdOptions,
+  context: CommandContext,
+): Promise<void> {
   const { rate, seconds, warmUp } = load
   const signal = context.signal()
   const nodes = load.pages.split(',').map(nodeAt)

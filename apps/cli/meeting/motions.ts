@@ -4,8 +4,8 @@ import {
   currentMotion,
   followMeeting,
   type MeetingMotion,
-  type MotionStage,
   type MeetingProceedings,
+  type MotionStage,
   readDescription,
   recordFigures,
   turnoutOf,
@@ -21,8 +21,8 @@ import {
 } from '../../../core/ledger/index.ts'
 import { usageError } from '../../office/error.ts'
 import { readText } from '../../office/files/read-write.ts'
+import { count, oneLine, table } from '../../office/format/text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
-import type { SigningSession } from '../../office/signing/session.ts'
 import { resultFields, resultText } from '../../office/output/text/result-text.ts'
 import { answerLines, quorumPreview, rulePreview, ruleText } from '../../office/plans/drafts/preview.ts'
 import {
@@ -35,10 +35,10 @@ import {
   signMotion,
   signWording,
 } from '../../office/plans/meeting/acts.ts'
-import { motionDraft, type MotionWording } from '../../office/plans/meeting/drafts.ts'
+import { type MotionWording, motionDraft } from '../../office/plans/meeting/drafts.ts'
 import { MOTIONS_BYTES_MAX } from '../../office/plans/meeting/limits.ts'
 import { motionRoll, motionRollsIn } from '../../office/plans/meeting/rolls.ts'
-import { count, oneLine, table } from '../../office/format/text.ts'
+import type { SigningSession } from '../../office/signing/session.ts'
 import { requireApproval, requireUnchanged } from '../confirm.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
@@ -76,7 +76,11 @@ export async function runWord(
   })
 }
 
-export async function runShow(id: string, options: ConnectionOptions, context: CommandContext): Promise<void> {
+export async function runShow(
+  id: string,
+  options: ConnectionOptions,
+  context: CommandContext,
+): Promise<void> {
   report(await withNetwork(options, context, ({ client }) => followMeeting(client, id)), context)
 }
 

@@ -13,7 +13,11 @@ import { type OfficeKeyOptions, withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { publishFile } from '../election/publish.ts'
 
-export async function runDraft(file: string, options: OfficeKeyOptions, context: CommandContext): Promise<void> {
+export async function runDraft(
+  file: string,
+  options: OfficeKeyOptions,
+  context: CommandContext,
+): Promise<void> {
   const drafted = await publishFile(file, options, context, async (json, around) =>
     ok(planMeeting(json, around)),
   )

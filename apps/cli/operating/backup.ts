@@ -8,19 +8,19 @@ import { type Backup, backupHome } from '../../../node/backup/backup.ts'
 import { namedFiles } from '../../../node/backup/inventory.ts'
 import { restoreHome } from '../../../node/backup/restore.ts'
 import { datedName } from '../../../node/backup/rotation.ts'
-import { systemClock } from '../../../node/system/time/clock.ts'
 import { exists } from '../../../node/home/home.ts'
 import type { NodeSettings } from '../../../node/home/settings.ts'
 import type { AskPassphrase } from '../../../node/keys/keys.ts'
 import { STOP_THE_OLD } from '../../../node/repair/advice.ts'
-import { usageError } from '../../office/error.ts'
+import { systemClock } from '../../../node/system/time/clock.ts'
 import { slowProgress } from '../../office/diagnostics/reporter.ts'
+import { usageError } from '../../office/error.ts'
 import { count } from '../../office/format/text.ts'
-import type { PromptOptions, CommandContext } from '../context.ts'
+import type { CommandContext, PromptOptions } from '../context.ts'
 import { isPassphraseLacking, OLD_PASSPHRASE, withHomePassphrase } from '../setup/stored-passphrase.ts'
 import { heightsTo } from './db.ts'
 import { asHomeOwner, handOver, ownerBacksUp } from './owner.ts'
-import { adviceFields, peerCheckOptions, LOCKED_KEYS } from './repair.ts'
+import { adviceFields, LOCKED_KEYS, peerCheckOptions } from './repair.ts'
 
 interface BackupOptions extends PromptOptions {
   readonly home: string
@@ -89,7 +89,11 @@ interface RestoreOptions {
 }
 
 /** Creates a home directory from a backup, and tells the operator how it gets back to work. */
-export async function runRestore(backup: string, options: RestoreOptions, context: CommandContext): Promise<void> {
+export async function runRestore(
+  backup: string,
+  options: RestoreOptions,
+  context: CommandContext,
+): Promise<void> {
   const { home, withoutChain } = options
   const lacksPassphrase = await isPassphraseLacking(home, backup)
   const { manifest, settings, vote, advice, missingKeys } = await restoreHome({

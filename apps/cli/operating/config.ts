@@ -7,10 +7,10 @@ import {
   type CheckedSettings,
   checkSettings,
   describeSetting,
-  settingErrorText,
   inForce,
   SETTING_NAMES,
   type SettingError,
+  settingErrorText,
 } from '../../../node/home/settings.ts'
 import { readHttpToken } from '../../../node/keys/keys.ts'
 import { loadRoots, readCertificate } from '../../../node/web/index.ts'
@@ -75,7 +75,10 @@ async function faultsOfFiles(
  * Prints every setting of a node with its effective value. If a setting points to a file that holds a secret,
  * only the file's path is printed.
  */
-export async function runConfigShow({ home }: { readonly home: string }, context: CommandContext): Promise<void> {
+export async function runConfigShow(
+  { home }: { readonly home: string },
+  context: CommandContext,
+): Promise<void> {
   const file = settingsPath(home)
   const { settings, faults, lineOf } = checkSettings(await readInput(file, SETTINGS_BYTES_MAX))
   if (settings === undefined)

@@ -1,12 +1,16 @@
 /** `psephos db check`, `db stat` and `db compact` work on a node's database while the daemon is stopped. */
 import { megabytes, shell } from '../../../core/base/index.ts'
-import { compactDatabase, type DatabaseFigures, databaseFigures } from '../../../node/backup/database-maintenance.ts'
+import {
+  compactDatabase,
+  type DatabaseFigures,
+  databaseFigures,
+} from '../../../node/backup/database-maintenance.ts'
 import { dataPaths, readHome } from '../../../node/home/home.ts'
-import { throwNodeError } from '../../../node/system/process/lifetime.ts'
 import { type CheckedHome, checkHome } from '../../../node/repair/check-home.ts'
 import { areSound, finalHeight, isNewHome } from '../../../node/repair/plan.ts'
-import { OfficeError } from '../../office/error.ts'
+import { throwNodeError } from '../../../node/system/process/lifetime.ts'
 import { slowProgress } from '../../office/diagnostics/reporter.ts'
+import { OfficeError } from '../../office/error.ts'
 import { pairs } from '../../office/format/text.ts'
 import type { CommandContext } from '../context.ts'
 

@@ -3,16 +3,16 @@
  * repaired. Makes the repair if the operator agrees.
  */
 import { usableAddresses } from '../../../network/multiaddrs.ts'
-import { systemClock } from '../../../node/system/time/clock.ts'
 import { MAX_PEER_ADDRESSES } from '../../../node/home/limits.ts'
-import { type RepairAdvice, consentText, stepTexts } from '../../../node/repair/advice.ts'
+import { consentText, type RepairAdvice, stepTexts } from '../../../node/repair/advice.ts'
+import { conditionsText, type DataConditions } from '../../../node/repair/check-data.ts'
 import { OperatorConsent } from '../../../node/repair/consent.ts'
-import { type DataConditions, conditionsText } from '../../../node/repair/check-data.ts'
 import type { RepairChoices } from '../../../node/repair/plan.ts'
 import { openRepair, type Repair, type RepairOptions, runningWait } from '../../../node/repair/repair.ts'
+import { systemClock } from '../../../node/system/time/clock.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { indent } from '../../office/format/text.ts'
-import type { PromptOptions, CommandContext } from '../context.ts'
+import type { CommandContext, PromptOptions } from '../context.ts'
 import { isPassphraseLacking, OLD_PASSPHRASE, withHomePassphrase } from '../setup/stored-passphrase.ts'
 import { heightsTo } from './db.ts'
 

@@ -5,8 +5,8 @@
 
 import { proposerOf } from '../../../consensus/index.ts'
 import { durationText, isoTime, listText } from '../../../core/base/index.ts'
-import type { PeerRelease } from '../../../node/health/peer-releases.ts'
 import { type OperatorTask, URGENCIES } from '../../../node/health/operator-tasks.ts'
+import type { PeerRelease } from '../../../node/health/peer-releases.ts'
 import { risksText } from '../../office/diagnostics/protocol-risks.ts'
 import { count, oneLine, pairs, table } from '../../office/format/text.ts'
 import type { MarkedText } from '../layout/layout.ts'
@@ -131,7 +131,10 @@ export function doingText(report: StatusReport): string {
 }
 
 /** Lists problems with their labels. A problem that blocks the node comes first. */
-export function healthErrors({ waiting, situations }: StatusReport): readonly (readonly [MarkedText, string])[] {
+export function healthErrors({
+  waiting,
+  situations,
+}: StatusReport): readonly (readonly [MarkedText, string])[] {
   const others = situations
     .filter(({ text }) => text !== waiting)
     .map(({ text }) => [{ state: 'warn', text: 'Note:' }, text] as const)
@@ -170,7 +173,10 @@ export function roundsTable(report: StatusReport): string | undefined {
 }
 
 /** Returns the headings, and for each round its number, its proposer and the validators that voted. */
-export function roundRows({ consensus, validators }: StatusReport): readonly (readonly string[])[] | undefined {
+export function roundRows({
+  consensus,
+  validators,
+}: StatusReport): readonly (readonly string[])[] | undefined {
   const n = validators.length
   if (consensus === undefined || consensus.rounds.length === 0 || n === 0) return undefined
   const name = (index: number): string => validators[index]?.name ?? `validator ${index}`

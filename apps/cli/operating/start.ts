@@ -3,14 +3,14 @@
  * does not vote on blocks.
  */
 import { toHex } from '../../../core/base/index.ts'
-import { delayJit, scheduleEndOfJitDelay } from '../../../node/system/process/jit-delay.ts'
 import { startDaemon } from '../../../node/daemon.ts'
 import { type Home, openHome } from '../../../node/home/home.ts'
 import { stayOwner } from '../../../node/home/owner.ts'
 import { inForce } from '../../../node/home/settings.ts'
 import type { AskPassphrase } from '../../../node/keys/keys.ts'
 import { createLogger, type LogLevel, type RootLogger } from '../../../node/system/log/logger.ts'
-import type { PromptOptions, CommandContext } from '../context.ts'
+import { delayJit, scheduleEndOfJitDelay } from '../../../node/system/process/jit-delay.ts'
+import type { CommandContext, PromptOptions } from '../context.ts'
 import { daemonLog } from '../daemon-log.ts'
 import { collectWithoutHelpers } from '../memory.ts'
 import { presentPassphrase } from '../passphrase.ts'

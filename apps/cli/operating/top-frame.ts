@@ -8,14 +8,14 @@ import type { StatusReport } from './report.ts'
 import {
   agoText,
   electionsLine,
+  healthErrorLines,
   healthLine,
   mempoolText,
-  healthErrorLines,
   roundRows,
   roundsTable,
   taskLines,
 } from './report-text.ts'
-import { checksView, healthOf, healthErrorsView, silentFirst, validatorsView } from './report-view.ts'
+import { checksView, healthErrorsView, healthOf, silentFirst, validatorsView } from './report-view.ts'
 import type { FrameSize } from './screen.ts'
 
 export type TopReport = StatusReport & { readonly tasks?: readonly OperatorTask[] }
@@ -45,7 +45,11 @@ export function sectionsOf(report: TopReport, trouble?: string): readonly (reado
  * Fits the sections on a screen. The empty lines between them go first, then the ends of the longest sections.
  * A long command takes several rows as one line, so that it can be copied.
  */
-export function frameOf(report: TopReport, display: DisplayOptions & FrameSize, trouble?: string): readonly string[] {
+export function frameOf(
+  report: TopReport,
+  display: DisplayOptions & FrameSize,
+  trouble?: string,
+): readonly string[] {
   const { columns, rows } = display
   const rowsOf = (lines: readonly string[]): number =>
     lines.reduce((sum, line) => sum + Math.max(1, Math.ceil(widthOf(line) / columns)), 0)

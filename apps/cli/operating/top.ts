@@ -7,7 +7,7 @@ import type { ConnectionOptions } from '../../office/network/connection.ts'
 import type { CommandContext } from '../context.ts'
 import { TOP_INTERVAL_MS } from '../limits.ts'
 import { loadTasks, withNode } from './status.ts'
-import { frameOf, pipeText, type TopReport, sectionsOf } from './top-frame.ts'
+import { frameOf, pipeText, sectionsOf, type TopReport } from './top-frame.ts'
 
 export interface TopOptions extends ConnectionOptions {
   readonly once?: boolean

@@ -1,7 +1,9 @@
 /** `psephos pages check URL...`: compares the pages that web servers send to this command with this release. */
 
 import { fromHex } from '../../../core/base/index.ts'
+import { slowProgress } from '../../office/diagnostics/reporter.ts'
 import { OfficeError } from '../../office/error.ts'
+import { count, idText, indent } from '../../office/format/text.ts'
 import {
   checkServer,
   contradictions,
@@ -10,8 +12,6 @@ import {
 } from '../../office/output/pages/check.ts'
 import { withCheckpointsCompared } from '../../office/output/pages/checkpoints.ts'
 import { ownRelease } from '../../office/output/pages/release.ts'
-import { slowProgress } from '../../office/diagnostics/reporter.ts'
-import { count, idText, indent } from '../../office/format/text.ts'
 import type { CommandContext } from '../context.ts'
 
 /** Maximum length of an HTTP header's value in the output. */

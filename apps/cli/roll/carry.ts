@@ -1,4 +1,6 @@
 /** Implements `psephos roll carry`. */
+
+import { oneLine } from '../../office/format/text.ts'
 import { electionName } from '../../office/plans/changes/requests.ts'
 import { noteCarried } from '../../office/plans/ending/carried-notes.ts'
 import { type CarriedStrikes, paperVotersOf } from '../../office/plans/voters/carried-strikes.ts'
@@ -8,7 +10,6 @@ import {
   requireAllStruck,
   signStrikes,
 } from '../../office/plans/voters/strike.ts'
-import { oneLine } from '../../office/format/text.ts'
 import { requireAgreement } from '../change/signing.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'

@@ -3,13 +3,13 @@
  * `roll.json`.
  */
 import { shell, toHex } from '../../../core/base/index.ts'
+import { table } from '../../office/format/text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { sizesText, sizesView } from '../../office/register/rolls/exchange/credentials.ts'
 import { type ExchangeRollOptions, writeExchangedRoll } from '../../office/register/rolls/exchange/roll.ts'
-import { table } from '../../office/format/text.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
-import { type VoterListOption, listInUse } from '../voters.ts'
+import { listInUse, type VoterListOption } from '../voters.ts'
 
 export async function runExchange(
   uuid: string,

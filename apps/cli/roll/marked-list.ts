@@ -1,13 +1,14 @@
 /** Settles which rows of a polling station's list are meant, before any voter is struck off. */
-import { OfficeError } from '../../office/error.ts'
+
 import { problemLine } from '../../office/diagnostics/problem.ts'
+import { OfficeError } from '../../office/error.ts'
+import { oneLine, table } from '../../office/format/text.ts'
 import type { VoterListLayout } from '../../office/reading/voters/layout.ts'
 import type { MappingOptions } from '../../office/reading/voters/mapping.ts'
-import { openColumnWarning, openColumns, type ValueColumn } from '../../office/reading/voters/open-columns.ts'
+import { openColumns, openColumnWarning, type ValueColumn } from '../../office/reading/voters/open-columns.ts'
 import { columnsText } from '../../office/reading/voters/proposal/mapping-warning.ts'
 import { valueKey } from '../../office/reading/voters/values.ts'
 import { mapVoters } from '../../office/reading/voters/voter-list.ts'
-import { oneLine, table } from '../../office/format/text.ts'
 import type { CommandContext } from '../context.ts'
 
 type Asker = Pick<CommandContext, 'ask' | 'progress'>

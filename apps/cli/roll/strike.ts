@@ -10,19 +10,19 @@ import {
   MIN_BATCH_TICKETS,
   undecidedStrikes,
 } from '../../../core/ledger/index.ts'
-import { OfficeError } from '../../office/error.ts'
 import { warn } from '../../office/diagnostics/message.ts'
-import type { SigningSession } from '../../office/signing/session.ts'
+import { OfficeError } from '../../office/error.ts'
+import { oneLine, table } from '../../office/format/text.ts'
 import { consequenceLines } from '../../office/output/text/changes.ts'
 import { rankingsText, votersAre } from '../../office/output/text/paper-text.ts'
 import {
-  isPaperBallotFor,
   checkRegisters,
+  isPaperBallotFor,
   planStrikeRetraction,
   planStrikes,
   requireAllStruck,
-  type StrikePlan,
   type StrikeOutcome,
+  type StrikePlan,
   signStrikes,
 } from '../../office/plans/voters/strike.ts'
 import { planUnstrike } from '../../office/plans/voters/unstrike.ts'
@@ -31,9 +31,9 @@ import type { VoterFileOptions } from '../../office/reading/voters/voters-file.t
 import { type AddedVoter, hasAdditions, singleRegister } from '../../office/register/codes/changes/added.ts'
 import { requireUnbrokenSeal } from '../../office/register/codes/register.ts'
 import {
-  type RegisterElection,
   credentialIn,
   loadVoterRegister,
+  type RegisterElection,
 } from '../../office/register/codes/voter-register.ts'
 import { withPapersRegisters } from '../../office/register/rolls/series/people.ts'
 import { withoutUnusedRegisters } from '../../office/register/rolls/unused-registers.ts'
@@ -44,7 +44,7 @@ import {
   scannedVoters,
 } from '../../office/register/turnout/paper-voters.ts'
 import { readScans } from '../../office/register/turnout/scans.ts'
-import { oneLine, table } from '../../office/format/text.ts'
+import type { SigningSession } from '../../office/signing/session.ts'
 import { confirmAndSign, requireAgreement } from '../change/signing.ts'
 import { requireNameless } from '../change/voters.ts'
 import { confirmPlan } from '../confirm.ts'
@@ -274,7 +274,10 @@ function ticketsText(tickets: number): readonly string[] {
 }
 
 /** Describes scanned codes, because a voter could show a code that has fewer votes, or that was replaced. */
-async function codesText({ client }: SigningSession, { records, content }: StrikePlan): Promise<readonly string[]> {
+async function codesText(
+  { client }: SigningSession,
+  { records, content }: StrikePlan,
+): Promise<readonly string[]> {
   const [weights, invalid]: [string[], string[]] = [[], []]
   for (const [i, record] of records.entries())
     for (const { voter, key } of content[i]!.credentials.filter((one) => one.voter.isCode)) {

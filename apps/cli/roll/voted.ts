@@ -42,7 +42,11 @@ async function listForMails(
 }
 
 /** Fails if the holder of `--key` signed the roll with another register. Returns false if that is unknown. */
-async function isRegisterChecked(uuid: string, options: VotedOptions, context: CommandContext): Promise<boolean> {
+async function isRegisterChecked(
+  uuid: string,
+  options: VotedOptions,
+  context: CommandContext,
+): Promise<boolean> {
   const { key, register } = options
   if (key === undefined) return false
   const advice = 'so no list was written. Give that register'

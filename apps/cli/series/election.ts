@@ -12,9 +12,10 @@ import {
   openingOf,
   statusOf,
 } from '../../../core/ledger/index.ts'
-import { ENGLISH_CHANGES } from '../../office/format/english.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
+import { ENGLISH_CHANGES } from '../../office/format/english.ts'
 import { clockTime, localTime } from '../../office/format/local-time.ts'
+import { oneLine, table, toIntegers } from '../../office/format/text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { organiserField } from '../../office/output/letters/organiser.ts'
 import { sheetsField } from '../../office/output/letters/sheets.ts'
@@ -28,7 +29,6 @@ import { statusText } from '../../office/reading/chain/request-status.ts'
 import type { PlannedPapers } from '../../office/reading/drafts/papers-file.ts'
 import { codesFolder } from '../../office/register/codes/codes-folder.ts'
 import { audienceOf, audienceText } from '../../office/register/rolls/series/allot.ts'
-import { oneLine, table, toIntegers } from '../../office/format/text.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { declareAdvice } from '../election/declare-advice.ts'
@@ -57,7 +57,11 @@ export async function reportDraftedPapers(
   context.end({ ok: true, election: id, opensAt: isoTime(opensAt), closesAt: isoTime(closesAt), papers })
 }
 
-export function runShowPapers(id: string, options: ConnectionOptions, context: CommandContext): Promise<void> {
+export function runShowPapers(
+  id: string,
+  options: ConnectionOptions,
+  context: CommandContext,
+): Promise<void> {
   return withNetwork(options, context, async ({ client, trust }) => {
     const certified = await fetchPapers(client, id)
     const { series, papers } = certified

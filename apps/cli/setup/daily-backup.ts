@@ -6,8 +6,8 @@ import { isWithin } from '../../../node/home/owner.ts'
 import { usageError } from '../../office/error.ts'
 import type { CommandContext } from '../context.ts'
 import { BACKUP_FOLDER_BYTES_MAX, DAILY_BACKUPS_MAX } from '../limits.ts'
-import type { SetupChoices, ServiceKind, SetupOptions } from './options.ts'
-import { promptFor, canPrompt, type SetupPrompt } from './prompts.ts'
+import type { ServiceKind, SetupChoices, SetupOptions } from './options.ts'
+import { canPrompt, promptFor, type SetupPrompt } from './prompts.ts'
 import { passphrasePath } from './stored-passphrase.ts'
 import { isHidden, startBackups, stopBackups } from './systemd.ts'
 
@@ -113,7 +113,16 @@ function dailyLines(
   if (choices.service === 'systemd')
     return [`The timer of systemd backs the home up into ${folder} every night.`]
   const passphrase = passphrasePath(home, choices.service)
-  const words = ['--home', home, '--into', folder, '--keep', DAILY_BACKUPS_MAX, '--passphrase-file', passphrase]
+  const words = [
+    '--home',
+    home,
+    '--into',
+    folder,
+    '--keep',
+    DAILY_BACKUPS_MAX,
+    '--passphrase-file',
+    passphrase,
+  ]
   // Cron has a short PATH, and reads % as the end of the command.
   const line = shell`${self} backup ${words}`.replaceAll('%', '\\%')
   return [

@@ -117,7 +117,12 @@ export function admissionStep(plan: SetupPlan, card: Card, read: CertifiedGovern
 }
 
 /** `members` is undefined if the network has not answered. */
-export function invitationStep(plan: SetupPlan, members: Genesis | undefined, path: string, trust: TrustRoot): NextStep {
+export function invitationStep(
+  plan: SetupPlan,
+  members: Genesis | undefined,
+  path: string,
+  trust: TrustRoot,
+): NextStep {
   const needsClerk = members === undefined || hasVacancy(members)
   const lines = [
     ...standingLines(plan, members),

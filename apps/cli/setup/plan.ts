@@ -21,18 +21,24 @@ import { type PagesSettings, readCertificate } from '../../../node/web/index.ts'
 import { challengeAddress } from '../../../node/web/settings.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { readBytesAs } from '../../office/files/read-write.ts'
+import { indent, pairs } from '../../office/format/text.ts'
 import { INVITATION_BYTES_MAX } from '../../office/limits.ts'
 import { trustOf } from '../../office/network/connection.ts'
 import { dictatedTrust, presentIds } from '../../office/plans/founding/checkpoint.ts'
 import { digitsOf } from '../../office/plans/founding/dictation.ts'
 import { decodeInvitation, type Invitation, invitationPeers } from '../../office/plans/founding/invitation.ts'
-import { indent, pairs } from '../../office/format/text.ts'
 import type { CommandContext } from '../context.ts'
 import { isFree } from '../ports.ts'
-import { promptBackup, type BackupPlan, backupText } from './daily-backup.ts'
-import { type SetupChoices, loadChoices, type ServiceKind, type SetupOptions, type SetupMode } from './options.ts'
-import { promptFor, choiceOf, type SetupPrompt, requireDictated } from './prompts.ts'
-import { promptSettings, nameError, portOf } from './settings.ts'
+import { type BackupPlan, backupText, promptBackup } from './daily-backup.ts'
+import {
+  loadChoices,
+  type ServiceKind,
+  type SetupChoices,
+  type SetupMode,
+  type SetupOptions,
+} from './options.ts'
+import { choiceOf, promptFor, requireDictated, type SetupPrompt } from './prompts.ts'
+import { nameError, portOf, promptSettings } from './settings.ts'
 import { passphrasePath } from './stored-passphrase.ts'
 import { hasSystemd, requireSystemd } from './systemd.ts'
 
@@ -79,7 +85,11 @@ export function earlyKeyLines(founders: number): readonly string[] {
   ]
 }
 
-export async function promptPlan(way: SetupMode | undefined, options: SetupOptions, context: CommandContext): Promise<SetupPlan> {
+export async function promptPlan(
+  way: SetupMode | undefined,
+  options: SetupOptions,
+  context: CommandContext,
+): Promise<SetupPlan> {
   const usual = options.service ?? (hasSystemd() ? 'systemd' : 'background')
   const home = resolve(options.home ?? (usual === 'systemd' ? join(SERVICE_HOMES, 'node') : 'node'))
   const found = (await exists(settingsPath(home))) ? await readAnyHome(home) : undefined
@@ -166,7 +176,11 @@ async function askWay(
   return { way, network: await promptFor(name, options.network ?? kept?.network, context), notice }
 }
 
-async function askInvitation({ way }: SetupChoices, options: SetupOptions, context: CommandContext): Promise<Invited> {
+async function askInvitation(
+  { way }: SetupChoices,
+  options: SetupOptions,
+  context: CommandContext,
+): Promise<Invited> {
   const question = { option: '--invitation', text: 'Which file is the invitation?' }
   const path = await promptFor(question, options.invitation, context)
   const invitation = await readBytesAs(path, INVITATION_BYTES_MAX, decodeInvitation)

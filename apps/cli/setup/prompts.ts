@@ -1,7 +1,7 @@
 /** Asks for a missing option at the terminal. Without a terminal, the error names the option. */
 import { OfficeError, usageError } from '../../office/error.ts'
-import { type DictationMismatch, mismatchOf } from '../../office/plans/founding/dictation.ts'
 import { indent, pairs } from '../../office/format/text.ts'
+import { type DictationMismatch, mismatchOf } from '../../office/plans/founding/dictation.ts'
 import type { CommandContext } from '../context.ts'
 
 export interface SetupPrompt {
@@ -60,7 +60,8 @@ export async function requireDictated(
   expected: string,
   given: string | undefined,
   context: CommandContext,
-  compare: (typed: string) => Promise<DictationMismatch | undefined> = async (typed) => mismatchOf(typed, expected),
+  compare: (typed: string) => Promise<DictationMismatch | undefined> = async (typed) =>
+    mismatchOf(typed, expected),
 ): Promise<void> {
   const faultOf = async (typed: string): Promise<string | undefined> => {
     const mismatch = await compare(typed)

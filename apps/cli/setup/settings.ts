@@ -10,7 +10,7 @@ import { OfficeError, usageError } from '../../office/error.ts'
 import type { CommandContext } from '../context.ts'
 import { everywhere } from '../ports.ts'
 import type { SetupChoices, SetupOptions, TlsMode } from './options.ts'
-import { promptFor, choiceOf, type SetupPrompt } from './prompts.ts'
+import { choiceOf, promptFor, type SetupPrompt } from './prompts.ts'
 
 const DEFAULT_PORT = 7000
 
@@ -132,7 +132,12 @@ function refuseOtherSources(options: SetupOptions, tls: TlsMode | undefined): vo
   }
 }
 
-async function askSite(options: SetupOptions, known: Site, isCopy: boolean, context: CommandContext): Promise<Site> {
+async function askSite(
+  options: SetupOptions,
+  known: Site,
+  isCopy: boolean,
+  context: CommandContext,
+): Promise<Site> {
   if (options.tls === undefined && (known.pages ?? known.address) !== undefined) {
     refuseOtherSources(options, undefined)
     return known

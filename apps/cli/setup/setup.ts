@@ -8,20 +8,20 @@ import { asResult, type CertifiedGovernance, certifiedGenesis } from '../../../c
 import { present, toHex } from '../../../core/base/index.ts'
 import { PRIVATE_KEY_BYTES } from '../../../core/crypto/index.ts'
 import { DEFAULT_PARAMETERS, genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
-import { createDirectory } from '../../../node/system/files/durable-writes.ts'
 import type { Card, ValidatorCard } from '../../../node/home/card.ts'
 import { cardPath, createHome, isOfNoNetwork, readHome, settingsPath } from '../../../node/home/home.ts'
 import { settingsFile } from '../../../node/home/settings.ts'
 import type { KeyProtection } from '../../../node/keys/keystore.ts'
+import { createDirectory } from '../../../node/system/files/durable-writes.ts'
 import { systemRandom } from '../../../node/system/random.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { replaceFile } from '../../office/files/read-write.ts'
 import { trustOf, withClient } from '../../office/network/connection.ts'
+import { pollUntil } from '../../office/network/transactions.ts'
 import { giveCheckpoint } from '../../office/plans/founding/checkpoint.ts'
 import { createFounderHome, joinNetwork, loadOwnCard } from '../../office/plans/founding/founder-home.ts'
 import { foundNetwork } from '../../office/plans/founding/founding.ts'
 import { fingerprintOfCards } from '../../office/plans/founding/reply.ts'
-import { pollUntil } from '../../office/network/transactions.ts'
 import { networkOf, withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { readCard } from '../founding/genesis.ts'
@@ -35,14 +35,18 @@ import { lastPid, startInBackground } from './background.ts'
 import { arrangeBackup } from './daily-backup.ts'
 import { invitationOf } from './invite.ts'
 import * as next from './next-steps.ts'
-import { loadChoices, type SetupOptions, saveChoices, type SetupMode } from './options.ts'
-import { promptPlan, earlyKeyLines, ID, type SetupPlan, previewOf } from './plan.ts'
+import { loadChoices, type SetupMode, type SetupOptions, saveChoices } from './options.ts'
+import { earlyKeyLines, ID, previewOf, promptPlan, type SetupPlan } from './plan.ts'
 import { canPrompt, requireAgreement, requireDictated } from './prompts.ts'
 import { publicAddresses } from './settings.ts'
 import { passphrasePath, storePassphrase } from './stored-passphrase.ts'
 import { AS_SERVICE, createServiceUser, requireActive, requireRunnable, startService } from './systemd.ts'
 
-export async function runSetup(way: SetupMode | undefined, options: SetupOptions, context: CommandContext): Promise<void> {
+export async function runSetup(
+  way: SetupMode | undefined,
+  options: SetupOptions,
+  context: CommandContext,
+): Promise<void> {
   const plan = await promptPlan(way, options, context)
   const { home, choices, before } = plan
   const kept = await loadChoices(home)
@@ -157,7 +161,11 @@ async function enterNetwork(
 }
 
 /** Starts the node unless it runs, and finds out what the network waits for. */
-async function runNode(plan: SetupPlan, card: ValidatorCard | undefined, context: CommandContext): Promise<next.NextStep> {
+async function runNode(
+  plan: SetupPlan,
+  card: ValidatorCard | undefined,
+  context: CommandContext,
+): Promise<next.NextStep> {
   const { home, choices } = plan
   const { genesis, networkId, peerId } = await readHome(home)
   const network = toHex(networkId)

@@ -10,7 +10,7 @@ import { type AskPassphrase, loadKey } from '../../../node/keys/keys.ts'
 import { isKeystore } from '../../../node/keys/keystore.ts'
 import { OfficeError } from '../../office/error.ts'
 import { makePrivateDirectory, replaceFile, writeNewFile } from '../../office/files/read-write.ts'
-import type { PromptOptions, CommandContext } from '../context.ts'
+import type { CommandContext, PromptOptions } from '../context.ts'
 import { newPassphrase, presentPassphrase } from '../passphrase.ts'
 import { loadChoices, type ServiceKind } from './options.ts'
 
@@ -61,7 +61,11 @@ export function homePassphrase(
 }
 
 /** Replaces the stored passphrase, if there is one, so that the node still starts. */
-export async function updatePassphrase(home: string, passphrase: string, context: CommandContext): Promise<void> {
+export async function updatePassphrase(
+  home: string,
+  passphrase: string,
+  context: CommandContext,
+): Promise<void> {
   const path = await readablePath(home)
   if (path === undefined) return
   await asCaller(path, () => replaceFile(path, `${passphrase}\n`, 0o600)).then(

@@ -3,8 +3,8 @@
 import { shell } from '../../../core/base/index.ts'
 import type { ForgettingRecord } from '../../../node/home/trustee-forgotten.ts'
 import { monthText } from '../../../node/keys/trustee-months.ts'
-import type { ShareOutcome, ForgetPlan, PlannedElection } from '../../office/plans/trustee/forget-plan.ts'
 import { oneLine } from '../../office/format/text.ts'
+import type { ForgetPlan, PlannedElection, ShareOutcome } from '../../office/plans/trustee/forget-plan.ts'
 
 const HEADINGS: Readonly<Record<ShareOutcome, string>> = {
   forgotten: 'The trustee loses its share of:',

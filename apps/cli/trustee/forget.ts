@@ -1,7 +1,6 @@
 /** `psephos trustee month-keys` prepares a trustee to destroy old keys, and `forget` destroys them. */
 import { shell, toHex } from '../../../core/base/index.ts'
 import { applies, OLDEST_VERSION } from '../../../core/ledger/index.ts'
-import { systemClock } from '../../../node/system/time/clock.ts'
 import { dataPaths, exists, type Home, openHome } from '../../../node/home/home.ts'
 import { serviceCommands } from '../../../node/home/service.ts'
 import { openDecryptions } from '../../../node/home/trustee-decryptions.ts'
@@ -9,6 +8,7 @@ import { type ForgettingRecord, forgettingPath, loadRecord } from '../../../node
 import { type MonthKey, monthIn, monthText } from '../../../node/keys/trustee-months.ts'
 import { trusteePublicKey } from '../../../node/keys/trustee-secrets.ts'
 import { nodeError } from '../../../node/system/process/lifetime.ts'
+import { systemClock } from '../../../node/system/time/clock.ts'
 import { type Database, openLevelDatabase } from '../../../storage/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { type ChainView, viewOfDatabase, viewOfPeers } from '../../office/plans/trustee/chain-view.ts'
@@ -21,7 +21,7 @@ import {
 import { type ForgetPlan, planForgetting } from '../../office/plans/trustee/forget-plan.ts'
 import { requireSeed } from '../../office/plans/trustee/trustee-home.ts'
 import { withNetwork } from '../connect.ts'
-import type { PromptOptions, CommandContext } from '../context.ts'
+import type { CommandContext, PromptOptions } from '../context.ts'
 import { newPassphrase, requireOneStdin } from '../passphrase.ts'
 import { homePassphrase } from '../setup/stored-passphrase.ts'
 import { latestLines, planLines, recordLines } from './forget-text.ts'
@@ -168,7 +168,12 @@ function planJson({ from, before, latest, ...rest }: ForgetPlan): object {
   return { ok: true, forgotten: false, ...months, ...rest }
 }
 
-function tell(record: ForgettingRecord | undefined, first: number, home: string, context: CommandContext): void {
+function tell(
+  record: ForgettingRecord | undefined,
+  first: number,
+  home: string,
+  context: CommandContext,
+): void {
   const firstMonth = monthText(first)
   const path = record && forgettingPath(home, record.before)
   if (record === undefined)

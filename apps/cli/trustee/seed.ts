@@ -19,7 +19,7 @@ import {
   requirePassphraseOf,
   restoreTrustee,
 } from '../../office/plans/trustee/trustee-home.ts'
-import type { PromptOptions, CommandContext } from '../context.ts'
+import type { CommandContext, PromptOptions } from '../context.ts'
 import type { OutputPassage } from '../layout/layout.ts'
 import {
   chosenProtection,
@@ -117,7 +117,11 @@ export interface RestoreOptions extends ProtectionOptions {
  * Restores a trustee from a backup, into a new home directory or into one that has no trustee yet. All checks
  * that are possible without a passphrase are done before the first prompt.
  */
-export async function runRestore(file: string, options: RestoreOptions, context: CommandContext): Promise<void> {
+export async function runRestore(
+  file: string,
+  options: RestoreOptions,
+  context: CommandContext,
+): Promise<void> {
   const { home, genesis, peer: peers = [], passphraseFile, backupPassphraseFile } = options
   requireOneStdin(passphraseFile, backupPassphraseFile)
   const backup = ofFile(file, decodeBackup(await readInput(file, MAX_KEY_FILE_BYTES)))

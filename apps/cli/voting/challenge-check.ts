@@ -6,13 +6,18 @@
  * If the network is available, the command uses the certified election and key. It then also checks that the
  * ballot is not on the bulletin board.
  */
-import { type ChallengeContent, type TrustRoot, trustedStart, verifyChallenge } from '../../../client/index.ts'
+import {
+  type ChallengeContent,
+  type TrustRoot,
+  trustedStart,
+  verifyChallenge,
+} from '../../../client/index.ts'
 import { type AnyElection, shareRandomness } from '../../../core/election/index.ts'
 import { electionOf } from '../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { readText } from '../../office/files/read-write.ts'
-import { type NetworkConnection, type ConnectionOptions, readTrust } from '../../office/network/connection.ts'
 import { indent, oneLine } from '../../office/format/text.ts'
+import { type ConnectionOptions, type NetworkConnection, readTrust } from '../../office/network/connection.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { CHALLENGE_BYTES_MAX, CHALLENGES_MAX } from '../limits.ts'

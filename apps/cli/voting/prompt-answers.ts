@@ -6,21 +6,26 @@
 import { chosenIn, methodOf, type QuestionMethod, toApiQuestion } from '../../../client/index.ts'
 import { amountText, ENGLISH_RULES } from '../../../client/rules/index.ts'
 import { type AnyQuestion, isLists, isNumbers, type NumbersQuestion } from '../../../core/election/index.ts'
-import { type BudgetRule, costOf, type QuestionRule, type ElectionRules } from '../../../core/election/rules/index.ts'
+import {
+  type BudgetRule,
+  costOf,
+  type ElectionRules,
+  type QuestionRule,
+} from '../../../core/election/rules/index.ts'
 import { OfficeError } from '../../office/error.ts'
+import { oneLine } from '../../office/format/text.ts'
 import { rulePreview, ruleText, tieLines, withCosts } from '../../office/plans/drafts/preview.ts'
 import { profileLines } from '../../office/reading/drafts/appearance/text.ts'
-import { oneLine } from '../../office/format/text.ts'
 import type { CommandContext, PromptTerminal } from '../context.ts'
 import {
   answerLabels,
-  type TypedChoice,
   isBlank,
   labelNoun,
   readCandidates,
   readChoice,
   readGrade,
   readRanking,
+  type TypedChoice,
   typedGradeLabels,
 } from './typed-answers.ts'
 

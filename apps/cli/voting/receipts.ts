@@ -11,10 +11,10 @@ import {
   isBallotName,
   notOpenText,
   parseBallotName,
-  type VerifiedReceipt,
   type Standing,
   splitReceipts,
   type TrustRoot,
+  type VerifiedReceipt,
   verifyReceipt,
 } from '../../../client/index.ts'
 import { fromBase64, isoTime, shell, toHex } from '../../../core/base/index.ts'
@@ -26,12 +26,12 @@ import {
   provisionsOf,
   statusOf,
 } from '../../../core/ledger/index.ts'
-import { ENGLISH_CHANGES } from '../../office/format/english.ts'
 import { OfficeError, ofFile, orFail } from '../../office/error.ts'
 import { readText } from '../../office/files/read-write.ts'
+import { ENGLISH_CHANGES } from '../../office/format/english.ts'
 import { localTime } from '../../office/format/local-time.ts'
-import { type NetworkConnection, type ConnectionOptions, readTrust } from '../../office/network/connection.ts'
 import { oneLine } from '../../office/format/text.ts'
+import { type ConnectionOptions, type NetworkConnection, readTrust } from '../../office/network/connection.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { RECEIPT_BYTES_MAX } from '../limits.ts'

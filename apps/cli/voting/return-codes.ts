@@ -4,7 +4,13 @@
  * encrypts it with a key from the voting code.
  */
 import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto'
-import { asResult, type BallotStore, type Client, type TrustRoot, verifyReceipt } from '../../../client/index.ts'
+import {
+  asResult,
+  type BallotStore,
+  type Client,
+  type TrustRoot,
+  verifyReceipt,
+} from '../../../client/index.ts'
 import { fromBase64, reasonOf, shell } from '../../../core/base/index.ts'
 import { parseCredential } from '../../../core/election/index.ts'
 import { isFailure, OfficeError, orFail } from '../../office/error.ts'

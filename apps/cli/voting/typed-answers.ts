@@ -76,7 +76,10 @@ export function readChoice(question: Question, text: string): TypedChoice | stri
  * Parses the voter's choice for a question whose candidates are grouped in lists. Candidates are numbered
  * consecutively across all lists. Typing only a list's name chooses all its candidates.
  */
-export function readCandidates({ answers }: Pick<ListsQuestion, 'answers'>, text: string): TypedChoice | string {
+export function readCandidates(
+  { answers }: Pick<ListsQuestion, 'answers'>,
+  text: string,
+): TypedChoice | string {
   const places = answers.flatMap((list, i) => list.slice(1).map((name) => ({ list: i, name })))
   const names = places.map(({ name }) => name)
   const lists = answers.map(([name = '']) => name)

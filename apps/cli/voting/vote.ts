@@ -39,25 +39,25 @@ import {
   withdrawalsOf,
 } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/system/random.ts'
-import { ENGLISH_CHANGES } from '../../office/format/english.ts'
 import { isFailure, OfficeError, orFail, usageError } from '../../office/error.ts'
 import { readText, requireFree, writeNewFile } from '../../office/files/read-write.ts'
-import type { NetworkConnection, ConnectionOptions } from '../../office/network/connection.ts'
+import { ENGLISH_CHANGES } from '../../office/format/english.ts'
+import { oneLine } from '../../office/format/text.ts'
+import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
 import { printCustody } from '../../office/plans/drafts/custody.ts'
 import { quorumPreview } from '../../office/plans/drafts/preview.ts'
 import { questionNotes } from '../../office/reading/drafts/appearance/text.ts'
-import { oneLine } from '../../office/format/text.ts'
 import { withNetwork } from '../connect.ts'
-import type { PromptOptions, CommandContext } from '../context.ts'
+import type { CommandContext, PromptOptions } from '../context.ts'
 import { readCredential } from '../credential.ts'
 import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import { requireOneStdin } from '../passphrase.ts'
 import { peerName } from '../peer-names.ts'
-import { promptAnswers, type QuestionLayout } from './prompt-answers.ts'
 import { ballotFiles } from './ballot-files.ts'
-import { finishEarlier, type StoredOpenings, storedOpenings, printCheckNumbers } from './return-codes.ts'
 import { awaitOpening } from './opening.ts'
+import { promptAnswers, type QuestionLayout } from './prompt-answers.ts'
 import { optionToReplace, type ReplacesOption, replacesIn } from './replaces.ts'
+import { finishEarlier, printCheckNumbers, type StoredOpenings, storedOpenings } from './return-codes.ts'
 import { voteInSeries } from './series.ts'
 import type { TypedChoice } from './typed-answers.ts'
 
@@ -204,7 +204,10 @@ async function castOrChallenge(
   const known = given === undefined ? await awaitOpening(client, uuid, context).catch(unsent) : undefined
   // Tell the voter who can decrypt the ballots, and what has changed. With `--answers`, these lookups run in
   // parallel with the encryption, which saves a round trip.
-  const telling = Promise.all([tellChanges(client, uuid, known, context), printCustody(client, uuid, context)])
+  const telling = Promise.all([
+    tellChanges(client, uuid, known, context),
+    printCustody(client, uuid, context),
+  ])
   const { answers, replaces } =
     given === undefined
       ? await askVoter(client, vote, telling, context).catch(unsent)

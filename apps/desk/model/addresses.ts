@@ -3,7 +3,12 @@
  * such as an observer's, stay. Former addresses go: a validator could otherwise pose as several peers, and
  * the next owner of a domain would get voters' codes.
  */
-import { type CertifiedGenesis, knownValidators, type TrustRoot, validatorPages } from '../../../client/index.ts'
+import {
+  type CertifiedGenesis,
+  knownValidators,
+  type TrustRoot,
+  validatorPages,
+} from '../../../client/index.ts'
 import type { GenesisValidator } from '../../../core/ledger/index.ts'
 import { isWebAddress } from '../../../network/index.ts'
 import { genesisPeers } from '../../office/network/connection.ts'

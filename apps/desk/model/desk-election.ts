@@ -7,8 +7,8 @@ import type { ElectionSnapshot } from './tasks/task.ts'
 /** An election with its files and its certified record. */
 export interface DeskElection extends PublishedElection {
   readonly uuid: string
-  readonly journal: ElectionProgress
-  readonly situation: ElectionSnapshot
+  readonly progress: ElectionProgress
+  readonly snapshot: ElectionSnapshot
   /** The id of the poll, if this draft has several groups and was published as a poll. */
   readonly poll?: string | undefined
   /** The election's name; empty if the draft has none yet. */

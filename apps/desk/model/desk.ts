@@ -1,8 +1,8 @@
 /** Defines what the desk's model works with. */
 import type { DeskFolder, DeskSettings } from '../store/folder.ts'
+import type { BackgroundWork } from './background-work.ts'
 import type { Keyring } from './keyring.ts'
 import type { NetworkCache } from './network-cache.ts'
-import type { BackgroundWork } from './background-work.ts'
 
 /** A running desk at one moment. */
 export interface Desk {

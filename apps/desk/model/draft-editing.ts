@@ -21,10 +21,10 @@ const SPARES_MIN = 5
  * still unpublished when voting is due to open, the clerk can edit it again, because the network would reject
  * the old draft by then.
  */
-export function isSent({ journal, slowest, poll }: DeskElection, draft: DraftContent, now: number): boolean {
+export function isSent({ progress, slowest, poll }: DeskElection, draft: DraftContent, now: number): boolean {
   const opens = readTime(draft.opensAt, now, draft.timeZone)
   return (
-    slowest !== undefined || poll !== undefined || (journal.isPublishing && opens.ok && opens.value > now)
+    slowest !== undefined || poll !== undefined || (progress.isPublishing && opens.ok && opens.value > now)
   )
 }
 
@@ -63,11 +63,11 @@ export function withSuggested(draft: DraftContent, earlier: TypedFields, voters?
 
 /** Adapts an unsent draft to the list of voters that replaces the list of `election`. */
 export async function followVoters(election: DeskElection, voters: number, now: number): Promise<void> {
-  const { folder, journal } = election
+  const { folder, progress } = election
   const stored = await folder.draft.read()
   if (isSent(election, stored, now) || stored.spares === undefined) return
   await folder.draft.change((draft) =>
-    withSuggested(draft, suggestedFor(draft, journal.voters?.voters), voters),
+    withSuggested(draft, suggestedFor(draft, progress.voters?.voters), voters),
   )
 }
 

@@ -1,16 +1,19 @@
 /** Reads what the last tasks of an election depend on: its poll, its ties, and the seats that lack a holder. */
 import { haveSameQuestions } from '../../../client/index.ts'
 import { type ElectionRecord, pollIdIn, seriesIdIn, statusOf } from '../../../core/ledger/index.ts'
+import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
 import { type ElectionFamily, readFamily } from '../../office/plans/changes/scope.ts'
 import { contestsOf } from '../../office/plans/ending/declaration.ts'
 import type { ValidatorDecisions } from '../../office/plans/ending/succession.ts'
-import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
 import type { Desk } from './desk.ts'
 import { originalsOf, type PublishedElection } from './members.ts'
 import type { NetworkCache } from './network-cache.ts'
 
 /** Reads all elections that one request can name with this one. Throws if one cannot be read. */
-export async function familyAt({ network }: Desk, { uuid }: { readonly uuid: string }): Promise<ElectionFamily> {
+export async function familyAt(
+  { network }: Desk,
+  { uuid }: { readonly uuid: string },
+): Promise<ElectionFamily> {
   return readFamily((await network!.connection()).client, uuid)
 }
 
@@ -25,7 +28,10 @@ export async function pollOfMember(
 }
 
 /** Returns the id under which the declaration of an election is printed: that of its poll or series, if any. */
-export async function declarationId(network: NetworkCache, { folder, slowest }: PublishedElection): Promise<string> {
+export async function declarationId(
+  network: NetworkCache,
+  { folder, slowest }: PublishedElection,
+): Promise<string> {
   return (await pollOfMember(network, slowest!.record)) ?? seriesIdIn(folder.uuid) ?? folder.uuid
 }
 

@@ -9,7 +9,7 @@ import type { Desk } from './desk.ts'
 import { originalsOf, ownRecord, type PublishedElection, recordsOf, resolveElection } from './members.ts'
 import { type SpareLetter, spareLettersOf } from './spares.ts'
 import { groupOf } from './tasks/requests.ts'
-import { type DeskFiles, requestsIn, type ElectionSnapshot } from './tasks/task.ts'
+import { type DeskFiles, type ElectionSnapshot, requestsIn } from './tasks/task.ts'
 
 export async function readFollowUps(
   desk: Desk,
@@ -43,14 +43,18 @@ async function originalsWithSameCodes(
   if (copy === undefined || !isBeforeCount(copy)) return []
   const originals = await originalsOf(network!, copy)
   const folders = [copy, ...originals].map(({ draft }) => new ElectionFolder(folder, draft.uuid))
-  const successors = await Promise.all(folders.map(({ journal }) => journal.read()))
+  const successors = await Promise.all(folders.map(({ progress }) => progress.read()))
   const end = originals.findIndex((one, i) => successors[i]!.needsLetters || !keepsCodes(one, copy))
   return end < 0 ? originals : originals.slice(0, end)
 }
 
 /** Marks a follow-up as done at this desk. Ignores an act that is not made yet. */
-export async function finishFollowUp({ folder }: Desk, situation: ElectionSnapshot, group: string): Promise<void> {
-  const made = requestsIn(situation).filter((one) => one.missing === 0 && groupOf(one, situation) === group)
+export async function finishFollowUp(
+  { folder }: Desk,
+  snapshot: ElectionSnapshot,
+  group: string,
+): Promise<void> {
+  const made = requestsIn(snapshot).filter((one) => one.missing === 0 && groupOf(one, snapshot) === group)
   for (const { id, record } of made)
     await followUpsFile(folder, record.draft.uuid).change((file) => ({ ...file, done: [...file.done, id] }))
 }

@@ -6,7 +6,7 @@
 
 import { isSeriesId } from '../../../core/ledger/index.ts'
 import type { PublicationPlan } from '../../office/plans/drafts/plan.ts'
-import { saveProofreader, proofreaderOf } from '../store/checks.ts'
+import { proofreaderOf, saveProofreader } from '../store/checks.ts'
 import type { DraftContent } from '../store/draft.ts'
 import { ElectionFolder } from '../store/election.ts'
 import type { DeskFolder } from '../store/folder.ts'
@@ -52,7 +52,7 @@ export async function createGroupFolders(
   const { papers, poll, content, elections } = plan
   if (papers !== undefined) {
     const series = new ElectionFolder(desk, papers.id)
-    await series.journal.change((journal) => ({ ...journal, publisher }))
+    await series.progress.change((progress) => ({ ...progress, publisher }))
     await series.draft.change(() => ({ ...draft, uuid: papers.id }))
     await groupsFile(folder).change((groups) => ({ ...groups, poll: papers.id }))
   }
@@ -61,7 +61,7 @@ export async function createGroupFolders(
   const proofreader = await proofreaderOf(folder)
   for (const { uuid, name } of content.drafts) {
     const group = new ElectionFolder(desk, uuid)
-    await group.journal.change((journal) => ({ ...journal, publisher }))
+    await group.progress.change((progress) => ({ ...progress, publisher }))
     await group.draft.change(() => ({ ...common, uuid, name }))
     await saveProofreader(group, proofreader)
   }

@@ -14,11 +14,11 @@ import {
   type WithCompanion,
 } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
-import { LETTERS_IN_FILE_MAX } from '../../office/limits.ts'
 import { canShowTimesIn, machineTimeZone } from '../../office/format/local-time.ts'
+import { LETTERS_IN_FILE_MAX } from '../../office/limits.ts'
 import { vacanciesOf } from '../../office/plans/ending/succession.ts'
 import { readTime } from '../../office/reading/tables/times.ts'
-import { afterwardsFile, isArchived, isRecounted, fileGroupsLeft } from '../store/afterwards.ts'
+import { afterwardsFile, fileGroupsLeft, isArchived, isRecounted } from '../store/afterwards.ts'
 import { attendanceUntil } from '../store/attendance.ts'
 import { isTried } from '../store/checks.ts'
 import { accessOf, paperSetting } from '../store/draft.ts'
@@ -38,9 +38,9 @@ import { ownRecord, type PublishedElection, recordsOf, resolveElection, singleMe
 import { paperStatus } from './paper/status.ts'
 import { takenBackTicks } from './paper/unstrike.ts'
 import { safekeepingOf } from './safekeeping/status.ts'
-import { type DeskFiles, familyIn, type ElectionSnapshot } from './tasks/task.ts'
-import { storedRegister } from './voters/stored-register.ts'
+import { type DeskFiles, type ElectionSnapshot, familyIn } from './tasks/task.ts'
 import { settledFiles } from './voters/settled.ts'
+import { storedRegister } from './voters/stored-register.ts'
 
 export type { DeskElection }
 
@@ -60,9 +60,9 @@ export async function loadElection(
     stored.hasDraft(),
   ])
   if (found.members.length === 0 && !hasDraft) return undefined
-  const { folder, journal, originalMaker } = await settledFiles(desk, found, settles)
+  const { folder, progress, originalMaker } = await settledFiles(desk, found, settles)
   // Hide an election that another administrator has published under the uuid of this desk's draft.
-  const published: PublishedElection = isTaken(found.slowest, journal)
+  const published: PublishedElection = isTaken(found.slowest, progress)
     ? { ...singleMember<CertifiedElection>(), voteId: uuid, folder, reading: found.reading }
     : { ...found, folder }
   const { kind, members, slowest, acceptedRoll, papers } = published
@@ -83,24 +83,24 @@ export async function loadElection(
     opensAt: opening.ok ? opening.value : undefined,
     isRecounted: await isRecounted(desk.folder, members),
     isTried: await isTried(folder, draft),
-    voters: journal.voters?.voters,
+    voters: progress.voters?.voters,
     roll: roll && (await rollHash(roll, acceptedRoll)),
     hasKeptRegister:
       (await storedRegister(published)) !== undefined &&
-      (!journal.isHandedBack || journal.comparedLists?.[acceptedRoll!] !== undefined),
+      (!progress.isHandedBack || progress.comparedLists?.[acceptedRoll!] !== undefined),
     safekeeping: await safekeepingOf(desk, published, keyOf('registrar'), settles),
     mails: await mailsSent(folder),
     isPrinted:
-      journal.isDelivered === true ||
-      (journal.voters !== undefined &&
-        journal.printed.length >= Math.ceil(journal.voters.voters / LETTERS_IN_FILE_MAX)),
+      progress.isDelivered === true ||
+      (progress.voters !== undefined &&
+        progress.printed.length >= Math.ceil(progress.voters.voters / LETTERS_IN_FILE_MAX)),
     isPutAway: papers ? (await fileGroupsLeft(folder)).length === 0 : await isArchived(folder),
     paper: await paperStatus(desk, uuid, recordsOf(published), slowest?.time),
     allowsPaper:
       (slowest && provisionsOf(slowest.record).paper) ??
-      (journal.votingOnPaper || Boolean(journal.letters?.paperPlace) || paperSetting(draft)),
+      (progress.votingOnPaper || Boolean(progress.letters?.paperPlace) || paperSetting(draft)),
     printedDeclaration: (await afterwardsFile(folder).read()).printedDeclaration,
-    codeSets: Object.keys(journal.codeSets ?? {}),
+    codeSets: Object.keys(progress.codeSets ?? {}),
     ...(await readFollowUps(desk, published)),
     ...(await afterCorrections(desk, published)),
     attendance: await attendanceUntil(folder),
@@ -111,7 +111,7 @@ export async function loadElection(
   const family = familyIn({ ...published, motions, electorates })
   const decisions = slowest && (await decisionsOf(network!))
   const registrar = keyOf('registrar')
-  const situation: ElectionSnapshot = {
+  const snapshot: ElectionSnapshot = {
     ...published,
     now,
     motions,
@@ -129,14 +129,14 @@ export async function loadElection(
   }
   const poll = (draft.electorates ?? draft.paperHeads) && (await publishedPoll(folder, network!))
   const name = papers?.series.name ?? slowest?.record.draft.name ?? draft.name
-  const election = { ...published, uuid, journal, situation, timeZone, poll, name }
+  const election = { ...published, uuid, progress, snapshot, timeZone, poll, name }
   const takenBack = await takenBackTicks(desk, election, settles)
   if (takenBack.length === 0) return election
   const paper = await paperStatus(desk, uuid, recordsOf(published), slowest?.time, takenBack)
   return {
     ...election,
     ...(!settles && { takenBack }),
-    situation: { ...situation, files: { ...files, paper } },
+    snapshot: { ...snapshot, files: { ...files, paper } },
   }
 }
 
@@ -152,13 +152,13 @@ function isTaken(election: CertifiedElection | undefined, { publisher }: Electio
  */
 export async function takenId(
   { network }: Desk,
-  { uuid, folder, journal, slowest }: DeskElection,
+  { uuid, folder, progress, slowest }: DeskElection,
 ): Promise<CodedError<'id-taken'> | undefined> {
-  if (slowest !== undefined || journal.publisher === undefined) return undefined
+  if (slowest !== undefined || progress.publisher === undefined) return undefined
   const listed = new Set((await network!.elections()).value?.map((one) => one.uuid))
   for (const sent of [uuid, ...(await sentGroups(folder))].filter((one) => listed.has(one))) {
     const { value, problem } = await network!.election(sent)
-    if (value !== undefined && isTaken(value, journal)) {
+    if (value !== undefined && isTaken(value, progress)) {
       const key = toHex(value.record.administrator)
       return { code: 'id-taken', detail: `the administrator with the key ${key} took the id ${sent} first` }
     }

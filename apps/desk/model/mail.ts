@@ -2,22 +2,22 @@
 
 import { toHex } from '../../../core/base/index.ts'
 import { isUpcoming, takesBallots } from '../../../core/ledger/index.ts'
+import type { Problem } from '../../office/diagnostics/problem.ts'
 import { isFailure } from '../../office/error.ts'
+import { oneLine } from '../../office/format/text.ts'
 import { areBallotsFinal } from '../../office/output/mail/cast.ts'
 import { COMPLAINT_DAYS } from '../../office/output/mail/limits.ts'
 import { type MailRecipient, readRecipients, recipientsIn } from '../../office/output/mail/recipients.ts'
 import type { MailRecord } from '../../office/output/mail/record.ts'
 import { MAILINGS, type Mailing, type RiskyMailing } from '../../office/output/mail/text.ts'
-import type { Problem } from '../../office/diagnostics/problem.ts'
-import { oneLine } from '../../office/format/text.ts'
-import { mailLogOf, type DeskMailSettings, mailFile, type ServerSettings, serverFile } from '../store/mail.ts'
+import { type DeskMailSettings, mailFile, mailLogOf, type ServerSettings, serverFile } from '../store/mail.ts'
 import { type Desk, presentSettings } from './desk.ts'
-import { recordsOf } from './members.ts'
 import type { DeskElection } from './load-election.ts'
+import { recordsOf } from './members.ts'
 import { changedRegisterOf } from './spares.ts'
-import { hasDigits } from './tasks/return-codes.ts'
 import { findTask } from './tasks/index.ts'
 import { cast } from './tasks/mail.ts'
+import { hasDigits } from './tasks/return-codes.ts'
 import type { TaskObstacle } from './tasks/task.ts'
 import { storedRegister } from './voters/stored-register.ts'
 
@@ -44,7 +44,7 @@ export interface ElectionMail {
 }
 
 export async function loadMail(desk: Desk, election: DeskElection): Promise<ElectionMail> {
-  const { folder, journal, situation } = election
+  const { folder, progress, snapshot } = election
   const record = await mailLogOf(folder).read()
   const server = await serverFile(desk.folder).read()
   const common = { election, record, server, settings: await mailFile(folder).read() }
@@ -55,21 +55,21 @@ export async function loadMail(desk: Desk, election: DeskElection): Promise<Elec
     return { ...common, recipients, page: '', contact: server.replyTo || server.from }
   }
   // E-mails announce or contain the voting codes, so whatever blocks the letters also blocks e-mails.
-  const task = findTask(situation, 'letters')
+  const task = findTask(snapshot, 'letters')
   const { page, contact } = await presentSettings(desk)
   return {
     ...common,
     obstacle: task === undefined ? 'others' : task.obstacle,
     // This list is empty if the register has been deleted, which happens after the election.
     recipients: await withValidCodes(election, await readRecipients(folder.credentials, record.addresses)),
-    page: journal.letters?.page ?? page[0] ?? '',
-    contact: journal.letters?.contact ?? contact,
+    page: progress.letters?.page ?? page[0] ?? '',
+    contact: progress.letters?.contact ?? contact,
   }
 }
 
 /** Whether this desk sends the mailing `cast`. It then has no codes, and sends no other mailing. */
-export function checksMaker({ situation }: DeskElection): boolean {
-  return cast(situation) !== undefined
+export function checksMaker({ snapshot }: DeskElection): boolean {
+  return cast(snapshot) !== undefined
 }
 
 /**
@@ -84,7 +84,7 @@ export async function castMailWarning(
   for (const election of elections.filter(checksMaker)) {
     if (!(await hasAddresses(desk, election))) continue
     const where = elections.length > 1 ? `${oneLine(election.name)}: ` : ''
-    if (!election.situation.files.mails?.isCastTold)
+    if (!election.snapshot.files.mails?.isCastTold)
       return { code: 'cast-unsent', message: (t) => where + t.cast.unsent }
     const handedAt = (await mailLogOf(election.folder).read()).handedAt('cast')
     if (desk.now < handedAt + COMPLAINT_DAYS * 86_400_000)
@@ -119,7 +119,7 @@ async function withValidCodes(
 /** Returns an election's mailings. A voter who got the code by e-mail would have no check numbers. */
 export function mailingsOf(election: DeskElection): readonly Mailing[] {
   if (checksMaker(election)) return ['cast']
-  return MAILINGS.filter((one) => one !== 'cast' && (one !== 'codes' || !hasDigits(election.situation)))
+  return MAILINGS.filter((one) => one !== 'cast' && (one !== 'codes' || !hasDigits(election.snapshot)))
 }
 
 /** Returns the election's mailing with this name, or undefined if there is none. */

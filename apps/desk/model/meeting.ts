@@ -8,7 +8,6 @@ import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { administratorOf, registrarsOf } from '../../../core/ledger/index.ts'
 import { exists } from '../../../node/home/home.ts'
 import { readText } from '../../office/files/read-write.ts'
-import type { SigningKey } from '../../office/signing/session.ts'
 import type { MotionWording } from '../../office/plans/meeting/drafts.ts'
 import { MOTIONS_BYTES_MAX } from '../../office/plans/meeting/limits.ts'
 import {
@@ -20,6 +19,7 @@ import {
 } from '../../office/plans/meeting/rolls.ts'
 import { credentialsIn } from '../../office/register/codes/credentials-file.ts'
 import type { RollFile } from '../../office/register/codes/roll.ts'
+import type { SigningKey } from '../../office/signing/session.ts'
 import { UNLOCKED_MS } from '../limits.ts'
 import { ElectionFolder } from '../store/election.ts'
 import type { DeskFolder } from '../store/folder.ts'
@@ -91,9 +91,12 @@ export async function motionsOf(desk: Desk, meeting: MeetingProceedings): Promis
 }
 
 /** Returns the directory with the codes of the accepted roll, if this desk has them. */
-async function acceptedCodes(desk: Desk, { roster: { record } }: MeetingProceedings): Promise<string | undefined> {
+async function acceptedCodes(
+  desk: Desk,
+  { roster: { record } }: MeetingProceedings,
+): Promise<string | undefined> {
   const election = await loadElection(desk, record.draft.uuid)
-  if (election?.situation.files.roll !== toHex(acceptedRoll(record).hash)) return undefined
+  if (election?.snapshot.files.roll !== toHex(acceptedRoll(record).hash)) return undefined
   const { credentials } = election.folder
   return (await exists(await credentialsIn(credentials))) ? credentials : undefined
 }

@@ -23,7 +23,7 @@ import { type CertifiedPapers, papersIn } from '../../office/reading/chain/paper
 import type { ElectionFolder } from '../store/election.ts'
 import { fileIn } from '../store/files.ts'
 import { JsonFile } from '../store/json-file.ts'
-import type { NetworkCache, CachedRead } from './network-cache.ts'
+import type { CachedRead, NetworkCache } from './network-cache.ts'
 
 /** A roll that registrars sign. For ballot papers, it stands for one roll of each paper. */
 export interface SignedRoll {
@@ -56,7 +56,10 @@ export interface PublishedElection extends VoteMembers<CertifiedElection> {
   readonly papers?: CertifiedPapers | undefined
 }
 
-export async function resolveElection(network: NetworkCache, folder: ElectionFolder): Promise<PublishedElection> {
+export async function resolveElection(
+  network: NetworkCache,
+  folder: ElectionFolder,
+): Promise<PublishedElection> {
   const { value: papers, ...ofPapers } = await papersAt(network, folder.uuid)
   if (papers !== undefined) {
     const { sets } = await rollSetsFile(folder).read()
@@ -93,7 +96,10 @@ export async function latestUuid(network: NetworkCache, id: string): Promise<str
 }
 
 /** Returns the ids under which a vote can have files: its first id, its members and their originals. */
-export async function voteUuids(network: NetworkCache, election: PublishedElection): Promise<readonly string[]> {
+export async function voteUuids(
+  network: NetworkCache,
+  election: PublishedElection,
+): Promise<readonly string[]> {
   const records = recordsOf(election)
   const originals = await Promise.all(records.map((record) => originalsOf(network, record)))
   return [...new Set([election.voteId, ...[...originals.flat(), ...records].map(({ draft }) => draft.uuid)])]

@@ -10,21 +10,21 @@ import {
   type CertifiedGenesis,
   type CertifiedGovernance,
   type CertifiedPoll,
+  type CertifiedVoter,
   type Checkpoint,
   type Client,
   followMeeting,
   type MeetingProceedings,
   type TrustRoot,
   unlessUnknown,
-  type CertifiedVoter,
 } from '../../../client/index.ts'
 import { type CodedError, reasonOf, toHex } from '../../../core/base/index.ts'
 import type { ElectionRecord, ElectionSummary, Genesis } from '../../../core/ledger/index.ts'
-import { foundersOf } from '../../office/network/party-names.ts'
+import type { Reporter } from '../../office/diagnostics/reporter.ts'
 import { type NetworkConnection, openClient, withClient } from '../../office/network/connection.ts'
+import { foundersOf } from '../../office/network/party-names.ts'
 import { electionsOf } from '../../office/plans/changes/scope.ts'
 import { hasOtherValidators, newerCheckpoint } from '../../office/plans/founding/checkpoint.ts'
-import type { Reporter } from '../../office/diagnostics/reporter.ts'
 import {
   MEETING_FRESH_MS,
   PEERS_RETAINED_MS,
@@ -47,7 +47,10 @@ export interface CachedRead<T> {
 /**
  * An entry in the network's list of elections, with the key of the election's administrator in hexadecimal.
  */
-export type ElectionListEntry = ElectionSummary & { readonly administrator: string; readonly hasSafeguards: boolean }
+export type ElectionListEntry = ElectionSummary & {
+  readonly administrator: string
+  readonly hasSafeguards: boolean
+}
 
 type Question<T> = (client: Client) => Promise<T>
 type CachedReading = CachedRead<unknown> & {
@@ -131,7 +134,9 @@ export class NetworkCache {
   }
 
   /** Lists the live and recent elections, and the `newest` ones however long ago they ended. */
-  async elections(newest = 1): Promise<CachedRead<readonly ElectionListEntry[]> & { readonly omitted: number }> {
+  async elections(
+    newest = 1,
+  ): Promise<CachedRead<readonly ElectionListEntry[]> & { readonly omitted: number }> {
     const { value: list, ...reading } = await this.#read(`elections ${newest}`, (client) =>
       client.currentElections(newest),
     )

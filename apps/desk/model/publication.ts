@@ -7,14 +7,14 @@ import { asResult } from '../../../client/index.ts'
 import { present, toHex, utf8 } from '../../../core/base/index.ts'
 import { applies, isSeriesId } from '../../../core/ledger/index.ts'
 import { isFailure } from '../../office/error.ts'
-import type { SigningSession } from '../../office/signing/session.ts'
-import type { ApprovedPlan } from '../../office/signing/plan.ts'
 import { type PublicationPlan, planPublication } from '../../office/plans/drafts/plan.ts'
-import { storeTranslations, signPublication } from '../../office/plans/drafts/publish.ts'
+import { signPublication, storeTranslations } from '../../office/plans/drafts/publish.ts'
 import { isYes } from '../../office/reading/drafts/provisions.ts'
 import { wholeIn, writtenVotes } from '../../office/reading/drafts/shares.ts'
 import { readStructured } from '../../office/reading/tables/yaml-or-json.ts'
 import { finerScale } from '../../office/reading/voters/scale.ts'
+import type { ApprovedPlan } from '../../office/signing/plan.ts'
+import type { SigningSession } from '../../office/signing/session.ts'
 import { RELEASE_WITHIN } from '../limits.ts'
 import {
   accessOf,
@@ -28,9 +28,9 @@ import { ElectionFolder } from '../store/election.ts'
 import { groupsFile } from '../store/groups.ts'
 import type { Desk } from './desk.ts'
 import { lacksEligible, minBallotsOf } from './draft.ts'
+import { draftContextOf, planContext, takesEndings, takesLots } from './draft-context.ts'
 import { createGroupFolders } from './groups.ts'
 import type { DeskElection } from './load-election.ts'
-import { planContext, draftContextOf, takesEndings, takesLots } from './draft-context.ts'
 import { hasList, viewList } from './voters/list.ts'
 import { deleteLists, moveVoters } from './voters/move-list.ts'
 
@@ -48,13 +48,13 @@ const REFUSALS: readonly string[] = [
 /** Plans an election's draft. If its rules lack the eligible voters, they get those of the imported list. */
 export async function planDraft(
   desk: Desk,
-  { folder, journal }: DeskElection,
+  { folder, progress }: DeskElection,
   unsaved?: DraftContent,
 ): Promise<{ readonly draft: DraftContent; readonly plan: Awaited<ReturnType<typeof planPublication>> }> {
   let draft = unsaved ?? (await folder.draft.read())
   // The groups of a poll get their lists later.
   const needsList = accessOf(draft) !== 'letters' && draft.electorates === undefined
-  const { voters } = journal
+  const { voters } = progress
   const list =
     voters && (needsList || (await hasList(folder, voters)))
       ? (await viewList(folder, voters)).list
@@ -64,8 +64,8 @@ export async function planDraft(
   // An interrupted publication must go on with the same draft.
   const stated = wholeIn(draft.weightScale ?? 1)
   const scale = list?.ok && stated ? finerScale(list.value.voters, BigInt(stated)) : undefined
-  if (scale && !journal.isPublishing) draft = { ...draft, weightScale: Number(scale) }
-  if (listed && lacksEligible(draft) && !journal.isPublishing) {
+  if (scale && !progress.isPublishing) draft = { ...draft, weightScale: Number(scale) }
+  if (listed && lacksEligible(draft) && !progress.isPublishing) {
     const weight = listed.reduce((sum, one) => sum + Number(one), 0)
     draft = {
       ...draft,
@@ -73,9 +73,9 @@ export async function planDraft(
     }
   }
   const context = { ...(await planContext(desk, draft, folder.path)), listed, listedScale }
-  if (!journal.isPublishing && (await takesEndings(desk)))
+  if (!progress.isPublishing && (await takesEndings(desk)))
     draft = withEnding(draft, applies('reconciliation', (await draftContextOf(desk)).version))
-  if (!journal.isPublishing && (await takesLots(desk))) draft = withLots(draft)
+  if (!progress.isPublishing && (await takesLots(desk))) draft = withLots(draft)
   const file = draft.paperHeads
     ? papersFile(draft)
     : { ...draft, ...(draft.electorates && { uuid: undefined }) }
@@ -112,7 +112,7 @@ export async function sendDraft(
 ): Promise<void> {
   const publisher = toHex(session.key.publicKey)
   const setPublishing = (isPublishing: boolean): Promise<unknown> =>
-    folder.journal.change((journal) => ({ ...journal, isPublishing, publisher }))
+    folder.progress.change((progress) => ({ ...progress, isPublishing, publisher }))
   const { poll: earlier } = await groupsFile(folder).read()
   const series = plan.papers && new ElectionFolder(desk.folder, plan.papers.id)
   if (isSeriesId(earlier) && earlier !== series?.uuid)

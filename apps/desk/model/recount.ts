@@ -4,13 +4,17 @@ import { createReadStream } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import { seriesIdIn, statusOf } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
+import { partOf, type Reporter } from '../../office/diagnostics/reporter.ts'
 import { makePrivateDirectory, replaceFile } from '../../office/files/read-write.ts'
 import type { NetworkConnection } from '../../office/network/connection.ts'
-import { type CertifiedContent, savePublicRecord, seriesReport } from '../../office/output/report/certified.ts'
+import {
+  type CertifiedContent,
+  savePublicRecord,
+  seriesReport,
+} from '../../office/output/report/certified.ts'
 import { declarationPage } from '../../office/output/report/declaration.ts'
 import { auditFailure } from '../../office/reading/archives/verify.ts'
 import { wholeSeries } from '../../office/reading/chain/series.ts'
-import { partOf, type Reporter } from '../../office/diagnostics/reporter.ts'
 import { afterwardsFile, isCurrent, stateOf } from '../store/afterwards.ts'
 import { ElectionFolder } from '../store/election.ts'
 import { fileIn } from '../store/files.ts'

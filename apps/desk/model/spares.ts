@@ -35,7 +35,10 @@ import type { Desk } from './desk.ts'
 import { ownRecord, type PublishedElection, recordsOf } from './members.ts'
 
 /** Returns the path of the register of a record's accepted roll, if this desk has it. */
-export function registerFor({ folder }: PublishedElection, record: ElectionRecord): Promise<string | undefined> {
+export function registerFor(
+  { folder }: PublishedElection,
+  record: ElectionRecord,
+): Promise<string | undefined> {
   const { uuid } = record.draft
   const member = membershipOf(record)
   const [home, part] = member?.series.kind === 'papers' ? [member.id, uuid] : [uuid, '']
@@ -98,7 +101,7 @@ async function codesFor(desk: DeskFolder, record: ElectionRecord, register: stri
   if (basename(register) !== 'register.csv' || (await exists(join(directory, 'credentials.csv'))))
     return directory
   if (membershipOf(record)?.series.kind === 'papers') return dirname(directory)
-  const { codesFrom = '' } = await new ElectionFolder(desk, record.draft.uuid).journal.read()
+  const { codesFrom = '' } = await new ElectionFolder(desk, record.draft.uuid).progress.read()
   return isSeriesId(codesFrom) ? new ElectionFolder(desk, codesFrom).credentials : directory
 }
 

@@ -4,9 +4,9 @@ import { isCopy, isVoid, statusOf } from '../../../core/ledger/index.ts'
 import { ElectionFolder } from '../store/election.ts'
 import { ownCopies, pendingCopies } from './changes/copies.ts'
 import type { Desk } from './desk.ts'
-import { latestUuid, recordsOf, resolveElection } from './members.ts'
 import { type DeskElection, loadElection } from './load-election.ts'
-import { type PendingCorrection, isUnfinished } from './tasks/correction.ts'
+import { latestUuid, recordsOf, resolveElection } from './members.ts'
+import { isUnfinished, type PendingCorrection } from './tasks/correction.ts'
 import { hasDigits } from './tasks/return-codes.ts'
 import type { DeskVote } from './tasks/vote.ts'
 
@@ -47,15 +47,15 @@ async function correctionsIn(
       hasLapsed: last !== undefined && statusOf(last) === 'abandoned',
     }
   })
-  return (await Promise.all(corrections)).filter((one) => isUnfinished(one, election.situation))
+  return (await Promise.all(corrections)).filter((one) => isUnfinished(one, election.snapshot))
 }
 
 async function reissuedIn(desk: Desk, election: DeskElection): Promise<readonly DeskElection[]> {
   const copies = election.papers ? recordsOf(election).filter((one) => isCopy(one) && !isVoid(one)) : []
   const loaded = await Promise.all(copies.map(({ draft }) => loadElection(desk, draft.uuid)))
-  const hasNewCodes = ({ journal, situation }: DeskElection): boolean =>
-    journal.needsLetters === true ||
-    (journal.codesFrom ?? election.uuid) !== election.uuid ||
-    hasDigits(situation)
+  const hasNewCodes = ({ progress, snapshot }: DeskElection): boolean =>
+    progress.needsLetters === true ||
+    (progress.codesFrom ?? election.uuid) !== election.uuid ||
+    hasDigits(snapshot)
   return loaded.flatMap((one) => (one && hasNewCodes(one) ? [one] : []))
 }

@@ -8,10 +8,10 @@ import { agreedTotals, closingOf, type ElectionRecord, statusOf } from '../../..
 import { deletePrivate } from '../../office/register/codes/forget.ts'
 import { CONTEST_MS } from '../limits.ts'
 import { ElectionFolder } from './election.ts'
-import { fileIn, type FileGroupId } from './files.ts'
+import { FILE_GROUPS } from './file-groups.ts'
+import { type FileGroupId, fileIn } from './files.ts'
 import type { DeskFolder } from './folder.ts'
 import { JsonFile } from './json-file.ts'
-import { FILE_GROUPS } from './file-groups.ts'
 
 const RECOUNT = z.object({
   /** The state of the election when the desk fetched the record ({@link stateOf}). */
@@ -83,7 +83,10 @@ export async function isRecounted(
 }
 
 /** Returns an election's figures. They give no verdict if the desk's last recount has found a fault. */
-export async function checkedFigures(folder: ElectionFolder, record: ElectionRecord): Promise<ElectionFigures> {
+export async function checkedFigures(
+  folder: ElectionFolder,
+  record: ElectionRecord,
+): Promise<ElectionFigures> {
   const after = await afterwardsFile(folder).read()
   return { ...shownFigures(record), ...(after.record?.problem !== undefined && { gap: 'unverified' }) }
 }
@@ -109,7 +112,7 @@ export async function isArchived(folder: ElectionFolder): Promise<boolean> {
   return archivedAt !== undefined && (await fileGroupsLeft(folder)).length === 0
 }
 
-/** Deletes a group of private files. After an interruption, {@link placesLeft} still lists the group. */
+/** Deletes a group of private files. After an interruption, {@link fileGroupsLeft} still lists the group. */
 export async function destroyFileGroup(folder: ElectionFolder, id: FileGroupId, now: number): Promise<void> {
   const note = (): Promise<unknown> =>
     afterwardsFile(folder).change((after) => ({ ...after, destroyed: { ...after.destroyed, [id]: now } }))

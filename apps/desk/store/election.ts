@@ -9,9 +9,9 @@ import { isUuid } from '../../../core/election/index.ts'
 import { exists } from '../../../node/home/home.ts'
 import { OfficeError } from '../../office/error.ts'
 import { replaceFile } from '../../office/files/read-write.ts'
+import { toJson } from '../../office/format/text.ts'
 import { VOTER_MAPPING } from '../../office/reading/voters/mapping.ts'
 import type { VoterOptions } from '../../office/reading/voters/voter-list.ts'
-import { toJson } from '../../office/format/text.ts'
 import { type DraftContent, draftContent, NO_DRAFT } from './draft.ts'
 import { fileIn } from './files.ts'
 import type { DeskFolder } from './folder.ts'
@@ -119,7 +119,7 @@ export class ElectionFolder {
   readonly uuid: string
   readonly path: string
   readonly draft: JsonFile<DraftContent>
-  readonly journal: JsonFile<ElectionProgress>
+  readonly progress: JsonFile<ElectionProgress>
 
   constructor(desk: DeskFolder, uuid: string) {
     if (!isUuid(uuid)) throw new OfficeError('unknown-election', `"${uuid}" is not the id of an election`)
@@ -127,7 +127,7 @@ export class ElectionFolder {
     this.path = join(desk.path, 'elections', uuid)
     requireOwnFolder(this.path, uuid)
     this.draft = new JsonFile(fileIn(this.path, 'draft.json'), draftContent, { ...NO_DRAFT, uuid })
-    this.journal = new JsonFile(fileIn(this.path, 'journal.json'), PROGRESS, { version: 1 })
+    this.progress = new JsonFile(fileIn(this.path, 'journal.json'), PROGRESS, { version: 1 })
   }
 
   /** Stores the election as `psephos election show --json` prints it, for letters without the network. */

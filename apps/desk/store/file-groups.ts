@@ -5,10 +5,10 @@
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { exists } from '../../../node/home/home.ts'
-import { codesIn, codeDirectories, registerFilesIn } from '../../office/register/codes/forget.ts'
+import { codeDirectories, codesIn, registerFilesIn } from '../../office/register/codes/forget.ts'
 import { attendanceUntil, deleteAttendance } from './attendance.ts'
 import type { ElectionFolder } from './election.ts'
-import { groupOfFile, type FileGroupId } from './files.ts'
+import { type FileGroupId, groupOfFile } from './files.ts'
 
 /** Files that are destroyed together. */
 export interface FileGroup {

@@ -21,7 +21,7 @@ import type { JWK } from 'jose'
 import type { Entry, HandedTicket } from '../../../client/index.ts'
 import { concat, fromHex, fromJson, toHex, utf8 } from '../../../core/base/index.ts'
 import { sha256Hex } from '../../../core/crypto/index.ts'
-import type { Database, BatchOperation } from '../../../storage/index.ts'
+import type { BatchOperation, Database } from '../../../storage/index.ts'
 import { REPLACED_NONCES_MAX } from '../limits.ts'
 import { keyId } from '../log-in/token.ts'
 

@@ -5,7 +5,7 @@
  */
 import * as z from 'zod'
 import type { DeskRefusalCode, Entry, HandedTicket } from '../../../client/index.ts'
-import { equalBytes, fromHex, ok, type CodedError, type Result, refuse } from '../../../core/base/index.ts'
+import { type CodedError, equalBytes, fromHex, ok, type Result, refuse } from '../../../core/base/index.ts'
 import {
   logInNonce,
   MAX_TICKETS,
@@ -17,7 +17,7 @@ import { anyBallotRejections, groupOf, parseAnyBallot } from '../../../core/elec
 import { TOKEN_LENGTH_MAX } from '../limits.ts'
 import { type ProviderKeys, verifyToken } from '../log-in/token.ts'
 import type { IdentityClaims, IndexedVoter, VoterIndex } from './people.ts'
-import { exchangesOf, type KnownExchange, type EnrolmentTerms } from './terms.ts'
+import { type EnrolmentTerms, exchangesOf, type KnownExchange } from './terms.ts'
 
 export type EntryRejection = CodedError<DeskRefusalCode>
 

@@ -10,8 +10,8 @@ import { toHex } from '../../../core/base/index.ts'
 import { copyLevelDatabase, openLevelDatabase, StorageError } from '../../../storage/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { requireFree } from '../../office/files/read-write.ts'
-import { readTrust } from '../../office/network/connection.ts'
 import { writeTable } from '../../office/files/spreadsheet.ts'
+import { readTrust } from '../../office/network/connection.ts'
 import { writeEvidence } from '../evidence/file.ts'
 import { readEnrolmentKey } from '../key.ts'
 import { readPeople, registrarOf } from '../open.ts'
@@ -28,7 +28,11 @@ export async function withRecords<T>(
   settings: EnrolmentSettings,
   use: (people: VoterIndex, book: EntryStore) => Promise<T>,
 ): Promise<T> {
-  const people = new VoterIndex(await readPeople(settings), settings.person, settings.provider.assignsAddresses)
+  const people = new VoterIndex(
+    await readPeople(settings),
+    settings.person,
+    settings.provider.assignsAddresses,
+  )
   const copy = join(settings.data, `copy-${randomUUID()}`)
   const [from, staging] = [join(settings.data, 'entries'), `${copy}-files`]
   try {
@@ -36,7 +40,9 @@ export async function withRecords<T>(
       if (!(error instanceof StorageError && error.code === 'missing')) throw error
       throw noEntries(settings.data, error)
     })
-    const { book } = await EntryStore.open(await openLevelDatabase(copy), (entry) => voterIndexOf(people, entry))
+    const { book } = await EntryStore.open(await openLevelDatabase(copy), (entry) =>
+      voterIndexOf(people, entry),
+    )
     try {
       return await use(people, book)
     } finally {
@@ -77,7 +83,9 @@ export async function readStatus(
   return withRecords(settings, async (people, book) => {
     const isEnrolled = ({ place: index }: IndexedVoter): boolean => book.standing(index) !== undefined
     const write = (path: string, listed: readonly IndexedVoter[]): Promise<void> =>
-      writePeople(path, people, listed, { replaced: ({ place: index }) => (book.hasReplaced(index) ? 'yes' : '') })
+      writePeople(path, people, listed, {
+        replaced: ({ place: index }) => (book.hasReplaced(index) ? 'yes' : ''),
+      })
     if (missing !== undefined)
       await writePeople(
         missing,
@@ -100,7 +108,11 @@ export async function readStatus(
 }
 
 /** Returns the people on the list whose confirmation e-mail is in this state. */
-async function peopleWith(state: NoticeState, people: VoterIndex, book: EntryStore): Promise<readonly IndexedVoter[]> {
+async function peopleWith(
+  state: NoticeState,
+  people: VoterIndex,
+  book: EntryStore,
+): Promise<readonly IndexedVoter[]> {
   const indexes = new Set<number | undefined>()
   for (const [id, notice] of await book.notices()) {
     const kept = notice === state ? await book.get(id) : undefined

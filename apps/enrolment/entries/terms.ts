@@ -41,7 +41,9 @@ export interface KnownExchange extends ExchangeTerms {
 }
 
 /** Parses the exchanges in the terms, and maps each exchange's id to the exchange. */
-export function exchangesOf({ exchanges }: Pick<EnrolmentTerms, 'exchanges'>): ReadonlyMap<string, KnownExchange> {
+export function exchangesOf({
+  exchanges,
+}: Pick<EnrolmentTerms, 'exchanges'>): ReadonlyMap<string, KnownExchange> {
   return new Map(
     exchanges.map((json) => {
       const known = parseExchange(json)

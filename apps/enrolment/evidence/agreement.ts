@@ -76,7 +76,9 @@ export function commonKeys(heads: readonly EvidenceHead[]): {
       const others = own[i]!.filter((key) => !isCommon(copies.get(keyId(key))!))
       const details = others.slice(0, FILE_NOTES_MAX).map(noteOn)
       if (others.length > details.length) details.push(`it has ${others.length} such keys in all`)
-      return details.map((detail): HeadMismatch => ({ code: 'other-keys', desk: registrar, people: [], detail }))
+      return details.map(
+        (detail): HeadMismatch => ({ code: 'other-keys', desk: registrar, people: [], detail }),
+      )
     }),
   }
 }

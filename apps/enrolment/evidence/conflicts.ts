@@ -164,7 +164,11 @@ export function sharedKeys(
  *
  * Claims with the same nonce never tie: the person who comes first in the list of voters wins.
  */
-function ownersOf(ticket: string, copies: readonly VerifiedEntry[], servers: number): readonly IndexedVoter[] {
+function ownersOf(
+  ticket: string,
+  copies: readonly VerifiedEntry[],
+  servers: number,
+): readonly IndexedVoter[] {
   const proofs = copies.filter((one) => one.isProven && countingIn(one).includes(ticket))
   const proven = new Set(proofs.map(({ nonce }) => nonce))
   const compare = (a: Held, b: Held): number =>

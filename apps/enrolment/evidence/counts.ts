@@ -3,7 +3,7 @@
  * the registrars who signed an accepted roll may not have used the same files as this registrar. A cheating
  * enrolment server can sign several different files, and a file can be missing.
  */
-import { type VerifiedEntry, resolveConflicts } from './conflicts.ts'
+import { resolveConflicts, type VerifiedEntry } from './conflicts.ts'
 
 /** A signed evidence file. Other code refers to a file by its index in the list of sources. */
 export interface EvidenceSource {

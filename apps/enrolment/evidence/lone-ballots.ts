@@ -17,9 +17,9 @@ import { OfficeError } from '../../office/error.ts'
 import { readInput, writeNewFile } from '../../office/files/read-write.ts'
 import { readEntry, TICKET } from '../entries/entry.ts'
 import { LONE_BALLOTS_BYTES_MAX } from '../limits.ts'
-import { readEntries } from './file.ts'
-import type { EntryVerifier } from './entry-verifier.ts'
 import type { VerifiedEntry } from './conflicts.ts'
+import type { EntryVerifier } from './entry-verifier.ts'
+import { readEntries } from './file.ts'
 
 const FILE = z.array(TICKET.refine(({ ballot = '' }) => parseAnyBallot(ballot).ok))
 

@@ -24,18 +24,18 @@ import { OfficeError } from '../../office/error.ts'
 import type { VoterList } from '../../office/index.ts'
 import { EntryCheck } from '../entries/entry.ts'
 import { type IndexedVoter, missingColumn, VoterIndex } from '../entries/people.ts'
-import { exchangesOf, type EnrolmentTerms, termsText } from '../entries/terms.ts'
+import { type EnrolmentTerms, exchangesOf, termsText } from '../entries/terms.ts'
 import { FILE_NOTES_MAX, LONE_FILE_TRIES_MAX } from '../limits.ts'
 import { SESSIONS_RISK } from '../log-in/kinds.ts'
 import { ProviderKeys } from '../log-in/token.ts'
 import { agreeingFiles, commonKeys, type HeadMismatch, otherTerms, termsDiffer } from './agreement.ts'
-import { type SelectionCount, countsOf, heldIn, type EvidenceSource } from './counts.ts'
-import { type EvidenceHead, readEntries, readHead } from './file.ts'
+import { type EntryConflict, resolveConflicts, type VerifiedEntry } from './conflicts.ts'
+import { countsOf, type EvidenceSource, heldIn, type SelectionCount } from './counts.ts'
 import { EntryVerifier } from './entry-verifier.ts'
+import { type EvidenceHead, readEntries, readHead } from './file.ts'
 import { ballotsOf, loneAmong } from './lone-ballots.ts'
 import { quoted, withAgreedNames } from './names.ts'
 import { capGroups } from './overfull.ts'
-import { type EntryConflict, type VerifiedEntry, resolveConflicts } from './conflicts.ts'
 import { chooseFiles, type EvidenceFile as File, isFinal } from './versions.ts'
 
 /** A person on a roll, with their credential or ticket. */
@@ -335,7 +335,11 @@ function withoutRoom(dropped: readonly VerifiedEntry[]): readonly MergeWarning[]
   return [{ code: 'group-full', detail, people: dropped.map(({ person }) => person.name) }]
 }
 
-function missingIn(file: number, registrar: string, entries: readonly VerifiedEntry[]): readonly MergeWarning[] {
+function missingIn(
+  file: number,
+  registrar: string,
+  entries: readonly VerifiedEntry[],
+): readonly MergeWarning[] {
   const missing = entries.filter(({ files }) => !files.has(file))
   if (missing.length === 0) return []
   return [

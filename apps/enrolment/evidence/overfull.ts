@@ -10,7 +10,7 @@
 import { groupBy } from '../../../core/base/index.ts'
 import type { ExchangeTerms } from '../../../core/election/internal.ts'
 import { MAX_MIXED, MAX_VOTERS } from '../../../core/ledger/index.ts'
-import { exchangesOf, type EnrolmentTerms } from '../entries/terms.ts'
+import { type EnrolmentTerms, exchangesOf } from '../entries/terms.ts'
 import type { VerifiedEntry } from './conflicts.ts'
 
 /**
@@ -31,7 +31,10 @@ export function maxTickets({ isLarge }: ExchangeTerms): number {
  * reserve exchange, so that the person can be sent a letter instead. Entries are never dropped to make room
  * for tickets sent by letter, because the registrar who makes the letters knows the codes in them.
  */
-export function capGroups(entries: readonly VerifiedEntry[], terms: Pick<EnrolmentTerms, 'exchanges'>): CappedEntries {
+export function capGroups(
+  entries: readonly VerifiedEntry[],
+  terms: Pick<EnrolmentTerms, 'exchanges'>,
+): CappedEntries {
   const exchanges = exchangesOf(terms)
   const groups = groupBy(exchanges, ([, { weight, group }]) => `${weight}/${group}`)
   const dropped = new Set<VerifiedEntry>()

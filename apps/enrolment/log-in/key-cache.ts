@@ -5,8 +5,8 @@
 import type { Logger } from '../../../node/system/log/logger.ts'
 import type { EntryStore } from '../entries/entry-store.ts'
 import { KEYS_INTERVAL_MS, PROVIDER_PAUSE_MS } from '../limits.ts'
-import { ADVICE } from './provider-failures.ts'
 import { type OidcProvider, ProviderError } from './provider.ts'
+import { ADVICE } from './provider-failures.ts'
 import { ProviderKeys } from './token.ts'
 
 export class ProviderKeyCache {

@@ -87,7 +87,11 @@ export function providerFailureOf(error: unknown): ProviderFailure {
 }
 
 /** Returns the faults for which an entry with this token, straight from the provider, will be refused. */
-export function tokenFailures(token: string, { terms, people }: EntryCheck, now: number): readonly ProviderFailure[] {
+export function tokenFailures(
+  token: string,
+  { terms, people }: EntryCheck,
+  now: number,
+): readonly ProviderFailure[] {
   if (token.length > TOKEN_LENGTH_MAX) return ['wrong-answer']
   const [idToken = {}, person = idToken] = unverifiedParts(token)
   const faults: ProviderFailure[] = []

@@ -15,8 +15,8 @@ import {
   QUOTE_LENGTH_MAX,
 } from '../limits.ts'
 import { authenticationOf } from './authentication.ts'
-import { ADVICE, type ProviderFailure, providerFailureOf } from './provider-failures.ts'
 import type { RequestSettings } from './kinds.ts'
+import { ADVICE, type ProviderFailure, providerFailureOf } from './provider-failures.ts'
 import { hasPublicSignature, isUserinfoOf, TOKEN_SEPARATOR, unverifiedClaims } from './token.ts'
 
 export interface ProviderSettings extends RequestSettings {
@@ -236,7 +236,12 @@ export class OidcProvider {
 
 function down(cause: unknown): ProviderError {
   if (cause instanceof ProviderError) return cause
-  return new ProviderError('provider-down', 'the identity provider does not answer', cause, providerFailureOf(cause))
+  return new ProviderError(
+    'provider-down',
+    'the identity provider does not answer',
+    cause,
+    providerFailureOf(cause),
+  )
 }
 
 function isClientRefused(error: unknown): boolean {

@@ -23,7 +23,7 @@
  */
 import { createHash } from 'node:crypto'
 import { compactVerify, decodeJwt, decodeProtectedHeader, importJWK, type JWK } from 'jose'
-import { fromUtf8, ok, type CodedError, type Result, refuse } from '../../../core/base/index.ts'
+import { type CodedError, fromUtf8, ok, type Result, refuse } from '../../../core/base/index.ts'
 import type { IdentityClaims } from '../entries/people.ts'
 import { BACKDATED_S, CLOCK_SKEW_S, ENTRY_AGE_S, FRESH_S, TOKEN_LENGTH_MAX } from '../limits.ts'
 
@@ -214,7 +214,11 @@ export async function verifyToken(
  * Whether a userinfo answer is about the person of an ID token. A `sub` can mean another person at another
  * client, and an old answer can have a name or an address that the person has lost.
  */
-export function isUserinfoOf(idToken: IdentityClaims, { iss, aud, sub, iat }: IdentityClaims, client: string): boolean {
+export function isUserinfoOf(
+  idToken: IdentityClaims,
+  { iss, aud, sub, iat }: IdentityClaims,
+  client: string,
+): boolean {
   const isSamePerson = typeof sub === 'string' && sub === idToken.sub
   const isSameTime = typeof iat === 'number' && Math.abs(iat - Number(idToken.iat)) <= CLOCK_SKEW_S
   return iss === idToken.iss && [aud].flat().includes(client) && isSamePerson && isSameTime

@@ -9,9 +9,9 @@
 import { fromHex } from '../../../core/base/index.ts'
 import type { IndexedVoter } from '../entries/people.ts'
 import { exchangesOf } from '../entries/terms.ts'
+import { sharedKeys, type VerifiedEntry } from '../evidence/conflicts.ts'
 import type { SelectionCount } from '../evidence/counts.ts'
-import type { Enrollee, MergedEvidence, MergedChoices, MergeWarning } from '../evidence/merge.ts'
-import { type VerifiedEntry, sharedKeys } from '../evidence/conflicts.ts'
+import type { Enrollee, MergedChoices, MergedEvidence, MergeWarning } from '../evidence/merge.ts'
 
 /** The people on an accepted roll. */
 interface Named {
@@ -57,7 +57,10 @@ export function withAcceptedRolls(
   const named = new Map<string, Named>()
   const groupOf = (uuid: string): string => `${exchanges.get(uuid)?.weight} ${exchanges.get(uuid)?.group}`
   /** Removes the people who are on another group's accepted roll, as the signers of this roll did. */
-  const withoutOtherGroups = (election: string, entries: readonly VerifiedEntry[]): readonly VerifiedEntry[] => {
+  const withoutOtherGroups = (
+    election: string,
+    entries: readonly VerifiedEntry[],
+  ): readonly VerifiedEntry[] => {
     const others = [...named].filter(([uuid]) => groupOf(uuid) !== groupOf(election))
     return entries.filter(({ person }) => !others.some(([, { claimants }]) => claimants.has(person)))
   }

@@ -6,8 +6,11 @@ import { join } from 'node:path'
 import { votesText } from '../../../client/format/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { publicCredentialsJson, type RollEntry } from '../../../core/election/index.ts'
+import { type Reporter, slowProgress } from '../../office/diagnostics/reporter.ts'
 import { OfficeError } from '../../office/error.ts'
 import { makePrivateDirectory, requireFree } from '../../office/files/read-write.ts'
+import { writeTable } from '../../office/files/spreadsheet.ts'
+import type { TableFormat } from '../../office/files/table-format.ts'
 import { namedColumns } from '../../office/reading/tables/mapping.ts'
 import { saveMapping } from '../../office/reading/tables/mapping-file.ts'
 import { scaleOf } from '../../office/reading/voters/scale.ts'
@@ -17,21 +20,18 @@ import { writeRoll } from '../../office/register/codes/credentials.ts'
 import { warnOfWeights } from '../../office/register/codes/roll.ts'
 import { formHash } from '../../office/register/codes/roll-forms.ts'
 import type { WeightReport } from '../../office/register/codes/weight-report.ts'
-import { type Reporter, slowProgress } from '../../office/diagnostics/reporter.ts'
-import { writeTable } from '../../office/files/spreadsheet.ts'
-import type { TableFormat } from '../../office/files/table-format.ts'
 import type { IndexedVoter } from '../entries/people.ts'
 import { exchangesOf } from '../entries/terms.ts'
 import { completenessWarnings } from '../evidence/completeness.ts'
+import type { VerifiedEntry } from '../evidence/conflicts.ts'
 import { writeLoneBallots } from '../evidence/lone-ballots.ts'
 import {
   type Enrollee,
-  type MergedEvidence,
   type MergedChoices,
+  type MergedEvidence,
   type MergeWarning,
   mergeChoices,
 } from '../evidence/merge.ts'
-import type { VerifiedEntry } from '../evidence/conflicts.ts'
 import { KEY_NOTES_MAX } from '../limits.ts'
 import { withAcceptedRolls } from './accepted.ts'
 import { readLetters } from './letters.ts'

@@ -9,7 +9,7 @@
  */
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import { type Client, summariseSubmission, type HandedTicket } from '../../../client/index.ts'
+import { type Client, type HandedTicket, summariseSubmission } from '../../../client/index.ts'
 import { fromHex, fromJson, unwrap } from '../../../core/base/index.ts'
 import { parseAnyBallot } from '../../../core/election/internal.ts'
 import { isUpcoming, isVoid, takesBallots } from '../../../core/ledger/index.ts'

@@ -16,12 +16,12 @@ import {
   receiptBytes,
   ticketsHash,
 } from '../../../client/index.ts'
-import { RateLimiter, LruMap, toHex } from '../../../core/base/index.ts'
+import { LruMap, RateLimiter, toHex } from '../../../core/base/index.ts'
 import { sign } from '../../../core/crypto/index.ts'
 import { RequestQueue } from '../../../node/web/index.ts'
 import { ownVotes } from '../../office/reading/voters/scale.ts'
-import { type EntryStore, type StoreOutcome, entryId } from '../entries/entry-store.ts'
 import { type EntryCheck, type IdentifiedEntry, readEntry } from '../entries/entry.ts'
+import { type EntryStore, entryId, type StoreOutcome } from '../entries/entry-store.ts'
 import { RejectedEntryError } from '../error.ts'
 import {
   LATE_ENTRY_MS,
@@ -32,10 +32,10 @@ import {
   RETURN_LENGTH_MAX,
   WAITING_MAX,
 } from '../limits.ts'
-import { type ProviderFailureLog, tokenFailures } from '../log-in/provider-failures.ts'
 import type { ProviderKeyCache } from '../log-in/key-cache.ts'
 import type { LogInStates } from '../log-in/log-in-state.ts'
 import { type OidcProvider, ProviderError } from '../log-in/provider.ts'
+import { type ProviderFailureLog, tokenFailures } from '../log-in/provider-failures.ts'
 import { TokenReferences } from '../log-in/references.ts'
 import { ageError } from '../log-in/token.ts'
 
@@ -215,7 +215,10 @@ export class EnrolmentServer {
               'log-in-used',
               'too many entries of this person came through that server; log in through another one',
             )
-          : new RejectedEntryError('busy', 'there were too many entries from this person; try again in an hour')
+          : new RejectedEntryError(
+              'busy',
+              'there were too many entries from this person; try again in an hour',
+            )
       this.#charged.set(logIn, true)
       const tickets = check.tickets(identified)
       if (!tickets.ok) throw RejectedEntryError.of(tickets.error)

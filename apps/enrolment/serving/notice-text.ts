@@ -4,8 +4,8 @@
  */
 import { type MailText, writeMail } from '../../office/output/mail/text.ts'
 import { MAIL_PAUSE_MS } from '../limits.ts'
-import type { ConfirmationSettings } from './mail-settings.ts'
 import type { MailerOptions } from './confirmation-mailer.ts'
+import type { ConfirmationSettings } from './mail-settings.ts'
 
 /** The facts that the e-mail mentions. */
 export interface NoticeFacts {
@@ -25,7 +25,10 @@ const PACE = 600
  * Returns the mail server's settings and the e-mail's text. Returns undefined if people are notified by
  * letter instead.
  */
-export function messagesOf(confirmation: ConfirmationSettings | 'post', facts: NoticeFacts): MailerOptions | undefined {
+export function messagesOf(
+  confirmation: ConfirmationSettings | 'post',
+  facts: NoticeFacts,
+): MailerOptions | undefined {
   if (confirmation === 'post') return undefined
   const { host, port, encryption, oauth, from, name, subject, text, replacedText = REPLACED } = confirmation
   const user = confirmation.user || (oauth === undefined ? '' : from)

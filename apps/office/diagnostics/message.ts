@@ -14,7 +14,10 @@ export function textOf(message: TranslatableMessage, language: Language = 'en'):
 }
 
 /** Passes a warning to a reporter, both as English text and as a translatable message. */
-export function warn(reporter: { warn(line: string, message: TranslatableMessage): void }, message: TranslatableMessage): void {
+export function warn(
+  reporter: { warn(line: string, message: TranslatableMessage): void },
+  message: TranslatableMessage,
+): void {
   reporter.warn(textOf(message), message)
 }
 

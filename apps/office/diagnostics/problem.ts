@@ -1,6 +1,6 @@
 /** A fault in a clerk's input, or a doubt about it, as data. Commands and desk show the same problems. */
 import { groupBy } from '../../../core/base/index.ts'
-import { type TranslatableMessage, quotedList, textOf } from './message.ts'
+import { quotedList, type TranslatableMessage, textOf } from './message.ts'
 
 export interface Problem {
   /** Stable, such as `closes-before-opening`. Tests compare this. */

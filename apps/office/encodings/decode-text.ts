@@ -4,15 +4,15 @@
  * refused, and the error shows how the two best ones decode a cell.
  */
 import {
-  ok,
   type CodedError,
+  ok,
   type Result,
   refuse,
   unicodeText,
   withPlainLineEnds,
 } from '../../../core/base/index.ts'
-import { ALIASES, type CodePage, DOUBLE_BYTE_PAGES, SINGLE_BYTE_PAGES } from './code-pages.ts'
 import { ambiguousListError } from './ambiguous-list.ts'
+import { ALIASES, type CodePage, DOUBLE_BYTE_PAGES, SINGLE_BYTE_PAGES } from './code-pages.ts'
 
 export interface DecodedText {
   /** The text without a byte-order mark. Lines end in \n. */

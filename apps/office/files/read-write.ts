@@ -5,12 +5,16 @@
  */
 import { type FileHandle, mkdir, open, stat, unlink } from 'node:fs/promises'
 import { join, parse } from 'node:path'
-import { concatAll, type CodedError, type Result, utf8 } from '../../../core/base/index.ts'
-import { type PendingFile, writeAtomically, writeDirectly } from '../../../node/system/files/durable-writes.ts'
+import { type CodedError, concatAll, type Result, utf8 } from '../../../core/base/index.ts'
 import { asCaller } from '../../../node/home/owner.ts'
+import {
+  type PendingFile,
+  writeAtomically,
+  writeDirectly,
+} from '../../../node/system/files/durable-writes.ts'
 import { readTextBytes } from '../encodings/decode-text.ts'
-import { type FileChunks, plainBytes, storedChunks } from './encryption.ts'
 import { isFailure, OfficeError, ofFile } from '../error.ts'
+import { type FileChunks, plainBytes, storedChunks } from './encryption.ts'
 
 /**
  * Reads a file, and fails if it is larger than `bytesMax` bytes. If the file's size is known in advance,

@@ -4,16 +4,15 @@ import { utf8 } from '../../../core/base/index.ts'
 import { type ElectionRecord, isVoid, statusOf } from '../../../core/ledger/index.ts'
 import { OfficeError, ofFile } from '../error.ts'
 import { machineTimeZone } from '../format/local-time.ts'
-import type { SigningSession } from '../signing/session.ts'
 import { planLines, planWarnings } from '../output/text/publication.ts'
 import { electionName } from '../plans/changes/requests.ts'
 import { earlierPlan, publishedRecords, repeatableUuid } from '../plans/drafts/earlier-run.ts'
 import { type PlanContext, type PublicationPlan, planPublication } from '../plans/drafts/plan.ts'
 import {
-  storeTranslations,
   planContextOf,
   requireUnusedUuid,
   signPublication,
+  storeTranslations,
 } from '../plans/drafts/publish.ts'
 import { loadDraftFiles } from '../reading/drafts/appearance/load.ts'
 import { timeZoneOf } from '../reading/drafts/draft-file.ts'
@@ -23,10 +22,11 @@ import type { VoterList } from '../reading/voters/voter-list.ts'
 import { warnOfWeights } from '../register/codes/roll.ts'
 import { withProblems } from '../register/rolls/problem-collector.ts'
 import { allot, requireAllotment } from '../register/rolls/series/allot.ts'
+import type { SigningSession } from '../signing/session.ts'
 import type { OfficeOptions } from './api.ts'
 import { checkArgument, TIME } from './arguments.ts'
 import type { Administrator } from './drafts.ts'
-import { toPublicPlan, openOfficer } from './officer.ts'
+import { openOfficer, toPublicPlan } from './officer.ts'
 import { listOf } from './voters.ts'
 
 const TIMES = ['opensAt', 'closesAt', 'earliestClosing', 'latestClosing']

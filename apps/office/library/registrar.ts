@@ -4,7 +4,6 @@ import { reconciliationOf } from '../../../client/index.ts'
 import { decisionJson } from '../../../client/verdict/index.ts'
 import { present } from '../../../core/base/index.ts'
 import { isFailure } from '../error.ts'
-import type { SigningSession } from '../signing/session.ts'
 import { outcomeJson } from '../output/text/changes.ts'
 import { leftOutLines, notesOf, previewLines, retractionLines } from '../output/text/request-preview.ts'
 import { changePlan, isMade, requireInTime, settledOutcomes, signChange } from '../plans/changes/plan.ts'
@@ -19,9 +18,10 @@ import {
 import type { CosigningPlan } from '../plans/requests/cosign.ts'
 import { earlierClosing, earlierOutcomes, historyOf } from '../plans/requests/earlier-run.ts'
 import { type AnyStatus, outcomeOf, waitingActs } from '../reading/chain/request-status.ts'
+import type { SigningSession } from '../signing/session.ts'
 import type { OfficeOptions, Registrar, RequestPlan } from './api.ts'
 import { checkArgument, TIME } from './arguments.ts'
-import { type Officer, toPublicPlan, openOfficer } from './officer.ts'
+import { type Officer, openOfficer, toPublicPlan } from './officer.ts'
 import { codeMaker, rollPlanner } from './rolls.ts'
 
 const ID = z.string()
@@ -57,7 +57,8 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
         return closing ?? planNamedChange(session, id, named, reason)
       })
     },
-    planRelease: async (id, more = {}) => ask(planNamedRelease, id, checkArgument('options', REASON, more).reason),
+    planRelease: async (id, more = {}) =>
+      ask(planNamedRelease, id, checkArgument('options', REASON, more).reason),
     planDeclaration: async (id, more = {}) =>
       ask(planNamedDeclaration, id, checkArgument('options', DECLARING, more)),
     planSignature: async (id, request) =>
@@ -66,7 +67,9 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
       ask(orEnded(planNamedRetraction, 'isRetracted'), id, checkArgument('request', ID, request)),
     requests: (id) =>
       officer.run(async ({ client, genesis }) =>
-        waitingActs(await electionsOf(client, checkArgument('id', ID, id))).map((one) => outcomeJson(one, genesis)),
+        waitingActs(await electionsOf(client, checkArgument('id', ID, id))).map((one) =>
+          outcomeJson(one, genesis),
+        ),
       ),
     close: officer.close,
   }

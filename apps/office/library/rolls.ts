@@ -12,17 +12,17 @@ import {
   provisionsOf,
   statusOf,
 } from '../../../core/ledger/index.ts'
-import { usageError } from '../error.ts'
 import { warn } from '../diagnostics/message.ts'
+import { usageError } from '../error.ts'
 import { electionName } from '../plans/changes/requests.ts'
 import { electionsOf } from '../plans/changes/scope.ts'
 import { custodyText } from '../plans/drafts/custody.ts'
 import { type CheckedRoll, planRolls, signedRolls, signRolls } from '../plans/rolls/roll-signing.ts'
 import { rollStatusOf } from '../plans/rolls/roll-transactions.ts'
 import { fetchPapers } from '../reading/chain/papers.ts'
-import { listWarnings } from '../reading/voters/warnings.ts'
-import { openColumnWarning, openColumns } from '../reading/voters/open-columns.ts'
+import { openColumns, openColumnWarning } from '../reading/voters/open-columns.ts'
 import { listAtScale, requiredScale } from '../reading/voters/scale.ts'
+import { listWarnings } from '../reading/voters/warnings.ts'
 import { generateCredentials, linksFor, tableOf } from '../register/codes/credentials.ts'
 import { allCodesIn } from '../register/codes/credentials-file.ts'
 import { allot, audienceColumns } from '../register/rolls/series/allot.ts'
@@ -111,7 +111,9 @@ async function obstacleToCodes(
 export function rollPlanner(officer: Officer, publishes: boolean): Registrar['planRoll'] {
   return async (id, files, voters) => {
     const hasPapers = isSeriesId(checkArgument('id', z.string(), id))
-    const { roll, register } = hasPapers ? checkArgument('files', REGISTERS, files) : checkArgument('files', FILES, files)
+    const { roll, register } = hasPapers
+      ? checkArgument('files', REGISTERS, files)
+      : checkArgument('files', FILES, files)
     const list = listOf(voters)
     return toPublicPlan(officer, {
       plan: async ({ client, key, reporter }) => {

@@ -5,12 +5,12 @@ import {
   type Client,
   type ClientDependencies,
   type ClientOptions,
-  wrapReader,
   connect,
   createClientTransport,
   knownValidators,
   type TrustRoot,
   validatorAddresses,
+  wrapReader,
 } from '../../../client/index.ts'
 import type { GenesisValidator } from '../../../core/ledger/index.ts'
 import type { Transport } from '../../../network/index.ts'
@@ -18,10 +18,10 @@ import { withoutWebSockets } from '../../../network/multiaddrs.ts'
 import { loadCheckpoint, trustIn } from '../../../node/home/checkpoint.ts'
 import { readHome, requireGenesis } from '../../../node/home/home.ts'
 import { asCaller } from '../../../node/home/owner.ts'
+import type { Reporter } from '../diagnostics/reporter.ts'
 import { interrupted, OfficeError, usageError } from '../error.ts'
 import { readInput } from '../files/read-write.ts'
 import { GENESIS_BYTES_MAX } from '../limits.ts'
-import type { Reporter } from '../diagnostics/reporter.ts'
 
 export interface ConnectionOptions {
   readonly home?: string

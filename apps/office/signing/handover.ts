@@ -62,7 +62,9 @@ export function isHandover(file: Uint8Array): boolean {
 }
 
 /** Returns what a file says about itself. Nothing of it is verified until {@link openHandover} succeeds. */
-export function claimsOf(file: Uint8Array): Omit<HandoverStep, 'registrars'> & { readonly sender: Uint8Array } {
+export function claimsOf(
+  file: Uint8Array,
+): Omit<HandoverStep, 'registrars'> & { readonly sender: Uint8Array } {
   const { network, election, step, sender } = headerIn(headOf(file))
   return { networkId: fromHex(network)!, election, step, sender: fromHex(sender)! }
 }

@@ -4,9 +4,9 @@
  */
 import { toHex } from '../../../core/base/index.ts'
 import { sha256Hex } from '../../../core/crypto/index.ts'
-import { OfficeError } from '../error.ts'
-import type { SigningSession, SigningOffice } from './session.ts'
 import type { Problem } from '../diagnostics/problem.ts'
+import { OfficeError } from '../error.ts'
+import type { SigningOffice, SigningSession } from './session.ts'
 
 /** The plan of an act. An act can add fields that only inform, which the hash does not cover. */
 export interface ActPlan<Content = unknown> {

@@ -6,9 +6,9 @@ import { publicKeyOf } from '../../../core/crypto/index.ts'
 import { holdersOf, type Party } from '../../../core/ledger/index.ts'
 import { loadKey } from '../../../node/keys/keys.ts'
 import { refusePracticeKey } from '../../../node/keys/practice.ts'
+import type { Reporter } from '../diagnostics/reporter.ts'
 import { OfficeError } from '../error.ts'
 import type { NetworkConnection } from '../network/connection.ts'
-import type { Reporter } from '../diagnostics/reporter.ts'
 
 export interface SigningKey {
   readonly publicKey: Uint8Array

@@ -1,9 +1,9 @@
 /** Writes the explanation of a result as plain text. */
 
 import type { CountPart, PicturePart } from '../../../client/counting/index.ts'
-import { shortNames } from './short-names.ts'
 import { oneLine } from '../format/text.ts'
 import { dividedTable, figuresTable } from './figures.ts'
+import { shortNames } from './short-names.ts'
 
 export function partsText(parts: readonly CountPart[]): string {
   return parts

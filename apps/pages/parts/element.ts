@@ -80,7 +80,11 @@ export function isolated(text: string): string {
 }
 
 /** Creates a button that calls `act` when clicked. Further clicks are ignored until `act` has finished. */
-export function button(text: string, act: () => unknown, attributes: ElementAttributes = {}): HTMLButtonElement {
+export function button(
+  text: string,
+  act: () => unknown,
+  attributes: ElementAttributes = {},
+): HTMLButtonElement {
   const once = oneAtATime(act)
   return element('button', { type: 'button', onclick: once, ...attributes }, text)
 }

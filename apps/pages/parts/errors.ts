@@ -73,7 +73,7 @@ export interface FieldError {
   readonly field: string
 }
 
-/** The element id of {@link mistakeSummary}. A screen that shows mistakes moves the focus to this element. */
+/** The element id of {@link errorSummary}. A screen that shows mistakes moves the focus to this element. */
 export const ERROR_SUMMARY_ID = 'mistakes'
 
 /** Shows an error message at the top of a screen. The message links to its field. */

@@ -7,7 +7,7 @@
 import type { Election } from '../../../client/pages.ts'
 import type { SiteSettings } from '../../../client/site.ts'
 import { LANGUAGES, type Language } from '../../locales/index.ts'
-import { type ElementChild, element, userText, present } from './element.ts'
+import { type ElementChild, element, present, userText } from './element.ts'
 import { arrangeNotices } from './notices.ts'
 import { commonTexts } from './translation.ts'
 
@@ -177,7 +177,11 @@ function languageList(label: string, chosen: Language, onchange: (event: Event) 
 }
 
 /** Says whom to call. Check numbers guard against a cheating page, so they need the number in the letter. */
-function help(office: SiteSettings['office'], election: Election | undefined, language: Language): ElementChild {
+function help(
+  office: SiteSettings['office'],
+  election: Election | undefined,
+  language: Language,
+): ElementChild {
   const texts = commonTexts(language)
   const telephone = election?.telephone ?? office?.telephone
   const link = (href: string, text: string): HTMLElement =>

@@ -21,7 +21,7 @@ import {
   statusOf,
 } from '../../../core/ledger/index.ts'
 import { type ElementChild, element } from '../parts/element.ts'
-import { bullets, linkTo, section, type ObserverLocale } from './parts.ts'
+import { bullets, linkTo, type ObserverLocale, section } from './parts.ts'
 
 /** Names the status in a few words. */
 export function statusText({ texts, plans }: ObserverLocale, record: ElectionRecord): string {
@@ -68,7 +68,10 @@ function standingLines(locale: ObserverLocale, record: ElectionRecord): readonly
 }
 
 /** Links to an election's series, and to the election that it corrects. */
-export function originParts({ texts, plans }: ObserverLocale, record: ElectionRecord): readonly ElementChild[] {
+export function originParts(
+  { texts, plans }: ObserverLocale,
+  record: ElectionRecord,
+): readonly ElementChild[] {
   const member = membershipOf(record)
   const { corrects } = companionOf(record)
   return [

@@ -47,10 +47,10 @@ import { type ElementChild, element, userText } from '../parts/element.ts'
 import { prose } from '../parts/prose.ts'
 import { changeSections, originParts, statusParts } from './changes.ts'
 import { type NightScreen, nightParts } from './night.ts'
+import { bullets, fold, type ObserverLocale, section, table, votingAddress, ways } from './parts.ts'
 import { translationsSection } from './translations.ts'
 import { turnoutParts } from './turnout.ts'
 import { drawnLater } from './verdict/lazy-drawer.ts'
-import { bullets, fold, section, table, votingAddress, type ObserverLocale, ways } from './parts.ts'
 
 /**
  * An election, and the network's validators, administrators and registrars. The network certifies all this
@@ -159,7 +159,10 @@ function times(rows: readonly (readonly [name: string, time: string])[]): HTMLEl
 }
 
 /** Lists the steps that the election is waiting for, and who must take each one. */
-function awaitedOf({ texts, format, custody }: ObserverLocale, { read, genesis }: ElectionView): readonly ElementChild[] {
+function awaitedOf(
+  { texts, format, custody }: ObserverLocale,
+  { read, genesis }: ElectionView,
+): readonly ElementChild[] {
   const { record, ceremony } = read
   const { draft, roll } = record
   const names = (indexes: readonly number[]): readonly string[] =>
@@ -203,7 +206,10 @@ function awaitedOf({ texts, format, custody }: ObserverLocale, { read, genesis }
 }
 
 /** Lists the questions with their rules and answers. Used for an election that has no result. */
-export function questionsSection(locale: ObserverLocale, { questions, rules }: ElectionFigures): HTMLElement | undefined {
+export function questionsSection(
+  locale: ObserverLocale,
+  { questions, rules }: ElectionFigures,
+): HTMLElement | undefined {
   const { texts } = locale
   if (exchangeIn(questions) !== undefined) return drawnLater(locale, (drawer) => drawer.rule(questions[0]!))
   const choiceOf = (question: AnyQuestion): ElementChild => {
@@ -226,12 +232,20 @@ export function questionsSection(locale: ObserverLocale, { questions, rules }: E
 }
 
 /** Draws an answer, with its cost if it is a project of a budget. */
-function answerItem({ format }: ObserverLocale, answer: string, at: number, rule: QuestionRule | undefined): ElementChild {
+function answerItem(
+  { format }: ObserverLocale,
+  answer: string,
+  at: number,
+  rule: QuestionRule | undefined,
+): ElementChild {
   const cost = costText(at, rule, { format })
   return element('li', {}, userText(answer), cost && ` (${cost})`)
 }
 
-function keyHolders({ texts, custody }: ObserverLocale, { read, genesis }: ElectionView): readonly ElementChild[] {
+function keyHolders(
+  { texts, custody }: ObserverLocale,
+  { read, genesis }: ElectionView,
+): readonly ElementChild[] {
   const { draft } = read.record
   const isCounting = hasCountBegun(read.record)
   const names = allTrustees(draft).map((party) => holderText(keyHolder(party, genesis), custody))
@@ -269,7 +283,10 @@ function committee(
   const former = signers.filter((signer) => seatOf(record, signer) < 0)
   const rows = [...holders, ...former].map((key) => {
     const hasSigned = signers.some((signer) => equalBytes(signer, key))
-    return [userText(genesis.nameOf('registrar', key) ?? ''), hasSigned ? texts.hasSigned : texts.hasNotSigned]
+    return [
+      userText(genesis.nameOf('registrar', key) ?? ''),
+      hasSigned ? texts.hasSigned : texts.hasNotSigned,
+    ]
   })
   const rule = texts.committeeRule({
     needed: format.number(draft.registrarThreshold),

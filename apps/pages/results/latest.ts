@@ -17,10 +17,21 @@ export function latestIn(entries: readonly ListedVote[], now: number): string | 
 }
 
 /** Adds the table of the screen `vote`, whose address is `id`. */
-export function withLatest(list: PageScreen, id: string, vote: NightScreen, { texts }: ObserverLocale): NightScreen {
+export function withLatest(
+  list: PageScreen,
+  id: string,
+  vote: NightScreen,
+  { texts }: ObserverLocale,
+): NightScreen {
   const { title, overview } = vote
   if (overview === undefined) return list
   const more = element('p', {}, linkTo(id, texts.folds.figures))
-  const latest = element('section', { class: 'latest' }, element('h2', {}, userText(title)), ...overview, more)
+  const latest = element(
+    'section',
+    { class: 'latest' },
+    element('h2', {}, userText(title)),
+    ...overview,
+    more,
+  )
   return { ...list, overview, body: [latest, ...list.body] }
 }

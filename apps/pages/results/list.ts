@@ -209,7 +209,10 @@ function leadingOf(some: readonly ElectionSummary[]): ElectionSummary {
   return [...some].sort((one, other) => rank(one) - rank(other) || closingOf(other) - closingOf(one))[0]!
 }
 
-function timeText({ texts, format, plans }: ObserverLocale, { group, leading }: ListedVote): string | undefined {
+function timeText(
+  { texts, format, plans }: ObserverLocale,
+  { group, leading }: ListedVote,
+): string | undefined {
   const time = format.timeWithZone(closingOf(leading))
   switch (group) {
     case 'coming':

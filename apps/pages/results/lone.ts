@@ -1,5 +1,5 @@
 /** Warns observers if one institution alone keeps, or has kept, the record. */
-import { type CertifiedGenesis, custodyOf, type CustodySubject } from '../../../client/index.ts'
+import { type CertifiedGenesis, type CustodySubject, custodyOf } from '../../../client/index.ts'
 import { element } from '../parts/element.ts'
 import type { NightScreen } from './night.ts'
 import { fold, type ObserverLocale } from './parts.ts'

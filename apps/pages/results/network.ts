@@ -6,13 +6,13 @@
 import {
   type Client,
   type ClientConnection,
-  wrapReader,
   connect,
+  ElectionWatch,
   orThrow,
   PsephosError,
   parseCheckpoint,
   type TrustRoot,
-  ElectionWatch,
+  wrapReader,
 } from '../../../client/index.ts'
 import type { SiteSettings } from '../../../client/site.ts'
 import { toHex } from '../../../core/base/index.ts'

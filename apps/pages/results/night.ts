@@ -3,9 +3,9 @@ import { stateText } from '../../../client/changes/index.ts'
 import { closingOf, type ElectionRecord, isVoid, takesBallots } from '../../../core/ledger/index.ts'
 import { type ElementChild, element } from '../parts/element.ts'
 import type { PageScreen } from '../parts/frame.ts'
+import type { ObserverLocale } from './parts.ts'
 import type { ObservedPaper } from './verdict/drawer.ts'
 import { drawnLater } from './verdict/lazy-drawer.ts'
-import type { ObserverLocale } from './parts.ts'
 
 export interface NightScreen extends PageScreen {
   /** The table of a vote, if `body` begins with one. A warning above it then gets only one line. */

@@ -33,10 +33,10 @@ import { entriesOf, listScreen } from './list.ts'
 import { withLoneWarning } from './lone.ts'
 import { letterheadIn, type ObserverNetwork, openNetwork } from './network.ts'
 import type { NightScreen } from './night.ts'
+import type { ObserverLocale } from './parts.ts'
 import { pollScreen } from './poll.ts'
 import { recordsScreen } from './records.ts'
 import { seriesScreen } from './series.ts'
-import type { ObserverLocale } from './parts.ts'
 
 export { voteIdOf } from './whole-vote.ts'
 export { letterheadIn, openNetwork }
@@ -115,7 +115,8 @@ export async function observe(
   if (poll?.ok) {
     const genesis = await client.genesis()
     const all = poll.value.electorates.map((one) => one.read)
-    const draw: DrawScreen = () => withLoneWarning(pollScreen(locale(), poll.value, genesis), locale(), genesis, all)
+    const draw: DrawScreen = () =>
+      withLoneWarning(pollScreen(locale(), poll.value, genesis), locale(), genesis, all)
     const canChange = !poll.value.isComplete || all.some(({ record }) => record.ending && !isFinal(record))
     return { draw, record: all[0]?.record, live: canChange ? liveOf(id, all) : undefined }
   }
@@ -176,7 +177,11 @@ async function learnSeries(client: Client, elections: readonly ElectionSummary[]
 }
 
 /** Reads the history of an election: who did what, and when. */
-export async function observeRecords({ client }: ObserverNetwork, id: string, locale: () => ObserverLocale): Promise<ObservedScreen> {
+export async function observeRecords(
+  { client }: ObserverNetwork,
+  id: string,
+  locale: () => ObserverLocale,
+): Promise<ObservedScreen> {
   const records = await client.records(id)
   const draw: DrawScreen = () =>
     withLoneWarning(recordsScreen(locale(), records), locale(), records.genesis, [records.read])

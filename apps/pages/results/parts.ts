@@ -46,7 +46,9 @@ export function fold(id: string, summary: ElementChild, ...content: readonly Ele
 }
 
 /** Draws a table of names and values. Rows without a value are left out. */
-export function pairs(rows: readonly (readonly [name: string, value: ElementChild])[]): HTMLElement | undefined {
+export function pairs(
+  rows: readonly (readonly [name: string, value: ElementChild])[],
+): HTMLElement | undefined {
   const known = rows.filter(([, value]) => value !== undefined && value !== false)
   if (known.length === 0) return undefined
   const cells = known.map(([name, value]) =>

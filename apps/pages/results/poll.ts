@@ -18,12 +18,16 @@ import { prose } from '../parts/prose.ts'
 import { statusText } from './changes.ts'
 import { questionsSection } from './election.ts'
 import { type NightScreen, nightParts } from './night.ts'
+import { fold, linkTo, type ObserverLocale, section, table, ways } from './parts.ts'
 import { quorumPart, turnoutParts } from './turnout.ts'
 import { drawnLater } from './verdict/lazy-drawer.ts'
-import { fold, linkTo, section, table, type ObserverLocale, ways } from './parts.ts'
 
 /** Draws the page of a poll. */
-export function pollScreen(locale: ObserverLocale, poll: CertifiedPoll, genesis: CertifiedGenesis): NightScreen {
+export function pollScreen(
+  locale: ObserverLocale,
+  poll: CertifiedPoll,
+  genesis: CertifiedGenesis,
+): NightScreen {
   const { texts, format } = locale
   const { name, electorates, isComplete, otherDescriptions, otherQuestions } = poll
   const { record } = electorates[0]!.read

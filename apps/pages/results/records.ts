@@ -5,18 +5,21 @@
 
 import { holderText } from '../../../client/custody/index.ts'
 import {
-  type RecordedAct,
   actSentence,
   condenseActs,
   custodyOf,
   type ElectionRecords,
+  type RecordedAct,
 } from '../../../client/index.ts'
 import { element, userText } from '../parts/element.ts'
 import type { PageScreen } from '../parts/frame.ts'
-import { section, table, type ObserverLocale, ways } from './parts.ts'
+import { type ObserverLocale, section, table, ways } from './parts.ts'
 
 /** Draws the history of an election. */
-export function recordsScreen(locale: ObserverLocale, { read, genesis, acts, blocks, days }: ElectionRecords): PageScreen {
+export function recordsScreen(
+  locale: ObserverLocale,
+  { read, genesis, acts, blocks, days }: ElectionRecords,
+): PageScreen {
   const { texts, format } = locale
   const { records } = texts
   const { uuid, name } = read.record.draft

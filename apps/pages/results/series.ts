@@ -11,9 +11,9 @@ import { type ElementChild, element, userText } from '../parts/element.ts'
 import { setTranslations } from '../parts/original.ts'
 import { originParts, statusParts } from './changes.ts'
 import { type NightScreen, nightParts } from './night.ts'
+import { fold, linkTo, type ObserverLocale, section, ways } from './parts.ts'
 import type { ObservedPaper } from './verdict/drawer.ts'
 import { drawnLater } from './verdict/lazy-drawer.ts'
-import { fold, linkTo, section, type ObserverLocale, ways } from './parts.ts'
 
 type Member = SeriesMember & { readonly figures: ElectionFigures }
 
@@ -40,7 +40,11 @@ function votesIn({ series, members }: CertifiedSeries): readonly Member[] {
 }
 
 /** Draws the table of a series. A ballot paper that is not published has a row, too. */
-function seriesTable(locale: ObserverLocale, certified: CertifiedSeries, votes: readonly Member[]): readonly ElementChild[] {
+function seriesTable(
+  locale: ObserverLocale,
+  certified: CertifiedSeries,
+  votes: readonly Member[],
+): readonly ElementChild[] {
   const { series } = certified
   const paperAt = (name: string, number: number): ObservedPaper => {
     const member = votes.find((one) => one.number === number)
@@ -52,7 +56,10 @@ function seriesTable(locale: ObserverLocale, certified: CertifiedSeries, votes: 
   return papers.length === 0 ? [] : nightParts(locale, records, papers)
 }
 
-function paperOf({ texts, plans }: ObserverLocale, { read: { record }, corrected, figures }: Member): ObservedPaper {
+function paperOf(
+  { texts, plans }: ObserverLocale,
+  { read: { record }, corrected, figures }: Member,
+): ObservedPaper {
   const mustVoteAgain = takesBallots(record) && corrected.some((one) => one.record.ballots > 0)
   return {
     name: record.draft.name,

@@ -3,13 +3,16 @@ import { readDescription } from '../../../client/index.ts'
 import { companionOf, type ElectionRecord } from '../../../core/ledger/index.ts'
 import { element, inOrder } from '../parts/element.ts'
 import { allTranslations } from '../parts/original.ts'
-import { section, type ObserverLocale } from './parts.ts'
+import { type ObserverLocale, section } from './parts.ts'
 
 /**
  * Lists each original text with its translation, grouped by language. Returns undefined if the election has
  * no translations. Registrars read them before they sign the roll.
  */
-export function translationsSection({ texts }: ObserverLocale, record: ElectionRecord): HTMLElement | undefined {
+export function translationsSection(
+  { texts }: ObserverLocale,
+  record: ElectionRecord,
+): HTMLElement | undefined {
   const { draft, roll } = record
   const hasFile = readDescription(draft.description).file !== undefined
   if (!hasFile && companionOf(record).translations === undefined) return undefined

@@ -1,14 +1,18 @@
 /** Draws the turnout of an election or a poll. */
 import { type ElectionFigures, turnoutOf } from '../../../client/index.ts'
 import type { ElementChild } from '../parts/element.ts'
+import { type ObserverLocale, pairs } from './parts.ts'
 import { drawnLater } from './verdict/lazy-drawer.ts'
-import { pairs, type ObserverLocale } from './parts.ts'
 
 /**
  * Draws the turnout and the quorum as sentences, and then the numbers behind them. `isOpened` says whether
  * voting has begun.
  */
-export function turnoutParts(locale: ObserverLocale, figures: ElectionFigures, isOpened: boolean): readonly ElementChild[] {
+export function turnoutParts(
+  locale: ObserverLocale,
+  figures: ElectionFigures,
+  isOpened: boolean,
+): readonly ElementChild[] {
   const { texts, format } = locale
   const { roll, voters, ballots, cast } = turnoutOf(figures)
   if (roll === undefined) return [quorumPart(locale, figures)]

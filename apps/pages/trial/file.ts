@@ -2,7 +2,7 @@
 import type { QuestionMethod } from '../../../client/index.ts'
 import type { Question } from '../../../client/pages.ts'
 import type { SiteOffice } from '../../../client/site.ts'
-import type { Appearance, Provisions, ElectionRules } from '../../../core/election/rules/index.ts'
+import type { Appearance, ElectionRules, Provisions } from '../../../core/election/rules/index.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
 
 /**

@@ -15,7 +15,7 @@ import type { TrialFile } from './file.ts'
  */
 export function trialKeys(file: () => TrialFile, addTexts: PageTranslation<Texts>['add']): EnrolmentLoader {
   return {
-    hasDesks: false,
+    hasServers: false,
     open: async ({ uuid }) => {
       const { elections, code } = file()
       if (elections.find((one) => one.uuid === uuid)?.hasKeys !== true) return undefined

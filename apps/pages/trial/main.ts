@@ -8,8 +8,8 @@
 
 import { Mutex } from '../../../core/base/index.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/vote.ts'
-import { createFrame } from '../parts/frame.ts'
 import { PageError } from '../parts/errors.ts'
+import { createFrame } from '../parts/frame.ts'
 import { commonTexts, openTranslation } from '../parts/translation.ts'
 import { createSession } from '../vote/flow.ts'
 import { readElection } from '../vote/reading.ts'
@@ -45,7 +45,7 @@ const ownBallots = isPreview
   : openOwnBallots()
 const voter = createTrialVoter(drafts, ownBallots)
 const enrolments = trialKeys(drafts, translation.add)
-const visit = createSession({
+const session = createSession({
   language,
   texts,
   ownBallots,
@@ -63,10 +63,10 @@ const visit = createSession({
 async function follow(): Promise<void> {
   const [, election, code = ''] = /^#([^/]*)\/?(.*)$/.exec(location.hash) ?? []
   history.replaceState(null, '', location.pathname + location.search)
-  visit.memory.typed = code
-  visit.memory.isFromLink = code !== ''
+  session.memory.typed = code
+  session.memory.isFromLink = code !== ''
   if (election !== undefined) ownBallots.remove(election)
-  await visit.begin(election)
+  await session.begin(election)
 }
 
 /**
@@ -77,21 +77,21 @@ async function update({ place }: PreviewNews): Promise<void> {
   const before = JSON.stringify(drafts())
   file = await readDrafts()
   const isChanged = JSON.stringify(file) !== before
-  const { memory, election, step } = visit
+  const { memory, election, step } = session
   if (election === undefined || (!isChanged && place === undefined)) return
-  visit.election = await readElection(visit, voter, election.uuid)
-  visit.enrolment = await enrolments.open(visit.election)
-  visit.frame.setLetterhead(visit.appearance?.letterhead(visit.election))
+  session.election = await readElection(session, voter, election.uuid)
+  session.enrolment = await enrolments.open(session.election)
+  session.frame.setLetterhead(session.appearance?.letterhead(session.election))
   // If the draft has changed, discard the voter's choices, because they might not fit the new answers.
   if (isChanged) Object.assign(memory, { choices: [], orders: undefined, prepared: undefined })
-  if (place === undefined) return visit.replace(step)
+  if (place === undefined) return session.replace(step)
   memory.isAdmitted = true
-  visit.replace(place < 0 ? { name: 'start' } : { name: 'question', place })
+  session.replace(place < 0 ? { name: 'start' } : { name: 'question', place })
 }
 
 if (isPreview) {
-  Object.assign(visit.memory, { typed: drafts().code, isFromLink: true })
-  await visit.begin(new URLSearchParams(location.search).get('election') ?? undefined)
+  Object.assign(session.memory, { typed: drafts().code, isFromLink: true })
+  await session.begin(new URLSearchParams(location.search).get('election') ?? undefined)
   const updates = new Mutex()
   addEventListener('message', ({ origin, data }: MessageEvent<PreviewNews>) => {
     // Ignore errors here, because the draft form already shows an error if the desk does not answer.
@@ -102,6 +102,6 @@ if (isPreview) {
   addEventListener('hashchange', () => {
     if (location.hash !== '') void follow()
   })
-  if (location.hash === '') await visit.restore()
+  if (location.hash === '') await session.restore()
   else await follow()
 }

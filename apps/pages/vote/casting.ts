@@ -46,14 +46,14 @@ const REFUSALS: ReadonlySet<PsephosErrorCode | undefined> = new Set([
  * Encrypts the voter's choices, as shown on the check screen (where the voter reviews them before casting).
  * The encrypted ballot is reused until a choice changes.
  */
-export function prepareVoterBallot(visit: VoterSession): Promise<PreparedBallot> {
-  const { memory } = visit
-  const { uuid, questions } = electionOf(visit)
+export function prepareVoterBallot(session: VoterSession): Promise<PreparedBallot> {
+  const { memory } = session
+  const { uuid, questions } = electionOf(session)
   const answers = questions.map((question, index) => {
     const choice = memory.choices[index] ?? NO_CHOICE
-    return visit.kinds?.of(question)?.numbers(question, choice) ?? numbersOf(question, choice)
+    return session.kinds?.of(question)?.numbers(question, choice) ?? numbersOf(question, choice)
   })
-  memory.prepared ??= visit
+  memory.prepared ??= session
     .voter()
     .then((voter) => voter.prepare({ election: uuid, credential: memory.typed, answers }))
   return memory.prepared
@@ -71,19 +71,19 @@ interface Caster extends Pick<OwnBallot, 'election' | 'owner'> {
  * Casts the ballot that is shown on the check screen. If an earlier attempt got no answer, resends the same
  * ballot.
  */
-export async function castNow(visit: VoterSession): Promise<void> {
-  const { memory, owner } = visit
+export async function castNow(session: VoterSession): Promise<void> {
+  const { memory, owner } = session
   if (memory.casting?.kind === 'under-way') return
-  const { uuid } = electionOf(visit)
-  await castTogether(visit, [visit], (outcome) => {
+  const { uuid } = electionOf(session)
+  await castTogether(session, [session], (outcome) => {
     if (outcome.kind !== 'arrived') {
       memory.casting = outcome
-      if (visit.memory === memory) visit.replace({ name: 'casting' })
-    } else if (visit.memory === memory || visit.owner === owner) {
-      visit.memory = { ...emptyMemory(), hasJustArrived: outcome.counts }
-      if (visit.guide === undefined) visit.replace({ name: 'done' })
-      else if (outcome.counts) visit.guide.arrived(uuid, outcome.arrival)
-      else void visit.restart()
+      if (session.memory === memory) session.replace({ name: 'casting' })
+    } else if (session.memory === memory || session.owner === owner) {
+      session.memory = { ...emptyMemory(), hasJustArrived: outcome.counts }
+      if (session.guide === undefined) session.replace({ name: 'done' })
+      else if (outcome.counts) session.guide.arrived(uuid, outcome.arrival)
+      else void session.restart()
     }
   })
 }
@@ -93,12 +93,12 @@ export async function castNow(visit: VoterSession): Promise<void> {
  * all ballots before it sends the first, so that a page that is closed halfway can finish the rest.
  */
 export async function castTogether(
-  visit: VoterSession,
+  session: VoterSession,
   papers: readonly VoterSession[],
   onOutcome: (outcome: CastOutcome, index: number) => void,
 ): Promise<void> {
-  const { owner } = visit
-  const progress = startProgress(visit, papers.length)
+  const { owner } = session
+  const progress = startProgress(session, papers.length)
   const ballots = papers.map((paper) => preparedAtLast(paper))
   const markStored: (() => void)[] = []
   const allStored = Promise.all(papers.map(() => new Promise<void>((resolve) => markStored.push(resolve))))
@@ -110,8 +110,8 @@ export async function castTogether(
       onProgress: (step) => progress.report(index, step),
       beforeSending: ({ tracker, opening }) => {
         caster.memory.sent = tracker
-        if (opening !== undefined) visit.digits?.keep(caster, tracker, opening)
-        keepSent(visit, caster, tracker)
+        if (opening !== undefined) session.digits?.keep(caster, tracker, opening)
+        keepSent(session, caster, tracker)
         markStored[index]!()
         return allStored
       },
@@ -120,11 +120,11 @@ export async function castTogether(
     await Promise.allSettled(ballots)
     const outcome = await ballots[index]!.then(async (ballot) => {
       const { tracker, receipt } = await ballot.cast(undefined, options)
-      const { time, counts } = (await visit.voter()).verify(receipt)
-      return arrived(visit, caster, { tracker, receipt, time }, counts)
+      const { time, counts } = (await session.voter()).verify(receipt)
+      return arrived(session, caster, { tracker, receipt, time }, counts)
     }).catch((error: unknown) => {
       markStored[index]!()
-      return failed(visit, caster, error)
+      return failed(session, caster, error)
     })
     onOutcome(outcome, index)
   }
@@ -149,15 +149,15 @@ interface ShownProgress {
 }
 
 /** Goes to the screen on which the voter waits for `count` ballots, and keeps it up to date. */
-function startProgress(visit: VoterSession, count: number): ShownProgress {
-  const { memory } = visit
+function startProgress(session: VoterSession, count: number): ShownProgress {
+  const { memory } = session
   memory.casting = { kind: 'under-way', step: 'encrypting' }
-  if (visit.step.name === 'casting') visit.replace({ name: 'casting' })
-  else visit.go({ name: 'casting' })
+  if (session.step.name === 'casting') session.replace({ name: 'casting' })
+  else session.go({ name: 'casting' })
   const accepted = new Set<number>()
   let isInLine = false
   const timer = setInterval(
-    () => showProgress(visit, memory, !navigator.onLine ? 'offline' : isInLine ? 'inLine' : 'waiting'),
+    () => showProgress(session, memory, !navigator.onLine ? 'offline' : isInLine ? 'inLine' : 'waiting'),
     PROGRESS_EVERY_MS,
   )
   const leaving = new AbortController()
@@ -173,7 +173,7 @@ function startProgress(visit: VoterSession, count: number): ShownProgress {
       const step = STEPS[progress.step]
       if (step === undefined) return
       isInLine = step === 'inLine'
-      showProgress(visit, memory, step)
+      showProgress(session, memory, step)
     },
     stop: () => {
       clearInterval(timer)
@@ -192,13 +192,13 @@ const STEPS: Readonly<Partial<Record<CastProgress['step'], CastingStep>>> = {
 type CastingStep = Extract<CastingState, { readonly kind: 'under-way' }>['step']
 
 /** Shows the progress of the ballot, and announces it to screen readers. */
-function showProgress(visit: VoterSession, memory: SessionMemory, step: CastingStep): void {
-  if (visit.memory !== memory) return
+function showProgress(session: VoterSession, memory: SessionMemory, step: CastingStep): void {
+  if (session.memory !== memory) return
   memory.casting = { kind: 'under-way', step }
-  const text = visit.texts().steps[step]
+  const text = session.texts().steps[step]
   const line = document.getElementById('progress')
   if (line !== null) line.textContent = text
-  visit.frame.say(text)
+  session.frame.say(text)
 }
 
 function keepSent({ ownBallots }: VoterSession, { election, owner }: Caster, sent: string | undefined): void {
@@ -206,28 +206,33 @@ function keepSent({ ownBallots }: VoterSession, { election, owner }: Caster, sen
 }
 
 /** Stores the receipt. */
-function arrived(visit: VoterSession, { election, owner }: Caster, arrival: ArrivedBallot, counts: boolean): CastOutcome {
-  visit.ownBallots.keep({ election, owner, arrived: arrival })
+function arrived(
+  session: VoterSession,
+  { election, owner }: Caster,
+  arrival: ArrivedBallot,
+  counts: boolean,
+): CastOutcome {
+  session.ownBallots.keep({ election, owner, arrived: arrival })
   return { kind: 'arrived', arrival, counts }
 }
 
-async function failed(visit: VoterSession, caster: Caster, error: unknown): Promise<CastOutcome> {
+async function failed(session: VoterSession, caster: Caster, error: unknown): Promise<CastOutcome> {
   const { election, memory } = caster
   const tracker = memory.sent
-  const earlier = codeOf(error) === 'already-voted' ? await earlierArrival(visit, caster) : undefined
-  if (earlier !== undefined) return arrived(visit, caster, earlier, true)
+  const earlier = codeOf(error) === 'already-voted' ? await earlierArrival(session, caster) : undefined
+  if (earlier !== undefined) return arrived(session, caster, earlier, true)
   if (tracker !== undefined) {
     if (!REFUSALS.has(codeOf(error))) return { kind: 'unknown', error }
     // Look for the ballot despite the refusal, because an earlier attempt to send it may have succeeded.
-    const found = await visit
+    const found = await session
       .voter()
       .then((voter) => voter.find({ election, tracker }))
       .catch(() => undefined)
-    if (found?.counts) return arrived(visit, caster, { tracker, time: found.time }, true)
-    keepSent(visit, caster, undefined)
+    if (found?.counts) return arrived(session, caster, { tracker, time: found.time }, true)
+    keepSent(session, caster, undefined)
   }
   // Find out whether the election has ended, is on hold or was cancelled.
-  const ended = codeOf(error) === 'not-open' ? await currentElection(visit, election) : undefined
+  const ended = codeOf(error) === 'not-open' ? await currentElection(session, election) : undefined
   // The next screen tells the voter about this ballot, and does not go on by itself.
   if (codeOf(error) === 'other-ballot')
     Object.assign(memory, { standing: 'voted', replaces: (error as PsephosError).tracker })
@@ -236,13 +241,13 @@ async function failed(visit: VoterSession, caster: Caster, error: unknown): Prom
 
 /** Returns the ballot that counts if it is an earlier one of this tab, whose check numbers are due. */
 async function earlierArrival(
-  visit: VoterSession,
+  session: VoterSession,
   { election, owner, memory }: Caster,
 ): Promise<ArrivedBallot | undefined> {
-  if (visit.digits === undefined) return undefined
-  const status = await visit
+  if (session.digits === undefined) return undefined
+  const status = await session
     .voter()
     .then((voter) => voter.ballotOf({ election, credential: memory.typed }))
     .catch(() => undefined)
-  return status && visit.digits.claim(status, owner)
+  return status && session.digits.claim(status, owner)
 }

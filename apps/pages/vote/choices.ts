@@ -33,7 +33,10 @@ export function isSkipped({ answers, isBlank }: VoterChoice): boolean {
 }
 
 /** Returns the reason why a choice is not allowed, or undefined if the choice is allowed. */
-export function excessOf({ min, max }: Question, { answers, isBlank }: VoterChoice): ChoiceExcess | undefined {
+export function excessOf(
+  { min, max }: Question,
+  { answers, isBlank }: VoterChoice,
+): ChoiceExcess | undefined {
   const chosen = answers.length
   if (isBlank) return undefined
   if (chosen < min) return { kind: 'too-few', chosen }

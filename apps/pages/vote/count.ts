@@ -11,17 +11,17 @@ import { paragraph, reasonLine } from './screens/parts.ts'
 import type { VoterSession } from './session.ts'
 
 /** Loads the texts of the count in the page's language. */
-export async function loadCount(visit: VoterSession): Promise<NonNullable<VoterSession['count']>> {
+export async function loadCount(session: VoterSession): Promise<NonNullable<VoterSession['count']>> {
   const [changes, causes] = await Promise.all([
-    visit.addTexts(ENGLISH_CHANGES.changes, loadTexts),
-    visit.addTexts(CAUSES, loadCauses),
+    session.addTexts(ENGLISH_CHANGES.changes, loadTexts),
+    session.addTexts(CAUSES, loadCauses),
   ])
   return (election) => {
     const { status, finality } = election
-    const format = { ...createFormat(visit.language()), timeWithZone: visit.time }
+    const format = { ...createFormat(session.language()), timeWithZone: session.time }
     const words = { changes: changes(), causes: causes(), format, name: isolated }
     if (status === 'abandoned')
-      return reasonLine(visit, storedCauseText(storedCause(recordBehind(election)!), words))
+      return reasonLine(session, storedCauseText(storedCause(recordBehind(election)!), words))
     if (finality !== undefined) return paragraph(words.changes.states[finality])
     const lines =
       status === 'failed'

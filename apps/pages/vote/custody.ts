@@ -11,17 +11,17 @@ import type { VoterSession } from './session.ts'
  * risk, so all warnings count as facts.
  */
 export async function prepareCustody(
-  visit: VoterSession,
+  session: VoterSession,
   uuid: string,
   custody: Custody,
 ): Promise<() => CustodyLines> {
-  const texts = await visit.addTexts(CUSTODY_TEXTS, loadCustodyTexts)
+  const texts = await session.addTexts(CUSTODY_TEXTS, loadCustodyTexts)
   const { loneValidator: lone, ...trustees } = custody
-  const words = () => custodyLocale(visit.language(), texts())
-  if (lone !== undefined && !visit.isPractice && visit.election?.uuid === uuid)
-    visit.frame.setWarning(() => texts().loneValidator({ name: words().name(lone) }))
+  const words = () => custodyLocale(session.language(), texts())
+  if (lone !== undefined && !session.isPractice && session.election?.uuid === uuid)
+    session.frame.setWarning(() => texts().loneValidator({ name: words().name(lone) }))
   return () => {
-    if (!visit.isPractice) return custodyLines(trustees, words())
+    if (!session.isPractice) return custodyLines(trustees, words())
     const { dangers, facts } = custodyLines(custody, words())
     return { dangers: [], facts: [...dangers, ...facts] }
   }

@@ -5,9 +5,9 @@
  */
 
 import { takesBallots } from '../../../core/ledger/record/status.ts'
+import { codeOf } from '../parts/errors.ts'
 import type { PageScreen } from '../parts/frame.ts'
 import { laterPart } from '../parts/load-site.ts'
-import { codeOf } from '../parts/errors.ts'
 import { writeTime } from '../parts/times.ts'
 import { castNow } from './casting.ts'
 import { firstUnfinished } from './choices.ts'
@@ -15,13 +15,20 @@ import { removesKey } from './enrolment/needed.ts'
 import { findSent, onlyElection, readElection } from './reading.ts'
 import { castingScreen } from './screens/casting.ts'
 import { checkScreen } from './screens/check.ts'
-import { codeScreen, alreadyVotedScreen } from './screens/code.ts'
+import { alreadyVotedScreen, codeScreen } from './screens/code.ts'
 import { warnIfAlone } from './screens/custody.ts'
 import { doneScreen } from './screens/done.ts'
 import { questionScreen } from './screens/question.ts'
 import { receiptScreen } from './screens/receipt.ts'
 import { failureScreen, listScreen, openingScreen, startScreen } from './screens/start.ts'
-import { electionOf, emptyMemory, ownBallot, type VoteStep, type VoterSession, type WantedElection } from './session.ts'
+import {
+  electionOf,
+  emptyMemory,
+  ownBallot,
+  type VoterSession,
+  type VoteStep,
+  type WantedElection,
+} from './session.ts'
 
 /** An entry in the browser's history. */
 interface HistoryState {
@@ -47,20 +54,20 @@ export function createSession(dependencies: SessionDependencies): VoterSession {
   const { frame } = dependencies
   const entryOf = (step: VoteStep): HistoryState => ({
     step,
-    election: shownId(visit),
-    owner: visit.owner,
-    ...(visit.enrolment && { hasKeys: true }),
+    election: shownId(session),
+    owner: session.owner,
+    ...(session.enrolment && { hasKeys: true }),
   })
   const show = (wanted: VoteStep): void => {
-    const step = visit.guide?.possible(wanted) ?? possibleStep(visit, wanted)
-    visit.step = step
+    const step = session.guide?.possible(wanted) ?? possibleStep(session, wanted)
+    session.step = step
     if (step !== wanted) history.replaceState(entryOf(step), '')
-    frame.show(() => visit.guide?.draw(step, () => draw(visit, step)) ?? draw(visit, step))
-    visit.guide?.shown(step)
+    frame.show(() => session.guide?.draw(step, () => draw(session, step)) ?? draw(session, step))
+    session.guide?.shown(step)
   }
-  const visit: VoterSession = {
+  const session: VoterSession = {
     ...dependencies,
-    texts: () => ({ ...dependencies.texts(), ...visit.notices?.wording() }),
+    texts: () => ({ ...dependencies.texts(), ...session.notices?.wording() }),
     usualTexts: dependencies.texts,
     time: (at) => writeTime(dependencies.language(), at),
     step: START,
@@ -75,35 +82,35 @@ export function createSession(dependencies: SessionDependencies): VoterSession {
       history.replaceState(entryOf(step), '')
       show(step)
     },
-    begin: (election) => begin(visit, election),
-    restart: () => visit.guide?.restart() ?? begin(visit, visit.election?.uuid),
+    begin: (election) => begin(session, election),
+    restart: () => session.guide?.restart() ?? begin(session, session.election?.uuid),
     restore: async () => {
       const { step = START, election, owner, hasKeys } = (history.state ?? {}) as Partial<HistoryState>
-      if (hasKeys && election !== undefined) visit.exchangeHints = [election]
+      if (hasKeys && election !== undefined) session.exchangeHints = [election]
       // Restore the hash of the voting code only after a reload. Otherwise Back could lead to the previous
       // voter's receipt.
-      if (!visit.isBegun) visit.owner ??= owner
-      if (election === shownId(visit) && visit.isBegun) show(step)
-      else await begin(visit, election, step)
+      if (!session.isBegun) session.owner ??= owner
+      if (election === shownId(session) && session.isBegun) show(step)
+      else await begin(session, election, step)
     },
   }
   addEventListener('popstate', () => {
     // Stay on the casting screen, because going back would not stop the ballot from being sent.
-    if (visit.memory.casting?.kind === 'under-way') visit.go({ name: 'casting' })
-    else void visit.restore()
+    if (session.memory.casting?.kind === 'under-way') session.go({ name: 'casting' })
+    else void session.restore()
   })
   addEventListener('online', () => {
-    if (visit.memory.casting?.kind === 'unknown') void (visit.guide?.cast() ?? castNow(visit))
+    if (session.memory.casting?.kind === 'unknown') void (session.guide?.cast() ?? castNow(session))
   })
   // Redraw when another tab has cast a ballot or removed a receipt. Forget the key if that tab has removed
   // it.
   addEventListener('storage', (event) => {
     if (removesKey(event)) {
-      visit.memory = emptyMemory()
-      void begin(visit, shownId(visit))
-    } else if (visit.isBegun && visit.step.name === 'start') frame.redraw()
+      session.memory = emptyMemory()
+      void begin(session, shownId(session))
+    } else if (session.isBegun && session.step.name === 'start') frame.redraw()
   })
-  return visit
+  return session
 }
 
 /** Returns the id of the series or the election that the page shows. */
@@ -117,53 +124,53 @@ const loadGuide = laterPart(() => import('./series/guide.ts'))
  * Loads the election `wanted`, then shows its start screen or `step`. If `wanted` is omitted, loads the open
  * election, provided that there is exactly one. Goes on to an election's series or corrected copy.
  */
-async function begin(visit: VoterSession, wanted?: WantedElection, step: VoteStep = START): Promise<void> {
-  const { frame, memory } = visit
-  visit.memory = { ...emptyMemory(), typed: memory.typed, isFromLink: memory.isFromLink }
-  visit.election = undefined
-  visit.enrolment = undefined
-  visit.guide?.stop()
-  visit.guide = undefined
-  visit.isBegun = false
+async function begin(session: VoterSession, wanted?: WantedElection, step: VoteStep = START): Promise<void> {
+  const { frame, memory } = session
+  session.memory = { ...emptyMemory(), typed: memory.typed, isFromLink: memory.isFromLink }
+  session.election = undefined
+  session.enrolment = undefined
+  session.guide?.stop()
+  session.guide = undefined
+  session.isBegun = false
   const opening: VoteStep = { name: 'start' }
-  visit.step = opening
+  session.step = opening
   frame.setLetterhead(undefined)
   frame.setWarning(undefined)
-  frame.show(() => openingScreen(visit))
+  frame.show(() => openingScreen(session))
   try {
-    const voter = await visit.voter()
+    const voter = await session.voter()
     const named = typeof wanted === 'function' ? await wanted() : wanted
-    if (visit.memory.isFromLink) visit.owner = voter.ownerOf(visit.memory.typed)
-    else if (typeof wanted === 'function') visit.owner = undefined
-    const uuid = named ?? (await onlyElection(visit, voter))
-    const election = uuid === undefined ? undefined : await readElection(visit, voter, uuid)
+    if (session.memory.isFromLink) session.owner = voter.ownerOf(session.memory.typed)
+    else if (typeof wanted === 'function') session.owner = undefined
+    const uuid = named ?? (await onlyElection(session, voter))
+    const election = uuid === undefined ? undefined : await readElection(session, voter, uuid)
     const further = election?.seriesId ?? election?.successor
-    if (visit.step !== opening) return
-    if (further !== undefined && further !== uuid) return await begin(visit, further)
+    if (session.step !== opening) return
+    if (further !== undefined && further !== uuid) return await begin(session, further)
     const guide =
-      election && further ? await (await loadGuide()).startGuide(visit, further, election) : undefined
+      election && further ? await (await loadGuide()).startGuide(session, further, election) : undefined
     const hasArrived = guide
       ? await guide.resume(step)
-      : uuid !== undefined && (await findSent(visit, voter, uuid)) && hasOwnArrived(visit, uuid)
+      : uuid !== undefined && (await findSent(session, voter, uuid)) && hasOwnArrived(session, uuid)
     const exchange = election?.uuid === uuid ? undefined : uuid
-    const enrolment = election && !guide ? await visit.enrolments?.open(election, exchange) : undefined
-    if (visit.step !== opening) return
-    visit.election = election
-    visit.enrolment = enrolment
-    visit.guide = guide
-    visit.isBegun = true
-    frame.setLetterhead(election && visit.appearance?.letterhead(election))
+    const enrolment = election && !guide ? await session.enrolments?.open(election, exchange) : undefined
+    if (session.step !== opening) return
+    session.election = election
+    session.enrolment = enrolment
+    session.guide = guide
+    session.isBegun = true
+    frame.setLetterhead(election && session.appearance?.letterhead(election))
     frame.setHelp(election)
-    warnIfAlone(visit, voter)
+    warnIfAlone(session, voter)
     if (enrolment?.continue() === true) return
     const isInterrupted = !hasArrived && BEFORE_CASTING.has(step.name)
-    visit.memory.isInterrupted = isInterrupted
+    session.memory.isInterrupted = isInterrupted
     const isResumed = step.name === 'enrolment' ? enrolment?.resumes(step.view) === true : !isInterrupted
-    visit.replace(hasArrived ? { name: 'done' } : isResumed ? step : START)
+    session.replace(hasArrived ? { name: 'done' } : isResumed ? step : START)
   } catch (error) {
-    if (visit.step !== opening) return
+    if (session.step !== opening) return
     const next = codeOf(error) === 'unknown-election' ? undefined : wanted
-    frame.show(() => failureScreen(visit, error, () => begin(visit, next, step)))
+    frame.show(() => failureScreen(session, error, () => begin(session, next, step)))
   }
 }
 
@@ -173,21 +180,21 @@ function hasOwnArrived({ ownBallots, owner }: VoterSession, election: string): b
 }
 
 /** Returns the step if the page still has the data for it, or else an earlier step. */
-function possibleStep(visit: VoterSession, step: VoteStep): VoteStep {
-  const { election, memory } = visit
+function possibleStep(session: VoterSession, step: VoteStep): VoteStep {
+  const { election, memory } = session
   if (step.name === 'receipt') return step
   if (election === undefined) return START
-  const hasVoted = hasOwnArrived(visit, election.uuid)
-  const before: VoteStep = hasVoted || visit.guide ? { name: 'done' } : START
+  const hasVoted = hasOwnArrived(session, election.uuid)
+  const before: VoteStep = hasVoted || session.guide ? { name: 'done' } : START
   switch (step.name) {
     case 'start':
       return step
     case 'done':
       return before
     case 'code':
-      return takesBallots(election) || visit.guide ? step : START
+      return takesBallots(election) || session.guide ? step : START
     case 'enrolment':
-      return visit.enrolment?.has(step.view) === true ? step : START
+      return session.enrolment?.has(step.view) === true ? step : START
     case 'casting':
       return memory.casting === undefined ? before : step
     case 'standing':
@@ -202,28 +209,28 @@ function possibleStep(visit: VoterSession, step: VoteStep): VoteStep {
   }
 }
 
-function draw(visit: VoterSession, step: VoteStep): PageScreen {
+function draw(session: VoterSession, step: VoteStep): PageScreen {
   switch (step.name) {
     case 'start':
-      return visit.election === undefined ? listScreen(visit) : startScreen(visit)
+      return session.election === undefined ? listScreen(session) : startScreen(session)
     case 'code':
-      return codeScreen(visit)
+      return codeScreen(session)
     case 'standing':
-      return alreadyVotedScreen(visit)
+      return alreadyVotedScreen(session)
     case 'question':
-      return questionScreen(visit, step)
+      return questionScreen(session, step)
     case 'check':
-      return checkScreen(visit)
+      return checkScreen(session)
     case 'casting':
-      return castingScreen(visit)
+      return castingScreen(session)
     case 'receipt':
-      return receiptScreen(visit)
+      return receiptScreen(session)
     case 'enrolment':
-      return visit.enrolment?.draw(step.view) ?? startScreen(visit)
+      return session.enrolment?.draw(step.view) ?? startScreen(session)
     case 'done': {
-      const arrival = ownBallot(visit)?.arrived
-      if (arrival === undefined) return startScreen(visit)
-      return visit.digits?.screen([electionOf(visit)]) ?? doneScreen(visit, arrival)
+      const arrival = ownBallot(session)?.arrived
+      if (arrival === undefined) return startScreen(session)
+      return session.digits?.screen([electionOf(session)]) ?? doneScreen(session, arrival)
     }
   }
 }

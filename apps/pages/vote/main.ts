@@ -2,10 +2,10 @@
 
 import type { Fetch } from '../../../network/http-requests.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/vote.ts'
-import { prefetchElection } from '../parts/prefetch.ts'
 import { element } from '../parts/element.ts'
 import { createFrame } from '../parts/frame.ts'
 import { clientOptions, type LoadedSite, laterPart, loadSite, ownNodeOf } from '../parts/load-site.ts'
+import { prefetchElection } from '../parts/prefetch.ts'
 import { writeTime } from '../parts/times.ts'
 import { commonTexts, openTranslation } from '../parts/translation.ts'
 import { hasExchange, isFromLogIn, needsEnrolment } from './enrolment/needed.ts'
@@ -69,16 +69,16 @@ function outlasting(send: Fetch): Fetch {
   }
 }
 
-async function openClient(visit: VoterSession, site: LoadedSite | undefined): Promise<VotersClient> {
+async function openClient(session: VoterSession, site: LoadedSite | undefined): Promise<VotersClient> {
   const settings = site ?? (await loadSite())
   const options = clientOptions(settings)
   const own = ownNodeOf(settings, document.baseURI)
   const [{ openVoter, isPractice }, send, { genesis }] = await Promise.all([loaded(), asking, options])
-  const onBusy = (): void => tellBusy(visit)
+  const onBusy = (): void => tellBusy(session)
   const voter = await openVoter({ ...(await options), ...own, onBusy, fetch: outlasting(send ?? fetch) })
   // The client accepts only answers that are certified under this genesis file.
-  visit.isPractice = isPractice(genesis)
-  if (visit.isPractice) visit.frame.markPractice()
+  session.isPractice = isPractice(genesis)
+  if (session.isPractice) session.frame.markPractice()
   return voter
 }
 
@@ -91,7 +91,7 @@ async function openVisit(): Promise<VoterSession> {
   // Formatting a date is slow the first time, so do it now, while the page is only waiting for the client.
   void isDrawn().then(() => writeTime(language(), Date.now()))
   let opened: Promise<VotersClient> | undefined
-  const visit: VoterSession = createSession({
+  const session: VoterSession = createSession({
     language,
     texts,
     common: () => commonTexts(language()),
@@ -102,40 +102,40 @@ async function openVisit(): Promise<VoterSession> {
       open: async (election, exchange) => {
         const isExchanged = await hasExchange(
           election,
-          async (uuid) => (await visit.voter()).exchanges?.(uuid) ?? [],
-          exchange !== undefined || visit.exchangeHints?.includes(election.uuid),
+          async (uuid) => (await session.voter()).exchanges?.(uuid) ?? [],
+          exchange !== undefined || session.exchangeHints?.includes(election.uuid),
         )
         if (!isExchanged && !needsEnrolment(site, election)) return undefined
         const { openEnrolment } = await loadedEnrolment()
-        return openEnrolment(visit, election, {
+        return openEnrolment(session, election, {
           addresses: site?.enrolment ?? [],
           hasExchange: isExchanged,
           exchange: isExchanged ? exchange : undefined,
         })
       },
-      hasDesks: site?.enrolment !== undefined,
+      hasServers: site?.enrolment !== undefined,
     },
     voter: () => {
-      opened ??= openClient(visit, site)
+      opened ??= openClient(session, site)
       opened.catch(() => {
         opened = undefined
       })
       return opened
     },
   })
-  return visit
+  return session
 }
 
 /** Opens the election that a link names, with the voting code filled in. */
-function follow(visit: VoterSession, hash: string): Promise<void> {
-  return visit.begin(async () => {
+function follow(session: VoterSession, hash: string): Promise<void> {
+  return session.begin(async () => {
     if (isFromLogIn(hash)) return (await loadedEnrolment()).takeLogIn(hash)
     const parsed = (await loaded()).parseLetterLink(hash)
     // If the link's code is incomplete, still open the link's election. Copy the incomplete code into the
     // field only if it looks like the start of a voting code, because anybody can put any text in a link.
     const [, code = ''] = /^#[^/]*\/((?:\w{5,6}-){0,3}\w{0,6})$/.exec(hash) ?? []
-    visit.memory.typed = parsed.ok ? parsed.value.code : code
-    visit.memory.isFromLink = visit.memory.typed !== ''
+    session.memory.typed = parsed.ok ? parsed.value.code : code
+    session.memory.isFromLink = session.memory.typed !== ''
     return parsed.ok ? parsed.value.election : namedElection(hash)
   })
 }
@@ -145,10 +145,10 @@ const style = document.querySelector('style')
 if (style?.sheet === null) style.after(element('link', { rel: 'stylesheet', href: style.dataset.file ?? '' }))
 
 // This module must not await at its top level (`scripts/build/few-files.ts`).
-void openVisit().then((visit) => {
+void openVisit().then((session) => {
   // The voter may scan a letter's QR code while the page is already open in the same window.
   addEventListener('hashchange', () => {
-    if (location.hash !== '') void follow(visit, takeLink())
+    if (location.hash !== '') void follow(session, takeLink())
   })
-  return link === '' ? visit.restore() : follow(visit, link)
+  return link === '' ? session.restore() : follow(session, link)
 })

@@ -9,8 +9,8 @@ import { sha256 } from '../../../core/crypto/index.ts'
 import { createPaperCode, paperCodeText } from '../../../core/election/index.ts'
 import type { Companion } from '../../../core/election/rules/index.ts'
 import { parseGenesis } from '../../../core/ledger/index.ts'
-import { allTranslations } from '../parts/original.ts'
 import { codeOf } from '../parts/errors.ts'
+import { allTranslations } from '../parts/original.ts'
 import { loadTranslations } from '../parts/translations.ts'
 import type { SeriesClient } from './series/state.ts'
 import { plainCode } from './typing.ts'
@@ -56,7 +56,7 @@ export async function openVoter(
     methodOf,
     joinReceipts,
     splitReceipts,
-    verdicts: async (visit) => (await import('./series/verdict.ts')).loadVerdicts(visit, voter),
+    verdicts: async (session) => (await import('./series/verdict.ts')).loadVerdicts(session, voter),
     ownerOf: (code) => toHex(sha256(utf8(`psephos/receipt-owner/${plainCode(code)}`))).slice(0, 16),
     paperCode: ({ election, credential, station }) => {
       const random = (length: number): Uint8Array => crypto.getRandomValues(new Uint8Array(length))

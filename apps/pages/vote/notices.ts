@@ -11,29 +11,29 @@ import { type ElementChild, element, userText } from '../parts/element.ts'
 import { notice } from '../parts/notices.ts'
 import type { MethodOf } from './kinds/kind.ts'
 import { lead, paragraph, reasonLine } from './screens/parts.ts'
-import { electionOf, type ChangeNotices, type VoterSession } from './session.ts'
+import { type ChangeNotices, electionOf, type VoterSession } from './session.ts'
 
 /** Loads the texts of the notices in the page's language. */
-export async function loadNotices(visit: VoterSession, methodOf: MethodOf): Promise<ChangeNotices> {
-  const texts = await visit.addTexts(TEXTS, loadTexts)
+export async function loadNotices(session: VoterSession, methodOf: MethodOf): Promise<ChangeNotices> {
+  const texts = await session.addTexts(TEXTS, loadTexts)
   const withdrawnFrom = (index: number): NonNullable<Election['withdrawn']> =>
-    electionOf(visit).withdrawn?.filter(({ question }) => question === index) ?? []
+    electionOf(session).withdrawn?.filter(({ question }) => question === index) ?? []
   return {
-    wording: () => wordingOf(visit.election, texts()),
+    wording: () => wordingOf(session.election, texts()),
     changes: (election) => {
       const { correction, moved, closesAt, series } = election
       if (isVoid(election) || series?.kind === 'meeting') return []
       const earliest = earlyClosing(election)
       return [
         correction && paragraph(texts().corrected),
-        reasonLine(visit, correction?.reason),
-        moved && paragraph(texts().moved({ from: visit.time(moved.from), to: visit.time(closesAt) })),
-        reasonLine(visit, moved?.reason),
-        earliest !== undefined && paragraph(texts().mayEndEarly({ time: visit.time(earliest) })),
+        reasonLine(session, correction?.reason),
+        moved && paragraph(texts().moved({ from: session.time(moved.from), to: session.time(closesAt) })),
+        reasonLine(session, moved?.reason),
+        earliest !== undefined && paragraph(texts().mayEndEarly({ time: session.time(earliest) })),
       ]
     },
     minimum: () => {
-      const number = electionOf(visit).provisions?.leastBallots
+      const number = electionOf(session).provisions?.leastBallots
       return number !== undefined && paragraph(texts().minimum({ number }))
     },
     voteAgain: (election) =>
@@ -45,26 +45,26 @@ export async function loadNotices(visit: VoterSession, methodOf: MethodOf): Prom
       ]),
     waiting: (election) => {
       const { heldUntil, closesAt, awaitsOpening } = election
-      const { ended, endedAt, notOpenYet, keepCode } = visit.texts()
+      const { ended, endedAt, notOpenYet, keepCode } = session.texts()
       const isHeld = election.status === 'on-hold'
       if (isHeld || (election.status === 'closed' && canReopen(election)))
         return [
           lead(ended),
-          paragraph(endedAt({ time: visit.time(closesAt) })),
-          (!isHeld && visit.count?.(election)) ||
-            (heldUntil !== undefined && paragraph(texts().held({ time: visit.time(heldUntil) }))),
+          paragraph(endedAt({ time: session.time(closesAt) })),
+          (!isHeld && session.count?.(election)) ||
+            (heldUntil !== undefined && paragraph(texts().held({ time: session.time(heldUntil) }))),
           paragraph(texts().mayReopen),
         ]
       if (!awaitsOpening || isVoid(election)) return undefined
       return [lead(notOpenYet), paragraph(texts().opensByHand), paragraph(keepCode)]
     },
     withdrawals: (index, chosen): ElementChild => {
-      const question = electionOf(visit).questions[index]!
+      const question = electionOf(session).questions[index]!
       const withdrawn = withdrawnFrom(index).filter(({ answer }) => chosen?.includes(answer) ?? true)
       if (withdrawn.length === 0) return undefined
       const lines = withdrawn.flatMap(({ answer, reason }) => [
         paragraph(element('strong', {}, texts().withdrawn, ' ', userText(question.answers[answer]!))),
-        chosen === undefined && reasonLine(visit, reason),
+        chosen === undefined && reasonLine(session, reason),
       ])
       const isRanked = methodOf(question)?.numbers === 'ranking'
       lines.push(paragraph(isRanked ? texts().rankingPassesOn : texts().cannotWin))

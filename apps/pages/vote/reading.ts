@@ -1,8 +1,8 @@
 /** Reads what the page needs before its first screen: the election, and the fate of a ballot that was sent. */
 import type { Election, ListedElection, Question } from '../../../client/pages.ts'
 import { isBeforeCount, isUnderWay, takesBallots } from '../../../core/ledger/record/status.ts'
-import { laterPart } from '../parts/load-site.ts'
 import { codeOf } from '../parts/errors.ts'
+import { laterPart } from '../parts/load-site.ts'
 import { UNKNOWN_OWNER } from './receipts.ts'
 import { lookingScreen } from './screens/casting.ts'
 import type { VoterSession, VotersClient } from './session.ts'
@@ -29,17 +29,21 @@ const loadDigits = laterPart(() => import('./return-codes/digits.ts'))
 const loadRules = laterPart(() => import('./rules.ts'))
 
 /** Reads an election and loads its scripts. If `uuid` names an exchange, reads the exchange's election. */
-export async function readElection(visit: VoterSession, voter: VotersClient, uuid: string): Promise<Election> {
+export async function readElection(
+  session: VoterSession,
+  voter: VotersClient,
+  uuid: string,
+): Promise<Election> {
   const named = await voter.election(uuid)
   const election = named.exchangeFor === undefined ? named : await voter.election(named.exchangeFor)
-  visit.clockAheadMs = Date.now() - election.time
+  session.clockAheadMs = Date.now() - election.time
   // The first ballot paper of a series may not be one of this voter's.
-  return loadScripts(visit, voter, election, uuid !== election.seriesId)
+  return loadScripts(session, voter, election, uuid !== election.seriesId)
 }
 
 /** Loads the scripts for an election's rules, provisions, appearance and special questions. */
 export async function loadScripts(
-  visit: VoterSession,
+  session: VoterSession,
   voter: VotersClient,
   election: Election,
   needsPictures = true,
@@ -47,43 +51,43 @@ export async function loadScripts(
   const { questions } = election
   const seatsOf = (question: Question): number => voter.methodOf(question)?.settings.seats ?? 1
   if (election.rules !== undefined || questions.some((question) => seatsOf(question) > 1))
-    visit.rules ??= await (await loadRules()).openRules(visit, seatsOf)
+    session.rules ??= await (await loadRules()).openRules(session, seatsOf)
   const addNotices = async (): Promise<void> => {
     if (election.provisions ?? election.corrects ?? election.series)
-      visit.notices ??= await (await loadNotices()).loadNotices(visit, voter.methodOf)
+      session.notices ??= await (await loadNotices()).loadNotices(session, voter.methodOf)
   }
-  await Promise.all([addNotices(), addDigits(visit, [election]), addCount(visit, [election])])
+  await Promise.all([addNotices(), addDigits(session, [election]), addCount(session, [election])])
   if (election.appearance !== undefined)
-    visit.appearance ??= await (await loadAppearance()).loadAppearance(visit, voter)
-  if (takesBallots(election) && needsPictures) visit.appearance?.preload(election)
+    session.appearance ??= await (await loadAppearance()).loadAppearance(session, voter)
+  if (takesBallots(election) && needsPictures) session.appearance?.preload(election)
   if (questions.every(({ kind }) => kind === undefined)) return election
-  visit.kinds ??= await (await loadKinds()).openKinds(visit.addTexts, voter.methodOf)
-  return Object.assign(election, { questions: questions.map(visit.kinds.allowed) })
+  session.kinds ??= await (await loadKinds()).openKinds(session.addTexts, voter.methodOf)
+  return Object.assign(election, { questions: questions.map(session.kinds.allowed) })
 }
 
 /** Loads the script for check numbers, if one of these elections has them. */
-export async function addDigits(visit: VoterSession, elections: readonly Election[]): Promise<void> {
+export async function addDigits(session: VoterSession, elections: readonly Election[]): Promise<void> {
   if (elections.some(({ provisions }) => provisions?.returnCodes))
-    visit.digits ??= await (await loadDigits()).loadDigits(visit)
+    session.digits ??= await (await loadDigits()).loadDigits(session)
 }
 
 /** Loads the script that describes a count, if one of these elections needs it. */
-export async function addCount(visit: VoterSession, elections: readonly Election[]): Promise<void> {
+export async function addCount(session: VoterSession, elections: readonly Election[]): Promise<void> {
   if (
     elections.some(
       ({ status, awaits, finality }) => awaits ?? finality ?? ['failed', 'abandoned'].includes(status),
     )
   )
-    visit.count ??= await (await loadCount()).loadCount(visit)
+    session.count ??= await (await loadCount()).loadCount(session)
 }
 
 /**
- * Sets `visit.elections` to the open elections, or else to the upcoming ones, or else to those that were
+ * Sets `session.elections` to the open elections, or else to the upcoming ones, or else to those that were
  * cancelled lately. A series is one entry. Returns the id if that list has exactly one.
  */
-export async function onlyElection(visit: VoterSession, voter: VotersClient): Promise<string | undefined> {
+export async function onlyElection(session: VoterSession, voter: VotersClient): Promise<string | undefined> {
   const listed = await voter.currentElections()
-  visit.exchangeHints = listed.flatMap(({ exchangeFor }) => exchangeFor ?? [])
+  session.exchangeHints = listed.flatMap(({ exchangeFor }) => exchangeFor ?? [])
   const all = listed.filter(({ exchangeFor }) => exchangeFor === undefined)
   const ready = all.filter(({ status }) => status === 'frozen')
   // Treat an election as open while its exchange is open, although the election itself is still a draft.
@@ -94,9 +98,9 @@ export async function onlyElection(visit: VoterSession, voter: VotersClient): Pr
   const waiting = ready.filter(({ seriesId }) => seriesId !== undefined)
   const current = open.length > 0 ? [...open, ...waiting] : ready
   // If the site has enrolment servers, list drafts too, because voters enrol before the election opens.
-  const live = visit.enrolments?.hasDesks === true ? all.filter(isBeforeCount) : current
-  visit.elections = await withSeriesJoined(voter, live.length > 0 ? live : await cancelledLately(voter))
-  return visit.elections.length === 1 ? visit.elections[0]?.uuid : undefined
+  const live = session.enrolments?.hasServers === true ? all.filter(isBeforeCount) : current
+  session.elections = await withSeriesJoined(voter, live.length > 0 ? live : await cancelledLately(voter))
+  return session.elections.length === 1 ? session.elections[0]?.uuid : undefined
 }
 
 async function cancelledLately(voter: VotersClient): Promise<readonly ListedElection[]> {
@@ -125,12 +129,16 @@ async function withSeriesJoined(
  * has it. Otherwise looks for the ballot on the bulletin board for some seconds. Returns whether the ballot
  * counts.
  */
-export async function findSent(visit: VoterSession, voter: VotersClient, election: string): Promise<boolean> {
-  const { ownBallots } = visit
-  const own = ownBallots.of(election, visit.owner) ?? ownBallots.of(election, UNKNOWN_OWNER)
+export async function findSent(
+  session: VoterSession,
+  voter: VotersClient,
+  election: string,
+): Promise<boolean> {
+  const { ownBallots } = session
+  const own = ownBallots.of(election, session.owner) ?? ownBallots.of(election, UNKNOWN_OWNER)
   if (own?.sent === undefined || own.sent === own.lost) return false
   const { owner } = own
-  visit.frame.show(() => lookingScreen(visit))
+  session.frame.show(() => lookingScreen(session))
   const resumed = await voter
     .resume({ election, tracker: own.sent, timeoutMs: RESUME_MS })
     .catch((error: unknown) => (codeOf(error) === 'other-ballot' ? null : undefined))

@@ -5,14 +5,14 @@
 import { createFormat, joinSentences } from '../../../client/format/index.ts'
 import type { Question } from '../../../client/pages.ts'
 import {
-  type QuestionAnswers,
   amountText,
   costText,
+  localeForRules,
   meaningLines,
+  type QuestionAnswers,
   quorumLines,
   type RuleLocale,
   ruleLines,
-  localeForRules,
 } from '../../../client/rules/index.ts'
 import { type BudgetRule, costOf } from '../../../core/election/rules/index.ts'
 import { loadTexts as loadRules, TEXTS as RULES } from '../../locales/compiled/rules.ts'
@@ -22,14 +22,21 @@ import { folded, paragraph } from './screens/parts.ts'
 import { electionOf, type ShownRules, type VoterSession } from './session.ts'
 
 /** Loads the texts of rules in the page's language. `seatsOf` returns the seats that a ranking states. */
-export async function openRules(visit: VoterSession, seatsOf: (question: Question) => number): Promise<ShownRules> {
+export async function openRules(
+  session: VoterSession,
+  seatsOf: (question: Question) => number,
+): Promise<ShownRules> {
   const [rules, texts] = await Promise.all([
-    visit.addTexts(RULES, loadRules),
-    visit.addTexts(TEXTS, loadTexts),
+    session.addTexts(RULES, loadRules),
+    session.addTexts(TEXTS, loadTexts),
   ])
-  const words = (): RuleLocale => ({ rules: rules(), format: createFormat(visit.language()), name: isolated })
-  const questionAt = (index: number): Question => electionOf(visit).questions[index]!
-  const ruleAt = (index: number) => electionOf(visit).rules?.questions[index]
+  const words = (): RuleLocale => ({
+    rules: rules(),
+    format: createFormat(session.language()),
+    name: isolated,
+  })
+  const questionAt = (index: number): Question => electionOf(session).questions[index]!
+  const ruleAt = (index: number) => electionOf(session).rules?.questions[index]
   const budgetAt = (index: number): BudgetRule | undefined => {
     const rule = ruleAt(index)
     return rule?.kind === 'budget' ? rule : undefined
@@ -38,13 +45,13 @@ export async function openRules(visit: VoterSession, seatsOf: (question: Questio
     amountText(value, rule, words()).replace(' ', '\u00a0')
   const drawn = (lines: readonly string[]): ElementChild =>
     lines.length > 0 &&
-    element('p', { class: 'rules' }, joinSentences([...lines, electionOf(visit).poll && texts().wholePoll]))
+    element('p', { class: 'rules' }, joinSentences([...lines, electionOf(session).poll && texts().wholePoll]))
   const sidesIn = (rules: RuleLocale['rules'], index: number): ElementChild =>
     meaningLines({ answers: rowsOf(questionAt(index)) }, ruleAt(index), { ...words(), rules }).map((line) =>
       paragraph(line),
     )[0]
   return {
-    quorum: () => drawn(quorumLines(electionOf(visit).rules, words())),
+    quorum: () => drawn(quorumLines(electionOf(session).rules, words())),
     task: (index) => {
       const { min, max } = questionAt(index)
       return ruleAt(index)?.kind === 'seats' && min <= 1 && max > 1 ? texts().candidates({ max }) : undefined
@@ -56,7 +63,7 @@ export async function openRules(visit: VoterSession, seatsOf: (question: Questio
       const lines = ruleLines(
         { answers: rowsOf(questionAt(index)) },
         ruleAt(index),
-        localeForRules(electionOf(visit).rules, words()),
+        localeForRules(electionOf(session).rules, words()),
       )
       const all = drawn(count > 1 ? [rules().seats({ count }), ...lines] : lines)
       return all && folded(texts().counting, all)

@@ -21,11 +21,11 @@ function mayHaveBallots(election: ListedElection): boolean {
  * result that is not undefined.
  */
 export async function searchVotes<T>(
-  visit: Pick<VoterSession, 'election' | 'voter'>,
+  session: Pick<VoterSession, 'election' | 'voter'>,
   ask: (voter: VotersClient, election: string) => Promise<T | undefined>,
 ): Promise<T | undefined> {
-  const voter = await visit.voter()
-  const chosen = visit.election?.uuid
+  const voter = await session.voter()
+  const chosen = session.election?.uuid
   const found = chosen === undefined ? undefined : await ask(voter, chosen)
   if (found !== undefined) return found
   const others = (await voter.currentElections(LISTED_NEWEST))

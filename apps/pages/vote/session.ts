@@ -12,8 +12,8 @@ import type { ElementChild } from '../parts/element.ts'
 import type { PageFrame, PageLetterhead, PageScreen } from '../parts/frame.ts'
 import type { PageTranslation } from '../parts/translation.ts'
 import type { VoterChoice } from './choices.ts'
-import type { EnrolmentModule, EnrolmentLoader, EnrolmentView } from './enrolment/part.ts'
-import type { QuestionRenderers, MethodOf } from './kinds/kind.ts'
+import type { EnrolmentLoader, EnrolmentModule, EnrolmentView } from './enrolment/part.ts'
+import type { MethodOf, QuestionRenderers } from './kinds/kind.ts'
 import type { ArrivedBallot, OwnBallot, OwnBallots } from './receipts.ts'
 
 /** A screen to which the browser's Back button can return. */
@@ -311,10 +311,10 @@ export function currentElection({ voter }: VoterSession, uuid: string): Promise<
 }
 
 /** Forgets the current voter, and asks for a voting code. */
-export function promptOtherCode(visit: VoterSession): void {
-  visit.memory = emptyMemory()
-  visit.owner = undefined
-  visit.go({ name: 'code' })
+export function promptOtherCode(session: VoterSession): void {
+  session.memory = emptyMemory()
+  session.owner = undefined
+  session.go({ name: 'code' })
 }
 
 /** Maximum age of the newest block of a resting network. A clock that is so far ahead of it may be right. */

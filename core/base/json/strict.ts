@@ -2,10 +2,10 @@
  * Reads untrusted JSON strictly. Unknown fields and wrong types are errors, and each error says where in the
  * JSON it occurs.
  */
-import { ok, type CodedError, type Result, refuse } from '../result.ts'
+import { type CodedError, ok, type Result, refuse } from '../result.ts'
 
 class JsonError extends Error {
-  override readonly name = 'JsonFault'
+  override readonly name = 'JsonError'
 }
 
 /** Throws an error about the JSON value at `where`. {@link checkedJson} turns the error into a refusal. */
@@ -33,7 +33,8 @@ export function object(
   keys: readonly string[],
   optional: readonly string[] = [],
 ): Readonly<Record<string, unknown>> {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) throwJsonError(where, 'must be an object')
+  if (typeof value !== 'object' || value === null || Array.isArray(value))
+    throwJsonError(where, 'must be an object')
   for (const key of Object.keys(value))
     if (!keys.includes(key) && !optional.includes(key)) throwJsonError(where, `unknown key "${key}"`)
   for (const key of keys) if (!Object.hasOwn(value, key)) throwJsonError(where, `"${key}" is missing`)

@@ -21,7 +21,7 @@ import {
 } from '@chainsafe/ssz'
 import { AssertionFailure, assert } from '../assert.ts'
 import { equalBytes } from '../bytes.ts'
-import { ok, type CodedError, type Result, refuse } from '../result.ts'
+import { type CodedError, ok, type Result, refuse } from '../result.ts'
 import { ByteListType, ListBasicType, ListCompositeType } from './lists.ts'
 
 try {
@@ -73,7 +73,10 @@ export class SszDecodeError extends Error {
  * Makes the codec of a schema. `decode` refuses any input longer than `maxBytes`. `encode` checks no limits;
  * see {@link checkedCodecOf}.
  */
-export function codecOf<V>({ type, toSsz, fromSsz, ...options }: SszSchema<V>, maxBytes: number): SszCodec<V> {
+export function codecOf<V>(
+  { type, toSsz, fromSsz, ...options }: SszSchema<V>,
+  maxBytes: number,
+): SszCodec<V> {
   return {
     encode: (value) => type.serialize(toSsz(value)),
     decode: (bytes) => {

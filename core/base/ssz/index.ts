@@ -3,14 +3,14 @@
  * libraries.
  */
 export {
-  type SszCodec,
   checkedCodecOf,
   codec,
   codecOf,
+  type SszCodec,
   type SszDecode,
+  SszDecodeError,
   type SszEncode,
   type SszSchema,
-  SszDecodeError,
 } from './codec.ts'
 export { ByteListType, ListBasicType, ListCompositeType } from './lists.ts'
 export {
@@ -21,12 +21,12 @@ export {
   constant,
   container,
   converted,
-  type SszFields,
   fixedBytes,
   listOf,
   oneOf,
   optional,
   SAFE_UINT64,
+  type SszFields,
   textUpTo,
   UINT8,
   UINT16,

@@ -32,7 +32,7 @@ import {
 import { assert } from '../assert.ts'
 import { fromUtf8, utf8 } from '../bytes.ts'
 import { memoize } from '../memoize.ts'
-import { type SszSchema, SszDecodeError } from './codec.ts'
+import { SszDecodeError, type SszSchema } from './codec.ts'
 import { ByteListType, ListBasicType, ListCompositeType } from './lists.ts'
 
 /** A schema for each property of `T`, in encoding order. An absent property is treated as `undefined`. */
@@ -161,7 +161,11 @@ export function constant<T extends object>(fields: SszFields<NoInfer<T>>): SszSc
  * Declares a value that is converted with `to` and then encoded with another schema. `back` reverses the
  * conversion, and may throw {@link Unreadable}.
  */
-export function converted<V, W>(schema: SszSchema<W>, to: (value: V) => W, back: (encoded: W) => V): SszSchema<V> {
+export function converted<V, W>(
+  schema: SszSchema<W>,
+  to: (value: V) => W,
+  back: (encoded: W) => V,
+): SszSchema<V> {
   const { type, toSsz, fromSsz } = schema
   return { type, toSsz: (value) => toSsz(to(value)), fromSsz: (read) => back(fromSsz(read)) }
 }

@@ -4,8 +4,8 @@
  */
 import { GOOD_POINT, type PowerCommitments, type PowerStatement } from '../arithmetic.ts'
 import { POINT_BYTES, type Point, writeCoordinates } from '../group.ts'
-import { validityOf } from './point-checks.ts'
 import type { KernelMemory } from './memory.ts'
+import { validityOf } from './point-checks.ts'
 
 const SCALAR_BYTES = 32
 const PAIR_BYTES: number = 2 * POINT_BYTES

@@ -5,7 +5,7 @@
  */
 import { assert } from '../../base/index.ts'
 import type { BatchEquation, BatchPlan, BatchProof } from '../batch.ts'
-import { ciphertextsOf, type CiphertextLocation } from './ciphertexts.ts'
+import { type CiphertextLocation, ciphertextsOf } from './ciphertexts.ts'
 import type { KernelMemory } from './memory.ts'
 
 /** The addresses in the kernel's memory of a record's bytes (`record`) and of its pairs of points (`own`). */

@@ -9,9 +9,9 @@
  */
 import { assert } from '../../base/index.ts'
 import type {
-  GroupArithmetic,
   CiphertextCommitments,
   CiphertextGroup,
+  GroupArithmetic,
   PointValidity,
   PowerCommitments,
   SchnorrCommitment,
@@ -28,7 +28,7 @@ import {
   pointFromCoordinates,
   writeCoordinates,
 } from '../group.ts'
-import { checkPoints, coordinatesOf, decodeChecked, validityOf } from './point-checks.ts'
+import { powerCommitments } from './chaum-pedersen.ts'
 import type { ExactPlan, RecordAddresses } from './exact-plan.ts'
 import { createKernelBatch } from './kernel-batch.ts'
 import { createKernelBulk } from './kernel-bulk.ts'
@@ -36,9 +36,9 @@ import { hashText, proveTexts, readTexts } from './kernel-texts.ts'
 import { COMMITMENTS_AT_ONCE } from './limits.ts'
 import { createKernelLogarithms } from './logarithms.ts'
 import type { KernelMemory } from './memory.ts'
-import { sumOfMultiples } from './pippenger.ts'
 import { commitInPairs } from './pair-commitments.ts'
-import { powerCommitments } from './chaum-pedersen.ts'
+import { sumOfMultiples } from './pippenger.ts'
+import { checkPoints, coordinatesOf, decodeChecked, validityOf } from './point-checks.ts'
 import { addWeighted } from './sums.ts'
 import { createTables, type FixedBaseTables } from './tables.ts'
 import type { WideKernel } from './wide-kernel.ts'

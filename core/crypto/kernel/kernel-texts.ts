@@ -12,7 +12,7 @@ import { POINT_BYTES } from '../group.ts'
 import { batchProgram } from './batch-program.ts'
 import { sumsOf } from './ciphertexts.ts'
 import { type ExactPlan, exactPlan, type RecordAddresses } from './exact-plan.ts'
-import { checkRecords, type BatchAddresses } from './kernel-batch.ts'
+import { type BatchAddresses, checkRecords } from './kernel-batch.ts'
 import type { KernelMemory } from './memory.ts'
 
 const HASH_BYTES = 32

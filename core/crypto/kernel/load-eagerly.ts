@@ -4,9 +4,9 @@
  */
 import { provideKernel } from '../points.ts'
 import { provideSecrets } from '../secrets.ts'
-import { fastestKernel } from './select-build.ts'
 import { startSecretKernel } from './secret-kernel.ts'
 import SECRETS from './secrets.json' with { type: 'json' }
+import { fastestKernel } from './select-build.ts'
 
 provideKernel(fastestKernel)
 provideSecrets(() => startSecretKernel(SECRETS.simd))

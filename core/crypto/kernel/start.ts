@@ -4,10 +4,10 @@
  */
 import type { GroupArithmetic } from '../arithmetic.ts'
 import type { BulkSecrets, PublicWork, SecretSums } from '../plain-secrets.ts'
-import { fastestKernel } from './select-build.ts'
 import { startSecretBulk } from './secret-bulk.ts'
 import { startSecretKernel } from './secret-kernel.ts'
 import SECRETS from './secrets.json' with { type: 'json' }
+import { fastestKernel } from './select-build.ts'
 import { loadWideKernel } from './wide-kernel.ts'
 
 /** Starts the fastest kernel that is available synchronously; undefined if there is none. */

@@ -8,10 +8,10 @@
  */
 import {
   assert,
+  type CodedError,
   concatAll,
   fromUtf8,
   ok,
-  type CodedError,
   type Result,
   refuse,
   toHex,

@@ -4,10 +4,10 @@
  * moved or inserted. Events are matched by type and payload alone, because a single missing event changes the
  * heights and parents of all later events.
  */
-import { fromUtf8, ok, type CodedError, type Result, refuse, toBase64, toHex } from '../../base/index.ts'
+import { type CodedError, fromUtf8, ok, type Result, refuse, toBase64, toHex } from '../../base/index.ts'
+import { MAX_ARCHIVE_TEXT_BYTES, MAX_COMPARISON_LINES } from '../limits.ts'
 import { type ArchiveFile, archiveParts, isNamedByItsHash } from './archive.ts'
 import { type BoardEvent, type OwnedPayload, parseEvent, parseOwned } from './events.ts'
-import { MAX_ARCHIVE_TEXT_BYTES, MAX_COMPARISON_LINES } from '../limits.ts'
 import { type ByteSource, sourceOf } from './tar.ts'
 
 type Malformed = CodedError<'archive-malformed'>

@@ -5,7 +5,7 @@
  * An event is `{parent?, height, type, payload?}`; `parent` is the SHA-256 of the previous event's JSON.
  * `EndBallots` and `EndShuffles` have no payload; every other type has one.
  */
-import { assert, fromHex, ok, type CodedError, type Result, refuse, toHex, utf8 } from '../../base/index.ts'
+import { assert, type CodedError, fromHex, ok, type Result, refuse, toHex, utf8 } from '../../base/index.ts'
 import { sha256, sha256Hex } from '../../crypto/index.ts'
 import {
   decodeJson,
@@ -18,8 +18,8 @@ import {
 } from '../formats/json.ts'
 import { hashShape, naturalShape } from '../formats/json-values.ts'
 import { MAX_ARCHIVE_FILES, MAX_TRUSTEES } from '../limits.ts'
-import { MAX_TAR_NUMBER } from './tar.ts'
 import type { BoardHead, EventType } from '../types.ts'
+import { MAX_TAR_NUMBER } from './tar.ts'
 
 export interface BoardEvent {
   readonly parent?: Uint8Array

@@ -12,11 +12,11 @@
  */
 import {
   assert,
+  type CodedError,
   concatAll,
   equalBytes,
   fromUtf8,
   ok,
-  type CodedError,
   type Result,
   refuse,
 } from '../../base/index.ts'

@@ -22,13 +22,14 @@
  * Each of these changes, except the first, alters the hash of the board's last event. That is why validators
  * certify this hash as the board grows, and why `compareArchives` compares two copies of an archive.
  */
-import { weightRejection } from '../voters/roll.ts'
+
 import { type ByteSource, sourceOf } from '../archive/tar.ts'
+import { weightRejection } from '../voters/roll.ts'
 import { type BallotAudit, openBallots } from './ballots.ts'
 import { type BoardEnd, openBoard } from './board.ts'
-import { createExaminer, type AuditVerifier } from './examine.ts'
+import { type AuditVerifier, createExaminer } from './examine.ts'
 import type { FileLocation } from './files.ts'
-import { CHECK_IDS, createFindings, type AuditFindings } from './findings.ts'
+import { type AuditFindings, CHECK_IDS, createFindings } from './findings.ts'
 import { auditOutcome } from './outcome.ts'
 import { outcomesOf } from './question-outcomes.ts'
 import type { AuditReport } from './report.ts'

@@ -8,15 +8,15 @@
  * can use the same randomness for both.
  */
 import { assert, fromUtf8, toHex } from '../../base/index.ts'
+import { TAR_BLOCK_BYTES } from '../archive/tar.ts'
 import { writtenCredential } from '../formats/ballot-json.ts'
-import { type FlatTally, flatRow, flatTally, sortRow } from '../mixnet/rows.ts'
 import { CIPHERTEXT_BYTES } from '../mixnet/record-list.ts'
+import { type FlatTally, flatRow, flatTally, sortRow } from '../mixnet/rows.ts'
 import { type AnyBallot, type AnyElection, isNumbers, isNumbersAnswer } from '../question-types.ts'
 import { addBallots, emptyTally } from '../tally/encrypted-tally.ts'
-import { TAR_BLOCK_BYTES } from '../archive/tar.ts'
 import type { EncryptedTally } from '../types.ts'
 import { type AuditedBoard, MISNAMED } from './board.ts'
-import { addSums, type ExaminedBallots, ballotParser } from './examine.ts'
+import { addSums, ballotParser, type ExaminedBallots } from './examine.ts'
 import type { AuditFindings } from './findings.ts'
 import { createOwners } from './owners.ts'
 import { type ArchivedRoll, rollAt } from './roll.ts'

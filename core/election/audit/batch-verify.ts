@@ -15,10 +15,10 @@ import {
   MAX_BATCH_POINTS,
   type Random,
 } from '../../crypto/index.ts'
+import type { ByteSource } from '../archive/tar.ts'
 import { type BallotPlan, ballotValues, planBallots } from '../batch-verification/batch-plan.ts'
 import { findInvalid } from '../batch-verification/bisection.ts'
 import { MAX_SEARCH_PASSES } from '../limits.ts'
-import type { ByteSource } from '../archive/tar.ts'
 import type { Election } from '../types.ts'
 import { areHintsOf, HINTS_HEAD_BYTES } from './hints.ts'
 import { BALLOTS_AT_ONCE, type BallotWork, ballotWeight } from './work.ts'

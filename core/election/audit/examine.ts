@@ -4,14 +4,14 @@
  */
 import { assert, fromUtf8, type Result } from '../../base/index.ts'
 import { decodeCoordinates, encodeCoordinates } from '../../crypto/index.ts'
+import { anyBallotRejections, verifyBallots } from '../ballots/verify-ballot.ts'
 import { parseAnyBallot, parseBallot } from '../formats/ballot-json.ts'
 import { parseAnyElection } from '../formats/election-json.ts'
 import { type AnyBallot, type AnyElection, type AnyQuestion, isHomomorphic } from '../question-types.ts'
 import { addBallots, emptyTally, tallyOf, tallyPoints } from '../tally/encrypted-tally.ts'
 import type { Ballot, BallotRefusal, Election, EncryptedTally } from '../types.ts'
-import { anyBallotRejections, verifyBallots } from '../ballots/verify-ballot.ts'
+import { type AuditHints, createBatchVerifier } from './batch-verify.ts'
 import type { AuditCheckId } from './findings.ts'
-import { createBatchVerifier, type AuditHints } from './batch-verify.ts'
 import { type BallotWork, ballotWeight, readBallot } from './work.ts'
 
 export interface BallotFinding {
@@ -114,7 +114,11 @@ function findingsOf(
   )
 }
 
-function homomorphicFindings(election: Election, ballot: Ballot, verify: AuditVerifier): readonly BallotRefusal[] {
+function homomorphicFindings(
+  election: Election,
+  ballot: Ballot,
+  verify: AuditVerifier,
+): readonly BallotRefusal[] {
   const validation = verify(election, [ballot])[0]!
   if (validation.ok) return []
   const faults = anyBallotRejections(election, [ballot])[0]!

@@ -3,10 +3,10 @@
  * archive, the list takes four bytes of memory per ballot (`ballot-run.ts`), and about 50 bytes for each
  * other file.
  */
-import { equalBytes, fromHex, ok, type CodedError, type Result, refuse, toHex } from '../../base/index.ts'
+import { type CodedError, equalBytes, fromHex, ok, type Result, refuse, toHex } from '../../base/index.ts'
 import { type ArchiveFile, archiveParts, nameOf } from '../archive/archive.ts'
-import { MAX_ARCHIVE_FILES } from '../limits.ts'
 import { type ByteSource, TAR_BLOCK_BYTES } from '../archive/tar.ts'
+import { MAX_ARCHIVE_FILES } from '../limits.ts'
 import { type BallotRun, createRunFinder } from './ballot-run.ts'
 import { fileWithHeader, hashOf, type PlainFile, readPlainFiles } from './plain-files.ts'
 

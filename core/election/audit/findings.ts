@@ -47,7 +47,7 @@ export interface AuditFindings {
   withShuffles(): void
   /**
    * Returns every check in order. A failing check appears once for each place where it fails, up to
-   * MAX_AUDIT_PLACES times.
+   * MAX_AUDIT_FINDINGS times.
    */
   checks(): readonly AuditCheck[]
 }

@@ -4,14 +4,14 @@
  */
 import { concatAll, ok, type Result, refuse } from '../../base/index.ts'
 import { encodeProof } from '../formats/compact.ts'
-import { parsePartialDecryption } from '../tally/partial-decryption.ts'
 import { type AnyResult, parseAnyResult } from '../formats/tally-json.ts'
 import { type ListedDecryption, parseLongDecryption, parseLongTally } from '../mixnet/read-texts.ts'
 import { type FlatTally, flatRow } from '../mixnet/rows.ts'
 import { encodeRow } from '../numbers/tally.ts'
 import { type AnyElection, isHomomorphic } from '../question-types.ts'
-import { parseResult } from '../tally/result.ts'
 import { parseTally } from '../tally/encrypted-tally.ts'
+import { parsePartialDecryption } from '../tally/partial-decryption.ts'
+import { parseResult } from '../tally/result.ts'
 
 type Parsed<T> = Result<T, { readonly code: string; readonly detail: string }>
 

@@ -2,16 +2,17 @@
  * Exports the audit and its report. This is a separate entry point, so that a process that only runs audits
  * needs to load just one small file.
  */
+
+export { type ByteSource, readingAhead } from '../archive/tar.ts'
 export { isLists } from '../question-types.ts'
 export { choiceNames } from '../setup/questions.ts'
 export { addCounts } from '../tally/result.ts'
-export { type ByteSource, readingAhead } from '../archive/tar.ts'
-export { type OpenAudit, auditArchive, openAudit, type AuditProgress } from './audit.ts'
-export { type ExaminedBallots, createExaminer } from './examine.ts'
+export { type AuditProgress, auditArchive, type OpenAudit, openAudit } from './audit.ts'
+export type { AuditHints } from './batch-verify.ts'
+export { createExaminer, type ExaminedBallots } from './examine.ts'
 export { type FileLocation, type FileTable, fileAt, readFiles } from './files.ts'
 export { createHintMaker, type HintMaker } from './hints.ts'
 export { MAX_PROOFS_FILE_BYTES } from './proofs-file.ts'
-export type { AuditHints } from './batch-verify.ts'
 export { type AuditCheck, type AuditReport, isNotYet, isPending, type QuestionOutcome } from './report.ts'
 export { type BadCredential, findBadCredential, findRoll, rollAt } from './roll.ts'
 export { BALLOTS_AT_ONCE, BALLOTS_WITH_HINTS, type BallotWork, ballotCount } from './work.ts'

@@ -12,20 +12,32 @@
  * decryption, or if the decryption has the wrong shape.
  */
 import { concatAll, equalBytes } from '../../base/index.ts'
-import { linearCombination, encodePoint, GENERATOR } from '../../crypto/index.ts'
-import { type DecryptionRejection, decryptionRejections, type StatedDecryption } from '../tally/partial-decryption.ts'
+import { encodePoint, GENERATOR, linearCombination } from '../../crypto/index.ts'
 import { parseOwned } from '../archive/events.ts'
+import { verificationKeys } from '../dkg/trustee-keys.ts'
 import { credentialsAmong, exchangeIn } from '../exchange/exchange.ts'
 import type { AnyResult, DecryptedValue } from '../formats/tally-json.ts'
 import { type FlatDecryption, plaintextsOf } from '../mixnet/plaintexts.ts'
 import type { ListedDecryption } from '../mixnet/read-texts.ts'
+import {
+  chunkIn,
+  joined,
+  type StoredBytes,
+  scalarsIn,
+  WORD_BYTES,
+  wholeOf,
+  wordAt,
+} from '../mixnet/record-list.ts'
 import { countOf, type FlatTally } from '../mixnet/rows.ts'
-import { joined, chunkIn, type StoredBytes, scalarsIn, WORD_BYTES, wholeOf, wordAt } from '../mixnet/record-list.ts'
 import { decodeNumbers } from '../numbers/points.ts'
 import { isNumbers } from '../question-types.ts'
-import { canCombine, missingDecryptions } from '../tally/result.ts'
 import { parseSizedTally } from '../tally/encrypted-tally.ts'
-import { verificationKeys } from '../dkg/trustee-keys.ts'
+import {
+  type DecryptionRejection,
+  decryptionRejections,
+  type StatedDecryption,
+} from '../tally/partial-decryption.ts'
+import { canCombine, missingDecryptions } from '../tally/result.ts'
 import type { EventType, TrusteeKind } from '../types.ts'
 import type { CountedBallots } from './ballots.ts'
 import { type AuditedBoard, type LocatedEvent, payloadOf } from './board.ts'

@@ -15,7 +15,10 @@ export interface FileOwners {
   ownBallots(ballots: number): void
 }
 
-export function createOwners({ count, run: { from, headers } }: Pick<FileTable, 'count' | 'run'>): FileOwners {
+export function createOwners({
+  count,
+  run: { from, headers },
+}: Pick<FileTable, 'count' | 'run'>): FileOwners {
   const inRun = 2 * headers.length
   /**
    * For each file outside the run of ballots, the index of its event plus 1, or 0 if no event refers to it.

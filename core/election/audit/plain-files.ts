@@ -6,8 +6,8 @@
 import { equalBytes, fromHex, fromUtf8, hexDigit } from '../../base/index.ts'
 import { archiveParts, nameOf } from '../archive/archive.ts'
 import { archiveHeaderJson } from '../archive/events.ts'
-import { MAX_ARCHIVE_FILE_BYTES, MAX_ARCHIVE_FILES } from '../limits.ts'
 import { type ByteSource, TAR_BLOCK_BYTES, tarFrame } from '../archive/tar.ts'
+import { MAX_ARCHIVE_FILE_BYTES, MAX_ARCHIVE_FILES } from '../limits.ts'
 
 /**
  * Offsets in a tar header:

@@ -7,18 +7,18 @@
  * that accidental damage is not blamed on a trustee.
  */
 import {
+  type CodedError,
   fromHex,
   fromJson,
   ok,
-  type CodedError,
   type Result,
   refuse,
   sha256Hex,
   toHex,
   utf8,
 } from '../../base/index.ts'
-import { isUuid } from '../setup/election.ts'
 import { FACTOR_PROOF_BYTES, MAX_TRUSTEES } from '../limits.ts'
+import { isUuid } from '../setup/election.ts'
 
 const FORMAT = 'psephos-factor-proofs'
 const VERSION = 1

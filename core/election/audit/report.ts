@@ -90,7 +90,7 @@ export interface AuditReport {
    */
   readonly irregular?: number
   /**
-   * Every check in order. A failing check appears once for each place where it fails, up to MAX_AUDIT_PLACES
+   * Every check in order. A failing check appears once for each place where it fails, up to MAX_AUDIT_FINDINGS
    * times. One more entry then counts the remaining failures.
    */
   readonly checks: readonly AuditCheck[]

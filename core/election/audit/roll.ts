@@ -5,9 +5,9 @@
 import { fromUtf8, ok, type Result, toHex } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'
 import { parseEvent, parseSetup } from '../archive/events.ts'
+import type { ByteSource } from '../archive/tar.ts'
 import { credentialsRejection } from '../voters/roll.ts'
 import { type RollRejection, streamRoll } from '../voters/roll-stream.ts'
-import type { ByteSource } from '../archive/tar.ts'
 import type { FileLocation } from './files.ts'
 import { readPlainFiles } from './plain-files.ts'
 

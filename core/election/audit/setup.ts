@@ -4,11 +4,11 @@
  */
 import type { Result } from '../../base/index.ts'
 import { parseSetup } from '../archive/events.ts'
+import { electionKey, parseTrustees, trusteesErrors } from '../dkg/trustee-keys.ts'
 import { parseAnyElection } from '../formats/election-json.ts'
 import type { AnyElection } from '../question-types.ts'
-import type { RollRejection } from '../voters/roll-stream.ts'
-import { electionKey, parseTrustees, trusteesErrors } from '../dkg/trustee-keys.ts'
 import type { TrusteeKind } from '../types.ts'
+import type { RollRejection } from '../voters/roll-stream.ts'
 import { type AuditedBoard, type LocatedEvent, textOf } from './board.ts'
 import { fileAt } from './files.ts'
 import type { AuditCheckId, AuditFindings } from './findings.ts'

@@ -5,10 +5,10 @@
  */
 import { assert } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'
+import type { ByteSource } from '../archive/tar.ts'
 import { writtenCredential } from '../formats/ballot-json.ts'
 import { compareCredentials } from '../voters/roll.ts'
 import { readHex, streamRoll } from '../voters/roll-stream.ts'
-import type { ByteSource } from '../archive/tar.ts'
 import { type BallotWork, ballotBytes, ballotCount } from './work.ts'
 
 /**

@@ -4,8 +4,8 @@
  */
 import { sha256Hex, toHex } from '../../base/index.ts'
 import { type ArchiveEntry, nameOf } from '../archive/archive.ts'
-import type { AnyElection } from '../question-types.ts'
 import { type ByteSource, TAR_BLOCK_BYTES } from '../archive/tar.ts'
+import type { AnyElection } from '../question-types.ts'
 import { fileWithHeader, hashOf } from './plain-files.ts'
 
 export interface BallotWork {

@@ -3,7 +3,6 @@
  * first, and cost almost nothing.
  */
 import { equalBytes, ok, type Result } from '../../base/index.ts'
-import { answerRejection, refuseBallot } from './rejection.ts'
 import { BLANK_BRANCHES, overallBranches } from '../homomorphic/proofs.ts'
 import {
   type AnyAnswer,
@@ -19,6 +18,7 @@ import {
 } from '../question-types.ts'
 import { choiceCount } from '../setup/questions.ts'
 import type { BallotRefusal, EncryptedAnswer, Place, Question } from '../types.ts'
+import { answerRejection, refuseBallot } from './rejection.ts'
 
 type Checked = Result<void, BallotRefusal>
 
@@ -40,7 +40,10 @@ export function checkShape({ uuid, hash, questions }: AnyElection, ballot: AnyBa
 }
 
 function checkAnswer(question: AnyQuestion, answer: AnyAnswer, index: number): Checked {
-  const wrong = (detail: string): Checked => ({ ok: false, error: answerRejection(index, 'wrong-shape', detail) })
+  const wrong = (detail: string): Checked => ({
+    ok: false,
+    error: answerRejection(index, 'wrong-shape', detail),
+  })
   if (isNumbers(question)) return isNumbersAnswer(answer) ? ok(undefined) : wrong('not an answer of numbers')
   if (isLists(question)) {
     const error = isListsAnswer(answer) ? listsError(question, answer) : 'not an answer about lists'

@@ -8,7 +8,7 @@
  * The secret credential is needed only for the last step, the signature. Before that step, the voter can
  * choose to audit the encryption instead of casting the ballot (`opening.ts`).
  */
-import { assert, ok, type CodedError, type Result, refuse, toHex } from '../../base/index.ts'
+import { assert, type CodedError, ok, type Result, refuse, toHex } from '../../base/index.ts'
 import {
   eighthOf,
   encodeCoordinates,
@@ -23,7 +23,6 @@ import {
   type Random,
   randomScalar,
 } from '../../crypto/index.ts'
-import { publicCredential } from '../voters/credentials.ts'
 import { signatureText } from '../formats/ballot-json.ts'
 import { byList } from '../formats/rows.ts'
 import { choicesError, encryptChoices } from '../homomorphic/encrypt.ts'
@@ -31,6 +30,7 @@ import { ballotText } from '../homomorphic/proofs.ts'
 import { encryptLists, listsError } from '../lists/encrypt.ts'
 import { encryptNumbers, numbersError } from '../numbers/encrypt.ts'
 import { encodeNumbers } from '../numbers/points.ts'
+import { proveKnowledge } from '../proofs/schnorr.ts'
 import {
   type AnyAnswer,
   type AnyBallot,
@@ -40,8 +40,8 @@ import {
   isNumbers,
   type UnsignedAnyBallot,
 } from '../question-types.ts'
-import { proveKnowledge } from '../proofs/schnorr.ts'
 import type { Ballot, Election, UnsignedBallot } from '../types.ts'
+import { publicCredential } from '../voters/credentials.ts'
 
 type Created<T> = Result<T, CodedError<'answers-invalid'>>
 

@@ -12,7 +12,10 @@ export interface EncryptionSecret {
 }
 
 /** Returns the sums that give the eighths of a ciphertext's alpha and beta. */
-export function encryptionOf(key: Point, { randomness, plaintext }: EncryptionSecret): readonly [SecretSum, SecretSum] {
+export function encryptionOf(
+  key: Point,
+  { randomness, plaintext }: EncryptionSecret,
+): readonly [SecretSum, SecretSum] {
   return [
     [[GENERATOR, eighthOf(randomness)]],
     [

@@ -7,13 +7,20 @@
  * the encryption and compare the results. The random bytes used for the signature are never kept, because
  * they would reveal the voter's secret key.
  */
-import { assert, concatAll, equalBytes, ok, type CodedError, type Result, refuse, toHex } from '../../base/index.ts'
+import {
+  assert,
+  type CodedError,
+  concatAll,
+  equalBytes,
+  ok,
+  type Result,
+  refuse,
+  toHex,
+} from '../../base/index.ts'
 import { type Random, randomScalars } from '../../crypto/index.ts'
-import { encryptAnyBallot } from './create-ballot.ts'
 import { anyBallotCommitment } from '../formats/ballot-json.ts'
 import { answerStatements } from '../homomorphic/proofs.ts'
 import { listsLayout } from '../lists/proofs.ts'
-import { ballotDifference } from './opening-difference.ts'
 import {
   type AnyBallot,
   type AnyElection,
@@ -25,6 +32,8 @@ import {
 } from '../question-types.ts'
 import { choiceCount } from '../setup/questions.ts'
 import type { Question } from '../types.ts'
+import { encryptAnyBallot } from './create-ballot.ts'
+import { ballotDifference } from './opening-difference.ts'
 
 /**
  * The data that opens a ballot: the answers that the device claims to have encrypted, and all random bytes of

@@ -7,11 +7,11 @@
  */
 import { bigEndian, concat, ok, type Result, toBigEndian, toHex } from '../../base/index.ts'
 import { decodePoint, ORDER, type Random } from '../../crypto/index.ts'
-import { ballotId } from './tracker.ts'
-import { refuseBallot } from './rejection.ts'
-import type { AnyBallot } from '../question-types.ts'
 import { proveKnowledge, verifyKnowledge } from '../proofs/schnorr.ts'
+import type { AnyBallot } from '../question-types.ts'
 import type { BallotRefusal } from '../types.ts'
+import { refuseBallot } from './rejection.ts'
+import { ballotId } from './tracker.ts'
 
 /** A voter's statement that a ballot replaces another one. */
 export interface BallotReplacement {

@@ -2,9 +2,9 @@
 import { toBase64 } from '../../base/index.ts'
 import { arithmetic, sha256 } from '../../crypto/index.ts'
 import { ballotPlan, isRecord } from '../batch-verification/batch-plan.ts'
-import type { EncodedBallot } from './encoded-ballot.ts'
 import { anyBallotJson } from '../formats/ballot-json.ts'
 import { type AnyBallot, type AnyElection, isHomomorphic } from '../question-types.ts'
+import type { EncodedBallot } from './encoded-ballot.ts'
 
 /** A cache of each ballot's id. Ids are needed often, and computing one hashes kilobytes of JSON. */
 const ids = new WeakMap<AnyBallot, Uint8Array>()

@@ -12,9 +12,7 @@
  * ballot gets the same result as if it were verified alone.
  */
 import { ok, type Result, toHex } from '../../base/index.ts'
-import { type GroupArithmetic, arithmetic, GOOD_POINT, hashToScalar } from '../../crypto/index.ts'
-import { pointCode, refuseBallot } from './rejection.ts'
-import { checkShape } from './check-shape.ts'
+import { arithmetic, GOOD_POINT, type GroupArithmetic, hashToScalar } from '../../crypto/index.ts'
 import { signatureText } from '../formats/ballot-json.ts'
 import { ballotText } from '../homomorphic/proofs.ts'
 import { choicesRejections } from '../homomorphic/verify.ts'
@@ -22,6 +20,8 @@ import { listsRejections } from '../lists/verify.ts'
 import { numbersRejections } from '../numbers/verify.ts'
 import { type AnyBallot, type AnyElection, isListsAnswer, isNumbersAnswer } from '../question-types.ts'
 import type { Ballot, BallotRefusal, Election, Place, Question } from '../types.ts'
+import { checkShape } from './check-shape.ts'
+import { pointCode, refuseBallot } from './rejection.ts'
 
 type ValidationResult = Result<void, BallotRefusal>
 const GOOD: ValidationResult = ok(undefined)
@@ -65,7 +65,11 @@ export function anyBallotRejections(election: AnyElection, ballots: readonly Any
   return rejections(election, ballots, true, arithmetic())
 }
 
-function validationResults(election: AnyElection, ballots: readonly AnyBallot[], by: GroupArithmetic): readonly ValidationResult[] {
+function validationResults(
+  election: AnyElection,
+  ballots: readonly AnyBallot[],
+  by: GroupArithmetic,
+): readonly ValidationResult[] {
   return rejections(election, ballots, false, by).map(([first]) =>
     first === undefined ? GOOD : { ok: false, error: first },
   )
@@ -114,7 +118,10 @@ function rejections(
 }
 
 /** Checks the signatures (4.16): A = g^response credential^challenge, and challenge = H("sig|hash|A"). */
-function signatureRejections(ballots: readonly { readonly ballot: AnyBallot }[], by: GroupArithmetic): Rejections {
+function signatureRejections(
+  ballots: readonly { readonly ballot: AnyBallot }[],
+  by: GroupArithmetic,
+): Rejections {
   const place: Place = { proof: 'signature' }
   const commitments = by.schnorrCommitments(
     ballots.map(({ ballot }) => ({ point: ballot.credential, ...ballot.signature })),

@@ -13,15 +13,15 @@
  */
 import { assert, concatAll, ok, type Result } from '../../base/index.ts'
 import {
-  type GroupArithmetic,
   arithmetic,
   type CiphertextGroup,
   COORDINATES_BYTES,
   eighthOf,
   GOOD_POINT,
+  type GroupArithmetic,
 } from '../../crypto/index.ts'
-import { pointCode, refuseBallot } from '../ballots/rejection.ts'
 import { checkShape } from '../ballots/check-shape.ts'
+import { pointCode, refuseBallot } from '../ballots/rejection.ts'
 import { type AnswerStatement, answerStatements } from '../homomorphic/proofs.ts'
 import { ciphertextGroup } from '../homomorphic/verify.ts'
 import { choiceCount } from '../setup/questions.ts'

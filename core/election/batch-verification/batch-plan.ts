@@ -22,7 +22,6 @@ import {
   POINT_BYTES,
   sha256,
 } from '../../crypto/index.ts'
-import { type AnswerLayout, acceleratorLayout, CREDENTIAL_INDEX, SIGNATURE_INDEX } from './accelerator.ts'
 import { ballotCommitment, ballotJson, signatureText, unsignedBallotJson } from '../formats/ballot-json.ts'
 import { encodeBallot } from '../formats/ballot-ssz.ts'
 import { textShape } from '../formats/json.ts'
@@ -30,6 +29,7 @@ import { answerOf, ballotText, firstCounted, proofsOfAnswer, statementTexts } fr
 import { MAX_UUID_LENGTH } from '../limits.ts'
 import { choiceCount } from '../setup/questions.ts'
 import type { Ballot, Election, EncryptedAnswer, Proof } from '../types.ts'
+import { type AnswerLayout, acceleratorLayout, CREDENTIAL_INDEX, SIGNATURE_INDEX } from './accelerator.ts'
 
 const SCALAR_BYTES = 32
 

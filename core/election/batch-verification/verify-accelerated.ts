@@ -18,13 +18,13 @@ import {
   type Random,
   type WithProofBatch,
 } from '../../crypto/index.ts'
-import { accelerateBallot } from './accelerator.ts'
-import { ballotPlan, isRecord } from './batch-plan.ts'
+import { verifyBallots } from '../ballots/verify-ballot.ts'
 import { decodeBallot } from '../formats/ballot-ssz.ts'
-import { type BisectionResult, findInvalid } from './bisection.ts'
 import { MAX_BATCH_BALLOTS, MAX_SEARCH_PASSES } from '../limits.ts'
 import type { Ballot, BallotRefusal, Election } from '../types.ts'
-import { verifyBallots } from '../ballots/verify-ballot.ts'
+import { accelerateBallot } from './accelerator.ts'
+import { ballotPlan, isRecord } from './batch-plan.ts'
+import { type BisectionResult, findInvalid } from './bisection.ts'
 
 /**
  * A ballot in its compact form, with the accelerator that came with it. `encoded` must already be known to

@@ -3,7 +3,7 @@
  * only needs to know how often each ballot occurs.
  */
 import { assert } from '../../base/index.ts'
-import type { NumbersBallot, CountOutcome, MethodSettings } from './types.ts'
+import type { CountOutcome, MethodSettings, NumbersBallot } from './types.ts'
 
 /**
  * A group of identical ballots: their content, as converted by the counting method, and how many there are.

@@ -1,11 +1,11 @@
 /** Lists the counting methods, and counts ballots with the method of a given name. */
 import { countInstantRunoff } from './instant-runoff.ts'
 import { countMajorityJudgment, type GradesOutcome } from './majority-judgment.ts'
-import type { RoundsOutcome } from './transfers.ts'
 import { countBorda, countScore, type PointsOutcome } from './points.ts'
 import { countSchulze, type PairsOutcome } from './schulze.ts'
 import { countScottishStv } from './scottish-stv.ts'
 import { countStv, type StvSettings } from './stv.ts'
+import type { RoundsOutcome } from './transfers.ts'
 import type { NumbersBallot } from './types.ts'
 
 /** The names of the methods, in the order in which they are shown to users. */

@@ -5,10 +5,10 @@
  * again for each way in which one order can break them all.
  */
 import { remainingAnswers } from './ballots.ts'
-import { type MethodCount, countBallots } from './count.ts'
+import { countBallots, type MethodCount } from './count.ts'
 import { MAX_TIE_BALLOTS, MAX_TIE_COUNTS } from './limits.ts'
 import { winnersStand } from './margins.ts'
-import type { NumbersBallot, CountOutcome } from './types.ts'
+import type { CountOutcome, NumbersBallot } from './types.ts'
 
 export interface DecisiveTie {
   /** The answers whose order decides who wins. The places of all others in the order change nothing. */
@@ -42,7 +42,10 @@ export function decisiveTie(count: MethodCount, ballots: readonly NumbersBallot[
 }
 
 /** Lists every course that the count can take; undefined if there are too many. */
-function allCourses({ method, settings, outcome }: MethodCount, ballots: readonly NumbersBallot[]): Course[] | undefined {
+function allCourses(
+  { method, settings, outcome }: MethodCount,
+  ballots: readonly NumbersBallot[],
+): Course[] | undefined {
   const courses: Course[] = []
   let countsLeft = Math.min(MAX_TIE_COUNTS, MAX_TIE_BALLOTS / ballots.length)
   const follow = (precedence: Precedence, { ties, winners }: CountOutcome, broken: number): boolean => {

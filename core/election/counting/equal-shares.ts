@@ -13,7 +13,7 @@
 import { type BallotGroup, remainingAnswers } from './ballots.ts'
 import { compareFractions } from './fraction.ts'
 import { tieOrderOf } from './ties.ts'
-import type { Fraction, MethodSettings, BrokenTie } from './types.ts'
+import type { BrokenTie, Fraction, MethodSettings } from './types.ts'
 
 /** The projects that a ballot approves, each once. */
 export type ApprovalBallot = readonly number[]

@@ -4,7 +4,13 @@
  */
 
 export { remainingAnswers } from './ballots.ts'
-export { type CountSettings, countBallots, METHODS, type CountingMethod, type MethodOutcome } from './count.ts'
+export {
+  type CountingMethod,
+  type CountSettings,
+  countBallots,
+  METHODS,
+  type MethodOutcome,
+} from './count.ts'
 export { type DecisiveTie, decisiveTie } from './decisive-tie.ts'
 export {
   type ApprovalBallot,
@@ -16,10 +22,10 @@ export {
 export { addFractions, compareFractions, decimalText } from './fraction.ts'
 export { countMajorityJudgment, type GradeSettings, type GradesOutcome } from './majority-judgment.ts'
 export { winnersStand } from './margins.ts'
-export type { CountRound, RoundsOutcome, VoteTransfer } from './transfers.ts'
 export { countBorda, countScore, type PointsOutcome, type ScoreSettings } from './points.ts'
 export { MISTAKES, type MistakeRule, preferencesOf } from './preferences.ts'
-export { countSchulze, type PairsOutcome, type DefeatStrength } from './schulze.ts'
+export { countSchulze, type DefeatStrength, type PairsOutcome } from './schulze.ts'
 export { countScottishStv } from './scottish-stv.ts'
 export { countStv, type StvSettings } from './stv.ts'
+export type { CountRound, RoundsOutcome, VoteTransfer } from './transfers.ts'
 export type * from './types.ts'

@@ -7,11 +7,11 @@
  * ballots, so its last round can include the votes of the runner-up.
  */
 import { sortBallots } from './ballots.ts'
-import { BallotPiles, pick, type CountRound, type RoundsOutcome } from './transfers.ts'
 import { preferencesOf } from './preferences.ts'
 import type { StvSettings } from './stv.ts'
 import { tieOrderOf } from './ties.ts'
-import type { NumbersBallot, BrokenTie } from './types.ts'
+import { BallotPiles, type CountRound, pick, type RoundsOutcome } from './transfers.ts'
+import type { BrokenTie, NumbersBallot } from './types.ts'
 
 /** Counts rankings by instant runoff, for one seat. */
 export function countInstantRunoff(ballots: readonly NumbersBallot[], settings: StvSettings): RoundsOutcome {

@@ -6,9 +6,9 @@
  * differ. With an even number of ballots there are two middle grades. Balinski and Laraki take the worse one.
  * Belenios takes the better one, which can lead to a different winner.
  */
-import { sortBallots, remainingAnswers } from './ballots.ts'
+import { remainingAnswers, sortBallots } from './ballots.ts'
 import { fillSeats, groupsOf } from './ties.ts'
-import type { NumbersBallot, RankedOutcome, MethodSettings } from './types.ts'
+import type { MethodSettings, NumbersBallot, RankedOutcome } from './types.ts'
 
 export interface GradeSettings extends MethodSettings {
   /** Number of grades. Grade 1 is the best. */
@@ -31,7 +31,10 @@ export interface GradesOutcome extends RankedOutcome {
  * Counts grades. A valid ballot grades every answer. An answer that every ballot gives the worst grade takes
  * no seat.
  */
-export function countMajorityJudgment(ballots: readonly NumbersBallot[], settings: GradeSettings): GradesOutcome {
+export function countMajorityJudgment(
+  ballots: readonly NumbersBallot[],
+  settings: GradeSettings,
+): GradesOutcome {
   const { answers, middle } = settings
   const remaining = remainingAnswers(settings)
   const { groups, ...sorted } = sortBallots(ballots, settings, (ballot) =>

@@ -3,19 +3,23 @@
  * so if these ballots or the order for ties could change them, but it can refuse a firm, close count.
  * Declared results depend on its answers, so a sharper test needs a new protocol version.
  */
-import { sortBallots, remainingAnswers } from './ballots.ts'
+import { remainingAnswers, sortBallots } from './ballots.ts'
 import type { MethodCount } from './count.ts'
 import { compareGrades } from './majority-judgment.ts'
 import { preferencesOf } from './preferences.ts'
 import { roundsStand } from './round-margins.ts'
 import { isStronger, type PairsOutcome, strongestChains } from './schulze.ts'
-import type { NumbersBallot, BallotUncertainty } from './types.ts'
+import type { BallotUncertainty, NumbersBallot } from './types.ts'
 
 /** Whether one answer is ranked before another one, whatever the uncertain ballots say. */
 type StaysAhead = (one: number, other: number) => boolean
 
 /** Whether the count of `ballots` has the same winners, whatever the uncertain ballots say. */
-export function winnersStand(count: MethodCount, ballots: readonly NumbersBallot[], uncertainty: BallotUncertainty): boolean {
+export function winnersStand(
+  count: MethodCount,
+  ballots: readonly NumbersBallot[],
+  uncertainty: BallotUncertainty,
+): boolean {
   const { method, settings, outcome } = count
   const { winners, seats } = outcome
   const invalid = new Set(outcome.invalid)
@@ -51,7 +55,10 @@ export function winnersStand(count: MethodCount, ballots: readonly NumbersBallot
 }
 
 /** Lists the answers that a valid ballot supports. For a count in rounds, the best comes first. */
-function supportedBy(ballot: NumbersBallot, { method, settings, outcome }: MethodCount): readonly number[] | undefined {
+function supportedBy(
+  ballot: NumbersBallot,
+  { method, settings, outcome }: MethodCount,
+): readonly number[] | undefined {
   const { mistakes = method === 'scottish-stv' ? 'count-until' : 'invalid', withdrawn } = settings
   if (outcome.kind === 'rounds') return preferencesOf(ballot, mistakes, withdrawn)
   const worst = outcome.kind === 'grades' ? Math.max(outcome.grades[0]!.length, 2) : undefined

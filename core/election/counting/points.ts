@@ -1,7 +1,7 @@
 /** The methods that add up points: Borda, score and approval. */
-import { ranksOf, sortBallots, remainingAnswers } from './ballots.ts'
+import { ranksOf, remainingAnswers, sortBallots } from './ballots.ts'
 import { fillSeats, groupsOf } from './ties.ts'
-import type { NumbersBallot, Fraction, RankedOutcome, MethodSettings } from './types.ts'
+import type { Fraction, MethodSettings, NumbersBallot, RankedOutcome } from './types.ts'
 
 export interface ScoreSettings extends MethodSettings {
   /** Maximum points that a ballot can give to an answer. */
@@ -22,9 +22,7 @@ export function countBorda(ballots: readonly NumbersBallot[], settings: MethodSe
     const ranks = ranksOf(ballot)
     return ranks.map(
       (rank) =>
-        2 * ranks.filter((other) => rank < other).length +
-        ranks.filter((other) => other === rank).length -
-        1,
+        2 * ranks.filter((other) => rank < other).length + ranks.filter((other) => other === rank).length - 1,
     )
   })
 }

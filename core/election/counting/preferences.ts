@@ -2,7 +2,7 @@
  * Reads a ballot as a list of preferences, for the methods that count in rounds. A ballot can have two kinds
  * of mistakes: an empty place before a marked one, and a place that several answers share.
  */
-import type { NumbersBallot, MethodSettings } from './types.ts'
+import type { MethodSettings, NumbersBallot } from './types.ts'
 
 /**
  * The rules for a ballot with a mistake:

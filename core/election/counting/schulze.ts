@@ -8,9 +8,9 @@
  * "A beats C, and C beats B". A chain is as strong as its weakest defeat. Answer A is better than answer B if
  * the strongest chain from A to B is stronger than the strongest chain from B to A.
  */
-import { ranksOf, sortBallots, remainingAnswers } from './ballots.ts'
+import { ranksOf, remainingAnswers, sortBallots } from './ballots.ts'
 import { fillSeats } from './ties.ts'
-import type { NumbersBallot, RankedOutcome, MethodSettings } from './types.ts'
+import type { MethodSettings, NumbersBallot, RankedOutcome } from './types.ts'
 
 /**
  * The strength of a pairwise defeat: the winner's votes, then the loser's votes. If the winners of two
@@ -37,7 +37,8 @@ export function countSchulze(ballots: readonly NumbersBallot[], settings: Method
   const { groups, ...sorted } = sortBallots(ballots, settings, ranksOf)
   const pairs = square(settings.answers, () => 0)
   for (const { content, count } of groups)
-    for (const i of remaining) for (const j of remaining) if (content[i]! < content[j]!) pairs[i]![j]! += count
+    for (const i of remaining)
+      for (const j of remaining) if (content[i]! < content[j]!) pairs[i]![j]! += count
   const chains = strongestChains(pairs)
   const isRanked = (answer: number): boolean => groups.some(({ content }) => Number.isFinite(content[answer]))
   return { ...sorted, pairs, chains, ...fillSeats(rankingOf(remaining, chains), settings, isRanked) }

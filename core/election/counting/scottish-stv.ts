@@ -12,10 +12,10 @@
  * so it cannot win a seat that is left over.
  */
 import { sortBallots } from './ballots.ts'
-import { BallotPiles, pick, type CountRound, type RoundsOutcome } from './transfers.ts'
 import { preferencesOf, type RoundsSettings } from './preferences.ts'
 import { tieOrderOf } from './ties.ts'
-import type { NumbersBallot, BrokenTie } from './types.ts'
+import { BallotPiles, type CountRound, pick, type RoundsOutcome } from './transfers.ts'
+import type { BrokenTie, NumbersBallot } from './types.ts'
 
 /** The weight of a whole vote. Transferred votes have five decimal places, by rule 48 (3). */
 const UNIT = 100_000n

@@ -13,10 +13,10 @@
  */
 import { sortBallots } from './ballots.ts'
 import { lowestTerms } from './fraction.ts'
-import { BallotPiles, pick, type CountRound, type RoundsOutcome } from './transfers.ts'
 import { preferencesOf, type RoundsSettings } from './preferences.ts'
 import { tieOrderOf } from './ties.ts'
-import type { NumbersBallot, BrokenTie } from './types.ts'
+import { BallotPiles, type CountRound, pick, type RoundsOutcome } from './transfers.ts'
+import type { BrokenTie, NumbersBallot } from './types.ts'
 
 export interface StvSettings extends RoundsSettings {
   /**

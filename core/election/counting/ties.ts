@@ -3,7 +3,7 @@
  * of the answers.
  */
 import { assert } from '../../base/index.ts'
-import type { RankedOutcome, MethodSettings, BrokenTie } from './types.ts'
+import type { BrokenTie, MethodSettings, RankedOutcome } from './types.ts'
 
 /** Returns the order in which answers win ties. */
 export function tieOrderOf({ answers, tieOrder }: MethodSettings): readonly number[] {

@@ -1,6 +1,6 @@
 /** Moves ballot papers between answers, for the methods that count in rounds. */
 import type { BallotGroup } from './ballots.ts'
-import type { Fraction, CountOutcome, BrokenTie } from './types.ts'
+import type { BrokenTie, CountOutcome, Fraction } from './types.ts'
 
 /** A transfer of votes from an answer that was elected or excluded. */
 export interface VoteTransfer {

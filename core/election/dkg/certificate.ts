@@ -12,10 +12,10 @@
  */
 import { assert, bigEndian } from '../../base/index.ts'
 import { GENERATOR, modOrder, multiplySecrets, type Point, type Random, sha256 } from '../../crypto/index.ts'
-import { compactForm, type CompactDecode, type CompactEncode } from '../formats/compact.ts'
-import { base58Digits } from '../voters/credentials.ts'
+import { type CompactDecode, type CompactEncode, compactForm } from '../formats/compact.ts'
 import { MAX_THRESHOLD_COEFFICIENTS, MAX_TRUSTEES } from '../limits.ts'
 import { signMessage, verifyMessage } from '../proofs/schnorr.ts'
+import { base58Digits } from '../voters/credentials.ts'
 import { certificateText } from './messages.ts'
 import type { CeremonyContext, CeremonyKeys, TrusteeCertificate } from './types.ts'
 
@@ -93,4 +93,5 @@ export function verifyCertificate(
 
 /** Encodes a certificate in 128 bytes: verification key, encryption key and signature. */
 export const encodeTrusteeCertificate: CompactEncode<TrusteeCertificate> = FORM.encode
-export const decodeTrusteeCertificate: CompactDecode<TrusteeCertificate, 'certificate-malformed'> = FORM.decode
+export const decodeTrusteeCertificate: CompactDecode<TrusteeCertificate, 'certificate-malformed'> =
+  FORM.decode

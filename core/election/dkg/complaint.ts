@@ -22,7 +22,7 @@ import {
   type Random,
   sha256,
 } from '../../crypto/index.ts'
-import { compactForm, type CompactDecode, type CompactEncode } from '../formats/compact.ts'
+import { type CompactDecode, type CompactEncode, compactForm } from '../formats/compact.ts'
 import { proveSamePower, verifySamePower } from '../proofs/schnorr.ts'
 import { shareWithin } from './share.ts'
 import type { Complaint, EncryptedShare, SharePlace } from './types.ts'

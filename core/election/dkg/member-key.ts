@@ -6,13 +6,13 @@
  * The specification also has each member publish `private_key`, which is S_j encrypted to the member itself.
  * Here members omit that field, because the ledger keeps the shares.
  */
-import { assert, ok, type CodedError, type Result, refuse } from '../../base/index.ts'
+import { assert, type CodedError, ok, type Result, refuse } from '../../base/index.ts'
 import { type Point, pointToHex, type Random } from '../../crypto/index.ts'
-import { compactForm, type CompactDecode } from '../formats/compact.ts'
+import { type CompactDecode, compactForm } from '../formats/compact.ts'
 import { signMessage, verifyMessage } from '../proofs/schnorr.ts'
-import { createTrusteeKey, verifyTrusteeKey } from './trustee-keys.ts'
 import type { TrusteePublicKey } from '../types.ts'
 import { commitmentAt } from './coefficients.ts'
+import { createTrusteeKey, verifyTrusteeKey } from './trustee-keys.ts'
 import type { TrusteeCertificate } from './types.ts'
 
 const FORM = compactForm('member key', 'member-key-malformed', {

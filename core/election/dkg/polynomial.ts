@@ -9,7 +9,7 @@
  *   own key. The dealer can derive the polynomial again from its seed.
  * - A commitment must not be the neutral element.
  */
-import { assert, concat, ok, type CodedError, type Result, refuse } from '../../base/index.ts'
+import { assert, type CodedError, concat, ok, type Result, refuse } from '../../base/index.ts'
 import { decodePoint, POINT_BYTES, type Point, type Random } from '../../crypto/index.ts'
 import { compactForm } from '../formats/compact.ts'
 import { MAX_TRUSTEES } from '../limits.ts'

@@ -15,7 +15,7 @@
  * the validators without revealing its decryption key dk. The decrypted content is untrusted, and must be
  * canonical JSON.
  */
-import { assert, concat, fromUtf8, ok, type CodedError, type Result, refuse, utf8 } from '../../base/index.ts'
+import { assert, type CodedError, concat, fromUtf8, ok, type Result, refuse, utf8 } from '../../base/index.ts'
 import {
   CCM_NONCE_BYTES,
   CCM_TAG_BYTES,

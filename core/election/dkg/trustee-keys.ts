@@ -12,7 +12,7 @@
  * - No two trustees may have the same key (`copiedKeys` has one exception). A trustee that copies another
  *   trustee's key can also copy that trustee's proofs and decryptions, so it adds no security.
  */
-import { assert, ok, type CodedError, type Result, refuse, unwrap } from '../../base/index.ts'
+import { assert, type CodedError, ok, type Result, refuse, unwrap } from '../../base/index.ts'
 import {
   decodePoint,
   GENERATOR,
@@ -23,7 +23,6 @@ import {
   pointToHex,
   type Random,
 } from '../../crypto/index.ts'
-import { signedMessageShape } from './messages.ts'
 import { compactForm } from '../formats/compact.ts'
 import {
   arrayShape,
@@ -40,8 +39,9 @@ import {
 import { pointShape, proofShape } from '../formats/json-values.ts'
 import { MAX_TEXT_LENGTH, MAX_TRUSTEES, MAX_TRUSTEES_JSON } from '../limits.ts'
 import { knowledgeText, proveKnowledge, verifyKnowledge } from '../proofs/schnorr.ts'
-import { thresholdKey, thresholdErrors } from './verify-parameters.ts'
 import type { ThresholdParameters, TrusteeKind, TrusteePublicKey } from '../types.ts'
+import { signedMessageShape } from './messages.ts'
+import { thresholdErrors, thresholdKey } from './verify-parameters.ts'
 
 const FORM = compactForm("trustee's key", 'key-malformed', { publicKey: 'point', proof: 'proof' })
 
@@ -110,11 +110,15 @@ export function trusteesJson(trustees: readonly TrusteeKind[]): string {
 }
 
 /** Parses trustees from canonical JSON. Checks points; does not verify proofs. */
-export function parseTrustees(json: string): Result<readonly TrusteeKind[], CodedError<'trustees-malformed'>> {
+export function parseTrustees(
+  json: string,
+): Result<readonly TrusteeKind[], CodedError<'trustees-malformed'>> {
   return decodeJson(trusteesShape(), json, MAX_TRUSTEES_JSON, 'trustees-malformed')
 }
 
-export function verifyTrustees(trustees: readonly TrusteeKind[]): Result<void, CodedError<'trustees-invalid'>> {
+export function verifyTrustees(
+  trustees: readonly TrusteeKind[],
+): Result<void, CodedError<'trustees-invalid'>> {
   const problems = trusteesErrors(trustees)
   return problems.length === 0 ? ok(undefined) : refuse('trustees-invalid', problems.join('; '))
 }

@@ -11,12 +11,12 @@
  */
 import { type CodedError, type Result, refuse } from '../../base/index.ts'
 import { IDENTITY, type Point, pointToHex } from '../../crypto/index.ts'
-import { combinedCoefficients, commitmentAt } from './coefficients.ts'
-import { certificateShape, certificatesText, coefficientsShape } from './messages.ts'
 import { decodeJson } from '../formats/json.ts'
 import { MAX_THRESHOLD_COEFFICIENTS, MAX_TRUSTEES_JSON } from '../limits.ts'
 import { knowledgeText, verifyKnowledge, verifyMessage } from '../proofs/schnorr.ts'
 import type { ThresholdParameters } from '../types.ts'
+import { combinedCoefficients, commitmentAt } from './coefficients.ts'
+import { certificateShape, certificatesText, coefficientsShape } from './messages.ts'
 
 /**
  * Computes the joint public key of a threshold group. Each member commits to the constant term of its

@@ -2,10 +2,10 @@
 import { assert, equalBytes, toHex } from '../../base/index.ts'
 import { decodePoint, precompute, type Random } from '../../crypto/index.ts'
 import { signAnyBallot } from '../ballots/create-ballot.ts'
-import { publicCredential } from '../voters/credentials.ts'
 import { ballotText } from '../homomorphic/proofs.ts'
 import { encryptNumbers } from '../numbers/encrypt.ts'
 import type { AnyBallot, AnyElection } from '../question-types.ts'
+import { publicCredential } from '../voters/credentials.ts'
 import { exchangeIn, NEUTRAL } from './exchange.ts'
 
 /**

@@ -28,11 +28,11 @@
  */
 import { bigEndian, equalBytes } from '../../base/index.ts'
 import { encodePoint, encodePoints, IDENTITY, POINT_BYTES, type Point, sha256 } from '../../crypto/index.ts'
-import { base58Digits } from '../voters/credentials.ts'
-import { isUuid } from '../setup/election.ts'
 import { parseJson } from '../formats/json.ts'
 import { MAX_EXTRA_LENGTH, MAX_TOTAL_WEIGHT } from '../limits.ts'
 import { type AnyQuestion, isNumbers, type NumbersQuestion } from '../question-types.ts'
+import { isUuid } from '../setup/election.ts'
+import { base58Digits } from '../voters/credentials.ts'
 import { compareCredentials } from '../voters/roll.ts'
 
 /** The terms of an exchange, as its question states them. */

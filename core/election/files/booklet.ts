@@ -3,8 +3,8 @@
  * of the pictures, followed by the pictures. The appearance says to which answers they belong. Like a
  * companion, a booklet has exactly one encoding.
  */
-import { concatAll, equalBytes, fromUtf8, type CodedError, type Result, utf8 } from '../../base/index.ts'
-import { checkedJson, throwJsonError, list, object, text, wholeNumber } from '../../base/json/index.ts'
+import { type CodedError, concatAll, equalBytes, fromUtf8, type Result, utf8 } from '../../base/index.ts'
+import { checkedJson, list, object, text, throwJsonError, wholeNumber } from '../../base/json/index.ts'
 import {
   type Appearance,
   MAX_BOOKLET_BYTES,
@@ -74,5 +74,8 @@ export function statementIn(json: unknown, where: string): string {
   const statement = text(json, where)
   return statement.length >= 1 && statement.length <= MAX_STATEMENT_LENGTH
     ? statement
-    : throwJsonError(where, `has ${statement.length} characters; a statement has 1 to ${MAX_STATEMENT_LENGTH}`)
+    : throwJsonError(
+        where,
+        `has ${statement.length} characters; a statement has 1 to ${MAX_STATEMENT_LENGTH}`,
+      )
 }

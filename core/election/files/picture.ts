@@ -3,7 +3,7 @@
  * parts that a still picture needs are allowed: a JPEG (ITU T.81, annex B) has one baseline frame and one
  * scan, and a PNG has no chunk for animation or metadata.
  */
-import { ok, type CodedError, type Result, refuse, toBase64 } from '../../base/index.ts'
+import { type CodedError, ok, type Result, refuse, toBase64 } from '../../base/index.ts'
 import { MAX_PICTURE_BYTES, MAX_PICTURE_SIDE } from '../rules/index.ts'
 import type { Picture } from './types.ts'
 

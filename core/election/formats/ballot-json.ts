@@ -6,7 +6,7 @@
  * A parsed ballot therefore omits this field, and the writer recomputes it. JSON with a wrong `hash` is
  * refused as not canonical.
  */
-import { equalBytes, ok, type CodedError, type Result, refuse, toBase64, utf8 } from '../../base/index.ts'
+import { type CodedError, equalBytes, ok, type Result, refuse, toBase64, utf8 } from '../../base/index.ts'
 import { POINT_BYTES, sha256 } from '../../crypto/index.ts'
 import { MAX_BALLOT_JSON, MAX_CHOICES, MAX_QUESTIONS, MAX_UUID_LENGTH } from '../limits.ts'
 import {
@@ -167,7 +167,9 @@ export function unsignedAnyBallotJson(ballot: UnsignedAnyBallot): string {
 }
 
 /** Parses the canonical JSON of a ballot without its signature. Its points and proofs are not verified. */
-export function parseUnsignedAnyBallot(json: string): Result<UnsignedAnyBallot, CodedError<'ballot-malformed'>> {
+export function parseUnsignedAnyBallot(
+  json: string,
+): Result<UnsignedAnyBallot, CodedError<'ballot-malformed'>> {
   return decodeJson(formOfAny().unsigned, json, MAX_BALLOT_JSON, 'ballot-malformed')
 }
 

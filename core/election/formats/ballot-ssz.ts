@@ -13,11 +13,11 @@
  * encoding (T05), because the decoder checks every offset and requires scalars below q.
  */
 import {
+  type CodedError,
   fromUtf8,
   lazyProperties,
   littleEndian,
   ok,
-  type CodedError,
   type Result,
   refuse,
   utf8,

@@ -6,10 +6,10 @@
  */
 import {
   bigEndian,
+  type CodedError,
   concat,
   concatAll,
   ok,
-  type CodedError,
   type Result,
   refuse,
   toBigEndian,
@@ -50,7 +50,11 @@ export function compactForm<const F extends Fields, C extends string>(
   what: string,
   code: C,
   fields: F,
-): { readonly bytes: number; readonly encode: CompactEncode<Value<F>>; readonly decode: CompactDecode<Value<F>, C> } {
+): {
+  readonly bytes: number
+  readonly encode: CompactEncode<Value<F>>
+  readonly decode: CompactDecode<Value<F>, C>
+} {
   let length = 0
   const parts = Object.entries(fields).map(([name, kind]) => {
     const from = length

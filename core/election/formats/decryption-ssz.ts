@@ -7,12 +7,12 @@ import {
   converted,
   fixedBytes,
   listOf,
-  type SszSchema,
   SszDecodeError,
+  type SszSchema,
 } from '../../base/ssz/index.ts'
-import { decodeProof, type CompactEncode, encodeProof, PROOF_BYTES } from './compact.ts'
 import { MAX_CHOICES, MAX_DECRYPTION_BYTES, MAX_QUESTIONS } from '../limits.ts'
 import type { PartialDecryption, Proof } from '../types.ts'
+import { type CompactEncode, decodeProof, encodeProof, PROOF_BYTES } from './compact.ts'
 
 const PROOF: SszSchema<Proof> = converted(fixedBytes(PROOF_BYTES), encodeProof, (bytes) => {
   const proof = decodeProof(bytes)

@@ -1,7 +1,7 @@
 /** Parses and creates elections with questions of any type (specification 4.10). */
 import { assert, type CodedError, type Result } from '../../base/index.ts'
-import { electionJson, parseElectionWith } from '../setup/election.ts'
 import type { AnyElection, AnyQuestion } from '../question-types.ts'
+import { electionJson, parseElectionWith } from '../setup/election.ts'
 import type { ElectionParameters } from '../types.ts'
 import { anyQuestionsShape, readAnyQuestions } from './questions-json.ts'
 

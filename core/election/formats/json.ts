@@ -17,7 +17,7 @@
  * lower case. All other characters are unescaped, including `/`, U+2028 and characters outside the Basic
  * Multilingual Plane. A lone surrogate has no UTF-8 form and is refused.
  */
-import { ok, type CodedError, type Result, refuse } from '../../base/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/index.ts'
 
 export interface JsonCursor {
   readonly text: string
@@ -58,7 +58,11 @@ export function shapeOf<T>({
   return { scan, write, read, arrange }
 }
 
-function errorAt<C extends string>({ fault }: JsonCursor, start: string, code: C): Result<never, CodedError<C>> {
+function errorAt<C extends string>(
+  { fault }: JsonCursor,
+  start: string,
+  code: C,
+): Result<never, CodedError<C>> {
   const { path = '', expected = 'canonical JSON' } = fault ?? {}
   return refuse(code, `${(start + path).replace(/^\./, '') || 'the value'} is not ${expected}`)
 }

@@ -1,5 +1,5 @@
 /** Defines the shape of a JSON value that may have any content and is kept exactly as it was written. */
-import { type JsonCursor, endOfLeaf, noteError, parseJson, QUOTE, type Shape, shapeOf } from './json.ts'
+import { endOfLeaf, type JsonCursor, noteError, parseJson, QUOTE, type Shape, shapeOf } from './json.ts'
 
 const OPENING = '[{'
 const CLOSING = ']}'

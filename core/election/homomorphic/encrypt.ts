@@ -11,8 +11,8 @@ import {
   type Random,
   randomScalar,
 } from '../../crypto/index.ts'
-import { draftDisjunction, type BranchWitness } from '../proofs/disjunction.ts'
 import { encryptionOf, sumOfSecrets } from '../ballots/elgamal.ts'
+import { type BranchWitness, draftDisjunction } from '../proofs/disjunction.ts'
 import { choiceCount } from '../setup/questions.ts'
 import type { EncryptedAnswer, Question } from '../types.ts'
 import { answerOf, answerStatements, firstCounted, statementTexts } from './proofs.ts'

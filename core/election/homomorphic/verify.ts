@@ -4,10 +4,10 @@
  */
 import { toHex } from '../../base/index.ts'
 import {
-  type GroupArithmetic,
   type CiphertextCommitments,
   type CiphertextGroup,
   GOOD_POINT,
+  type GroupArithmetic,
   POINT_BYTES,
   type Point,
 } from '../../crypto/index.ts'

@@ -16,9 +16,9 @@ import {
   randomScalar,
   type SecretSum,
 } from '../../crypto/index.ts'
-import { draftDisjunction } from '../proofs/disjunction.ts'
-import { encryptionOf, type EncryptionSecret, sumOfSecrets } from '../ballots/elgamal.ts'
+import { type EncryptionSecret, encryptionOf, sumOfSecrets } from '../ballots/elgamal.ts'
 import { byList } from '../formats/rows.ts'
+import { draftDisjunction } from '../proofs/disjunction.ts'
 import type { ListsAnswer, ListsQuestion, NonzeroProof } from '../question-types.ts'
 import type { EncodedCiphertext } from '../types.ts'
 import { listsLayout, listsTexts, nonzeroText } from './proofs.ts'

@@ -7,7 +7,7 @@
  * and finally a neutral ciphertext. With this order, every sum covers a contiguous range. If a list has no
  * candidates, the neutral ciphertext serves as the sum of its candidates.
  */
-import type { CiphertextGroup, EncodedPair, CiphertextEquation } from '../../crypto/index.ts'
+import type { CiphertextEquation, CiphertextGroup, EncodedPair } from '../../crypto/index.ts'
 import { encodePoint, IDENTITY } from '../../crypto/index.ts'
 import { answerText, intervalText } from '../homomorphic/proofs.ts'
 import type { ListsAnswer } from '../question-types.ts'

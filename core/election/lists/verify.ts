@@ -4,12 +4,12 @@
  */
 import { toHex } from '../../base/index.ts'
 import {
-  type GroupArithmetic,
-  linearCombination,
   decodePoint,
   GENERATOR,
   GOOD_POINT,
+  type GroupArithmetic,
   hashToScalar,
+  linearCombination,
   POINT_BYTES,
   type Point,
   pointsToHex,

@@ -8,12 +8,20 @@
  *                 then for each ciphertext: alpha beta c c^ t^ s^ s'
  *     decryption  for each ciphertext: factor challenge response
  */
-import { bigEndian, concatAll, ok, type CodedError, type Result, refuse, toBigEndian } from '../../base/index.ts'
+import {
+  bigEndian,
+  type CodedError,
+  concatAll,
+  ok,
+  type Result,
+  refuse,
+  toBigEndian,
+} from '../../base/index.ts'
 import { ORDER, POINT_BYTES } from '../../crypto/index.ts'
 import type { EncodedCiphertext, PartialDecryption, Proof } from '../types.ts'
 import { DECRYPTION_WORDS, HEAD_WORDS, SHUFFLE_WORDS } from './layout.ts'
-import type { Shuffle, ShuffleProof } from './shuffle.ts'
 import { WORD_BYTES } from './record-list.ts'
+import type { Shuffle, ShuffleProof } from './shuffle.ts'
 
 /** Returns the size of a shuffle of `rows` rows with `count` ciphertexts each. */
 export function shuffleBytes(rows: number, count: number): number {

@@ -5,7 +5,14 @@
 import { sha256HexOf, utf8 } from '../../base/index.ts'
 import { hashToScalar, modOrder, type Point, pointToHex, sha256Hex } from '../../crypto/index.ts'
 import { AFTER, C, C_HAT, HEAD_POINTS, type ShuffleRow, T_HAT } from './layout.ts'
-import { allChunksIn, columnOf, type RecordChunk, chunkIn, type StoredBytes, WORD_BYTES } from './record-list.ts'
+import {
+  allChunksIn,
+  chunkIn,
+  columnOf,
+  type RecordChunk,
+  type StoredBytes,
+  WORD_BYTES,
+} from './record-list.ts'
 
 /** The fields of an election that a shuffle proof includes in its hashes. */
 export interface ShuffledElection {

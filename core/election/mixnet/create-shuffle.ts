@@ -38,16 +38,14 @@ import {
   SHUFFLE_WORDS,
   T_HAT,
 } from './layout.ts'
-import { countOf, flatRow } from './rows.ts'
-import type { Shuffle } from './shuffle.ts'
 import {
   ALPHA,
   BETA,
+  chunkIn,
+  chunksOf,
   fieldIn,
   innerProduct,
   type RecordChunk,
-  chunkIn,
-  chunksOf,
   type StoredBytes,
   scalarsIn,
   scalarWords,
@@ -55,12 +53,18 @@ import {
   WORD_BYTES,
   wordAt,
 } from './record-list.ts'
+import { countOf, flatRow } from './rows.ts'
+import type { Shuffle } from './shuffle.ts'
 
 /** Number of ciphertexts whose scalars are BigInt values at the same time. Longer pieces are no faster. */
 const SHUFFLED_AT_ONCE = 1024
 
 /** Shuffles flat rows of equal length, whose points must be valid. Returns the shuffle in compact form. */
-export function makeShuffle(election: ShuffledElection, rows: readonly StoredBytes[], random: Random): Uint8Array {
+export function makeShuffle(
+  election: ShuffledElection,
+  rows: readonly StoredBytes[],
+  random: Random,
+): Uint8Array {
   const count = rows[0] === undefined ? 0 : countOf(rows[0])
   const shuffle = new Uint8Array(shuffleBytes(rows.length, count))
   for (const [i, before] of rows.entries()) {

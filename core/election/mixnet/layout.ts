@@ -1,5 +1,12 @@
 /** Finds the fields in the compact forms of shuffles and decryptions (`bytes.ts`), without decoding them. */
-import { columnOf, equalParts, type RecordField, type StoredBytes, sliceOf, WORD_BYTES } from './record-list.ts'
+import {
+  columnOf,
+  equalParts,
+  type RecordField,
+  type StoredBytes,
+  sliceOf,
+  WORD_BYTES,
+} from './record-list.ts'
 
 /** Number of words at the start of a shuffle's row: five commitments, then four responses. */
 export const HEAD_WORDS = 9

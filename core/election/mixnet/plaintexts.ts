@@ -1,5 +1,5 @@
 /** Combines VERIFIED partial decryptions of a flat tally into its result, as `tally/result.ts` does for objects. */
-import { concatAll, ok, type CodedError, type Result, refuse, unwrap } from '../../base/index.ts'
+import { type CodedError, concatAll, ok, type Result, refuse, unwrap } from '../../base/index.ts'
 import { arithmetic, bulkFor, decodePoints, modOrder, ORDER } from '../../crypto/index.ts'
 import { MAX_TOTAL_WEIGHT } from '../limits.ts'
 import { numberBytes } from '../numbers/points.ts'
@@ -7,8 +7,8 @@ import { type AnyQuestion, isNumbers } from '../question-types.ts'
 import { invert, sharesOf } from '../tally/result.ts'
 import type { Counts, TrusteeKind } from '../types.ts'
 import { factorsIn } from './proved-decryption.ts'
+import { BETA, chunkIn, columnOf, computed, joined, type StoredBytes, wholeOf } from './record-list.ts'
 import { countOf, type FlatTally, inRowsOf } from './rows.ts'
-import { BETA, columnOf, computed, joined, chunkIn, type StoredBytes, wholeOf } from './record-list.ts'
 
 /** A trustee's number, and its decryption in any form that `factorsIn` reads. */
 export interface FlatDecryption {

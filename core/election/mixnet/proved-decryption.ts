@@ -15,10 +15,10 @@ import { assert, sha256HexOf, toHex } from '../../base/index.ts'
 import {
   bulkFor,
   bulkSecretsFor,
-  linearCombination,
   GENERATOR,
   hashToScalar,
   IDENTITY,
+  linearCombination,
   modOrder,
   multiplySecret,
   type Point,
@@ -27,7 +27,7 @@ import {
   sha256Hex,
   shortWeights,
 } from '../../crypto/index.ts'
-import { decryptionPrefix } from '../tally/partial-decryption.ts'
+import { FACTOR_PROOF_BYTES } from '../limits.ts'
 import {
   type FactorStatement,
   factorStatement,
@@ -35,23 +35,22 @@ import {
   proveStatement,
   verifyFactorSums,
 } from '../proofs/factor-proof.ts'
-import { FACTOR_PROOF_BYTES } from '../limits.ts'
+import { decryptionPrefix } from '../tally/partial-decryption.ts'
 import type { Election } from '../types.ts'
 import { CHALLENGE, DECRYPTION_WORDS, FACTOR, RESPONSE } from './layout.ts'
-import { countOf, type FlatTally } from './rows.ts'
 import {
   ALPHA,
   allChunksIn,
   areReduced,
   BETA,
+  chunkIn,
+  chunksOf,
   columnOf,
   computed,
-  type RecordField,
   fieldIn,
   innerProduct,
   joined,
-  chunkIn,
-  chunksOf,
+  type RecordField,
   type StoredBytes,
   scalarsIn,
   scalarWords,
@@ -60,6 +59,7 @@ import {
   WORD_BYTES,
   wordAt,
 } from './record-list.ts'
+import { countOf, type FlatTally } from './rows.ts'
 
 type Decrypted = Pick<Election, 'fingerprint'>
 
@@ -191,7 +191,12 @@ export function factorsIn(decryption: StoredBytes, count: number): StoredBytes {
   return columnOf(decryption, FACTOR)
 }
 
-function statementOf(election: Decrypted, tally: FlatTally, key: Point, decryption: StoredBytes): FactorStatement {
+function statementOf(
+  election: Decrypted,
+  tally: FlatTally,
+  key: Point,
+  decryption: StoredBytes,
+): FactorStatement {
   return factorStatement(
     election,
     key,

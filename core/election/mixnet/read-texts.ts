@@ -2,7 +2,7 @@
  * Parses Belenios' JSON of tallies, shuffles and decryptions to flat lists, as `texts.ts` writes it. Such a
  * text can have hundreds of megabytes, so it comes in pieces, and only one or two of them are held at a time.
  */
-import { assert, concat, concatAll, ok, type CodedError, type Result, refuse } from '../../base/index.ts'
+import { assert, type CodedError, concat, concatAll, ok, type Result, refuse } from '../../base/index.ts'
 import { ciphertextShape } from '../formats/ballot-json.ts'
 import {
   arrayShape,
@@ -21,17 +21,17 @@ import { MAX_QUESTIONS, MAX_ROLL_ENTRIES } from '../limits.ts'
 import type { AnyQuestion } from '../question-types.ts'
 import type { EncodedCiphertext, Proof } from '../types.ts'
 import { AFTER, C, C_HAT, S_HAT, S_PRIME, SHUFFLE_WORDS, T_HAT } from './layout.ts'
-import { countOf, type FlatTally, flatRow, hasValidPoints } from './rows.ts'
 import {
-  computed,
-  type RecordField,
-  joined,
   chunkIn,
+  computed,
+  joined,
+  type RecordField,
   type StoredBytes,
   scalarWords,
   setField,
   WORD_BYTES,
 } from './record-list.ts'
+import { countOf, type FlatTally, flatRow, hasValidPoints } from './rows.ts'
 
 type Questions = readonly AnyQuestion[]
 
@@ -47,7 +47,13 @@ export interface ListedShuffle {
   readonly proofs: readonly ListedProof[]
 }
 
-type Commitments = readonly [Uint8Array, Uint8Array, Uint8Array, readonly [Uint8Array, Uint8Array], StoredBytes]
+type Commitments = readonly [
+  Uint8Array,
+  Uint8Array,
+  Uint8Array,
+  readonly [Uint8Array, Uint8Array],
+  StoredBytes,
+]
 type Responses = readonly [bigint, bigint, bigint, bigint, StoredBytes, StoredBytes]
 type ListedProof = readonly [t: Commitments, s: Responses, c: StoredBytes, cHats: StoredBytes]
 

@@ -76,7 +76,11 @@ export function joined(parts: readonly StoredBytes[]): StoredBytes {
 }
 
 /** Makes a list of `count` records of `words` words, whose pieces are computed when they are read. */
-export function computed(count: number, words: number, compute: (chunk: RecordChunk) => Uint8Array): StoredBytes {
+export function computed(
+  count: number,
+  words: number,
+  compute: (chunk: RecordChunk) => Uint8Array,
+): StoredBytes {
   const size = words * WORD_BYTES
   return {
     length: count * size,

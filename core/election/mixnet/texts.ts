@@ -22,8 +22,8 @@ import {
   T_HAT,
 } from './layout.ts'
 import type { FlatResult } from './plaintexts.ts'
-import { type FlatTally, inRowsOf } from './rows.ts'
 import { CIPHERTEXT_BYTES, chunksOf, type StoredBytes, WORD_BYTES, wordAt } from './record-list.ts'
+import { type FlatTally, inRowsOf } from './rows.ts'
 
 type Questions = readonly AnyQuestion[]
 /** A text, a function that computes it when it is needed, or a sequence of texts. */

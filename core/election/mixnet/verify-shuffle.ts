@@ -17,12 +17,12 @@
 import { concat, sha256HexOf, unwrap } from '../../base/index.ts'
 import {
   bulkFor,
-  linearCombination,
   decodePoint,
   decodePoints,
   encodePoint,
   GENERATOR,
   IDENTITY,
+  linearCombination,
   MAX_BULK_PAIRS,
   modOrder,
   type Point,
@@ -46,21 +46,21 @@ import {
   type ShuffleRow,
   T_HAT,
 } from './layout.ts'
-import { countOf, flatRow } from './rows.ts'
-import type { ShuffleProof } from './shuffle.ts'
 import {
   allChunksIn,
   areReduced,
+  chunkIn,
+  chunksOf,
   fieldIn,
   innerProduct,
   joined,
-  chunkIn,
-  chunksOf,
   type StoredBytes,
   scalarsIn,
   scalarWords,
   WORD_BYTES,
 } from './record-list.ts'
+import { countOf, flatRow } from './rows.ts'
+import type { ShuffleProof } from './shuffle.ts'
 
 /** One less than the kernel takes, because each piece also needs the c^ before it. */
 const VERIFIED_AT_ONCE: number = MAX_BULK_PAIRS - 1
@@ -89,7 +89,7 @@ export function shuffleError(
   return undefined
 }
 
-/** Like {@link shuffleFault} for one question, with an object for each ciphertext. */
+/** Like {@link shuffleError} for one question, with an object for each ciphertext. */
 export function questionShuffleError(
   election: ShuffledElection,
   before: readonly EncodedCiphertext[],

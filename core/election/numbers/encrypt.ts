@@ -13,8 +13,8 @@ import {
   type Random,
   randomScalar,
 } from '../../crypto/index.ts'
-import type { NumbersAnswer, NumbersQuestion } from '../question-types.ts'
 import { proveKnowledge } from '../proofs/schnorr.ts'
+import type { NumbersAnswer, NumbersQuestion } from '../question-types.ts'
 import { numbersText } from './verify.ts'
 
 /**

@@ -25,7 +25,7 @@
  * Validators use {@link statedMethod} to check an election's rules. So a change in what it accepts, such as a
  * new method, needs a new protocol version.
  */
-import type { CountSettings, CountingMethod } from '../counting/index.ts'
+import type { CountingMethod, CountSettings } from '../counting/index.ts'
 import { parseJson } from '../formats/json.ts'
 import { MAX_EXTRA_LENGTH } from '../limits.ts'
 import type { NumbersQuestion } from '../question-types.ts'

@@ -9,8 +9,8 @@
 import { concatAll } from '../../base/index.ts'
 import { decodePoints, encodePoints, POINT_BYTES } from '../../crypto/index.ts'
 import { type AnyBallot, type AnyQuestion, isNumbers, isNumbersAnswer } from '../question-types.ts'
-import { compareCredentials } from '../voters/roll.ts'
 import type { Ciphertext, EncodedCiphertext, EncryptedTally } from '../types.ts'
+import { compareCredentials } from '../voters/roll.ts'
 
 /**
  * Collects the ballots' ciphertexts into one sorted row for each question with rankings or grades. Other

@@ -7,7 +7,7 @@
  * follows the tool.
  */
 import { concatAll, memoize, toHex } from '../../base/index.ts'
-import { type GroupArithmetic, GOOD_POINT, hashToScalar, type Point, pointToHex } from '../../crypto/index.ts'
+import { GOOD_POINT, type GroupArithmetic, hashToScalar, type Point, pointToHex } from '../../crypto/index.ts'
 import { answerRejection, pointRejection } from '../ballots/rejection.ts'
 import type { NumbersAnswer } from '../question-types.ts'
 import type { BallotRefusal, EncodedCiphertext } from '../types.ts'

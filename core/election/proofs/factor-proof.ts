@@ -34,10 +34,10 @@ import {
   sumOfPoints,
 } from '../../crypto/index.ts'
 import { decodeProof, encodeProof } from '../formats/compact.ts'
+import { allChunksIn, chunkIn, chunksOf, type RecordChunk, type StoredBytes } from '../mixnet/record-list.ts'
 import { encodedAlphas } from '../tally/partial-decryption.ts'
-import { allChunksIn, type RecordChunk, chunkIn, chunksOf, type StoredBytes } from '../mixnet/record-list.ts'
-import { verifySamePower } from './schnorr.ts'
 import type { Election, EncryptedTally, PartialDecryption } from '../types.ts'
+import { verifySamePower } from './schnorr.ts'
 
 type Decrypted = Pick<Election, 'fingerprint'>
 type Factors = PartialDecryption['factors']

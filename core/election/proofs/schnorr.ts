@@ -6,9 +6,9 @@
  * and checks that H(A) equals the challenge.
  */
 import {
-  linearCombination,
   GENERATOR,
   hashToScalar,
+  linearCombination,
   modOrder,
   multiplySecret,
   multiplySecrets,

@@ -46,7 +46,13 @@ export function digitsIn(powers: readonly Point[]): readonly string[] {
 }
 
 /** Derives the point P of each line of `linesOf`. */
-export function linePoints({ networkId, uuid, name, questions, credential }: DigitsContext): readonly Point[] {
+export function linePoints({
+  networkId,
+  uuid,
+  name,
+  questions,
+  credential,
+}: DigitsContext): readonly Point[] {
   const texts = sha256Hex(`[${jsonString(name)},${questionsJson(questions)}]`)
   const prefix = `psephos/return-line/1|${toHex(networkId)}|${uuid}|${texts}|${toHex(credential)}`
   return linesOf(questions).map(({ question, kind, value }) =>

@@ -14,11 +14,11 @@
 import {
   assert,
   bigEndian,
+  type CodedError,
   concat,
   concatAll,
   fromHex,
   ok,
-  type CodedError,
   type Result,
   refuse,
   toBigEndian,
@@ -26,11 +26,11 @@ import {
 } from '../../base/index.ts'
 import {
   arithmetic,
-  linearCombination,
   decodeCoordinates,
   decodePoints,
   GENERATOR,
   hashToScalar,
+  linearCombination,
   modOrder,
   multiplySecrets,
   ORDER,
@@ -43,9 +43,9 @@ import {
   randomScalars,
   type SecretSum,
 } from '../../crypto/index.ts'
+import { choiceRandomness, type Opening } from '../ballots/opening.ts'
 import { ballotId } from '../ballots/tracker.ts'
 import { MAX_RETURN_LINES } from '../limits.ts'
-import { choiceRandomness, type Opening } from '../ballots/opening.ts'
 import { lagrange } from '../tally/result.ts'
 import type { Ballot, Election } from '../types.ts'
 import { digitsIn, linePoints } from './digits.ts'
@@ -250,7 +250,9 @@ function challengeOf(
 }
 
 /** Decodes the line at the start of `bytes`; undefined unless its points are in the subgroup. */
-function decodeLine(bytes: Uint8Array): (MemberEnvelopes['lines'][number] & Omit<Exponents, 's'>) | undefined {
+function decodeLine(
+  bytes: Uint8Array,
+): (MemberEnvelopes['lines'][number] & Omit<Exponents, 's'>) | undefined {
   const [Z, E] = decodePoints(bytes.subarray(0, 2 * POINT_BYTES)) ?? []
   const a = bigEndian(bytes.subarray(2 * POINT_BYTES, LINE_BYTES - SCALAR_BYTES))
   const b = bigEndian(bytes.subarray(LINE_BYTES - SCALAR_BYTES, LINE_BYTES))

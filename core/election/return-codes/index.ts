@@ -3,22 +3,22 @@
  * its ballot encrypts (docs/specification/return-codes.md).
  */
 export { MAX_RETURN_LINES } from '../limits.ts'
-export { digitsOf, type DigitsContext } from './digits.ts'
+export { type DigitsContext, digitsOf } from './digits.ts'
 export {
   type EnvelopeSubject,
-  type MemberEnvelopes,
   MAX_ENVELOPES_BYTES,
+  type MemberEnvelopes,
   openEnvelopes,
   sealEnvelopes,
   verifyEnvelopes,
 } from './envelopes.ts'
 export {
   dealReturnKey,
-  returnKeyError,
   isKeyOf,
   openReturnShare,
   proveShare,
   type ReturnKey,
+  returnKeyError,
   verifyShare,
 } from './key.ts'
-export { returnLinesError, isShown, type ReturnCodeLine, linesOf } from './lines.ts'
+export { isShown, linesOf, type ReturnCodeLine, returnLinesError } from './lines.ts'

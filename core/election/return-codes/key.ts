@@ -9,9 +9,9 @@
 import {
   assert,
   bigEndian,
+  type CodedError,
   concat,
   ok,
-  type CodedError,
   type Result,
   refuse,
   toBigEndian,
@@ -37,7 +37,7 @@ import { coefficientPoints, commitmentAt, polynomialAt } from '../dkg/coefficien
 import type { CeremonyContext } from '../dkg/types.ts'
 import { proveKnowledge, verifyKnowledge } from '../proofs/schnorr.ts'
 
-/** What the printer publishes. Its points are encoded, and only {@link faultOfReturnKey} checks them. */
+/** What the printer publishes. Its points are encoded, and only {@link returnKeyError} checks them. */
 export interface ReturnKey {
   /** g to the power of each coefficient of F, as many as the threshold. The first is g^k. */
   readonly coefficients: readonly Uint8Array[]
@@ -75,7 +75,11 @@ export function dealReturnKey(
   return { coefficients: coefficientPoints(polynomial).map(encodePoint), ephemeral, shares }
 }
 
-function padOf({ networkId, uuid, index }: ReturnMemberContext, ephemeral: Uint8Array, shared: Point): bigint {
+function padOf(
+  { networkId, uuid, index }: ReturnMemberContext,
+  ephemeral: Uint8Array,
+  shared: Point,
+): bigint {
   const points = `${toHex(ephemeral)}|${pointToHex(shared)}`
   return hashToScalar(`psephos/return-share/1|${toHex(networkId)}|${uuid}|${index}|${points}`)
 }
@@ -178,7 +182,10 @@ export function verifyShare(
     : refuse('share-proof-invalid', `the proof of member ${proof.index} does not verify`)
 }
 
-function memberText({ networkId, uuid, index }: ReturnMemberContext, key: Point): (commitment: string) => string {
+function memberText(
+  { networkId, uuid, index }: ReturnMemberContext,
+  key: Point,
+): (commitment: string) => string {
   const prefix = `psephos/return-member/1|${toHex(networkId)}|${uuid}|${index}|${pointToHex(key)}|`
   return (commitment) => prefix + commitment
 }

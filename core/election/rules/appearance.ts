@@ -6,7 +6,7 @@
  * Remaining risks (docs/security/risks.md):
  * - A page that an election links to can change later, track its readers or ask for the voting code.
  */
-import { throwJsonError, list, object, text, wholeNumber } from '../../base/json/index.ts'
+import { list, object, text, throwJsonError, wholeNumber } from '../../base/json/index.ts'
 import type { AnyQuestion } from '../question-types.ts'
 import * as limits from './limits.ts'
 import { flag, nameIn } from './provisions.ts'
@@ -64,9 +64,13 @@ export function appearanceIn(json: unknown, asked: readonly AnyQuestion[]): Appe
     ...(booklet !== undefined && { booklet: fileIn(booklet, 'booklet', limits.MAX_BOOKLET_BYTES) }),
   }
   const needsBooklet = (appearance.questions ?? []).some((one) => one.statements ?? one.pictures)
-  if (needsBooklet !== (booklet !== undefined)) throwJsonError('booklet', 'belongs with statements or pictures')
+  if (needsBooklet !== (booklet !== undefined))
+    throwJsonError('booklet', 'belongs with statements or pictures')
   if (filesOf(appearance).flatMap(({ pieces }) => pieces).length > limits.MAX_PIECES)
-    throwJsonError('documents and pictures', 'have more than 8 MB altogether; link to large documents instead')
+    throwJsonError(
+      'documents and pictures',
+      'have more than 8 MB altogether; link to large documents instead',
+    )
   return appearance
 }
 
@@ -89,7 +93,9 @@ function questionIn(json: unknown, where: string, answers: number): QuestionAppe
   const { randomOrder, document, statements, pictures } = object(json, where, [], keys)
   const answersIn = (places: unknown): readonly number[] => {
     const all = list(places, where, [1, answers], (index) => wholeNumber(index, where, [0, answers - 1]))
-    return all.every((index, i) => index > (all[i - 1] ?? -1)) ? all : throwJsonError(where, 'answers must ascend')
+    return all.every((index, i) => index > (all[i - 1] ?? -1))
+      ? all
+      : throwJsonError(where, 'answers must ascend')
   }
   return {
     ...(randomOrder !== undefined && { randomOrder: flag(randomOrder, `${where}, randomOrder`) }),
@@ -112,5 +118,7 @@ function fileIn(json: unknown, where: string, maxBytes: number): FileReference {
   const bytes = wholeNumber(fields.bytes, `${where}, bytes`, [1, maxBytes])
   const count = Math.ceil(bytes / limits.PIECE_BYTES)
   const pieces = list(fields.pieces, where, [count, count], text)
-  return pieces.every((hash) => /^[0-9a-f]{64}$/.test(hash)) ? { bytes, pieces } : throwJsonError(where, 'bad hash')
+  return pieces.every((hash) => /^[0-9a-f]{64}$/.test(hash))
+    ? { bytes, pieces }
+    : throwJsonError(where, 'bad hash')
 }

@@ -4,9 +4,9 @@
  */
 import {
   BASE_PARTS,
-  type MajorityBase,
   type BasePart,
   type Majority,
+  type MajorityBase,
   type QuestionRule,
   type StatedBase,
 } from './types.ts'

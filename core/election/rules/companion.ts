@@ -8,12 +8,12 @@
  */
 
 import { type CodedError, type Result, sha256Hex, utf8 } from '../../base/index.ts'
-import { checkedJson, throwJsonError, list, object, text } from '../../base/json/index.ts'
+import { checkedJson, list, object, text, throwJsonError } from '../../base/json/index.ts'
 import type { AnyQuestion } from '../question-types.ts'
 import { type Appearance, appearanceIn } from './appearance.ts'
 import { MAX_COMPANION_BYTES, MAX_TAG_LENGTH } from './limits.ts'
 import { rulesOf } from './parse.ts'
-import { type Provisions, provisionsIn, type ElectionSeries, seriesIn, uuidIn } from './provisions.ts'
+import { type ElectionSeries, type Provisions, provisionsIn, seriesIn, uuidIn } from './provisions.ts'
 import type { ElectionRules } from './types.ts'
 
 /**
@@ -53,7 +53,9 @@ export function decodeCompanion(
     if (splitDescription(election.description).hash !== sha256Hex(utf8(encoded)))
       throwJsonError('companion', "the election's description does not name its hash")
     const companion = companionOf(encoded, election.questions)
-    return textOf(companion) === encoded ? companion : throwJsonError('companion', 'is not in its canonical form')
+    return textOf(companion) === encoded
+      ? companion
+      : throwJsonError('companion', 'is not in its canonical form')
   })
 }
 

@@ -5,7 +5,7 @@
  * Validators run these checks on each draft. Any change of what they accept needs a new protocol version.
  */
 import type { CodedError, Result } from '../../base/index.ts'
-import { checkedJson, throwJsonError, list, object, oneOf, text, wholeNumber } from '../../base/json/index.ts'
+import { checkedJson, list, object, oneOf, text, throwJsonError, wholeNumber } from '../../base/json/index.ts'
 import { MISTAKES } from '../counting/preferences.ts'
 import { statedMethod } from '../numbers/stated-method.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../question-types.ts'
@@ -26,17 +26,17 @@ import {
   type BudgetRule,
   COMPARISONS,
   type ContestRule,
+  type ElectionRules,
   type ListsRule,
   type Majority,
   type MotionRule,
   type QuestionRule,
-  type TurnoutQuorum,
   type RankedRule,
-  type ElectionRules,
-  type SeatsRule,
   type RequiredShare,
+  type SeatsRule,
   type StatedBase,
   type TieRule,
+  type TurnoutQuorum,
 } from './types.ts'
 
 type Fields = Readonly<Record<string, unknown>>
@@ -88,7 +88,8 @@ function ruleOf(json: unknown, where: string, question: AnyQuestion): QuestionRu
 }
 
 function plain(question: AnyQuestion, where: string): Question {
-  if (isLists(question) || isNumbers(question)) throwJsonError(where, 'the rule does not fit this kind of question')
+  if (isLists(question) || isNumbers(question))
+    throwJsonError(where, 'the rule does not fit this kind of question')
   return question
 }
 
@@ -195,7 +196,8 @@ function contestOf(fields: Fields, where: string, question: AnyQuestion): Contes
 
 function tiesOf(json: unknown, where: string, { answers: { length } }: AnyQuestion): TieRule {
   if (json === undefined) return {}
-  const answerOf = (answer: unknown, location: string): number => wholeNumber(answer, location, [0, length - 1])
+  const answerOf = (answer: unknown, location: string): number =>
+    wholeNumber(answer, location, [0, length - 1])
   const tieOrder = list(json, `${where}, tieOrder`, [length, length], answerOf)
   if (new Set(tieOrder).size < length) throwJsonError(`${where}, tieOrder`, 'must name each answer once')
   return { tieOrder }
@@ -218,7 +220,9 @@ function baseIn(json: unknown, where: string): StatedBase {
   const { counts, plus } = object(json, where, ['counts', 'plus'])
   return statedBase(
     oneOf(counts, `${where}, counts`, ['ballots', 'votes-per-seat']),
-    list(plus, `${where}, plus`, [0, BASE_PARTS.length], (part, location) => oneOf(part, location, BASE_PARTS)),
+    list(plus, `${where}, plus`, [0, BASE_PARTS.length], (part, location) =>
+      oneOf(part, location, BASE_PARTS),
+    ),
   )
 }
 
@@ -232,7 +236,8 @@ function shareOf(json: unknown, where: string): RequiredShare {
   const comparison = oneOf(fields.comparison, `${where}, comparison`, COMPARISONS)
   const denominator = wholeNumber(fields.denominator, `${where}, denominator`, [1, MAX_DENOMINATOR])
   const numerator = wholeNumber(fields.numerator, `${where}, numerator`, [1, denominator])
-  if (comparison === 'more-than' && numerator === denominator) throwJsonError(where, 'more than all is impossible')
+  if (comparison === 'more-than' && numerator === denominator)
+    throwJsonError(where, 'more than all is impossible')
   return { comparison, numerator, denominator }
 }
 

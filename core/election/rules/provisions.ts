@@ -3,7 +3,7 @@
  * the draft's companion. Validators run these readers on each draft, so any change of what they accept needs
  * a new protocol version.
  */
-import { throwJsonError, list, object, oneOf, text, wholeNumber } from '../../base/json/index.ts'
+import { list, object, oneOf, text, throwJsonError, wholeNumber } from '../../base/json/index.ts'
 import { isUuid } from '../setup/election.ts'
 import * as limits from './limits.ts'
 
@@ -154,7 +154,9 @@ function audienceIn(json: unknown, where: string): PaperAudience | null {
 /** Reads an election's uuid from untrusted JSON. Call it only inside `checkedJson`. */
 export function uuidIn(json: unknown, where: string): string {
   const uuid = text(json, where)
-  return uuid.length <= limits.MAX_SERIES_NAME_LENGTH && isUuid(uuid) ? uuid : throwJsonError(where, 'is not a uuid')
+  return uuid.length <= limits.MAX_SERIES_NAME_LENGTH && isUuid(uuid)
+    ? uuid
+    : throwJsonError(where, 'is not a uuid')
 }
 
 export function nameIn(json: unknown, where: string, max: number = limits.MAX_SERIES_NAME_LENGTH): string {

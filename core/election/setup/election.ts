@@ -8,9 +8,8 @@
  * The field `language` gives the language and writing direction of the election's texts. It is not in the
  * specification, but the official Belenios server has written it since release 3.3.0.
  */
-import { assert, ok, type CodedError, type Result, refuse, toBase64 } from '../../base/index.ts'
+import { assert, type CodedError, ok, type Result, refuse, toBase64 } from '../../base/index.ts'
 import { type Random, sha256 } from '../../crypto/index.ts'
-import { BASE58, randomBase58 } from '../voters/credentials.ts'
 import {
   decodeJson,
   literalShape,
@@ -31,6 +30,8 @@ import {
   MAX_UUID_LENGTH,
   MIN_UUID_LENGTH,
 } from '../limits.ts'
+import type { Election, ElectionParameters } from '../types.ts'
+import { BASE58, randomBase58 } from '../voters/credentials.ts'
 import {
   checkQuestions,
   questionsShape,
@@ -38,7 +39,6 @@ import {
   unsupportedQuestion,
   writtenQuestion,
 } from './questions.ts'
-import type { Election, ElectionParameters } from '../types.ts'
 
 const UUID = new RegExp(`^[${BASE58}]{${MIN_UUID_LENGTH},${MAX_UUID_LENGTH}}$`)
 

@@ -10,7 +10,7 @@
  * This module refuses the other two question types, `Lists` and `NonHomomorphic` (4.9.2, 4.9.3).
  * `core/election/formats/questions-json.ts` reads all types.
  */
-import { ok, type CodedError, type Result, refuse } from '../../base/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../../base/index.ts'
 import {
   arrayShape,
   booleanShape,

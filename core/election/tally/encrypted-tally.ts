@@ -7,7 +7,7 @@
  * up. If there are no ballots, every ciphertext is a pair of neutral elements, as in the official Belenios
  * tool (found by running the tool).
  */
-import { assert, concatAll, ok, type CodedError, type Result, refuse } from '../../base/index.ts'
+import { assert, type CodedError, concatAll, ok, type Result, refuse } from '../../base/index.ts'
 import {
   arithmetic,
   decodePoint,

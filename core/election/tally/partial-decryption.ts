@@ -4,7 +4,7 @@
  * public key. If a proof fails, the refusal names the ciphertext, and the public key identifies the trustee
  * at fault (T19).
  */
-import { assert, ok, type CodedError, type Result, memoize, toHex } from '../../base/index.ts'
+import { assert, type CodedError, memoize, ok, type Result, toHex } from '../../base/index.ts'
 import {
   arithmetic,
   decodePoint,
@@ -24,7 +24,7 @@ import {
 import { arrayShape, decodeJson, named, objectShape, type Shape } from '../formats/json.ts'
 import { encodedPointShape, proofShape } from '../formats/json-values.ts'
 import { MAX_CHOICES, MAX_DECRYPTION_JSON, MAX_QUESTIONS } from '../limits.ts'
-import { type RecordChunk, chunksOf, wordAt } from '../mixnet/record-list.ts'
+import { chunksOf, type RecordChunk, wordAt } from '../mixnet/record-list.ts'
 import { proveSamePowers } from '../proofs/schnorr.ts'
 import type { Election, EncryptedTally, PartialDecryption, Place } from '../types.ts'
 

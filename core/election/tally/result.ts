@@ -7,7 +7,7 @@
  * interpolated from the factors of `threshold` members. This code picks the lowest-numbered members who have
  * decrypted, but any other choice would give the same factor.
  */
-import { assert, concatAll, ok, type CodedError, type Result, refuse } from '../../base/index.ts'
+import { assert, type CodedError, concatAll, ok, type Result, refuse } from '../../base/index.ts'
 import { arithmetic, modOrder, ORDER, type Point } from '../../crypto/index.ts'
 import { arrayShape, decodeJson, objectShape, type Shape } from '../formats/json.ts'
 import { naturalShape } from '../formats/json-values.ts'

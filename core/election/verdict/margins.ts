@@ -20,7 +20,7 @@ import {
 import { fundProjects } from './budget.ts'
 import { apportionSeats, type ListVotes } from './lists.ts'
 import { electAnswers } from './seats.ts'
-import { type MajorityHurdle, sizeOf, sumOf, type BaseTotals } from './shares.ts'
+import { type BaseTotals, type MajorityHurdle, sizeOf, sumOf } from './shares.ts'
 
 /** The votes on a question. `lists` has each answer or list, with no votes if it cannot win. */
 export interface SummedVotes {

@@ -2,9 +2,9 @@
 import {
   abstentionsOf,
   BASE_PARTS,
-  baseOf,
   type BaseQuestion,
   baseError,
+  baseOf,
   type Majority,
   majoritiesOf,
   type QuestionRule,

@@ -52,7 +52,11 @@ export function wonBy(chosen: readonly number[], { tieOrder }: TieRule): Pick<Se
 }
 
 /** Fills seats from groups of answers with equal claims, the strongest group first. */
-export function seatGroups(groups: Iterable<readonly number[]>, seats: number, rule: WithLot): SeatAssignment {
+export function seatGroups(
+  groups: Iterable<readonly number[]>,
+  seats: number,
+  rule: WithLot,
+): SeatAssignment {
   const seated: number[] = []
   for (const answers of groups) {
     const left = seats - seated.length

@@ -6,14 +6,21 @@
 import {
   assert,
   bigEndian,
+  type CodedError,
   concat,
   normalised,
   ok,
-  type CodedError,
   type Result,
   refuse,
 } from '../../base/index.ts'
-import { encodePoints, GENERATOR, modOrder, multiplySecrets, type Random, sha256 } from '../../crypto/index.ts'
+import {
+  encodePoints,
+  GENERATOR,
+  modOrder,
+  multiplySecrets,
+  type Random,
+  sha256,
+} from '../../crypto/index.ts'
 
 export const BASE58 = '123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz'
 const RADIX = BigInt(BASE58.length)

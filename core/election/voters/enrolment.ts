@@ -6,11 +6,11 @@
  * bound to the election and to the voter's name, so another person cannot enrol a copy of the public
  * credential. Belenios has no enrolment, but the resulting roll is an ordinary Belenios roll.
  */
-import { equalBytes, ok, type CodedError, type Result, refuse, toHex } from '../../base/index.ts'
+import { type CodedError, equalBytes, ok, type Result, refuse, toHex } from '../../base/index.ts'
 import { decodePoint, encodePoint, IDENTITY, type Random } from '../../crypto/index.ts'
 import { decodeProof, encodeProof } from '../formats/compact.ts'
-import { credentialSecret, publicCredential } from './credentials.ts'
 import { proveKnowledge, verifyKnowledge } from '../proofs/schnorr.ts'
+import { credentialSecret, publicCredential } from './credentials.ts'
 
 /** The entry that a voter submits. All of it is public. */
 export interface Enrolment {

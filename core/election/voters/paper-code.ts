@@ -8,10 +8,10 @@
  * Belenios has no such codes.
  */
 import {
+  type CodedError,
   equalBytes,
   fromBase64,
   ok,
-  type CodedError,
   type Result,
   refuse,
   toBase64,
@@ -19,9 +19,9 @@ import {
 } from '../../base/index.ts'
 import { decodePoint, encodePoint, IDENTITY, POINT_BYTES, type Random } from '../../crypto/index.ts'
 import { decodeProof, encodeProof } from '../formats/compact.ts'
-import { credentialSecret, publicCredential } from './credentials.ts'
-import { isUuid } from '../setup/election.ts'
 import { proveKnowledge, verifyKnowledge } from '../proofs/schnorr.ts'
+import { isUuid } from '../setup/election.ts'
+import { credentialSecret, publicCredential } from './credentials.ts'
 
 /** A code by which a voter gives up a credential. All fields are public. */
 export interface PaperCode {

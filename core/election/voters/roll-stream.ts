@@ -2,11 +2,11 @@
  * Reads the canonical JSON of a roll piece by piece, so that the whole roll never has to be in memory.
  * `roll.ts` says what a roll is.
  */
-import { hexDigit, ok, type CodedError, type Result, refuse } from '../../base/index.ts'
+import { type CodedError, hexDigit, ok, type Result, refuse } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'
+import type { ByteSource } from '../archive/tar.ts'
 import { QUOTE } from '../formats/json.ts'
 import { MAX_ROLL_ENTRIES, MAX_ROLL_JSON } from '../limits.ts'
-import type { ByteSource } from '../archive/tar.ts'
 
 export type RollRejection = CodedError<
   | 'roll-malformed'
@@ -67,7 +67,7 @@ export function* streamRoll(
 }
 
 /**
- * Reads up to PIECE_VOTERS lines, or fewer if the roll ends. `before` is the number of lines in the preceding
+ * Reads up to STREAM_CHUNK_VOTERS lines, or fewer if the roll ends. `before` is the number of lines in the preceding
  * pieces.
  */
 function readLines(

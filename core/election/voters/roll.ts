@@ -24,10 +24,10 @@ import {
   utf8,
 } from '../../base/index.ts'
 import { bulkFor, encodePoint, IDENTITY, POINT_BYTES, pointRejections } from '../../crypto/index.ts'
-import { MAX_ROLL_ENTRIES, MAX_TOTAL_WEIGHT } from '../limits.ts'
-import { type FlatRoll, STREAM_CHUNK_VOTERS, type RollRejection, streamRoll } from './roll-stream.ts'
 import type { ByteSource } from '../archive/tar.ts'
+import { MAX_ROLL_ENTRIES, MAX_TOTAL_WEIGHT } from '../limits.ts'
 import type { RollEntry } from '../types.ts'
+import { type FlatRoll, type RollRejection, STREAM_CHUNK_VOTERS, streamRoll } from './roll-stream.ts'
 
 const NEUTRAL = /* @__PURE__ */ encodePoint(IDENTITY)
 

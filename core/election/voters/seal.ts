@@ -10,8 +10,8 @@
 import { concatAll, toHex } from '../../base/index.ts'
 import {
   arithmetic,
-  linearCombination,
   IDENTITY,
+  linearCombination,
   modOrder,
   type Random,
   sha256,

@@ -12,6 +12,7 @@ import { MAX_BALLOTS } from '../limits.ts'
 import { withBallotNumbers } from '../mixing/mixnet.ts'
 import { applies } from '../protocol-version.ts'
 import { isUnusedSpare, revocationOf } from '../record/course.ts'
+import { hasBit } from '../state/bit-set.ts'
 import {
   asLoaded,
   boardPosition,
@@ -22,11 +23,18 @@ import {
   withRecord,
 } from '../state/election-state.ts'
 import { boardEntries, boardKey } from '../state/image.ts'
-import { hasBit } from '../state/bit-set.ts'
 import { withRecent } from '../state/recent-ballots.ts'
 import { voterOf, weightAt } from '../state/roll.ts'
 import { type Decoded, innerBallotId } from '../transactions/decoded.ts'
-import type { ApplyResult, ApplyContext, BlockBallots, CheckedBallot, CheckContext, KindRules, StateContext } from '../transactions/kind.ts'
+import type {
+  ApplyContext,
+  ApplyResult,
+  BlockBallots,
+  CheckContext,
+  CheckedBallot,
+  KindRules,
+  StateContext,
+} from '../transactions/kind.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'
 import { checkFurtherBallot, periodOf } from './further-ballot.ts'
 
@@ -42,7 +50,11 @@ export const BALLOT: KindRules<'ballot'> = {
   cost: 'none',
 }
 
-function checkBallot(election: ElectionState, transaction: TransactionOf<'ballot'>, at: CheckContext): Checked {
+function checkBallot(
+  election: ElectionState,
+  transaction: TransactionOf<'ballot'>,
+  at: CheckContext,
+): Checked {
   const { record, roll } = election
   const { ballot, replacement } = transaction
   if (replacement !== undefined && !applies('replacements', record))

@@ -16,7 +16,7 @@
  *   everybody to 20 ballots. 210,000 such voters can use up the room of all further ballots.
  */
 import { equalBytes, isoTime, ok, refuse } from '../../base/index.ts'
-import { MAX_ARCHIVE_BALLOTS, type BallotReplacement, tracker } from '../../election/index.ts'
+import { type BallotReplacement, MAX_ARCHIVE_BALLOTS, tracker } from '../../election/index.ts'
 import { FREE_BALLOTS, MAX_BALLOTS_PER_MINUTE, SLOW_PERIOD_MS } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { closingOf, provisionsOf } from '../record/course.ts'

@@ -7,7 +7,7 @@
  * version number from a certified header even if it does not support that version.
  */
 
-import { assert, equalBytes, ok, type CodedError, type Result, refuse } from '../../base/index.ts'
+import { assert, type CodedError, equalBytes, ok, type Result, refuse } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import * as limits from '../limits.ts'
 import { rulesOf } from '../protocol-version.ts'

@@ -6,7 +6,7 @@
  * Validators sign only the header, which commits to the full transactions. So a referring block cannot be
  * trusted until `resolve` has filled in the transactions and checked them against the header.
  */
-import { assert, ok, type CodedError, type Result, refuse, toHex } from '../../base/index.ts'
+import { assert, type CodedError, ok, type Result, refuse, toHex } from '../../base/index.ts'
 import { SIGNATURE_BYTES } from '../../crypto/index.ts'
 import { EVIDENCE_BODY_BYTES } from '../limits.ts'
 import { type Decoded, decodeWithId } from '../transactions/decoded.ts'

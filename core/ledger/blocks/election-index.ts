@@ -5,7 +5,7 @@
  * omits the election's opening and closing, which can be derived from the draft and the block times. The
  * index stays in the node's own database, and is neither signed nor sent.
  */
-import { ok, type CodedError, type Result, refuse, utf8 } from '../../base/index.ts'
+import { type CodedError, ok, type Result, refuse, utf8 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import type { Transaction } from '../transactions/transaction.ts'
 import { decodeTransaction, isEncodedBallot } from '../transactions/transaction-ssz.ts'

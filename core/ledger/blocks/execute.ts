@@ -38,8 +38,8 @@ import type { Checked, Transaction } from '../transactions/transaction.ts'
 import { elementAt } from '../trees/vector.ts'
 import type { Block, BlockHeader, BlockRejection, Change, ExecutionInputs } from '../types.ts'
 import { blockId, checkHeader } from './block.ts'
-import { momentOf, advanceTime } from './clock.ts'
 import { checkArrangement } from './capacity.ts'
+import { advanceTime, momentOf } from './clock.ts'
 import { type WholeBlock, withDecoded } from './whole-block.ts'
 
 export interface Execution {

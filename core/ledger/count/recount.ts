@@ -11,7 +11,7 @@
  * A dishonest quorum could have certified any data. So if the data is contradictory, this module returns a
  * refusal and never fails an assertion.
  */
-import { equalBytes, ok, type CodedError, type Result, refuse } from '../../base/index.ts'
+import { type CodedError, equalBytes, ok, type Result, refuse } from '../../base/index.ts'
 import { encodePoint } from '../../crypto/index.ts'
 import * as belenios from '../../election/index.ts'
 import { electionOf } from '../record/belenios-election.ts'

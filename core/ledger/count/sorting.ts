@@ -18,7 +18,7 @@ import { rollEntry } from '../state/roll.ts'
 import { withChanges } from '../state/update.ts'
 import { voterAt } from '../state/voter-indexes.ts'
 import { valueAt } from '../trees/list-tree.ts'
-import type { ElectionRecord, BlockMoment } from '../types.ts'
+import type { BlockMoment, ElectionRecord } from '../types.ts'
 
 /**
  * Counts the ballots that the `sorting` phase has processed so far: those on the rebuilt board plus those

@@ -47,12 +47,13 @@ import { assert, concat, utf8 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import type { CeremonyContext } from '../../election/index.ts'
 import { TRUSTEES_DEPTH } from '../limits.ts'
-import { type Cause, causeOf, joinedNames, causeSentence } from '../reasons.ts'
+import { type Cause, causeOf, causeSentence, joinedNames } from '../reasons.ts'
 import { STEPS } from '../record/ceremony-ssz.ts'
 import { allTrustees, missingDecryptions, placeOfOwner } from '../record/trustees.ts'
 import type { CeremonyAct } from '../transactions/transaction.ts'
 import { type ListTree, listBranch, listOf, listRoot } from '../trees/list-tree.ts'
 import type {
+  BlockMoment,
   Ceremony,
   CeremonyFault,
   CeremonyFaultKind,
@@ -61,7 +62,6 @@ import type {
   ElectionDraft,
   ElectionRecord,
   MandatoryPart,
-  BlockMoment,
 } from '../types.ts'
 import { areInTime, deadlineOf, LAST_STEP, leastStepMs, stepsAfter } from './deadlines.ts'
 

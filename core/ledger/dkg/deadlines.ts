@@ -23,7 +23,7 @@
 import { POINT_BYTES } from '../../crypto/index.ts'
 import * as limits from '../limits.ts'
 import { STEPS } from '../record/ceremony-ssz.ts'
-import type { CeremonyStep, ElectionDraft, BlockMoment, Parameters } from '../types.ts'
+import type { BlockMoment, CeremonyStep, ElectionDraft, Parameters } from '../types.ts'
 
 /** Number of steps in an attempt, without `done`. */
 export const LAST_STEP: number = STEPS.length - 1
@@ -63,7 +63,11 @@ export function leastStepMs(
 }
 
 /** Returns the deadline, in block time, of a step that begins at this moment. */
-export function deadlineOf(draft: ElectionDraft, place: CeremonyStepId, { time, bounds }: BlockMoment): number {
+export function deadlineOf(
+  draft: ElectionDraft,
+  place: CeremonyStepId,
+  { time, bounds }: BlockMoment,
+): number {
   const { trusteeThreshold, opensAt } = draft
   const { attempt, step, size } = place
   const left = Math.max(0, opensAt - time)

@@ -16,7 +16,7 @@ import { applies } from '../protocol-version.ts'
 import { exchangeFault } from '../record/exchange.ts'
 import { isMotion } from '../record/series.ts'
 import type { ElectionState } from '../state/election-state.ts'
-import type { ElectionRecord, BlockMoment, Parameters } from '../types.ts'
+import type { BlockMoment, ElectionRecord, Parameters } from '../types.ts'
 import { awaitedPlaces } from './ceremony.ts'
 import { areInTime, countedMs, LAST_STEP, leastStepMs } from './deadlines.ts'
 

@@ -12,7 +12,14 @@ import type { ChangeLog } from '../state/image.ts'
 import { failed, frozen } from '../state/lifecycle.ts'
 import { withoutRolls } from '../state/update.ts'
 import type { Decoded } from '../transactions/decoded.ts'
-import type { ApplyResult, ApplyContext, CeremonySize, KindRules, StateContext, KindProofs } from '../transactions/kind.ts'
+import type {
+  ApplyContext,
+  ApplyResult,
+  CeremonySize,
+  KindProofs,
+  KindRules,
+  StateContext,
+} from '../transactions/kind.ts'
 import { cappedCost, inElection, polynomialsPoints } from '../transactions/kind.ts'
 import type { CeremonyAct, Checked, RejectionCode, TransactionOf } from '../transactions/transaction.ts'
 import type { CeremonyMember, CeremonyStep } from '../types.ts'
@@ -21,9 +28,9 @@ import { leaveOut, memberNumber, sharesRoot, withPart } from './ceremony.ts'
 import { withGrace } from './grace-period.ts'
 import {
   authorIndex,
-  convictedBy,
   certificateError,
   complaintError,
+  convictedBy,
   dealingError,
   mandatoryKeyError,
   memberKeyError,
@@ -48,7 +55,12 @@ export const CEREMONY_COMMITMENT: KindRules<'ceremonyCommitment'> = {
   since: 1,
   phases: ['draft'],
   check: (election, act) =>
-    checkStepContext(election, act, { by: 'both', step: 'commitments', part: 'commitment', name: 'commitment' }),
+    checkStepContext(election, act, {
+      by: 'both',
+      step: 'commitments',
+      part: 'commitment',
+      name: 'commitment',
+    }),
   proofs: 'none',
   apply: (election, act, block) => published(election, act, { commitment: act.commitment }, block),
   cost: 'none',
@@ -143,7 +155,12 @@ function checkStepContext(
 
 /** Checks the size of a dealing early, because verifying it costs a subgroup check for each point. */
 function checkDealing(election: ElectionState, act: TransactionOf<'ceremonyDealing'>): Checked {
-  const turn = checkStepContext(election, act, { by: 'member', step: 'dealings', part: 'dealing', name: 'dealing' })
+  const turn = checkStepContext(election, act, {
+    by: 'member',
+    step: 'dealings',
+    part: 'dealing',
+    name: 'dealing',
+  })
   if (!turn.ok) return turn
   const { polynomial, shares } = act
   const size = election.ceremony.members.length

@@ -14,7 +14,10 @@ import { withEnding } from '../state/update.ts'
 import type { ApplyContext } from '../transactions/kind.ts'
 
 /** If a new election completes a poll, returns all its electorates, marked. Otherwise returns none. */
-export function completedPoll(drafted: ElectionEntry, { state, find }: ApplyContext): readonly ElectionEntry[] {
+export function completedPoll(
+  drafted: ElectionEntry,
+  { state, find }: ApplyContext,
+): readonly ElectionEntry[] {
   const { uuid } = drafted.record.draft
   const id = pollIdIn(uuid)
   const found: ElectionEntry[] = []

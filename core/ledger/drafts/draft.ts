@@ -3,7 +3,7 @@
  * `new-draft.ts` checks the other rules.
  */
 import { fromUtf8, ok, type Result, refuse, toHex, utf8 } from '../../base/index.ts'
-import { checkedJson, throwJsonError, list, object, text } from '../../base/json/index.ts'
+import { checkedJson, list, object, text, throwJsonError } from '../../base/json/index.ts'
 import { PUBLIC_KEY_BYTES } from '../../crypto/index.ts'
 import {
   type AnyQuestion,

@@ -9,7 +9,10 @@ import type { CheckContext } from '../transactions/kind.ts'
 import type { TransactionOf } from '../transactions/transaction.ts'
 
 /** Describes why a draft cannot name its maker, or must name one; undefined if it fits. */
-export function makerError(drafted: TransactionOf<'draft'>, { find, state }: CheckContext): string | undefined {
+export function makerError(
+  drafted: TransactionOf<'draft'>,
+  { find, state }: CheckContext,
+): string | undefined {
   if (hasOtherMakerThanPapers(drafted, find)) return 'all ballot papers of a series must name the same maker'
   const maker = namedMakerOf(drafted)
   if (maker === undefined) return undefined

@@ -1,16 +1,16 @@
 /** Adds a new election. `draft.ts` has the rules for a draft that do not depend on the state. */
 
-import { equalBytes, ok, present, refuse, memoize, toHex, utf8 } from '../../base/index.ts'
+import { equalBytes, memoize, ok, present, refuse, toHex, utf8 } from '../../base/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../election/index.ts'
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
 import { ENDING_PROVISIONS, newerForms } from '../../election/rules/index.ts'
-import { newCeremony } from '../dkg/ceremony.ts'
 import { chainError, copyError, pollCopyError } from '../changes/copy.ts'
+import { newCeremony } from '../dkg/ceremony.ts'
 import { isReadableName } from '../governance/measure-rules.ts'
 import * as limits from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { encodeCeremony } from '../record/ceremony-ssz.ts'
-import { companionOf, companionError, type WithCompanion } from '../record/companion.ts'
+import { companionError, companionOf, type WithCompanion } from '../record/companion.ts'
 import { provisionsOf } from '../record/course.ts'
 import { electorateUuid, isPollId } from '../record/poll.ts'
 import { membershipOf, memberUuid, memberUuids } from '../record/series.ts'
@@ -193,7 +193,11 @@ function questionsError({ questions }: ElectionDraft): string | undefined {
  * same uuids as `exchangesAmong`. Ignores elections of other administrators, so that no administrator can
  * block another's draft.
  */
-function exchangesError(draft: ElectionDraft, administrator: Uint8Array, find: FindElection): string | undefined {
+function exchangesError(
+  draft: ElectionDraft,
+  administrator: Uint8Array,
+  find: FindElection,
+): string | undefined {
   for (const uuid of exchangeUuidsWhile(draft.uuid, (one) => find(one) !== undefined)) {
     const { record } = find(uuid)!
     if (!equalBytes(record.administrator, administrator)) continue

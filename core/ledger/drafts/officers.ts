@@ -94,7 +94,11 @@ export function copyOfficersError(drafted: Drafted, at: CheckContext): string | 
 }
 
 /** Whether a copy has those officers of its original that this protocol version or block demands. */
-export function keepsOfficers(copy: Staffed, original: ElectionRecord, where: number | VersionedBlock): boolean {
+export function keepsOfficers(
+  copy: Staffed,
+  original: ElectionRecord,
+  where: number | VersionedBlock,
+): boolean {
   if (!applies('pollCopies', where)) return hasOfficersOf(copy, original)
   const { registrars, registrarThreshold } = copy.draft
   return hasOfficersOf(

@@ -2,7 +2,7 @@
  * Tracks the pieces of the files that a companion names. A piece travels in a transaction and stays in its
  * block. The record holds only that transaction's id, by which clients ask for the piece.
  */
-import { equalBytes, ok, refuse, memoize, sha256Hex } from '../../base/index.ts'
+import { equalBytes, memoize, ok, refuse, sha256Hex } from '../../base/index.ts'
 import { type FileReference, filesOf, PIECE_BYTES } from '../../election/rules/index.ts'
 import { companionOf, memoizeByDraft, type WithCompanion } from '../record/companion.ts'
 import { administratorOf } from '../record/registrars.ts'

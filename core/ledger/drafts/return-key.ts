@@ -6,7 +6,7 @@
 
 import { equalBytes, ok, refuse } from '../../base/index.ts'
 import type { Random } from '../../crypto/index.ts'
-import { dealReturnKey, returnLinesError, returnKeyError } from '../../election/return-codes/index.ts'
+import { dealReturnKey, returnKeyError, returnLinesError } from '../../election/return-codes/index.ts'
 import { contextOf } from '../dkg/ceremony.ts'
 import type { WithCompanion } from '../record/companion.ts'
 import { provisionsOf } from '../record/course.ts'

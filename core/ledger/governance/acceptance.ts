@@ -48,7 +48,11 @@ function isTooLate({ measure }: Amendment, height: number): boolean {
   return measure.from < height + SETTLED_AHEAD
 }
 
-function applyAcceptance(state: State, { validator }: TransactionOf<'acceptance'>, { log }: ApplyContext): State {
+function applyAcceptance(
+  state: State,
+  { validator }: TransactionOf<'acceptance'>,
+  { log }: ApplyContext,
+): State {
   const awaited = awaitedSeat(state, validator)
   const list = state.inside.amendments.map((one) => (one === awaited ? { ...one, isAccepted: true } : one))
   return withAmendments(state, movedForward(state, list), log)

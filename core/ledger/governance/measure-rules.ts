@@ -168,8 +168,7 @@ function changeError(
   if (joining === undefined)
     return holders.length === 1 && office !== 'trustee' ? `the last ${office} cannot leave` : undefined
   const max = office === 'validator' ? limits.MAX_VALIDATORS : limits.MAX_PARTIES
-  if (leaving === undefined && holders.length >= max)
-    return `there are ${max} ${office}s, and can be no more`
+  if (leaving === undefined && holders.length >= max) return `there are ${max} ${office}s, and can be no more`
   const others = holders.filter(({ publicKey }) => leaving === undefined || !equalBytes(publicKey, leaving))
   if (holders.some(({ publicKey }) => equalBytes(publicKey, joining.publicKey)))
     return `some ${office} has the key ${toHex(joining.publicKey)} already`

@@ -4,6 +4,8 @@
 
 import { assert } from '../../base/index.ts'
 import { BALLOT } from '../ballots/ballot.ts'
+import { DRAFT_WITHDRAWAL, PLAN_CHANGE } from '../changes/requests.ts'
+import { PARTIAL_DECRYPTION } from '../count/decryption.ts'
 import {
   CEREMONY_CERTIFICATE,
   CEREMONY_COMMITMENT,
@@ -12,8 +14,6 @@ import {
   CEREMONY_KEY,
   TRUSTEE_KEY,
 } from '../dkg/transaction-kinds.ts'
-import { DRAFT_WITHDRAWAL, PLAN_CHANGE } from '../changes/requests.ts'
-import { PARTIAL_DECRYPTION } from '../count/decryption.ts'
 import { NEW_DRAFT } from '../drafts/new-draft.ts'
 import { FILE_PIECE } from '../drafts/pieces.ts'
 import { NEW_RETURN_KEY } from '../drafts/return-key.ts'

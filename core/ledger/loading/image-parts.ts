@@ -3,12 +3,12 @@
  * flat byte arrays, because one object per ballot would use many times more memory than the board's data.
  */
 
-import { fromUtf8, type CodedError, type Result, toHex } from '../../base/index.ts'
+import { type CodedError, fromUtf8, type Result, toHex } from '../../base/index.ts'
 import { MAX_COMPANION_BYTES } from '../../election/rules/index.ts'
 import { STRIKERS_BYTES, WAITING_STRIKE_BYTES } from '../paper/paper.ts'
 import { decodeCeremony } from '../record/ceremony-ssz.ts'
 import { decodeRecord } from '../record/record.ts'
-import { BOARD_ENTRY_BYTES, type StoredHead, headCodec } from '../state/image.ts'
+import { BOARD_ENTRY_BYTES, headCodec, type StoredHead } from '../state/image.ts'
 import type { Ceremony, ElectionRecord } from '../types.ts'
 
 /** The error for a stored state that is invalid. It is thrown and caught only inside the ledger. */

@@ -9,6 +9,7 @@ import { strikersCount } from '../paper/waiting-strikes.ts'
 import { electionOf } from '../record/belenios-election.ts'
 import { currentCredential, madeChanges } from '../record/course.ts'
 import { recordRoot } from '../record/record.ts'
+import { EMPTY_BIT_SET, withBits } from '../state/bit-set.ts'
 import {
   type ElectionEntry,
   type ElectionState,
@@ -18,16 +19,15 @@ import {
 } from '../state/election-state.ts'
 import { NO_FURTHER_BALLOTS, withFurther } from '../state/further-ballots.ts'
 import { newPendingRoll, type PendingRoll, withChunk } from '../state/pending-roll.ts'
-import { EMPTY_BIT_SET, withBits } from '../state/bit-set.ts'
 import { loadRecent } from '../state/recent-ballots.ts'
 import {
   buildRoll,
   ENTRY_BYTES,
   type HashedChunk,
   hashedChunk,
+  rollEntry,
   rollIndexOf,
   type StoredRoll,
-  rollEntry,
   weightIn,
 } from '../state/roll.ts'
 import {

@@ -27,7 +27,8 @@ export function* loadNumbers(
   { numbers }: ElectionParts,
 ): SlicedWork<Pick<ElectionState, 'numbers' | 'numbersHashes'>> {
   const voters = roll?.voters ?? 0
-  for (const rollIndex of numbers.keys()) if (rollIndex >= voters) damaged('nobody on the roll has ranked anything')
+  for (const rollIndex of numbers.keys())
+    if (rollIndex >= voters) damaged('nobody on the roll has ranked anything')
   const sizes = new Set(Array.from(numbers.values(), ({ length }) => length))
   if (sizes.size > 1) damaged('the encrypted rankings differ in size')
   const numbersHashes = yield* hashedList(ROLL_DEPTH, voters, (rollIndex) => {
@@ -44,7 +45,10 @@ export function* loadNumbers(
 }
 
 /** Adds the mixnet to a loaded election, if the mixing of its ballots has begun. */
-export function* withMixnet(election: ElectionState, { mixed, parts }: ElectionParts): SlicedWork<ElectionState> {
+export function* withMixnet(
+  election: ElectionState,
+  { mixed, parts }: ElectionParts,
+): SlicedWork<ElectionState> {
   const { record, tally } = election
   const { mixing, draft, decryptions, voted } = record
   const isMixed = mixing !== undefined && hasFinalTally(record) && record.review === undefined

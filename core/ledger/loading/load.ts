@@ -4,7 +4,7 @@
  * the last block. If any root differs, loading fails with `state-damaged`.
  */
 
-import { assert, equalBytes, ok, type CodedError, type Result, refuse, toHex } from '../../base/index.ts'
+import { assert, type CodedError, equalBytes, ok, type Result, refuse, toHex } from '../../base/index.ts'
 import { convictionOf } from '../governance/evidence.ts'
 import { genesisState, RELEASE } from '../kinds/release.ts'
 import { MAX_VALIDATORS } from '../limits.ts'
@@ -24,9 +24,9 @@ import {
   damaged,
   type ElectionParts,
   ImageParts,
-  unwrapOrDamaged,
   storedCeremony,
   storedRecord,
+  unwrapOrDamaged,
 } from './image-parts.ts'
 import { rebuildLists } from './load-lists.ts'
 import { runAtOnce, runInSlices } from './slices.ts'
@@ -99,7 +99,8 @@ export async function loadLiveState(
     return ok(state)
   } catch (error) {
     // A fault of the cache must not be taken for one of the database.
-    if (error instanceof DamagedImageError && cache.length > 0) return loadLiveState(genesis, networkId, read, release)
+    if (error instanceof DamagedImageError && cache.length > 0)
+      return loadLiveState(genesis, networkId, read, release)
     return rejectionOf(error)
   }
 }
@@ -132,7 +133,9 @@ async function partsIn(ranges: readonly KeyRange[], read: ReadImage): Promise<Im
 }
 
 function namingElection(index: number, error: unknown): unknown {
-  return error instanceof DamagedImageError ? new DamagedImageError(`election ${index}: ${error.message}`) : error
+  return error instanceof DamagedImageError
+    ? new DamagedImageError(`election ${index}: ${error.message}`)
+    : error
 }
 
 function rejectionOf(error: unknown): Loaded<never> {

@@ -7,7 +7,7 @@
 
 import { FREE_ATTEMPTS } from '../limits.ts'
 import { type ElectionState, withRecord } from '../state/election-state.ts'
-import type { ElectionRecord, BlockMoment, Review } from '../types.ts'
+import type { BlockMoment, ElectionRecord, Review } from '../types.ts'
 import { turnMs } from './turns.ts'
 
 /** Whether a trustee has announced work so often that it has to wait. */
@@ -16,7 +16,11 @@ export function isPaused({ review }: Pick<ElectionRecord, 'review'>, owner: numb
 }
 
 /** Returns the attempts after one more announcement of this trustee. */
-export function attemptsAfter(election: ElectionState, owner: number, moment: BlockMoment): Review['attempts'] {
+export function attemptsAfter(
+  election: ElectionState,
+  owner: number,
+  moment: BlockMoment,
+): Review['attempts'] {
   const { attempts } = election.record.review!
   const times = (attempts.find((one) => one.owner === owner)?.times ?? 0) + 1
   const pausedUntil =

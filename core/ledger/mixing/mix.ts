@@ -12,8 +12,8 @@ import {
   makeDecryption,
   makeShuffle,
   parseShuffle,
-  shuffleError,
   questionShuffleError,
+  shuffleError,
 } from '../../election/internal.ts'
 import { createTicketDecryption, createTicketShuffle } from '../tickets/ticket-proofs.ts'
 import type { MixedRows } from './mixing-work.ts'

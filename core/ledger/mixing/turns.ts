@@ -12,7 +12,7 @@ import { type ElectionState, withRecord } from '../state/election-state.ts'
 import { type ChangeLog, partKey } from '../state/image.ts'
 import { withFactorProof, withSafeguards } from '../state/update.ts'
 import { afterMixingStep } from '../transactions/steps.ts'
-import type { Mixing, MixingFaultKind, BlockMoment, Parameters } from '../types.ts'
+import type { BlockMoment, Mixing, MixingFaultKind, Parameters } from '../types.ts'
 
 function mixingOf({ record }: ElectionState): Mixing {
   assert(record.mixing !== undefined, 'the ballots of this election are mixed')

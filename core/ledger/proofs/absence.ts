@@ -7,7 +7,7 @@
 import { equalBytes, refuse } from '../../base/index.ts'
 import { compareCredentials, type RollEntry } from '../../election/index.ts'
 import { boardPosition } from '../state/election-state.ts'
-import { isOnRoll, rollLowerBound, rollBranch, rollEntry } from '../state/roll.ts'
+import { isOnRoll, rollBranch, rollEntry, rollLowerBound } from '../state/roll.ts'
 import {
   findElection,
   findEntry,
@@ -18,7 +18,7 @@ import {
   uuidsBranch,
 } from '../state/state.ts'
 import { type AbsenceProof, isAbsent, proveAbsence, rootOfAbsence } from '../trees/id-trie.ts'
-import { isUnder, ROOT_BYTES, type ProofResult, proofResult } from '../trees/merkle.ts'
+import { isUnder, type ProofResult, proofResult, ROOT_BYTES } from '../trees/merkle.ts'
 import type { ElectionRecord } from '../types.ts'
 
 /**

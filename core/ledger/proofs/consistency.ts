@@ -12,7 +12,7 @@ import { equalBytes, ok, refuse } from '../../base/index.ts'
 import { BOARD_DEPTH, MAX_BALLOTS } from '../limits.ts'
 import { findElection, type State } from '../state/state.ts'
 import { listBranch, valueAt } from '../trees/list-tree.ts'
-import { isInList, lengthChunk, rootOfBranch, type ProofResult, ZERO_ROOT } from '../trees/merkle.ts'
+import { isInList, lengthChunk, type ProofResult, rootOfBranch, ZERO_ROOT } from '../trees/merkle.ts'
 import type { ElectionRecord } from '../types.ts'
 
 export type BoardSize = Pick<ElectionRecord, 'ballotsRoot' | 'ballots'>

@@ -15,8 +15,8 @@ import { lengthChunk, type ProofResult } from '../trees/merkle.ts'
 import { elementAt } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
 import { proveNoElection, verifyNoElections } from './absence.ts'
-import type { SummaryProof } from './queries.ts'
 import { type ElectionSummary, proveOutline, SUMMARY_FIELDS, verifyOutline } from './outline.ts'
+import type { SummaryProof } from './queries.ts'
 import { currentIndexes, recentIndexes } from './selection.ts'
 
 export interface Listed {

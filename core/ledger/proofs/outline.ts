@@ -7,14 +7,14 @@
  */
 
 import { hashInto } from '@chainsafe/persistent-merkle-tree'
-import { assert, equalBytes, ok, refuse, memoize } from '../../base/index.ts'
+import { assert, equalBytes, memoize, ok, refuse } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { MAX_DRAFT_BYTES, MAX_RECORD_BYTES } from '../limits.ts'
 import { type AnnexedRecord, annexed } from '../record/annex.ts'
 import { withReason } from '../record/ending-ssz.ts'
 import { DRAFT_FIELDS, fieldCount, RECORD_FIELDS } from '../record/record.ts'
 import { findEntry, isRecordIn, RECORD_BRANCH_LENGTH, recordBranch, type State } from '../state/state.ts'
-import { isBranch, isZero, ROOT_BYTES, type ProofResult } from '../trees/merkle.ts'
+import { isBranch, isZero, type ProofResult, ROOT_BYTES } from '../trees/merkle.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 
 /**

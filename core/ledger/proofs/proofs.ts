@@ -26,7 +26,7 @@ import {
   type Governance,
   governanceRoot,
 } from '../state/governance-ssz.ts'
-import { isOnRoll, rollIndexOf, rollBranch, rollEntry } from '../state/roll.ts'
+import { isOnRoll, rollBranch, rollEntry, rollIndexOf } from '../state/roll.ts'
 import {
   CONVICTIONS_FIELD,
   convictionsBranch,

@@ -7,9 +7,9 @@ import * as limits from '../limits.ts'
 import { RECORD_BRANCH_LENGTH, STATE_DEPTH } from '../state/state.ts'
 import { MAX_BUCKET_IDS, MAX_TRIE_SIBLINGS } from '../trees/id-trie.ts'
 import type { RollEntryProof } from './absence.ts'
-import type { BallotProof, BoardGrowthProof, ElectionProof, SummaryProof } from './queries.ts'
 import { OUTLINE } from './outline.ts'
 import type { GovernanceProof, ValidatorsProof } from './proofs.ts'
+import type { BallotProof, BoardGrowthProof, ElectionProof, SummaryProof } from './queries.ts'
 
 const hashes = (limit: number): ssz.SszSchema<readonly Uint8Array[]> => ssz.listOf(ssz.BYTES32, limit)
 
@@ -37,7 +37,10 @@ const elections: ssz.SszCodec<ElectionProof> = ssz.codecOf(
   }),
   limits.MAX_ELECTION_PROOF_BYTES,
 )
-const summaries: ssz.SszCodec<SummaryProof> = ssz.codecOf(ssz.container(OUTLINED), limits.MAX_SMALL_PROOF_BYTES)
+const summaries: ssz.SszCodec<SummaryProof> = ssz.codecOf(
+  ssz.container(OUTLINED),
+  limits.MAX_SMALL_PROOF_BYTES,
+)
 const ballots: ssz.SszCodec<BallotProof> = ssz.codecOf(
   ssz.container({
     ...OUTLINED,

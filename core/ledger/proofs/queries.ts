@@ -7,7 +7,7 @@
  * The verifiers are safe to call with hostile input. They return undefined if the proof shows that the
  * election does not exist.
  */
-import { equalBytes, ok, present, LruMap, refuse, memoize } from '../../base/index.ts'
+import { equalBytes, LruMap, memoize, ok, present, refuse } from '../../base/index.ts'
 import type { State } from '../state/state.ts'
 import type { AbsenceProof } from '../trees/id-trie.ts'
 import type { ProofResult } from '../trees/merkle.ts'

@@ -4,7 +4,7 @@
  * keep their bytes, and receipts and lists of elections carry only the annex's root. Each part is hashed
  * once, however often the record changes.
  */
-import { ok, present, type CodedError, type Result, refuse } from '../../base/index.ts'
+import { type CodedError, ok, present, type Result, refuse } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { MAX_COMPANION_BYTES, MAX_PIECES } from '../../election/rules/index.ts'
 import { MAX_REGISTRARS } from '../limits.ts'
@@ -49,7 +49,10 @@ export function annexed(whole: ElectionRecord): AnnexedRecord {
 }
 
 /** Reverses {@link annexed}. Refuses an annex that `annexed` would not have made. */
-export function unannexed({ annex, ...record }: AnnexedRecord): Result<ElectionRecord, CodedError<'malformed'>> {
+export function unannexed({
+  annex,
+  ...record
+}: AnnexedRecord): Result<ElectionRecord, CodedError<'malformed'>> {
   if (annex === undefined) return ok(record)
   const { companion, details, pieces } = annex
   if (details.length !== allTotals(record).length)

@@ -2,7 +2,7 @@
  * Checks and reads a draft's companion. From protocol version 4 on, the companion travels in the draft's
  * transaction and stays in the record, so an election never exists without the companion that it names.
  */
-import { assert, present, memoize } from '../../base/index.ts'
+import { assert, memoize, present } from '../../base/index.ts'
 import {
   type Companion,
   decodeCompanion,
@@ -53,12 +53,10 @@ export function memoizeByDraft<V>(compute: (of: WithCompanion) => V): (of: WithC
 }
 
 /** Returns an election's rules, translations and time zone. Without a valid companion, all are missing. */
-export const companionOf: (election: WithCompanion) => Companion = memoizeByDraft(
-  ({ draft, companion }) => {
-    const decoded = companion === undefined ? undefined : decodeCompanion(companion, draft)
-    return decoded?.ok === true ? decoded.value : {}
-  },
-)
+export const companionOf: (election: WithCompanion) => Companion = memoizeByDraft(({ draft, companion }) => {
+  const decoded = companion === undefined ? undefined : decodeCompanion(companion, draft)
+  return decoded?.ok === true ? decoded.value : {}
+})
 
 /** Describes why a companion, or the lack of one, does not fit a draft; undefined if it fits. */
 export const companionError: (election: WithCompanion) => string | undefined = memoizeByDraft(

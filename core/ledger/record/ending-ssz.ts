@@ -1,13 +1,13 @@
 /** Encodes the fields of a record about an election's end, and derives the record's `reason`. */
 import * as ssz from '../../base/ssz/index.ts'
 import { MAX_CAUSE_BYTES, MAX_UNSTRIKES, MAX_WITHDRAWALS } from '../limits.ts'
-import { blanksOf, type Cause, type CauseCode, cutReason, causeSentence } from '../reasons.ts'
+import { blanksOf, type Cause, type CauseCode, causeSentence, cutReason } from '../reasons.ts'
 import type {
-  MadeAct,
   CountAwaits,
   Declaration,
   ElectionRecord,
   Ending,
+  MadeAct,
   MadeUnstrike,
   Reconciliation,
   Withdrawal,

@@ -21,9 +21,12 @@ import {
 } from '../limits.ts'
 import type { PaperDetails, PaperTotals } from '../types/paper.ts'
 import type { ElectionRecord } from '../types.ts'
-import { pilesError, PILES, pileBytes } from './piles.ts'
+import { PILES, pileBytes, pilesError } from './piles.ts'
 
-export const COUNTS: ssz.SszSchema<Counts> = ssz.listOf(ssz.listOf(ssz.BIG_UINT64, MAX_CHOICES), MAX_QUESTIONS)
+export const COUNTS: ssz.SszSchema<Counts> = ssz.listOf(
+  ssz.listOf(ssz.BIG_UINT64, MAX_CHOICES),
+  MAX_QUESTIONS,
+)
 export const PAPER_DETAILS: ssz.SszSchema<PaperDetails> = ssz.constant({
   weight: ssz.BIG_UINT64,
   invalid: ssz.listOf(ssz.BIG_UINT64, MAX_QUESTIONS),

@@ -78,7 +78,8 @@ function decodePiles(bytes: Uint8Array): readonly PaperPile[] {
   if (answers === undefined) return []
   const size = answers + PILE_COUNT_BYTES
   const length = (bytes.length - 1) / size
-  if (length === 0 || !Number.isInteger(length)) throw new ssz.SszDecodeError('a pile of ballots is incomplete')
+  if (length === 0 || !Number.isInteger(length))
+    throw new ssz.SszDecodeError('a pile of ballots is incomplete')
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
   return Array.from({ length }, (_, i) => {
     const at = 1 + i * size

@@ -12,10 +12,10 @@
 import {
   assert,
   bigEndian,
+  type CodedError,
   concat,
   equalBytes,
   ok,
-  type CodedError,
   type Result,
   refuse,
   toHex,

@@ -190,7 +190,11 @@ const SAFEGUARDS: ssz.SszSchema<Safeguards> = ssz.container({
   agreement: ssz.optional(ssz.container({ totals: PAPER_TOTALS, numbers: BY_REGISTRAR })),
 })
 
-const SCALAR: ssz.SszSchema<bigint> = ssz.converted(ssz.BYTES32, (scalar) => toBigEndian(scalar, 32), bigEndian)
+const SCALAR: ssz.SszSchema<bigint> = ssz.converted(
+  ssz.BYTES32,
+  (scalar) => toBigEndian(scalar, 32),
+  bigEndian,
+)
 export const RETURN_KEY: ssz.SszSchema<ReturnKey> = ssz.constant<ReturnKey>({
   coefficients: ssz.listOf(ssz.BYTES32, limits.MAX_TRUSTEES),
   ephemeral: ssz.BYTES32,

@@ -11,7 +11,7 @@
 import { bigEndian, concat, toHex, utf8 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import { base58Digits, isUuid } from '../../election/index.ts'
-import type { PaperSeries, ElectionSeries } from '../../election/rules/index.ts'
+import type { ElectionSeries, PaperSeries } from '../../election/rules/index.ts'
 import type { ElectionDraft } from '../types.ts'
 import { companionOf, type WithCompanion } from './companion.ts'
 

@@ -147,9 +147,7 @@ export function scopeError(parts: readonly RequestPart[], find: FindRecord): str
   const isVoiding = act.kind === 'cancel' && records.some((one) => hasResult(one) && one.reconciliation)
   if (act.kind !== 'withdraw' && act.kind !== 'declare' && !isVoiding) return undefined
   const electorates = electoratesOf(lead, find)
-  return (
-    wholePollError(parts, electorates, find) ?? (isVoiding ? voidedPollError(electorates) : undefined)
-  )
+  return wholePollError(parts, electorates, find) ?? (isVoiding ? voidedPollError(electorates) : undefined)
 }
 
 function voidedPollError(electorates: readonly ElectionRecord[]): string | undefined {

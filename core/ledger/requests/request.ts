@@ -18,7 +18,7 @@
 import { equalBytes, ok, refuse, toHex, unreachable } from '../../base/index.ts'
 import { isVoterChange } from '../changes/allowed.ts'
 import { withMade } from '../changes/effects.ts'
-import { reasonError, maxActsOf } from '../changes/requests.ts'
+import { maxActsOf, reasonError } from '../changes/requests.ts'
 import { credentialsError } from '../changes/spares.ts'
 import { upgradeSafeguards } from '../drafts/safeguards.ts'
 import * as limits from '../limits.ts'
@@ -32,7 +32,13 @@ import { administratorOf, everSeatOf, seatOf, successionsOf } from '../record/re
 import { isStrike, isWholeAct, needsReason, requestId } from '../record/requests-ssz.ts'
 import { hasEnded, statusOf } from '../record/status.ts'
 import { withoutSignature } from '../roll/roll-signature.ts'
-import { asLive, countingBallots, type ElectionEntry, type FindElection, recordsIn } from '../state/election-state.ts'
+import {
+  asLive,
+  countingBallots,
+  type ElectionEntry,
+  type FindElection,
+  recordsIn,
+} from '../state/election-state.ts'
 import { declared } from '../state/lifecycle.ts'
 import { vacantSeats } from '../state/offices.ts'
 import type { State } from '../state/state.ts'
@@ -51,7 +57,7 @@ import type { Checked, RejectionCode, TransactionOf } from '../transactions/tran
 import type { Act, ElectionRecord, Request, WaitingRequest, WholeAct } from '../types.ts'
 import { actError, scopeError } from './acts.ts'
 import { applyStrikes, checkStrikes } from './strikes.ts'
-import { successorError, isStandIn, withSuccessor } from './succession.ts'
+import { isStandIn, successorError, withSuccessor } from './succession.ts'
 import { unstruckError, withUnstruck } from './unstrike.ts'
 import {
   isSpent,

@@ -18,7 +18,11 @@ import type { ElectionRecord, Strike } from '../types.ts'
 
 type Signature = TransactionOf<'request'>
 
-function strikerOf({ record }: ElectionState, { registrar, isRetraction }: Signature, at: CheckContext): StrikeSigner {
+function strikerOf(
+  { record }: ElectionState,
+  { registrar, isRetraction }: Signature,
+  at: CheckContext,
+): StrikeSigner {
   return {
     seat: seatOf(record, registrar),
     isRetraction,

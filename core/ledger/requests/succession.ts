@@ -22,7 +22,7 @@ import type { ElectionEntry } from '../state/election-state.ts'
 import { decidedOffices, hasLeft, replacementOf } from '../state/offices.ts'
 import { removeChunks, withRequests } from '../state/update.ts'
 import type { ApplyContext } from '../transactions/kind.ts'
-import type { Act, MadeAct, ElectionRecord, Party, SuccessionAct } from '../types.ts'
+import type { Act, ElectionRecord, MadeAct, Party, SuccessionAct } from '../types.ts'
 import { withoutSeat } from './waiting.ts'
 
 function successorIn(network: Amended, { office, leaving, joining }: SuccessionAct): Party | undefined {
@@ -78,7 +78,11 @@ export function withSuccessor(
 }
 
 /** Drops all that a registrar has begun, so that none of it counts for the successor. */
-function withoutRegistrar(before: ElectionEntry, registrar: Uint8Array, log: ApplyContext['log']): ElectionEntry {
+function withoutRegistrar(
+  before: ElectionEntry,
+  registrar: Uint8Array,
+  log: ApplyContext['log'],
+): ElectionEntry {
   const election = withoutSeat(withoutSignature(before, registrar), seatOf(before.record, registrar))
   const own = election.rolls.find((roll) => equalBytes(roll.registrar, registrar))
   if (own !== undefined) removeChunks(election, own, log)

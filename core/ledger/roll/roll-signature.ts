@@ -11,7 +11,7 @@ import { type ElectionEntry, type ElectionState, withRecord } from '../state/ele
 import { frozen } from '../state/lifecycle.ts'
 import { isRemoved } from '../state/offices.ts'
 import { removeChunks } from '../state/update.ts'
-import type { ApplyResult, ApplyContext, CheckContext, KindRules } from '../transactions/kind.ts'
+import type { ApplyContext, ApplyResult, CheckContext, KindRules } from '../transactions/kind.ts'
 import { cappedCost, polynomialsPoints } from '../transactions/kind.ts'
 import { afterSignatureStep, checkStep, stepOf } from '../transactions/steps.ts'
 import type { Checked, TransactionOf } from '../transactions/transaction.ts'

@@ -3,7 +3,7 @@
  * (*amendments*) to the genesis file. The file itself never changes, because its hash is the network id. The
  * amendments are stored in the state.
  */
-import { equalBytes, ok, type CodedError, type Result, memoize } from '../../base/index.ts'
+import { type CodedError, equalBytes, memoize, ok, type Result } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { MAX_AMENDMENTS, MAX_AMENDMENTS_BYTES, MAX_AMENDMENTS_EVER } from '../limits.ts'
 import { ZERO_ROOT } from '../trees/merkle.ts'

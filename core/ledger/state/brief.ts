@@ -4,8 +4,8 @@
  */
 import { exchangeIn } from '../../election/internal.ts'
 import { closingOf } from '../record/course.ts'
-import { type ElectionStatus, statusOf } from '../record/status.ts'
 import { quotaCostOf } from '../record/quota-usage.ts'
+import { type ElectionStatus, statusOf } from '../record/status.ts'
 import type { ElectionRecord } from '../types.ts'
 import type { ElectionEntry } from './election-state.ts'
 

@@ -84,7 +84,8 @@ const PARAMETERS: ssz.SszSchema<Partial<Parameters>> = ssz.converted(
     for (const [i, { parameter, value }] of values.entries()) {
       const name = PARAMETER_NAMES[parameter]
       if (name === undefined) throw new ssz.SszDecodeError(`no parameter is numbered ${parameter}`)
-      if (i > 0 && values[i - 1]!.parameter >= parameter) throw new ssz.SszDecodeError('parameters out of order')
+      if (i > 0 && values[i - 1]!.parameter >= parameter)
+        throw new ssz.SszDecodeError('parameters out of order')
       read[name] = value
     }
     return read

@@ -30,7 +30,15 @@ import type { Checked, Rejection, TransactionOf } from '../transactions/transact
 import type { Unsigned } from '../transactions/transaction-ssz.ts'
 import { type ListTree, listRoot, withValue, zeroList } from '../trees/list-tree.ts'
 import type { RollProgress } from '../types.ts'
-import { buildRoll, ENTRY_BYTES, entryAt, type HashedChunk, hashedChunk, linesOf, type StoredRoll } from './roll.ts'
+import {
+  buildRoll,
+  ENTRY_BYTES,
+  entryAt,
+  type HashedChunk,
+  hashedChunk,
+  linesOf,
+  type StoredRoll,
+} from './roll.ts'
 
 export interface PendingRoll {
   readonly registrar: Uint8Array

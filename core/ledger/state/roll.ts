@@ -164,7 +164,11 @@ export function voterOf(roll: StoredRoll, ballot: AnyBallot): number | undefined
  * so it avoids allocating a subarray.
  */
 function compareAt(roll: StoredRoll, rollIndex: number, credential: Uint8Array): number {
-  return compareCredentials(chunkOf(roll, rollIndex).bytes, credential, (rollIndex % CHUNK_ENTRIES) * ENTRY_BYTES)
+  return compareCredentials(
+    chunkOf(roll, rollIndex).bytes,
+    credential,
+    (rollIndex % CHUNK_ENTRIES) * ENTRY_BYTES,
+  )
 }
 
 /**
@@ -254,7 +258,10 @@ function entryRoots(bytes: Uint8Array, length: number): Uint8Array {
 function writeEntryRoots(bytes: Uint8Array, leaves: Uint8Array, roots: Uint8Array): void {
   const voters = bytes.length / ENTRY_BYTES
   for (let rollIndex = 0; rollIndex < voters; rollIndex++)
-    leaves.set(bytes.subarray(rollIndex * ENTRY_BYTES, (rollIndex + 1) * ENTRY_BYTES), rollIndex * 2 * ROOT_BYTES)
+    leaves.set(
+      bytes.subarray(rollIndex * ENTRY_BYTES, (rollIndex + 1) * ENTRY_BYTES),
+      rollIndex * 2 * ROOT_BYTES,
+    )
   hashInto(leaves.subarray(0, voters * 2 * ROOT_BYTES), roots.subarray(0, voters * ROOT_BYTES))
 }
 

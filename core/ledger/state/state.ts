@@ -20,7 +20,7 @@
  *   list's limit is 8,192.
  */
 import { assert, copyWith, equalBytes, memoize } from '../../base/index.ts'
-import { BYTES32, type SszCodec, codecOf, listOf } from '../../base/ssz/index.ts'
+import { BYTES32, codecOf, listOf, type SszCodec } from '../../base/ssz/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import type { AnyBallot, AnyElection } from '../../election/index.ts'
 import {
@@ -34,9 +34,9 @@ import {
 import type { VersionedBlock, VersionRules } from '../protocol-version.ts'
 import { type Release, rulesOf } from '../protocol-version.ts'
 import { electionOf } from '../record/belenios-election.ts'
+import { type QuotaUsage, withQuotaUsed } from '../record/quota-usage.ts'
 import { recordRoot } from '../record/record.ts'
 import { hasEnded } from '../record/status.ts'
-import { type QuotaUsage, withQuotaUsed } from '../record/quota-usage.ts'
 import { EMPTY_TRIE, type IdTrie, positionOf, trieRoot, withId } from '../trees/id-trie.ts'
 import { appended, type ListTree, listBranch, listRoot, withValue, zeroList } from '../trees/list-tree.ts'
 import { hashPair, isUnder } from '../trees/merkle.ts'
@@ -117,7 +117,8 @@ export const GOVERNANCE_NODE = 3
  */
 export const RECORD_BRANCH_LENGTH: number = ELECTIONS_DEPTH + 1 + STATE_DEPTH
 
-const keysUpTo = (limit: number): SszCodec<readonly Uint8Array[]> => codecOf(listOf(BYTES32, limit), 32 * limit)
+const keysUpTo = (limit: number): SszCodec<readonly Uint8Array[]> =>
+  codecOf(listOf(BYTES32, limit), 32 * limit)
 const validatorKeys = keysUpTo(MAX_VALIDATORS)
 const partyKeys = keysUpTo(MAX_PARTIES)
 

@@ -28,7 +28,8 @@ export function voterAt(voters: ListTree, position: number): number {
 export function withVoters(voters: ListTree, position: number, rollIndexes: readonly number[]): ListTree {
   const length = position + rollIndexes.length
   const first = Math.floor(position / INDEXES)
-  const rollIndex = (at: number): number => (at < position ? voterAt(voters, at) : rollIndexes[at - position]!)
+  const rollIndex = (at: number): number =>
+    at < position ? voterAt(voters, at) : rollIndexes[at - position]!
   const values = Array.from({ length: Math.ceil(length / INDEXES) - first }, (_, i) =>
     eightIndexes(first + i, length, rollIndex),
   )

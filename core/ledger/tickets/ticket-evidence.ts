@@ -3,7 +3,7 @@
  * trustees. So trustees and auditors rely on the signatures in these transactions, and need not trust the
  * validators.
  */
-import { equalBytes, ok, type CodedError, type Result, refuse, toHex } from '../../base/index.ts'
+import { type CodedError, equalBytes, ok, type Result, refuse, toHex } from '../../base/index.ts'
 import { type AnyBallot, type AnyElection, isNumbersAnswer, verifyAnyBallots } from '../../election/index.ts'
 import { exchangeIn, sortedRow } from '../../election/internal.ts'
 import { applies } from '../protocol-version.ts'

@@ -11,10 +11,10 @@
  */
 import {
   assert,
+  type CodedError,
   concat,
   concatAll,
   ok,
-  type CodedError,
   type Result,
   refuse,
   toHex,

@@ -5,7 +5,7 @@
  * part of handling a ballot. So a node decodes each transaction only once, when it arrives, and passes the
  * result on to the pool, blocks and storage.
  */
-import { ok, type CodedError, type Result, toHex } from '../../base/index.ts'
+import { type CodedError, ok, type Result, toHex } from '../../base/index.ts'
 import { type AnyElection, ballotId, ballotIdOf, EncodedBallot } from '../../election/index.ts'
 import type { Transaction } from './transaction.ts'
 import {

@@ -68,7 +68,10 @@ export function withStep<T extends SteppedTransaction>(record: ElectionRecord, b
 }
 
 /** Sets a transaction's step (sequence number). For step 0, removes the property instead. */
-export function atStep<T extends SteppedTransaction | Unsigned<TransactionOf<'motion'>>>(body: T, step: number): T {
+export function atStep<T extends SteppedTransaction | Unsigned<TransactionOf<'motion'>>>(
+  body: T,
+  step: number,
+): T {
   const { step: _, ...rest } = body
   return (step === 0 ? rest : { ...rest, step }) as T
 }

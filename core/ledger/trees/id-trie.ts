@@ -15,11 +15,11 @@
 import { assert, concat, equalBytes, utf8, writeSha256 } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import {
-  type IdBucket,
-  EMPTY_BUCKET,
   type BucketEntry,
+  EMPTY_BUCKET,
   entriesOf,
   entryOf,
+  type IdBucket,
   idsOf,
   positionIn,
   sizeOf,

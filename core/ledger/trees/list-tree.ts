@@ -9,7 +9,7 @@
  */
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
 import { assert } from '../../base/index.ts'
-import { ListBranch, HASHED, PAGE_DEPTH, ListPage, type ListSubtree } from './list-nodes.ts'
+import { HASHED, ListBranch, ListPage, type ListSubtree, PAGE_DEPTH } from './list-nodes.ts'
 import { hashPair, lengthChunk, ROOT_BYTES, ZERO_ROOT } from './merkle.ts'
 
 /** Maximum depth of a list. The limit exists because the code uses 32-bit operations on indexes. */
@@ -110,7 +110,13 @@ export function withValues(list: ListTree, changes: ListChanges): ListTree {
 }
 
 /** Returns the subtree with some changes applied: those from index `from` up to, but not including, `to`. */
-function replaced(tree: ListSubtree, level: number, changes: ListChanges, from: number, to: number): ListSubtree {
+function replaced(
+  tree: ListSubtree,
+  level: number,
+  changes: ListChanges,
+  from: number,
+  to: number,
+): ListSubtree {
   if (from === to) return tree
   if (level <= PAGE_DEPTH) {
     let slots = 0

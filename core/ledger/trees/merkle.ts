@@ -3,7 +3,7 @@
  * lists the siblings from the leaf upwards, and each pair of nodes is hashed with SHA-256.
  */
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
-import { concat, equalBytes, ok, type CodedError, type Result, refuse } from '../../base/index.ts'
+import { type CodedError, concat, equalBytes, ok, type Result, refuse } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 
 export type ProofResult<T = void> = Result<T, CodedError<'bad-proof'>>

@@ -211,11 +211,7 @@ export async function moveOver(draft: string, path: string, system: FileSystem =
  * Renames the directory `draft` to `path`. Replaces an empty directory at `path`, and fails with `ENOTEMPTY`
  * or `EEXIST` if that directory is not empty.
  */
-export async function moveDirectory(
-  draft: string,
-  path: string,
-  system: FileSystem = SYSTEM,
-): Promise<void> {
+export async function moveDirectory(draft: string, path: string, system: FileSystem = SYSTEM): Promise<void> {
   try {
     await system.rename(draft, path)
   } catch (error) {

@@ -8,7 +8,10 @@ import { concatAll } from '../../../core/base/index.ts'
 import type { StoredBytes } from '../../../core/election/internal.ts'
 
 /** Joins the parts, and keeps them until `use` has settled. */
-export type ScratchSpace = <T>(parts: AsyncIterable<Uint8Array>, use: (joined: StoredBytes) => Promise<T>) => Promise<T>
+export type ScratchSpace = <T>(
+  parts: AsyncIterable<Uint8Array>,
+  use: (joined: StoredBytes) => Promise<T>,
+) => Promise<T>
 
 export const memoryScratch: ScratchSpace = async (parts, use) => {
   const all: Uint8Array[] = []

@@ -12,8 +12,9 @@
  * - The pause of a virtual machine may look like a jump. The only validator of a network then dates its
  *   blocks in the past during the hold, and takes ballots although the closing may have passed.
  */
-import type { Clock } from './clock.ts'
+
 import { CLOCK_HOLD_MS, MAX_CLOCK_SLEW, MAX_CLOCK_STEP_MS, UPTIME_PRECISION_MS } from '../../limits.ts'
+import type { Clock } from './clock.ts'
 
 export interface GuardedClock extends Clock {
   /** Returns the size of the jump that is not yet believed: negative for a jump back, and 0 without one. */

@@ -8,7 +8,7 @@ import { reasonOf } from '../../../core/base/index.ts'
 import { FAMILY_ATTEMPT_MS } from '../../../network/index.ts'
 import type { AcmeSettings } from '../settings.ts'
 import { AcmeError } from './error.ts'
-import { ATTEMPT_MS, AUTHORITY_SILENCE_MS, HOUR_MS, MAX_RESPONSE_BYTES, MAX_DEMANDED_MS } from './limits.ts'
+import { ATTEMPT_MS, AUTHORITY_SILENCE_MS, HOUR_MS, MAX_DEMANDED_MS, MAX_RESPONSE_BYTES } from './limits.ts'
 import { type AcmeStore, newKey, type OpenOrder } from './store.ts'
 
 export interface AcmeOrder {

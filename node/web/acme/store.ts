@@ -10,8 +10,8 @@ import { createSecureContext } from 'node:tls'
 import * as z from 'zod'
 import { fromJson } from '../../../core/base/index.ts'
 import { replaceFile } from '../../system/files/durable-writes.ts'
-import type { DatedCertificate } from '../tls-certificate.ts'
 import type { AcmeSettings } from '../settings.ts'
+import type { DatedCertificate } from '../tls-certificate.ts'
 import {
   MAX_DEMANDED_MS,
   MAX_HOURLY_FAILURES,

@@ -4,7 +4,7 @@
  * for any other node. The node's raw answers are kept, because the API passes them on as proofs.
  */
 import { AsyncLocalStorage } from 'node:async_hooks'
-import { type Client, type ClientError, wrapReader, connect } from '../../../client/index.ts'
+import { type Client, type ClientError, connect, wrapReader } from '../../../client/index.ts'
 import { type Result, toHex, unwrap } from '../../../core/base/index.ts'
 import { parseGenesis } from '../../../core/ledger/index.ts'
 import { type HttpResponder, NetworkError, type Protocol, type Transport } from '../../../network/index.ts'
@@ -20,7 +20,9 @@ export interface ProvenValue<T> {
 }
 
 /** Runs one query with the client. Fails with an {@link ApiError}. */
-export type ApiReader = <T>(ask: (client: Client) => Promise<Result<T, ClientError>>) => Promise<ProvenValue<T>>
+export type ApiReader = <T>(
+  ask: (client: Client) => Promise<Result<T, ClientError>>,
+) => Promise<ProvenValue<T>>
 
 /** An error from the HTTP API (`api/`), with a machine-readable code. */
 export class ApiError extends Error {

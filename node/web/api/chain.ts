@@ -24,17 +24,17 @@ import {
 } from '../../../core/ledger/index.ts'
 import { type CertifiedHead, decodeCertifiedResponse, encodeIds } from '../../../network/index.ts'
 import { TRANSACTIONS_PER_SLICE } from '../limits.ts'
+import { ApiError, type ApiReader, type ProvenValue } from './chain-reader.ts'
 import type {
+  ApiCertificate,
   BallotDetails,
   BlockDetails,
   BlockTransaction,
-  ApiCertificate,
   HeaderCertificate,
   HeaderDetails,
   ListedValidator,
   ValidatorList,
 } from './chain-types.ts'
-import { ApiError, type ProvenValue, type ApiReader } from './chain-reader.ts'
 
 /** Describes the newest block's header. */
 export async function headResponse(read: ApiReader): Promise<HeaderDetails> {

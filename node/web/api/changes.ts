@@ -2,13 +2,13 @@
 import { signingKeys } from '../../../client/changes/index.ts'
 import { isoTime, present, toHex } from '../../../core/base/index.ts'
 import {
-  type MadeAct,
   closingOf,
   companionOf,
   countDeadlineOf,
   type ElectionRecord,
   type ElectionSummary,
   isRoster,
+  type MadeAct,
   madeChanges,
   membershipOf,
   openingOf,

@@ -15,7 +15,7 @@ import { ResponseCache } from '../response-cache.ts'
 import type { ReadyFile } from '../static.ts'
 import { ballotResponse, blockResponse, headResponse, validatorsResponse } from './chain.ts'
 import { ApiError, type ApiReader } from './chain-reader.ts'
-import type { ApiResponses, ApiErrorCode, ApiFailure, ArchiveDownload, CsvRows } from './types.ts'
+import type { ApiErrorCode, ApiFailure, ApiResponses, ArchiveDownload, CsvRows } from './types.ts'
 import {
   companionView,
   ELECTIONS_HEADING,

@@ -5,10 +5,10 @@
 import type { CountJson } from '../../../client/counting/index.ts'
 import type { DecisionField } from '../../../client/verdict/index.ts'
 import type { AnyQuestion, proofsJson } from '../../../core/election/index.ts'
-import type { Companion, Provisions, ElectionRules } from '../../../core/election/rules/index.ts'
+import type { Companion, ElectionRules, Provisions } from '../../../core/election/rules/index.ts'
 import type {
-  CountAwaits,
   Cause,
+  CountAwaits,
   ElectionOffice,
   ElectionStatus,
   Lot,
@@ -16,9 +16,9 @@ import type {
   PlanChange,
 } from '../../../core/ledger/index.ts'
 import type {
+  ApiCertificate,
   BallotDetails,
   BlockDetails,
-  ApiCertificate,
   HeaderCertificate,
   HeaderDetails,
   ValidatorList,
@@ -253,7 +253,11 @@ export interface ApiElectionList extends AtBlock {
   readonly omitted?: number
 }
 
-export interface ApiListedElection extends StatusFields, Named, CourseFields, Omit<ApiTurnout, 'votedOnPaper'> {
+export interface ApiListedElection
+  extends StatusFields,
+    Named,
+    CourseFields,
+    Omit<ApiTurnout, 'votedOnPaper'> {
   /** The id of its poll. This is only the beginning of the uuid, which any administrator can choose. */
   readonly poll?: string
   /** The id of its ballot papers or meeting. This, too, is only the beginning of the uuid. */

@@ -1,7 +1,6 @@
 /** Builds the JSON responses of the HTTP API (`api/`). `types.ts` describes their fields. */
 
 import {
-  type VoteAmounts,
   type CertifiedElection,
   type CertifiedPoll,
   factorProofsOf,
@@ -10,6 +9,7 @@ import {
   publishedPollFigures,
   recordFigures,
   turnoutOf,
+  type VoteAmounts,
   waitingText,
 } from '../../../client/index.ts'
 import { countJson, type DecidedElection, decide, decisionField } from '../../../client/verdict/index.ts'
@@ -29,19 +29,19 @@ import {
 } from '../../../core/ledger/index.ts'
 import { encodeElectionsRequest, encodeUuid } from '../../../network/index.ts'
 import { certificateIn } from './chain.ts'
+import { ApiError, type ProvenValue } from './chain-reader.ts'
 import type { ApiCertificate } from './chain-types.ts'
 import { courseView, plansView } from './changes.ts'
-import { ApiError, type ProvenValue } from './chain-reader.ts'
 import type {
-  ElectionDetails,
   ApiElectionList,
   ApiElectionResult,
-  ListCertificate,
   ApiListedElection,
-  PollResult,
-  QuestionVotes,
   ApiTurnout,
   ApiVotes,
+  ElectionDetails,
+  ListCertificate,
+  PollResult,
+  QuestionVotes,
 } from './types.ts'
 
 /** Lists all elections, in the order in which their drafts were submitted. */
@@ -148,7 +148,9 @@ export function electionView(read: ProvenValue<CertifiedElection>): ElectionDeta
 }
 
 /** Describes the result of an election. */
-export function resultView(read: ProvenValue<CertifiedElection & { readonly result: Counts }>): ApiElectionResult {
+export function resultView(
+  read: ProvenValue<CertifiedElection & { readonly result: Counts }>,
+): ApiElectionResult {
   const { record, height, time } = read.value
   const { uuid, name } = record.draft
   const decision = decide(recordFigures(record))

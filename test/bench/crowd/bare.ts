@@ -15,7 +15,12 @@ export class NotingDevice extends SimulatedBrowser {
   readonly noted: CrowdRequest[] = []
   readonly answers: Map<string, Uint8Array> = new Map()
 
-  override async send(node: URL, path: string, body?: Uint8Array, contentType?: string): Promise<DeviceResponse> {
+  override async send(
+    node: URL,
+    path: string,
+    body?: Uint8Array,
+    contentType?: string,
+  ): Promise<DeviceResponse> {
     this.noted.push({ node: node.origin, path, body })
     const reply = await super.send(node, path, body, contentType)
     if (reply.status === 200) this.answers.set(path, reply.body)

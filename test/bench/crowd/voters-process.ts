@@ -5,7 +5,7 @@
 import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { SimulatedBrowser } from '../../../apps/cli/load/device.ts'
-import type { ReadyBallot, LoadSite } from '../../../apps/cli/load/page-session.ts'
+import type { LoadSite, ReadyBallot } from '../../../apps/cli/load/page-session.ts'
 import { deviceOf } from './devices.ts'
 import { type VisitScript, wholeVisit } from './whole-visit.ts'
 
@@ -21,7 +21,10 @@ export interface VisitLog {
   readonly dueAt: number
   opened?: number
   cast?: number
-  end?: Pick<SimulatedBrowser, 'requests' | 'connections' | 'bytes'> & { readonly at: number; readonly code: string }
+  end?: Pick<SimulatedBrowser, 'requests' | 'connections' | 'bytes'> & {
+    readonly at: number
+    readonly code: string
+  }
 }
 
 export interface VotersLog {

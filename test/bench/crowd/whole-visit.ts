@@ -4,7 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { SimulatedBrowser } from '../../../apps/cli/load/device.ts'
-import { PageSession, type ReadyBallot, type LoadSite } from '../../../apps/cli/load/page-session.ts'
+import { type LoadSite, PageSession, type ReadyBallot } from '../../../apps/cli/load/page-session.ts'
 import type { CrowdRequest } from './browser.ts'
 
 /** The screens that a voter reads: start, code, question, review and receipt. */

@@ -13,7 +13,7 @@ import { checkTransaction, genesisFile } from '../../../core/ledger/index.ts'
 import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
 import { type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { aWebPeer } from '../../support/client/web-peers.ts'
-import { aBrowser, type DeskBrowser, PASSPHRASE, type DeskReply } from '../../support/desk/desk.ts'
+import { aBrowser, type DeskBrowser, type DeskReply, PASSPHRASE } from '../../support/desk/desk.ts'
 import { previewList } from '../../support/desk/lists.ts'
 import {
   aChain,

@@ -1,8 +1,8 @@
 /** What registrars do with lists of voters, offline. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { enrolmentLine } from '../../../apps/office/register/codes/enrolments-file.ts'
 import { writeTable } from '../../../apps/office/files/spreadsheet.ts'
+import { enrolmentLine } from '../../../apps/office/register/codes/enrolments-file.ts'
 import { createCredential, createEnrolment, createUuid } from '../../../core/election/index.ts'
 import { systemRandom } from '../../../node/index.ts'
 import { measured } from '../measured.ts'

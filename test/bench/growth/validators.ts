@@ -1,6 +1,6 @@
 /** What each daemon of a network uses for its blocks, if the network has many validators. */
 import { setTimeout as wait } from 'node:timers/promises'
-import { costsOf, type BenchDaemons, residentMemory, withDaemons } from '../daemons.ts'
+import { type BenchDaemons, costsOf, residentMemory, withDaemons } from '../daemons.ts'
 import { withNetwork } from '../made-network.ts'
 import type { Note } from './note.ts'
 

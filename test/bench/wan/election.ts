@@ -8,7 +8,7 @@ import { createUuid } from '../../../core/election/index.ts'
 import { systemRandom } from '../../../node/index.ts'
 import { privateKeyOf } from '../../support/basics/parties.ts'
 import { PSEPHOS } from '../daemons.ts'
-import { progress, type BenchReporter } from '../report.ts'
+import { type BenchReporter, progress } from '../report.ts'
 import { runWell } from './run.ts'
 import type { WanSite } from './site.ts'
 

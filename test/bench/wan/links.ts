@@ -3,7 +3,7 @@
  * says.
  */
 import { setTimeout as wait } from 'node:timers/promises'
-import { progress, type BenchReporter } from '../report.ts'
+import { type BenchReporter, progress } from '../report.ts'
 import { blocksAt, psephos, type WanSite } from './site.ts'
 
 /** Ballots a second: enough to see whether blocks come, and too few to delay them. */

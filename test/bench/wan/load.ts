@@ -3,8 +3,8 @@
  * host alone.
  */
 import { steadyClock } from '../../../apps/cli/load/load.ts'
+import { ballotsNeeded, type LoadOutcome, type LoadSettings, runLoad } from '../../../apps/cli/load/run.ts'
 import { reachTargets } from '../../../apps/cli/load/submit.ts'
-import { ballotsNeeded, type LoadSettings, type LoadOutcome, runLoad } from '../../../apps/cli/load/run.ts'
 import { progress } from '../report.ts'
 import { atNode, type NodeLocation, TELLING } from './at-node.ts'
 import { HTTP } from './site.ts'

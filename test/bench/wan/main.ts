@@ -7,7 +7,7 @@
 import { resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { withNetwork } from '../made-network.ts'
-import { createReport, progress, type BenchReporter } from '../report.ts'
+import { type BenchReporter, createReport, progress } from '../report.ts'
 import { measureElection } from './election.ts'
 import { Hosts, missingForHosts } from './hosts.ts'
 import { ballotsOfCut, measureChange, measureCut } from './links.ts'

@@ -5,10 +5,10 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { percentile } from '../../../apps/cli/load/recorder.ts'
 import { costsOf, PSEPHOS } from '../daemons.ts'
-import { median, progress, type BenchReporter } from '../report.ts'
+import { type BenchReporter, median, progress } from '../report.ts'
 import type { NodeLocation } from './at-node.ts'
 import type { LoadFigures, WanLoadOptions } from './load.ts'
-import type { LoneOptions, BallotTimeline } from './lone.ts'
+import type { BallotTimeline, LoneOptions } from './lone.ts'
 import { runWell } from './run.ts'
 import { blocksAt, type WanSite } from './site.ts'
 
@@ -42,11 +42,19 @@ export async function measureTransfer(
  * Casts ballots one after the other. Reports how long each took, in total and in agreement, and what an idle
  * network sends.
  */
-export async function measureLone(report: BenchReporter, site: WanSite, count: number, delay: number): Promise<void> {
+export async function measureLone(
+  report: BenchReporter,
+  site: WanSite,
+  count: number,
+  delay: number,
+): Promise<void> {
   progress(`${count} ballots one after the other`)
   const all = Array.from({ length: site.hosts.count }, (_, i) => i + 1)
   const before = { at: Date.now(), bytes: site.hosts.bytes(all) }
-  const passages = await onFirstHost<LoneOptions, readonly BallotTimeline[]>(site, 'lone.ts', { count, skip: 0 })
+  const passages = await onFirstHost<LoneOptions, readonly BallotTimeline[]>(site, 'lone.ts', {
+    count,
+    skip: 0,
+  })
   const seconds = (Date.now() - before.at) / 1000
   const times = passages.map(({ submitted, read }) => read - submitted)
   const against = delay > 0 ? { against: ['one way', delay] as const } : {}
@@ -107,7 +115,12 @@ export async function measureRate(
 }
 
 /** Runs `psephos vote` on the voters' host, which knows the network from its genesis file. */
-export async function measureVotes(report: BenchReporter, site: WanSite, count: number, delay: number): Promise<void> {
+export async function measureVotes(
+  report: BenchReporter,
+  site: WanSite,
+  count: number,
+  delay: number,
+): Promise<void> {
   progress(`${count} times psephos vote`)
   const { network, hosts, voters } = site
   const credential = join(network.directory, 'credential.txt')

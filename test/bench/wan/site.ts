@@ -9,7 +9,7 @@ import { PSEPHOS, prepareHome } from '../daemons.ts'
 import type { MadeNetwork } from '../made-network.ts'
 import { progress } from '../report.ts'
 import type { Hosts } from './hosts.ts'
-import { type WanCommandResult, run } from './run.ts'
+import { run, type WanCommandResult } from './run.ts'
 
 /** Where every validator listens, and where its host can ask it for metrics. */
 export const PORT = 7000

@@ -21,8 +21,8 @@ import {
   leaveAt,
   press,
   recordOnce,
-  type TownScene,
   scan,
+  type TownScene,
   withScene,
 } from './scene.ts'
 import { opened, resume } from './town/clicks.ts'

@@ -105,7 +105,8 @@ export async function aClerk(
     sees: (text) => shown(page.getByText(text)).waitFor(),
     look: async () => {
       await inspect?.(page)
-      if (!isInHurry) assert.deepEqual(await newViolationsOf(page), [], `${page.url()}: faults that axe finds`)
+      if (!isInHurry)
+        assert.deepEqual(await newViolationsOf(page), [], `${page.url()}: faults that axe finds`)
     },
     unfold: async (title) => {
       const summary = shown(page.locator('summary', { hasText: title }))

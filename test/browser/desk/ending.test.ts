@@ -19,7 +19,7 @@ import { requireChromium } from '../chromium.ts'
 import { axeViolations } from '../vote/screen.ts'
 import { answerOnPaper } from './clerk.ts'
 import { aPlainElection, CANDIDATES, VOTERS } from './plain-election.ts'
-import { bothSign, doTask, findDue, recordOnce, type TownScene, sitting, withScene } from './scene.ts'
+import { bothSign, doTask, findDue, recordOnce, sitting, type TownScene, withScene } from './scene.ts'
 
 const [VOSS, HADDAD, TANAKA] = CANDIDATES
 /** The electronic choices of the first voters. Ada also votes on paper, for Haddad. */

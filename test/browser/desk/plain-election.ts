@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { compareAndSign, printLetters, saveHandover } from '../../rehearsals/steps.ts'
-import { bringVoters, type BrowserClerk, continueTo, dayIn, importList, typeTime } from './clerk.ts'
+import { type BrowserClerk, bringVoters, continueTo, dayIn, importList, typeTime } from './clerk.ts'
 import { findDue, NAME, type TownScene } from './scene.ts'
 
 export const CANDIDATES = ['Katherine Voss', 'Omar Haddad', 'Mei Tanaka'] as const

@@ -35,7 +35,11 @@ async function hold(scene: TownScene): Promise<void> {
   const { town, pat, sam, skipTo, folders, screens } = scene
   const secrets: string[] = []
   const clicks = (): number => pat.effort.clicks + sam.effort.clicks
-  const step = async <T>(name: string, work: (scene: TownScene) => Promise<T>, max = CLICKS_MAX): Promise<T> => {
+  const step = async <T>(
+    name: string,
+    work: (scene: TownScene) => Promise<T>,
+    max = CLICKS_MAX,
+  ): Promise<T> => {
     const before = clicks()
     const outcome = await work(scene)
     process.stdout.write(`${String(clicks() - before).padStart(9)}  ${name}\n`)

@@ -8,7 +8,13 @@ import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { auditArchive } from '../../../core/election/index.ts'
 import { psephosJson } from '../../e2e/processes.ts'
-import { anElectionOpenAtOnce, DRAFT, draft, type PreparedTownElection, skipToClosing } from '../../e2e/town.ts'
+import {
+  anElectionOpenAtOnce,
+  DRAFT,
+  draft,
+  type PreparedTownElection,
+  skipToClosing,
+} from '../../e2e/town.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
 import { startChromium } from '../chromium.ts'

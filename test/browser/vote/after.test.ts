@@ -6,7 +6,7 @@ import { verifyChallenge } from '../../../client/index.ts'
 import { Voter } from '../../../client/programs.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { assertScreen, atHeading } from './screen.ts'
-import { aBrowser, onStage, type VoteStage, savedWith, toCheck } from './stage.ts'
+import { aBrowser, onStage, savedWith, toCheck, type VoteStage } from './stage.ts'
 
 const CAST = { name: 'Cast my ballot' }
 

@@ -42,7 +42,10 @@ export const ENVELOPES: RegExp = /\/envelopes\/\d+$/
 const HOUR_MS = 3_600_000
 
 /** Calls `use` while the daemons run. The offices work an hour ago, so that no trustee is ever late. */
-export function withDigitsTown<T>(plans: readonly DigitsTownPlan[], use: (town: DigitsTown) => Promise<T>): Promise<T> {
+export function withDigitsTown<T>(
+  plans: readonly DigitsTownPlan[],
+  use: (town: DigitsTown) => Promise<T>,
+): Promise<T> {
   requireBuild()
   return withDirectoryAndClock(async (directory, skipTo) => {
     skipTo(Date.now() - HOUR_MS)

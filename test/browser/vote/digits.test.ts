@@ -11,7 +11,13 @@ import { DRAFT } from '../../e2e/town.ts'
 import { startChromium } from '../chromium.ts'
 import { aroundTests } from '../suite.ts'
 import { CLUB, LETTER } from './club.ts'
-import { type DigitsTown, ENVELOPES, type DigitsLetter, type DigitsTownPlan, withDigitsTown } from './digits-town.ts'
+import {
+  type DigitsLetter,
+  type DigitsTown,
+  type DigitsTownPlan,
+  ENVELOPES,
+  withDigitsTown,
+} from './digits-town.ts'
 import { assertVotersScreen, atHeading } from './screen.ts'
 import { aBrowser, savedWith } from './stage.ts'
 import { serveTrial } from './trial-site.ts'

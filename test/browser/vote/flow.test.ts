@@ -4,7 +4,7 @@ import { verifyReceipt } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { press, tabTo } from './keyboard.ts'
 import { assertScreen, assertVotersScreen, atHeading } from './screen.ts'
-import { aBrowser, onStage, type VoteStage, savedWith, toCheck } from './stage.ts'
+import { aBrowser, onStage, savedWith, toCheck, type VoteStage } from './stage.ts'
 
 describe("the voters' page", () => {
   let stage: VoteStage

@@ -5,7 +5,7 @@ import { LANGUAGES } from '../../../apps/locales/index.ts'
 import { startChromium } from '../chromium.ts'
 import { INDEXED_DB, LOCKDOWN, takeAway } from '../lockdown.ts'
 import { atHeading } from './screen.ts'
-import { aBrowser, onStage, type VoteStage, toCheck } from './stage.ts'
+import { aBrowser, onStage, toCheck, type VoteStage } from './stage.ts'
 
 describe('a browser that lacks functions', () => {
   let stage: VoteStage

@@ -77,7 +77,9 @@ for (const [kind, file] of [
         new Uint8Array(await (await fetch(`${nodes[0]}genesis.json`)).arrayBuffer()),
       )
       const device = new NotingDevice()
-      const end = await new PageSession(device, { networkId, nodes }).vote(ballot).finally(() => device.close())
+      const end = await new PageSession(device, { networkId, nodes })
+        .vote(ballot)
+        .finally(() => device.close())
       assert.equal(end, 'known', 'the page has cast this ballot')
       assert.deepEqual(distinct(device.noted), distinct(asked))
       assert.equal(device.noted[0]!.node, asked.find(({ body }) => body !== undefined)!.node)

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import type { Page } from 'playwright-core'
 import { letterLink } from '../../../client/index.ts'
 import { atHeading } from './screen.ts'
-import { aBrowser, onStage, type VoteStage, toCheck } from './stage.ts'
+import { aBrowser, onStage, toCheck, type VoteStage } from './stage.ts'
 
 const START = { name: 'Start', exact: true }
 const textOf = (page: Page): Promise<string> => page.locator('main').innerText()

@@ -9,7 +9,14 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core'
 import { letterLink } from '../../../client/index.ts'
-import { anAbandonedElection, aRoll, DRAFT, draft, type PreparedTownElection, untilFrozen } from '../../e2e/town.ts'
+import {
+  anAbandonedElection,
+  aRoll,
+  DRAFT,
+  draft,
+  type PreparedTownElection,
+  untilFrozen,
+} from '../../e2e/town.ts'
 import type { SkipTo } from '../../support/basics/shifted-clock.ts'
 import { startChromium } from '../chromium.ts'
 import { aContext } from '../clock.ts'

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { TrialFile } from '../../../apps/pages/index.ts'
 import { ROOT } from '../../support/source/source-files.ts'
-import { type StaticFiles, policyOf, type LoopbackSite, serve } from '../site.ts'
+import { type LoopbackSite, policyOf, type StaticFiles, serve } from '../site.ts'
 
 const PAGE = `<!doctype html><html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
 <title>Trial</title><link rel="icon" href="data:,"><link rel="stylesheet" href="/voters.css"><script type="module" src="/voters.js"></script></head><body data-mark="Trial"></body></html>`

@@ -14,9 +14,9 @@ import {
   makeOtherVotes,
   type OtherVotes,
   onStage,
-  type VoteStage,
   savedWith,
   toCheck,
+  type VoteStage,
 } from './stage.ts'
 
 const CAST = { name: 'Cast my ballot' }

@@ -2,7 +2,7 @@
  * No validator contradicts itself: one statement a validator, kind, height and round, over everything that
  * was ever seen of it.
  */
-import type { StatementFact, ChaosViolation } from '../facts.ts'
+import type { ChaosViolation, StatementFact } from '../facts.ts'
 
 /** Judges all statements together. */
 export function judgeStatements(statements: Iterable<StatementFact>): readonly ChaosViolation[] {

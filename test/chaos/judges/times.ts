@@ -2,7 +2,7 @@
  * No block of the future: when the first correct daemon says that a block is final, its time is at most
  * `maxLeadMs` ahead.
  */
-import type { BlockFact, Sighting, ChaosViolation } from '../facts.ts'
+import type { BlockFact, ChaosViolation, Sighting } from '../facts.ts'
 
 /** Judges the blocks whose finality was seen; sightings carry the time of a correct clock. */
 export function judgeTimes(

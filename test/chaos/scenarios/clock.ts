@@ -6,8 +6,8 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { statusOf } from '../../e2e/town.ts'
-import type { ScenarioFigures, Scenario } from '../scenario.ts'
-import { VALIDATORS, type ChaosWorld } from '../world.ts'
+import type { Scenario, ScenarioFigures } from '../scenario.ts'
+import { type ChaosWorld, VALIDATORS } from '../world.ts'
 
 const PRELOAD = new URL('../shifted-clock.mjs', import.meta.url).href
 const MINUTE_MS = 60_000

@@ -3,9 +3,9 @@
  * refuses to start, with one line again; with room it starts, catches up, and has nothing half-written.
  */
 import type { ProcessExit } from '../daemon.ts'
-import type { ScenarioFigures, Scenario } from '../scenario.ts'
+import type { Scenario, ScenarioFigures } from '../scenario.ts'
 import { smallDisk } from '../small-disk.ts'
-import { VALIDATORS, type ChaosWorld } from '../world.ts'
+import { type ChaosWorld, VALIDATORS } from '../world.ts'
 
 /**
  * Times that the disk fills up: each with another amount of room, so that another write is the one that
@@ -62,7 +62,12 @@ async function run(world: ChaosWorld): Promise<ScenarioFigures> {
 }
 
 /** Expects that it stops, with one line, and the exit code that says: start it again. */
-async function ends(world: ChaosWorld, place: number, how: string, ending: Promise<ProcessExit>): Promise<void> {
+async function ends(
+  world: ChaosWorld,
+  place: number,
+  how: string,
+  ending: Promise<ProcessExit>,
+): Promise<void> {
   let ended: ProcessExit | undefined
   void ending.then((value) => {
     ended = value

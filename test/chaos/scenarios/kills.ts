@@ -3,8 +3,8 @@
  * so that the quorum is lost and returns; some of these strike a proposer that has just spoken. Nobody lends
  * a hand: a killed daemon is started again with the same command, and that is all.
  */
-import type { ScenarioFigures, Scenario } from '../scenario.ts'
-import { VALIDATORS, type ChaosWorld } from '../world.ts'
+import type { Scenario, ScenarioFigures } from '../scenario.ts'
+import { type ChaosWorld, VALIDATORS } from '../world.ts'
 
 /** How often each kind of attack. The rest strikes one daemon. */
 const TWO_AT_ONCE = 0.25

@@ -4,8 +4,8 @@
  * is gone; once long enough to be left far behind.
  */
 import { proposerOf } from '../../../consensus/index.ts'
-import type { ScenarioFigures, Scenario } from '../scenario.ts'
-import { VALIDATORS, type ChaosWorld } from '../world.ts'
+import type { Scenario, ScenarioFigures } from '../scenario.ts'
+import { type ChaosWorld, VALIDATORS } from '../world.ts'
 
 const ROUNDS = 6
 const LONG_MS = 20_000

@@ -7,8 +7,8 @@ import { copyFile, cp, readFile, rename, truncate, writeFile } from 'node:fs/pro
 import { join } from 'node:path'
 import { decodeWal, FRAME_HEADER_BYTES, HEADER_BYTES } from '../../../storage/wal-format.ts'
 import { walPath } from '../records.ts'
-import type { ScenarioFigures, Scenario } from '../scenario.ts'
-import { VALIDATORS, type ChaosWorld } from '../world.ts'
+import type { Scenario, ScenarioFigures } from '../scenario.ts'
+import { type ChaosWorld, VALIDATORS } from '../world.ts'
 
 const ATTEMPTS = 20
 

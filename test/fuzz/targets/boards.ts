@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import { createBoardCheck } from '../../../client/archive/board-check.ts'
 import { ok, refuse } from '../../../core/base/index.ts'
 import { archiveDirectory, writeArchive } from '../../../core/election/archive/archive.ts'
-import * as election from '../../../core/election/index.ts'
 import { encodeTar } from '../../../core/election/archive/tar.ts'
+import * as election from '../../../core/election/index.ts'
 import { pack, rehashed, unpack } from '../../support/election/archive-files.ts'
 import { decodeTar } from '../../support/election/whole-tar.ts'
 import { ROOT } from '../../support/source/source-files.ts'
@@ -24,8 +24,10 @@ export function archives(): readonly FuzzTarget[] {
   const small = writeArchive(1_800_000_000, whole.entries.slice(0, 2))
   const samples = [...made, small, archiveOf('small-weights-blank.bel')]
   return [
-    ofBytes({ name: 'tar', covers: 'core/election/archive/tar.ts tarFiles', samples }, decodeTar, ({ files, time }) =>
-      encodeTar(files, time),
+    ofBytes(
+      { name: 'tar', covers: 'core/election/archive/tar.ts tarFiles', samples },
+      decodeTar,
+      ({ files, time }) => encodeTar(files, time),
     ),
     tarUnderChecksums(made),
     ofBytes(
@@ -56,7 +58,12 @@ export function archives(): readonly FuzzTarget[] {
 /** Headers of a tar whose checksums are always right: mutations get past them. */
 function tarUnderChecksums(samples: readonly Uint8Array[]): FuzzTarget {
   return ofBytes(
-    { name: 'tar under its checksums', covers: 'core/election/archive/tar.ts tarFiles', form: 'bytes', samples },
+    {
+      name: 'tar under its checksums',
+      covers: 'core/election/archive/tar.ts tarFiles',
+      form: 'bytes',
+      samples,
+    },
     (bytes) => decodeTar(withChecksums(bytes)),
   )
 }

@@ -5,9 +5,9 @@ import { fromHex, unwrap } from '../../../core/base/index.ts'
 import { decodeBooklet, decodePicture, encodeBooklet, fileAmong } from '../../../core/election/files/index.ts'
 import {
   decodeCompanion,
+  type ElectionRules,
   encodeCompanion,
   parseRules,
-  type ElectionRules,
   withCompanionLine,
 } from '../../../core/election/rules/index.ts'
 import * as ledger from '../../../core/ledger/index.ts'

@@ -1,8 +1,5 @@
 /** Decoders of the Belenios protocol: JSON of the board, compact forms, ceremonies. */
 
-import { decodeProofsFile } from '../../../core/election/audit/proofs-file.ts'
-import { decodeProof, encodeProof } from '../../../core/election/formats/compact.ts'
-import { parsePartialDecryption } from '../../../core/election/tally/partial-decryption.ts'
 import {
   archiveHeaderJson,
   parseArchiveHeader,
@@ -11,10 +8,18 @@ import {
   parseSetup,
   setupJson,
 } from '../../../core/election/archive/events.ts'
+import { decodeProofsFile } from '../../../core/election/audit/proofs-file.ts'
+import { decodeProof, encodeProof } from '../../../core/election/formats/compact.ts'
 import * as election from '../../../core/election/index.ts'
 import { ownedDecryptionJson } from '../../../core/election/index.ts'
+import {
+  parseSizedTally,
+  parseTally,
+  sizedTallyJson,
+  tallyJson,
+} from '../../../core/election/tally/encrypted-tally.ts'
+import { parsePartialDecryption } from '../../../core/election/tally/partial-decryption.ts'
 import { parseResult, resultJson } from '../../../core/election/tally/result.ts'
-import { parseSizedTally, parseTally, sizedTallyJson, tallyJson } from '../../../core/election/tally/encrypted-tally.ts'
 import { SIX_CIPHERTEXTS } from '../../support/election/builders.ts'
 import { hexBytes, recordings, vectors } from '../recordings.ts'
 import { ofBytes, ofJson, ofText } from '../target.ts'

@@ -21,7 +21,12 @@ const PLACE = { network: '0a'.repeat(32), election: 'aaaaaaaaaaaaaa' }
 export function enrolmentDesks(): readonly FuzzTarget[] {
   const random = seededRandom('entry of a log-in')
   const entry = anOpenEntry(PLACE, createCredential(random), random).with('e30.e30.AAAA')
-  const { privateKey, ...key } = anEnrolmentSigner(PLACE.network, PLACE.election, privateKeyOf('registrar 1'), 4e12)
+  const { privateKey, ...key } = anEnrolmentSigner(
+    PLACE.network,
+    PLACE.election,
+    privateKeyOf('registrar 1'),
+    4e12,
+  )
   const terms = {
     ...PLACE,
     opensAt: 0,

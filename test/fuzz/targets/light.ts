@@ -1,10 +1,10 @@
 /** Decoders of the light client: its messages, and the store that it opens. */
 
-import { sentLightBlock } from '../../../client/light/light-block.ts'
 import { checkpointFile, parseCheckpoint } from '../../../client/light/checkpoint-file.ts'
-import { lightBlocksOf } from '../../../client/light/verify-skipping.ts'
 import { forkFile, verifyForkFile } from '../../../client/light/fork-file.ts'
+import { sentLightBlock } from '../../../client/light/light-block.ts'
 import { openLightStore } from '../../../client/light/trusted-store.ts'
+import { lightBlocksOf } from '../../../client/light/verify-skipping.ts'
 import { decodeHeaderOf, encodeHeader } from '../../../core/ledger/index.ts'
 import * as network from '../../../network/index.ts'
 import { forkOf } from '../../support/light/adversaries/two-faced.ts'

@@ -4,7 +4,12 @@
  */
 
 import { parseEnrolmentFile } from '../../../apps/cli/credentials/enrolment-file.ts'
-import { parseNotice, parsePerson, parseReceipt, parseDeskRejection } from '../../../client/enrolment/responses.ts'
+import {
+  parseDeskRejection,
+  parseNotice,
+  parsePerson,
+  parseReceipt,
+} from '../../../client/enrolment/responses.ts'
 import { ok, type Result, refuse } from '../../../core/base/index.ts'
 import { aNotice, aReceipt } from '../../support/enrolment/scripted-server.ts'
 import { ofJson, ofText } from '../target.ts'
@@ -48,7 +53,7 @@ export function logIns(): readonly FuzzTarget[] {
     ofJson(
       {
         name: 'refusal of an entry',
-        covers: 'client/enrolment/responses.ts parseRefusal',
+        covers: 'client/enrolment/responses.ts parseDeskRejection',
         samples: [{ code: 'busy', message: 'later' }],
       },
       (json) => found(parseDeskRejection(json)),

@@ -336,7 +336,7 @@ export function responses(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'ballot that a board has lost',
-        covers: 'network/messages/queries.ts decodePlacedBallot',
+        covers: 'network/messages/queries.ts decodeIndexedBallot',
         samples: [network.encodeIndexedBallot({ position: 3, transaction: Uint8Array.of(5, 1, 2) })],
       },
       network.decodeIndexedBallot,
@@ -355,7 +355,7 @@ export function responses(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'certified answer',
-        covers: 'network/messages/queries.ts decodeCertifiedAnswer',
+        covers: 'network/messages/queries.ts decodeCertifiedResponse',
         samples: [...election, ...ballot],
       },
       network.decodeCertifiedResponse,

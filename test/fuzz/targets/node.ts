@@ -4,7 +4,7 @@
  */
 
 import { readDemoElection } from '../../../apps/cli/demo/questions.ts'
-import { decodeBallotFile, encodeBallotFile, type BallotTarget } from '../../../apps/cli/load/ballot-file.ts'
+import { type BallotTarget, decodeBallotFile, encodeBallotFile } from '../../../apps/cli/load/ballot-file.ts'
 import { readReport } from '../../../apps/cli/operating/report.ts'
 import { reportText } from '../../../apps/cli/operating/report-text.ts'
 import { parseAnswers } from '../../../apps/cli/voting/vote.ts'
@@ -101,7 +101,10 @@ export async function preparedBallots(): Promise<FuzzTarget> {
   }
 }
 
-async function ballotFile(purpose: BallotTarget, ballots: readonly OfferedTransaction[]): Promise<Uint8Array> {
+async function ballotFile(
+  purpose: BallotTarget,
+  ballots: readonly OfferedTransaction[],
+): Promise<Uint8Array> {
   const pieces: Uint8Array[] = []
   for await (const piece of encodeBallotFile(purpose, ballots.length, [ballots])) pieces.push(piece)
   return concatAll(pieces)

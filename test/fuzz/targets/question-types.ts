@@ -1,7 +1,6 @@
 /** Decoders of elections with lists, rankings and grades, from an archive of the official tool. */
 import { unwrap } from '../../../core/base/index.ts'
 import { decodePoints, encodePoints } from '../../../core/crypto/index.ts'
-import { decodeProof } from '../../../core/election/formats/compact.ts'
 import { decodeAnyBallot, encodeAnyBallot } from '../../../core/election/formats/ballot-bytes.ts'
 import {
   anyBallotJson,
@@ -9,6 +8,7 @@ import {
   parseUnsignedAnyBallot,
   unsignedAnyBallotJson,
 } from '../../../core/election/formats/ballot-json.ts'
+import { decodeProof } from '../../../core/election/formats/compact.ts'
 import { parseAnyElection } from '../../../core/election/formats/election-json.ts'
 import { anyQuestionsJson, parseAnyQuestions } from '../../../core/election/formats/questions-json.ts'
 import {
@@ -30,8 +30,8 @@ import {
   parseLongShuffle,
   parseLongTally,
 } from '../../../core/election/mixnet/read-texts.ts'
-import { parseShuffle, type Shuffle, shuffleJson } from '../../../core/election/mixnet/shuffle.ts'
 import { type StoredBytes, scalarsIn, wholeOf } from '../../../core/election/mixnet/record-list.ts'
+import { parseShuffle, type Shuffle, shuffleJson } from '../../../core/election/mixnet/shuffle.ts'
 import { decodeNumbers } from '../../../core/election/numbers/points.ts'
 import { decodeRow } from '../../../core/election/numbers/tally.ts'
 import type { EncodedCiphertext, PartialDecryption } from '../../../core/election/types.ts'

@@ -4,24 +4,19 @@
 import { crc32 } from 'node:zlib'
 import { concat, unwrap } from '../../../core/base/index.ts'
 import { decodeCertifiedBlock } from '../../../network/index.ts'
-import { encodeRecord } from '../../../node/consensus/wal-record.ts'
 import { openStoredChain } from '../../../node/chain/migration.ts'
+import { encodeRecord } from '../../../node/consensus/wal-record.ts'
 import { NodeError } from '../../../node/error.ts'
 import { checkChain } from '../../../node/repair/check-chain.ts'
 import { signedAccordingTo } from '../../../node/repair/signed-slots.ts'
 import { memoryFiles, openChainStore, openGuards, StorageError } from '../../../storage/index.ts'
-import {
-  decodeWal,
-  encodeFrame,
-  encodeHeader,
-  FRAME_HEADER_BYTES,
-} from '../../../storage/wal-format.ts'
+import { decodeWal, encodeFrame, encodeHeader, FRAME_HEADER_BYTES } from '../../../storage/wal-format.ts'
 import { aGenesis, keyOf } from '../../support/ledger/ledger-builders.ts'
 import { aLongChain } from '../../support/ledger/made-chain.ts'
 import { packedEntries, unpackedEntries } from '../recordings.ts'
 import { declaredLater, ofBytes } from '../target.ts'
 import type { FuzzTarget } from '../types.ts'
-import { databaseOf, entriesOf, walInputs, RECORD, withChecksum } from './storage.ts'
+import { databaseOf, entriesOf, RECORD, walInputs, withChecksum } from './storage.ts'
 
 /** A journal and a database, as they are opened and repaired. */
 export async function repaired(): Promise<readonly FuzzTarget[]> {
@@ -47,7 +42,7 @@ function frameOfJournal(): FuzzTarget {
   return ofBytes(
     {
       name: 'frame of a journal under its checksums',
-      covers: 'storage/wal-format.ts decodeJournal',
+      covers: 'storage/wal-format.ts decodeWal',
       samples: [bodyOf(records()), bodyOf(records().slice(0, 1))],
     },
     (body) => {
@@ -69,11 +64,7 @@ function openedJournal(): FuzzTarget {
   const last = withChecksum(JSON.stringify(RECORD))
   return {
     name: 'journal beside a last-signed record',
-    covers: [
-      'storage/wal.ts openJournal',
-      'storage/wal.ts readJournal',
-      'storage/double-sign-guards.ts openGuards',
-    ],
+    covers: ['storage/wal.ts openWal', 'storage/wal.ts readWal', 'storage/double-sign-guards.ts openGuards'],
     form: 'ssz',
     samples: [encodeHeader(HEIGHT), journalOf(packed(records()))],
     take: (input) =>
@@ -82,11 +73,11 @@ function openedJournal(): FuzzTarget {
         await files.replace('journal', input)
         await files.replace('last-signed', last)
         const paths = { journal: 'journal', lastSigned: 'last-signed' }
-        const { journal, lastSigned } = await openGuards(paths, HEIGHT - 1, files)
-        await journal.append(new Uint8Array(8))
-        await journal.sync()
+        const { wal, lastSigned } = await openGuards(paths, HEIGHT - 1, files)
+        await wal.append(new Uint8Array(8))
+        await wal.sync()
         await lastSigned.close()
-        await journal.close()
+        await wal.close()
         return undefined
       }),
   }
@@ -103,10 +94,7 @@ function impliedByJournal(): FuzzTarget {
   }
   return {
     name: 'journal that a repair steps through',
-    covers: [
-      'node/repair/signed-slots.ts signedAccordingTo',
-      'node/consensus/wal-record.ts decodeRecord',
-    ],
+    covers: ['node/repair/signed-slots.ts signedAccordingTo', 'node/consensus/wal-record.ts decodeRecord'],
     form: 'ssz',
     samples: [packed([]), packed(records()), packed(records().slice(1))],
     take: (input) => {

@@ -16,9 +16,9 @@ import {
   openGuards,
   openLevelDatabase,
 } from '../../../storage/index.ts'
-import { decodeWal, encodeFrame, encodeHeader } from '../../../storage/wal-format.ts'
 import { isDamagedTable } from '../../../storage/level-tables.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
+import { decodeWal, encodeFrame, encodeHeader } from '../../../storage/wal-format.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { authentic } from '../../support/consensus/builders.ts'
 import { hexBytes, packedEntries, unpackedEntries, vectors } from '../recordings.ts'
@@ -45,13 +45,10 @@ export function walDecoders(): readonly FuzzTarget[] {
       decodeRecord,
       encodeRecord,
     ),
-    ofBytes(
-      { name: 'journal', covers: 'storage/wal-format.ts decodeJournal', samples: files },
-      (bytes) => {
-        const content = decodeWal(bytes)
-        return content.ok ? content : undefined
-      },
-    ),
+    ofBytes({ name: 'journal', covers: 'storage/wal-format.ts decodeWal', samples: files }, (bytes) => {
+      const content = decodeWal(bytes)
+      return content.ok ? content : undefined
+    }),
     lastSigned(),
     lastSignedInside(),
   ]
@@ -99,13 +96,9 @@ function openedBesideAJournal(record: Uint8Array): Promise<DecodeOutcome> {
     const files = memoryFiles()
     await files.replace('journal', encodeHeader(7))
     await files.replace('last-signed', record)
-    const { journal, lastSigned } = await openGuards(
-      { journal: 'journal', lastSigned: 'last-signed' },
-      6,
-      files,
-    )
+    const { wal, lastSigned } = await openGuards({ journal: 'journal', lastSigned: 'last-signed' }, 6, files)
     await lastSigned.close()
-    await journal.close()
+    await wal.close()
     // What is read is what would be written: the decoder compares them itself.
     return undefined
   })

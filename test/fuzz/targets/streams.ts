@@ -3,7 +3,7 @@ import { encode } from 'it-length-prefixed'
 import { concat } from '../../../core/base/index.ts'
 import type { ProtocolLimits } from '../../../network/protocol-limits.ts'
 import { choiceOf } from '../../../network/rpc/early-streams.ts'
-import { sendRequest, handleRequest } from '../../../network/rpc/request-response.ts'
+import { handleRequest, sendRequest } from '../../../network/rpc/request-response.ts'
 import { NetworkError } from '../../../network/types.ts'
 import { incomingStream } from '../../support/fuzz/incoming-stream.ts'
 import { declaredLater } from '../target.ts'
@@ -32,8 +32,8 @@ export function streams(): readonly FuzzTarget[] {
     {
       name: 'answer on a stream',
       covers: [
-        'network/rpc/request-response.ts ask',
-        'network/rpc/response-frames.ts readAnswer',
+        'network/rpc/request-response.ts sendRequest',
+        'network/rpc/response-frames.ts readResponse',
         'network/rpc/early-streams.ts afterAgreement',
       ],
       form: 'bytes',
@@ -50,7 +50,7 @@ export function streams(): readonly FuzzTarget[] {
     },
     {
       name: 'request on a stream',
-      covers: ['network/rpc/request-response.ts serve'],
+      covers: ['network/rpc/request-response.ts handleRequest'],
       form: 'bytes',
       samples: [framed(bytes(0)), framed(bytes(64))],
       take: async (input) => {

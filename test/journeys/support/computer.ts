@@ -64,7 +64,11 @@ export function withComputer(test: Mocha.Context, use: (computer: Computer) => P
         installation,
         async terminal(folder = '.', variables = {}) {
           makeFolder(folder)
-          const terminal = new JourneyTerminal({ ...USER, cwd: join(home, folder), env: { ...env, ...variables } })
+          const terminal = new JourneyTerminal({
+            ...USER,
+            cwd: join(home, folder),
+            env: { ...env, ...variables },
+          })
           terminals.push(terminal)
           await terminal.ends()
           return terminal

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import type { Computer } from './computer.ts'
 import { commandIn, commandsIn } from './manual.ts'
-import type { PromptReply, JourneyTerminal, ExpectedText } from './terminal.ts'
+import type { ExpectedText, JourneyTerminal, PromptReply } from './terminal.ts'
 
 export const CONFIRM: PromptReply = ['Is that right? [yes]', '']
 export const AGREE: PromptReply = ['Type yes to do it:', 'yes']
@@ -76,7 +76,11 @@ export class TerminalUser {
   }
 
   /** Starts a command in a new terminal, and waits for a text. */
-  async starts(command: string, ready: ExpectedText, ...answers: readonly PromptReply[]): Promise<JourneyTerminal> {
+  async starts(
+    command: string,
+    ready: ExpectedText,
+    ...answers: readonly PromptReply[]
+  ): Promise<JourneyTerminal> {
     const terminal = await this.computer.terminal()
     terminal.type(this.fill(command))
     for (const answer of answers) await terminal.answer(...answer)

@@ -1,6 +1,6 @@
 /** Compares what the public sees with the model, after each step. Uses no code of the product. */
-import { BEFORE_COUNT, lastClosingOf, type OrderModel, type ModelSignature } from './model.ts'
-import { BALLOTS, type TestBallotName, type DraftKind, RELEASE_HOURS } from './poll.ts'
+import { BEFORE_COUNT, lastClosingOf, type ModelSignature, type OrderModel } from './model.ts'
+import { BALLOTS, type DraftKind, RELEASE_HOURS, type TestBallotName } from './poll.ts'
 import type { PublicView } from './view.ts'
 
 export interface OrderStep {

@@ -1,9 +1,9 @@
 /** Tries all orders of acts, shortest first, and goes on from each state only once. */
 import { ENDS, violationsOf } from './checkers.ts'
-import { type StateKey, keyOf } from './key.ts'
-import { FIRST_MODEL, FIRST_NEWCOMER, officersOf, SEATS, type ModelSubject } from './model.ts'
+import { keyOf, type StateKey } from './key.ts'
+import { FIRST_MODEL, FIRST_NEWCOMER, type ModelSubject, officersOf, SEATS } from './model.ts'
 import * as network from './network.ts'
-import { anOpenPoll, type TestBallotName, type DraftKind, hourOf } from './poll.ts'
+import { anOpenPoll, type DraftKind, hourOf, type TestBallotName } from './poll.ts'
 import { correcting, retracting, signing } from './signatures.ts'
 import { type PublicView, viewOf } from './view.ts'
 
@@ -104,7 +104,12 @@ function stepToEnd({ world, view }: Reached): Move | undefined {
 /**
  * Explores all orders of up to `depth` acts. Without `merges`, it treats all states and seats as different.
  */
-export function explore(version: number, alphabet: ActAlphabet, depth: number, merges = true): ExplorationReport {
+export function explore(
+  version: number,
+  alphabet: ActAlphabet,
+  depth: number,
+  merges = true,
+): ExplorationReport {
   const states = new Set<string>()
   const statuses = new Set<string>()
   const faults = new Map<string, readonly string[]>()

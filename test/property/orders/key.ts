@@ -13,8 +13,8 @@ import { strikeIn } from '../../../core/ledger/paper/paper.ts'
 import { findElection } from '../../../core/ledger/state/state.ts'
 import { valueAt } from '../../../core/ledger/trees/list-tree.ts'
 import { rollIndexesOf } from '../../support/ledger/changes.ts'
-import { FIRST_NEWCOMER, SEATS, type ModelSignature } from './model.ts'
-import { isBeforeCount, recordIn, type OrderWorld } from './network.ts'
+import { FIRST_NEWCOMER, type ModelSignature, SEATS } from './model.ts'
+import { isBeforeCount, type OrderWorld, recordIn } from './network.ts'
 import { CODES, ELECTORATES, hourOf, LATER_HOUR } from './poll.ts'
 
 const ANNS_PLACE = rollIndexesOf([CODES.ann])[0]!

@@ -3,7 +3,7 @@
  * ledger has taken, but never what the ledger made of them, and it uses no code of the product.
  */
 import type { Request } from '../../../core/ledger/index.ts'
-import { BALLOTS, type TestBallotName, CLOSING_HOUR, CODES, FIRST_BALLOTS, LATER_HOUR } from './poll.ts'
+import { BALLOTS, CLOSING_HOUR, CODES, FIRST_BALLOTS, LATER_HOUR, type TestBallotName } from './poll.ts'
 
 export type ModelSubject =
   | 'cancellation'

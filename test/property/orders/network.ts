@@ -18,13 +18,13 @@ import { aChange, aMotionFor, anApproval } from '../../support/ledger/governance
 import { aDecryption } from '../../support/ledger/ledger-builders.ts'
 import * as account from './model.ts'
 import {
-  type TestBallotName,
   ELECTORATES,
-  type TestElectorate,
   HOUR_MS,
   hourOf,
   type OrderPoll,
   RELEASE_HOURS,
+  type TestBallotName,
+  type TestElectorate,
   TRUSTEE,
 } from './poll.ts'
 
@@ -58,7 +58,11 @@ export function isAccepted({ state }: OrderWorld, { transaction }: SentTransacti
   return checkIn(transaction, { ...at, isPool: true }).ok
 }
 
-function withBlock(world: OrderWorld, offered: readonly SentTransaction[], time = world.state.head.time + 1): OrderWorld {
+function withBlock(
+  world: OrderWorld,
+  offered: readonly SentTransaction[],
+  time = world.state.head.time + 1,
+): OrderWorld {
   const inputs = { isVerified: () => true, ballots: world.poll.chain.ballots }
   const candidates = offered.map(({ transaction }) => transaction)
   const { execution, rejected } = buildBlock(world.state, candidates, time, inputs)

@@ -16,8 +16,8 @@ import {
 import { credentialOf } from '../../support/ledger/changes.ts'
 import { keyOf, strikeStepOf } from '../../support/ledger/ledger-builders.ts'
 import { FIRST_NEWCOMER, type ModelSignature, type ModelSubject } from './model.ts'
-import { recordIn, type SentTransaction, type OrderWorld } from './network.ts'
-import { atHour, CLOSING_HOUR, CODES, ELECTORATES, type TestElectorate, LATER_HOUR } from './poll.ts'
+import { type OrderWorld, recordIn, type SentTransaction } from './network.ts'
+import { atHour, CLOSING_HOUR, CODES, ELECTORATES, LATER_HOUR, type TestElectorate } from './poll.ts'
 
 const DAY_MS = 86_400_000
 const [ANN, SPARE] = [credentialOf(CODES.ann), credentialOf(CODES.spare)]
@@ -33,7 +33,12 @@ function paperTotals(ballots: number): PaperTotals {
 }
 
 /** Returns the act of a subject in one electorate; undefined if the subject does not name that electorate. */
-function actOf(world: OrderWorld, subject: ModelSubject, signer: number, electorate: TestElectorate): Act | undefined {
+function actOf(
+  world: OrderWorld,
+  subject: ModelSubject,
+  signer: number,
+  electorate: TestElectorate,
+): Act | undefined {
   const record = recordIn(world, electorate)
   const inHarbour = (act: Act): Act | undefined => (electorate === 'Harbour' ? act : undefined)
   switch (subject) {
@@ -74,7 +79,11 @@ function termsAt({ state: { head } }: OrderWorld): Omit<Request, 'parts'> {
 /**
  * Signs a subject as the office does: for the present figures, and under a request that waits, if any does.
  */
-export function signing(world: OrderWorld, subject: ModelSubject, signer: number): readonly SentTransaction[] {
+export function signing(
+  world: OrderWorld,
+  subject: ModelSubject,
+  signer: number,
+): readonly SentTransaction[] {
   const parts = ELECTORATES.flatMap((electorate) => {
     const act = actOf(world, subject, signer, electorate)
     return act === undefined ? [] : [{ uuid: world.poll.uuids[electorate], act }]
@@ -122,7 +131,10 @@ function sent(world: OrderWorld, signed: ModelSignature): readonly SentTransacti
 }
 
 /** Version 4 has no release, declaration or succession, and retracts only changes of plans. */
-function olderForm(world: OrderWorld, { signer, request, isRetraction }: ModelSignature): Transaction | undefined {
+function olderForm(
+  world: OrderWorld,
+  { signer, request, isRetraction }: ModelSignature,
+): Transaction | undefined {
   const { parts, ...terms } = request
   const { uuid, act } = parts[0]!
   const common = { uuid, registrar: registrarKey(signer), signature }

@@ -23,7 +23,7 @@ import { numbersText } from '../../../core/election/numbers/verify.ts'
 import { encodeTransaction } from '../../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'
 import { systemRandom } from '../../../node/system/random.ts'
-import { cast, type BenchDaemons } from '../../bench/daemons.ts'
+import { type BenchDaemons, cast } from '../../bench/daemons.ts'
 
 /** Number of ballots whose points share one inversion. */
 const BATCH = 200

@@ -22,9 +22,9 @@ import { beleniosTool } from '../../support/programs/belenios-tool.ts'
 import { NewspaperChecks } from '../newspaper.ts'
 import { castInWaves, rankedBallots } from './ballots.ts'
 import { type CityCount, closeAndCount, type TrusteeKill } from './count.ts'
-import { ProcessMeter, type MeteredStep, stepsText, together, told } from './meter.ts'
+import { type MeteredStep, ProcessMeter, stepsText, together, told } from './meter.ts'
 import { networkOptions, openElection } from './office.ts'
-import { inventedRankings, type CityRankings, rankingsIn, ranksOf } from './rankings.ts'
+import { type CityRankings, inventedRankings, rankingsIn, ranksOf } from './rankings.ts'
 import { audit, countRounds, verifyOfficially } from './recount.ts'
 import { openReferendum } from './referendum.ts'
 
@@ -64,7 +64,15 @@ export async function city(options: CityOptions): Promise<void> {
   const { length } = rankings.orders
   const credentials = fillingCredentials(options.roll ?? length)
   const bare = measureBareSteps(Math.min(length, BARE_BALLOTS_MAX))
-  const scene: Scene = { options, rankings, credentials, bare, steps: [], facts: [], checks: new NewspaperChecks() }
+  const scene: Scene = {
+    options,
+    rankings,
+    credentials,
+    bare,
+    steps: [],
+    facts: [],
+    checks: new NewspaperChecks(),
+  }
   const { steps, facts, checks } = scene
   await withNetwork({ validators, protocolVersion: 4, logLevel: 'info' }, async (network) => {
     const archive = await withDaemons(network, (daemons) => hold(daemons, scene)).finally(async () => {
@@ -83,7 +91,10 @@ export async function city(options: CityOptions): Promise<void> {
   checks.print('A city ranks its candidates', [['voters', credentials.length], ['ballots', length], ...facts])
 }
 
-function problemOf(options: CityOptions, { candidates, orders: { length } }: CityRankings): string | undefined {
+function problemOf(
+  options: CityOptions,
+  { candidates, orders: { length } }: CityRankings,
+): string | undefined {
   const { roll = length, kill, validators } = options
   if (length < MIN_EARLY_VOTERS) return `${length} ballots are too few; give at least ${MIN_EARLY_VOTERS}`
   if (roll < length) return `a roll of ${roll} is too short for ${length} ballots`

@@ -4,7 +4,7 @@ import { startDaemons } from '../../../apps/cli/daemons.ts'
 import { type ElectionRecord, placeOfOwner } from '../../../core/ledger/index.ts'
 import { type BenchDaemons, PSEPHOS } from '../../bench/daemons.ts'
 import { say } from '../steps.ts'
-import { ProcessMeter, type MeteredStep } from './meter.ts'
+import { type MeteredStep, ProcessMeter } from './meter.ts'
 import { request, TIMEOUT_S } from './office.ts'
 
 export const KILLS = ['making', 'sending'] as const
@@ -29,7 +29,11 @@ export interface CityCount {
 /** How long to wait between two reads of the record. Each read costs the daemons some time. */
 const LOOK_MS = { usual: 500, beforeKill: 100 }
 
-export async function closeAndCount(daemons: BenchDaemons, uuid: string, kill?: TrusteeKill): Promise<CityCount> {
+export async function closeAndCount(
+  daemons: BenchDaemons,
+  uuid: string,
+  kill?: TrusteeKill,
+): Promise<CityCount> {
   const meter = new ProcessMeter(daemons.pids)
   await request(daemons, uuid, 'close')
   let hasKilled = false

@@ -27,7 +27,10 @@ const MINNEAPOLIS = { ballots: 105_928, candidates: 18, places: 3 }
  */
 export function rankingsIn(path: string, count?: number): CityRankings {
   const read = ofFile(path, readRankings(readFileSync(path), RULES))
-  const { answers, ballots, spoiled, account, warnings } = prepareKnownBallots(read, { ...RULES, answers: read.answers })
+  const { answers, ballots, spoiled, account, warnings } = prepareKnownBallots(read, {
+    ...RULES,
+    answers: read.answers,
+  })
   for (const line of [...account, ...warnings]) say(line)
   const all = [
     ...ballots.map((ballot) => preferencesOf(ballot, RULES.mistakes, read.withdrawn) ?? []),

@@ -2,27 +2,35 @@
 import { execFile } from 'node:child_process'
 import { dirname } from 'node:path'
 import { promisify } from 'node:util'
-import type { AuditSummary } from '../../../apps/office/reading/archives/timed-audit.ts'
 import { table } from '../../../apps/office/format/text.ts'
+import type { AuditSummary } from '../../../apps/office/reading/archives/timed-audit.ts'
 import { measured } from '../../bench/measured.ts'
 import { beleniosTool } from '../../support/programs/belenios-tool.ts'
 import type { NewspaperChecks } from '../newspaper.ts'
-import { ProcessMeter, type MeteredStep, told } from './meter.ts'
-import { plainRounds, type CityRankings, type RunoffVotes } from './rankings.ts'
+import { type MeteredStep, ProcessMeter, told } from './meter.ts'
+import { type CityRankings, plainRounds, type RunoffVotes } from './rankings.ts'
 
 interface Runoff {
   readonly winners: readonly string[]
   readonly rounds: readonly { readonly votes: RunoffVotes }[]
 }
 
-export async function audit(archive: string, { orders }: CityRankings, checks: NewspaperChecks): Promise<MeteredStep> {
+export async function audit(
+  archive: string,
+  { orders }: CityRankings,
+  checks: NewspaperChecks,
+): Promise<MeteredStep> {
   const { answer, ...used } = await measured<AuditSummary>(['audit', archive])
   checks.equal('the audit accepts every ballot', [answer.ok, answer.ballots], [true, orders.length])
   return told({ name: 'psephos audit', ...used })
 }
 
 /** Counts the archive, prints the rounds, and compares them with a plain count. */
-export async function countRounds(archive: string, rankings: CityRankings, checks: NewspaperChecks): Promise<MeteredStep> {
+export async function countRounds(
+  archive: string,
+  rankings: CityRankings,
+  checks: NewspaperChecks,
+): Promise<MeteredStep> {
   const { answer, ...used } = await measured<Runoff>(['count', archive])
   const rounds = answer.rounds.map(({ votes }) => votes)
   checks.equal('every round equals a plain count of the rankings', rounds, plainRounds(rankings))

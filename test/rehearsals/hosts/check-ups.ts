@@ -1,6 +1,6 @@
 /** Runs `psephos doctor` outside the hosts. */
 import { strict as assert } from 'node:assert'
-import { type ProcessRun, MAIN, psephos, until } from '../../e2e/processes.ts'
+import { MAIN, type ProcessRun, psephos, until } from '../../e2e/processes.ts'
 import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
 import { say } from '../steps.ts'
 import { type NamespaceHost, runOn } from './internet.ts'

@@ -8,7 +8,7 @@ import { until } from '../../e2e/processes.ts'
 import { bringList, makeCodes, printLetters, publish, saved, say, toTasks } from '../steps.ts'
 import { aTelephone, voteByTelephone } from '../voters.ts'
 import type { NamespaceHost } from './internet.ts'
-import { admit, PATIENCE_MS, type HostsSetup } from './operators.ts'
+import { admit, type HostsSetup, PATIENCE_MS } from './operators.ts'
 
 const ELECTION = { name: 'The old bridge', begins: 1, ends: 3 }
 
@@ -50,7 +50,11 @@ export interface HostsElection {
   readonly codes: readonly string[]
 }
 
-export async function prepareElection(clerk: BrowserClerk, directory: string, voters: number): Promise<HostsElection> {
+export async function prepareElection(
+  clerk: BrowserClerk,
+  directory: string,
+  voters: number,
+): Promise<HostsElection> {
   const list = join(directory, 'voters.csv')
   writeFileSync(list, ['Name', ...Array.from({ length: voters }, (_, i) => `Voter ${i + 1}`)].join('\n'))
   await publish(clerk, ELECTION)

@@ -55,7 +55,11 @@ export async function joinLater(
 }
 
 /** One validator after the other admits a clerk or an institution, until that is decided. */
-export async function admit(validators: readonly NamespaceHost[], file: string, check: string): Promise<void> {
+export async function admit(
+  validators: readonly NamespaceHost[],
+  file: string,
+  check: string,
+): Promise<void> {
   const options = ['--check', check, '--yes']
   for (const host of validators)
     if ((await runOn<{ decided: boolean }>(host, 'admit', file, ...options)).decided) return

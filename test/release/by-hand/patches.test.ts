@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { ROOT } from '../../../scripts/build/settings.ts'
-import { PATCHES, type Libp2pPatch } from '../../support/network/patches.ts'
+import { type Libp2pPatch, PATCHES } from '../../support/network/patches.ts'
 
 /** Without its patch, many a test waits for something that never happens. */
 const WAIT_MS = 15_000

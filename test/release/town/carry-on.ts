@@ -4,7 +4,7 @@ import { readdirSync } from 'node:fs'
 import { until } from '../../e2e/processes.ts'
 import type { SetHour } from '../../support/basics/shifted-clock.ts'
 import type { DeskBrowser } from '../../support/desk/desk.ts'
-import { ANSWERS, addressOf, HOME, type TownIds, letterOf, REGISTRAR, START_NOTARY, voting } from './plan.ts'
+import { ANSWERS, addressOf, HOME, letterOf, REGISTRAR, START_NOTARY, type TownIds, voting } from './plan.ts'
 import { theDesk, theProvider, untilReady } from './prepare.ts'
 import type { ReleaseStage } from './stage.ts'
 

@@ -134,7 +134,13 @@ export async function publish(stage: ReleaseStage, name: string, draft: object):
   return { id: poll ?? election, parts }
 }
 
-async function makeRoll(stage: ReleaseStage, name: string, id: string, list: string, roll: string): Promise<void> {
+async function makeRoll(
+  stage: ReleaseStage,
+  name: string,
+  id: string,
+  list: string,
+  roll: string,
+): Promise<void> {
   stage.write(`${name}-shown.json`, await stage.run<object>(`election show ${id} ${HOME}`, `new ${name}`))
   const from = `--voters ./${list} --election ${id} --draft ./${name}-shown.json`
   await stage.run(`credentials generate ${from} --out ./${name} --yes`, name)
@@ -143,7 +149,10 @@ async function makeRoll(stage: ReleaseStage, name: string, id: string, list: str
 }
 
 /** Goes from hour 0 to hour 4, and writes each declaration in each language into `declarations/`. */
-export async function declareEachShape(stage: ReleaseStage, setHour: SetHour): Promise<Record<string, string>> {
+export async function declareEachShape(
+  stage: ReleaseStage,
+  setHour: SetHour,
+): Promise<Record<string, string>> {
   const all = await Promise.all(
     Object.entries(SHAPES).map(async ([name, shape]) => {
       return { name, ...shape, ...(await publish(stage, name, shape.draft)) }

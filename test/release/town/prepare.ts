@@ -19,12 +19,12 @@ import {
   addressOf,
   DRAFTS,
   HOME,
-  type TownIds,
   letterOf,
   PASSPHRASE,
   PORTS,
   REGISTRAR,
   START_NOTARY,
+  type TownIds,
   VOTERS,
   voting,
 } from './plan.ts'

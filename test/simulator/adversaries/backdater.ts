@@ -7,10 +7,18 @@
  */
 import type { BlockId } from '../../../consensus/index.ts'
 import { decodeBlock } from '../../../core/ledger/index.ts'
-import type { SimulatedAdversary, AdversaryKind, CreateAdversary, Dice, Hands, SimulatedBallot, Sending } from '../types.ts'
+import type {
+  AdversaryKind,
+  CreateAdversary,
+  Dice,
+  Hands,
+  Sending,
+  SimulatedAdversary,
+  SimulatedBallot,
+} from '../types.ts'
 import { Friends } from './friends.ts'
 import { setBounded } from './recollection.ts'
-import { idOf, read, readOwn, type MessageWithBlock, send, sign, votes, write } from './speech.ts'
+import { idOf, type MessageWithBlock, read, readOwn, send, sign, votes, write } from './speech.ts'
 
 /** The silence begins so long before the closing, and lasts so long after it. */
 const SILENCE_BEFORE_MS = 300

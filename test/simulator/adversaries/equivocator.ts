@@ -7,10 +7,21 @@
  * blocks.
  */
 import { type BlockId, type Message, quorum } from '../../../consensus/index.ts'
-import type { SimulatedAdversary, AdversaryKind, Gossiped, Hands, Sending } from '../types.ts'
+import type { AdversaryKind, Gossiped, Hands, Sending, SimulatedAdversary } from '../types.ts'
 import { Camps } from './camps.ts'
 import { Recollection } from './recollection.ts'
-import { inventedId, read, readOwn, type MessageWithBlock, type BlockSlot, send, sign, some, votes, write } from './speech.ts'
+import {
+  type BlockSlot,
+  inventedId,
+  type MessageWithBlock,
+  read,
+  readOwn,
+  send,
+  sign,
+  some,
+  votes,
+  write,
+} from './speech.ts'
 
 /** How often votes for both blocks go to both camps. */
 const BOTH_TO_BOTH = 0.25

@@ -9,7 +9,7 @@
 import { MAX_HEIGHT, MAX_ROUND, type Message } from '../../../consensus/index.ts'
 import { decodeBlock, encodeBlock } from '../../../core/ledger/index.ts'
 import { encodeTransactionBatch } from '../../../network/index.ts'
-import type { SimulatedAdversary, AdversaryKind, Dice, Gossiped, Hands, Sending } from '../types.ts'
+import type { AdversaryKind, Dice, Gossiped, Hands, Sending, SimulatedAdversary } from '../types.ts'
 import { stuffed } from './blocks.ts'
 import { idOf, inventedId, read, send, sign, write } from './speech.ts'
 

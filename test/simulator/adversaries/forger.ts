@@ -10,7 +10,7 @@
  */
 import { quorum } from '../../../consensus/index.ts'
 import { encodeTransactionBatch } from '../../../network/index.ts'
-import type { SimulatedAdversary, AdversaryKind, Gossiped, Hands, Sending } from '../types.ts'
+import type { AdversaryKind, Gossiped, Hands, Sending, SimulatedAdversary } from '../types.ts'
 import { falseCertificate, falseJustification, falseVote, type Material, mutated } from './forgeries.ts'
 import { Recollection, setBounded } from './recollection.ts'
 import { idOf, read, readOwn, send } from './speech.ts'

@@ -5,7 +5,7 @@
 import type { BlockId } from '../../../consensus/index.ts'
 import type { Hands } from '../types.ts'
 import { setBounded } from './recollection.ts'
-import { type MessageWithBlock, type BlockSlot, votes } from './speech.ts'
+import { type BlockSlot, type MessageWithBlock, votes } from './speech.ts'
 
 const MAX_PROMOTED = 128
 

@@ -8,7 +8,7 @@
  */
 import { type BlockId, type Message, proposerOf } from '../../../consensus/index.ts'
 import { type Block, decodeBlock, encodeBlock } from '../../../core/ledger/index.ts'
-import type { SimulatedAdversary, AdversaryKind, Hands, Sending } from '../types.ts'
+import type { AdversaryKind, Hands, Sending, SimulatedAdversary } from '../types.ts'
 import {
   hollow,
   isBallot,
@@ -20,7 +20,7 @@ import {
 } from './blocks.ts'
 import { Friends } from './friends.ts'
 import { setBounded } from './recollection.ts'
-import { idOf, read, readOwn, type MessageWithBlock, send, sign, votes, write } from './speech.ts'
+import { idOf, type MessageWithBlock, read, readOwn, send, sign, votes, write } from './speech.ts'
 
 /** How often its proposals are good ones, so that some heights pass quickly. */
 const HONEST = 0.25

@@ -29,7 +29,11 @@ export function aFalseClaim(
       prepares: [],
     },
   })
-  const claim = (at: number, blockId: string, prepares: readonly Signed<'prepare'>[]): MessageWithBlock | undefined => {
+  const claim = (
+    at: number,
+    blockId: string,
+    prepares: readonly Signed<'prepare'>[],
+  ): MessageWithBlock | undefined => {
     const bytes = known.block(blockId) ?? block
     if (bytes === undefined || at < 0 || at >= round) return undefined
     const statement = { kind: 'roundChange' as const, height, round, prepared: { round: at, blockId } }

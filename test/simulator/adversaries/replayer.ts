@@ -6,7 +6,7 @@
  * is new.
  */
 import { decodeEnvelope, encodeEnvelope } from '../../../network/index.ts'
-import type { SimulatedAdversary, AdversaryKind, Dice, Gossiped, Sending } from '../types.ts'
+import type { AdversaryKind, Dice, Gossiped, Sending, SimulatedAdversary } from '../types.ts'
 import { send, some } from './speech.ts'
 
 /**

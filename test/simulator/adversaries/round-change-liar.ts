@@ -8,11 +8,11 @@
  * hopes that the others decide anew.
  */
 import type { Message } from '../../../consensus/index.ts'
-import type { SimulatedAdversary, AdversaryKind, Hands, Sending } from '../types.ts'
+import type { AdversaryKind, Hands, Sending, SimulatedAdversary } from '../types.ts'
 import { Friends } from './friends.ts'
 import { aFalseClaim, aUsurpation } from './lies.ts'
 import { Recollection, setBounded } from './recollection.ts'
-import { idOf, read, readOwn, type MessageWithBlock, send, sign, some, votes, write } from './speech.ts'
+import { idOf, type MessageWithBlock, read, readOwn, send, sign, some, votes, write } from './speech.ts'
 
 /** How often a round change and a proposal of a later round are lies. */
 const LIE = 0.6

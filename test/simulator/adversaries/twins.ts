@@ -10,7 +10,7 @@
  * The schedule is a function of the dice alone. Until the network heals it holds for all seats (`reaches`);
  * the twins keep to it afterwards too.
  */
-import type { SimulatedAdversary, AdversaryKind, CreateAdversary, Dice, Reaches } from '../types.ts'
+import type { AdversaryKind, CreateAdversary, Dice, Reaches, SimulatedAdversary } from '../types.ts'
 import { setBounded } from './recollection.ts'
 import { send } from './speech.ts'
 

@@ -15,7 +15,7 @@
  * on, or that somebody waits for ever.
  */
 import type { StatementKind } from '../../../consensus/index.ts'
-import type { SimulatedAdversary, AdversaryKind, Dice, Gossiped, Hands, Sending } from '../types.ts'
+import type { AdversaryKind, Dice, Gossiped, Hands, Sending, SimulatedAdversary } from '../types.ts'
 import { setBounded } from './recollection.ts'
 import { commit, readOwn, send, write } from './speech.ts'
 

@@ -3,7 +3,7 @@
  * much as its kind needs and nothing else. Rules 2 and 4 of justification.ts.
  */
 import { readBlock } from './blocks.ts'
-import { quorumOf, type WireStatement, type Spoken, type WireVote, type VoteVerifier } from './wire.ts'
+import { quorumOf, type Spoken, type VoteVerifier, type WireStatement, type WireVote } from './wire.ts'
 
 /** Who could say it: the validators of the height by place, and who knows their signatures. */
 export interface Electors {

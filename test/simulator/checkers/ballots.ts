@@ -4,7 +4,7 @@
  * voter whose ticket enough registrars have named. And what was final once stays so: after a power cut a node
  * has at least the height that it had committed.
  */
-import type { CreateSimulationChecker, SimulationFacts, Happening, SimulatedBallot } from '../types.ts'
+import type { CreateSimulationChecker, Happening, SimulatedBallot, SimulationFacts } from '../types.ts'
 import { BALLOT, readBlock, readTicketAct, TICKET_STRIKE } from './blocks.ts'
 import { hex, sha256 } from './ssz.ts'
 

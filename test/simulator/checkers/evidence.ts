@@ -8,15 +8,15 @@ import { EVIDENCE, readAccusation, readBlock } from './blocks.ts'
 import { Sets } from './sets.ts'
 import { hex, UnreadableBytes } from './ssz.ts'
 import {
+  describeStatement,
   isSame,
   isSignatureOf,
   readEvidence,
   readSigned,
-  type WireStatement,
   slotOf,
   type VoteVerifier,
   voteVerifier,
-  describeStatement,
+  type WireStatement,
 } from './wire.ts'
 
 export const evidence: CreateSimulationChecker = (facts, convict) => {
@@ -85,7 +85,10 @@ function accusationFlaws(
   const flaws: string[] = []
   const { validator, statements } = readAccusation(transaction, networkId)
   const index = validatorKeys.findIndex((key) => hex(key) === validator)
-  const [first, second] = statements.map(({ bytes }) => readSigned(bytes, networkId)) as [WireStatement, WireStatement]
+  const [first, second] = statements.map(({ bytes }) => readSigned(bytes, networkId)) as [
+    WireStatement,
+    WireStatement,
+  ]
   const both = `a ${describeStatement(first)} and a ${describeStatement(second)}`
   const key = validatorKeys[index]
   if (key === undefined) return [`finalises evidence against a stranger: ${both}`]

@@ -20,7 +20,14 @@
 import type { CreateSimulationChecker, SimulationFacts } from '../types.ts'
 import { attachmentErrors } from './attachments.ts'
 import { Sets } from './sets.ts'
-import { quorumOf, readEnvelope, readSigned, type WireStatement, voteVerifier, describeStatement } from './wire.ts'
+import {
+  describeStatement,
+  quorumOf,
+  readEnvelope,
+  readSigned,
+  voteVerifier,
+  type WireStatement,
+} from './wire.ts'
 
 /** What correct validators signed of one kind in one round, by validator. */
 type Votes = Map<number, WireStatement>

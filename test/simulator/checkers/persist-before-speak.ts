@@ -4,7 +4,7 @@
  * nothing that others have heard.
  */
 import type { CreateSimulationChecker } from '../types.ts'
-import { compareSlots, readEnvelope, slotOf, describeStatement } from './wire.ts'
+import { compareSlots, describeStatement, readEnvelope, slotOf } from './wire.ts'
 
 export const persistBeforeSpeak: CreateSimulationChecker = (_facts, convict) => ({
   observe: (happening) => {

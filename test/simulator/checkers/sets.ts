@@ -6,9 +6,9 @@
  * Each checker has a recount of its own and shows it every happening first. Validators are numbers, as in
  * `SimulationFacts`; their place in a set is the one under which they vote at its heights.
  */
-import type { SimulationFacts, Happening } from '../types.ts'
+import type { Happening, SimulationFacts } from '../types.ts'
 import { EVIDENCE, readAccusation, readBlock, rootOfKeys, type SeenBlock } from './blocks.ts'
-import { readDecision, type KeyedSeatChange, type SeenDecision, type SeenMeasure } from './motions.ts'
+import { type KeyedSeatChange, readDecision, type SeenDecision, type SeenMeasure } from './motions.ts'
 import { hex, UnreadableBytes } from './ssz.ts'
 import { quorumOf } from './wire.ts'
 

@@ -10,13 +10,13 @@ import { Sets } from './sets.ts'
 import { hex, UnreadableBytes } from './ssz.ts'
 import {
   compareSlots,
+  describeStatement,
   isSame,
   readEnvelope,
   readSigned,
-  type WireStatement,
   slotOf,
   voteVerifier,
-  describeStatement,
+  type WireStatement,
 } from './wire.ts'
 
 /** What is remembered of a seat through all of its lives. */
@@ -70,7 +70,9 @@ export const singleSigning: CreateSimulationChecker = (facts, convict) => {
     else signer.last = slot
     const before = signer.slots.get(slot.join('/'))
     if (before !== undefined && !isSame(before, said))
-      convict(`${seat} signs twice for one slot: a ${describeStatement(before)} and a ${describeStatement(said)}`)
+      convict(
+        `${seat} signs twice for one slot: a ${describeStatement(before)} and a ${describeStatement(said)}`,
+      )
     signer.slots.set(slot.join('/'), said)
   }
 
@@ -88,7 +90,8 @@ export const singleSigning: CreateSimulationChecker = (facts, convict) => {
     const { said, validator, signature } = readEnvelope(payload).vote
     const speaker = sets.at(said.height)[validator]
     if (speaker !== signer.index) convict(`${seat} speaks as validator ${speaker}`)
-    if (!isGood(said, speaker, signature)) convict(`${seat} sends a ${describeStatement(said)} under a false signature`)
+    if (!isGood(said, speaker, signature))
+      convict(`${seat} sends a ${describeStatement(said)} under a false signature`)
     const signed = signer.slots.get(slotOf(said).join('/'))
     if (signed === undefined || !isSame(signed, said))
       convict(`${seat} sends a ${describeStatement(said)} that it never signed`)

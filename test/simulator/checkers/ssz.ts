@@ -35,7 +35,8 @@ export class PlainSszReader {
 
   bytes(length: number): Uint8Array {
     const end = this.#at + length
-    if (end > this.#bytes.length) throw new UnreadableBytes(`${this.#bytes.length} bytes end before byte ${end}`)
+    if (end > this.#bytes.length)
+      throw new UnreadableBytes(`${this.#bytes.length} bytes end before byte ${end}`)
     const read = this.#bytes.subarray(this.#at, end)
     this.#at = end
     return read
@@ -132,7 +133,8 @@ function zeroHash(depth: number): Uint8Array {
 
 /** Root of 32-byte chunks in a tree of that depth. */
 export function merkleRoot(chunks: readonly Uint8Array[], depth: number): Uint8Array {
-  if (chunks.length > 2 ** depth) throw new UnreadableBytes(`${chunks.length} chunks in a tree of depth ${depth}`)
+  if (chunks.length > 2 ** depth)
+    throw new UnreadableBytes(`${chunks.length} chunks in a tree of depth ${depth}`)
   let level = chunks
   for (let d = 0; d < depth; d++) {
     if (level.length === 0) return zeroHash(depth)

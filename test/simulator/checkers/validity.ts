@@ -7,7 +7,7 @@
  * A block is committed under different certificates by different nodes: each certificate is judged, the block
  * once.
  */
-import type { CreateSimulationChecker, SimulationFacts, SimulatedBallot } from '../types.ts'
+import type { CreateSimulationChecker, SimulatedBallot, SimulationFacts } from '../types.ts'
 import {
   BALLOT,
   EVIDENCE,
@@ -117,7 +117,11 @@ function transactionJudge({ election, networkId, tickets }: SimulationFacts): Ju
   const trustees = new Set<string>()
   const accused = new Set<string>()
 
-  function ballotFlaw(bytes: Uint8Array, ballot: SimulatedBallot | undefined, time: number): string | undefined {
+  function ballotFlaw(
+    bytes: Uint8Array,
+    ballot: SimulatedBallot | undefined,
+    time: number,
+  ): string | undefined {
     const { uuid, credential } = readBallot(bytes)
     if (ballot === undefined) return `a ballot of ${credential.slice(0, 16)} that no voter made`
     if (!ballot.isValid) return `the forged ballot ${ballot.id.slice(0, 16)}`

@@ -10,7 +10,12 @@ import { fixedList, hex, PlainSszReader, sha256, UnreadableBytes, variableList }
 export type WireStatementKind = 'proposal' | 'prepare' | 'commit' | 'roundChange'
 const KINDS: readonly WireStatementKind[] = ['proposal', 'prepare', 'commit', 'roundChange']
 /** Order of a round's statements: what a node signs never goes back in it. */
-const STEPS: Readonly<Record<WireStatementKind, number>> = { roundChange: 0, proposal: 1, prepare: 2, commit: 3 }
+const STEPS: Readonly<Record<WireStatementKind, number>> = {
+  roundChange: 0,
+  proposal: 1,
+  prepare: 2,
+  commit: 3,
+}
 
 /** A statement; of a round change the block is the prepared one, and `prepared` its round. */
 export interface WireStatement {
@@ -191,7 +196,11 @@ export function isSignatureOf(publicKey: Uint8Array, bytes: Uint8Array, signatur
  * Answers whether a vote's signature is its author's, who is a validator by its number in `SimulationFacts`, or nobody;
  * each signature is verified once, however often it is met.
  */
-export type VoteVerifier = (said: WireStatement, validator: number | undefined, signature: Uint8Array) => boolean
+export type VoteVerifier = (
+  said: WireStatement,
+  validator: number | undefined,
+  signature: Uint8Array,
+) => boolean
 
 const verifiers = new WeakMap<SimulationFacts, VoteVerifier>()
 

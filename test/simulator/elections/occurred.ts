@@ -6,7 +6,7 @@ import {
   isVoided,
   statusOf,
 } from '../../../core/ledger/index.ts'
-import type { SimulatedContest, ElectionRunOutcome, ElectionRunPlan } from './types.ts'
+import type { ElectionRunOutcome, ElectionRunPlan, SimulatedContest } from './types.ts'
 import type { ElectionWorld } from './world/world.ts'
 
 const FEATURES: Readonly<Record<string, keyof ElectionRunPlan>> = {

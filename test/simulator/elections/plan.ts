@@ -7,7 +7,13 @@ import type { Dice } from '../types.ts'
 import { GENERAL_TRICKS, TRICKS } from './tricks/index.ts'
 import { RETURN_CODE_TRICKS } from './tricks/return-codes.ts'
 import type { Trick } from './tricks/trick.ts'
-import type { SimulatedElectionKind, ElectionRunPlan, PartyRole, ElectionRunSetting, TrusteeSet } from './types.ts'
+import type {
+  ElectionRunPlan,
+  ElectionRunSetting,
+  PartyRole,
+  SimulatedElectionKind,
+  TrusteeSet,
+} from './types.ts'
 import {
   ADMINISTRATOR,
   DESKS,
@@ -20,7 +26,15 @@ import {
   VOTERS,
 } from './world/cast.ts'
 
-export const KINDS: readonly SimulatedElectionKind[] = ['plain', 'weighted', 'lists', 'ranked', 'exchanged', 'paper', 'poll']
+export const KINDS: readonly SimulatedElectionKind[] = [
+  'plain',
+  'weighted',
+  'lists',
+  'ranked',
+  'exchanged',
+  'paper',
+  'poll',
+]
 
 /** The set with the cheapest threshold ceremony comes most often. */
 const SETS: readonly TrusteeSet[] = [

@@ -32,7 +32,7 @@ import { startValidators } from './parties/validators.ts'
 import { startVoters } from './parties/voters.ts'
 import { planOf } from './plan.ts'
 import { TRICKS } from './tricks/index.ts'
-import type { ElectionChecker, SimulatedContest, Final, ElectionRunOutcome } from './types.ts'
+import type { ElectionChecker, ElectionRunOutcome, Final, SimulatedContest } from './types.ts'
 import { COUNT_MS, genesisOf, WAITING_MS } from './world/cast.ts'
 import { contestsOf, exchangesIn } from './world/contests.ts'
 import { withMemoized } from './world/memoized.ts'
@@ -74,7 +74,12 @@ export interface ElectionRunOptions {
   readonly inspect?: (world: ElectionWorld) => Promise<void>
 }
 
-export function runElection({ seed, profile, write, inspect }: ElectionRunOptions): Promise<ElectionRunOutcome> {
+export function runElection({
+  seed,
+  profile,
+  write,
+  inspect,
+}: ElectionRunOptions): Promise<ElectionRunOutcome> {
   return withMemoized(async () => {
     const plan = planOf(seed, profile)
     const genesis = genesisOf(plan.upgrades ? plan.version - 1 : plan.version)
@@ -152,7 +157,7 @@ function checkersOf(world: ElectionWorld): readonly ElectionChecker[] {
 
 async function finalise(world: ElectionWorld): Promise<Final> {
   const { site, clock, plays } = world
-  let candidates = site.node.pool.candidates(MAX_BLOCK_TRANSACTIONS, MAX_BLOCK_BYTES)
+  let candidates = site.node.mempool.candidates(MAX_BLOCK_TRANSACTIONS, MAX_BLOCK_BYTES)
   for (const play of plays) candidates = play.proposes?.(candidates) ?? candidates
   const time = clock.now()
   const followsRest = time === restsUntil(world.state)

@@ -55,8 +55,8 @@ export const AGREEMENT: readonly PlantedBug[] = [
     edits: [
       {
         file: 'consensus/step-context.ts',
-        find: 'const { self, height, round, prepared } = turn.state',
-        replace: 'const { self, height, round, prepared } = { ...turn.state, prepared: undefined }',
+        find: 'const { self, height, round, prepared } = context.state',
+        replace: 'const { self, height, round, prepared } = { ...context.state, prepared: undefined }',
       },
     ],
     convictedBy: ['justification', 'agreement'],
@@ -116,8 +116,8 @@ export const AGREEMENT: readonly PlantedBug[] = [
     edits: [
       {
         file: 'consensus/message-handlers.ts',
-        find: 'const flaw = proposalFlaw(message, n)',
-        replace: 'const flaw = round > 0 ? undefined : proposalFlaw(message, n)',
+        find: 'const error = proposalError(message, n)',
+        replace: 'const error = round > 0 ? undefined : proposalError(message, n)',
       },
     ],
     convictedBy: ['justification', 'agreement'],
@@ -130,9 +130,9 @@ export const AGREEMENT: readonly PlantedBug[] = [
     edits: [
       {
         file: 'consensus/message-handlers.ts',
-        find: 'const flaw = roundChangeFlaw(message, turn.state.n)',
+        find: 'const error = roundChangeError(message, context.state.n)',
         replace:
-          'const flaw = message.prepares.length > 99 ? roundChangeFlaw(message, turn.state.n) : undefined',
+          'const error = message.prepares.length > 99 ? roundChangeError(message, context.state.n) : undefined',
       },
     ],
     convictedBy: ['justification', 'agreement'],
@@ -159,8 +159,8 @@ export const AGREEMENT: readonly PlantedBug[] = [
     edits: [
       {
         file: 'consensus/rules.ts',
-        find: 'const decided = decidedBlock(votesOf(turn.state, round).prepares, quorum(n))',
-        replace: 'const decided = decidedBlock(votesOf(turn.state, round).prepares, 1)',
+        find: 'const decided = decidedBlock(votesOf(context.state, round).prepares, quorum(n))',
+        replace: 'const decided = decidedBlock(votesOf(context.state, round).prepares, 1)',
       },
     ],
     convictedBy: ['justification', 'agreement'],
@@ -206,15 +206,15 @@ export const AGREEMENT: readonly PlantedBug[] = [
     edits: [
       {
         file: 'consensus/message-handlers.ts',
-        find: `  if (!counts(turn, signed)) return
-  fire(turn, 'R2', 'R6')
+        find: `  if (!counts(context, signed)) return
+  fire(context, 'R2', 'R6')
 `,
-        replace: `  const first = votesOf(turn.state, round).proposal?.statement
-  if (!counts(turn, signed)) {
+        replace: `  const first = votesOf(context.state, round).proposal?.statement
+  if (!counts(context, signed)) {
     if (first === undefined || first.blockId === blockId) return
-    turn.state = { ...turn.state, signedKinds: new Set() }
+    context.state = { ...context.state, signedKinds: new Set() }
   }
-  fire(turn, 'R2', 'R6')
+  fire(context, 'R2', 'R6')
 `,
       },
       {

@@ -55,9 +55,9 @@ export const MEMORY: readonly PlantedBug[] = [
     edits: [
       {
         file: 'node/consensus/height-run.ts',
-        find: '    await this.#dependencies.journal.append(',
+        find: '    await this.#dependencies.wal.append(',
         replace: `    if (input.type === 'blockBuilt') return effects
-    await this.#dependencies.journal.append(`,
+    await this.#dependencies.wal.append(`,
       },
       {
         file: 'storage/last-signed.ts',
@@ -85,8 +85,8 @@ export const MEMORY: readonly PlantedBug[] = [
     edits: [
       {
         file: 'node/consensus/runner.ts',
-        find: 'run.replay(journal.records())',
-        replace: 'run.replay(journal.records().slice(0, 0))',
+        find: 'run.replay(wal.records())',
+        replace: 'run.replay(wal.records().slice(0, 0))',
       },
     ],
     convictedBy: ['justification', 'agreement'],

@@ -10,17 +10,17 @@ export const PROGRESS: readonly PlantedBug[] = [
     edits: [
       {
         file: 'consensus/step-context.ts',
-        find: `    isSupported: hasSupport(turn.state, round),
+        find: `    isSupported: hasSupport(context.state, round),
   })
-  startTimer(turn)`,
-        replace: `    isSupported: hasSupport(turn.state, round),
+  startTimer(context)`,
+        replace: `    isSupported: hasSupport(context.state, round),
   })`,
       },
       {
         file: 'consensus/rules.ts',
-        find: `  turn.state = { ...state, isSupported: true }
-  startTimer(turn)`,
-        replace: '  turn.state = { ...state, isSupported: true }',
+        find: `  context.state = { ...state, isSupported: true }
+  startTimer(context)`,
+        replace: '  context.state = { ...state, isSupported: true }',
       },
     ],
     convictedBy: ['liveness'],
@@ -75,8 +75,8 @@ export const PROGRESS: readonly PlantedBug[] = [
     edits: [
       {
         file: 'consensus/step.ts',
-        find: "rememberBlock(turn, blockId, isValid ? 'valid' : 'invalid')",
-        replace: "rememberBlock(turn, blockId, isValid ? 'valid' : 'valid')",
+        find: "rememberBlock(context, blockId, isValid ? 'valid' : 'invalid')",
+        replace: "rememberBlock(context, blockId, isValid ? 'valid' : 'valid')",
       },
     ],
     convictedBy: ['liveness', 'validity'],

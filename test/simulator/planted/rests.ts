@@ -38,7 +38,9 @@ export const RESTS: readonly PlantedBug[] = [
   {
     name: 'rest-without-end',
     rule: 'a rest ends when the ledger says that a block is due',
-    edits: [{ file: 'node/idle/rest-scheduler.ts', find: 'this.isResting && this.#isOver()', replace: 'false' }],
+    edits: [
+      { file: 'node/idle/rest-scheduler.ts', find: 'this.isResting && this.#isOver()', replace: 'false' },
+    ],
     convictedBy: ['liveness'],
     profile: 'rests',
     seeds: FIRST,

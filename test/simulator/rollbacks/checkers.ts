@@ -29,7 +29,7 @@ export class Checkers {
     this.votes.hear(payload)
   }
 
-  watch({ chain, pool }: RunningNode, uuid: string): void {
+  watch({ chain, mempool }: RunningNode, uuid: string): void {
     chain.onCommit(({ height, block, state }) => {
       if ((this.#blocks.get(height) ?? block.id) !== block.id)
         this.convict('one-chain', `height ${height} has two final blocks`)
@@ -38,7 +38,7 @@ export class Checkers {
       this.wasPublished ||= electionRecord(state, uuid)?.phase === 'tallied'
     })
     // A decryption counts as soon as it exists, even if it never becomes final.
-    pool.onAdded(({ transaction }) => {
+    mempool.onAdded(({ transaction }) => {
       if (transaction.kind !== 'partialDecryption') return
       const { tally, voted, phase } = electionRecord(chain.state(), uuid)!
       if (phase === 'open') return

@@ -18,7 +18,15 @@ import type { JudgedSeed } from '../workers.ts'
 import { hermetic } from '../world/hermetic.ts'
 import type { RollbackViolation } from './checkers.ts'
 import { openDisk } from './disk.ts'
-import { aWorld, HOME, type RollbackMachine, OPEN_MS, VOTERS, type RollbackWorld, type RollbackWorldOptions } from './world.ts'
+import {
+  aWorld,
+  HOME,
+  OPEN_MS,
+  type RollbackMachine,
+  type RollbackWorld,
+  type RollbackWorldOptions,
+  VOTERS,
+} from './world.ts'
 
 export const PROFILES: readonly string[] = [
   ...['copy-runs', 'copy-late', 'copy-behind', 'copy-lost', 'copy-rolled-back'],

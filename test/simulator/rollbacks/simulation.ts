@@ -2,7 +2,7 @@
 import type { PlantedBug } from '../planted/types.ts'
 import type { Simulation } from '../workers.ts'
 import { CHECKERS } from './checkers.ts'
-import { type RollbackOutcome, PROFILES, runRollback } from './run.ts'
+import { PROFILES, type RollbackOutcome, runRollback } from './run.ts'
 
 const GATE = 'node/repair/double-sign-gate.ts'
 const FIRST = { from: 1, count: 40 }
@@ -31,7 +31,11 @@ const BUGS: readonly PlantedBug[] = [
     name: 'no-relay',
     rule: 'peers relay the heights of validators that only dial out',
     edits: [
-      { file: 'node/repair/signing-recovery.ts', find: 'hops: MAX_RELAY_HOPS', replace: 'hops: 1, nonce: validator' },
+      {
+        file: 'node/repair/signing-recovery.ts',
+        find: 'hops: MAX_RELAY_HOPS',
+        replace: 'hops: 1, nonce: validator',
+      },
     ],
     convictedBy: ['return'],
     profile: 'four-dialling-out',

@@ -15,7 +15,7 @@ import { peerNameOf, type Transport } from '../../../network/index.ts'
 import { openDecryptions } from '../../../node/home/trustee-decryptions.ts'
 import { type Logger, type RunningNode, startNode } from '../../../node/index.ts'
 import { HomeGuards } from '../../../node/repair/restored-home.ts'
-import { type DurableFiles, memoryWal, memoryLastSigned, storedHeight } from '../../../storage/index.ts'
+import { type DurableFiles, memoryLastSigned, memoryWal, storedHeight } from '../../../storage/index.ts'
 import { memoizeSignatures } from '../../support/consensus/memoized-signatures.ts'
 import {
   aDraft,
@@ -116,7 +116,7 @@ export class RollbackMachine {
   }
 
   submit(transaction: Transaction): void {
-    void this.node?.pool.add(encodeTransaction(transaction), undefined, true)
+    void this.node?.mempool.add(encodeTransaction(transaction), undefined, true)
   }
 
   async #boot(
@@ -145,7 +145,7 @@ export class RollbackMachine {
           if (topic === 'consensus' && !life.isDead) checkers.hearVote(payload)
         },
       }),
-      isKept: (peer) => this.peers.some((address) => address.endsWith(peer)),
+      isPersistent: (peer) => this.peers.some((address) => address.endsWith(peer)),
       request: async function* (...request) {
         await wait(60)
         yield* life.transport.request(...request)
@@ -159,7 +159,7 @@ export class RollbackMachine {
         clock,
         transport,
         database,
-        journal: guards?.journal ?? memoryWal(),
+        wal: guards?.wal ?? memoryWal(),
         lastSigned: guards?.lastSigned ?? memoryLastSigned(),
         ...(guards && !options.isTrusting && { guards, peers: () => this.peers }),
         decryptions: openDecryptions(HOME, files),

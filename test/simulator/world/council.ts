@@ -123,6 +123,6 @@ function operatorOf({ seat, node }: SimulatedMachine): readonly Operator[] {
   const genesis = genesisAt(state, state.head.height + 1)
   if (!genesis.validators.some(({ name }) => name === seat.name)) return []
   const say = (transaction: Transaction): void =>
-    void node.pool.add(encodeTransaction(transaction), undefined, true)
+    void node.mempool.add(encodeTransaction(transaction), undefined, true)
   return [{ name: seat.name, state, genesis, say }]
 }

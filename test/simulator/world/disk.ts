@@ -4,18 +4,18 @@
  * absent. Everything can end before and after each effect, fail, or find no room.
  */
 import { assert } from '../../../core/base/index.ts'
+import { unpack } from '../../../storage/block-compression.ts'
 import { BUCKET, keyIn, uint64 } from '../../../storage/buckets.ts'
 import {
-  type Database,
-  type WriteAheadLog,
-  type LastSigned,
   type BatchOperation,
-  openWal,
+  type Database,
+  type LastSigned,
   openLastSigned,
+  openWal,
   StorageError,
+  type WriteAheadLog,
 } from '../../../storage/index.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
-import { unpack } from '../../../storage/block-compression.ts'
 import type { Dice } from '../types.ts'
 import { type Moments, SimulatedFiles, systemError } from './files.ts'
 import { ProcessLife } from './life.ts'
@@ -29,7 +29,7 @@ export type SlotTuple = readonly [number, number, number]
 /** What one process sees of the disk, and what an outsider sees of the process. */
 export interface OpenDisk {
   readonly database: Database
-  readonly journal: WriteAheadLog
+  readonly wal: WriteAheadLog
   readonly lastSigned: LastSigned
   /** Journal records that this process has and a power cut could take. */
   undurable(): number
@@ -98,9 +98,9 @@ export class SimulatedDisk {
   /** As a process opens it. */
   async open(options: OpenDiskOptions): Promise<OpenDisk> {
     const files = this.#files.opened(options.moments)
-    const journal = await openWal(JOURNAL, files)
+    const wal = await openWal(JOURNAL, files)
     const lastSigned = await openLastSigned(LAST_SIGNED, files)
-    let undurable = this.#files.isSynced(JOURNAL) ? 0 : journal.records().length
+    let undurable = this.#files.isSynced(JOURNAL) ? 0 : wal.records().length
     // What the disk says, not what the journal says: the records before are durable when nothing of the file
     // is unsynced.
     const settle = (before: number): void => {
@@ -109,24 +109,24 @@ export class SimulatedDisk {
     return {
       database: this.#openDatabase(options.moments),
       undurable: () => undurable,
-      journal: {
-        height: () => journal.height(),
-        records: () => journal.records(),
+      wal: {
+        height: () => wal.height(),
+        records: () => wal.records(),
         append: (record) => {
           undurable++
-          return journal.append(record)
+          return wal.append(record)
         },
         sync: async () => {
           const before = undurable
-          await journal.sync()
+          await wal.sync()
           settle(before)
         },
         reset: async (height) => {
           const before = undurable
-          await journal.reset(height)
+          await wal.reset(height)
           settle(before)
         },
-        close: () => journal.close(),
+        close: () => wal.close(),
       },
       lastSigned: {
         sign: (slot, bytes) => lastSigned.sign(slot, bytes, options.onSign),

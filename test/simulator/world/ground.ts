@@ -17,8 +17,8 @@ import {
 import { type BallotArchive, createBallotArchive } from '../../../node/chain/ballot-archive.ts'
 import { Chain } from '../../../node/chain/chain.ts'
 import { trusteePublicKey } from '../../../node/keys/trustee-secrets.ts'
-import { type TrusteeIdentity, performDuty } from '../../../node/trustee/transactions.ts'
 import { dutyOf } from '../../../node/trustee/duty.ts'
+import { performDuty, type TrusteeIdentity } from '../../../node/trustee/transactions.ts'
 import { type Database, openChainStore } from '../../../storage/index.ts'
 import { aCertificate } from '../../support/ledger/forged-blocks.ts'
 import { GENESIS_TIME, seededRandom } from '../../support/ledger/ledger-builders.ts'
@@ -86,7 +86,10 @@ export async function ceremonyActs(
     const seed = trusteeSeedAt(index)
     const duty = dutyOf({ record, ceremony }, trusteePublicKey(seed))
     if (duty === undefined) continue
-    const acted = await performDuty(actorOf({ ballots }, networkId, index, duty.kind), duty, { record, ceremony })
+    const acted = await performDuty(actorOf({ ballots }, networkId, index, duty.kind), duty, {
+      record,
+      ceremony,
+    })
     assert.ok(acted.ok, 'an honest trustee does its duty')
     acts.push(acted.value)
   }

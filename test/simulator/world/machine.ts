@@ -23,7 +23,7 @@ import { createInlineMixer } from '../../support/trustees/inline-mixer.ts'
 import { seatName } from '../plan.ts'
 import type { Dice, Happening, Seat } from '../types.ts'
 import { processClock, type VirtualClock } from './clock.ts'
-import type { SimulatedDisk, OpenDisk } from './disk.ts'
+import type { OpenDisk, SimulatedDisk } from './disk.ts'
 import { signerOf } from './keys.ts'
 import { ProcessLife } from './life.ts'
 import type { SimulatedNetwork } from './network.ts'
@@ -80,7 +80,14 @@ export class SimulatedMachine {
   /** By how much the wall clock was set wrong, beside its usual skew. */
   #wrongMs = 0
 
-  constructor(seat: Seat, disk: SimulatedDisk, height: number, skewMs: number, around: MachineSurroundings, wrap?: Wrap) {
+  constructor(
+    seat: Seat,
+    disk: SimulatedDisk,
+    height: number,
+    skewMs: number,
+    around: MachineSurroundings,
+    wrap?: Wrap,
+  ) {
     this.seat = seat
     this.#disk = disk
     this.#height = height
@@ -240,7 +247,7 @@ export class SimulatedMachine {
       clock,
       transport: this.#wrap?.(transport, clock, () => running.node) ?? transport,
       database: disk.database,
-      journal: disk.journal,
+      wal: disk.wal,
       lastSigned: role === 'puppet' ? heedless(disk.lastSigned) : disk.lastSigned,
       random: (length) => {
         assert(length <= 64, 'keys and scalars are made of few bytes')

@@ -23,7 +23,7 @@ import {
   type State,
   type Transaction,
 } from '../../../core/ledger/index.ts'
-import type { Database, BatchOperation } from '../../../storage/index.ts'
+import type { BatchOperation, Database } from '../../../storage/index.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
 import { aMotion, anApproval } from '../../support/ledger/governance-builders.ts'
 import { aDraft, aGenesis, aPreparation, aRoll, GENESIS_TIME } from '../../support/ledger/ledger-builders.ts'

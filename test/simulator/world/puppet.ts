@@ -21,7 +21,7 @@ import { decodeEnvelope, type Topic } from '../../../network/index.ts'
 import type { Clock, RunningNode } from '../../../node/index.ts'
 import { validatorKey } from '../../support/node/node-network.ts'
 import { ACTIVE_VOTERS, seatName, VOTERS } from '../plan.ts'
-import type { SimulatedAdversary, CreateAdversary, Dice, Hands, Seat, Sending } from '../types.ts'
+import type { CreateAdversary, Dice, Hands, Seat, Sending, SimulatedAdversary } from '../types.ts'
 import type { SimulatedBallotBox } from './ballots.ts'
 import { signerOf } from './keys.ts'
 import type { MachineSurroundings, Wrap } from './machine.ts'
@@ -65,14 +65,24 @@ export function strings(
   }
 }
 
-function tick(adversary: SimulatedAdversary, hands: Hands, clock: Clock, node: () => RunningNode | undefined): void {
+function tick(
+  adversary: SimulatedAdversary,
+  hands: Hands,
+  clock: Clock,
+  node: () => RunningNode | undefined,
+): void {
   clock.setTimer(TICK_MS, async () => {
     tick(adversary, hands, clock, node)
     if (node() !== undefined) hands.send((await adversary.tick?.(hands)) ?? [])
   })
 }
 
-function dispatch(self: string, sendings: readonly Sending[], clock: Clock, { hub }: MachineSurroundings): void {
+function dispatch(
+  self: string,
+  sendings: readonly Sending[],
+  clock: Clock,
+  { hub }: MachineSurroundings,
+): void {
   for (const { topic, payload, to, afterMs } of sendings) {
     const leave = (): void => {
       for (const other of to) if (other !== self) hub.whisper(self, other, topic, payload)

@@ -27,7 +27,7 @@ export function withWholeBlock(topic: Topic, payload: Uint8Array, node: RunningN
 
 function whole(bytes: Uint8Array, node: RunningNode | undefined): Uint8Array {
   const block = decodeReferring(bytes)
-  const find: Parameters<typeof resolve>[1] = (id) => node?.pool.find(id)
+  const find: Parameters<typeof resolve>[1] = (id) => node?.mempool.find(id)
   if (!block.ok || missingFrom(block.value, find).size > 0) return bytes
   const made = resolve(block.value, find)
   return made.ok ? made.value.bytes : bytes

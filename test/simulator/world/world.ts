@@ -10,12 +10,12 @@ import { createDice } from '../dice.ts'
 import { type Event, type SimulationPlan, seatName } from '../plan.ts'
 import type { AdversaryKind, CreateAdversary, Dice } from '../types.ts'
 import type { VirtualClock } from './clock.ts'
-import { COUNCIL_EVERY_MS, SimulatedCouncil, isFree } from './council.ts'
+import { COUNCIL_EVERY_MS, isFree, SimulatedCouncil } from './council.ts'
 import { SimulatedDisk } from './disk.ts'
 import { strikeBy } from './exchange.ts'
 import { SHORT_RESTS } from './ground.ts'
-import { type Happened, SimulatedMachine, STOPPING_MS, type MachineSurroundings } from './machine.ts'
-import { SimulatedNetwork, type LinkFilter } from './network.ts'
+import { type Happened, type MachineSurroundings, SimulatedMachine, STOPPING_MS } from './machine.ts'
+import { type LinkFilter, SimulatedNetwork } from './network.ts'
 import type { PreparedWorld } from './prepared.ts'
 import { strings } from './puppet.ts'
 import type { RunStatistics } from './tally.ts'
@@ -49,7 +49,11 @@ export class SimulatedWorld {
   readonly #council: SimulatedCouncil
   #isHealed = false
 
-  private constructor(parts: WorldParts, network: SimulatedNetwork, machines: ReadonlyMap<string, SimulatedMachine>) {
+  private constructor(
+    parts: WorldParts,
+    network: SimulatedNetwork,
+    machines: ReadonlyMap<string, SimulatedMachine>,
+  ) {
     this.#parts = parts
     this.#network = network
     this.machines = machines
@@ -64,7 +68,11 @@ export class SimulatedWorld {
     const dice = createDice(`psephos ${plan.seed}/world`)
     const conspiracies = conspire(plan, kinds, dice)
     const reaches = [...conspiracies.values()].flatMap((create) => create.reaches ?? [])
-    const network = new SimulatedNetwork(plan.network, { clock, trace, tally, dice: dice.fork('network') }, reaches)
+    const network = new SimulatedNetwork(
+      plan.network,
+      { clock, trace, tally, dice: dice.fork('network') },
+      reaches,
+    )
     const hub: MemoryHub = createMemoryHub({}, (passing, arrive) => network.carry(passing, arrive))
     const around: MachineSurroundings = { clock, hub, network, trace, tally, prepared, dice, tell }
     const machines = new Map<string, SimulatedMachine>()
@@ -136,13 +144,13 @@ export class SimulatedWorld {
   /** Hands a ballot to a node, if it runs. */
   cast(name: string, voter: number, version: number): void {
     const { prepared, tally, tell } = this.#parts
-    const pool = this.#machine(name).node?.pool
-    if (pool === undefined) return
+    const mempool = this.#machine(name).node?.mempool
+    if (mempool === undefined) return
     const ballot = prepared.ballots.valid(voter, version)
     tally.ballots++
-    void pool.add(ballot.bytes, `voter ${voter}`, true).then(({ code }) => {
+    void mempool.add(ballot.bytes, `voter ${voter}`, true).then(({ code }) => {
       // A ballot wakes a resting node, which can die in its first effect. A dead process gives no answer.
-      const isAlive = this.#machine(name).node?.pool === pool
+      const isAlive = this.#machine(name).node?.mempool === mempool
       tell({ type: 'cast', seat: name, ballot, outcome: isAlive ? code : 'unanswered' })
     })
   }
@@ -209,7 +217,7 @@ export class SimulatedWorld {
   #strike({ seat, registrar, voters }: Event & { readonly type: 'strike' }): void {
     const { networkId, draft } = this.#parts.prepared
     const strike = strikeBy(networkId, draft.uuid, registrar, voters)
-    void this.#machine(seat).node?.pool.add(encodeTransaction(strike), registrar, true)
+    void this.#machine(seat).node?.mempool.add(encodeTransaction(strike), registrar, true)
   }
 
   #ail({ seat, ailment, forMs }: Event & { readonly type: 'ailment' }): void {
@@ -282,7 +290,10 @@ function partition({ members, isMutual }: Event & { readonly type: 'partition' }
   return (from, to) => (inside.has(to) ? !inside.has(from) : isMutual && inside.has(from))
 }
 
-function deafness({ kinds, members, percent }: Event & { readonly type: 'deafness' }, dice: Dice): LinkFilter {
+function deafness(
+  { kinds, members, percent }: Event & { readonly type: 'deafness' },
+  dice: Dice,
+): LinkFilter {
   const deaf = new Set(members)
   return (_, to, kind) => deaf.has(to) && kinds.includes(kind() ?? '') && dice.chance(percent / 100)
 }

@@ -62,17 +62,17 @@ import {
   decodeTransactionBatch,
   decodeUuid,
   decodeVoterRequest,
-  encodeCertifiedResponse,
   encodeCertifiedBlock,
+  encodeCertifiedResponse,
   encodeHeights,
+  encodeIndexedBallot,
   encodeLightBlock,
   encodeOutcomes,
-  encodeIndexedBallot,
   type GrowthRequest,
+  type IndexedBallot,
   type LightRequest,
   NetworkError,
   type OfferedTransaction,
-  type IndexedBallot,
   type SentLightBlock,
   type SubmitOutcome,
   type Transport,
@@ -170,7 +170,10 @@ export interface PeerLies {
   readonly acts?: (heights: readonly number[], from: number) => readonly number[]
   readonly election?: (answer: ElectionResponse, uuid: string) => ElectionResponse
   readonly ballot?: (answer: BallotResponse, request: BallotRequest) => BallotResponse
-  readonly archive?: (answer: ElectionResponse, archive: Uint8Array) => readonly [ElectionResponse, Uint8Array]
+  readonly archive?: (
+    answer: ElectionResponse,
+    archive: Uint8Array,
+  ) => readonly [ElectionResponse, Uint8Array]
   /** How the archive is split into chunks. Default: one chunk. */
   readonly pieces?: (archive: Uint8Array) => Iterable<Uint8Array> | AsyncIterable<Uint8Array>
   readonly light?: (blocks: readonly SentLightBlock[], request: LightRequest) => Iterable<SentLightBlock>
@@ -193,12 +196,21 @@ export interface TestPeer {
 }
 
 /** Starts a peer on the hub. Without lies it is honest: it answers from `view` and accepts everything. */
-export function aPeer(hub: MemoryHub, name: string, view: () => PeerView, lies?: PeerLies): Promise<TestPeer> {
+export function aPeer(
+  hub: MemoryHub,
+  name: string,
+  view: () => PeerView,
+  lies?: PeerLies,
+): Promise<TestPeer> {
   return startPeer(hub.transport(name), view, lies)
 }
 
 /** Starts a peer on any transport that is not started yet. */
-export async function startPeer(transport: Transport, view: () => PeerView, lies: PeerLies = {}): Promise<TestPeer> {
+export async function startPeer(
+  transport: Transport,
+  view: () => PeerView,
+  lies: PeerLies = {},
+): Promise<TestPeer> {
   const submitted: Transaction[] = []
   transport.handle('elections', async function* (_from, request) {
     const { from } = unwrap(decodeElectionsRequest(request))

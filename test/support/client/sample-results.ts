@@ -40,7 +40,11 @@ export function aRunoff(answers: readonly string[], piles: readonly PaperPile[])
 }
 
 /** Adds 40 paper ballots. */
-function withPaper(figures: ElectionFigures, votes: readonly bigint[], piles: readonly PaperPile[] = []): ElectionFigures {
+function withPaper(
+  figures: ElectionFigures,
+  votes: readonly bigint[],
+  piles: readonly PaperPile[] = [],
+): ElectionFigures {
   const totals = { ballots: 40, counts: [votes], details: { weight: 40n, invalid: [0n], numbers: [piles] } }
   return { ...figures, paper: { struck: 40, undecided: 0, leftOut: 0, totals } }
 }

@@ -1,6 +1,6 @@
 /** A town's four ballot papers on a test chain. The mayor and the north ward are tied. */
 import type { AnyQuestion } from '../../../core/election/index.ts'
-import type { QuestionRule, ElectionSeries } from '../../../core/election/rules/index.ts'
+import type { ElectionSeries, QuestionRule } from '../../../core/election/rules/index.ts'
 import { memberUuid, seriesId } from '../../../core/ledger/index.ts'
 import { soon, voted } from '../desk/ending.ts'
 import { aDraftWith } from '../ledger/companions.ts'
@@ -44,7 +44,12 @@ const PAPERS: readonly (readonly [string, AnyQuestion, QuestionRule, votes: read
 export function aClosedTown(chain: TestChain): TownNight {
   const terms = soon(chain)
   const papers = PAPERS.map(([name]) => name)
-  const series: ElectionSeries = { kind: 'papers', name: 'Eastmere town elections', nonce: 'GnV4KBVfcnFcae', papers }
+  const series: ElectionSeries = {
+    kind: 'papers',
+    name: 'Eastmere town elections',
+    nonce: 'GnV4KBVfcnFcae',
+    papers,
+  }
   const id = seriesId(chain.networkId, keyOf('administrator 1'), aDraft(terms), series)
   const provisions = { paper: true, release: true, reconcile: true, leastBallots: 3 } as const
   const appearance = { organiser: { name: 'Eastmere Town Council' } }

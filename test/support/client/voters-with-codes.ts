@@ -1,7 +1,7 @@
 /** Elections and series whose voters have voting codes, and peers that put their ballots on the test's chain. */
 import { strict as assert } from 'node:assert'
 import type { Voter } from '../../../client/api.ts'
-import { openVoter, type ClientPlatform } from '../../../client/voter.ts'
+import { type ClientPlatform, openVoter } from '../../../client/voter.ts'
 import { equalBytes } from '../../../core/base/index.ts'
 import {
   compareCredentials,
@@ -104,7 +104,12 @@ const idOf = ({ networkId }: TestChain, series: ElectionSeries): string =>
 /** Opens four ballot papers. Ada lives in the north; Ben lives in the south and has no referendum. */
 export function aVotingDay(chain: TestChain): string {
   const rolls = { Mayor: [ADA, BEN], North: [ADA, CY], South: [BEN], Referendum: [ADA, CY] }
-  const series: ElectionSeries = { kind: 'papers', name: 'Voting day', nonce: COPY, papers: Object.keys(rolls) }
+  const series: ElectionSeries = {
+    kind: 'papers',
+    name: 'Voting day',
+    nonce: COPY,
+    papers: Object.keys(rolls),
+  }
   const id = idOf(chain, series)
   for (const [number, [name, codes]] of Object.entries(rolls).entries())
     withCodes(chain, { series, provisions: { spares: 1 } }, { uuid: memberUuid(id, number), name }, codes)

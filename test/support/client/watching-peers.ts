@@ -11,13 +11,13 @@ import {
   type Transport,
   type VoterRequest,
 } from '../../../network/index.ts'
-import { type Clock, sleep } from '../../../node/system/time/clock.ts'
 import { voterResponse } from '../../../node/rpc/election-queries.ts'
-import { type WatchDependencies, createWatchHandler } from '../../../node/rpc/watch.ts'
+import { createWatchHandler, type WatchDependencies } from '../../../node/rpc/watch.ts'
+import { type Clock, sleep } from '../../../node/system/time/clock.ts'
 import { createManualClock, type ManualClock } from '../basics/manual-clock.ts'
 import type { TestChain } from '../ledger/ledger-builders.ts'
 import { createMemoryHub } from '../network/memory-hub.ts'
-import { startPeer, type PeerView, viewOf } from './certified-peers.ts'
+import { type PeerView, startPeer, viewOf } from './certified-peers.ts'
 
 /** A node's answer to `watch`. It learns of the blocks of the test's chain through `commit`. */
 export interface WatchedChain {
@@ -70,7 +70,10 @@ export interface WatchingPeers {
 }
 
 /** Starts a peer for each manner, and a client that asks them in this order. */
-export async function watchingPeers(chain: TestChain, manners: readonly WatchBehaviour[]): Promise<WatchingPeers> {
+export async function watchingPeers(
+  chain: TestChain,
+  manners: readonly WatchBehaviour[],
+): Promise<WatchingPeers> {
   const clock = createManualClock(0)
   const time = { now: clock.monotonic, setTimer: clock.setTimer }
   const hub = createMemoryHub(time)

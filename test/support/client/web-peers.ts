@@ -4,16 +4,16 @@ import type { AddressInfo } from 'node:net'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import {
+  decodeForm,
   RESPONSE_TYPE,
   responseBody,
-  decodeForm,
   WEB_PROTOCOLS,
   webPath,
   withHttpResponder,
 } from '../../../network/index.ts'
 import { systemClock } from '../../../node/system/time/clock.ts'
 import { createMemoryHub } from '../network/memory-hub.ts'
-import { type PeerLies, startPeer, type TestPeer, type PeerView } from './certified-peers.ts'
+import { type PeerLies, type PeerView, startPeer, type TestPeer } from './certified-peers.ts'
 import { aWatchedChain, type WatchedChain } from './watching-peers.ts'
 
 /** How often a peer looks for new blocks while it holds a `watch`. */
@@ -25,7 +25,11 @@ export interface WebPeer extends TestPeer {
 }
 
 /** Starts a peer like {@link startPeer}, on a free port. It also answers `watch`. */
-export async function aWebPeer(networkId: Uint8Array, view: () => PeerView, lies?: PeerLies): Promise<WebPeer> {
+export async function aWebPeer(
+  networkId: Uint8Array,
+  view: () => PeerView,
+  lies?: PeerLies,
+): Promise<WebPeer> {
   const { transport, answer } = withHttpResponder(createMemoryHub().transport('web'))
   let watched: WatchedChain | undefined
   transport.handle('watch', async function* (...request) {

@@ -48,7 +48,9 @@ export function createChecker(n: number): ConsensusChecker {
       const slot = `${validator}:${statement.kind}/${statement.height}/${statement.round}`
       const earlier = slots.get(slot)
       if (earlier !== undefined && earlier !== text) {
-        throw new ConsensusViolation(`honest validator ${validator} contradicts itself: ${earlier} and ${text}`)
+        throw new ConsensusViolation(
+          `honest validator ${validator} contradicts itself: ${earlier} and ${text}`,
+        )
       }
       slots.set(slot, text)
     },
@@ -60,7 +62,8 @@ export function createChecker(n: number): ConsensusChecker {
     },
     finalised: (validator, { height, round, blockId, signatures }) => {
       const authors = new Set(signatures.map((signature) => signature.validator))
-      if (authors.size * 3 < n * 2) throw new ConsensusViolation(`${authors.size} of ${n} finalised height ${height}`)
+      if (authors.size * 3 < n * 2)
+        throw new ConsensusViolation(`${authors.size} of ${n} finalised height ${height}`)
       for (const author of authors) {
         const statement = { kind: 'commit', height, round, blockId } as const
         assertSigned({ statement, validator: author, signature: new Uint8Array(64) })
@@ -74,7 +77,8 @@ export function createChecker(n: number): ConsensusChecker {
     evidence: ({ first, second }, isHonest) => {
       assertSigned(first)
       assertSigned(second)
-      if (isHonest(first.validator)) throw new ConsensusViolation(`honest validator ${first.validator} convicted`)
+      if (isHonest(first.validator))
+        throw new ConsensusViolation(`honest validator ${first.validator} convicted`)
       if (first.validator !== second.validator || textOf(first.statement) === textOf(second.statement)) {
         throw new ConsensusViolation('evidence without a contradiction')
       }

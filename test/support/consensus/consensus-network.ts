@@ -16,8 +16,8 @@ import type {
 } from '../../../consensus/index.ts'
 import { signed } from './builders.ts'
 import { type ConsensusChecker, createChecker } from './checker.ts'
-import { type SeededDice, dice } from './random.ts'
-import { type ValidatorEnvironment, SimulatedValidator } from './validator.ts'
+import { dice, type SeededDice } from './random.ts'
+import { SimulatedValidator, type ValidatorEnvironment } from './validator.ts'
 
 const HEALED_DELAY_MS = 30
 const SYNC_EVERY_MS = 2500

@@ -44,7 +44,7 @@ export class SimulatedValidator {
   isDown = false
   state: State
   readonly #world: ValidatorEnvironment
-  #journal: Input[] = []
+  #wal: Input[] = []
   #durable = 0
   #lastSigned: { readonly slot: readonly number[]; readonly text: string } | undefined
   #timer = 0
@@ -82,8 +82,8 @@ export class SimulatedValidator {
   crash(): void {
     this.isDown = true
     this.#early = []
-    const kept = this.#world.dice.between(this.#durable, this.#journal.length)
-    this.#journal = this.#journal.slice(0, kept)
+    const kept = this.#world.dice.between(this.#durable, this.#wal.length)
+    this.#wal = this.#wal.slice(0, kept)
     this.#durable = kept
   }
 
@@ -95,16 +95,14 @@ export class SimulatedValidator {
     this.isDown = false
     this.state = this.#fresh()
     const effects: Effect[] = []
-    for (const input of this.#journal) {
+    for (const input of this.#wal) {
       const next = step(this.state, input)
       this.state = next.state
       effects.push(...next.effects)
     }
-    const built = new Set(
-      this.#journal.flatMap((input) => (input.type === 'blockBuilt' ? [input.round] : [])),
-    )
+    const built = new Set(this.#wal.flatMap((input) => (input.type === 'blockBuilt' ? [input.round] : [])))
     const checked = new Set(
-      this.#journal.flatMap((input) => (input.type === 'blockChecked' ? [input.blockId] : [])),
+      this.#wal.flatMap((input) => (input.type === 'blockChecked' ? [input.blockId] : [])),
     )
     const timer = effects.findLast((effect) => effect.type === 'setTimer')
     for (const effect of effects) {
@@ -137,7 +135,7 @@ export class SimulatedValidator {
   }
 
   #feed(input: Input): void {
-    this.#journal.push(input)
+    this.#wal.push(input)
     const before = this.state
     const { state, effects } = step(before, input)
     this.state = state
@@ -171,7 +169,7 @@ export class SimulatedValidator {
         this.#startTimer(effect.round, effect.afterMs)
         return
       case 'finalise':
-        this.#durable = this.#journal.length
+        this.#durable = this.#wal.length
         this.#append(effect.certificate)
         return
       case 'evidence':
@@ -183,7 +181,7 @@ export class SimulatedValidator {
   }
 
   #sign(draft: Draft, answer: (input: Input) => void): void {
-    this.#durable = this.#journal.length
+    this.#durable = this.#wal.length
     const { height, round, kind } = draft.statement
     const slot = [height, round, STEPS[kind]]
     const text = textOf(draft.statement)
@@ -208,7 +206,7 @@ export class SimulatedValidator {
     assert.equal(certificate.height, this.height)
     this.#world.finalised(this.index, certificate)
     this.chain.push(certificate)
-    this.#journal = []
+    this.#wal = []
     this.#durable = 0
     this.#timer++
     this.state = this.#fresh()

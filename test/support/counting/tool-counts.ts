@@ -1,10 +1,10 @@
 /** Counts random elections with `belenios-tool method` and with psephos, and reports the differences. */
 import { execFile } from 'node:child_process'
 import {
-  type NumbersBallot,
   countMajorityJudgment,
   countSchulze,
   countStv,
+  type NumbersBallot,
   type RoundsOutcome,
 } from '../../../core/election/counting/index.ts'
 import { beleniosTool } from '../programs/belenios-tool.ts'

@@ -24,8 +24,8 @@ import {
 } from '../ledger/ledger-builders.ts'
 import { FolderWatch, type WatchedDesk } from './folder-watch.ts'
 import { htmlErrors } from './html.ts'
-import { savePage } from './saved-pages.ts'
 import { ruleViolations } from './page-rules.ts'
+import { savePage } from './saved-pages.ts'
 import { signingForm } from './signing-form.ts'
 
 /** The passphrase of all keys of a test's desk. */
@@ -135,7 +135,10 @@ export async function aBrowser(url: string, watched?: WatchedDesk, unlocks = tru
     const encoded = new Response(data)
     const headers = { cookie, origin, 'content-type': encoded.headers.get('content-type') ?? '' }
     const body = new Uint8Array(await encoded.arrayBuffer())
-    return follow(await watch.post(() => requestPage(`${origin}/${place}/${page}`, headers, 'POST', body)), page)
+    return follow(
+      await watch.post(() => requestPage(`${origin}/${place}/${page}`, headers, 'POST', body)),
+      page,
+    )
   }
   const sign: DeskBrowser['sign'] = ({ page, text }, passphrase = PASSPHRASE) => {
     const form = signingForm(text)

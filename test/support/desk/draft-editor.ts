@@ -2,12 +2,12 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { draftProblems } from '../../../apps/desk/model/draft.ts'
-import { draftForm } from '../../../apps/desk/pages/draft/form.ts'
 import { fieldErrors } from '../../../apps/desk/pages/draft/field-errors.ts'
-import { type SubmittedForm, formOf, withFields } from '../../../apps/desk/pages/forms.ts'
+import { draftForm } from '../../../apps/desk/pages/draft/form.ts'
+import { formOf, type SubmittedForm, withFields } from '../../../apps/desk/pages/forms.ts'
 import type { DraftContent, DraftPresentation, QuestionTemplate } from '../../../apps/desk/store/draft.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
-import { type DeskScene, PASSPHRASE, type DeskReply } from './desk.ts'
+import { type DeskReply, type DeskScene, PASSPHRASE } from './desk.ts'
 import { beginDraft, FORM_STEPS, formFields, WRITTEN, wholeForm, withoutStep } from './desk-drafts.ts'
 
 /** Returns the fields of a form, with the options and ticks that a browser would send. */

@@ -1,9 +1,9 @@
 /** The desk of the first registrar of three, with a published election whose voters log in. */
 
 import { join } from 'node:path'
+import type { DeskElection } from '../../../apps/desk/model/load-election.ts'
 import { singleMember } from '../../../apps/desk/model/members.ts'
 import { paperPeopleOf } from '../../../apps/desk/model/paper/people.ts'
-import type { DeskElection } from '../../../apps/desk/model/load-election.ts'
 import { ElectionFolder } from '../../../apps/desk/store/election.ts'
 import { DeskFolder } from '../../../apps/desk/store/folder.ts'
 import { toHex } from '../../../core/base/index.ts'
@@ -17,7 +17,7 @@ import {
 import { mergeFiles, THREE_VOTERS } from '../enrolment/evidence-files.ts'
 import { aPreparation, aRoll, extend, keyOf, recordOf } from '../ledger/ledger-builders.ts'
 import { publishRollAs } from '../ledger/offices.ts'
-import { atADesk, type DeskBrowser, type DeskScene, PASSPHRASE, type DeskSceneOptions } from './desk.ts'
+import { atADesk, type DeskBrowser, type DeskScene, type DeskSceneOptions, PASSPHRASE } from './desk.ts'
 import { aDraftAtTheDesk, WRITTEN } from './desk-drafts.ts'
 import { bringList } from './registrar.ts'
 
@@ -54,8 +54,8 @@ export function withEnrolmentClerk(
     const election = await aDraftAtTheDesk(browser, { access })
     await bringList(browser, election, list)
     // These tests have rolls of one voter. A publication that an earlier desk began gets no minimum of ballots.
-    const { journal } = new ElectionFolder(await DeskFolder.open(folder), election)
-    await journal.change((before) => ({ ...before, isPublishing: true }))
+    const { progress } = new ElectionFolder(await DeskFolder.open(folder), election)
+    await progress.change((before) => ({ ...before, isPublishing: true }))
     await browser.send('publish', { election, name: WRITTEN.name, passphrase: PASSPHRASE })
     const record = (id: string) => recordOf(chain, id)
     const drafts = elections(chain.state).flatMap(({ draft }) => (exchangeIn(draft.questions) ? draft : []))
@@ -95,14 +95,14 @@ export function withEnrolmentClerk(
           record: record(election),
           ceremony: electionCeremony(chain.state, election)!,
         })
-        const situation = { ...members, exchanges, files: {} }
+        const snapshot = { ...members, exchanges, files: {} }
         const own: unknown = Object.create(ElectionFolder.prototype, { path: { value: path } })
         const visit = {
           uuid: election,
           folder: own,
-          situation,
+          snapshot,
           ...members,
-          journal: {},
+          progress: {},
         } as unknown as DeskElection
         return (await paperPeopleOf(visit))?.map(({ name }) => name).sort()
       },

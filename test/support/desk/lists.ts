@@ -50,6 +50,9 @@ export async function agreeToColumns(browser: DeskBrowser, screen: DeskReply): P
 }
 
 /** Uploads a list of voters, agrees to the proposals, and returns the preview. */
-export async function previewList(browser: DeskBrowser, fields: Parameters<DeskBrowser['send']>[1]): Promise<DeskReply> {
+export async function previewList(
+  browser: DeskBrowser,
+  fields: Parameters<DeskBrowser['send']>[1],
+): Promise<DeskReply> {
   return agreeToColumns(browser, await browser.send('voters', { ...fields, does: 'bring' }))
 }

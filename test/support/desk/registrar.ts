@@ -6,7 +6,7 @@ import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import { saveKey } from '../../../node/keys/keys.ts'
 import { type CommandRun, runCommand } from '../../unit/cli/command-line.ts'
 import { aDraft, aTrustee, extend, keyOf, privateKeyOf, recordOf, signed } from '../ledger/ledger-builders.ts'
-import { type DeskBrowser, type DeskScene, PASSPHRASE, type DeskSceneOptions } from './desk.ts'
+import { type DeskBrowser, type DeskScene, type DeskSceneOptions, PASSPHRASE } from './desk.ts'
 import { previewList } from './lists.ts'
 
 /** The options for the desk of the second registrar. */

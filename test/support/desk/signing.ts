@@ -1,6 +1,6 @@
 /** Reads signing pages, and checks that they sign only what they showed. */
 import assert from 'node:assert/strict'
-import type { DeskScene, DeskReply } from './desk.ts'
+import type { DeskReply, DeskScene } from './desk.ts'
 
 /** Returns the codes of the problems that a page shows. */
 export function problemCodes({ text }: Pick<DeskReply, 'text'>): readonly string[] {

@@ -4,7 +4,11 @@
  */
 import { unwrap } from '../../../core/base/index.ts'
 import { randomScalar } from '../../../core/crypto/index.ts'
-import { createAnyBallot, type PlainAnswer, signAnyBallot } from '../../../core/election/ballots/create-ballot.ts'
+import {
+  createAnyBallot,
+  type PlainAnswer,
+  signAnyBallot,
+} from '../../../core/election/ballots/create-ballot.ts'
 import { anyBallotJson } from '../../../core/election/formats/ballot-json.ts'
 import { createAnyElection } from '../../../core/election/formats/election-json.ts'
 import { anyDecryptionJson, anyResultJson, anyTallyJson } from '../../../core/election/formats/tally-json.ts'

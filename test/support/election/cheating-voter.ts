@@ -17,7 +17,6 @@ import {
 import {
   answerText,
   BLANK_BRANCHES,
-  type ProofBranch,
   ballotText,
   blankOverallText,
   blankText,
@@ -25,6 +24,7 @@ import {
   individualBranches,
   intervalText,
   overallBranches,
+  type ProofBranch,
 } from '../../../core/election/homomorphic/proofs.ts'
 import type { Ballot, Election, EncryptedAnswer, Proof, Question } from '../../../core/election/index.ts'
 import { signedBy, type TestVoter } from './builders.ts'

@@ -15,11 +15,11 @@ import {
   signBallot,
 } from '../../../core/election/index.ts'
 import {
-  type EnvelopeSubject,
+  type DigitsContext,
   dealReturnKey,
+  type EnvelopeSubject,
   openReturnShare,
   type ReturnKey,
-  type DigitsContext,
 } from '../../../core/election/return-codes/index.ts'
 import { aVoter, seeded } from './builders.ts'
 
@@ -77,7 +77,10 @@ export function plainDigits(power: Point): string {
 }
 
 /** Returns the text from which the point of a line, such as `0|choice|1`, is derived. */
-export function lineText({ networkId, uuid, name, questions, credential }: DigitsContext, line: string): string {
+export function lineText(
+  { networkId, uuid, name, questions, credential }: DigitsContext,
+  line: string,
+): string {
   const written = questions.map(({ answers, blank, min, max, question }) => {
     return { answers, ...(blank && { blank }), min, max, question }
   })

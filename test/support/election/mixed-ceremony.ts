@@ -32,7 +32,7 @@ import {
   verifyTrustees,
 } from '../../../core/election/index.ts'
 import type { ToolDirectory } from '../programs/belenios-tool.ts'
-import { type ToolCeremonySize, ceremonyStep } from './tool-election.ts'
+import { ceremonyStep, type ToolCeremonySize } from './tool-election.ts'
 import {
   certificateJson,
   outputJson,

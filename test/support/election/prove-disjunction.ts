@@ -8,8 +8,8 @@ import {
   pointsToHex,
   type Random,
 } from '../../../core/crypto/index.ts'
-import { draftDisjunction, type BranchWitness } from '../../../core/election/proofs/disjunction.ts'
 import type { Proof } from '../../../core/election/index.ts'
+import { type BranchWitness, draftDisjunction } from '../../../core/election/proofs/disjunction.ts'
 
 export interface Disjunction {
   readonly proofs: readonly Proof[]

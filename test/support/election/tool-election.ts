@@ -170,7 +170,10 @@ export function ceremonyStep(directory: ToolDirectory, args: readonly string[], 
  * Runs the Pedersen ceremony step by step. Returns the members' ids in order. Leaves `threshold.json`, and
  * for each member `ID.key` (its seed) and `ID.dkey` (its encrypted share).
  */
-export function runCeremony(directory: ToolDirectory, { size, threshold }: ToolCeremonySize): readonly string[] {
+export function runCeremony(
+  directory: ToolDirectory,
+  { size, threshold }: ToolCeremonySize,
+): readonly string[] {
   const step = (args: readonly string[], input?: string): string => ceremonyStep(directory, args, input)
   const context = (index: number): readonly string[] => [
     '--threshold-context',

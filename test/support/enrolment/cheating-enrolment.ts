@@ -5,8 +5,8 @@
  */
 import { join } from 'node:path'
 import { decodeJwt } from 'jose'
-import { EntryStore } from '../../../apps/enrolment/entries/entry-store.ts'
 import { EntryCheck } from '../../../apps/enrolment/entries/entry.ts'
+import { EntryStore } from '../../../apps/enrolment/entries/entry-store.ts'
 import { type IndexedVoter, VoterIndex } from '../../../apps/enrolment/entries/people.ts'
 import type { EnrolmentTerms } from '../../../apps/enrolment/entries/terms.ts'
 import { RejectedEntryError } from '../../../apps/enrolment/error.ts'

@@ -20,7 +20,8 @@ import { createLogger } from '../../../node/system/log/logger.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
 import { CLIENT_SECRET, type IdentityProvider } from './identity-provider.ts'
 
-export interface TestEnrolmentServerOptions extends Partial<Omit<EnrolmentOptions, 'settings' | 'voters' | 'key'>> {
+export interface TestEnrolmentServerOptions
+  extends Partial<Omit<EnrolmentOptions, 'settings' | 'voters' | 'key'>> {
   readonly provider: Pick<IdentityProvider, 'issuer'>
   /**
    * The list of voters as CSV. Log-ins are compared with the column `email`, unless the settings say

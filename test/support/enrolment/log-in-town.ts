@@ -14,7 +14,12 @@ import { inTemporaryDirectory } from '../basics/temporary-directory.ts'
 import { viewOf } from '../client/certified-peers.ts'
 import { aWebPeer } from '../client/web-peers.ts'
 import { aChain, aDraft, aGenesis, extend, keyOf, privateKeyOf, signed } from '../ledger/ledger-builders.ts'
-import { anIdentityProvider, CLIENT_SECRET, type IdentityProvider, type ProviderAccounts } from './identity-provider.ts'
+import {
+  anIdentityProvider,
+  CLIENT_SECRET,
+  type IdentityProvider,
+  type ProviderAccounts,
+} from './identity-provider.ts'
 import { anOpenEntry } from './log-in-entries.ts'
 
 const VOTERS = ['Ada Nguyen', 'Bo Lund', 'Cy Ortiz', 'Di Okafor', 'Ed Sato']
@@ -38,7 +43,10 @@ export interface LogInTown {
   readonly enrol: (name: string, desks: readonly number[], more?: object) => Promise<readonly number[]>
 }
 
-export function inLogInTown(use: (town: LogInTown) => Promise<void>, accounts: ProviderAccounts = {}): Promise<void> {
+export function inLogInTown(
+  use: (town: LogInTown) => Promise<void>,
+  accounts: ProviderAccounts = {},
+): Promise<void> {
   return inTemporaryDirectory(async (directory) => {
     const path = (name: string): string => join(directory, name)
     const chain = aChain(aGenesis({ registrars: 3 }))

@@ -35,7 +35,10 @@ export interface ScriptedServer {
 }
 
 /** Without `readsForms`, the server refuses a form as those of earlier releases do. */
-export async function startScriptedServer(answers: ScriptedResponses, readsForms = true): Promise<ScriptedServer> {
+export async function startScriptedServer(
+  answers: ScriptedResponses,
+  readsForms = true,
+): Promise<ScriptedServer> {
   const server = createServer(async (request, response) => {
     const sent = await buffer(request)
     const inForm = decodeForm(sent)
@@ -81,7 +84,10 @@ export function aReceipt(
 }
 
 /** Returns the notice of a server that accepts entries for an hour. */
-export function aNotice({ network, election }: ServerIdentity, changes: Partial<DeskNotice> = {}): DeskNotice {
+export function aNotice(
+  { network, election }: ServerIdentity,
+  changes: Partial<DeskNotice> = {},
+): DeskNotice {
   const now = Date.now()
   return {
     version: 1,

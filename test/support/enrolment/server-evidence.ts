@@ -14,9 +14,9 @@ import { systemRandom } from '../../../node/system/random.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
 import { privateKeyOf } from '../basics/parties.ts'
 import { inTemporaryDirectory } from '../basics/temporary-directory.ts'
-import type { ServerIdentity } from './scripted-server.ts'
 import { anEnrolmentSigner } from './enrolment-server.ts'
 import { anExchangedEntry, anOpenEntry } from './log-in-entries.ts'
+import type { ServerIdentity } from './scripted-server.ts'
 
 const ISSUER = 'https://login.example/'
 

@@ -57,7 +57,8 @@ export function anAttempt(
   return { networkId, draft, members: draft.trustees.filter(({ name }) => !without.includes(name)), attempt }
 }
 
-const label = ({ draft, attempt }: CeremonyAttempt, name: string): string => `${draft.uuid}/${attempt}/${name}`
+const label = ({ draft, attempt }: CeremonyAttempt, name: string): string =>
+  `${draft.uuid}/${attempt}/${name}`
 
 /** Returns a member's private keys. */
 export function memberKeys(at: CeremonyAttempt, name: string): CeremonyKeys {
@@ -71,7 +72,10 @@ export function memberPolynomial(at: CeremonyAttempt, name: string): readonly bi
   )
 }
 
-const contextOf = ({ members, draft }: CeremonyAttempt): { readonly size: number; readonly threshold: number } => ({
+const contextOf = ({
+  members,
+  draft,
+}: CeremonyAttempt): { readonly size: number; readonly threshold: number } => ({
   size: members.length,
   threshold: draft.trusteeThreshold,
 })

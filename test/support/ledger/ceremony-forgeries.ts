@@ -43,7 +43,11 @@ type Step = Extract<TransactionKind, `ceremony${string}`>
 type Content = { [K in Step]: Omit<Unsigned<TransactionOf<K>>, 'uuid' | 'trustee' | 'attempt'> }[Step]
 
 /** Creates a step of a ceremony with any content, signed by its author. */
-export function stepBy<C extends Content>(at: CeremonyAttempt, name: string, content: C): TransactionOf<C['kind']> {
+export function stepBy<C extends Content>(
+  at: CeremonyAttempt,
+  name: string,
+  content: C,
+): TransactionOf<C['kind']> {
   const member = at.draft.trustees.find((trustee) => trustee.name === name)
   assert.ok(member, `${name} is a trustee`)
   const { attempt, draft, networkId } = at

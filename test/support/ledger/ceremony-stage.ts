@@ -177,7 +177,11 @@ function once<T extends Transaction>(at: CeremonyAttempt, what: string, make: ()
 }
 
 /** Returns the transaction that an honest trustee publishes in a step. */
-export function honestPart(at: CeremonyAttempt, step: Exclude<CeremonyStep, 'done'>, name: string): Transaction {
+export function honestPart(
+  at: CeremonyAttempt,
+  step: Exclude<CeremonyStep, 'done'>,
+  name: string,
+): Transaction {
   const { networkId, draft, attempt } = at
   if (draft.mandatoryTrustees.some((trustee) => trustee.name === name)) {
     const make = step === 'commitments' ? mandatoryCommitmentBy : mandatoryKeyBy

@@ -1,5 +1,5 @@
 /** Builds what the end of an election needs from protocol version 5 on: groups, releases and declarations. */
-import type { Provisions, ElectionSeries } from '../../../core/election/rules/index.ts'
+import type { ElectionSeries, Provisions } from '../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
   type Act,
@@ -75,7 +75,11 @@ export function succeeding(office: ElectionOffice, leaving: string, joining: str
 }
 
 /** Returns a request for an act in one or several elections. */
-export function requestOfAct(chain: TestChain, uuids: string | readonly string[], act: RequestedAct): Request {
+export function requestOfAct(
+  chain: TestChain,
+  uuids: string | readonly string[],
+  act: RequestedAct,
+): Request {
   const parts = [uuids]
     .flat()
     .map((uuid) => ({ uuid, act: typeof act === 'function' ? act(recordOf(chain, uuid)) : act }))

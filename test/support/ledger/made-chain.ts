@@ -20,7 +20,13 @@ import {
 } from '../../../network/index.ts'
 import type { MemoryHub } from '../network/memory-hub.ts'
 import { aCertificate, aForgedBlock, certified } from './forged-blocks.ts'
-import { aChain, anOpenElection, commit, type ChainElectionOptions, type TestChain } from './ledger-builders.ts'
+import {
+  aChain,
+  anOpenElection,
+  type ChainElectionOptions,
+  commit,
+  type TestChain,
+} from './ledger-builders.ts'
 
 export interface MadeChain {
   readonly chain: TestChain

@@ -139,7 +139,10 @@ export function aWeightedElection(
  * Holds an election with lists and a ranking. It has four voters; those in `voters` cast their `answersOf`. A
  * registrar replaces the roll and the first shuffle is false, so later transactions have their longer forms.
  */
-export function aRankedElection(voters: readonly number[], onPaper: readonly number[]): Promise<HeldElection> {
+export function aRankedElection(
+  voters: readonly number[],
+  onPaper: readonly number[],
+): Promise<HeldElection> {
   const chain = aChain()
   const named = { administratorName: 'The « clerk »', credentialAuthorityName: 'The registrars' }
   const draft = aDraft({ questions: ALL_TYPES.slice(1), ...thresholdTrustees(2, 2), ...named })
@@ -183,7 +186,10 @@ export function anEmptyElection(): Promise<HeldElection> {
 }
 
 /** Returns the evidence with another record, under a head that a quorum of validators has signed for it. */
-export function withRecord({ chain, uuid, evidence }: HeldElection, changes: Partial<ElectionRecord>): PlainEvidence {
+export function withRecord(
+  { chain, uuid, evidence }: HeldElection,
+  changes: Partial<ElectionRecord>,
+): PlainEvidence {
   const record = { ...recordOf(chain, uuid), ...changes }
   const honest = proveElection(chain.state, uuid)
   const { branch, index } = honest.record!

@@ -12,8 +12,8 @@ import {
   aPeer,
   aSleepClock,
   type PeerLies,
-  type TestPeer,
   type PeerView,
+  type TestPeer,
   viewOf,
 } from '../client/certified-peers.ts'
 import { createClient } from '../client/client.ts'

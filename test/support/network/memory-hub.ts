@@ -5,7 +5,7 @@
 
 import type { TransportTuning } from '../../../network/tuning.ts'
 import { NetworkError, type PeerName, type Topic, type Transport } from '../../../network/types.ts'
-import { type CarryGossip, MemoryTransport, type HubWires } from './memory-transport.ts'
+import { type CarryGossip, type HubWires, MemoryTransport } from './memory-transport.ts'
 
 /**
  * A network in memory. The transports of one hub reach each other, with the same contract as those of libp2p.

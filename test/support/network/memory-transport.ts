@@ -4,23 +4,28 @@
  * differently. So a test that controls the microtasks gets the same run each time.
  */
 import { concat, sha256Hex, utf8 } from '../../../core/base/index.ts'
-import { type CreateDeadline, type RestartableDeadline, deadlinesBy, systemTimer } from '../../../network/deadline.ts'
+import {
+  type CreateDeadline,
+  deadlinesBy,
+  type RestartableDeadline,
+  systemTimer,
+} from '../../../network/deadline.ts'
+import { createFairScheduler } from '../../../network/fair-scheduler.ts'
 import { createValidationQueue, type ValidationQueue } from '../../../network/gossip/validation-queue.ts'
 import { BROKEN_FRAME_POINTS, REJECTED_MESSAGE_POINTS, SEEN_MS } from '../../../network/limits.ts'
 import { createPeerScores, type PeerScores } from '../../../network/peers/peer-scoring.ts'
 import { TOPIC_LIMITS } from '../../../network/protocol-limits.ts'
-import { type RequestAdmission, createAdmission, refuseBusy } from '../../../network/rpc/admission.ts'
-import { responseFrames, isProtocolViolation, readResponse } from '../../../network/rpc/response-frames.ts'
-import { createFairScheduler } from '../../../network/fair-scheduler.ts'
+import { createAdmission, type RequestAdmission, refuseBusy } from '../../../network/rpc/admission.ts'
+import { isProtocolViolation, readResponse, responseFrames } from '../../../network/rpc/response-frames.ts'
 import { monotonic, protocolLimits, type TransportTuning } from '../../../network/tuning.ts'
 import {
+  type FairScheduler,
   type GossipHandler,
   NetworkError,
   type Peer,
   type PeerName,
   type Protocol,
   type RequestHandler,
-  type FairScheduler,
   type Topic,
   type Transport,
 } from '../../../network/types.ts'
@@ -71,9 +76,9 @@ export class MemoryTransport implements Transport {
   readonly #deadlines: CreateDeadline
   /** The peers that count as kept. A test adds them. */
   readonly kept: Set<PeerName> = new Set()
-  readonly isKept = (peer: PeerName): boolean => this.kept.has(peer)
+  readonly isPersistent = (peer: PeerName): boolean => this.kept.has(peer)
   /** Work takes no time here, so that the order of turns does not depend on the machine. */
-  readonly takeTurn: FairScheduler = createFairScheduler(this.isKept, () => 0)
+  readonly takeTurn: FairScheduler = createFairScheduler(this.isPersistent, () => 0)
   readonly #queues = new Map<Topic, ValidationQueue>()
   readonly #served = new Map<Protocol, Served>()
   /** The time at which each message was seen, oldest first. */
@@ -131,7 +136,7 @@ export class MemoryTransport implements Transport {
         TOPIC_LIMITS[topic],
         () => undefined,
         this.#deadlines,
-        this.isKept,
+        this.isPersistent,
         (from) => this.takeTurn(from, topic),
       ),
     )
@@ -155,7 +160,7 @@ export class MemoryTransport implements Transport {
   }
 
   handle(protocol: Protocol, handler: RequestHandler): void {
-    const admission = createAdmission(protocolLimits(this.#tuning, protocol), this.isKept)
+    const admission = createAdmission(protocolLimits(this.#tuning, protocol), this.isPersistent)
     this.#served.set(protocol, { handler, admission })
   }
 
@@ -221,7 +226,10 @@ export class MemoryTransport implements Transport {
   }
 
   /** Runs a request or an answer until it ends, its deadline passes or this host stops. */
-  async *#within<T>(deadline: RestartableDeadline, run: (deadline: RestartableDeadline) => AsyncGenerator<T>): AsyncGenerator<T> {
+  async *#within<T>(
+    deadline: RestartableDeadline,
+    run: (deadline: RestartableDeadline) => AsyncGenerator<T>,
+  ): AsyncGenerator<T> {
     this.#underWay.add(deadline)
     try {
       yield* run(deadline)

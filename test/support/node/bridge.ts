@@ -1,14 +1,14 @@
 /** Both ends of the bridge between a node and its web thread, over a real channel in one thread. */
 import { MessageChannel } from 'node:worker_threads'
 import type { HttpResponder } from '../../../network/index.ts'
-import { ThreadOutbox } from '../../../node/web/thread-outbox.ts'
 import {
   type BridgeClient,
-  createBridgeServer,
-  createBridgeClient,
-  type BridgeResponse,
   type BridgeRequest,
+  type BridgeResponse,
+  createBridgeClient,
+  createBridgeServer,
 } from '../../../node/web/thread-bridge.ts'
+import { ThreadOutbox } from '../../../node/web/thread-outbox.ts'
 
 export interface TestBridge extends BridgeClient {
   /** The batches that have reached the node. */
@@ -26,7 +26,9 @@ export function aBridge(answer: HttpResponder): TestBridge {
   const seen: Pick<TestBridge, 'batches' | 'pieces' | 'failures'> = { batches: [], pieces: [], failures: [] }
   const toThread = new ThreadOutbox<BridgeResponse>((pieces, buffers) => port1.postMessage(pieces, buffers))
   const node = createBridgeServer(toThread, answer, (_, error) => seen.failures.push(error))
-  const asker = createBridgeClient(new ThreadOutbox<BridgeRequest>((batch, buffers) => port2.postMessage(batch, buffers)))
+  const asker = createBridgeClient(
+    new ThreadOutbox<BridgeRequest>((batch, buffers) => port2.postMessage(batch, buffers)),
+  )
   port1.on('message', (batch: readonly BridgeRequest[]) => {
     seen.batches.push(batch)
     batch.forEach(node.take)

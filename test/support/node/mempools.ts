@@ -10,7 +10,7 @@ import type { NodeChain } from './node-chain.ts'
 
 /** Offers a transaction as a peer does, and returns the pool's code. */
 export async function offer(on: NodeChain, transaction: Transaction, from = 'peer'): Promise<string> {
-  return (await on.pool.add(encodeTransaction(transaction), from, false)).code
+  return (await on.mempool.add(encodeTransaction(transaction), from, false)).code
 }
 
 /** Offers a transaction, and asserts that the pool accepts it. */
@@ -24,10 +24,10 @@ export async function proposeOn(
   maxCount: number,
   maxBytes: number = MAX_BLOCK_BYTES,
 ): Promise<{ readonly candidates: readonly Decoded[]; readonly taken: readonly Decoded[] }> {
-  const candidates = on.pool.candidates(maxCount, maxBytes)
+  const candidates = on.mempool.candidates(maxCount, maxBytes)
   const time = Math.max(on.clock.now(), on.chain.state().head.time + 1)
   const { block, rejected } = await on.chain.build(candidates, time)
-  on.pool.drop(rejected)
+  on.mempool.drop(rejected)
   await on.extend(block.transactions.map(({ transaction }) => transaction))
   return { candidates, taken: block.transactions }
 }

@@ -6,7 +6,7 @@
 import { parentPort } from 'node:worker_threads'
 import { assert } from '../../../core/base/index.ts'
 import type { Ballot } from '../../../core/election/index.ts'
-import type { VerifierBatch, BatchResults } from '../../../node/verifier/verifier-worker.ts'
+import type { BatchResults, VerifierBatch } from '../../../node/verifier/verifier-worker.ts'
 
 /** The election names that make the thread crash. */
 export const DEATHS = { company: 'dies of company', poison: 'dies of poison', always: 'dies' } as const

@@ -13,8 +13,8 @@ import {
 } from '../../../core/ledger/index.ts'
 import { type BoardArchive, createBallotArchive } from '../../../node/chain/ballot-archive.ts'
 import { Chain } from '../../../node/chain/chain.ts'
-import { type Meter, NO_METER } from '../../../node/metrics/meter.ts'
 import { Mempool, type MempoolOptions } from '../../../node/mempool/mempool.ts'
+import { type Meter, NO_METER } from '../../../node/metrics/meter.ts'
 import type { BallotVerifier } from '../../../node/verifier/verifier.ts'
 import { type ChainStore, openChainStore } from '../../../storage/index.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
@@ -42,13 +42,13 @@ export interface NodeChain {
   readonly ballots: BoardArchive
   readonly verifier: BallotVerifier
   readonly chain: Chain
-  readonly pool: Mempool
+  readonly mempool: Mempool
   /** Adds a block with these transactions, at the clock's time or at a later one. */
   extend(transactions: readonly Transaction[], time?: number): Promise<void>
 }
 
 export interface NodeChainOptions {
-  readonly pool?: MempoolOptions
+  readonly mempool?: MempoolOptions
   readonly maxJobs?: number
   readonly meter?: Meter
   readonly genesis?: Genesis
@@ -68,8 +68,13 @@ export async function aNodeChain(options: NodeChainOptions = {}): Promise<NodeCh
   const { maxJobs } = options
   const verifier = createInlineVerifier({ clock, ...(maxJobs === undefined ? {} : { maxJobs }) })
   const chain = await Chain.open({ genesis, networkId }, { store, verifier, ballots, clock })
-  const pool = new Mempool(options.pool ?? {}, { chain, verifier, clock, meter: options.meter ?? NO_METER })
-  chain.onCommit((committed) => pool.afterCommit(committed))
+  const mempool = new Mempool(options.mempool ?? {}, {
+    chain,
+    verifier,
+    clock,
+    meter: options.meter ?? NO_METER,
+  })
+  chain.onCommit((committed) => mempool.afterCommit(committed))
   return {
     genesis,
     networkId,
@@ -78,7 +83,7 @@ export async function aNodeChain(options: NodeChainOptions = {}): Promise<NodeCh
     ballots,
     verifier,
     chain,
-    pool,
+    mempool,
     extend: async (transactions, time) => {
       const at = time ?? Math.max(clock.now(), chain.state().head.time + 1)
       if (at > clock.now()) await clock.advance(at - clock.now())

@@ -33,10 +33,10 @@ import {
 } from '../../../node/index.ts'
 import {
   type Database,
-  type WriteAheadLog,
   type LastSigned,
-  memoryWal,
   memoryLastSigned,
+  memoryWal,
+  type WriteAheadLog,
 } from '../../../storage/index.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
 import { createManualClock, type ManualClock } from '../basics/manual-clock.ts'
@@ -64,14 +64,14 @@ import { createInlineVerifier } from './inline-verifier.ts'
 /** The data that a node keeps when it stops. */
 export interface NodeDisk {
   readonly database: Database
-  readonly journal: WriteAheadLog
+  readonly wal: WriteAheadLog
   readonly lastSigned: LastSigned
 }
 
 /** Creates an empty disk. `close` does nothing, so the next run of the node finds all data. */
 export function aDisk(): NodeDisk {
   const database = memoryDatabase()
-  const journal = memoryWal()
+  const wal = memoryWal()
   const lastSigned = memoryLastSigned()
   const close = async (): Promise<void> => {}
   return {
@@ -81,12 +81,12 @@ export function aDisk(): NodeDisk {
       entries: (range) => database.entries(range),
       close,
     },
-    journal: {
-      height: () => journal.height(),
-      records: () => journal.records(),
-      append: (record) => journal.append(record),
-      sync: () => journal.sync(),
-      reset: (height) => journal.reset(height),
+    wal: {
+      height: () => wal.height(),
+      records: () => wal.records(),
+      append: (record) => wal.append(record),
+      sync: () => wal.sync(),
+      reset: (height) => wal.reset(height),
       close,
     },
     lastSigned: {
@@ -254,8 +254,8 @@ export function aNodeNetwork(
       }
     },
     submit: async (index, transaction) => {
-      const { pool, chain } = runner(index).node
-      return (await pool.add(encodeTransaction(named(chain.state(), transaction)), undefined, true)).code
+      const { mempool, chain } = runner(index).node
+      return (await mempool.add(encodeTransaction(named(chain.state(), transaction)), undefined, true)).code
     },
     height: (index) => runner(index).node.chain.height(),
     root: (index) => toHex(stateRoot(runner(index).node.chain.state())),

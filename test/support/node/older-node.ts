@@ -11,11 +11,11 @@ export async function throughOlderNode(
   index: number,
   transaction: Transaction,
 ): Promise<void> {
-  const { pool, chain } = network.running.get(index)!.node
+  const { mempool, chain } = network.running.get(index)!.node
   const decoded = identified(transaction)
-  const { candidates } = pool
+  const { candidates } = mempool
   let height = Number.POSITIVE_INFINITY
-  pool.candidates = () => [decoded]
+  mempool.candidates = () => [decoded]
   chain.onCommit((committed) => {
     if (committed.block.transactions.some(({ id }) => id === decoded.id))
       height = Math.min(height, committed.height)
@@ -23,5 +23,5 @@ export async function throughOlderNode(
   const isEverywhere = (): boolean =>
     [...network.running.keys()].every((one) => network.height(one) >= height)
   await network.runUntil(isEverywhere, 30_000, `the ${transaction.kind} of an older node`)
-  pool.candidates = candidates
+  mempool.candidates = candidates
 }

@@ -19,7 +19,7 @@ import type { Transport } from '../../../network/index.ts'
 import type { Clock, RunningNode } from '../../../node/index.ts'
 import { readOwn } from '../../simulator/adversaries/speech.ts'
 import { createDice } from '../../simulator/dice.ts'
-import type { SimulatedAdversary, Hands, SimulatedBallot, Sending } from '../../simulator/types.ts'
+import type { Hands, Sending, SimulatedAdversary, SimulatedBallot } from '../../simulator/types.ts'
 import { withWholeBlock } from '../../simulator/world/whole.ts'
 import { aBallot, cast, signAs } from '../ledger/ledger-builders.ts'
 import {

@@ -11,10 +11,10 @@ import { aDraftWithReturnCodes, RETURN_SECRET } from '../ledger/return-codes.ts'
 import { ceremonyIn } from '../trustees/on-network.ts'
 import {
   aNodeNetwork,
+  type GossipDelay,
   minHeight,
   type NodeElection,
   type NodeNetwork,
-  type GossipDelay,
 } from './node-network.ts'
 
 export { RETURN_SECRET }

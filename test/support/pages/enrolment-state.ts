@@ -18,7 +18,7 @@ export function aState(names: readonly string[], client: object): EnrolmentState
     desks: { kind: 'asking' },
     pause: async () => {},
     texts: () => TEXTS,
-    visit: {
+    session: {
       replace: () => {},
       voter: async () => client,
       texts: () => words,

@@ -172,7 +172,7 @@ const LEDGER_LAYERS: readonly string[] = [
   ...['types', 'trees', 'record', 'state', 'transactions'],
   ...[
     'governance',
-    'ceremony',
+    'dkg',
     'paper',
     'tickets',
     'mixing',
@@ -222,7 +222,8 @@ const OFFICE_FOLDERS: readonly string[] = Object.entries({
   .flatMap(([layer, folders]) => folders.map((folder) => `${layer}/${folder}/`))
   .concat('library/', 'index.ts')
 /** The files that all layers may import. `library/api.ts` has only the released types. */
-const OFFICE_COMMON = /^apps\/office\/(?:(?!index)[^/]+$|encodings\/|terminal\/|library\/api\.ts)/
+const OFFICE_COMMON =
+  /^apps\/office\/(?:(?!index)[^/]+$|(?:diagnostics|encodings|files|format|network|signing|terminal)\/|library\/api\.ts)/
 
 /** Finds files of the office that import from a higher folder, even types, or that have no layer. */
 export function checkOfficeLayers(files: readonly SourceFile[]): readonly string[] {
@@ -328,7 +329,9 @@ export function checkIndexes(
     const others = files.filter(
       ({ path }) =>
         path === `${folder}/${BROWSER_ENTRY}` ||
-        (FURTHER_ENTRIES.includes(path) && folderOf(path) === folder && ![SITE, STATUS, POLL_ID].includes(path)),
+        (FURTHER_ENTRIES.includes(path) &&
+          folderOf(path) === folder &&
+          ![SITE, STATUS, POLL_ID].includes(path)),
     )
     return [...index, ...others].flatMap(({ path, code }) => {
       const rest = code.replace(REEXPORT, (found) => found.replace(/[^\n]/g, ' '))

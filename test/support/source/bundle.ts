@@ -50,7 +50,10 @@ export function bundleForBrowsers(
   return bundle
 }
 
-async function makeBundle(entry: BundleEntry, aliases: Readonly<Record<string, string>>): Promise<BrowserBundle> {
+async function makeBundle(
+  entry: BundleEntry,
+  aliases: Readonly<Record<string, string>>,
+): Promise<BrowserBundle> {
   const result = await build({
     ...('path' in entry
       ? { entryPoints: [entry.path], external: entry.without ?? [] }
@@ -75,7 +78,9 @@ async function makeBundle(entry: BundleEntry, aliases: Readonly<Record<string, s
  * Bundles the entry like {@link bundleForBrowsers}, but into several files, as pages are published. Returns
  * only what a page loads at first, without the parts that it loads on demand.
  */
-export async function loadedFirst(path: string): Promise<Pick<BrowserBundle, 'gzipBytes' | 'byOrigin' | 'files'>> {
+export async function loadedFirst(
+  path: string,
+): Promise<Pick<BrowserBundle, 'gzipBytes' | 'byOrigin' | 'files'>> {
   const { outputFiles, metafile } = await build({
     ...SETTINGS,
     entryPoints: [path],

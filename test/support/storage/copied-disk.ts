@@ -1,5 +1,5 @@
 /** A disk that can be copied while its node runs, as when an operator copies a home or restores a backup. */
-import { type LastSigned, memoryWal, memoryLastSigned, type BatchOperation } from '../../../storage/index.ts'
+import { type BatchOperation, type LastSigned, memoryLastSigned, memoryWal } from '../../../storage/index.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
 import { aDisk, type NodeDisk } from '../node/node-network.ts'
 
@@ -10,11 +10,11 @@ export interface CopiedDisk extends NodeDisk {
 
 /** Creates an empty {@link CopiedDisk}. */
 export function aCopiedDisk(): CopiedDisk {
-  const { database, journal, lastSigned } = aDisk()
+  const { database, wal, lastSigned } = aDisk()
   let signed: Pick<SignRequest, 'slot' | 'bytes'> | undefined
   return {
     database,
-    journal,
+    wal,
     lastSigned: {
       sign: (slot, bytes, sign) => {
         const request = { slot: { ...slot }, bytes: bytes.slice() }
@@ -28,13 +28,13 @@ export function aCopiedDisk(): CopiedDisk {
       close: () => lastSigned.close(),
     },
     copy: async () => {
-      const copy = { database: memoryDatabase(), journal: memoryWal(), lastSigned: memoryLastSigned() }
+      const copy = { database: memoryDatabase(), wal: memoryWal(), lastSigned: memoryLastSigned() }
       const batch: BatchOperation[] = []
       for await (const [key, value] of database.entries({ from: Uint8Array.of(0), to: Uint8Array.of(255) }))
         batch.push({ type: 'put', key, value })
       await copy.database.write(batch)
-      await copy.journal.reset(journal.height())
-      for (const record of journal.records()) await copy.journal.append(record)
+      await copy.wal.reset(wal.height())
+      for (const record of wal.records()) await copy.wal.append(record)
       if (signed !== undefined) await copy.lastSigned.sign(signed.slot, signed.bytes, (bytes) => bytes)
       return copy
     },

@@ -62,14 +62,14 @@ export function aVolatileWal(): VolatileWal {
  * Creates a disk that loses power at moment number `at`, just before or after an operation. With Infinity, it
  * never does.
  */
-export function aCrashingDisk(below: NodeDisk, journal: VolatileWal, at: number): CrashingDisk {
+export function aCrashingDisk(below: NodeDisk, wal: VolatileWal, at: number): CrashingDisk {
   const spokeTooEarly: string[] = []
   let moments = 0
   let isDead = false
   const cut = (): void => {
     if (isDead) return
     isDead = true
-    journal.cutPower()
+    wal.cutPower()
   }
   const moment = async (): Promise<void> => {
     if (!isDead && moments++ === at) cut()
@@ -94,18 +94,17 @@ export function aCrashingDisk(below: NodeDisk, journal: VolatileWal, at: number)
         write: (batch) => guarded(() => below.database.write(batch)),
         close: async () => {},
       },
-      journal: {
-        height: () => journal.height(),
-        records: () => journal.records(),
-        append: (record) => guarded(() => journal.append(record)),
-        sync: () => guarded(() => journal.sync()),
-        reset: (height) => guarded(() => journal.reset(height)),
+      wal: {
+        height: () => wal.height(),
+        records: () => wal.records(),
+        append: (record) => guarded(() => wal.append(record)),
+        sync: () => guarded(() => wal.sync()),
+        reset: (height) => guarded(() => wal.reset(height)),
         close: async () => {},
       },
       lastSigned: {
         sign: (slot, bytes, sign) => {
-          if (journal.pending() > 0)
-            spokeTooEarly.push(`${JSON.stringify(slot)} over ${journal.pending()} records`)
+          if (wal.pending() > 0) spokeTooEarly.push(`${JSON.stringify(slot)} over ${wal.pending()} records`)
           return guarded(() => below.lastSigned.sign(slot, bytes, sign))
         },
         last: () => below.lastSigned.last(),

@@ -14,8 +14,8 @@ import {
   openChainStore,
   openGuards,
   openLevelDatabase,
-  saveWal,
   saveLastSigned,
+  saveWal,
   systemFiles,
 } from '../../../storage/index.ts'
 import { aGenesis, privateKeyOf } from '../ledger/ledger-builders.ts'
@@ -46,8 +46,8 @@ export async function aStoredHome(
   const paths = dataPaths(directory)
   await systemFiles.prepare(paths.database)
   // The same as at a first start, before there is a chain.
-  const { journal, lastSigned } = await openGuards(paths, 0)
-  await journal.close()
+  const { wal, lastSigned } = await openGuards(paths, 0)
+  await wal.close()
   await lastSigned.close()
   for (const blocks of [chain.blocks.slice(0, -2), chain.blocks.slice(-2)]) {
     const store = await openChainStore(await openLevelDatabase(paths.database), chain.networkId)

@@ -8,7 +8,7 @@ import { trusteePlace } from '../../../core/ledger/index.ts'
 import { loadKey } from '../../../node/keys/keys.ts'
 import { monthOf, splitTrusteeKeys } from '../../../node/keys/trustee-months.ts'
 import { trusteePublicKey } from '../../../node/keys/trustee-secrets.ts'
-import { type TrusteeIdentity, decryptionKey } from '../../../node/trustee/transactions.ts'
+import { decryptionKey, type TrusteeIdentity } from '../../../node/trustee/transactions.ts'
 import { seededRandom } from '../basics/parties.ts'
 
 type Chain = Pick<TrusteeIdentity, 'networkId' | 'transaction'>

@@ -91,7 +91,7 @@ export async function aDraftOn(
 
 /** Returns the transactions in the pool. */
 export function waitingOn(on: NodeChain): readonly Transaction[] {
-  return [...on.pool.entries()].map(({ transaction }) => transaction)
+  return [...on.mempool.entries()].map(({ transaction }) => transaction)
 }
 
 /** Returns the kinds of the transactions in the pool and their trustees: `ceremonyKey by B`. */
@@ -116,7 +116,7 @@ export function waitingOf(on: NodeChain, name: string): Transaction {
 /** Empties the pool, as a restart does. */
 export function forgetWaiting(on: NodeChain): void {
   const rejection = { code: 'malformed', detail: '' } as const
-  on.pool.drop(new Map([...on.pool.entries()].map(({ id }) => [id, rejection])))
+  on.mempool.drop(new Map([...on.mempool.entries()].map(({ id }) => [id, rejection])))
 }
 
 /** Finalises the transactions in the pool and the given ones, and lets the trustees react. */

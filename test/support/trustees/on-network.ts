@@ -135,13 +135,13 @@ export function attachTrustee(
 ): Trustee {
   const running = network.running.get(index)
   assert.ok(running, `validator ${index} runs`)
-  const { chain, pool } = running.node
+  const { chain, mempool } = running.node
   const { networkId, clock } = network
   // Open the store again, because a store reads its height only when it is opened.
   const transaction = async (id: Uint8Array): Promise<Uint8Array | undefined> =>
     createBallotArchive(await openChainStore(network.disks[index]!.database, networkId)).transaction(id)
   const ballots = { transaction, ballot: () => assert.fail('a trustee reads no ballots') }
-  const board = createChainBoard({ chain, pool, ballots })
+  const board = createChainBoard({ chain, mempool, ballots })
   const trustee = new Trustee(
     { networkId, seed: seedOf(name) },
     {

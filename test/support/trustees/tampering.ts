@@ -74,14 +74,20 @@ export function resigned({ networkId, name }: CorruptedTrustee, body: Unsigned<T
 }
 
 /** Returns the corrupted trustee's private keys in an attempt. */
-export function stolenKeys({ networkId, name }: CorruptedTrustee, election: ElectionWithCeremony): CeremonyKeys {
+export function stolenKeys(
+  { networkId, name }: CorruptedTrustee,
+  election: ElectionWithCeremony,
+): CeremonyKeys {
   return ceremonyKeys(
     ceremonySeed(seedOf(name), ceremonyKeyContext(networkId, election), election.ceremony.attempt),
   )
 }
 
 /** Returns the election from the real board. */
-export async function electionSeenBy({ board }: CorruptedTrustee, uuid: string): Promise<ElectionWithCeremony> {
+export async function electionSeenBy(
+  { board }: CorruptedTrustee,
+  uuid: string,
+): Promise<ElectionWithCeremony> {
   const found = (await board.elections()).find(({ record }) => record.draft.uuid === uuid)
   if (found === undefined) throw new Error(`the election ${uuid} is not among the elections`)
   return found

@@ -8,7 +8,7 @@ import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../../c
 import { type ElectionDraft, electionOf, type Transaction } from '../../../core/ledger/index.ts'
 import { aDraft, aPreparation, aRoll, cast, secretOf, seededRandom } from '../ledger/ledger-builders.ts'
 import { aTicketStrike, credentialOf, ELECTION } from '../ledger/ticket-builders.ts'
-import { type NodeChain, chainViewOf } from '../node/node-chain.ts'
+import { chainViewOf, type NodeChain } from '../node/node-chain.ts'
 import { heldBy } from './material.ts'
 import { finaliseWaiting, passTo, recordOn, waitingOn } from './on-chain.ts'
 

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { RateLimiter, LruMap } from '../../../core/base/index.ts'
+import { LruMap, RateLimiter } from '../../../core/base/index.ts'
 
 describe('a bounded memory', () => {
   it('forgets what was not touched for longest, one past its limit', () => {

@@ -11,7 +11,10 @@ describe('turns', () => {
       trace.push(`${name} ends`)
       return name
     }
-    assert.deepEqual(await Promise.all([turns.runExclusive(work('a')), turns.runExclusive(work('b'))]), ['a', 'b'])
+    assert.deepEqual(await Promise.all([turns.runExclusive(work('a')), turns.runExclusive(work('b'))]), [
+      'a',
+      'b',
+    ])
     assert.deepEqual(trace, ['a begins', 'a ends', 'b begins', 'b ends'])
   })
 

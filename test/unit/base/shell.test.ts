@@ -49,9 +49,7 @@ describe('a printed command', () => {
       for (const advice of [
         shell`psephos repair --home ${`./a ${word}`} --yes`,
         shell`--answers "${`- ${word}`}"`,
-        ...['A b', '- none -'].map(
-          (last) => shell`"${optionArgs('--lot', [word, WORDS.at(i - 1)!, last])}"`,
-        ),
+        ...['A b', '- none -'].map((last) => shell`"${optionArgs('--lot', [word, WORDS.at(i - 1)!, last])}"`),
       ])
         assert.ok(wrapLine(`you can give ${advice}`, 14).at(-1)!.endsWith(advice), advice)
   })

@@ -3,7 +3,6 @@ import { AssertionFailure, toHex, unwrap } from '../../../core/base/index.ts'
 import {
   BYTES32,
   bytesUpTo,
-  type SszCodec,
   checkedCodecOf,
   codecOf,
   container,
@@ -11,6 +10,7 @@ import {
   oneOf,
   optional,
   SAFE_UINT64,
+  type SszCodec,
   type SszSchema,
   textUpTo,
   UINT16,

@@ -22,7 +22,10 @@ describe('advice', () => {
   })
 
   it("completes the office's commands, but changes no prose and no quoted name", () => {
-    const text = completeCommands('give --home DIR\npsephos a "--home DIR" --home DIR', givenIn({ home: '$&' }))
+    const text = completeCommands(
+      'give --home DIR\npsephos a "--home DIR" --home DIR',
+      givenIn({ home: '$&' }),
+    )
     assert.equal(text, `give --home DIR\npsephos a "--home DIR" --home '$&'`)
   })
 })

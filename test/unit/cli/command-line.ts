@@ -1,8 +1,8 @@
 /** Runs a command line in this process, with its streams in memory. */
 import type { PromptTerminal } from '../../../apps/cli/context.ts'
 import { runCommandLine } from '../../../apps/cli/run.ts'
-import { keepHeapSmall } from '../../../node/system/process/garbage-collection.ts'
 import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
+import { keepHeapSmall } from '../../../node/system/process/garbage-collection.ts'
 import { assertFields } from '../../promises/json-fields.ts'
 
 /** What a run printed and how it ended. */

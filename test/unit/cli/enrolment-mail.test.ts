@@ -41,7 +41,8 @@ describe('psephos enrolment with a mail server', () => {
     inLogInTown(async ({ path, network, enrolment, open, enrol }) => {
       let isLimited = true
       const server = await aMailServer({
-        refuses: () => (isLimited ? smtpRejection(550, '5.4.5 Daily user sending limit exceeded') : undefined),
+        refuses: () =>
+          isLimited ? smtpRejection(550, '5.4.5 Daily user sending limit exceeded') : undefined,
       })
       try {
         const { host, port, from, name } = server.settings

@@ -115,7 +115,11 @@ async function runWithBrowser(
 }
 
 /** A server that stores entries in `entries`, and whose provider logs everybody in. */
-function aDesk(place: ServerIdentity, entries: Entry[], changes: Parameters<typeof aNotice>[1] = {}): ScriptedResponses {
+function aDesk(
+  place: ServerIdentity,
+  entries: Entry[],
+  changes: Parameters<typeof aNotice>[1] = {},
+): ScriptedResponses {
   return (path, entry) => {
     const url = new URL(path, 'http://desk')
     if (url.pathname === '/desk/enrolment.json') return [200, aNotice(place, changes)]

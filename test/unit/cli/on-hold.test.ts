@@ -12,7 +12,12 @@ const provisions = { closing: RANGE, oneBallot: true } as const
 describe('commands during a hold of protocol version 4', () => {
   it('show it for each ballot paper, and put the status beside the phase in JSON', async () => {
     const chain = aChainOfVersion(4)
-    const series: ElectionSeries = { kind: 'papers', name: 'Voting day', nonce: COPY, papers: ['Mayor', 'Council'] }
+    const series: ElectionSeries = {
+      kind: 'papers',
+      name: 'Voting day',
+      nonce: COPY,
+      papers: ['Mayor', 'Council'],
+    }
     const id = seriesId(chain.networkId, keyOf('administrator 1'), aDraft(), series)
     for (const [number, name] of series.papers.entries())
       withCodes(chain, { series, provisions }, { uuid: memberUuid(id, number), name })

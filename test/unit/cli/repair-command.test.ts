@@ -4,7 +4,7 @@ import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { dataPaths } from '../../../node/home/home.ts'
 import { HomeGuards, isRestored, markRestored } from '../../../node/repair/restored-home.ts'
-import { openGuards, saveWal, saveLastSigned } from '../../../storage/index.ts'
+import { openGuards, saveLastSigned, saveWal } from '../../../storage/index.ts'
 import { testnet } from '../../e2e/town.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aPerson, runCommand } from './command-line.ts'
@@ -76,8 +76,8 @@ describe('psephos repair', () => {
       assert.equal(setAside.length, 1)
       assert.match(setAside[0] ?? '', /last-signed\.set-aside-\d{4}-\d\d-\d\dT/)
       assert.deepEqual(readFileSync(setAside[0] ?? ''), before)
-      const { journal, lastSigned } = await openGuards(paths, 0)
-      assert.equal(journal.height(), HEIGHT)
+      const { wal, lastSigned } = await openGuards(paths, 0)
+      assert.equal(wal.height(), HEIGHT)
       const last = { height: HEIGHT, round: 2 ** 32 - 1, step: 3 }
       for (const slot of [SIGNED.slot, { height: HEIGHT, round: 9, step: 3 }, last]) {
         const refused = await lastSigned.sign(slot, Uint8Array.of(1), (bytes) => bytes)
@@ -89,7 +89,7 @@ describe('psephos repair', () => {
         (b) => b,
       )
       assert.equal(next.ok, true)
-      await journal.close()
+      await wal.close()
       await lastSigned.close()
     }))
 
@@ -119,12 +119,12 @@ describe('psephos repair', () => {
       assert.match(run.stderr, /error: others-too-few: .*--alone/)
       const { steps } = await report('--home', home, '--yes', '--alone')
       assert.match(steps.join(), /begin the journal anew and go on: the last-signed record stays/)
-      const { journal, lastSigned } = await openGuards(dataPaths(home), 0)
+      const { wal, lastSigned } = await openGuards(dataPaths(home), 0)
       const again = await lastSigned.sign(SIGNED.slot, Uint8Array.of(1), (bytes) => bytes)
       assert.equal(again.ok, false, 'what was signed is not forgotten')
       const next = await lastSigned.sign({ ...SIGNED.slot, round: 2 }, Uint8Array.of(1), (bytes) => bytes)
       assert.equal(next.ok, true)
-      await journal.close()
+      await wal.close()
       await lastSigned.close()
     }))
 
@@ -157,8 +157,8 @@ describe('psephos repair', () => {
         await markRestored(paths, 'Restored.')
         const { done } = await report('--home', home, '--alone', '--yes')
         assert.deepEqual([done, await isRestored(paths)], [true, false])
-        const { journal, lastSigned } = await openGuards(paths, 0)
-        await journal.close()
+        const { wal, lastSigned } = await openGuards(paths, 0)
+        await wal.close()
         await lastSigned.close()
       }
     }))

@@ -68,7 +68,10 @@ async function rot(home: string): Promise<void> {
   for (const name of ['LOG', 'LOG.old', 'LOCK']) rmSync(join(dataPaths(home).database, name), { force: true })
 }
 
-const DOCTOR = { signal: () => new AbortController().signal, progress: () => undefined } as unknown as CommandContext
+const DOCTOR = {
+  signal: () => new AbortController().signal,
+  progress: () => undefined,
+} as unknown as CommandContext
 const ANY_OWNER = { network: undefined, peerId: undefined }
 const DAY_MS = 86_400_000
 

@@ -7,7 +7,7 @@ import { aCountedMotion, aLateList, aTiedRanking } from '../../support/client/un
 import { aVote } from '../../support/ledger/changes.ts'
 import { agreeOn, CANCEL, declaring } from '../../support/ledger/endings.ts'
 import { aChainOfVersion } from '../../support/ledger/ledger-builders.ts'
-import { idIn, inTown, says, type OfficeTown } from '../../support/office/town.ts'
+import { idIn, inTown, type OfficeTown, says } from '../../support/office/town.ts'
 
 const ACCEPT = ['--accept-difference', '--reason', 'The court allows it']
 

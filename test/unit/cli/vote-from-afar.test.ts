@@ -8,7 +8,7 @@ import { inTemporaryDirectory } from '../../support/basics/temporary-directory.t
 import { startPeer, type TestPeer, viewOf } from '../../support/client/certified-peers.ts'
 import { extend } from '../../support/ledger/ledger-builders.ts'
 import { aVotersElection, CREDENTIALS, VOTERS_UUID } from '../../support/ledger/voters-election.ts'
-import { type TripCounter, fewestTrips } from '../../support/network/far-away.ts'
+import { fewestTrips, type TripCounter } from '../../support/network/far-away.ts'
 import { runCommand } from './command-line.ts'
 
 const PEERS = 4

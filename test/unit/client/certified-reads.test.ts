@@ -22,8 +22,8 @@ import {
   electionResponse,
   flipped,
   type PeerLies,
-  type TestPeer,
   type PeerView,
+  type TestPeer,
   viewOf,
 } from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'
@@ -206,7 +206,9 @@ describe('certified reads', () => {
     await expectLeftOut(chain, uuid, lies)
   })
 
-  for (const [lie, change] of Object.entries<(chain: TestChain, answer: ElectionResponse) => ElectionResponse>({
+  for (const [lie, change] of Object.entries<
+    (chain: TestChain, answer: ElectionResponse) => ElectionResponse
+  >({
     'a certificate of too few validators': (chain, answer) => ({
       ...answer,
       head: certify(chain, chain.blocks.at(-1)!.header, [0, 1]),

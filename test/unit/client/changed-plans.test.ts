@@ -217,7 +217,12 @@ describe('a voter in a series', () => {
 
   it('is told to come back while a paper that ended without a roll has no corrected copy', () =>
     withVoter(async (chain, voter) => {
-      const series: ElectionSeries = { kind: 'papers', name: 'Voting day', nonce: COPY, papers: ['Mayor', 'North'] }
+      const series: ElectionSeries = {
+        kind: 'papers',
+        name: 'Voting day',
+        nonce: COPY,
+        papers: ['Mayor', 'North'],
+      }
       const id = seriesId(chain.networkId, keyOf('administrator 1'), aDraft(), series)
       const found = async (): Promise<readonly number[]> => {
         const { papers, unready } = await voter.papers({ series: id, credential: ADA })

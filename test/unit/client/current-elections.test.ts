@@ -7,7 +7,7 @@ import { genesisFile, LIVE_FROM, memberUuid, NEWEST_MAX, selectionFrom } from '.
 import { RECENT_MS, SHORT_LIST_MAX } from '../../../core/ledger/proofs/selection.ts'
 import { NetworkError } from '../../../network/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { type PeerLies, listResponse, viewOf } from '../../support/client/certified-peers.ts'
+import { listResponse, type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { aClosedMayor, countMayor, declareMayor } from '../../support/client/declared.ts'
 import { ADA, aVoterOn, aVotingDay, COPY, change, correct } from '../../support/client/voters-with-codes.ts'
 import { peersOfCommands } from '../../support/client/web-peers.ts'

@@ -15,9 +15,9 @@ import { PsephosError } from '../../../client/programs.ts'
 import { toHex, utf8 } from '../../../core/base/index.ts'
 import { keyOf } from '../../support/basics/parties.ts'
 import {
-  aServerKey,
   aNotice,
   aReceipt,
+  aServerKey,
   type ScriptedResponse,
   type ScriptedResponses,
   startScriptedServer,
@@ -118,7 +118,10 @@ describe('enrolment servers', () => {
 
   it('say whether an entry stands', async () => {
     const standing = { enrolled: true, isOwn: false }
-    const refusing = (): ScriptedResponse => [403, { code: 'token-invalid', message: 'the log-in is too old' }]
+    const refusing = (): ScriptedResponse => [
+      403,
+      { code: 'token-invalid', message: 'the log-in is too old' },
+    ]
     await withDesks([() => [200, standing], refusing], async ([desk, other]) => {
       assert.deepEqual(await fetchEnrolmentStatus({ ...ENTRY, desk: desk! }), standing)
       await assert.rejects(fetchEnrolmentStatus({ ...ENTRY, desk: other! }), /the log-in is too old/)

@@ -2,8 +2,8 @@
 
 import { strict as assert } from 'node:assert'
 import { printEnrolledAs } from '../../../apps/cli/credentials/hand-in.ts'
-import { EntryStore } from '../../../apps/enrolment/entries/entry-store.ts'
 import { EntryCheck } from '../../../apps/enrolment/entries/entry.ts'
+import { EntryStore } from '../../../apps/enrolment/entries/entry-store.ts'
 import { VoterIndex } from '../../../apps/enrolment/entries/people.ts'
 import { ProviderKeys } from '../../../apps/enrolment/log-in/token.ts'
 import { EnrolmentServer } from '../../../apps/enrolment/serving/enrolment-server.ts'
@@ -13,10 +13,10 @@ import { type Entry, type HandedIn, personBytes } from '../../../client/index.ts
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import { sign } from '../../../core/crypto/index.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
-import { startScriptedServer } from '../../support/enrolment/scripted-server.ts'
 import { anEnrolmentSigner } from '../../support/enrolment/enrolment-server.ts'
 import { sharedEnrolment } from '../../support/enrolment/evidence-files.ts'
 import { SERVERS } from '../../support/enrolment/merged-servers.ts'
+import { startScriptedServer } from '../../support/enrolment/scripted-server.ts'
 import { privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 
 const LIST = 'name,votes,email\nAda,5,ada@x.example\nMax,1,max@x.example\n'
@@ -37,7 +37,9 @@ describe('the name in the receipts: a device whose log-in a server can have swap
     const town = sharedEnrolment()
     const { terms } = town
     const keys = new ProviderKeys([town.providerKey])
-    const signers = SERVERS.map((name) => anEnrolmentSigner(terms.network, terms.election, privateKeyOf(name), 1e7))
+    const signers = SERVERS.map((name) =>
+      anEnrolmentSigner(terms.network, terms.election, privateKeyOf(name), 1e7),
+    )
     const answers = (entry: Entry, list = LIST) =>
       Promise.all(
         signers.map(async (key) => {

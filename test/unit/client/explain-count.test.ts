@@ -9,10 +9,10 @@ import {
   winnerLines,
 } from '../../../client/counting/index.ts'
 import {
+  type CountingMethod,
   type CountSettings,
   countBallots,
   METHODS,
-  type CountingMethod,
 } from '../../../core/election/counting/index.ts'
 import { methodExtra } from '../../../core/election/internal.ts'
 

@@ -18,10 +18,10 @@ import {
   aFalseChain,
   aPuppetChain,
   aTrueChain,
+  type ClientSession,
   checkpointOf,
   seat,
   UUID,
-  type ClientSession,
 } from '../../support/light/old-keys.ts'
 
 let real: TestChain

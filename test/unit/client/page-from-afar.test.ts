@@ -6,7 +6,7 @@ import { viewOf } from '../../support/client/certified-peers.ts'
 import { aWebPeer, type WebPeer } from '../../support/client/web-peers.ts'
 import { extend } from '../../support/ledger/ledger-builders.ts'
 import { aVotersElection, CREDENTIALS, VOTERS_UUID } from '../../support/ledger/voters-election.ts'
-import { type TripCounter, fewestTrips } from '../../support/network/far-away.ts'
+import { fewestTrips, type TripCounter } from '../../support/network/far-away.ts'
 
 const PEERS = 4
 

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
-import { createSemaphore } from '../../../client/rpc/semaphore.ts'
 import { ADDRESSES_MAX, ENDING_REQUESTS } from '../../../client/limits.ts'
 import { createPeerSet, type PeerQuery } from '../../../client/rpc/peer-set.ts'
+import { createSemaphore } from '../../../client/rpc/semaphore.ts'
 import { ok, refuse } from '../../../core/base/index.ts'
 import { type PeerName, PROTOCOL_LIMITS, type Transport } from '../../../network/index.ts'
 import { createMemoryHub } from '../../support/network/memory-hub.ts'
@@ -107,7 +107,10 @@ describe("a client's peers", () => {
   it('forgets learned addresses that a validator has replaced, unless the search fails', async () => {
     const { transport } = aTransport((address) => address)
     const finds = [['b', 'c'], [], ['a', 'c', 'd']]
-    const peers = createPeerSet(['a'], transport, () => {}, { rotates: true, more: async () => finds.shift()! })
+    const peers = createPeerSet(['a'], transport, () => {}, {
+      rotates: true,
+      more: async () => finds.shift()!,
+    })
     for (const expected of ['abc', 'abc', 'acd']) {
       // A whole rotation allows the next search.
       for (const _ of 'abc') peers.addresses()

@@ -3,9 +3,9 @@
 import { strict as assert } from 'node:assert'
 import { createReader } from '../../../client/connection/connect.ts'
 import { asResult, wrapReader } from '../../../client/index.ts'
-import { createPeerSet, type PeerQuery } from '../../../client/rpc/peer-set.ts'
-import { fetchList } from '../../../client/queries/election-list.ts'
 import { readElection } from '../../../client/queries/certified-reads.ts'
+import { fetchList } from '../../../client/queries/election-list.ts'
+import { createPeerSet, type PeerQuery } from '../../../client/rpc/peer-set.ts'
 import { ok, toHex, unwrap } from '../../../core/base/index.ts'
 import {
   buildBlock,

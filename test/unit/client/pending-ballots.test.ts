@@ -2,7 +2,12 @@ import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
 import { IDBFactory, IDBKeyRange } from 'fake-indexeddb'
 import { ballotFiles } from '../../../apps/cli/voting/ballot-files.ts'
-import { type BallotStore, databaseBallotStore, pendingBallots, memoryBallotStore } from '../../../client/voting/pending-ballots.ts'
+import {
+  type BallotStore,
+  databaseBallotStore,
+  memoryBallotStore,
+  pendingBallots,
+} from '../../../client/voting/pending-ballots.ts'
 import type { SignedBallot } from '../../../client/voting/signed-ballot.ts'
 import { type AnyBallot, type Ballot, ballotId } from '../../../core/election/index.ts'
 import { openIndexedDatabase } from '../../../storage/browser.ts'

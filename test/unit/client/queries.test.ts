@@ -30,12 +30,16 @@ import {
   recordOf,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { aClientOf, aHistory, aScene, uuid, type SceneVotes } from '../../support/liars/scene.ts'
+import { aClientOf, aHistory, aScene, type SceneVotes, uuid } from '../../support/liars/scene.ts'
 
 const SCENE = aScene()
 
 /** A client of two honest peers of a chain, which may be another one than the scene's. */
-async function aClient(chain: TestChain, view: PeerView = viewOf(chain), lies: PeerLies = {}): Promise<Client> {
+async function aClient(
+  chain: TestChain,
+  view: PeerView = viewOf(chain),
+  lies: PeerLies = {},
+): Promise<Client> {
   const scene = { chain, view, earlier: SCENE.earlier }
   const { client } = await aClientOf(scene, [
     { view, lies },
@@ -170,7 +174,11 @@ describe('a question of a client', () => {
   it('T25 says that a board was rewritten where a quorum certified it', async () => {
     const mark: BoardMark = { ...earlier, ...recordOf(chain, uuid), height: 1 }
     const yes = [[1, 0]]
-    for (const votes of [[], [[2, yes]], [0, 1, 2, 0].map((voter) => [voter, yes] as const)] as SceneVotes[]) {
+    for (const votes of [
+      [],
+      [[2, yes]],
+      [0, 1, 2, 0].map((voter) => [voter, yes] as const),
+    ] as SceneVotes[]) {
       const other = aHistory({ votes })
       const said = await asResult((await aClient(other)).extends(mark))
       assert.ok(!said.ok && said.error.code === 'rewritten', `${votes.length} votes`)

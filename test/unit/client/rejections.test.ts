@@ -1,10 +1,17 @@
 /** When a client believes that a transaction is refused. */
 
 import { strict as assert } from 'node:assert'
-import { UnconfirmedRejectionError, send } from '../../../apps/office/network/transactions.ts'
+import { send, UnconfirmedRejectionError } from '../../../apps/office/network/transactions.ts'
 import { asResult, type Client, RESUBMIT_AFTER_MS } from '../../../client/index.ts'
 import type { Transaction } from '../../../core/ledger/index.ts'
-import { aHub, aPeer, aSleepClock, holding, type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
+import {
+  aHub,
+  aPeer,
+  aSleepClock,
+  holding,
+  type PeerLies,
+  viewOf,
+} from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'
 import {
   aBallot,

@@ -4,7 +4,13 @@ import { PROMPT_LOOK_UP_MS } from '../../../client/limits.ts'
 import { type AnyBallot, ballotId, credentialSecret, tracker } from '../../../core/election/index.ts'
 import { createAnyBallot } from '../../../core/election/internal.ts'
 import { FREE_BALLOTS } from '../../../core/ledger/limits.ts'
-import { aCopy, aSleepClock, ballotResponse, type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
+import {
+  aCopy,
+  aSleepClock,
+  ballotResponse,
+  type PeerLies,
+  viewOf,
+} from '../../support/client/certified-peers.ts'
 import { ADA, aVoterOn, including, openWithCodes } from '../../support/client/voters-with-codes.ts'
 import {
   aChain,

@@ -5,8 +5,8 @@ import { toHex, unwrap } from '../../../core/base/index.ts'
 import { GENERATOR } from '../../../core/crypto/index.ts'
 import type { Election, Question } from '../../../core/election/index.ts'
 import {
-  type EnvelopeSubject,
   digitsOf,
+  type EnvelopeSubject,
   openReturnShare,
   proveShare,
   sealEnvelopes,

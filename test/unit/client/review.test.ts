@@ -13,9 +13,9 @@ import {
   aClosedCount,
   aFinding,
   aWork,
-  type TestCount,
   pieceLoader,
   reviewOf,
+  type TestCount,
   workInTurn,
 } from '../../support/ledger/review-builders.ts'
 import { createInlineMixer } from '../../support/trustees/inline-mixer.ts'

@@ -2,10 +2,10 @@
 import { strict as assert } from 'node:assert'
 import { aLongElection } from '../../support/client/long-election.ts'
 import {
-  type TimedRequest,
   aSlowNetwork,
   oneAfterTheOther,
   type SlowNetworkOptions,
+  type TimedRequest,
 } from '../../support/network/slow-network.ts'
 
 /** Does what a page does. Returns the time from the first question on. */
@@ -24,8 +24,10 @@ async function vote(options: SlowNetworkOptions) {
 
 describe("a voters' page that a node has served", () => {
   const served = { finalAfterMs: 300, ownNode: 'peer-1' }
-  const peersOf = ({ asked }: { readonly asked: readonly TimedRequest[] }, wanted: string): readonly string[] =>
-    asked.flatMap(({ protocol, peer }) => (protocol === wanted ? [peer] : []))
+  const peersOf = (
+    { asked }: { readonly asked: readonly TimedRequest[] },
+    wanted: string,
+  ): readonly string[] => asked.flatMap(({ protocol, peer }) => (protocol === wanted ? [peer] : []))
 
   it('makes three requests, all to that node', async () => {
     const { asked } = await vote(served)

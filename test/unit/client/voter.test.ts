@@ -176,7 +176,9 @@ describe('casting a ballot', () => {
   })
 
   it('ends at once with the reason when every peer refuses the ballot', async () => {
-    const no: PeerLies = { submit: (batch) => batch.map(() => ({ code: 'ballot-invalid', detail: 'bad proof' })) }
+    const no: PeerLies = {
+      submit: (batch) => batch.map(() => ({ code: 'ballot-invalid', detail: 'bad proof' })),
+    }
     const { client, clock } = await aScene({ lies: [no, no] })
     const voted = await asResult(client.vote(uuid, CREDENTIALS[0]!, YES, 60_000))
     assert.ok(!voted.ok && voted.error.code === 'refused')

@@ -16,7 +16,6 @@ import { ElectionWatch } from '../../../client/queries/watch.ts'
 import { followMeeting } from '../../../client/voting/meeting.ts'
 import { memberUuid, takesBallots } from '../../../core/ledger/index.ts'
 import {
-  type WatchResponse,
   encodeChanges,
   MAX_WATCH_MS,
   MAX_WATCHED_CHANGES,
@@ -24,6 +23,7 @@ import {
   PROTOCOL_LIMITS,
   type RequestHandler,
   WATCH_MS,
+  type WatchResponse,
 } from '../../../network/index.ts'
 import { ADA, aMeetingWithCodes, COPY, change, withCodes } from '../../support/client/voters-with-codes.ts'
 import { type WatchBehaviour, watchingPeers } from '../../support/client/watching-peers.ts'

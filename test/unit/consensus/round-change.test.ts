@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { type Effect, MAX_ROUND, type Message, report, type State } from '../../../consensus/index.ts'
 import {
+  type AppliedInputs,
   aHeight,
   block,
   drafts,
@@ -8,7 +9,6 @@ import {
   messageOf,
   only,
   run,
-  type AppliedInputs,
   TIMING,
 } from '../../support/consensus/builders.ts'
 

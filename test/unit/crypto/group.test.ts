@@ -2,12 +2,12 @@ import { strict as assert } from 'node:assert'
 import { ed25519 } from '@noble/curves/ed25519.js'
 import { toBigEndian } from '../../../core/base/index.ts'
 import {
-  linearCombination,
   decodePoint,
   encodePoint,
   GENERATOR,
   GENERATOR_EIGHTH,
   IDENTITY,
+  linearCombination,
   multiply,
   multiplySecret,
   ORDER,

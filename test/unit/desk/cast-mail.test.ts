@@ -13,7 +13,7 @@ import {
   voteOn,
   withPapers,
 } from '../../support/desk/ballot-papers.ts'
-import { type DeskBrowser, PASSPHRASE as passphrase, type DeskReply } from '../../support/desk/desk.ts'
+import { type DeskBrowser, type DeskReply, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { paperTotals, replaceRegistrar } from '../../support/desk/ending.ts'
 import { ELECTION, settingsOf, withMail } from '../../support/desk/mail-desk.ts'

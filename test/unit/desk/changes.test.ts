@@ -21,17 +21,17 @@ import { WARD_LIST, withPapers } from '../../support/desk/ballot-papers.ts'
 import {
   atADesk,
   type DeskBrowser,
-  type DeskScene,
-  PASSPHRASE,
   type DeskReply,
+  type DeskScene,
   type DeskSceneOptions,
+  PASSPHRASE,
 } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, DRAFT, dayIn, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { aCopyOf, wrongFields } from '../../support/desk/draft-editor.ts'
 import { previewList } from '../../support/desk/lists.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
 import { aRequest, aSignature } from '../../support/ledger/changes.ts'
-import { requestedBy, CANCEL } from '../../support/ledger/endings.ts'
+import { CANCEL, requestedBy } from '../../support/ledger/endings.ts'
 import { aRequestSignature, extend, recordOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
 
 type Fields = Readonly<Record<string, string>>

@@ -17,9 +17,9 @@ import { type PapersScene, WARD_LIST, withPapers } from '../../support/desk/ball
 import {
   atADesk,
   type DeskBrowser,
+  type DeskReply,
   type DeskScene,
   PASSPHRASE as passphrase,
-  type DeskReply,
 } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, DRAFT, dayIn, formFields } from '../../support/desk/desk-drafts.ts'
 import { visibleHtml } from '../../support/desk/page-rules.ts'
@@ -40,7 +40,8 @@ const words = ({ text }: DeskReply): string =>
   visibleHtml(text)
     .replace(/<\/?bdi>/g, '')
     .replace(/(<[^>]+>|\s)+/g, ' ')
-const nextIn = ({ text }: DeskReply): string => /href="([^"]+)">Next:/.exec(text)![1]!.replaceAll('&amp;', '&')
+const nextIn = ({ text }: DeskReply): string =>
+  /href="([^"]+)">Next:/.exec(text)![1]!.replaceAll('&amp;', '&')
 const copiesOn = ({ chain }: DeskScene): readonly ElectionRecord[] => elections(chain.state).filter(isCopy)
 
 /** A clerk who comes back to the desk, and looks at the vote's tasks. */

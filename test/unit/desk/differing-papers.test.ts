@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { dirname } from 'node:path'
 import { openPapers, voteOn, WARD_LIST, withPapers } from '../../support/desk/ballot-papers.ts'
-import { PASSPHRASE, type DeskReply } from '../../support/desk/desk.ts'
+import { type DeskReply, PASSPHRASE } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { visibleHtml } from '../../support/desk/page-rules.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'

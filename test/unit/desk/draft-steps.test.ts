@@ -7,7 +7,12 @@ import { suggestedFor, withSuggested } from '../../../apps/desk/model/draft-edit
 import { splitTelephone } from '../../../client/index.ts'
 import { MAX_SPARES } from '../../../core/election/rules/index.ts'
 import { companionOf, MAX_VOTERS, provisionsOf } from '../../../core/ledger/index.ts'
-import { atADesk, type DeskBrowser, PASSPHRASE as passphrase, type DeskReply } from '../../support/desk/desk.ts'
+import {
+  atADesk,
+  type DeskBrowser,
+  type DeskReply,
+  PASSPHRASE as passphrase,
+} from '../../support/desk/desk.ts'
 import { DRAFT, dayIn, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { allFields, anEditor, editorOf, saveStep } from '../../support/desk/draft-editor.ts'
 import { pressButton } from '../../support/desk/lists.ts'
@@ -19,8 +24,12 @@ type Typed = Readonly<Record<string, string>>
 const TELEPHONE = '01632 960123'
 
 /** Presses a button on a step. */
-const press = (browser: DeskBrowser, { text }: DeskReply, does: string, typed: Typed = {}): Promise<DeskReply> =>
-  browser.send('draft', { ...allFields(text), ...typed, does })
+const press = (
+  browser: DeskBrowser,
+  { text }: DeskReply,
+  does: string,
+  typed: Typed = {},
+): Promise<DeskReply> => browser.send('draft', { ...allFields(text), ...typed, does })
 
 const begin = (browser: DeskBrowser, letter: string, template = 'yes-no'): Promise<DeskReply> =>
   browser.send('new', { election: letter.repeat(14), template })

@@ -17,9 +17,9 @@ import {
 import {
   atADesk,
   type DeskBrowser,
+  type DeskReply,
   type DeskScene,
   PASSPHRASE as passphrase,
-  type DeskReply,
 } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, formFields } from '../../support/desk/desk-drafts.ts'
 import {
@@ -41,13 +41,13 @@ import { aVote, credentialOf, frozenWith } from '../../support/ledger/changes.ts
 import { aDraftWith } from '../../support/ledger/companions.ts'
 import {
   agreeOn,
-  requestedBy,
   CANCEL,
   declaring,
   decryptBy,
   electorateDrafts,
   meetingDraft,
   RELEASE,
+  requestedBy,
   statusTextOf,
   strikeOff,
   succeeding,
@@ -544,7 +544,9 @@ describe('a seat whose key the validators have replaced', () => {
       const terms = { ...soon(chain), ...trustees, closesAt: Date.now() + DAY_MS }
       const roster = frozenWith(chain, meetingDraft(chain, 0, {}, terms))
       replaceOfficer(chain, 'trustee', 'trustee 1', 'trustee 2')
-      extend(chain, [requestedBy(chain, 'registrar 2', roster, succeeding('trustee', 'trustee 1', 'trustee 2'))])
+      extend(chain, [
+        requestedBy(chain, 'registrar 2', roster, succeeding('trustee', 'trustee 1', 'trustee 2')),
+      ])
       assert.equal((await duePages(browser, roster))[0], 'successor')
       const preview = await browser.open(`successor?election=${roster}`)
       assert.match(preview.text, /Removed.*trustee 1.*Successor.*trustee 2.*last signature/s)

@@ -3,7 +3,12 @@
 import { strict as assert } from 'node:assert'
 import { singleMember } from '../../../apps/desk/model/members.ts'
 import { heldExchanges } from '../../../apps/desk/model/tasks/enrolment.ts'
-import { type DeskFiles, type ElectionSnapshot, type ClerkTask, tasksOf } from '../../../apps/desk/model/tasks/index.ts'
+import {
+  type ClerkTask,
+  type DeskFiles,
+  type ElectionSnapshot,
+  tasksOf,
+} from '../../../apps/desk/model/tasks/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import {
@@ -232,7 +237,7 @@ function linesOf(
     record: recordOf(chain, uuid),
     ceremony: electionCeremony(chain.state, uuid)!,
   })
-  const situation: ElectionSnapshot = {
+  const snapshot: ElectionSnapshot = {
     now: chain.state.head.time,
     ...singleMember(read(ENROLLED.uuid)),
     exchanges: exchanges.map(({ uuid }) => read(uuid)),
@@ -243,7 +248,7 @@ function linesOf(
   }
   const about = ({ obstacle, awaited }: ClerkTask): string =>
     obstacle ?? (awaited && [awaited.needed, ...awaited.names].join(' ')) ?? ''
-  return tasksOf(situation)
+  return tasksOf(snapshot)
     .filter(({ part }) => part === 'before')
     .map((task) => `${task.id}: ${task.state} ${about(task)}`.trim())
 }

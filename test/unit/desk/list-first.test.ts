@@ -6,7 +6,7 @@ import { aboutOf, addressIndexes } from '../../../apps/desk/model/paper/search.t
 import { readVoterList } from '../../../apps/office/reading/voters/voter-list.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
 import { companionOf, elections, provisionsOf } from '../../../core/ledger/index.ts'
-import { atADesk, type DeskScene, type DeskReply } from '../../support/desk/desk.ts'
+import { atADesk, type DeskReply, type DeskScene } from '../../support/desk/desk.ts'
 import { dayIn, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { allFields, anEditor, type DraftEditor, saveStep } from '../../support/desk/draft-editor.ts'
 import { agreeToColumns, pressButton } from '../../support/desk/lists.ts'

@@ -5,14 +5,14 @@ import { join } from 'node:path'
 import { unzipSync } from 'fflate'
 import { type RunningDesk, startDesk } from '../../../apps/desk/index.ts'
 import { FILE_GROUPS } from '../../../apps/desk/store/file-groups.ts'
-import { claimsOf, openHandover } from '../../../apps/office/signing/handover.ts'
-import { saveOfficeKey } from '../../../apps/office/signing/keys.ts'
-import type { SigningKey } from '../../../apps/office/signing/session.ts'
 import { readVoterList } from '../../../apps/office/reading/voters/voter-list.ts'
 import { tableOf, writeCodeSet } from '../../../apps/office/register/codes/credentials.ts'
 import { pointsFor } from '../../../apps/office/register/codes/issue.ts'
 import { readRegister } from '../../../apps/office/register/codes/register.ts'
 import { readRoll } from '../../../apps/office/register/codes/roll.ts'
+import { claimsOf, openHandover } from '../../../apps/office/signing/handover.ts'
+import { saveOfficeKey } from '../../../apps/office/signing/keys.ts'
+import type { SigningKey } from '../../../apps/office/signing/session.ts'
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import { rollEntries } from '../../../core/election/index.ts'
 import { votersOnPaper } from '../../../core/ledger/index.ts'
@@ -29,9 +29,9 @@ import {
   aBrowser,
   atADesk,
   type DeskBrowser,
+  type DeskReply,
   type DeskScene,
   PASSPHRASE as passphrase,
-  type DeskReply,
 } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { filesWithSecrets, plainCodes } from '../../support/desk/plain-codes.ts'

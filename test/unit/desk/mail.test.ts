@@ -9,7 +9,7 @@ import { join } from 'node:path'
 import { mock } from 'node:test'
 import timers, { setTimeout as wait } from 'node:timers/promises'
 import type { SMTPServerOptions } from 'smtp-server'
-import { requestPage, type DeskBrowser, type DeskReply } from '../../support/desk/desk.ts'
+import { type DeskBrowser, type DeskReply, requestPage } from '../../support/desk/desk.ts'
 import { ELECTION as election, settingsOf, withMail } from '../../support/desk/mail-desk.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { smtpRejection, type TestMailServer } from '../../support/office/mail-server.ts'
@@ -162,7 +162,9 @@ describe('e-mails at the desk', () => {
   it('go out after a test and an example, and the desk knows what became of them', () =>
     withMail(
       LIST,
-      { refuses: (address) => (address.startsWith('fay') ? smtpRejection(550, 'no <such> user') : undefined) },
+      {
+        refuses: (address) => (address.startsWith('fay') ? smtpRejection(550, 'no <such> user') : undefined),
+      },
       async ({ browser, server }) => {
         const overview = await browser.open(`mail?election=${election}`)
         assert.match(

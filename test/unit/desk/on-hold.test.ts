@@ -32,12 +32,12 @@ describe('the desk during a hold', () => {
   it('has no task of calling people to vote', () => {
     const tasks = (record: ElectionRecord): readonly string[] => {
       const files = { roll: toHex(record.roll!.hash), mails: { unreached: 1 } }
-      const situation = {
+      const snapshot = {
         ...singleMember({ record } as ElectionWithCeremony),
         registrar: record.draft.registrars[0],
         files,
       } as ElectionSnapshot
-      return [...MAIL_BEFORE, ...MAIL_DURING].flatMap((rule) => rule(situation)?.id ?? [])
+      return [...MAIL_BEFORE, ...MAIL_DURING].flatMap((rule) => rule(snapshot)?.id ?? [])
     }
     assert.deepEqual(openThenHeld().map(tasks), [['mail', 'remind', 'unreached'], []])
   })

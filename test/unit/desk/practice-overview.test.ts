@@ -10,7 +10,10 @@ describe('the overview of the practice', () => {
   it('counts voters on paper among the people who have voted', async () => {
     const visit = { texts: TEXTS, folder: { settings: { read: async () => ({ page: [] }) } } }
     const record = { phase: 'tallied', draft: DRAFT, voted: 6, paper: { named: 4, struck: 4, totals: [] } }
-    const drawn = await electionSection(visit as unknown as DeskPageRequest, record as unknown as ElectionRecord)
+    const drawn = await electionSection(
+      visit as unknown as DeskPageRequest,
+      record as unknown as ElectionRecord,
+    )
     assert.match(drawn.text, /People who have voted: 10</)
   })
 })

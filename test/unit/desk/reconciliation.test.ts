@@ -4,7 +4,12 @@ import { readFileSync } from 'node:fs'
 import { toHex } from '../../../core/base/index.ts'
 import { isVoided, provisionsOf, undecidedStrikes } from '../../../core/ledger/index.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
-import { atADesk, type DeskBrowser, PASSPHRASE as passphrase, type DeskReply } from '../../support/desk/desk.ts'
+import {
+  atADesk,
+  type DeskBrowser,
+  type DeskReply,
+  PASSPHRASE as passphrase,
+} from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { aClosedVote, agreeOnTotals, duePages, publishCopy, soon, voted } from '../../support/desk/ending.ts'
 import { visibleHtml } from '../../support/desk/page-rules.ts'
@@ -15,11 +20,11 @@ import { signingForm } from '../../support/desk/signing-form.ts'
 import { codesIn, LIST, type SparesScene, withSpares } from '../../support/desk/spares.ts'
 import {
   agreeOn,
-  requestedBy,
   CANCEL,
   decryptBy,
   electorateDrafts,
   RELEASE,
+  requestedBy,
   strikeOff,
 } from '../../support/ledger/endings.ts'
 import {

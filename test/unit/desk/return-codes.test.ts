@@ -4,8 +4,8 @@ import { strict as assert } from 'node:assert'
 import { readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { DraftContent } from '../../../apps/desk/store/draft.ts'
-import { saveOfficeKey } from '../../../apps/office/signing/keys.ts'
 import { returnSecretsIn, secretOf } from '../../../apps/office/register/codes/return-secret.ts'
+import { saveOfficeKey } from '../../../apps/office/signing/keys.ts'
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import {
   createBallot,
@@ -16,7 +16,12 @@ import {
 import { digitsOf, isKeyOf } from '../../../core/election/return-codes/index.ts'
 import { provisionsOf } from '../../../core/ledger/index.ts'
 import { succeeded, WARD_LIST, withPapers } from '../../support/desk/ballot-papers.ts'
-import { atADesk, type DeskBrowser, type DeskScene, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
+import {
+  atADesk,
+  type DeskBrowser,
+  type DeskScene,
+  PASSPHRASE as passphrase,
+} from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, beginDraft, DRAFT, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { wrongFields } from '../../support/desk/draft-editor.ts'
 import { previewList } from '../../support/desk/lists.ts'

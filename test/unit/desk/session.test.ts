@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { startDesk } from '../../../apps/desk/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { aBrowser, requestPage, atADesk } from '../../support/desk/desk.ts'
+import { aBrowser, atADesk, requestPage } from '../../support/desk/desk.ts'
 
 describe('the desk', () => {
   it('opens with the printed address, whose secret becomes a cookie for its pages alone', () =>

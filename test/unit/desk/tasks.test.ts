@@ -6,10 +6,10 @@ import { strict as assert } from 'node:assert'
 import { singleMember } from '../../../apps/desk/model/members.ts'
 import type { PaperStatus } from '../../../apps/desk/model/paper/status.ts'
 import {
+  type ClerkTask,
   type DeskFiles,
   dueTasks,
   type ElectionSnapshot,
-  type ClerkTask,
   tasksOf,
 } from '../../../apps/desk/model/tasks/index.ts'
 import { statusText } from '../../../apps/desk/pages/elections/poll.ts'
@@ -58,14 +58,14 @@ function aSituation(
 }
 
 /** The tasks in one line each: `codes: blocked (no-voters)`. */
-function linesOf(situation: ElectionSnapshot): readonly string[] {
+function linesOf(snapshot: ElectionSnapshot): readonly string[] {
   const about = ({ obstacle, awaited }: ClerkTask): string =>
     obstacle ?? (awaited && [awaited.needed, ...awaited.names].join(' ')) ?? ''
-  return tasksOf(situation).map((task) => `${task.id}: ${task.state} ${about(task)}`.trim())
+  return tasksOf(snapshot).map((task) => `${task.id}: ${task.state} ${about(task)}`.trim())
 }
 
-const lineOf = (situation: ElectionSnapshot, id: ClerkTask['id']): string | undefined =>
-  linesOf(situation).find((line) => line.startsWith(`${id}:`))
+const lineOf = (snapshot: ElectionSnapshot, id: ClerkTask['id']): string | undefined =>
+  linesOf(snapshot).find((line) => line.startsWith(`${id}:`))
 
 describe('the tasks of an election', () => {
   it('lead from the draft to the result', () => {
@@ -170,10 +170,10 @@ describe('the tasks of an election', () => {
   })
 
   it('name a mandatory trustee apart from those of which some are enough', () => {
-    const situation = aSituation(aChain())
+    const snapshot = aSituation(aChain())
     const awaited = { names: ['Ada', 'Ben', 'Cy'], needed: 2, mandatory: 1, until: 0 }
     const task: ClerkTask = { id: 'result', part: 'after', state: 'awaited', awaited }
-    const page = awaitedHtml({ texts: TEXTS } as never, { uuid: '', name: '', situation } as never, task)
+    const page = awaitedHtml({ texts: TEXTS } as never, { uuid: '', name: '', snapshot } as never, task)
     assert.match(JSON.stringify(page), /Waiting for \W*Ada\W*\..*Waiting for 1 of the following: \W*Ben.*Cy/s)
   })
 

@@ -68,13 +68,13 @@ describe('the list of voters at the desk', () => {
         page.text,
         /Voters<\/dt><dd>3<.*Are these names spelled correctly\? Ada Müller.*Import 3 voters/s,
       )
-      const journal = join(folder, 'elections', election, 'journal.json')
-      assert.equal(JSON.parse(await readFile(journal, 'utf8')).voters, undefined)
+      const progress = join(folder, 'elections', election, 'journal.json')
+      assert.equal(JSON.parse(await readFile(progress, 'utf8')).voters, undefined)
       const old = seenIn(page.text)
       const newer = await bring(browser, LIST.replace('Ben', 'Ben <b>'))
       await browser.send('voters', { election, does: 'take', seen: old })
       assert.equal(
-        JSON.parse(await readFile(journal, 'utf8')).voters,
+        JSON.parse(await readFile(progress, 'utf8')).voters,
         undefined,
         'another window had another list',
       )

@@ -1,6 +1,7 @@
 /** Audits with a file of hints: faster, and never with another outcome. */
 import { strict as assert } from 'node:assert'
 import { arithmetic, provideKernel } from '../../../core/crypto/points.ts'
+import { sourceOf } from '../../../core/election/archive/tar.ts'
 import {
   type AuditReport,
   ballotCount,
@@ -9,7 +10,6 @@ import {
   openAudit,
 } from '../../../core/election/audit/index.ts'
 import { auditArchive } from '../../../core/election/index.ts'
-import { sourceOf } from '../../../core/election/archive/tar.ts'
 import { pack, rehashed, unpack } from '../../support/election/archive-files.ts'
 import { aQuestion, seeded } from '../../support/election/builders.ts'
 import { aWholeElection } from '../../support/election/whole-election.ts'

@@ -4,13 +4,13 @@
  */
 import { strict as assert } from 'node:assert'
 import { toHex, utf8 } from '../../../core/base/index.ts'
+import { sourceOf, TAR_BLOCK_BYTES } from '../../../core/election/archive/tar.ts'
 import { findBadCredential } from '../../../core/election/audit/index.ts'
 import { findVoters } from '../../../core/election/audit/voters.ts'
 import { ballotWork } from '../../../core/election/audit/work.ts'
-import { publicCredentials } from '../../../core/election/voters/credentials.ts'
 import { compareCredentials, parseRoll, publicCredentialsJson } from '../../../core/election/index.ts'
+import { publicCredentials } from '../../../core/election/voters/credentials.ts'
 import { STREAM_CHUNK_VOTERS } from '../../../core/election/voters/roll-stream.ts'
-import { sourceOf, TAR_BLOCK_BYTES } from '../../../core/election/archive/tar.ts'
 import { packFile } from '../../support/election/archive-files.ts'
 import { seeded } from '../../support/election/builders.ts'
 

@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { unwrap } from '../../../core/base/index.ts'
+import { sourceOf } from '../../../core/election/archive/tar.ts'
 import {
   ballotCount,
   createExaminer,
@@ -22,7 +23,6 @@ import {
   writeArchive,
 } from '../../../core/election/index.ts'
 import { MAX_AUDIT_FINDINGS } from '../../../core/election/limits.ts'
-import { sourceOf } from '../../../core/election/archive/tar.ts'
 import {
   type LooseFile,
   pack,

@@ -12,7 +12,6 @@ import {
   type Point,
   pointsToHex,
 } from '../../../core/crypto/index.ts'
-import { decryptionPrefix } from '../../../core/election/tally/partial-decryption.ts'
 import {
   proveFactors,
   type TrusteeKind,
@@ -48,6 +47,7 @@ import {
   wholeOf,
 } from '../../../core/election/internal.ts'
 import { chunksOf, scalarWords, wordAt } from '../../../core/election/mixnet/record-list.ts'
+import { decryptionPrefix } from '../../../core/election/tally/partial-decryption.ts'
 import { invert } from '../../../core/election/tally/result.ts'
 import { aTalliedBoardOfAnyType } from '../../support/election/any-election.ts'
 import { seeded, TORSION_POINTS } from '../../support/election/builders.ts'
@@ -67,7 +67,8 @@ const inParts = (bytes: Uint8Array): StoredBytes =>
 
 describe('a flat shuffle', () => {
   const rows = [aFlatRow(3)]
-  const aShuffle = (of: readonly StoredBytes[] = rows): Uint8Array => makeShuffle(election, of, seeded('flat'))
+  const aShuffle = (of: readonly StoredBytes[] = rows): Uint8Array =>
+    makeShuffle(election, of, seeded('flat'))
   const faultOf = (shuffle: StoredBytes): string | undefined => shuffleError(election, rows, shuffle, 2)
   const WRONG = 'its proof does not verify'
 

@@ -8,8 +8,6 @@ import { provideSecrets } from '../../../core/crypto/secrets.ts'
 import type { AnyQuestion } from '../../../core/election/index.ts'
 import {
   digitsOf,
-  returnLinesError,
-  returnKeyError,
   isKeyOf,
   linesOf,
   MAX_ENVELOPES_BYTES,
@@ -18,6 +16,8 @@ import {
   openReturnShare,
   proveShare,
   type ReturnKey,
+  returnKeyError,
+  returnLinesError,
   sealEnvelopes,
   verifyEnvelopes,
   verifyShare,
@@ -154,7 +154,8 @@ describe('envelopes', () => {
 
   it('are refused for another ballot, network, member or share, and in a second encoding', () => {
     const { key, shares } = aDealtKey(election.uuid, 2, 2)
-    const ballotWith = (first: readonly number[]) => anEnvelopeSubject(election, key, [first, [1, 0, 0, 0]]).asked
+    const ballotWith = (first: readonly number[]) =>
+      anEnvelopeSubject(election, key, [first, [1, 0, 0, 0]]).asked
     const asked = ballotWith([1, 0])
     const seal = (index: number, share: bigint): Uint8Array => sealEnvelopes(asked, index, share, seeded('a'))
     const answer = seal(1, shares[0]!)

@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../core/base/index.ts'
 import { encodePoint, GENERATOR, ORDER } from '../../../core/crypto/index.ts'
-import { parsePartialDecryption } from '../../../core/election/tally/partial-decryption.ts'
 import { parseOwned } from '../../../core/election/archive/events.ts'
+import { thresholdErrors } from '../../../core/election/dkg/verify-parameters.ts'
 import {
   createTrusteeKey,
   decodePartialDecryption,
@@ -25,9 +25,9 @@ import {
   MAX_TRUSTEES,
   MAX_TRUSTEES_JSON,
 } from '../../../core/election/limits.ts'
-import { parseResult } from '../../../core/election/tally/result.ts'
 import { parseTally } from '../../../core/election/tally/encrypted-tally.ts'
-import { thresholdErrors } from '../../../core/election/dkg/verify-parameters.ts'
+import { parsePartialDecryption } from '../../../core/election/tally/partial-decryption.ts'
+import { parseResult } from '../../../core/election/tally/result.ts'
 import { seeded } from '../../support/election/builders.ts'
 import { aCeremony } from '../../support/election/ceremony.ts'
 

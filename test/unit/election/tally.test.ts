@@ -1,7 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../core/base/index.ts'
 import { IDENTITY } from '../../../core/crypto/index.ts'
-import { parsePartialDecryption } from '../../../core/election/tally/partial-decryption.ts'
 import {
   addBallots,
   addToTally,
@@ -26,8 +25,9 @@ import {
   verifyPartialDecryption,
 } from '../../../core/election/index.ts'
 import { MAX_TOTAL_WEIGHT } from '../../../core/election/limits.ts'
-import { resultJson } from '../../../core/election/tally/result.ts'
 import { parseSizedTally, parseTally } from '../../../core/election/tally/encrypted-tally.ts'
+import { parsePartialDecryption } from '../../../core/election/tally/partial-decryption.ts'
+import { resultJson } from '../../../core/election/tally/result.ts'
 import {
   aBallot,
   anElection,

@@ -10,6 +10,7 @@ import {
   ORDER,
   pointToHex,
 } from '../../../core/crypto/index.ts'
+import { trusteesErrors } from '../../../core/election/dkg/trustee-keys.ts'
 import {
   createTrusteeKey,
   decodeTrusteeKey,
@@ -23,7 +24,6 @@ import {
   verifyTrusteeKey,
   verifyTrustees,
 } from '../../../core/election/index.ts'
-import { trusteesErrors } from '../../../core/election/dkg/trustee-keys.ts'
 import { unpack } from '../../support/election/archive-files.ts'
 import { replaced, seeded, TORSION_POINTS, withTorsion } from '../../support/election/builders.ts'
 import { aCeremony, type CeremonyOptions } from '../../support/election/ceremony.ts'
@@ -124,10 +124,7 @@ describe('trustees', () => {
       /trustee 3 has the key of trustee 1/,
     )
     const parameters = ceremony()
-    assert.match(
-      trusteesErrors([pedersen(parameters), pedersen(parameters)]).join(),
-      /trustee 4 has the key/,
-    )
+    assert.match(trusteesErrors([pedersen(parameters), pedersen(parameters)]).join(), /trustee 4 has the key/)
   })
 
   it('are refused as JSON that is not theirs', () => {

@@ -3,8 +3,8 @@ import { strict as assert } from 'node:assert'
 import { setTimeout as wait } from 'node:timers/promises'
 import { EntryStore } from '../../../apps/enrolment/entries/entry-store.ts'
 import { MAIL_TRIES_MAX } from '../../../apps/enrolment/limits.ts'
-import { MAIL } from '../../../apps/enrolment/serving/mail-settings.ts'
 import { ConfirmationMailer } from '../../../apps/enrolment/serving/confirmation-mailer.ts'
+import { MAIL } from '../../../apps/enrolment/serving/mail-settings.ts'
 import { messagesOf } from '../../../apps/enrolment/serving/notice-text.ts'
 import { REFUSED_IN_A_ROW_MAX } from '../../../apps/office/output/mail/limits.ts'
 import { createLogger } from '../../../node/system/log/logger.ts'
@@ -94,7 +94,8 @@ describe('the e-mails of an enrolment server', () => {
     const ids = Array.from({ length: REFUSED_IN_A_ROW_MAX + 2 }, (_, i) => `${10 + i}`)
     let relays = false
     const server = await aMailServer({
-      refuses: (address) => (relays ? undefined : smtpRejection(554, `5.7.1 <${address}>: Relay access denied`)),
+      refuses: (address) =>
+        relays ? undefined : smtpRejection(554, `5.7.1 <${address}>: Relay access denied`),
     })
     const { book } = await EntryStore.open(memoryDatabase(), () => undefined)
     const log: string[] = []

@@ -13,7 +13,11 @@ import {
 } from '../../../client/index.ts'
 import { createCredential } from '../../../core/election/index.ts'
 import { systemRandom } from '../../../node/system/random.ts'
-import { anEnrolmentServer, SERVER_ELECTION, type TestEnrolmentServer } from '../../support/enrolment/enrolment-server.ts'
+import {
+  anEnrolmentServer,
+  SERVER_ELECTION,
+  type TestEnrolmentServer,
+} from '../../support/enrolment/enrolment-server.ts'
 import {
   anIdentityProvider,
   type IdentityProvider,

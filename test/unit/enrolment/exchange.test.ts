@@ -21,7 +21,11 @@ import { openLevelDatabase } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aHub, aPeer, viewOf } from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'
-import { anEnrolmentSigner, anEnrolmentServer, type TestEnrolmentServer } from '../../support/enrolment/enrolment-server.ts'
+import {
+  anEnrolmentServer,
+  anEnrolmentSigner,
+  type TestEnrolmentServer,
+} from '../../support/enrolment/enrolment-server.ts'
 import { anIdentityProvider, type IdentityProvider } from '../../support/enrolment/identity-provider.ts'
 import { mergeEvidence } from '../../support/enrolment/merge.ts'
 import {

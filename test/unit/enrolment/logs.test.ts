@@ -36,7 +36,10 @@ describe('an enrolment server', () => {
     const { host, port, encryption, user, from, name } = mails.settings
     return { host, port, encryption, user, from, name }
   }
-  const entryOf = async (desk: TestEnrolmentServer, email: string): Promise<LoggedVoter & { readonly entry: Entry }> => {
+  const entryOf = async (
+    desk: TestEnrolmentServer,
+    email: string,
+  ): Promise<LoggedVoter & { readonly entry: Entry }> => {
     const open = anOpenEntry(desk.terms)
     const claims = { sub: 'sub-of-ada', email, aud: 'desk-1', nonce: open.nonce }
     return { called: [email], nonce: open.nonce, entry: open.with(await provider.token(claims)) }

@@ -73,7 +73,10 @@ describe('the merged evidence of several servers', () => {
     directory: string,
     registrar: string,
     entries: readonly Entry[],
-    { keys = [PROVIDER.jwk], terms = TERMS }: { readonly keys?: readonly JWK[]; readonly terms?: EnrolmentTerms } = {},
+    {
+      keys = [PROVIDER.jwk],
+      terms = TERMS,
+    }: { readonly keys?: readonly JWK[]; readonly terms?: EnrolmentTerms } = {},
   ): Promise<string> => {
     const { book } = await EntryStore.open(memoryDatabase(), () => undefined)
     await book.keepKeys(keys)

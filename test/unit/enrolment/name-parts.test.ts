@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { type IdentityClaims, VoterIndex, type PersonRule } from '../../../apps/enrolment/entries/people.ts'
+import { type IdentityClaims, type PersonRule, VoterIndex } from '../../../apps/enrolment/entries/people.ts'
 import { readVoterList } from '../../../apps/office/reading/voters/voter-list.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
 
@@ -20,7 +20,9 @@ describe('a list with first and last names in two columns', () => {
   })
 
   it('reports a voter who lacks a part', () => {
-    assert.deepEqual(new VoterIndex(LIST, PARTS).unfindable(), [{ lines: [5], names: ['Blau'], reason: 'empty' }])
+    assert.deepEqual(new VoterIndex(LIST, PARTS).unfindable(), [
+      { lines: [5], names: ['Blau'], reason: 'empty' },
+    ])
   })
 
   it('gives the whole name to all other claims', () => {

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { VoterIndex, type PersonRule } from '../../../apps/enrolment/entries/people.ts'
+import { type PersonRule, VoterIndex } from '../../../apps/enrolment/entries/people.ts'
 import { parseSettings } from '../../../apps/enrolment/settings.ts'
 import { readVoterList } from '../../../apps/office/index.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'

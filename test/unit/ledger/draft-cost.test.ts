@@ -85,15 +85,15 @@ describe('drafts that wait in a pool', () => {
 
   it('are checked again in turns, 32 after each block', async () => {
     const network = aNodeNetwork(4)
-    const { pool, chain } = (await network.start(0)).node
+    const { mempool, chain } = (await network.start(0)).node
     const opensAt = network.clock.now() + 1000
     for (let n = 0; n < 40; n++) {
       const draft = aDraft({ uuid: exchangeUuid('x', n), opensAt, closesAt: opensAt + 1 })
-      await pool.add(encodeTransaction(draftBy(network, draft)), 'peer', true)
+      await mempool.add(encodeTransaction(draftBy(network, draft)), 'peer', true)
     }
     const sizeAfterBlock = (): number => {
-      pool.afterCommit({ block: { transactions: [] }, state: chain.state() } as never)
-      return pool.size
+      mempool.afterCommit({ block: { transactions: [] }, state: chain.state() } as never)
+      return mempool.size
     }
     assert.equal(sizeAfterBlock(), 40)
     await network.run(2000)

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { TransactionKind } from '../../../core/ledger/index.ts'
 import { kindOf } from '../../../core/ledger/kinds/kinds.ts'
-import { causeOf, cutReason, joinedNames, SENTENCES, causeSentence } from '../../../core/ledger/reasons.ts'
+import { causeOf, causeSentence, cutReason, joinedNames, SENTENCES } from '../../../core/ledger/reasons.ts'
 import { LIFECYCLE } from '../../../core/ledger/state/lifecycle.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 

@@ -122,7 +122,9 @@ describe('the ledger takes no more than its limit', () => {
     const chain = aChain()
     const { state } = chain
     const check = (total: number): string => {
-      const usedPlaces = new Map([[toHex(keyOf('administrator 1')), total - quotaCostOf({ draft: aDraft() })]])
+      const usedPlaces = new Map([
+        [toHex(keyOf('administrator 1')), total - quotaCostOf({ draft: aDraft() })],
+      ])
       const sized = { ...state, inside: { ...state.inside, usedPlaces } }
       return codeOf(checkTransaction(sized, draftBy(chain, aDraft()), state.head.time))
     }

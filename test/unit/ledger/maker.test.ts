@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { exchangeUuid } from '../../../core/election/internal.ts'
-import type { Provisions, ElectionSeries } from '../../../core/election/rules/index.ts'
+import type { ElectionSeries, Provisions } from '../../../core/election/rules/index.ts'
 import {
   type ElectionDraft,
   isMakersRegister,

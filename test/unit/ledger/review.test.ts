@@ -27,14 +27,15 @@ import {
   aClosedCount,
   aFinding,
   aWork,
-  type TestCount,
   reviewAll,
   reviewOf,
+  type TestCount,
   workInTurn,
 } from '../../support/ledger/review-builders.ts'
 
 const recordIn = ({ chain, uuid }: TestCount) => recordOf(chain, uuid)
-const faultsIn = (count: TestCount) => recordIn(count).mixing!.faults.map(({ owner, kind }) => `${owner} ${kind}`)
+const faultsIn = (count: TestCount) =>
+  recordIn(count).mixing!.faults.map(({ owner, kind }) => `${owner} ${kind}`)
 const acceptedIn = (count: TestCount) =>
   recordIn(count).review!.accepted.map(({ kind, owner }) => `${kind} ${owner}`)
 const flippedAt = (at: number) => (bytes: Uint8Array) => bytes.with(at, bytes.at(at)! ^ 1)

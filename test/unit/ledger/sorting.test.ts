@@ -68,13 +68,18 @@ describe('a board without the ballots of voters struck off', () => {
     closeElection(chain, uuid)
     const { board, phase } = recordOf(chain, uuid)
     assert.equal(phase, 'decrypting')
-    assert.equal(toHex(board!.hash), toHex(continueSorting(sortingBegun(open, AT.time), 100, AT).record.board!.hash))
+    assert.equal(
+      toHex(board!.hash),
+      toHex(continueSorting(sortingBegun(open, AT.time), 100, AT).record.board!.hash),
+    )
     assert.equal(nextEvent(head, 'EndBallots').head.height, board!.height - 1)
   })
 
   it('can be read, and loaded from the durable image, while it is made', async () => {
     const { chain, uuid } = aMixedBoard()
-    const half: ElectionState = sealed(continueSorting(sortingBegun(findElection(chain.state, uuid)!, AT.time), 3, AT))
+    const half: ElectionState = sealed(
+      continueSorting(sortingBegun(findElection(chain.state, uuid)!, AT.time), 3, AT),
+    )
     assert.equal(half.record.phase, 'sorting')
     const state = withElection(chain.state, half)
     const kinds: string[] = []

@@ -16,9 +16,9 @@ import {
   flatEntries,
   hashedChunk,
   isOnRoll,
-  rollLowerBound,
-  rollIndexOf,
   rollBranch,
+  rollIndexOf,
+  rollLowerBound,
 } from '../../../core/ledger/state/roll.ts'
 import { EMPTY_TRIE, positionOf, withId } from '../../../core/ledger/trees/id-trie.ts'
 import {

@@ -4,10 +4,10 @@ import { once } from 'node:events'
 import { type AddressInfo, createConnection, createServer } from 'node:net'
 import { pipeline } from 'node:stream'
 import {
-  type SlotHolder,
-  RequestSlots,
   MAX_CONNECTIONS,
   PROTOCOL_LIMITS,
+  RequestSlots,
+  type SlotHolder,
   type Transport,
 } from '../../../network/index.ts'
 import { createAdmission } from '../../../network/rpc/admission.ts'
@@ -16,7 +16,7 @@ import { eventually } from '../../contract/transport-suite.ts'
 import { LINUX, skipWithout } from '../../support/programs/needs.ts'
 
 const STRANGERS = Array.from({ length: MAX_CONNECTIONS }, (_, i) => `stranger ${i}`)
-const isKept = (peer: string): boolean => peer.endsWith('validator')
+const isPersistent = (peer: string): boolean => peer.endsWith('validator')
 
 describe('admission', () => {
   it('T32 has so many places in all and for one peer, and gives them back', () => {
@@ -34,7 +34,7 @@ describe('admission', () => {
 
   it('T32 has places for a validator although other peers hold all of theirs', () => {
     for (const limits of Object.values(PROTOCOL_LIMITS)) {
-      const admission = createAdmission(limits, isKept)
+      const admission = createAdmission(limits, isPersistent)
       const entered = STRANGERS.filter((peer) => admission.enter(peer))
       assert.equal(entered.length, limits.streams)
       const faulty = STRANGERS.filter(() => admission.enter('faulty validator'))

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import type { MultiaddrConnection } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
+import { connectionToPrune, createPendingLimit, hostOf } from '../../../network/peers/connection-pruning.ts'
 import { raceStaggered } from '../../../network/peers/happy-eyeballs.ts'
-import { createPendingLimit, connectionToPrune, hostOf } from '../../../network/peers/connection-pruning.ts'
 
 describe('room for newcomers', () => {
-  const guest = (host: string, usedAt: number, isKept = false) => ({ host, usedAt, isKept })
+  const guest = (host: string, usedAt: number, isPersistent = false) => ({ host, usedAt, isPersistent })
 
   it('comes from the peer that was of no use for longest, and never from a kept one', () => {
     const guests = [guest('a', 1, true), guest('b', 3), guest('c', 2), guest('d', 4)]

@@ -1,20 +1,20 @@
 /** The turns on a node's only thread. Time is counted here, so the machine's speed does not matter. */
 import assert from 'node:assert/strict'
+import { createFairScheduler } from '../../../network/fair-scheduler.ts'
 import { createValidationQueue } from '../../../network/gossip/validation-queue.ts'
 import * as network from '../../../network/index.ts'
 import { type OfferedTransaction, type Transport, withHttpResponder } from '../../../network/index.ts'
-import { createFairScheduler } from '../../../network/fair-scheduler.ts'
 import { MIN_WAITING_TRANSACTIONS, SUBMISSION_LOOK_MS } from '../../../node/mempool/limits.ts'
 import { SubmissionQueue } from '../../../node/mempool/submission-queue.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 
-const isKept = (peer: string): boolean => !peer.startsWith('stranger')
+const isPersistent = (peer: string): boolean => !peer.startsWith('stranger')
 const loop = (): Promise<void> => new Promise((resolve) => setImmediate(resolve))
 
 /** The queues of one host. Each message costs its first byte in milliseconds, after a few promises. */
 function aHost() {
   const time = { ms: 0 }
-  const takeTurn = createFairScheduler(isKept, () => time.ms)
+  const takeTurn = createFairScheduler(isPersistent, () => time.ms)
   const handler: network.GossipHandler = async (_, payload) => {
     for (let i = 0; i < 20; i++) await Promise.resolve()
     time.ms += payload[0]!
@@ -27,7 +27,7 @@ function aHost() {
       network.TOPIC_LIMITS[topic],
       () => {},
       undefined,
-      isKept,
+      isPersistent,
       turnOf,
     )
     /** Resolves to the time until the last verdict. */
@@ -137,7 +137,7 @@ describe("T32 the turns of web visitors' requests", () => {
   it('also apply after a wait for places in the pool', async () => {
     const { done, takeTurn } = aThread()
     const clock = createManualClock(0)
-    const pool = {
+    const mempool = {
       ballots: MIN_WAITING_TRANSACTIONS,
       verifying: 0,
       claimOf: () => ({ group: 'group', share: 'election' }),
@@ -148,10 +148,15 @@ describe("T32 the turns of web visitors' requests", () => {
         return []
       },
     }
-    const line = new SubmissionQueue({ clock, chain: { onCommit: () => {} }, pool, transport: { takeTurn } })
+    const line = new SubmissionQueue({
+      clock,
+      chain: { onCommit: () => {} },
+      mempool,
+      transport: { takeTurn },
+    })
     const senders = [...Array<string>(64).fill('visitor'), 'voter']
     const taking = senders.map((from) => line.take([{ bytes: Uint8Array.of(1) }], from))
-    pool.ballots = 0
+    mempool.ballots = 0
     await clock.advance(SUBMISSION_LOOK_MS)
     await Promise.all(taking)
     assert.equal(done.indexOf('voter'), 1)

@@ -1,9 +1,9 @@
 /** Gossip frames that cost their sender a few bytes, and their receiver much work. */
 import assert from 'node:assert/strict'
+import { createFairScheduler } from '../../../network/fair-scheduler.ts'
 import { fieldsOf } from '../../../network/gossip/gossip-fields.ts'
 import * as limits from '../../../network/limits.ts'
-import { meterFrames, type FrameReading } from '../../../network/patches/gossip-frames.ts'
-import { createFairScheduler } from '../../../network/fair-scheduler.ts'
+import { type FrameReading, meterFrames } from '../../../network/patches/gossip-frames.ts'
 import { field } from '../../support/network/protobuf.ts'
 
 const times = (count: number, bytes: Uint8Array): Buffer => Buffer.alloc(count * bytes.length, bytes)
@@ -12,7 +12,7 @@ const TOPIC = Buffer.from('topic')
 const IDS = times(5000, field(1, new Uint8Array(32)))
 
 /** A stand-in for gossipsub that counts frames. Its clock moves by `msPerFrame` with each of them. */
-function aReader(isKept: boolean, msPerFrame = 0) {
+function aReader(isPersistent: boolean, msPerFrame = 0) {
   const seen = { frames: 0, aborted: 0, penalised: 0 }
   const stream = Object.assign(new EventTarget(), { abort: () => seen.aborted++ })
   let source: AsyncIterable<Uint8Array>
@@ -30,7 +30,7 @@ function aReader(isKept: boolean, msPerFrame = 0) {
   meterFrames(
     pubsub,
     createFairScheduler(
-      () => isKept,
+      () => isPersistent,
       () => seen.frames * msPerFrame,
     ),
     () => seen.penalised++,
@@ -50,9 +50,9 @@ function aReader(isKept: boolean, msPerFrame = 0) {
 }
 
 describe('the reader of gossip frames', () => {
-  for (const isKept of [true, false])
-    it(`never penalises a ${isKept ? 'kept peer' : 'stranger'} that floods, and lets other work go on`, async () => {
-      const { seen, read } = aReader(isKept, 1)
+  for (const isPersistent of [true, false])
+    it(`never penalises a ${isPersistent ? 'kept peer' : 'stranger'} that floods, and lets other work go on`, async () => {
+      const { seen, read } = aReader(isPersistent, 1)
       const before = new Promise((resolve) => setImmediate(() => resolve(seen.frames)))
       await read(1000, EMPTY)
       assert.equal(await before, limits.MIN_SLICE_MS)

@@ -20,7 +20,10 @@ const SHORT = '/ip4/127.0.0.1/tcp/1'
 const LONG = Buffer.concat([Buffer.of(0xa5, 3), sized(Buffer.alloc(2000, 255))])
 
 /** Replaces a peer's answer to the protocol `identify`. */
-function identifyWith({ libp2p }: Libp2pNode, answer: (stream: Stream) => void | Promise<void>): Promise<void> {
+function identifyWith(
+  { libp2p }: Libp2pNode,
+  answer: (stream: Stream) => void | Promise<void>,
+): Promise<void> {
   const protocol = libp2p.getProtocols().find((one) => one.endsWith('/id/1.0.0'))!
   return libp2p.handle(protocol, answer, { force: true })
 }

@@ -1,8 +1,15 @@
 import assert from 'node:assert/strict'
 import { SCORE_HALF_LIFE_MS, SCORE_THRESHOLD } from '../../../network/index.ts'
-import { createPeerScores, type PeerScoreOptions, type PeerScores } from '../../../network/peers/peer-scoring.ts'
+import {
+  createPeerScores,
+  type PeerScoreOptions,
+  type PeerScores,
+} from '../../../network/peers/peer-scoring.ts'
 
-function aBook(options: PeerScoreOptions = {}): { readonly scores: PeerScores; readonly pass: (ms: number) => void } {
+function aBook(options: PeerScoreOptions = {}): {
+  readonly scores: PeerScores
+  readonly pass: (ms: number) => void
+} {
   let now = 1_000
   return {
     scores: createPeerScores(() => now, options),

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { createDeadline } from '../../../network/deadline.ts'
 import { MAX_DETAIL_BYTES, NetworkError, type ProtocolLimits } from '../../../network/index.ts'
-import { responseFrames, maxFrameBytes, readResponse } from '../../../network/rpc/response-frames.ts'
+import { maxFrameBytes, readResponse, responseFrames } from '../../../network/rpc/response-frames.ts'
 
 const LIMITS: ProtocolLimits = {
   requestBytes: 10,

@@ -3,8 +3,8 @@ import { createDeadline, orAborted, sleep, untilAborted } from '../../../network
 import { messageId } from '../../../network/gossip/gossip.ts'
 import { MAX_ADDRESSES_PER_PEER, NetworkError } from '../../../network/index.ts'
 import { isWebSocket, withoutWebSockets } from '../../../network/multiaddrs.ts'
-import { networkTag, protocolId, topicName } from '../../../network/protocol-ids.ts'
 import { createAddressBook } from '../../../network/peers/address-book.ts'
+import { networkTag, protocolId, topicName } from '../../../network/protocol-ids.ts'
 
 const ID = Uint8Array.from({ length: 32 }, (_, index) => index)
 const never = new Promise<never>(() => undefined)

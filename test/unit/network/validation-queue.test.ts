@@ -113,7 +113,7 @@ describe('the queue in front of a subscriber', () => {
 
 describe('T32 a queue whose places some peers hold', () => {
   const STRANGERS = Array.from({ length: MAX_CONNECTIONS }, (_, i) => `stranger ${i}`)
-  const isKept = (peer: string): boolean => peer.endsWith('validator')
+  const isPersistent = (peer: string): boolean => peer.endsWith('validator')
 
   /** A queue whose subscriber accepts the honest validator's messages at once, and holds all others. */
   function aHeldQueue(topic: Topic) {
@@ -129,7 +129,7 @@ describe('T32 a queue whose places some peers hold', () => {
       TOPIC_LIMITS[topic],
       (from) => dropped.push(from),
       () => ({ signal: new AbortController().signal, stop: () => undefined }) as never,
-      isKept,
+      isPersistent,
       atOnce,
     )
     return { judge, asked, held, dropped }

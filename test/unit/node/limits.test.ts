@@ -4,11 +4,11 @@ import * as ledger from '../../../core/ledger/index.ts'
 import * as network from '../../../network/index.ts'
 import { VALIDATION_TIMEOUT_MS } from '../../../network/limits.ts'
 import { TOPIC_LIMITS } from '../../../network/protocol-limits.ts'
-import * as agreement from '../../../node/consensus/limits.ts'
-import * as chain from '../../../node/chain/limits.ts'
-import * as peers from '../../../node/rpc/limits.ts'
-import * as pool from '../../../node/mempool/limits.ts'
 import * as sync from '../../../node/block-sync/limits.ts'
+import * as chain from '../../../node/chain/limits.ts'
+import * as consensus from '../../../node/consensus/limits.ts'
+import * as mempool from '../../../node/mempool/limits.ts'
+import * as peers from '../../../node/rpc/limits.ts'
 import * as storage from '../../../storage/index.ts'
 
 describe("a node's limits", () => {
@@ -24,18 +24,18 @@ describe("a node's limits", () => {
     assert.ok(ledger.MAX_BLOCK_BYTES <= network.MAX_BLOCK_BYTES)
     assert.ok(MAX_ACCELERATOR_BYTES <= network.MAX_ACCELERATOR_BYTES)
     assert.ok(ledger.MAX_BLOCK_BYTES <= peers.MAX_BLOCKS_RESPONSE_BYTES)
-    assert.ok(ledger.MAX_BLOCK_BYTES <= agreement.MAX_INBOX_BYTES_PER_VALIDATOR)
+    assert.ok(ledger.MAX_BLOCK_BYTES <= consensus.MAX_INBOX_BYTES_PER_VALIDATOR)
     const record = ledger.MAX_BLOCK_BYTES + network.MAX_CONSENSUS_MESSAGE_BYTES
     assert.ok(record < storage.MAX_WAL_RECORD_BYTES, 'a proposal fits a journal record')
     assert.ok(ledger.MAX_BLOCK_BYTES <= storage.MAX_VALUE_BYTES)
   })
 
   it('let blocks be fetched while consensus messages are looked at', () => {
-    assert.ok(2 * agreement.MAX_ASSEMBLIES <= TOPIC_LIMITS.consensus.concurrency)
-    assert.ok(agreement.ASSEMBLY_TIMEOUT_MS < VALIDATION_TIMEOUT_MS)
+    assert.ok(2 * consensus.MAX_ASSEMBLIES <= TOPIC_LIMITS.consensus.concurrency)
+    assert.ok(consensus.ASSEMBLY_TIMEOUT_MS < VALIDATION_TIMEOUT_MS)
   })
 
   it('remember more verified ids than can wait', () => {
-    assert.ok(chain.MAX_VERIFIED_IDS >= 2 * pool.MAX_MEMPOOL_TRANSACTIONS)
+    assert.ok(chain.MAX_VERIFIED_IDS >= 2 * mempool.MAX_MEMPOOL_TRANSACTIONS)
   })
 })

@@ -24,8 +24,8 @@ function createElement(tag: string): object {
 
 async function unfoldedRule(rule: QuestionRule, answers: readonly string[]): Promise<string> {
   const election = { questions: [{ answers }], rules: { questions: [rule] } }
-  const visit = { election, language: () => 'en', addTexts: async (texts: unknown) => () => texts }
-  const rules = await openRules(visit as never, () => 1)
+  const session = { election, language: () => 'en', addTexts: async (texts: unknown) => () => texts }
+  const rules = await openRules(session as never, () => 1)
   return [rules.sides(0), rules.counting(0)].join('')
 }
 

@@ -8,12 +8,12 @@ import { toHex } from '../../../core/base/index.ts'
 import { selectionFrom } from '../../../core/ledger/index.ts'
 import { createHttpTransport } from '../../../network/http/transport.ts'
 import {
-  RESPONSE_TYPE,
-  responseBody,
   encodeElectionsRequest,
   encodeUuid,
   type Fetch,
   type Protocol,
+  RESPONSE_TYPE,
+  responseBody,
 } from '../../../network/index.ts'
 
 const NETWORK_ID = new Uint8Array(32).fill(7)
@@ -57,7 +57,12 @@ describe('an early question', () => {
     const own = aNetwork()
     prefetchElection(SITE, 'H7NL1HR2n26Waw', own.send, PAGE)
     assert.equal(own.asked.length, 1)
-    const send = prefetchElection({ ...SITE, hosts: SITE.hosts.with(0, PAGE) }, 'H7NL1HR2n26Waw', network.send, PAGE)
+    const send = prefetchElection(
+      { ...SITE, hosts: SITE.hosts.with(0, PAGE) },
+      'H7NL1HR2n26Waw',
+      network.send,
+      PAGE,
+    )
     assert.equal(network.asked.length, 2)
     const ask = (host: string): Promise<number> =>
       answerTo(send, host, 'election', encodeUuid('H7NL1HR2n26Waw'))

@@ -1,6 +1,6 @@
 /** The result that the recount page draws for a file. */
 import assert from 'node:assert/strict'
-import { recountedVotes, type RecountSources } from '../../../apps/pages/results/recount/votes.ts'
+import { type RecountSources, recountedVotes } from '../../../apps/pages/results/recount/votes.ts'
 import type { AuditReport } from '../../../core/election/audit/index.ts'
 import type { Question } from '../../../core/election/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { createHash } from 'node:crypto'
 import { deflateRawSync } from 'node:zlib'
-import { MAX_DEFLATED_BYTES } from '../../../storage/limits.ts'
 import { pack, unpack } from '../../../storage/block-compression.ts'
+import { MAX_DEFLATED_BYTES } from '../../../storage/limits.ts'
 
 describe('a packed value', () => {
   it('is unpacked as it was, whatever is in it', () => {

@@ -3,10 +3,10 @@ import { join } from 'node:path'
 import { AssertionFailure } from '../../../core/base/index.ts'
 import { BUCKET, keyIn, SCHEMA_VERSION, uint32, uint64 } from '../../../storage/buckets.ts'
 import {
+  type BatchOperation,
   type ChainStore,
   type Database,
   type FinalisedHeight,
-  type BatchOperation,
   openChainStore,
   openLevelDatabase,
 } from '../../../storage/index.ts'

@@ -4,7 +4,11 @@ import { join } from 'node:path'
 import { type BatchOperation, openFileDatabase } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
-const put = (key: number): BatchOperation => ({ type: 'put', key: Uint8Array.of(key), value: Uint8Array.of(7) })
+const put = (key: number): BatchOperation => ({
+  type: 'put',
+  key: Uint8Array.of(key),
+  value: Uint8Array.of(7),
+})
 
 function withTwoBatches(use: (path: string) => Promise<void>): Promise<void> {
   return inTemporaryDirectory(async (directory) => {

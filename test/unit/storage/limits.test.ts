@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { AssertionFailure } from '../../../core/base/index.ts'
 import { MAX_BLOCK_BYTES, MAX_BLOCK_TRANSACTIONS, MAX_RECORD_BYTES } from '../../../core/ledger/limits.ts'
 import { checkBatch } from '../../../storage/argument-checks.ts'
-import { MAX_BATCH_OPERATIONS, MAX_WAL_RECORD_BYTES, MAX_VALUE_BYTES } from '../../../storage/index.ts'
+import { MAX_BATCH_OPERATIONS, MAX_VALUE_BYTES, MAX_WAL_RECORD_BYTES } from '../../../storage/index.ts'
 import { BLOCKS_PER_MIGRATION_CHUNK } from '../../../storage/limits.ts'
 
 const KEY: Uint8Array = Uint8Array.of(1)

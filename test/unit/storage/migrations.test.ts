@@ -13,9 +13,9 @@ import { Chain } from '../../../node/chain/chain.ts'
 import { openStoredChain } from '../../../node/chain/migration.ts'
 import { BUCKET, keyIn, SCHEMA_VERSION, uint32 } from '../../../storage/buckets.ts'
 import {
+  type BatchOperation,
   type ChainStore,
   type Database,
-  type BatchOperation,
   openChainStore,
   openLevelDatabase,
 } from '../../../storage/index.ts'

@@ -4,7 +4,7 @@ import { mkdir, readdir, readFile, rm, truncate, writeFile } from 'node:fs/promi
 import { join } from 'node:path'
 import * as fc from 'fast-check'
 import { NO_FILE, NO_FILES } from '../../../storage/files.ts'
-import { type WriteAheadLog, MAX_WAL_BYTES, openWal } from '../../../storage/index.ts'
+import { MAX_WAL_BYTES, openWal, type WriteAheadLog } from '../../../storage/index.ts'
 import { FileWal } from '../../../storage/wal.ts'
 import {
   decodeWal,
@@ -24,12 +24,12 @@ describe('the journal after a power cut', () => {
       const intact = whole.length - frameBytes([1, 2])
       for (let length = intact; length < whole.length; length++) {
         await writeFile(path, whole.subarray(0, length))
-        await withJournal(path, async (journal) => {
-          assert.deepEqual(journal.records(), [record(1, 2, 3)])
-          await journal.append(record(9))
+        await withJournal(path, async (wal) => {
+          assert.deepEqual(wal.records(), [record(1, 2, 3)])
+          await wal.append(record(9))
         })
-        await withJournal(path, async (journal) => {
-          assert.deepEqual(journal.records(), [record(1, 2, 3), record(9)])
+        await withJournal(path, async (wal) => {
+          assert.deepEqual(wal.records(), [record(1, 2, 3), record(9)])
         })
       }
     }))
@@ -41,8 +41,8 @@ describe('the journal after a power cut', () => {
       const last = encodeFrame([randomBytes(100)])
       for (const tail of [new Uint8Array(last.length), last.map((byte, i) => (i < 50 ? byte : 0))]) {
         await writeFile(path, Buffer.concat([first, tail]))
-        await withJournal(path, async (journal) => {
-          assert.deepEqual(journal.records(), [record(1)])
+        await withJournal(path, async (wal) => {
+          assert.deepEqual(wal.records(), [record(1)])
         })
         assert.equal((await readFile(path)).length, first.length)
       }
@@ -53,14 +53,14 @@ describe('the journal after a power cut', () => {
       const path = join(directory, 'journal')
       await writeFile(path, journalFile(4, [[record(1)]]))
       await writeFile(`${path}.new`, journalFile(5, []).subarray(0, 10))
-      await withJournal(path, async (journal) => {
-        assert.equal(journal.height(), 4)
-        assert.deepEqual(journal.records(), [record(1)])
-        await journal.reset(5)
+      await withJournal(path, async (wal) => {
+        assert.equal(wal.height(), 4)
+        assert.deepEqual(wal.records(), [record(1)])
+        await wal.reset(5)
       })
       assert.deepEqual(await readdir(directory), ['journal'])
-      await withJournal(path, async (journal) => {
-        assert.equal(journal.height(), 5)
+      await withJournal(path, async (wal) => {
+        assert.equal(wal.height(), 5)
       })
     }))
 })
@@ -69,7 +69,7 @@ describe('the journal after a kill', () => {
   it('makes durable what it finds, before anything rests on it', async () => {
     const calls: string[] = []
     const note = async (what: string): Promise<void> => void calls.push(what)
-    const journal = await openWal('home/journal', {
+    const wal = await openWal('home/journal', {
       prepare: () => note('prepare'),
       remove: () => note('remove'),
       read: async () => {
@@ -84,9 +84,9 @@ describe('the journal after a kill', () => {
         close: () => note('close'),
       }),
     })
-    assert.deepEqual(journal.records(), [record(1)])
+    assert.deepEqual(wal.records(), [record(1)])
     assert.deepEqual(calls, ['prepare', 'read', 'sync'])
-    await journal.close()
+    await wal.close()
   })
 })
 
@@ -164,10 +164,10 @@ describe('a damaged journal', () => {
 describe('the journal and the disk', () => {
   it('is full at its limit, and says so', async () => {
     const intactBytes = MAX_WAL_BYTES - FRAME_HEADER_BYTES - RECORD_HEADER_BYTES - 1
-    const journal = new FileWal('journal', NO_FILES, NO_FILE, { height: 4, records: [], intactBytes })
-    await journal.append(record(1))
-    await assert.rejects(journal.append(record()), { name: 'StorageError', code: 'full' })
-    assert.deepEqual(journal.records(), [record(1)])
+    const wal = new FileWal('journal', NO_FILES, NO_FILE, { height: 4, records: [], intactBytes })
+    await wal.append(record(1))
+    await assert.rejects(wal.append(record()), { name: 'StorageError', code: 'full' })
+    assert.deepEqual(wal.records(), [record(1)])
   })
 
   it('refuses a file above its limit without reading it', () =>
@@ -191,13 +191,13 @@ describe('the journal and the disk', () => {
 
   it('takes nothing more after a write failed', () =>
     inTemporaryDirectory(async (directory) => {
-      const journal = await openWal(join(directory, 'home', 'journal'))
+      const wal = await openWal(join(directory, 'home', 'journal'))
       await rm(join(directory, 'home'), { recursive: true })
-      await assert.rejects(journal.reset(2), { code: 'failed', message: /free space/ })
-      await assert.rejects(journal.append(record(1)), { code: 'failed' })
-      await assert.rejects(journal.sync(), { code: 'failed' })
-      assert.equal(journal.height(), 0)
-      await journal.close()
+      await assert.rejects(wal.reset(2), { code: 'failed', message: /free space/ })
+      await assert.rejects(wal.append(record(1)), { code: 'failed' })
+      await assert.rejects(wal.sync(), { code: 'failed' })
+      assert.equal(wal.height(), 0)
+      await wal.close()
     }))
 })
 
@@ -209,12 +209,12 @@ function frameBytes(recordLengths: readonly number[]): number {
   return FRAME_HEADER_BYTES + recordLengths.reduce((sum, length) => sum + RECORD_HEADER_BYTES + length, 0)
 }
 
-async function withJournal(path: string, use: (journal: WriteAheadLog) => Promise<void>): Promise<void> {
-  const journal = await openWal(path)
+async function withJournal(path: string, use: (wal: WriteAheadLog) => Promise<void>): Promise<void> {
+  const wal = await openWal(path)
   try {
-    await use(journal)
+    await use(wal)
   } finally {
-    await journal.close()
+    await wal.close()
   }
 }
 

@@ -3,10 +3,10 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import type { RequestListener } from 'node:http'
 import { join } from 'node:path'
-import { systemClock } from '../../../node/system/time/clock.ts'
 import { checkSettings } from '../../../node/home/settings.ts'
-import { HOUR_MS, MAX_RESPONSE_BYTES, MAX_DEMANDED_MS, OPEN_ORDER_MS } from '../../../node/web/acme/limits.ts'
+import { systemClock } from '../../../node/system/time/clock.ts'
 import { nextAttemptAt } from '../../../node/web/acme/backoff.ts'
+import { HOUR_MS, MAX_DEMANDED_MS, MAX_RESPONSE_BYTES, OPEN_ORDER_MS } from '../../../node/web/acme/limits.ts'
 import { CertificateRenewal, type RenewalOptions } from '../../../node/web/acme/renewal.ts'
 import { renewalIdOf, suggestedRenewal } from '../../../node/web/acme/renewal-info.ts'
 import { AcmeStore, type FailedAttempt, issuedFor } from '../../../node/web/acme/store.ts'
@@ -52,7 +52,10 @@ async function firstError(
 ): Promise<Record<string, unknown>> {
   const stop = new AbortController()
   const log: ThreadLog = (level, _, fields) => level === 'error' && stop.abort(fields)
-  await new CertificateRenewal(options, { clock: createManualClock(now), log }).run(() => undefined, stop.signal)
+  await new CertificateRenewal(options, { clock: createManualClock(now), log }).run(
+    () => undefined,
+    stop.signal,
+  )
   return stop.signal.reason
 }
 

@@ -16,8 +16,8 @@ import {
   verifyListed,
 } from '../../../core/ledger/index.ts'
 import type { HttpResponder } from '../../../network/index.ts'
-import { type Api, type ApiResponse, createApi } from '../../../node/web/api/routes.ts'
 import { ApiError, openApiReader } from '../../../node/web/api/chain-reader.ts'
+import { type Api, type ApiResponse, createApi } from '../../../node/web/api/routes.ts'
 import { aPeer, viewOf } from '../../support/client/certified-peers.ts'
 import { aClosedMayor, aFailedCount, countMayor, declareMayor } from '../../support/client/declared.ts'
 import {

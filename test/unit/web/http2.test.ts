@@ -14,7 +14,7 @@ import {
   MAX_RESETS,
   MAX_STREAMS,
 } from '../../../node/web/limits.ts'
-import { type WebListener, listen } from '../../../node/web/listener.ts'
+import { listen, type WebListener } from '../../../node/web/listener.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import {
   cancelFrame,

@@ -5,7 +5,7 @@ import { createConnection, type Socket } from 'node:net'
 import { connect } from 'node:tls'
 import { MAX_PIPELINED_REQUESTS } from '../../../network/wire-limits.ts'
 import { MAX_HEADER_BYTES } from '../../../node/web/limits.ts'
-import { type WebListener, listen } from '../../../node/web/listener.ts'
+import { listen, type WebListener } from '../../../node/web/listener.ts'
 import { LOCAL_CERTIFICATE } from '../../support/node/tls-server.ts'
 
 const LIMITS = { headersMs: 600, requestMs: 900, checkMs: 20, silenceMs: 1200 }

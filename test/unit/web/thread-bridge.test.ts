@@ -24,7 +24,9 @@ const body = Uint8Array.of(1, 2)
 describe('questions that cross to the node', () => {
   it('bring all chunks of any size, and the request as it was', async () => {
     const chunks = [0, 5, 300_000, 1].map((length) => new Uint8Array(length).fill(7))
-    async function* answer(...[protocol, from, request]: Parameters<HttpResponder>): AsyncGenerator<Uint8Array> {
+    async function* answer(
+      ...[protocol, from, request]: Parameters<HttpResponder>
+    ): AsyncGenerator<Uint8Array> {
       assert.deepEqual([protocol, from, request], ['blocks', 'web-1', body])
       yield* chunks
     }

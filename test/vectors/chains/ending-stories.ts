@@ -19,7 +19,7 @@ import {
   thresholdTrustees,
 } from '../../support/ledger/ledger-builders.ts'
 import * as tickets from '../../support/ledger/ticket-builders.ts'
-import { decide, type ChainStory } from './stories.ts'
+import { type ChainStory, decide } from './stories.ts'
 
 const { uuid } = aDraft()
 const DAY_MS = 86_400_000
@@ -133,7 +133,10 @@ const PLAYS: Readonly<Record<string, ChainStory['play']>> = {
   'a signature under a roll is retracted': (chain) => {
     const signature = published(chain, aDraft())
     extend(chain, [signature(1)])
-    extend(chain, [end.requestedBy(chain, 'registrar 1', uuid, { kind: 'roll', step: 1 }, true), signature(2)])
+    extend(chain, [
+      end.requestedBy(chain, 'registrar 1', uuid, { kind: 'roll', step: 1 }, true),
+      signature(2),
+    ])
   },
   'a meeting goes on with a successor, and closing a motion releases it': (chain) => {
     const roster = frozenWith(chain, end.meetingDraft(chain, 0))

@@ -8,7 +8,7 @@ import { aDraft, aStrike, extend, runUntil, thresholdTrustees } from '../../supp
 import { RECONCILED, RECONCILING } from '../../support/ledger/reconciled.ts'
 import * as tickets from '../../support/ledger/ticket-builders.ts'
 import { changeOffices, open, openWithTickets, reach } from './ending-stories.ts'
-import { decide, type ChainStory } from './stories.ts'
+import { type ChainStory, decide } from './stories.ts'
 
 const { uuid } = aDraft()
 

@@ -67,7 +67,13 @@ import {
 } from '../../support/ledger/ledger-builders.ts'
 import { ALL_TYPES, aLongDecryption, anAnyBallot, aShuffle } from '../../support/ledger/mixing-builders.ts'
 import { aDraftWithReturnCodes, aReturnKey, returnKeyBy } from '../../support/ledger/return-codes.ts'
-import { aFinding, aWork, type TestCount, reviewOf, workInTurn } from '../../support/ledger/review-builders.ts'
+import {
+  aFinding,
+  aWork,
+  reviewOf,
+  type TestCount,
+  workInTurn,
+} from '../../support/ledger/review-builders.ts'
 import { rollChunksBy, rollSignatureBy } from '../../support/ledger/roll-builders.ts'
 import * as tickets from '../../support/ledger/ticket-builders.ts'
 

@@ -13,16 +13,11 @@ import {
 } from '../../../core/crypto/index.ts'
 import { subsetLabels } from '../../../core/crypto/kernel/kernel-bulk.ts'
 import { drawWeights } from '../../../core/crypto/weights.ts'
+import { signAnyBallot } from '../../../core/election/ballots/create-ballot.ts'
 import { createComplaint } from '../../../core/election/dkg/complaint.ts'
 import { createMemberKey } from '../../../core/election/dkg/member-key.ts'
-import {
-  certificatesText,
-  certificateText,
-  coefficientsText,
-} from '../../../core/election/dkg/messages.ts'
+import { certificatesText, certificateText, coefficientsText } from '../../../core/election/dkg/messages.ts'
 import { sendMessage } from '../../../core/election/dkg/share.ts'
-import { signAnyBallot } from '../../../core/election/ballots/create-ballot.ts'
-import { createEnrolment } from '../../../core/election/voters/enrolment.ts'
 import { ballotText, statementTexts } from '../../../core/election/homomorphic/proofs.ts'
 import {
   type AnyElection,
@@ -37,12 +32,13 @@ import { listsLayout, listsTexts, nonzeroText } from '../../../core/election/lis
 import { challengeOf, challengesOf } from '../../../core/election/mixnet/challenges.ts'
 import { generators } from '../../../core/election/mixnet/generators.ts'
 import { decryptionSeed } from '../../../core/election/mixnet/proved-decryption.ts'
-import { flatRow } from '../../../core/election/mixnet/rows.ts'
 import { scalarWords, wordAt } from '../../../core/election/mixnet/record-list.ts'
+import { flatRow } from '../../../core/election/mixnet/rows.ts'
 import { weightsSeed } from '../../../core/election/mixnet/verify-shuffle.ts'
 import { numbersText } from '../../../core/election/numbers/verify.ts'
-import { createPaperCode } from '../../../core/election/voters/paper-code.ts'
 import { signMessage } from '../../../core/election/proofs/schnorr.ts'
+import { createEnrolment } from '../../../core/election/voters/enrolment.ts'
+import { createPaperCode } from '../../../core/election/voters/paper-code.ts'
 import {
   createTicketDecryption,
   ticketBytes,
@@ -70,7 +66,11 @@ function answerText(the: ChallengeInputs, blank: boolean, index: number, sum = (
 const before = (the: ChallengeInputs): Uint8Array => flatRow([the.ciphertext('before')])
 
 /** The record of a shuffle of one ciphertext. */
-function shuffled(the: ChallengeInputs, cHat: Uint8Array = ANY_POINT, tHat: Uint8Array = ANY_POINT): Uint8Array {
+function shuffled(
+  the: ChallengeInputs,
+  cHat: Uint8Array = ANY_POINT,
+  tHat: Uint8Array = ANY_POINT,
+): Uint8Array {
   return concat(flatRow([the.ciphertext('after')]), the.encoded('c'), cHat, tHat, scalarWords([0n, 0n]))
 }
 

@@ -15,17 +15,17 @@ import {
 import { registrarIndex } from '../../../office/plans/changes/requests.ts'
 import {
   affectedBy,
-  type WithdrawableCandidate,
+  type ChangeScope,
   candidatesOf,
   isChangeable,
-  type ChangeScope,
   scopeOf,
+  type WithdrawableCandidate,
 } from '../../../office/plans/changes/scope.ts'
 import { voidableAmong } from '../../../office/plans/changes/voiding.ts'
 import type { AnyRequested } from '../../../office/reading/chain/request-status.ts'
 import type { Desk } from '../desk.ts'
-import { recordsOf } from '../members.ts'
 import type { DeskElection } from '../load-election.ts'
+import { recordsOf } from '../members.ts'
 import type { ElectionSnapshot } from '../tasks/task.ts'
 import { beginsCorrection } from './reason.ts'
 
@@ -67,12 +67,16 @@ export function actOf({ record, request, whole }: AnyRequested): ChangeAct | und
 }
 
 /** Returns the elections in which this clerk's act would be signed; none if the act is not on offer. */
-export function subjectsOf(act: ChangeAct, scope: ChangeScope, situation: ElectionSnapshot): readonly ElectionRecord[] {
-  const { now, administrator, registrar } = situation
+export function subjectsOf(
+  act: ChangeAct,
+  scope: ChangeScope,
+  snapshot: ElectionSnapshot,
+): readonly ElectionRecord[] {
+  const { now, administrator, registrar } = snapshot
   const kind = ACTS[act]
   // A meeting's end cannot move, and its motions are closed and corrected on the meeting's page.
   if (scope.own.some(isRoster) && (kind === 'move' || kind === 'close' || act === 'correct')) return []
-  if (act === 'correct') return scope.isPoll ? [] : subjectsOf(endingOf(scope, situation), scope, situation)
+  if (act === 'correct') return scope.isPoll ? [] : subjectsOf(endingOf(scope, snapshot), scope, snapshot)
   const isSeated = (one: ElectionRecord) => registrar && registrarIndex(one, { publicKey: registrar }) >= 0
   if (act === 'void') {
     const voidable = voidableAmong(affectedBy(kind, scope))
@@ -98,8 +102,8 @@ export function subjectsOf(act: ChangeAct, scope: ChangeScope, situation: Electi
 }
 
 /** Returns the act that ends the election with the fewest signatures. */
-export function endingOf(scope: ChangeScope, situation: ElectionSnapshot): 'draft' | 'cancel' {
-  return subjectsOf('draft', scope, situation).length > 0 ? 'draft' : 'cancel'
+export function endingOf(scope: ChangeScope, snapshot: ElectionSnapshot): 'draft' | 'cancel' {
+  return subjectsOf('draft', scope, snapshot).length > 0 ? 'draft' : 'cancel'
 }
 
 /** Returns the candidates who can still withdraw. */

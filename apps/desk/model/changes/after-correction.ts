@@ -32,9 +32,9 @@ async function isUnnoticed({ network, folder }: Desk, copy: ElectionRecord): Pro
   const originals = await originalsOf(network!, copy)
   for (const [i, original] of originals.entries()) {
     if (original.roll === undefined) continue
-    const { journal } = new ElectionFolder(folder, (originals[i - 1] ?? copy).draft.uuid)
+    const { progress } = new ElectionFolder(folder, (originals[i - 1] ?? copy).draft.uuid)
     const keepsTimes = openingOf(original) === openingOf(copy) && original.draft.closesAt === closingOf(copy)
-    if (!keepsTimes || namedIn(original) > 0 || (await journal.read()).needsLetters) return false
+    if (!keepsTimes || namedIn(original) > 0 || (await progress.read()).needsLetters) return false
   }
   return originals.length > 0
 }

@@ -19,8 +19,8 @@ export interface OwnCopy {
 }
 
 /** Returns the id of the election or series that a folder's draft corrects, if any. */
-export async function correctedBy({ draft, journal }: ElectionFolder): Promise<string | undefined> {
-  return (await draft.read()).corrects ?? (await journal.read()).replaces
+export async function correctedBy({ draft, progress }: ElectionFolder): Promise<string | undefined> {
+  return (await draft.read()).corrects ?? (await progress.read()).replaces
 }
 
 /** Returns this desk's copies of these elections or series, the last published first. */

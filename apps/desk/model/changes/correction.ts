@@ -11,8 +11,6 @@ import {
   registrarsOf,
 } from '../../../../core/ledger/index.ts'
 import { fieldTime } from '../../../office/format/local-time.ts'
-import { openSession, type SigningSession } from '../../../office/signing/session.ts'
-import { type ApprovedPlan, coveredBy, hashOfPlan, type ActPlan } from '../../../office/signing/plan.ts'
 import {
   type ChangePlan,
   planChange,
@@ -24,13 +22,15 @@ import type { PublicationPlan } from '../../../office/plans/drafts/plan.ts'
 import { awaits } from '../../../office/reading/chain/requests.ts'
 import { signaturesUnder } from '../../../office/reading/chain/signatures.ts'
 import { readTime } from '../../../office/reading/tables/times.ts'
+import { type ActPlan, type ApprovedPlan, coveredBy, hashOfPlan } from '../../../office/signing/plan.ts'
+import { openSession, type SigningSession } from '../../../office/signing/session.ts'
 import { COPY_LEAD_MIN_MS, COPY_LEAD_MS } from '../../limits.ts'
 import { accessOf, type DraftContent } from '../../store/draft.ts'
 import { type DeskOffice, keyPath } from '../../store/keys.ts'
 import type { Desk } from '../desk.ts'
+import { type DeskElection, loadElection } from '../load-election.ts'
 import { settleEarlierPaper } from '../paper/strike.ts'
 import { sendDraft } from '../publication.ts'
-import { type DeskElection, loadElection } from '../load-election.ts'
 import { mayKeepLetters } from '../spares.ts'
 import { cancellationsOf } from '../tasks/correction.ts'
 import { findTask } from '../tasks/index.ts'
@@ -81,7 +81,7 @@ export async function planCorrection(
   input: CorrectionInput,
 ): Promise<CorrectionPlan | undefined> {
   const { draft, publication, originals } = input
-  const { situation, folder, journal } = edit
+  const { snapshot, folder, progress } = edit
   const ending = await planEnding(desk, edit, input)
   if (ending === 'awaited') return undefined
   const publishes = ending?.act !== 'change' || signaturesUnder(ending.requests, desk.now).missing <= 1
@@ -89,7 +89,7 @@ export async function planCorrection(
   const copy = { ...first, draft: first }
   const maker = namedMakerOf(copy) ?? original.roll?.registrar ?? printerOf(first)
   const voters =
-    publishes && accessOf(draft) === 'letters' && isOwnKey(situation, maker) ? journal.voters : undefined
+    publishes && accessOf(draft) === 'letters' && isOwnKey(snapshot, maker) ? progress.voters : undefined
   return {
     ...input,
     ending,
@@ -100,7 +100,7 @@ export async function planCorrection(
       ending: ending && hashOfPlan(ending),
       publication: publishes ? hashOfPlan(publication) : undefined,
       list: voters && (await digestOf(folder, voters)),
-      keepsLetters: await mayKeepLetters(desk, edit, situation.registrar, original, copy),
+      keepsLetters: await mayKeepLetters(desk, edit, snapshot.registrar, original, copy),
     },
     problems: publication.problems,
     warnings: publication.warnings ?? [],
@@ -110,10 +110,10 @@ export async function planCorrection(
 /** Plans to end what stands in the copy's way: its original, or an earlier copy without a roll. */
 async function planEnding(
   desk: Desk,
-  { uuid, situation }: DeskElection,
+  { uuid, snapshot }: DeskElection,
   { originals, reason }: CorrectionInput,
 ): Promise<ChangePlan | 'awaited' | undefined> {
-  const { administrator, registrar, isRemoved } = situation
+  const { administrator, registrar, isRemoved } = snapshot
   const original = originals[0]!
   const live = [...originals.filter((one) => !isVoid(one)), ...(await pendingCopies(desk, original))]
   if (live.length === 0) return undefined
@@ -121,8 +121,8 @@ async function planEnding(
     return planDraftWithdrawal(live, reason, { publicKey: administrator! })
   const asked = cancellationsOf({ original, edit: uuid }, desk.now)
   const joined = asked.find((one) => awaits(one, registrar))
-  const hasSigned = joined === undefined && asked.some(({ signed }) => hasOwnKey(situation, signed))
-  if (hasSigned || isRemoved || !hasOwnKey(situation, registrarsOf(original))) return 'awaited'
+  const hasSigned = joined === undefined && asked.some(({ signed }) => hasOwnKey(snapshot, signed))
+  if (hasSigned || isRemoved || !hasOwnKey(snapshot, registrarsOf(original))) return 'awaited'
   return planChange(live, { kind: 'cancel' }, joined?.asked?.reason ?? reason, { publicKey: registrar! })
 }
 
@@ -168,8 +168,8 @@ async function signRoll(
   session: SigningSession,
 ): Promise<boolean> {
   const { content, originals } = approved
-  const { voters } = copy.journal
-  if (voters === undefined || findTask(copy.situation, 'codes')?.state !== 'todo') return false
+  const { voters } = copy.progress
+  if (voters === undefined || findTask(copy.snapshot, 'codes')?.state !== 'todo') return false
   if (publishedRolls(copy).length > 0 || (await digestOf(copy.folder, voters)) !== content.list) return false
   const { problems, keepsCodes, count } = await planCodes(desk, copy, voters)
   const hasNewVoters = count > (eligibleOf(originals[0]!)?.voters ?? count)

@@ -17,28 +17,28 @@ import { type MergeWarning, verifyEvidence } from '../../../enrolment/evidence/m
 import { quoted } from '../../../enrolment/evidence/names.ts'
 import { chooseFiles, isFinal } from '../../../enrolment/evidence/versions.ts'
 import { makeRolls } from '../../../enrolment/rolls/roll.ts'
+import type { Reporter } from '../../../office/diagnostics/reporter.ts'
 import { isFailure, OfficeError } from '../../../office/error.ts'
 import { makePrivateDirectory, replaceFile } from '../../../office/files/read-write.ts'
 import { listAtScale, statedScale } from '../../../office/reading/voters/scale.ts'
-import type { Reporter } from '../../../office/diagnostics/reporter.ts'
 import type { ElectionFolder, StoredList } from '../../store/election.ts'
 import {
   COUNTED,
   type CountedEvidence,
   countedIn,
   evidencePath,
-  type WarningValues,
   fileOf,
   folderOf,
   matchingRolls,
+  type WarningValues,
 } from '../../store/enrolment.ts'
 import { versionOf } from '../../store/json-file.ts'
 import type { DeskElection } from '../load-election.ts'
 import { enrolledIn } from '../tasks/enrolment.ts'
 import { hasOwnKey } from '../tasks/task.ts'
 import { votersOf } from '../voters/list.ts'
-import { storeEnrolmentRegisters } from './registers.ts'
 import { evidenceStatus } from './evidence-status.ts'
+import { storeEnrolmentRegisters } from './registers.ts'
 
 /** Maximum number of names in the stored description of a fault. */
 const NAMES_MAX = 1_000
@@ -356,22 +356,22 @@ async function keepCount(folder: ElectionFolder, counted: CountedEvidence): Prom
 }
 
 /** Returns the inputs for counting the evidence now. */
-export function expectedOf({ slowest, situation }: DeskElection, voters: StoredList): EvidenceInputs {
+export function expectedOf({ slowest, snapshot }: DeskElection, voters: StoredList): EvidenceInputs {
   const registrars = registrarsOf(slowest!.record).map(toHex)
-  const registrarName = (key: string): string => situation.nameOf(fromHex(key)!)
-  const isPublished = enrolledIn(situation).some(({ roll, rolls }) => roll !== undefined || rolls.length > 0)
+  const registrarName = (key: string): string => snapshot.nameOf(fromHex(key)!)
+  const isPublished = enrolledIn(snapshot).some(({ roll, rolls }) => roll !== undefined || rolls.length > 0)
   // Include exchanges without voters, because the next file can add voters to them.
-  const open = enrolledIn({ ...situation, files: { ...situation.files, exchangesWithVoters: undefined } })
+  const open = enrolledIn({ ...snapshot, files: { ...snapshot.files, exchangesWithVoters: undefined } })
     .filter((one) => one.roll === undefined && !isVoid(one))
     .map(({ draft }) => draft.uuid)
   // Include reserve exchanges, because a reserve's accepted roll is used if the first exchange is abandoned.
-  const living = (situation.exchanges ?? []).map(({ record }) => record).filter((one) => !isVoid(one))
+  const living = (snapshot.exchanges ?? []).map(({ record }) => record).filter((one) => !isVoid(one))
   const accepted = new Map<string, string>()
   const signed: string[] = []
-  for (const { draft, roll } of new Set([...enrolledIn(situation), ...living])) {
+  for (const { draft, roll } of new Set([...enrolledIn(snapshot), ...living])) {
     if (roll === undefined) continue
     accepted.set(draft.uuid, toHex(roll.hash))
-    if (hasOwnKey(situation, roll.signers)) signed.push(draft.uuid)
+    if (hasOwnKey(snapshot, roll.signers)) signed.push(draft.uuid)
   }
   return {
     voters,

@@ -27,8 +27,8 @@ export interface RollOverlap {
  * includes groups whose voters have a different weight, because a correction to the list of voters can change
  * a person's weight.
  */
-export function otherGroups({ situation }: DeskElection, roll: MadeRoll): readonly ElectionRecord[] {
-  const records = (situation.exchanges ?? []).map(({ record }) => record)
+export function otherGroups({ snapshot }: DeskElection, roll: MadeRoll): readonly ElectionRecord[] {
+  const records = (snapshot.exchanges ?? []).map(({ record }) => record)
   const own = records.find(({ draft }) => draft.uuid === roll.election)
   const stated = own && exchangeIn(own.draft.questions)
   if (stated === undefined || own?.roll !== undefined || isVoid(own)) return []
@@ -49,7 +49,7 @@ export async function overlapOf(
   roll: MadeRoll,
   others: readonly ElectionRecord[],
 ): Promise<RollOverlap> {
-  const { folder, situation } = election
+  const { folder, snapshot } = election
   const countedOn = async (uuid: string): Promise<readonly RegisterEntry[]> => {
     const made = counted.rolls.find((one) => one.election === uuid)
     return made === undefined ? [] : readRegister(uuid, registerPath(folder, counted, made))
@@ -57,7 +57,7 @@ export async function overlapOf(
   const elsewhere = new Set<string>()
   let isUnknown = false
   for (const { draft, roll: accepted, rolls } of others.filter((one) => !isVoid(one))) {
-    const signed = accepted ? [accepted] : rolls.filter((one) => hasOwnKey(situation, one.signers))
+    const signed = accepted ? [accepted] : rolls.filter((one) => hasOwnKey(snapshot, one.signers))
     for (const { hash } of signed) {
       const path = storedRegisterPath(folder, hash)
       if (await exists(path)) {

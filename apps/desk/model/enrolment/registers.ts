@@ -9,8 +9,8 @@
 import { cp, mkdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { equalBytes, fromHex } from '../../../../core/base/index.ts'
-import { createDirectory, replaceFile } from '../../../../node/system/files/durable-writes.ts'
 import { exists } from '../../../../node/home/home.ts'
+import { createDirectory, replaceFile } from '../../../../node/system/files/durable-writes.ts'
 import { readInput } from '../../../office/files/read-write.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'
 import { codesIn } from '../../../office/register/codes/forget.ts'
@@ -52,7 +52,11 @@ export async function storeEnrolmentRegisters(
 }
 
 /** Stores the register of a roll, and replaces any register that was stored before. */
-export async function storeEnrolmentRegister(folder: ElectionFolder, counted: CountedEvidence, roll: MadeRoll): Promise<void> {
+export async function storeEnrolmentRegister(
+  folder: ElectionFolder,
+  counted: CountedEvidence,
+  roll: MadeRoll,
+): Promise<void> {
   if (counted.isExchange) {
     const { hash } = await readRoll(rollPath(folder, counted, roll))
     const register = await readInput(registerPath(folder, counted, roll), CREDENTIALS_BYTES_MAX)
@@ -70,7 +74,11 @@ export async function storeEnrolmentRegister(folder: ElectionFolder, counted: Co
 }
 
 /** Whether this desk has stored a register of the roll. */
-export async function isRegisterStored(folder: ElectionFolder, counted: CountedEvidence, roll: MadeRoll): Promise<boolean> {
+export async function isRegisterStored(
+  folder: ElectionFolder,
+  counted: CountedEvidence,
+  roll: MadeRoll,
+): Promise<boolean> {
   const { hash } = await readRoll(rollPath(folder, counted, roll))
   if (counted.isExchange) return exists(storedRegisterPath(folder, hash))
   const kept = await folder.roll()
@@ -83,9 +91,9 @@ export async function isRegisterStored(folder: ElectionFolder, counted: CountedE
  */
 export async function acceptedRegisters({
   folder,
-  situation,
+  snapshot,
 }: DeskElection): Promise<ReadonlyMap<string, string>> {
-  const accepted = acceptedRolls(situation)
+  const accepted = acceptedRolls(snapshot)
   const counted = await countedIn(folder)
   const matching = counted === undefined ? [] : await matchingRolls(folder, counted, accepted)
   const registers = new Map<string, string>()

@@ -4,13 +4,13 @@ import { rm } from 'node:fs/promises'
 import type { ElectionWithCeremony } from '../../../../client/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
-import { isFailure, OfficeError } from '../../../office/error.ts'
 import { warn } from '../../../office/diagnostics/message.ts'
-import type { ApprovedSession } from '../../../office/signing/plan.ts'
+import { isFailure, OfficeError } from '../../../office/error.ts'
 import { rollStatusOf } from '../../../office/plans/rolls/roll-transactions.ts'
 import { readRoll } from '../../../office/register/codes/roll.ts'
 import type { ListedPeople } from '../../../office/register/rolls/exchange/lost.ts'
 import { writeExchangedRoll } from '../../../office/register/rolls/exchange/roll.ts'
+import type { ApprovedSession } from '../../../office/signing/plan.ts'
 import { type CountedEvidence, type MadeRoll, rollPath } from '../../store/enrolment.ts'
 import { fileIn } from '../../store/files.ts'
 import type { Desk } from '../desk.ts'
@@ -54,7 +54,8 @@ export async function signAll(
     const others = await Promise.all(otherGroups(election, roll).map(readAgain))
     const { twice, isUnknown } = await overlapOf(election, counted, roll, others)
     if ((twice.length > 0 && !allowsTwice) || (isUnknown && !isComplete)) return false
-    if (!(await isRegisterStored(election.folder, counted, roll))) await storeEnrolmentRegister(election.folder, counted, roll)
+    if (!(await isRegisterStored(election.folder, counted, roll)))
+      await storeEnrolmentRegister(election.folder, counted, roll)
     await signIfOpen(desk, session, roll.election, rollPath(election.folder, counted, roll))
     return true
   }
@@ -81,28 +82,28 @@ export async function signAll(
  * because both the reserve and the first exchange would then be decrypted. Comparing the two results would
  * reveal the credentials of voters who took part in only one exchange.
  */
-function isSpare({ uuid, situation }: DeskElection, roll: MadeRoll): boolean {
+function isSpare({ uuid, snapshot }: DeskElection, roll: MadeRoll): boolean {
   if (roll.election === uuid) return false
   const isIt = ({ record }: ElectionWithCeremony): boolean => record.draft.uuid === roll.election
-  const exchange = situation.exchanges?.find(isIt)
+  const exchange = snapshot.exchanges?.find(isIt)
   // Do not sign while the exchanges are unknown. Both this check and the check for overlaps between groups
   // need them.
   if (exchange === undefined)
     throw new OfficeError('no-peer', 'the network has not said which exchanges there are; try again')
   const isReserve = exchangeIn(exchange.record.draft.questions)?.isReserve === true
-  return isReserve && !heldExchanges(situation).some(isIt)
+  return isReserve && !heldExchanges(snapshot).some(isIt)
 }
 
 /** Computes the election's roll from its exchanges, and signs it. The clerk has agreed to skip abandoned ones. */
 export async function signExchanged(
   desk: Desk,
-  { uuid, folder, journal }: DeskElection,
+  { uuid, folder, progress }: DeskElection,
   session: ApprovedSession,
 ): Promise<void> {
   const out = fileIn(folder.path, 'exchanged')
   await rm(out, { recursive: true, force: true })
   const options = {
-    list: journal.voters && (await votersOf(folder, journal.voters)),
+    list: progress.voters && (await votersOf(folder, progress.voters)),
     out,
     withoutAbandoned: true,
   }

@@ -1,15 +1,15 @@
 /** Follows a voter from the register of all voters to the voter's ballot papers. */
 import type { CertifiedElection, Client } from '../../../../client/index.ts'
 import { isVoid } from '../../../../core/ledger/index.ts'
+import type { Reporter } from '../../../office/diagnostics/reporter.ts'
 import { OfficeError } from '../../../office/error.ts'
-import { type RegisterElection, loadVoterRegister } from '../../../office/register/codes/voter-register.ts'
+import { loadVoterRegister, type RegisterElection } from '../../../office/register/codes/voter-register.ts'
 import type { PapersRegisters, RegisteredPaper } from '../../../office/register/rolls/series/people.ts'
 import {
   type Participant,
   participationOnPapers,
   readParticipation,
 } from '../../../office/register/turnout/participation.ts'
-import type { Reporter } from '../../../office/diagnostics/reporter.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { knownRegisters } from '../spares.ts'
 import { storedRegister } from '../voters/stored-register.ts'

@@ -1,7 +1,11 @@
 /** Compares a corrected copy with its original and with the other ballot papers, person by person. */
 import { type ElectionRecord, isCopy } from '../../../../core/ledger/index.ts'
 import { isFailure } from '../../../office/error.ts'
-import { type CarryComparison, checkCarried, uncarriedAmong } from '../../../office/plans/ending/carried-notes.ts'
+import {
+  type CarryComparison,
+  checkCarried,
+  uncarriedAmong,
+} from '../../../office/plans/ending/carried-notes.ts'
 import { paperVotersOf } from '../../../office/plans/voters/carried-strikes.ts'
 import {
   type MissedRevocation,
@@ -11,8 +15,8 @@ import { finderOf } from '../../../office/register/codes/compare.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
-import { originalsOf, recordsOf } from '../members.ts'
 import type { DeskElection } from '../load-election.ts'
+import { originalsOf, recordsOf } from '../members.ts'
 import { changedRegisterOf, registerFor } from '../spares.ts'
 import { refusedIn } from './copies.ts'
 import { paperPeopleOf } from './people.ts'

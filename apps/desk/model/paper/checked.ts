@@ -97,7 +97,11 @@ function marksOf({ name, id = '', email = '' }: ListedPerson): readonly string[]
  * Whether an imported line refers to someone other than `holder` (the credential's owner) who has the same
  * name. The voter number or e-mail address in the line tells the two apart.
  */
-function meansNamesake({ name, about }: KnownVoter, holder: ListedPerson, marks: ReadonlySet<string>): boolean {
+function meansNamesake(
+  { name, about }: KnownVoter,
+  holder: ListedPerson,
+  marks: ReadonlySet<string>,
+): boolean {
   const told = about.split(', ').flatMap((id) => marksOf({ name, id }))
   return told.some((mark) => marks.has(mark)) && !marksOf(holder).some((mark) => told.includes(mark))
 }

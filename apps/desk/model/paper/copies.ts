@@ -12,7 +12,7 @@ import {
 import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
-import { type VoteMembers, originalsOf, recordsOf } from '../members.ts'
+import { originalsOf, recordsOf, type VoteMembers } from '../members.ts'
 import { votersHomeOf } from '../spares.ts'
 import { ticked, waitingIn } from './ticks.ts'
 

@@ -3,15 +3,15 @@
 import { type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
 import { planTotals } from '../../../office/plans/paper/paper-count.ts'
 import { type CountingSheet, sheetOf } from '../../../office/reading/ballots/paper-figures.ts'
-import { totalsOutcome, lastTotals } from '../../../office/reading/chain/totals-status.ts'
+import { lastTotals, totalsOutcome } from '../../../office/reading/chain/totals-status.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import type { DeskFolder } from '../../store/folder.ts'
 import { type JsonFile, versionOf } from '../../store/json-file.ts'
 import { type TypedTotals, typedFile } from '../../store/totals.ts'
 import { singleMember } from '../members.ts'
 import { totalsTask } from '../tasks/after.ts'
-import { isRegistrar, type ElectionSnapshot } from '../tasks/task.ts'
-import { areBlank, hasEntries, personOf, progressOf, type TotalsStep, stepOf } from './double-entry.ts'
+import { type ElectionSnapshot, isRegistrar } from '../tasks/task.ts'
+import { areBlank, hasEntries, personOf, progressOf, stepOf, type TotalsStep } from './double-entry.ts'
 
 /** This registrar's progress in typing and signing the totals of one ballot paper. */
 export interface TotalsProgress {
@@ -28,11 +28,14 @@ export interface TotalsProgress {
 }
 
 /** Returns the papers whose totals this desk can state now. */
-export async function countingsOf(desk: DeskFolder, situation: ElectionSnapshot): Promise<readonly TotalsProgress[]> {
-  const { members, registrar, now } = situation
+export async function countingsOf(
+  desk: DeskFolder,
+  snapshot: ElectionSnapshot,
+): Promise<readonly TotalsProgress[]> {
+  const { members, registrar, now } = snapshot
   const all = members.map(async (member, i): Promise<TotalsProgress[]> => {
     const { record } = member
-    const own = { ...situation, ...singleMember(member) }
+    const own = { ...snapshot, ...singleMember(member) }
     const { state = 'blocked' } = totalsTask(own) ?? {}
     if (!registrar || !isRegistrar(own) || state === 'blocked' || statusOf(record) === 'declared') return []
     const file = typedFile(new ElectionFolder(desk, record.draft.uuid))

@@ -13,9 +13,9 @@ import { isNumbers, type NumbersQuestion } from '../../../../core/election/index
 import { areSameTotals, type PaperTotals } from '../../../../core/ledger/index.ts'
 import {
   type CountingSheet,
-  type TotalsRow,
   rowScale,
   rowsOf,
+  type TotalsRow,
 } from '../../../office/reading/ballots/paper-figures.ts'
 import { plainSigns, wholeNumberIn } from '../../../office/reading/tables/numbers.ts'
 import { totalIn } from '../../../office/reading/voters/weights.ts'
@@ -117,7 +117,11 @@ export function hasEntries({ first, settled, piles, compared }: TypedTotals): bo
 }
 
 /** Returns the numbers of the open rows, from fields without mistakes. */
-export function numbersIn(sheet: CountingSheet, typed: TypedTotals, fields: TotalsFields): TypedTotals['settled'] {
+export function numbersIn(
+  sheet: CountingSheet,
+  typed: TypedTotals,
+  fields: TotalsFields,
+): TypedTotals['settled'] {
   return Object.fromEntries(
     rowsLeft(sheet, typed).map((row) => [row.key, numberIn(fields[row.key]!, rowScale(sheet, row))!]),
   )

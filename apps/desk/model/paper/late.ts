@@ -2,9 +2,9 @@
 
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { applies, type ElectionRecord, takesStrikes } from '../../../../core/ledger/index.ts'
+import type { Reporter } from '../../../office/diagnostics/reporter.ts'
 import { credentialIn } from '../../../office/register/codes/voter-register.ts'
 import { type StruckKeys, struckKeys, votedTwice } from '../../../office/register/turnout/double-votes.ts'
-import type { Reporter } from '../../../office/diagnostics/reporter.ts'
 import { type DoubleVoter, type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../desk-election.ts'
@@ -85,7 +85,11 @@ export function isAmong(
 }
 
 /** Finds the voters who have voted both on paper and electronically, and saves them in `paper.json`. */
-export async function findDoubleVoters(desk: Desk, election: DeskElection, reporter: Reporter): Promise<void> {
+export async function findDoubleVoters(
+  desk: Desk,
+  election: DeskElection,
+  reporter: Reporter,
+): Promise<void> {
   const paper = paperFileOf(election.folder)
   const { client } = await desk.network!.connection()
   const late = await lateIn(desk, election, await paper.read())

@@ -11,16 +11,16 @@ import { registersIn } from '../../../office/register/codes/forget.ts'
 import { readRegister } from '../../../office/register/codes/register.ts'
 import { enrolledBeside, missingBeside } from '../../../office/register/turnout/missing.ts'
 import {
-  type PaperElectorate,
   electorateOf,
   electorateWithMissing,
+  type PaperElectorate,
 } from '../../../office/register/turnout/paper-list.ts'
 import { countedIn, registerPath } from '../../store/enrolment.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { acceptedRegisters } from '../enrolment/registers.ts'
 import { changedRegisterOf } from '../spares.ts'
-import { storedRegister } from '../voters/stored-register.ts'
 import { acceptedList } from '../voters/list.ts'
+import { storedRegister } from '../voters/stored-register.ts'
 import { aboutOf, addressIndexes, type RegisteredVoter } from './search.ts'
 
 /**
@@ -28,7 +28,8 @@ import { aboutOf, addressIndexes, type RegisteredVoter } from './search.ts'
  * voters, but in no register.
  */
 export interface DeskElectorate extends PaperElectorate<RegisteredVoter> {
-  readonly absent: readonly (PaperElectorate<RegisteredVoter>['absent'][number] & Pick<RegisteredVoter, 'about'>)[]
+  readonly absent: readonly (PaperElectorate<RegisteredVoter>['absent'][number] &
+    Pick<RegisteredVoter, 'about'>)[]
 }
 
 /** Caches the voters of the election that was read last. A register never changes, but it can be deleted. */
@@ -41,9 +42,9 @@ const last = createReadCache<DeskElectorate>()
 export async function registerOf({
   folder,
   acceptedRoll,
-  situation,
+  snapshot,
 }: DeskElection): Promise<string | undefined> {
-  if (acceptedRoll === undefined || acceptedRoll !== situation.files.roll) return undefined
+  if (acceptedRoll === undefined || acceptedRoll !== snapshot.files.roll) return undefined
   return (await registersIn(folder.credentials))[0]
 }
 
@@ -65,7 +66,7 @@ export async function peopleOf(election: DeskElection): Promise<DeskElectorate |
 export async function paperElectorateOf(election: DeskElection): Promise<DeskElectorate | undefined> {
   const own = (await registerOf(election)) ?? (await storedRegister(election))
   if (own !== undefined) return peopleIn(election, new Map([[election.uuid, own]]))
-  const hasExchanges = (election.situation.exchanges ?? []).length > 0
+  const hasExchanges = (election.snapshot.exchanges ?? []).length > 0
   return peopleIn(election, hasExchanges ? await acceptedRegisters(election) : new Map(), true)
 }
 
@@ -90,7 +91,7 @@ async function peopleIn(
     const registered = await Promise.all([...registers].map(([uuid, path]) => readRegister(uuid, path)))
     if (register)
       registered.push(register.added.map(({ name, id = '', credentialOf }) => ({ name, id, credentialOf })))
-    const list = await acceptedList(election.folder, election.journal).catch(() => undefined)
+    const list = await acceptedList(election.folder, election.progress).catch(() => undefined)
     const address = list ? addressIndexes(list) : []
     const { people, absent } = list
       ? electorateOf(registered.flat(), list.voters)
@@ -105,7 +106,7 @@ async function peopleIn(
     return { people: voters, absent: absent.map((one) => ({ ...one, about: aboutOf(one, address) })) }
   }
   const changes = register?.changes.map(({ kind, state }) => [kind, state])
-  return last.read(paths, read, [election.journal.voters, changes, register?.added.map(personKey)])
+  return last.read(paths, read, [election.progress.voters, changes, register?.added.map(personKey)])
 }
 
 /**

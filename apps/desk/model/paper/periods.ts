@@ -6,8 +6,8 @@ import { draftedAt } from '../../../../core/ledger/index.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
-import { originalsOf, recordsOf } from '../members.ts'
 import type { DeskElection } from '../load-election.ts'
+import { originalsOf, recordsOf } from '../members.ts'
 import { copiesAmong, refusedIn } from './copies.ts'
 import { ticked } from './ticks.ts'
 
@@ -43,7 +43,12 @@ export function periodsOf({ papers }: DeskElection, starts: CopyStartTimes): rea
 }
 
 /** Whether a name is still unclear on a list from another period than that which begins at `since`. */
-export function isOpenElsewhere(file: PaperFile, name: string, starts: CopyStartTimes, since: number): boolean {
+export function isOpenElsewhere(
+  file: PaperFile,
+  name: string,
+  starts: CopyStartTimes,
+  since: number,
+): boolean {
   const differs = ([uuid, start]: readonly [string, number]): boolean =>
     start <= since !== (file.unclearOn?.[uuid] ?? []).includes(name)
   return file.unclear.includes(name) && Object.entries(starts).some(differs)

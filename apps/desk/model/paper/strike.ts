@@ -4,23 +4,23 @@ import { reconciliationOf } from '../../../../client/index.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, isCopy, provisionsOf, takesStrikes } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../../office/error.ts'
-import type { SigningSession } from '../../../office/signing/session.ts'
-import { type ApprovedPlan, type ApprovedSession, coveredBy } from '../../../office/signing/plan.ts'
 import {
   isDraftOfCopy,
   planStrikeRetraction,
   planStrikes,
   requireAllStruck,
-  type StrikePlan,
   type StrikeOutcome,
+  type StrikePlan,
   signStrikes,
 } from '../../../office/plans/voters/strike.ts'
 import { takesPaperCodes } from '../../../office/register/turnout/paper-codes.ts'
 import type { PaperVoter } from '../../../office/register/turnout/paper-voters.ts'
+import { type ApprovedPlan, type ApprovedSession, coveredBy } from '../../../office/signing/plan.ts'
+import type { SigningSession } from '../../../office/signing/session.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
-import { type VoteMembers, originalsOf, recordsOf } from '../members.ts'
 import { type DeskElection, loadElection } from '../load-election.ts'
+import { originalsOf, recordsOf, type VoteMembers } from '../members.ts'
 import { votersHomeOf } from '../spares.ts'
 import { boxesOf } from './boxes.ts'
 import { uncarriedTicks } from './carried.ts'
@@ -57,8 +57,8 @@ export function takesCodes(election: VoteMembers): boolean {
 }
 
 /** Whether the clerk can still strike off voters. */
-export function isStrikeable(situation: DeskElection['situation']): boolean {
-  return situation.registrar !== undefined && !hasNoPaper(situation) && takesStrikes(pollingRecord(situation))
+export function isStrikeable(snapshot: DeskElection['snapshot']): boolean {
+  return snapshot.registrar !== undefined && !hasNoPaper(snapshot) && takesStrikes(pollingRecord(snapshot))
 }
 
 /**
@@ -72,7 +72,7 @@ export async function planTicks(
 ): Promise<TicksPlan | undefined> {
   const file = await paperFileOf(election.folder).read()
   if (election.papers && undecidedIn(file, recordsOf(election)).length > 0) return undefined
-  if (!isStrikeable(election.situation)) return undefined
+  if (!isStrikeable(election.snapshot)) return undefined
   const unfinished = isAgain ? await unfinishedIn(desk, election) : []
   const ticks = waitingIn({ waiting: [...unfinished, ...file.waiting] })
   if (ticks.length === 0) return undefined

@@ -7,14 +7,14 @@ import {
   type MadeUnstrike,
   type Unstrike,
 } from '../../../../core/ledger/index.ts'
-import { LockedError } from '../../../office/files/encryption.ts'
 import { isFailure } from '../../../office/error.ts'
-import type { SigningSession } from '../../../office/signing/session.ts'
-import type { ApprovedPlan } from '../../../office/signing/plan.ts'
+import { LockedError } from '../../../office/files/encryption.ts'
 import { type AnyPlan, requireInTime, signChange } from '../../../office/plans/changes/plan.ts'
 import type { AnyRequested } from '../../../office/reading/chain/request-status.ts'
 import { credentialIn } from '../../../office/register/codes/voter-register.ts'
 import { takenBackKeys } from '../../../office/register/turnout/double-votes.ts'
+import type { ApprovedPlan } from '../../../office/signing/plan.ts'
+import type { SigningSession } from '../../../office/signing/session.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../desk-election.ts'

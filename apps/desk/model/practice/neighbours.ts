@@ -7,13 +7,13 @@ import { exists } from '../../../../node/home/home.ts'
 import { systemRandom } from '../../../../node/system/random.ts'
 import { readBytesAs } from '../../../office/files/read-write.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'
+import { sendAndWait } from '../../../office/network/transactions.ts'
 import { randomChoice } from '../../../office/random-choice.ts'
 import {
-  credentialsIn,
   type CredentialHolder,
+  credentialsIn,
   readCredentials,
 } from '../../../office/register/codes/credentials-file.ts'
-import { sendAndWait } from '../../../office/network/transactions.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import type { Desk } from '../desk.ts'

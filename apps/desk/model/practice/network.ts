@@ -7,11 +7,11 @@ import { publicKeyOf } from '../../../../core/crypto/index.ts'
 import { DEFAULT_PARAMETERS, genesisFile, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
 import { type Daemon, startDaemon } from '../../../../node/daemon.ts'
 import { NodeError } from '../../../../node/error.ts'
-import { createDirectory } from '../../../../node/system/files/durable-writes.ts'
 import { createHome, openHome } from '../../../../node/home/home.ts'
 import { saveKey } from '../../../../node/keys/keys.ts'
 import { createPracticeKey } from '../../../../node/keys/practice.ts'
 import { trusteePublicKey } from '../../../../node/keys/trustee-secrets.ts'
+import { createDirectory } from '../../../../node/system/files/durable-writes.ts'
 import { SILENT } from '../../../../node/system/log/logger.ts'
 import { systemRandom } from '../../../../node/system/random.ts'
 import { closedPortText } from '../../../../node/web/closed-port.ts'
@@ -81,9 +81,9 @@ export async function startPracticeNode(folder: DeskFolder): Promise<Daemon> {
 
 async function saveAddress(folder: DeskFolder, page: string): Promise<void> {
   for (const uuid of await electionsIn(folder))
-    await new ElectionFolder(folder, uuid).journal.change((journal) => ({
-      ...journal,
-      letters: journal.letters && { ...journal.letters, page },
+    await new ElectionFolder(folder, uuid).progress.change((progress) => ({
+      ...progress,
+      letters: progress.letters && { ...progress.letters, page },
     }))
   await folder.settings.change((settings) => ({ ...settings, peers: [page], page: [page] }))
 }

@@ -8,16 +8,16 @@ import { dirname, join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { asResult } from '../../../../client/index.ts'
 import { Mutex } from '../../../../core/base/index.ts'
-import { moveOver } from '../../../../node/system/files/durable-writes.ts'
 import { exists } from '../../../../node/home/home.ts'
+import { moveOver } from '../../../../node/system/files/durable-writes.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { OfficeError } from '../../../office/error.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { DeskFolder } from '../../store/folder.ts'
+import { BackgroundWork } from '../background-work.ts'
 import type { Desk } from '../desk.ts'
 import { Keyring } from '../keyring.ts'
 import { NetworkCache } from '../network-cache.ts'
-import { BackgroundWork } from '../background-work.ts'
 import { BLOCK_LOOK_MS } from './limits.ts'
 
 /** The name of the subfolder, and the first segment of the pages' addresses. */
@@ -103,7 +103,10 @@ export class Practice {
     const node = await (await import('./network.ts')).startPracticeNode(folder)
     node.done.catch(this.#fail)
     const network = new NetworkCache(trust, { peers: [node.pagesUrl!] })
-    this.#running = { desk: { folder, network, work: new BackgroundWork(), keyring: new Keyring(folder) }, node }
+    this.#running = {
+      desk: { folder, network, work: new BackgroundWork(), keyring: new Keyring(folder) },
+      node,
+    }
     await awaitNewBlock(network)
   }
 

@@ -6,24 +6,24 @@ import { createUuid } from '../../../../core/election/index.ts'
 import { awaitsCount, hasResult, isVoid, takesBallots } from '../../../../core/ledger/index.ts'
 import { systemRandom } from '../../../../node/system/random.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import type { Reporter } from '../../../office/diagnostics/reporter.ts'
 import { OfficeError, orFail } from '../../../office/error.ts'
 import { replaceFile } from '../../../office/files/read-write.ts'
 import { machineTimeZone } from '../../../office/format/local-time.ts'
-import { openSession, type SigningSession } from '../../../office/signing/session.ts'
 import { organiserField } from '../../../office/output/letters/organiser.ts'
 import { electionJson } from '../../../office/output/text/election-text.ts'
-import { approve, hashOfPlan } from '../../../office/signing/plan.ts'
 import { planRequests } from '../../../office/plans/changes/requests.ts'
 import { signRequests } from '../../../office/plans/changes/send.ts'
 import { planPublication } from '../../../office/plans/drafts/plan.ts'
 import { signPublication } from '../../../office/plans/drafts/publish.ts'
-import type { Reporter } from '../../../office/diagnostics/reporter.ts'
+import { approve, hashOfPlan } from '../../../office/signing/plan.ts'
+import { openSession, type SigningSession } from '../../../office/signing/session.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { ElectionFolder, type StoredList } from '../../store/election.ts'
 import { type DeskOffice, keyPath } from '../../store/keys.ts'
 import type { Desk } from '../desk.ts'
-import { loadElection } from '../load-election.ts'
 import { planContext } from '../draft-context.ts'
+import { loadElection } from '../load-election.ts'
 import { publishCodes } from '../voters/codes.ts'
 import { planFrom } from '../voters/rolls.ts'
 import { SAMPLE_OPENS_IN_S } from './limits.ts'
@@ -73,7 +73,7 @@ export async function holdSample(desk: DeskWithTexts, { progress, ...rest }: Rep
 
 async function writeSample({ folder: desk }: Desk): Promise<ElectionFolder> {
   const folder = new ElectionFolder(desk, createUuid(systemRandom))
-  await folder.journal.change((journal) => ({ ...journal, voters: VOTERS }))
+  await folder.progress.change((progress) => ({ ...progress, voters: VOTERS }))
   await replaceFile(join(folder.path, VOTERS.file), sampleVoters())
   return folder
 }
@@ -109,8 +109,8 @@ async function prepareLetters(
   const election = { ...electionJson(read, await client.genesis()), ...organiser }
   await folder.keepShown(election)
   const [page = ''] = (await desk.settings.read()).page
-  await folder.journal.change((journal) => ({
-    ...journal,
+  await folder.progress.change((progress) => ({
+    ...progress,
     letters: { language: texts.tag, page, contact: '' },
   }))
 }

@@ -10,14 +10,14 @@ import { isUuid } from '../../../../core/election/index.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { isFailure, OfficeError } from '../../../office/error.ts'
 import { makePrivateDirectory, readInput, replaceFile } from '../../../office/files/read-write.ts'
-import { type HandoverFiles, sealHandover } from '../../../office/signing/handover.ts'
 import { HANDOVER_BYTES_MAX } from '../../../office/limits.ts'
-import type { SigningKey } from '../../../office/signing/session.ts'
 import { ADDED_FILE, mergeNotes } from '../../../office/register/codes/changes/added.ts'
 import { CODE_FILES } from '../../../office/register/codes/codes-folder.ts'
 import { RETURN_SECRET_FILE } from '../../../office/register/codes/credentials-file.ts'
 import { deletePrivate } from '../../../office/register/codes/forget.ts'
 import { isRollOf } from '../../../office/register/codes/roll-forms.ts'
+import { type HandoverFiles, sealHandover } from '../../../office/signing/handover.ts'
+import type { SigningKey } from '../../../office/signing/session.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { groupOfFile } from '../../store/files.ts'
 import type { Desk } from '../desk.ts'
@@ -39,7 +39,11 @@ const CODES: readonly string[] = [...CODE_FILES, RETURN_SECRET_FILE]
 const LAST: readonly string[] = ['journal.json', 'credentials/roll.json']
 
 /** Returns the backup, and notes that the codes are saved. */
-export async function makeBackup(desk: Desk, election: PublishedElection, key: SigningKey): Promise<Uint8Array> {
+export async function makeBackup(
+  desk: Desk,
+  election: PublishedElection,
+  key: SigningKey,
+): Promise<Uint8Array> {
   for (const { folder, acceptedRoll } of await editionsOf(desk, election))
     if (acceptedRoll) await settleCodes(new ElectionFolder(desk.folder, folder.uuid), acceptedRoll)
   const editions = await editionsOf(desk, election)
@@ -62,7 +66,7 @@ export async function makeBackup(desk: Desk, election: PublishedElection, key: S
 
 async function noteSaved(edition: PublishedElection): Promise<void> {
   const savedCodes = await codesVersion(edition)
-  if (savedCodes) await edition.folder.journal.change((journal) => ({ ...journal, savedCodes }))
+  if (savedCodes) await edition.folder.progress.change((progress) => ({ ...progress, savedCodes }))
 }
 
 /** Lists the files below a directory, with `/` between the parts of their paths. */
@@ -85,7 +89,11 @@ function isBackedUp(name: string): boolean {
 }
 
 /** Adds a backup's files to the desk. Newer work stays, and codes come back only while they can vote. */
-export async function restoreBackup(desk: Desk, election: PublishedElection, parts: HandoverFiles): Promise<void> {
+export async function restoreBackup(
+  desk: Desk,
+  election: PublishedElection,
+  parts: HandoverFiles,
+): Promise<void> {
   const takesCodes = needsCodes(await editionsOf(desk, election))
   for (const id of new Set(
     Object.keys(parts)
@@ -114,7 +122,7 @@ async function restoreFolder(
     if (folder.uuid !== edition.voteId) return
     throw new OfficeError('register-unsigned', 'this backup has codes that were replaced; take a later one')
   }
-  const { comparedLists, isHandedBack } = await folder.journal.read()
+  const { comparedLists, isHandedBack } = await folder.progress.read()
   const hasCompared = !isHandedBack && edition.rolls.some(({ hash }) => comparedLists?.[hash])
   const isLost = !hasCompared && (await madeRoll(edition)) === undefined
   // The network has no roll of the codes that lie here.

@@ -20,7 +20,7 @@ export async function deleteDuplicateCodes(accepted: readonly PublishedElection[
   for (const one of accepted) if ((await madeRoll(one)) && (await holdsCodes(one))) own.push(one)
   const hasSpares = ({ folder }: PublishedElection): Promise<boolean> => holdsSpareLetters(folder.credentials)
   for (const one of own) {
-    const { codesFrom } = await one.folder.journal.read()
+    const { codesFrom } = await one.folder.progress.read()
     const series = own.find(({ papers }) => papers !== undefined && papers.id === codesFrom)
     const isDuplicate = isSeriesId(one.voteId)
       ? series !== undefined && ((await hasSpares(series)) || !(await hasSpares(one)))
@@ -30,14 +30,17 @@ export async function deleteDuplicateCodes(accepted: readonly PublishedElection[
 }
 
 /** Returns the visited folder, and those of the vote's other editions and lapsed copies whose voting is over. */
-export async function foldersToClear(desk: Desk, visited: PublishedElection): Promise<readonly ElectionFolder[]> {
+export async function foldersToClear(
+  desk: Desk,
+  visited: PublishedElection,
+): Promise<readonly ElectionFolder[]> {
   const editions = await editionsOf(desk, visited)
   const ids = editions.map(({ folder }) => folder.uuid)
   const others = editions.filter((one) => one !== visited)
   for (const uuid of await electionsIn(desk.folder)) {
     const folder = new ElectionFolder(desk.folder, uuid)
     // Another election's damaged journal must not keep the clerk from deleting these files.
-    const { codesFrom, needsLetters } = (await folder.journal.read().catch(() => undefined)) ?? {}
+    const { codesFrom, needsLetters } = (await folder.progress.read().catch(() => undefined)) ?? {}
     if (ids.includes(uuid) || (codesFrom ?? needsLetters) === undefined) continue
     const copy = await resolveElection(desk.network!, folder)
     if (copy.voteId === visited.voteId && copy.members.length > 0) others.push(copy)

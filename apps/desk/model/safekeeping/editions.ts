@@ -45,7 +45,11 @@ export async function editionsOf(
 }
 
 /** Returns the hash of the edition's accepted or pending roll, if this desk has made that roll. */
-export async function madeRoll({ folder, rolls, acceptedRoll }: PublishedElection): Promise<string | undefined> {
+export async function madeRoll({
+  folder,
+  rolls,
+  acceptedRoll,
+}: PublishedElection): Promise<string | undefined> {
   const file = await folder.roll()
   const hash = file && (await rollHash(file, acceptedRoll))
   return rolls.some((roll) => roll.hash === hash) ? hash : undefined

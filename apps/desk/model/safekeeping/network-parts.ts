@@ -5,8 +5,8 @@ import { unicodeJson, utf8 } from '../../../../core/base/index.ts'
 import { networkIdOf, parseGenesis } from '../../../../core/ledger/index.ts'
 import { orFail } from '../../../office/error.ts'
 import { readInput } from '../../../office/files/read-write.ts'
-import type { HandoverFiles } from '../../../office/signing/handover.ts'
 import { GENESIS_BYTES_MAX } from '../../../office/limits.ts'
+import type { HandoverFiles } from '../../../office/signing/handover.ts'
 import { type Desk, presentSettings } from '../desk.ts'
 
 const [GENESIS, CHECKPOINT, SETTINGS] = ['genesis.json', 'checkpoint.json', 'desk.json']

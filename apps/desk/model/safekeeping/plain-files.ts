@@ -2,9 +2,9 @@
 
 import { join } from 'node:path'
 import { readInput } from '../../../office/files/read-write.ts'
+import { type ZippedFile, zipOf } from '../../../office/files/zip.ts'
 import { REGISTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { ADDED_FILE } from '../../../office/register/codes/changes/added.ts'
-import { type ZippedFile, zipOf } from '../../../office/files/zip.ts'
 import { FILE_GROUPS } from '../../store/file-groups.ts'
 import type { Desk } from '../desk.ts'
 import type { PublishedElection } from '../members.ts'

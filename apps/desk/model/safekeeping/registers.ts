@@ -10,7 +10,6 @@ import { type ElectionRecord, isRoster } from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { isFailure, OfficeError } from '../../../office/error.ts'
 import { makePrivateDirectory, readInput, replaceFile } from '../../../office/files/read-write.ts'
-import type { HandoverFiles } from '../../../office/signing/handover.ts'
 import { REGISTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { MOTIONS_FILE, motionRollsIn } from '../../../office/plans/meeting/rolls.ts'
 import {
@@ -26,6 +25,7 @@ import {
   type RollPaths,
   withRegisters,
 } from '../../../office/register/rolls/series/registers.ts'
+import type { HandoverFiles } from '../../../office/signing/handover.ts'
 import { receivedPath } from '../../store/election.ts'
 import { fileIn } from '../../store/files.ts'
 import { findMotions, saveMotions } from '../../store/motions.ts'
@@ -63,7 +63,7 @@ export async function registerParts(desk: Desk, named: PublishedElection): Promi
     for (const [name, path] of files) parts[prefix + name] = await readInput(path, REGISTERS_BYTES_MAX)
     const added = await addedIn(edition)
     if (added) parts[prefix + ADDED_FILE] = added
-    if ((await folder.journal.read()).needsLetters) parts[prefix + NEW_LETTERS] = new Uint8Array()
+    if ((await folder.progress.read()).needsLetters) parts[prefix + NEW_LETTERS] = new Uint8Array()
   }
   return parts
 }
@@ -113,8 +113,8 @@ export async function storeParts(
     motionRollsIn(motions, record, MOTIONS_FILE, roll)
     await saveMotions(folder, motions, roll.hash)
   }
-  await folder.journal.change((journal) => ({
-    ...journal,
+  await folder.progress.change((progress) => ({
+    ...progress,
     ...(ON_PAPER in parts && { votingOnPaper: true }),
     needsLetters: NEW_LETTERS in parts || undefined,
   }))
@@ -130,7 +130,11 @@ export interface HandedBack {
 }
 
 /** Keeps the registers of the vote's accepted rolls. It replaces none that the desk has. */
-export async function takeRegisters(desk: Desk, election: PublishedElection, file: HandedBack): Promise<void> {
+export async function takeRegisters(
+  desk: Desk,
+  election: PublishedElection,
+  file: HandedBack,
+): Promise<void> {
   let isUseful = false
   for (const edition of await editionsOf(desk, election)) {
     const prefix = edition.folder.uuid === file.named ? '' : `${edition.folder.uuid}/`
@@ -180,7 +184,7 @@ async function takeEdition(
         }),
   )
   if ((await wholeRegister(edition)) === undefined)
-    await folder.journal.change((journal) => ({ ...journal, isHandedBack: true }))
+    await folder.progress.change((progress) => ({ ...progress, isHandedBack: true }))
   for (const { roll, lines } of new Set([...checked.values(), all])) {
     const people = lines.map((line) => ({ ...line, credential: toHex(line.credentialOf()) }))
     await storeRegister(folder, roll.hash, people)

@@ -42,7 +42,7 @@ export async function safekeepingOf(
     const version = await codesVersion(edition)
     if (version === undefined) continue
     hasCodes ||= await holdsCodes(edition)
-    isSaved &&= (await folder.journal.read()).savedCodes === version
+    isSaved &&= (await folder.progress.read()).savedCodes === version
   }
   const [withCodes, without] = [isSaved ? 'saved' : 'unsaved', isDeleted ? 'deleted' : 'none'] as const
   return {

@@ -24,13 +24,13 @@ import { recordsOf } from '../members.ts'
 import { declare, hasTooFewBallots, lacksDeclaration, print, provisional, release } from './ending.ts'
 import {
   blocked,
-  done,
-  isRegistrar,
-  type TaskRule,
-  requestsIn,
-  type ElectionSnapshot,
-  signing,
   type ClerkTask,
+  done,
+  type ElectionSnapshot,
+  isRegistrar,
+  requestsIn,
+  signing,
+  type TaskRule,
   todo,
 } from './task.ts'
 
@@ -50,14 +50,14 @@ export function areTotalsDue(record: ElectionRecord, { files }: ElectionSnapshot
 }
 
 /** The task of reporting the totals of the paper ballots. It exists if the draft or a registrar speaks of any. */
-export const totalsTask: TaskRule = (situation) => {
-  const requests = requestsIn(situation, 'totals')
+export const totalsTask: TaskRule = (snapshot) => {
+  const requests = requestsIn(snapshot, 'totals')
   // Agreed totals would rule out the reopening that too few ballots call for.
   const ready = requests.filter(({ record, waiting }) => waiting || !hasTooFewBallots(record))
-  if (ready.length > 0) return signing('totals', ready, situation)
+  if (ready.length > 0) return signing('totals', ready, snapshot)
   if (requests.length > 0) return blocked('totals', 'too-few')
-  const due = recordsOf(situation).filter(
-    (one) => !isVoid(one) && (areTotalsDue(one, situation) || agreedTotals(one)),
+  const due = recordsOf(snapshot).filter(
+    (one) => !isVoid(one) && (areTotalsDue(one, snapshot) || agreedTotals(one)),
   )
   if (due.length === 0) return undefined
   const missing = due.filter((one) => !agreedTotals(one) && statusOf(one) !== 'declared')
@@ -69,8 +69,8 @@ export const totalsTask: TaskRule = (situation) => {
   )
 }
 
-const result: TaskRule = (situation) => {
-  const { slowest, files } = situation
+const result: TaskRule = (snapshot) => {
+  const { slowest, files } = snapshot
   if (slowest === undefined) return blocked('result', 'not-closed')
   const { record } = slowest
   if (isRoster(record)) return undefined
@@ -102,9 +102,9 @@ export function awaitedForResult(election: ElectionWithCeremony): NonNullable<Cl
   return { names, needed: mandatory.length + needed, mandatory: mandatory.length, until: 0 }
 }
 
-const putAway: TaskRule = (situation) => {
-  const { slowest, files, now } = situation
-  if (!files.hasDraft && !isRegistrar(situation)) return undefined
+const putAway: TaskRule = (snapshot) => {
+  const { slowest, files, now } = snapshot
+  if (!files.hasDraft && !isRegistrar(snapshot)) return undefined
   const record = slowest?.record
   if (record === undefined || !hasCountBegun(record))
     return blocked('put-away', awaitsCount(record) ? 'no-result' : 'not-closed')
@@ -112,9 +112,9 @@ const putAway: TaskRule = (situation) => {
   // `CONTEST_MS` after voting closes.
   if (now < closingOf(record) + CONTEST_MS) {
     if (!hasResult(record)) return blocked('put-away', 'no-result')
-    if (recordsOf(situation).some((one) => !isVoid(one) && lacksTotals(one)))
+    if (recordsOf(snapshot).some((one) => !isVoid(one) && lacksTotals(one)))
       return blocked('put-away', 'no-totals')
-    if (lacksDeclaration(situation)) return blocked('put-away', 'not-declared')
+    if (lacksDeclaration(snapshot)) return blocked('put-away', 'not-declared')
   }
   return files.isPutAway === true ? done('put-away') : todo('put-away')
 }

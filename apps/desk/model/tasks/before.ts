@@ -14,19 +14,19 @@ import { rollsLeft } from '../../../office/plans/rolls/maker.ts'
 import type { SignedRoll } from '../members.ts'
 import { recordsOf } from '../members.ts'
 import { hasOtherMaker, isOffered, makerOf, namesMaker } from '../voters/maker.ts'
-import { hasDigits, isReturnKeyDue, printsDigits, withoutReturnKey } from './return-codes.ts'
 import { ENROLMENT, logsIn, mayPublishRoll, onlyWithCodes } from './enrolment.ts'
+import { hasDigits, isReturnKeyDue, printsDigits, withoutReturnKey } from './return-codes.ts'
 import {
   blocked,
   done,
+  type ElectionSnapshot,
   hasOwnKey,
   isOwnKey,
   isRegistrar,
   passed,
-  type TaskRule,
   requestsIn,
-  type ElectionSnapshot,
   signing,
+  type TaskRule,
   type TaskStatus,
   todo,
   waiting,
@@ -59,21 +59,21 @@ const publish: TaskRule = ({ members, files, administrator }) => {
  * the clerk has already signed every such roll, returns the signed ones instead. Only one roll can be
  * accepted, so the clerk might have to give up this desk's own roll in favour of one of these.
  */
-export function othersRolls(situation: ElectionSnapshot): readonly SignedRoll[] {
+export function othersRolls(snapshot: ElectionSnapshot): readonly SignedRoll[] {
   // Return codes work only with the printer's own codes.
-  if (situation.registrar === undefined || printsDigits(situation)) return []
-  const rolls = situation.rolls.filter(
-    (roll) => isOffered(situation, roll) && !isOwnKey(situation, roll.publisher),
+  if (snapshot.registrar === undefined || printsDigits(snapshot)) return []
+  const rolls = snapshot.rolls.filter(
+    (roll) => isOffered(snapshot, roll) && !isOwnKey(snapshot, roll.publisher),
   )
-  const unsigned = rolls.filter(({ signers }) => !hasOwnKey(situation, signers))
+  const unsigned = rolls.filter(({ signers }) => !hasOwnKey(snapshot, signers))
   return unsigned.length > 0 ? unsigned : rolls
 }
 
 /** Whether this clerk has signed a roll that another registrar has published. */
-export function hasSignedOthersRoll(situation: ElectionSnapshot): boolean {
-  if (situation.acceptedRoll !== undefined) return false
-  return situation.rolls.some(
-    (roll) => !isOwnKey(situation, roll.publisher) && hasOwnKey(situation, roll.signers),
+export function hasSignedOthersRoll(snapshot: ElectionSnapshot): boolean {
+  if (snapshot.acceptedRoll !== undefined) return false
+  return snapshot.rolls.some(
+    (roll) => !isOwnKey(snapshot, roll.publisher) && hasOwnKey(snapshot, roll.signers),
   )
 }
 
@@ -81,28 +81,28 @@ export function hasSignedOthersRoll(situation: ElectionSnapshot): boolean {
  * Whether another registrar has signed this clerk's roll, in which case the ledger does not let the clerk
  * replace that roll. It always lets a named maker.
  */
-export function isCosigned(situation: ElectionSnapshot): boolean {
-  if (namesMaker(situation)) return false
-  return recordsOf(situation)
+export function isCosigned(snapshot: ElectionSnapshot): boolean {
+  if (namesMaker(snapshot)) return false
+  return recordsOf(snapshot)
     .flatMap((record) => (applies('strictRolls', record) ? record.rolls : []))
-    .filter((roll) => isOwnKey(situation, roll.registrar))
-    .some((roll) => roll.signers.some((key) => !isOwnKey(situation, key)))
+    .filter((roll) => isOwnKey(snapshot, roll.registrar))
+    .some((roll) => roll.signers.some((key) => !isOwnKey(snapshot, key)))
 }
 
 /**
  * Returns the task of signing a roll. The task is optional if the clerk has already signed another
  * registrar's roll, because a new signature would withdraw the earlier signature.
  */
-function toSign(id: 'codes' | 'compare', situation: ElectionSnapshot): TaskStatus {
-  return hasSignedOthersRoll(situation)
+function toSign(id: 'codes' | 'compare', snapshot: ElectionSnapshot): TaskStatus {
+  return hasSignedOthersRoll(snapshot)
     ? { ...todo(id), isOptional: true }
-    : { ...todo(id), request: requestsIn(situation, 'roll')[0] }
+    : { ...todo(id), request: requestsIn(snapshot, 'roll')[0] }
 }
 
 /** Whether another registrar has published a roll, but this desk has not published its own. */
-function hasOthersCodes(situation: ElectionSnapshot): boolean {
-  const { rolls, files } = situation
-  return othersRolls(situation).length > 0 && !rolls.some(({ hash }) => hash === files.roll)
+function hasOthersCodes(snapshot: ElectionSnapshot): boolean {
+  const { rolls, files } = snapshot
+  return othersRolls(snapshot).length > 0 && !rolls.some(({ hash }) => hash === files.roll)
 }
 
 /**
@@ -122,12 +122,12 @@ export function hasCodesElsewhere({ kind, rolls, files, registrar }: ElectionSna
  * Whether the clerk may make voting codes even though another registrar has made them, or is to make them.
  * Without this option, a single bogus roll or absent registrar would block all desks.
  */
-export function mayMakeCodes(situation: ElectionSnapshot): boolean {
-  if (!mayPublishRoll(situation) || situation.files.voters === undefined) return false
+export function mayMakeCodes(snapshot: ElectionSnapshot): boolean {
+  if (!mayPublishRoll(snapshot) || snapshot.files.voters === undefined) return false
   return (
-    (hasOthersCodes(situation) || awaitsMaker(situation)) &&
-    !hasCodesElsewhere(situation) &&
-    !hasOtherMaker(situation)
+    (hasOthersCodes(snapshot) || awaitsMaker(snapshot)) &&
+    !hasCodesElsewhere(snapshot) &&
+    !hasOtherMaker(snapshot)
   )
 }
 
@@ -135,50 +135,50 @@ export function mayMakeCodes(situation: ElectionSnapshot): boolean {
  * Whether the clerk has made or published voting codes, and can still replace them with codes for a newer
  * list of voters.
  */
-export function mayReplaceRoll(situation: ElectionSnapshot): boolean {
-  const { kind, members, files } = situation
-  if (!mayPublishRoll(situation)) return false
-  if (namesMaker(situation) && members.some(({ record }) => rollsLeft(record) === 0)) return false
+export function mayReplaceRoll(snapshot: ElectionSnapshot): boolean {
+  const { kind, members, files } = snapshot
+  if (!mayPublishRoll(snapshot)) return false
+  if (namesMaker(snapshot) && members.some(({ record }) => rollsLeft(record) === 0)) return false
   // All ballot papers need the same codes, so one paper's second signature fixes them.
-  if (kind === 'papers' && (members.some(({ record }) => record.roll) || isCosigned(situation))) return false
-  return files.roll !== undefined || hasCodesElsewhere(situation)
+  if (kind === 'papers' && (members.some(({ record }) => record.roll) || isCosigned(snapshot))) return false
+  return files.roll !== undefined || hasCodesElsewhere(snapshot)
 }
 
 /** Whether another registrar is to make the codes, and this desk has not taken over. */
-function awaitsMaker(situation: ElectionSnapshot): boolean {
-  const maker = makerOf(situation)
-  return maker !== undefined && situation.files.roll === undefined && !isOwnKey(situation, maker)
+function awaitsMaker(snapshot: ElectionSnapshot): boolean {
+  const maker = makerOf(snapshot)
+  return maker !== undefined && snapshot.files.roll === undefined && !isOwnKey(snapshot, maker)
 }
 
-const voters: TaskRule = (situation) => {
-  const { slowest, files } = situation
-  if (!isRegistrar(situation)) return undefined
+const voters: TaskRule = (snapshot) => {
+  const { slowest, files } = snapshot
+  if (!isRegistrar(snapshot)) return undefined
   if (slowest === undefined && files.isForGroups) return blocked('voters', 'not-published')
   if (files.voters !== undefined) return done('voters')
-  return situation.acceptedRoll === undefined ? todo('voters') : passed('voters')
+  return snapshot.acceptedRoll === undefined ? todo('voters') : passed('voters')
 }
 
-const codes: TaskRule = (situation) => {
-  const { slowest, files } = situation
+const codes: TaskRule = (snapshot) => {
+  const { slowest, files } = snapshot
   if (slowest === undefined) return blocked('codes', 'not-published')
-  if (!isRegistrar(situation)) return codesOfOthers(situation)
-  if (hasOthersCodes(situation)) return undefined
-  if (hasOtherMaker(situation)) return codesOfOthers(situation)
-  if (hasCodesElsewhere(situation)) return codesElsewhere(situation)
-  const own = situation.rolls.find(({ hash, isComplete }) => isComplete && hash === files.roll)
-  if (hasOwnKey(situation, own?.signers)) return done('codes')
-  if (situation.acceptedRoll !== undefined) return own ? done('codes') : blocked('codes', 'other-roll')
-  if (awaitsMaker(situation)) return codesOfOthers(situation)
-  return files.voters === undefined ? blocked('codes', 'no-voters') : toSign('codes', situation)
+  if (!isRegistrar(snapshot)) return codesOfOthers(snapshot)
+  if (hasOthersCodes(snapshot)) return undefined
+  if (hasOtherMaker(snapshot)) return codesOfOthers(snapshot)
+  if (hasCodesElsewhere(snapshot)) return codesElsewhere(snapshot)
+  const own = snapshot.rolls.find(({ hash, isComplete }) => isComplete && hash === files.roll)
+  if (hasOwnKey(snapshot, own?.signers)) return done('codes')
+  if (snapshot.acceptedRoll !== undefined) return own ? done('codes') : blocked('codes', 'other-roll')
+  if (awaitsMaker(snapshot)) return codesOfOthers(snapshot)
+  return files.voters === undefined ? blocked('codes', 'no-voters') : toSign('codes', snapshot)
 }
 
 /** The other desk may be lost. The registrars then wait in vain for its file, until this desk replaces the roll. */
-function codesElsewhere(situation: ElectionSnapshot): TaskStatus {
-  const { files, acceptedRoll } = situation
+function codesElsewhere(snapshot: ElectionSnapshot): TaskStatus {
+  const { files, acceptedRoll } = snapshot
   if (files.roll === undefined && acceptedRoll !== undefined) return done('codes')
-  const isReplaceable = mayReplaceRoll(situation) && !isCosigned(situation)
+  const isReplaceable = mayReplaceRoll(snapshot) && !isCosigned(snapshot)
   return isReplaceable && files.roll === undefined && files.voters !== undefined
-    ? toSign('codes', situation)
+    ? toSign('codes', snapshot)
     : blocked('codes', 'other-desk')
 }
 
@@ -186,33 +186,33 @@ function codesElsewhere(situation: ElectionSnapshot): TaskStatus {
  * Returns the task of making voting codes, as shown to a clerk who cannot make them. The task waits until at
  * least one registrar has published a roll.
  */
-function codesOfOthers(situation: ElectionSnapshot): TaskStatus {
-  if (situation.rolls.some((roll) => isOffered(situation, roll))) return done('codes')
-  const [request] = requestsIn(situation, 'roll')
+function codesOfOthers(snapshot: ElectionSnapshot): TaskStatus {
+  if (snapshot.rolls.some((roll) => isOffered(snapshot, roll))) return done('codes')
+  const [request] = requestsIn(snapshot, 'roll')
   if (request === undefined) return passed('codes')
-  return waiting('codes', { ...request, awaited: [makerOf(situation)!] }, situation)
+  return waiting('codes', { ...request, awaited: [makerOf(snapshot)!] }, snapshot)
 }
 
-const compare: TaskRule = (situation) => {
-  const [roll] = othersRolls(situation)
-  if (roll === undefined || !isRegistrar(situation)) return undefined
-  if (hasOwnKey(situation, roll.signers)) return done('compare')
-  return situation.acceptedRoll === undefined ? toSign('compare', situation) : passed('compare')
+const compare: TaskRule = (snapshot) => {
+  const [roll] = othersRolls(snapshot)
+  if (roll === undefined || !isRegistrar(snapshot)) return undefined
+  if (hasOwnKey(snapshot, roll.signers)) return done('compare')
+  return snapshot.acceptedRoll === undefined ? toSign('compare', snapshot) : passed('compare')
 }
 
-const signatures: TaskRule = (situation) => {
-  const { slowest, rolls, acceptedRoll } = situation
+const signatures: TaskRule = (snapshot) => {
+  const { slowest, rolls, acceptedRoll } = snapshot
   // If voters log in, a registrar's enrolment task already shows the missing signatures.
-  if (slowest === undefined || (logsIn(situation) && isRegistrar(situation))) return undefined
-  const requests = requestsIn(situation, 'roll')
-  if (slowest.record.draft.registrarThreshold === 1 && !logsIn(situation)) return undefined
+  if (slowest === undefined || (logsIn(snapshot) && isRegistrar(snapshot))) return undefined
+  const requests = requestsIn(snapshot, 'roll')
+  if (slowest.record.draft.registrarThreshold === 1 && !logsIn(snapshot)) return undefined
   if (acceptedRoll !== undefined) return done('signatures')
   const [request] = requests
-  const isBegun = namesMaker(situation) ? rolls.some((roll) => isOffered(situation, roll)) : rolls.length > 0
+  const isBegun = namesMaker(snapshot) ? rolls.some((roll) => isOffered(snapshot, roll)) : rolls.length > 0
   if (request === undefined || !isBegun) return blocked('signatures', 'no-codes')
   // The clerk's own signature comes first.
-  const isOwnTurn = [codes(situation), compare(situation)].some((one) => one?.state === 'todo' && one.request)
-  return isOwnTurn ? undefined : waiting('signatures', request, situation)
+  const isOwnTurn = [codes(snapshot), compare(snapshot)].some((one) => one?.state === 'todo' && one.request)
+  return isOwnTurn ? undefined : waiting('signatures', request, snapshot)
 }
 
 /**
@@ -231,28 +231,28 @@ const key: TaskRule = ({ slowest, exchanges = [] }) => {
   return { id: 'key', state: 'awaited', awaited: { names, needed: names.length, until } }
 }
 
-export const letters: TaskRule = onlyWithCodes((situation) => {
-  const { slowest, files } = situation
-  if (!isRegistrar(situation) || hasOthersCodes(situation) || hasOtherMaker(situation)) return undefined
+export const letters: TaskRule = onlyWithCodes((snapshot) => {
+  const { slowest, files } = snapshot
+  if (!isRegistrar(snapshot) || hasOthersCodes(snapshot) || hasOtherMaker(snapshot)) return undefined
   const isOver = slowest !== undefined && hasCountBegun(slowest.record)
-  if (hasCodesElsewhere(situation)) return isOver ? passed('letters') : blocked('letters', 'other-desk')
+  if (hasCodesElsewhere(snapshot)) return isOver ? passed('letters') : blocked('letters', 'other-desk')
   if (files.roll === undefined) return blocked('letters', 'no-codes')
   const isSent = files.isPrinted || files.mails?.hasReplacedLetters === true
   if (isOver) return isSent ? done('letters') : passed('letters')
-  if (situation.acceptedRoll === undefined) return blocked('letters', 'roll-not-accepted')
-  if (situation.acceptedRoll !== files.roll) return blocked('letters', 'other-roll')
+  if (snapshot.acceptedRoll === undefined) return blocked('letters', 'roll-not-accepted')
+  if (snapshot.acceptedRoll !== files.roll) return blocked('letters', 'other-roll')
   if (isSent) return done('letters')
   return awaitsCount(slowest?.record) ? passed('letters') : todo('letters')
 })
 
 /** The task of sending the key of the return codes. The letters do not wait for it. */
-const returnKey: TaskRule = (situation) => {
-  if (!hasDigits(situation) || isVoid(situation.slowest!.record)) return undefined
-  if (withoutReturnKey(situation).length === 0) return done('return-key')
-  if (!isReturnKeyDue(situation)) return blocked('return-key', 'not-ready')
-  const obstacle = letters(situation)?.obstacle
+const returnKey: TaskRule = (snapshot) => {
+  if (!hasDigits(snapshot) || isVoid(snapshot.slowest!.record)) return undefined
+  if (withoutReturnKey(snapshot).length === 0) return done('return-key')
+  if (!isReturnKeyDue(snapshot)) return blocked('return-key', 'not-ready')
+  const obstacle = letters(snapshot)?.obstacle
   if (obstacle !== undefined) return blocked('return-key', obstacle)
-  return signing('return-key', requestsIn(situation, 'return-key'), situation)
+  return signing('return-key', requestsIn(snapshot, 'return-key'), snapshot)
 }
 
 export const BEFORE: readonly TaskRule[] = [

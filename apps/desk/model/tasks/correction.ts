@@ -20,14 +20,14 @@ import { CONTEST_MS } from '../../limits.ts'
 import { beginsCorrection } from '../changes/reason.ts'
 import { dueTasks, tasksOf } from './index.ts'
 import { SAFEKEEPING } from './safekeeping.ts'
-import { isRegistrar, type ElectionSnapshot, signing, type TaskStatus, todo } from './task.ts'
+import { type ElectionSnapshot, isRegistrar, signing, type TaskStatus, todo } from './task.ts'
 
 /** The id of the follow-up with which a clerk leaves a ballot cancelled. */
 export const GIVEN_UP = 'correction'
 
 /** An election, or all ballot papers of a series, as far as tasks depend on it. */
 export interface VotePart {
-  readonly situation: ElectionSnapshot
+  readonly snapshot: ElectionSnapshot
 }
 
 export interface PendingCorrection<P extends VotePart = VotePart> {
@@ -68,7 +68,10 @@ export function isUnfinished(correction: PendingCorrection, { now, files }: Elec
 }
 
 /** Returns the waiting requests that make room for the copy. At the desk with the edit, any reason does. */
-export function cancellationsOf({ original, edit }: PendingCorrection, now: number): readonly SignatureRequest[] {
+export function cancellationsOf(
+  { original, edit }: PendingCorrection,
+  now: number,
+): readonly SignatureRequest[] {
   return requestsOf([original], now).filter(
     ({ asked, missing, waiting }) =>
       missing > 0 &&
@@ -86,9 +89,9 @@ export function correctionStage(correction: PendingCorrection, now: number): Cor
 }
 
 /** Returns the next step of an unfinished correction. In the stage `roll`, it is a task of the copy. */
-export function correctionTask(correction: PendingCorrection, situation: ElectionSnapshot): TaskStatus {
+export function correctionTask(correction: PendingCorrection, snapshot: ElectionSnapshot): TaskStatus {
   const { original, copy } = correction
-  const { now, nameOf, isRemoved } = situation
+  const { now, nameOf, isRemoved } = snapshot
   const waitingFor = (names: readonly string[]): TaskStatus => ({
     id: 'correction',
     state: 'awaited',
@@ -96,23 +99,21 @@ export function correctionTask(correction: PendingCorrection, situation: Electio
   })
   switch (correctionStage(correction, now)) {
     case 'edit':
-      return original.roll === undefined || (isRegistrar(situation) && !isRemoved)
+      return original.roll === undefined || (isRegistrar(snapshot) && !isRemoved)
         ? todo('correction')
         : waitingFor(registrarsOf(original).map((key) => nameOf(key)))
     case 'cancel':
-      return signing('correction', cancellationsOf(correction, now), situation)
+      return signing('correction', cancellationsOf(correction, now), snapshot)
     case 'publish':
-      return isAdministratorOf(original, situation)
+      return isAdministratorOf(original, snapshot)
         ? todo('correction')
-        : waitingFor([situation.administratorName ?? original.draft.administratorName ?? ''])
+        : waitingFor([snapshot.administratorName ?? original.draft.administratorName ?? ''])
     case 'roll': {
-      const steps = tasksOf(copy!.situation).filter(
+      const steps = tasksOf(copy!.snapshot).filter(
         ({ part, id }) => (part === 'before' && !SAFEKEEPING.includes(id)) || id === 'successor',
       )
       return (
-        dueTasks(copy!.situation, steps)[0] ??
-        steps.find(({ state }) => state === 'awaited') ??
-        waitingFor([])
+        dueTasks(copy!.snapshot, steps)[0] ?? steps.find(({ state }) => state === 'awaited') ?? waitingFor([])
       )
     }
   }

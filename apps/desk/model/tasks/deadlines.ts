@@ -14,7 +14,7 @@ import { requestDeadline } from '../../../office/reading/chain/requests.ts'
 import { recordsOf } from '../members.ts'
 import { reopeningUntil } from './during.ts'
 import { enrolledIn } from './enrolment.ts'
-import type { ElectionSnapshot, ClerkTask } from './task.ts'
+import type { ClerkTask, ElectionSnapshot } from './task.ts'
 
 export interface TaskDeadline {
   /**
@@ -29,12 +29,15 @@ export interface TaskDeadline {
 /** Returns the deadline of an unfinished task, if one lies ahead. */
 export function deadlineOf(
   { id, state, isOptional, request }: ClerkTask,
-  situation: ElectionSnapshot,
+  snapshot: ElectionSnapshot,
 ): TaskDeadline | undefined {
   if (state === 'done' || state === 'passed' || (state === 'blocked' && isOptional)) return undefined
-  const { now, files, exchanges } = situation
-  const records = recordsOf(situation).filter((one) => !isVoid(one))
-  const next = (kind: TaskDeadline['kind'], ...times: readonly (number | undefined)[]): TaskDeadline | undefined => {
+  const { now, files, exchanges } = snapshot
+  const records = recordsOf(snapshot).filter((one) => !isVoid(one))
+  const next = (
+    kind: TaskDeadline['kind'],
+    ...times: readonly (number | undefined)[]
+  ): TaskDeadline | undefined => {
     const ahead = times.filter((time): time is number => time !== undefined && time > now)
     return ahead.length === 0 ? undefined : { kind, at: Math.min(...ahead) }
   }
@@ -51,7 +54,7 @@ export function deadlineOf(
     case 'voters':
     case 'enrolment':
       // An exchange opens before its election, and may have a reserve.
-      return exchanges?.length ? next('plain', roll(enrolledIn(situation))) : ofRoll
+      return exchanges?.length ? next('plain', roll(enrolledIn(snapshot))) : ofRoll
     case 'codes':
     case 'compare':
     case 'exchanged':

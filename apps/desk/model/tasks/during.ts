@@ -18,28 +18,28 @@ import {
 import { reopenableAmong } from '../../../office/plans/ending/release.ts'
 import { recordsOf } from '../members.ts'
 import { mayLackStrikes } from '../paper/status.ts'
-import { hasDigits, isReturnKeyDue } from './return-codes.ts'
 import { hasTooFewBallots } from './ending.ts'
-import { blocked, done, familyIn, isRegistrar, type TaskRule, requestsIn, todo, waiting } from './task.ts'
+import { hasDigits, isReturnKeyDue } from './return-codes.ts'
+import { blocked, done, familyIn, isRegistrar, requestsIn, type TaskRule, todo, waiting } from './task.ts'
 
-const voting: TaskRule = (situation) => {
-  const { slowest } = situation
+const voting: TaskRule = (snapshot) => {
+  const { slowest } = snapshot
   if (slowest === undefined) return blocked('voting', 'not-published')
   if (hasCountBegun(slowest.record)) return done('voting')
   if (isDraft(slowest.record))
-    return blocked('voting', isReturnKeyDue(situation) ? 'no-return-key' : 'not-ready')
+    return blocked('voting', isReturnKeyDue(snapshot) ? 'no-return-key' : 'not-ready')
   if (statusOf(slowest.record) === 'closed') return done('voting')
   if (statusOf(slowest.record) === 'on-hold') return { id: 'voting', state: 'awaited', obstacle: 'held' }
   return { id: 'voting', state: takesBallots(slowest.record) ? 'running' : 'awaited' }
 }
 
 /** The task of deciding on a reopening: after a standstill over the closing, or with too few ballots. */
-const hold: TaskRule = (situation) => {
-  const closed = recordsOf(situation).filter(awaitsCount)
-  if (!isRegistrar(situation)) return undefined
-  if (closed.some(hasTooFewBallots) || reopenableAmong(familyIn(situation).all, situation.now).length > 0)
+const hold: TaskRule = (snapshot) => {
+  const closed = recordsOf(snapshot).filter(awaitsCount)
+  if (!isRegistrar(snapshot)) return undefined
+  if (closed.some(hasTooFewBallots) || reopenableAmong(familyIn(snapshot).all, snapshot.now).length > 0)
     return todo('too-few')
-  return closed.some((one) => situation.now < reopeningUntil(one)) ? todo('hold') : undefined
+  return closed.some((one) => snapshot.now < reopeningUntil(one)) ? todo('hold') : undefined
 }
 
 /** Returns the time until which a standstill over the closing calls for a decision; 0 if none does. */
@@ -53,10 +53,10 @@ export function reopeningUntil(record: ElectionRecord): number {
 }
 
 /** The task of striking off the people who vote on paper. It is optional while the desk knows of none. */
-const paper: TaskRule = (situation) => {
-  const { slowest, files } = situation
-  const records = recordsOf(situation)
-  if (records.every((one) => isDraft(one) || isVoid(one)) || !isRegistrar(situation)) return undefined
+const paper: TaskRule = (snapshot) => {
+  const { slowest, files } = snapshot
+  const records = recordsOf(snapshot)
+  if (records.every((one) => isDraft(one) || isVoid(one)) || !isRegistrar(snapshot)) return undefined
   const { step, waiting: unsent = 0, sent = 0, isChecked } = files.paper ?? {}
   if (hasCountBegun(slowest!.record)) {
     // The search for double votes stays possible, but it cannot change a declared result.
@@ -75,9 +75,9 @@ const paper: TaskRule = (situation) => {
       return { ...todo('paper'), isOptional: true }
     return records.some(isUnderWay) ? todo('paper') : { id: 'paper', state: 'awaited' }
   }
-  const [request] = requestsIn(situation, 'strikes')
+  const [request] = requestsIn(snapshot, 'strikes')
   return request && step === 'awaits-others'
-    ? waiting('paper', request, situation)
+    ? waiting('paper', request, snapshot)
     : { ...todo('paper'), request }
 }
 
@@ -89,8 +89,8 @@ function isReconciled(record: ElectionRecord): boolean {
 }
 
 /** The task of helping voters with wrong check numbers. Voters can also call after the closing. */
-const calls: TaskRule = (situation) =>
-  hasDigits(situation) && situation.slowest!.record.board !== undefined
+const calls: TaskRule = (snapshot) =>
+  hasDigits(snapshot) && snapshot.slowest!.record.board !== undefined
     ? { ...todo('calls'), isOptional: true }
     : undefined
 

@@ -22,24 +22,24 @@ import { needsOwnSignature } from '../paper/status.ts'
 import {
   blocked,
   done,
+  type ElectionSnapshot,
   familyIn,
   isRegistrar,
   passed,
-  type TaskRule,
   requestsIn,
-  type ElectionSnapshot,
   signing,
+  type TaskRule,
   todo,
 } from './task.ts'
 
 /** Returns the elections of the family that need a declaration, or have one. */
-function toDeclare(situation: ElectionSnapshot): readonly ElectionRecord[] {
-  return familyIn(situation).all.filter((one) => applies('endings', one) && !isRoster(one) && !isVoid(one))
+function toDeclare(snapshot: ElectionSnapshot): readonly ElectionRecord[] {
+  return familyIn(snapshot).all.filter((one) => applies('endings', one) && !isRoster(one) && !isVoid(one))
 }
 
 /** Whether a result of these elections, or one that is still to come, lacks its declaration. */
-export function lacksDeclaration(situation: ElectionSnapshot): boolean {
-  return toDeclare(situation).some((one) => statusOf(one) !== 'declared')
+export function lacksDeclaration(snapshot: ElectionSnapshot): boolean {
+  return toDeclare(snapshot).some((one) => statusOf(one) !== 'declared')
 }
 
 /** Whether the count cannot begin, because a result of so few ballots would reveal votes. */
@@ -54,18 +54,18 @@ export function awaitsTotals(record: ElectionRecord): boolean {
 }
 
 /** The task exists from the start if the draft asks for a release, and otherwise only while the count waits. */
-export const release: TaskRule = (situation) => {
-  const requests = requestsIn(situation, 'release')
-  const isUnreleased = recordsOf(situation).some((one) => awaitsCount(one) && !one.ending?.release)
-  const lacksPaper = isUnreleased && familyIn(situation).all.some(awaitsTotals)
+export const release: TaskRule = (snapshot) => {
+  const requests = requestsIn(snapshot, 'release')
+  const isUnreleased = recordsOf(snapshot).some((one) => awaitsCount(one) && !one.ending?.release)
+  const lacksPaper = isUnreleased && familyIn(snapshot).all.some(awaitsTotals)
   if (requests.length > 0 || lacksPaper) {
-    if (needsOwnSignature(situation.files.paper)) return blocked('release', 'not-struck')
+    if (needsOwnSignature(snapshot.files.paper)) return blocked('release', 'not-struck')
     // The request has the deadline of an election that does not wait for its totals.
     return lacksPaper
       ? { ...blocked('release', 'no-totals'), request: requests[0] }
-      : signing('release', requests, situation)
+      : signing('release', requests, snapshot)
   }
-  const live = recordsOf(situation).filter((one) => !isVoid(one))
+  const live = recordsOf(snapshot).filter((one) => !isVoid(one))
   if (!live.some((one) => provisionsOf(one).release || one.ending?.release)) return undefined
   if (live.every(({ ending }) => ending?.release)) return done('release')
   if (live.every(hasCountBegun)) return passed('release')
@@ -74,31 +74,31 @@ export const release: TaskRule = (situation) => {
 }
 
 /** The task of recounting a result before the registrars declare it. */
-export const provisional: TaskRule = (situation) => {
-  const record = situation.slowest?.record
+export const provisional: TaskRule = (snapshot) => {
+  const record = snapshot.slowest?.record
   if (record === undefined || !applies('endings', record) || statusOf(record) !== 'tallied') return undefined
-  return situation.files.isRecounted ? done('provisional') : todo('provisional')
+  return snapshot.files.isRecounted ? done('provisional') : todo('provisional')
 }
 
-export const declare: TaskRule = (situation) => {
-  const id = situation.kind === 'meeting' ? 'declare-all' : 'declare'
-  const records = toDeclare(situation)
+export const declare: TaskRule = (snapshot) => {
+  const id = snapshot.kind === 'meeting' ? 'declare-all' : 'declare'
+  const records = toDeclare(snapshot)
   if (records.length === 0) return undefined
-  if (!lacksDeclaration(situation)) return done(id)
-  const requests = requestsIn(situation, 'declare')
+  if (!lacksDeclaration(snapshot)) return done(id)
+  const requests = requestsIn(snapshot, 'declare')
   const asked = requests.filter(({ waiting }) => waiting)
-  if (asked.length > 0) return signing(id, asked, situation)
-  const { all, isPoll } = familyIn(situation)
+  if (asked.length > 0) return signing(id, asked, snapshot)
+  const { all, isPoll } = familyIn(snapshot)
   const lacksPaper = records.some((one) => hasResult(one) && lacksTotals(one))
   if (requests.length === 0 || (isPoll && (lacksPaper || !all.every(hasEnded))))
     return blocked(id, lacksPaper ? 'no-totals' : 'no-result')
-  return signing(situation.hasTie ? 'lot' : id, requests, situation)
+  return signing(snapshot.hasTie ? 'lot' : id, requests, snapshot)
 }
 
-export const print: TaskRule = (situation) => {
-  const { files } = situation
-  const records = toDeclare(situation)
-  if (records.length === 0 || (!files.hasDraft && !isRegistrar(situation))) return undefined
+export const print: TaskRule = (snapshot) => {
+  const { files } = snapshot
+  const records = toDeclare(snapshot)
+  if (records.length === 0 || (!files.hasDraft && !isRegistrar(snapshot))) return undefined
   const time = declaredAt(records)
   if (time === 0) return blocked('declaration', 'not-declared')
   return (files.printedDeclaration ?? 0) >= time ? done('declaration') : todo('declaration')
@@ -113,20 +113,20 @@ function isNeeded({ office, records }: VacantSeat): boolean {
   )
 }
 
-export const successor: TaskRule = (situation) => {
-  const { vacancies = [], isRemoved } = situation
-  const orphaned = vacancies.filter((one) => awaitsAdministrator(one, situation.administrator))
+export const successor: TaskRule = (snapshot) => {
+  const { vacancies = [], isRemoved } = snapshot
+  const orphaned = vacancies.filter((one) => awaitsAdministrator(one, snapshot.administrator))
   if (orphaned.length > 0)
     return orphaned.some(({ successors }) => successors.length > 0)
       ? todo('successor')
       : blocked('successor', 'no-successor')
-  const requests = requestsIn(situation, 'succeed')
-  if (requests.length > 0) return signing('successor', requests, situation)
+  const requests = requestsIn(snapshot, 'succeed')
+  if (requests.length > 0) return signing('successor', requests, snapshot)
   const staffed = vacancies.filter(({ records, orphans }) => orphans.length < records.length)
-  if (staffed.length === 0 || !isRegistrar(situation) || isRemoved) return undefined
+  if (staffed.length === 0 || !isRegistrar(snapshot) || isRemoved) return undefined
   const open = staffed.filter(({ successors }) => successors.length > 0)
   if (open.length === 0) return blocked('successor', 'no-successor')
   // A copy must name the present officers of its original.
-  const isDue = open.some(isNeeded) || recordsOf(situation).every((one) => isVoid(one) && !isRoster(one))
+  const isDue = open.some(isNeeded) || recordsOf(snapshot).every((one) => isVoid(one) && !isRoster(one))
   return { ...todo('successor'), isOptional: !isDue }
 }

@@ -21,12 +21,12 @@ import { awaitedForResult } from './after.ts'
 import { hasDigits } from './return-codes.ts'
 import {
   blocked,
-  done,
-  isRegistrar,
-  type TaskRule,
-  type ElectionSnapshot,
-  signing,
   type ClerkTask,
+  done,
+  type ElectionSnapshot,
+  isRegistrar,
+  signing,
+  type TaskRule,
   type TaskStatus,
   todo,
 } from './task.ts'
@@ -41,17 +41,17 @@ export function logsIn({ files, exchanges = [] }: ElectionSnapshot): boolean {
  * a draft that it made itself, from an exchange, or from the evidence files that the clerk imports from the
  * enrolment servers.
  */
-export function mayLogIn(situation: ElectionSnapshot): boolean {
-  const { slowest, files } = situation
+export function mayLogIn(snapshot: ElectionSnapshot): boolean {
+  const { slowest, files } = snapshot
   if (slowest !== undefined && companionOf(slowest.record).series !== undefined) return false
-  if (hasDigits(situation) || namesMaker(situation)) return false
-  return mayPublishRoll(situation) && !files.hasDraft && files.roll === undefined
+  if (hasDigits(snapshot) || namesMaker(snapshot)) return false
+  return mayPublishRoll(snapshot) && !files.hasDraft && files.roll === undefined
 }
 
 /** Whether this clerk is a registrar of an election that still needs a roll of voting codes. */
-export function mayPublishRoll(situation: ElectionSnapshot): boolean {
-  const isOpen = isDraft(situation.slowest?.record) && situation.acceptedRoll === undefined
-  return isOpen && isRegistrar(situation) && !logsIn(situation)
+export function mayPublishRoll(snapshot: ElectionSnapshot): boolean {
+  const isOpen = isDraft(snapshot.slowest?.record) && snapshot.acceptedRoll === undefined
+  return isOpen && isRegistrar(snapshot) && !logsIn(snapshot)
 }
 
 /**
@@ -88,26 +88,26 @@ export function heldExchanges({
  * If it did, a dishonest enrolment server could stop the election with the help of a single voter who is
  * alone in a group. The clerk is warned about abandoned exchanges before signing.
  */
-export function livingExchanges(situation: ElectionSnapshot): readonly ElectionWithCeremony[] {
-  return heldExchanges(situation).filter(({ record }) => !isVoid(record))
+export function livingExchanges(snapshot: ElectionSnapshot): readonly ElectionWithCeremony[] {
+  return heldExchanges(snapshot).filter(({ record }) => !isVoid(record))
 }
 
 /**
  * Returns the records whose rolls are built from the enrolment servers' evidence files. These are the records
  * of the exchanges in use. If there are no exchanges, returns the record of the election itself.
  */
-export function enrolledIn(situation: ElectionSnapshot): readonly ElectionRecord[] {
-  const held = heldExchanges(situation).map(({ record }) => record)
-  return held.length > 0 ? held : recordsOf(situation)
+export function enrolledIn(snapshot: ElectionSnapshot): readonly ElectionRecord[] {
+  const held = heldExchanges(snapshot).map(({ record }) => record)
+  return held.length > 0 ? held : recordsOf(snapshot)
 }
 
 /**
  * Maps the uuid of each record from {@link enrolledIn} to the hash of its accepted roll, in hexadecimal.
  * Skips records without an accepted roll.
  */
-export function acceptedRolls(situation: ElectionSnapshot): ReadonlyMap<string, string> {
+export function acceptedRolls(snapshot: ElectionSnapshot): ReadonlyMap<string, string> {
   return new Map(
-    enrolledIn(situation).flatMap(({ draft, roll }) =>
+    enrolledIn(snapshot).flatMap(({ draft, roll }) =>
       roll === undefined ? [] : [[draft.uuid, toHex(roll.hash)]],
     ),
   )
@@ -116,34 +116,34 @@ export function acceptedRolls(situation: ElectionSnapshot): ReadonlyMap<string, 
 /** Returns the task of signing the rolls of `elections`. */
 function signRolls(
   id: ClerkTask['id'],
-  situation: ElectionSnapshot,
+  snapshot: ElectionSnapshot,
   elections: readonly ElectionWithCeremony[],
 ): TaskStatus {
   const open = elections.map(({ record }) => record).filter(({ roll }) => roll === undefined)
-  const requests = requestsOf(open, situation.now).filter(({ kind }) => kind === 'roll')
-  return open.some(isVoid) ? todo(id) : signing(id, requests, situation)
+  const requests = requestsOf(open, snapshot.now).filter(({ kind }) => kind === 'roll')
+  return open.some(isVoid) ? todo(id) : signing(id, requests, snapshot)
 }
 
 /** The task of signing the rolls that list the voters who have logged in and enrolled. */
-const enrolment: TaskRule = (situation) => {
-  if (!logsIn(situation) || !isRegistrar(situation)) return undefined
-  const { slowest, files } = situation
+const enrolment: TaskRule = (snapshot) => {
+  if (!logsIn(snapshot) || !isRegistrar(snapshot)) return undefined
+  const { slowest, files } = snapshot
   if (slowest === undefined) return blocked('enrolment', 'not-published')
   if (files.voters === undefined) return blocked('enrolment', 'no-voters')
   // If registrars have signed different rolls, the clerks must compare their files.
   const isSplit = ({ roll, rolls }: ElectionRecord): boolean =>
     roll === undefined && rolls.filter(({ signers }) => signers.length > 0).length > 1
-  if (enrolledIn(situation).some(isSplit)) return todo('enrolment')
-  const held = heldExchanges(situation)
-  const living = livingExchanges(situation)
-  if (held.length === 0) return signRolls('enrolment', situation, situation.members)
-  return signRolls('enrolment', situation, living.length === 0 ? held : living)
+  if (enrolledIn(snapshot).some(isSplit)) return todo('enrolment')
+  const held = heldExchanges(snapshot)
+  const living = livingExchanges(snapshot)
+  if (held.length === 0) return signRolls('enrolment', snapshot, snapshot.members)
+  return signRolls('enrolment', snapshot, living.length === 0 ? held : living)
 }
 
 /** The task of waiting while the enrolment servers and the trustees carry out the exchange. */
-const exchange: TaskRule = (situation) => {
-  if (heldExchanges(situation).length === 0) return undefined
-  const living = livingExchanges(situation)
+const exchange: TaskRule = (snapshot) => {
+  if (heldExchanges(snapshot).length === 0) return undefined
+  const living = livingExchanges(snapshot)
   if (living.length === 0) return blocked('exchange', 'exchange-abandoned')
   if (living.some(({ record }) => isDraft(record))) return blocked('exchange', 'not-enrolled')
   const waiting = living.find(({ record }) => !hasResult(record))
@@ -155,19 +155,19 @@ const exchange: TaskRule = (situation) => {
 }
 
 /** The task of signing the roll that results from the exchanges. All registrars compute the same roll. */
-const exchanged: TaskRule = (situation) => {
-  const held = heldExchanges(situation)
-  if (held.length === 0 || !isRegistrar(situation)) return undefined
-  if (situation.acceptedRoll !== undefined) return done('exchanged')
-  const living = livingExchanges(situation)
+const exchanged: TaskRule = (snapshot) => {
+  const held = heldExchanges(snapshot)
+  if (held.length === 0 || !isRegistrar(snapshot)) return undefined
+  if (snapshot.acceptedRoll !== undefined) return done('exchanged')
+  const living = livingExchanges(snapshot)
   if (living.length === 0 || living.some(({ record }) => !hasResult(record)))
     return blocked('exchanged', 'not-exchanged')
-  return signRolls('exchanged', situation, situation.members)
+  return signRolls('exchanged', snapshot, snapshot.members)
 }
 
 export const ENROLMENT: readonly TaskRule[] = [enrolment, exchange, exchanged]
 
 /** Restricts a rule to elections whose voters get voting codes. */
 export function onlyWithCodes(rule: TaskRule): TaskRule {
-  return (situation) => (logsIn(situation) ? undefined : rule(situation))
+  return (snapshot) => (logsIn(snapshot) ? undefined : rule(snapshot))
 }

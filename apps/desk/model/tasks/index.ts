@@ -16,25 +16,25 @@ import { requestTasks } from './requests.ts'
 import { deleteCodes, passRegister, restore, SAFEKEEPING, saveCodes } from './safekeeping.ts'
 import {
   blocked,
-  isOwnKey,
-  type TaskRule,
-  requestsIn,
-  type ElectionSnapshot,
-  signing,
   type ClerkTask,
+  type ElectionSnapshot,
+  isOwnKey,
+  requestsIn,
+  signing,
   type TaskId,
+  type TaskRule,
   todo,
 } from './task.ts'
 
 export {
-  othersRolls,
   hasCodesElsewhere,
   hasSignedOthersRoll,
   isCosigned,
   mayMakeCodes,
   mayReplaceRoll,
+  othersRolls,
 } from './before.ts'
-export type { DeskFiles, TaskObstacle, ElectionSnapshot, ClerkTask, TaskId } from './task.ts'
+export type { ClerkTask, DeskFiles, ElectionSnapshot, TaskId, TaskObstacle } from './task.ts'
 
 /** The tasks that interrupt the course of an election. */
 const URGENT: readonly TaskId[] = ['successor', 'requests', 'finish-move', 'finish-change', 'hold', 'too-few']
@@ -50,15 +50,15 @@ const AFTER_THE_END: readonly TaskId[] = [
 /** The tasks that remain for a registrar whose key is removed. */
 const WITHOUT_KEY: readonly TaskId[] = ['delete-codes', 'put-away', 'attendance']
 
-const meeting: TaskRule = (situation) => {
-  if (situation.acceptedRoll === undefined) return blocked('meeting', 'not-ready')
-  const motions = requestsIn(situation, 'motion')
-  return motions.length === 0 ? todo('meeting') : signing('meeting', motions, situation)
+const meeting: TaskRule = (snapshot) => {
+  if (snapshot.acceptedRoll === undefined) return blocked('meeting', 'not-ready')
+  const motions = requestsIn(snapshot, 'motion')
+  return motions.length === 0 ? todo('meeting') : signing('meeting', motions, snapshot)
 }
 
 /** Returns all tasks, in the order of an election's course. */
-export function tasksOf(situation: ElectionSnapshot): readonly ClerkTask[] {
-  const isMeeting = situation.slowest !== undefined && isRoster(situation.slowest.record)
+export function tasksOf(snapshot: ElectionSnapshot): readonly ClerkTask[] {
+  const isMeeting = snapshot.slowest !== undefined && isRoster(snapshot.slowest.record)
   const parts = {
     before: [...BEFORE, saveCodes, ...MAIL_BEFORE],
     during: [
@@ -71,7 +71,7 @@ export function tasksOf(situation: ElectionSnapshot): readonly ClerkTask[] {
     after: [...BEFORE_RESULT, cast, deleteCodes, ...AFTER],
   } as const
   return (['before', 'during', 'after'] as const).flatMap((part) =>
-    parts[part].flatMap((rule) => rule(situation) ?? []).map((task) => ({ part, ...task })),
+    parts[part].flatMap((rule) => rule(snapshot) ?? []).map((task) => ({ part, ...task })),
   )
 }
 
@@ -79,22 +79,25 @@ export function tasksOf(situation: ElectionSnapshot): readonly ClerkTask[] {
  * Picks the tasks that need action now. Those that interrupt the election's course come first, by their
  * deadlines. Then come the clerk's follow-ups, next step, and other signatures.
  */
-export function dueTasks(situation: ElectionSnapshot, tasks: readonly ClerkTask[] = tasksOf(situation)): readonly ClerkTask[] {
-  const standsIn = situation.vacancies?.some((one) => awaitsAdministrator(one, situation.administrator))
+export function dueTasks(
+  snapshot: ElectionSnapshot,
+  tasks: readonly ClerkTask[] = tasksOf(snapshot),
+): readonly ClerkTask[] {
+  const standsIn = snapshot.vacancies?.some((one) => awaitsAdministrator(one, snapshot.administrator))
   const open = tasks
     .filter((one) => (one.state === 'todo' ? !one.isOptional : one.awaited && one.request))
-    .filter(({ id }) => !situation.isRemoved || WITHOUT_KEY.includes(id) || (id === 'successor' && standsIn))
+    .filter(({ id }) => !snapshot.isRemoved || WITHOUT_KEY.includes(id) || (id === 'successor' && standsIn))
   const followUps = open.filter(({ request }) => request?.missing === 0)
-  if (isVoid(situation.slowest?.record))
+  if (isVoid(snapshot.slowest?.record))
     return open.filter((task) => followUps.includes(task) || AFTER_THE_END.includes(task.id))
-  const timeOf = (task: ClerkTask): number => deadlineOf(task, situation)?.at ?? 0
+  const timeOf = (task: ClerkTask): number => deadlineOf(task, snapshot)?.at ?? 0
   const urgent = open
-    .filter(({ id }) => URGENT.includes(id) || (id === 'paper' && situation.files.paper?.step))
+    .filter(({ id }) => URGENT.includes(id) || (id === 'paper' && snapshot.files.paper?.step))
     .sort((a, b) => timeOf(a) - timeOf(b))
   const aside = open.filter(({ id }) => SAFEKEEPING.includes(id))
   const others = open.filter((task) => ![...urgent, ...followUps, ...aside].includes(task))
   // The publisher of the roll has the letters. Other desks only keep its follow-ups in sight.
-  const own = followUps.filter(({ request }) => isOwnKey(situation, request!.record.roll!.registrar))
+  const own = followUps.filter(({ request }) => isOwnKey(snapshot, request!.record.roll!.registrar))
   // The result is incomplete until the totals are signed, so no later step leads.
   const next = others.filter(({ id, state }) => state === 'todo' || id === 'totals').slice(0, 1)
   return [
@@ -110,6 +113,6 @@ export function dueTasks(situation: ElectionSnapshot, tasks: readonly ClerkTask[
 }
 
 /** Returns the first task with this id; undefined if this desk has none. */
-export function findTask(situation: ElectionSnapshot, id: ClerkTask['id']): ClerkTask | undefined {
-  return tasksOf(situation).find((task) => task.id === id)
+export function findTask(snapshot: ElectionSnapshot, id: ClerkTask['id']): ClerkTask | undefined {
+  return tasksOf(snapshot).find((task) => task.id === id)
 }

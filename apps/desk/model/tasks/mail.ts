@@ -8,26 +8,27 @@ import { areBallotsFinal, isOtherThanMaker } from '../../../office/output/mail/c
 import { recordsOf } from '../members.ts'
 import { letters } from './before.ts'
 import { onlyWithCodes } from './enrolment.ts'
-import { blocked, done, type TaskRule, type ElectionSnapshot, todo } from './task.ts'
+import { blocked, done, type ElectionSnapshot, type TaskRule, todo } from './task.ts'
 
-const isOver = ({ slowest }: ElectionSnapshot): boolean => slowest !== undefined && !isBeforeClosing(slowest.record)
+const isOver = ({ slowest }: ElectionSnapshot): boolean =>
+  slowest !== undefined && !isBeforeClosing(slowest.record)
 const isOpen = ({ slowest }: ElectionSnapshot): boolean => takesBallots(slowest?.record)
 
 /**
  * The task of sending e-mails to the voters. E-mails announce or contain the voting codes, so anything that
  * blocks the letters also blocks this task.
  */
-const mail: TaskRule = (situation) => {
-  const letter = letters(situation)
-  if (letter === undefined || (isOver(situation) && situation.files.mails?.isAnnounced !== true))
+const mail: TaskRule = (snapshot) => {
+  const letter = letters(snapshot)
+  if (letter === undefined || (isOver(snapshot) && snapshot.files.mails?.isAnnounced !== true))
     return undefined
-  const own = situation.files.mails?.isAnnounced === true ? done('mail') : todo('mail')
+  const own = snapshot.files.mails?.isAnnounced === true ? done('mail') : todo('mail')
   return { ...(letter.obstacle === undefined ? own : letter), id: 'mail', isOptional: true }
 }
 
-const remind: TaskRule = (situation) => {
-  const { acceptedRoll, files } = situation
-  if (!isOpen(situation) || acceptedRoll === undefined || acceptedRoll !== files.roll) return undefined
+const remind: TaskRule = (snapshot) => {
+  const { acceptedRoll, files } = snapshot
+  if (!isOpen(snapshot) || acceptedRoll === undefined || acceptedRoll !== files.roll) return undefined
   return { ...(files.mails?.isReminded === true ? done('remind') : todo('remind')), isOptional: true }
 }
 
@@ -37,18 +38,18 @@ const remind: TaskRule = (situation) => {
  */
 const unreached =
   (isDuring: boolean): TaskRule =>
-  (situation) => {
-    const count = situation.files.mails?.unreached ?? 0
-    return count === 0 || isOver(situation) || isOpen(situation) !== isDuring ? undefined : todo('unreached')
+  (snapshot) => {
+    const count = snapshot.files.mails?.unreached ?? 0
+    return count === 0 || isOver(snapshot) || isOpen(snapshot) !== isDuring ? undefined : todo('unreached')
   }
 
 /**
  * The task of telling voters that a ballot counts in their name. It checks the maker of the codes, so it is a
  * task only at a desk that lacks the codes, and that has compared their roll with its own list.
  */
-export const cast: TaskRule = onlyWithCodes((situation) => {
-  const { kind, rolls, acceptedRoll, files, registrar } = situation
-  const records = recordsOf(situation)
+export const cast: TaskRule = onlyWithCodes((snapshot) => {
+  const { kind, rolls, acceptedRoll, files, registrar } = snapshot
+  const records = recordsOf(snapshot)
   if (kind === 'meeting' || !files.hasKeptRegister || acceptedRoll === files.roll) return undefined
   if (!registrar || records.every(isVoid) || !isOtherThanMaker(records, registrar, rolls[0]!.publisher))
     return undefined

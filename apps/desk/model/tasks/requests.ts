@@ -5,21 +5,29 @@ import {
   type MadeChange,
   madeChanges,
 } from '../../../../core/ledger/index.ts'
-import { type SignatureRequest, unfinishedMove } from '../../../office/reading/chain/requests.ts'
 import { requestId } from '../../../office/reading/chain/request-status.ts'
+import { type SignatureRequest, unfinishedMove } from '../../../office/reading/chain/requests.ts'
 import { recordsOf } from '../members.ts'
-import { done, isRegistrar, requestsIn, type ElectionSnapshot, signing, type TaskStatus, todo } from './task.ts'
+import {
+  done,
+  type ElectionSnapshot,
+  isRegistrar,
+  requestsIn,
+  signing,
+  type TaskStatus,
+  todo,
+} from './task.ts'
 
 /** Returns one task for each change or follow-up, even if it concerns several ballot papers. */
-export function requestTasks(situation: ElectionSnapshot): readonly TaskStatus[] {
+export function requestTasks(snapshot: ElectionSnapshot): readonly TaskStatus[] {
   const tasks = new Map<string, TaskStatus>()
-  for (const request of requestsIn(situation)) {
-    const task = taskOf(request, situation)
-    const key = `${task?.id} ${groupOf(request, situation)}`
+  for (const request of requestsIn(snapshot)) {
+    const task = taskOf(request, snapshot)
+    const key = `${task?.id} ${groupOf(request, snapshot)}`
     if (task !== undefined && tasks.get(key)?.state !== 'todo') tasks.set(key, task)
   }
-  const request = isRegistrar(situation) && unfinishedMove(recordsOf(situation), situation.now)
-  const lags = isRegistrar(situation) && situation.files.lagging?.[0] !== undefined
+  const request = isRegistrar(snapshot) && unfinishedMove(recordsOf(snapshot), snapshot.now)
+  const lags = isRegistrar(snapshot) && snapshot.files.lagging?.[0] !== undefined
   return [
     ...tasks.values(),
     ...(lags ? [todo('finish-change')] : []),
@@ -28,10 +36,10 @@ export function requestTasks(situation: ElectionSnapshot): readonly TaskStatus[]
 }
 
 /** Returns an id that the requests of one task share. One spare letter has a request on each ballot paper. */
-export function groupOf(request: SignatureRequest, situation: ElectionSnapshot): string {
+export function groupOf(request: SignatureRequest, snapshot: ElectionSnapshot): string {
   const { id, waiting } = request
   if (waiting?.whole !== undefined) return toHex(waiting.whole.id)
-  return situation.files.spareLetters?.get(id)?.requests[0] ?? firstAlike(request, recordsOf(situation)) ?? id
+  return snapshot.files.spareLetters?.get(id)?.requests[0] ?? firstAlike(request, recordsOf(snapshot)) ?? id
 }
 
 /** Finds a made change of a voter on the first paper that has it. Its parts share their block and their reason. */
@@ -49,12 +57,12 @@ function firstAlike(
   return first && requestId(first.request)
 }
 
-function taskOf(request: SignatureRequest, situation: ElectionSnapshot): TaskStatus | undefined {
+function taskOf(request: SignatureRequest, snapshot: ElectionSnapshot): TaskStatus | undefined {
   const { kind, id, record, missing, follows } = request
-  const { files } = situation
+  const { files } = snapshot
   if (missing > 0)
-    return kind === 'change' || kind === 'unstrike' ? signing('requests', [request], situation) : undefined
-  if (follows === undefined || (!isRegistrar(situation) && !files.hasDraft)) return undefined
+    return kind === 'change' || kind === 'unstrike' ? signing('requests', [request], snapshot) : undefined
+  if (follows === undefined || (!isRegistrar(snapshot) && !files.hasDraft)) return undefined
   if (files.spareLetters?.get(id)?.state === 'void') return undefined
   if (kind === 'roll' && files.unnoticed?.includes(record.draft.uuid)) return undefined
   return { ...(files.followedUp?.[record.draft.uuid]?.includes(id) ? done(follows) : todo(follows)), request }

@@ -10,9 +10,9 @@ export function hasDigits({ slowest }: ElectionSnapshot): boolean {
 }
 
 /** Whether this clerk is the one registrar who makes the codes of an election with return codes. */
-export function printsDigits(situation: ElectionSnapshot): boolean {
-  const { slowest, registrar } = situation
-  return hasDigits(situation) && registrar !== undefined && isPrinter(slowest!.record, registrar)
+export function printsDigits(snapshot: ElectionSnapshot): boolean {
+  const { slowest, registrar } = snapshot
+  return hasDigits(snapshot) && registrar !== undefined && isPrinter(slowest!.record, registrar)
 }
 
 /** Returns the election, or its ballot papers, if they still need the key of their return codes. */
@@ -23,8 +23,8 @@ export function withoutReturnKey({ kind, members }: ElectionSnapshot): readonly 
 }
 
 /** Whether only the key of the return codes is missing, so that the printer can send it now. */
-export function isReturnKeyDue(situation: ElectionSnapshot): boolean {
-  return withoutReturnKey(situation).some(
+export function isReturnKeyDue(snapshot: ElectionSnapshot): boolean {
+  return withoutReturnKey(snapshot).some(
     ({ record, ceremony }) => record.roll !== undefined && ceremony.step === 'done',
   )
 }

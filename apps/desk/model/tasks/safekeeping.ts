@@ -4,18 +4,18 @@ import { isBeforeClosing } from '../../../../core/ledger/index.ts'
 import { recordsOf } from '../members.ts'
 import { hasCodesElsewhere } from './before.ts'
 import { onlyWithCodes } from './enrolment.ts'
-import { done, isRegistrar, type TaskRule, type TaskId, todo } from './task.ts'
+import { done, isRegistrar, type TaskId, type TaskRule, todo } from './task.ts'
 
 /** These tasks are due beside the clerk's next step, and hold up no other. */
 export const SAFEKEEPING: readonly TaskId[] = ['restore', 'save-codes', 'delete-codes']
 
-export const restore: TaskRule = onlyWithCodes((situation) => {
-  const { register, codes } = situation.files.safekeeping ?? {}
-  if (!isRegistrar(situation)) return undefined
+export const restore: TaskRule = onlyWithCodes((snapshot) => {
+  const { register, codes } = snapshot.files.safekeeping ?? {}
+  if (!isRegistrar(snapshot)) return undefined
   // After the closing, each page that needs the register asks for it.
-  const isNeeded = recordsOf(situation).some(isBeforeClosing)
+  const isNeeded = recordsOf(snapshot).some(isBeforeClosing)
   // Another registrar's file has no codes, so the clerk's backup can still add them.
-  if (register === 'held' && isNeeded && codes === 'none' && hasCodesElsewhere(situation))
+  if (register === 'held' && isNeeded && codes === 'none' && hasCodesElsewhere(snapshot))
     return { ...todo('restore'), isOptional: true }
   if (register !== 'lost' && register !== 'absent') return undefined
   return { ...todo('restore'), isOptional: register === 'absent' || !isNeeded }

@@ -11,12 +11,12 @@ import type { ElectionFamily } from '../../../office/plans/changes/scope.ts'
 import type { VacantSeat } from '../../../office/plans/ending/succession.ts'
 import {
   awaits,
-  type SignatureRequestKind,
   requestsOf,
   type SignatureRequest,
+  type SignatureRequestKind,
 } from '../../../office/reading/chain/requests.ts'
 import type { MailsSent } from '../../store/mail.ts'
-import { type VoteMembers, recordsOf } from '../members.ts'
+import { recordsOf, type VoteMembers } from '../members.ts'
 import type { PaperStatus } from '../paper/status.ts'
 import type { SafekeepingStatus } from '../safekeeping/status.ts'
 import type { SpareLetter } from '../spares.ts'
@@ -143,9 +143,13 @@ export interface ClerkTask {
 export type TaskStatus = Omit<ClerkTask, 'part'>
 
 /** Returns a task, or undefined if it does not concern this desk. */
-export type TaskRule = (situation: ElectionSnapshot) => TaskStatus | undefined
+export type TaskRule = (snapshot: ElectionSnapshot) => TaskStatus | undefined
 
-export const blocked = (id: TaskId, obstacle: TaskObstacle): TaskStatus => ({ id, state: 'blocked', obstacle })
+export const blocked = (id: TaskId, obstacle: TaskObstacle): TaskStatus => ({
+  id,
+  state: 'blocked',
+  obstacle,
+})
 export const done = (id: TaskId): TaskStatus => ({ id, state: 'done' })
 export const passed = (id: TaskId): TaskStatus => ({ id, state: 'passed' })
 export const todo = (id: TaskId): TaskStatus => ({ id, state: 'todo' })
@@ -156,8 +160,8 @@ export function isOwnKey({ registrar }: ElectionSnapshot, key: Uint8Array): bool
 }
 
 /** Whether this desk's registrar is among `keys`. */
-export function hasOwnKey(situation: ElectionSnapshot, keys: readonly Uint8Array[] = []): boolean {
-  return keys.some((key) => isOwnKey(situation, key))
+export function hasOwnKey(snapshot: ElectionSnapshot, keys: readonly Uint8Array[] = []): boolean {
+  return keys.some((key) => isOwnKey(snapshot, key))
 }
 
 /**
@@ -170,31 +174,40 @@ export function isRegistrar({ slowest, registrar }: ElectionSnapshot): boolean {
 }
 
 /** Returns the elections that are released and declared together, as this desk has last read them. */
-export function familyIn(situation: VoteMembers & Pick<ElectionSnapshot, 'motions' | 'electorates'>): ElectionFamily {
-  const { electorates, motions = [] } = situation
-  const all = electorates ?? [...recordsOf(situation), ...motions.map(({ record }) => record)]
+export function familyIn(
+  snapshot: VoteMembers & Pick<ElectionSnapshot, 'motions' | 'electorates'>,
+): ElectionFamily {
+  const { electorates, motions = [] } = snapshot
+  const all = electorates ?? [...recordsOf(snapshot), ...motions.map(({ record }) => record)]
   return { all, isPoll: electorates !== undefined }
 }
 
 /** Returns all requests, or those of one kind that lack signatures. */
-export function requestsIn(situation: ElectionSnapshot, kind?: SignatureRequestKind): readonly SignatureRequest[] {
-  const motions = situation.motions?.map(({ record }) => record) ?? []
-  const all = requestsOf([...motions, ...recordsOf(situation)], situation.now)
-  return [...all, ...(situation.files.inherited ?? [])].filter(
+export function requestsIn(
+  snapshot: ElectionSnapshot,
+  kind?: SignatureRequestKind,
+): readonly SignatureRequest[] {
+  const motions = snapshot.motions?.map(({ record }) => record) ?? []
+  const all = requestsOf([...motions, ...recordsOf(snapshot)], snapshot.now)
+  return [...all, ...(snapshot.files.inherited ?? [])].filter(
     (one) => kind === undefined || (one.kind === kind && one.missing > 0),
   )
 }
 
 /** Returns the task of signing `requests`. Once this clerk has signed them all, it waits for the others. */
-export function signing(id: TaskId, requests: readonly SignatureRequest[], situation: ElectionSnapshot): TaskStatus {
-  const own = requests.find((one) => !situation.isRemoved && awaits(one, situation.registrar))
+export function signing(
+  id: TaskId,
+  requests: readonly SignatureRequest[],
+  snapshot: ElectionSnapshot,
+): TaskStatus {
+  const own = requests.find((one) => !snapshot.isRemoved && awaits(one, snapshot.registrar))
   if (own !== undefined) return { ...todo(id), request: own }
-  return requests[0] === undefined ? done(id) : waiting(id, requests[0], situation)
+  return requests[0] === undefined ? done(id) : waiting(id, requests[0], snapshot)
 }
 
 /** Returns the task of waiting for the other registrars to sign. */
-export function waiting(id: TaskId, request: SignatureRequest, situation: ElectionSnapshot): TaskStatus {
-  const names = request.awaited.filter((key) => !isOwnKey(situation, key)).map(situation.nameOf)
+export function waiting(id: TaskId, request: SignatureRequest, snapshot: ElectionSnapshot): TaskStatus {
+  const names = request.awaited.filter((key) => !isOwnKey(snapshot, key)).map(snapshot.nameOf)
   const awaited = { names, needed: Math.min(names.length, request.missing), until: request.deadline ?? 0 }
   return { id, state: 'awaited', request, awaited }
 }

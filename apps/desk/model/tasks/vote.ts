@@ -1,10 +1,10 @@
 /** Joins the tasks of all papers and corrections of a vote into its one list. */
 import { isVoid } from '../../../../core/ledger/index.ts'
 import {
-  type PendingCorrection,
   cancellationsOf,
   correctionStage,
   correctionTask,
+  type PendingCorrection,
   type VotePart,
 } from './correction.ts'
 import { dueTasks, tasksOf } from './index.ts'
@@ -37,14 +37,14 @@ export interface VoteTasks<P extends VotePart> {
 const OF_NEW_CODES: readonly TaskId[] = ['return-key', 'letters', 'mail', 'unreached']
 
 export function voteTasks<P extends VotePart>({ current, corrections, reissued }: DeskVote<P>): VoteTasks<P> {
-  const { situation } = current
+  const { snapshot } = current
   const steps = corrections.map((correction): VoteTask<P> => {
-    const election = correctionStage(correction, situation.now) === 'roll' ? correction.copy! : current
-    return { part: 'before', ...correctionTask(correction, situation), election, correction }
+    const election = correctionStage(correction, snapshot.now) === 'roll' ? correction.copy! : current
+    return { part: 'before', ...correctionTask(correction, snapshot), election, correction }
   })
   // A result could influence the people who are still to vote on the corrected paper.
   const lacksPaper = corrections.some(({ original }) => isVoid(original))
-  const own = tasksOf(situation).map((task) =>
+  const own = tasksOf(snapshot).map((task) =>
     lacksPaper && task.id === 'release' && task.state === 'todo'
       ? { ...task, ...blocked(task.id, 'others-vote') }
       : task,
@@ -54,7 +54,7 @@ export function voteTasks<P extends VotePart>({ current, corrections, reissued }
     ...reissued.map((paper) =>
       split(
         paper,
-        tasksOf(paper.situation).filter(({ id }) => OF_NEW_CODES.includes(id)),
+        tasksOf(paper.snapshot).filter(({ id }) => OF_NEW_CODES.includes(id)),
       ),
     ),
   ]
@@ -71,7 +71,7 @@ export function voteTasks<P extends VotePart>({ current, corrections, reissued }
 }
 
 function split<P extends VotePart>(election: P, tasks: readonly ClerkTask[]): VoteTasks<P> {
-  const due = dueTasks(election.situation, tasks)
+  const due = dueTasks(election.snapshot, tasks)
   return {
     due: due.map((task) => ({ ...task, election })),
     others: tasks.filter((task) => !due.includes(task)).map((task) => ({ ...task, election })),
@@ -84,5 +84,5 @@ function covers(step: VoteTask, { id, election, request }: VoteTask): boolean {
   const correction = step.correction!
   if (request?.record.draft.uuid !== correction.original.draft.uuid) return false
   if (id === 'tell-voters') return isVoid(correction.original)
-  return cancellationsOf(correction, election.situation.now).some((one) => one.id === request.id)
+  return cancellationsOf(correction, election.snapshot.now).some((one) => one.id === request.id)
 }

@@ -8,8 +8,8 @@
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { Mutex } from '../../../../core/base/index.ts'
-import { moveDurably } from '../../../../node/system/files/durable-writes.ts'
 import { exists } from '../../../../node/home/home.ts'
+import { moveDurably } from '../../../../node/system/files/durable-writes.ts'
 import { readText } from '../../../office/files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../../office/limits.ts'
 import { tableOf } from '../../../office/register/codes/credentials.ts'
@@ -37,13 +37,13 @@ const turns = new Mutex()
  */
 export function useList(folder: ElectionFolder, voters: StoredList): Promise<void> {
   return turns.runExclusive(async () => {
-    const { voters: earlier } = await folder.journal.read()
+    const { voters: earlier } = await folder.progress.read()
     const hash = await hashInUse(folder)
     if (hash !== undefined && earlier !== undefined) await noteSet(folder, hash, earlier)
-    const { codeSets = {} } = await folder.journal.read()
+    const { codeSets = {} } = await folder.progress.read()
     for (const set of Object.keys(codeSets))
       await useMailAddresses(folder, await placeOf(folder, set), tableOf(await votersOf(folder, voters)))
-    await folder.journal.change((before) => ({ ...before, voters, offered: undefined }))
+    await folder.progress.change((before) => ({ ...before, voters, offered: undefined }))
   })
 }
 
@@ -69,11 +69,11 @@ export function useCodes(folder: ElectionFolder, hash: string): Promise<void> {
 export function acceptedCodes(
   folder: ElectionFolder,
   acceptedHash: string,
-): Promise<{ readonly folder: ElectionFolder; readonly journal: ElectionProgress }> {
+): Promise<{ readonly folder: ElectionFolder; readonly progress: ElectionProgress }> {
   return turns.runExclusive(async () => {
     const set = await setOf(folder, acceptedHash)
-    const journal = withAcceptedList(await folder.journal.read(), acceptedHash, set)
-    return { folder: set === undefined ? folder : folder.withCodes(await placeOf(folder, set)), journal }
+    const progress = withAcceptedList(await folder.progress.read(), acceptedHash, set)
+    return { folder: set === undefined ? folder : folder.withCodes(await placeOf(folder, set)), progress }
   })
 }
 
@@ -85,18 +85,18 @@ export function settleCodes(folder: ElectionFolder, acceptedHash: string): Promi
   return turns.runExclusive(async () => {
     const set = await setOf(folder, acceptedHash)
     const settle = (before: ElectionProgress): ElectionProgress => withAcceptedList(before, acceptedHash, set)
-    const stored = await folder.journal.read()
-    const { newerVoters } = settle(stored) === stored ? stored : await folder.journal.change(settle)
+    const stored = await folder.progress.read()
+    const { newerVoters } = settle(stored) === stored ? stored : await folder.progress.change(settle)
     if (set === undefined) return
     if (newerVoters !== undefined)
       await useAddresses(folder, await placeOf(folder, set), tableOf(await votersOf(folder, newerVoters)))
     await switchTo(folder, set)
-    const { codeSets = {} } = await folder.journal.read()
+    const { codeSets = {} } = await folder.progress.read()
     for (const hash of Object.keys(codeSets))
       await rm(directoryOf(folder, hash), { recursive: true, force: true })
     // Drop `comparedLists` too. The desk must use the list from which it made the codes, even if the clerk
     // has since compared the same roll with a different list.
-    await folder.journal.change((before) => ({ ...before, codeSets: undefined, comparedLists: undefined }))
+    await folder.progress.change((before) => ({ ...before, codeSets: undefined, comparedLists: undefined }))
   })
 }
 
@@ -104,11 +104,15 @@ export function settleCodes(folder: ElectionFolder, acceptedHash: string): Promi
  * Goes back to the list from which the accepted roll was made, or with which it was compared. A newer list could
  * give other numbers to people who share a name, and the wrong person would then be struck off.
  */
-function withAcceptedList(journal: ElectionProgress, acceptedHash: string, set: string | undefined): ElectionProgress {
-  const list = set === undefined ? journal.comparedLists?.[acceptedHash] : journal.codeSets?.[set]
-  const { voters } = journal
-  if (list === undefined || voters === undefined || versionOf(list) === versionOf(voters)) return journal
-  return { ...journal, voters: list, offered: undefined, newerVoters: voters }
+function withAcceptedList(
+  progress: ElectionProgress,
+  acceptedHash: string,
+  set: string | undefined,
+): ElectionProgress {
+  const list = set === undefined ? progress.comparedLists?.[acceptedHash] : progress.codeSets?.[set]
+  const { voters } = progress
+  if (list === undefined || voters === undefined || versionOf(list) === versionOf(voters)) return progress
+  return { ...progress, voters: list, offered: undefined, newerVoters: voters }
 }
 
 /** Returns the directory of a set, which is either set aside or in use. */
@@ -118,7 +122,7 @@ async function placeOf(folder: ElectionFolder, hash: string): Promise<string> {
 
 /** Finds the set of codes for the accepted roll, whether or not that roll omits weights of 1. */
 async function setOf(folder: ElectionFolder, acceptedHash: string): Promise<string | undefined> {
-  for (const hash of Object.keys((await folder.journal.read()).codeSets ?? {})) {
+  for (const hash of Object.keys((await folder.progress.read()).codeSets ?? {})) {
     const aside = join(directoryOf(folder, hash), 'roll.json')
     const roll = (await exists(aside)) ? aside : await folder.roll()
     const text = roll === undefined ? '' : await readText(roll, ROLL_BYTES_MAX)
@@ -132,14 +136,14 @@ async function setOf(folder: ElectionFolder, acceptedHash: string): Promise<stri
  * repeated.
  */
 async function switchTo(folder: ElectionFolder, hash: string): Promise<void> {
-  const { codeSets, voters: listInUse } = await folder.journal.read()
+  const { codeSets, voters: listInUse } = await folder.progress.read()
   const voters = codeSets?.[hash]
   if (voters === undefined) return
   if (await exists(directoryOf(folder, hash))) {
     await setAside(folder, listInUse ?? voters)
     await moveDurably(directoryOf(folder, hash), folder.credentials)
   }
-  await folder.journal.change((before) => ({ ...before, voters, offered: undefined }))
+  await folder.progress.change((before) => ({ ...before, voters, offered: undefined }))
 }
 
 async function setAside(folder: ElectionFolder, voters: StoredList): Promise<void> {
@@ -155,8 +159,8 @@ async function hashInUse(folder: ElectionFolder): Promise<string | undefined> {
 }
 
 /** Records which list of voters a set of codes was made from, unless that is already recorded. */
-async function noteSet({ journal }: ElectionFolder, hash: string, voters: StoredList): Promise<void> {
-  await journal.change((before) => ({ ...before, codeSets: { [hash]: voters, ...before.codeSets } }))
+async function noteSet({ progress }: ElectionFolder, hash: string, voters: StoredList): Promise<void> {
+  await progress.change((before) => ({ ...before, codeSets: { [hash]: voters, ...before.codeSets } }))
 }
 
 function directoryOf({ path }: ElectionFolder, hash: string): string {

@@ -14,8 +14,6 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { createDirectory } from '../../../../node/system/files/durable-writes.ts'
 import { warn } from '../../../office/diagnostics/message.ts'
-import type { SigningSession } from '../../../office/signing/session.ts'
-import type { ApprovedSession, ActPlan } from '../../../office/signing/plan.ts'
 import { motionsText } from '../../../office/plans/meeting/rolls.ts'
 import { personKey } from '../../../office/reading/voters/directory.ts'
 import { listAtScale, requiredScale } from '../../../office/reading/voters/scale.ts'
@@ -26,13 +24,15 @@ import { readRoll } from '../../../office/register/codes/roll.ts'
 import { withProblems } from '../../../office/register/rolls/problem-collector.ts'
 import { generatePapers } from '../../../office/register/rolls/series/codes.ts'
 import { REGISTERS_FILE } from '../../../office/register/rolls/series/registers.ts'
+import type { ActPlan, ApprovedSession } from '../../../office/signing/plan.ts'
+import type { SigningSession } from '../../../office/signing/session.ts'
 import { ElectionFolder, type StoredList } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { mailsSent } from '../../store/mail.ts'
 import { saveMotions } from '../../store/motions.ts'
 import { type Desk, presentSettings } from '../desk.ts'
-import { noteRolls, ownRecord } from '../members.ts'
 import type { DeskElection } from '../load-election.ts'
+import { noteRolls, ownRecord } from '../members.ts'
 import { oldFilesOf } from '../spares.ts'
 import { storeCodes, useCodes } from './code-sets.ts'
 import { votersOf } from './list.ts'
@@ -40,10 +40,10 @@ import { inheritAddresses } from './newer-addresses.ts'
 import { signOwnRolls } from './rolls.ts'
 
 /** Whether the codes in use were made from this list. */
-export function hasCodesFor({ journal, situation: { files } }: DeskElection, voters: StoredList): boolean {
+export function hasCodesFor({ progress, snapshot: { files } }: DeskElection, voters: StoredList): boolean {
   return (
     files.roll !== undefined &&
-    versionOf(journal.codeSets?.[files.roll] ?? journal.voters) === versionOf(voters)
+    versionOf(progress.codeSets?.[files.roll] ?? progress.voters) === versionOf(voters)
   )
 }
 
@@ -144,15 +144,15 @@ async function generate(
   const { spares = 0, returnCodes = false } = provisionsOf(record)
   const originals = await originalsOf(desk, client, record)
   if (originals.length > 0)
-    await folder.journal.change((journal) => ({ ...journal, needsLetters: old?.oldCodes === undefined }))
+    await folder.progress.change((progress) => ({ ...progress, needsLetters: old?.oldCodes === undefined }))
   if (old === undefined)
     return generateCredentials(tableOf(await read()), { ...options, spares, returnCodes }, quiet)
   const list = await read()
   const { newLetters } = await copyCodes(client, list, { ...options, ...old }, quiet)
   await inheritAddresses(folder, out, list.voters, originals)
   if (old.oldCodes === undefined)
-    return folder.journal.change((journal) => ({
-      ...journal,
+    return folder.progress.change((progress) => ({
+      ...progress,
       printed: [],
       codesFrom: undefined,
       isDelivered: undefined,
@@ -161,12 +161,12 @@ async function generate(
   warn(reporter, ({ spares: t }) => (names === '' ? t.oldLetters : t.newLetters({ names })))
   const codesFrom = await originOf(originals.at(-1)!)
   // The batches that were printed for the cancelled election serve the copy, too.
-  const before = await originals.at(-1)!.journal.read()
+  const before = await originals.at(-1)!.progress.read()
   // The letters of a series are a task of the series.
   const isDelivered =
     isSeriesId(codesFrom) || before.isDelivered || (await mailsSent(originals.at(-1)!)).hasReplacedLetters
-  return folder.journal.change((journal) => ({
-    ...journal,
+  return folder.progress.change((progress) => ({
+    ...progress,
     codesFrom,
     isDelivered: names === '' && isDelivered,
     printed: names === '' ? before.printed : [],
@@ -187,6 +187,6 @@ async function originalsOf(
 }
 
 /** Returns the election or series for which a folder's codes were first made. */
-async function originOf({ journal, uuid }: ElectionFolder): Promise<string> {
-  return (await journal.read()).codesFrom ?? uuid
+async function originOf({ progress, uuid }: ElectionFolder): Promise<string> {
+  return (await progress.read()).codesFrom ?? uuid
 }

@@ -2,29 +2,29 @@ import { join } from 'node:path'
 import { utf8 } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { isRoster } from '../../../../core/ledger/index.ts'
-import { readInput } from '../../../office/files/read-write.ts'
-import type { HandoverFiles } from '../../../office/signing/handover.ts'
-import { REGISTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { warn } from '../../../office/diagnostics/message.ts'
-import type { SigningSession, SigningKey } from '../../../office/signing/session.ts'
-import { type ApprovedPlan, coveredBy, type ActPlan } from '../../../office/signing/plan.ts'
+import type { Reporter } from '../../../office/diagnostics/reporter.ts'
+import { readInput } from '../../../office/files/read-write.ts'
+import { REGISTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { MOTIONS_FILE, motionsText } from '../../../office/plans/meeting/rolls.ts'
 import { planRolls, type RollPlan, signRolls } from '../../../office/plans/rolls/roll-signing.ts'
 import { mayFixRegister } from '../../../office/register/codes/fixed-registers.ts'
-import type { Reporter } from '../../../office/diagnostics/reporter.ts'
+import type { HandoverFiles } from '../../../office/signing/handover.ts'
+import { type ActPlan, type ApprovedPlan, coveredBy } from '../../../office/signing/plan.ts'
+import type { SigningKey, SigningSession } from '../../../office/signing/session.ts'
 import type { StoredList } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { keyPath } from '../../store/keys.ts'
+import type { BackgroundWork } from '../background-work.ts'
 import type { Desk } from '../desk.ts'
+import type { DeskElection } from '../load-election.ts'
 import { noteRolls } from '../members.ts'
 import { holdsCodes } from '../safekeeping/editions.ts'
-import { storeParts, ON_PAPER, registerParts, withOffered } from '../safekeeping/registers.ts'
-import type { DeskElection } from '../load-election.ts'
+import { ON_PAPER, registerParts, storeParts, withOffered } from '../safekeeping/registers.ts'
 import { oldFilesOf } from '../spares.ts'
 import { tasksOf } from '../tasks/index.ts'
-import type { BackgroundWork } from '../background-work.ts'
-import { storeRegister, storedRegister, noteComparedList } from './stored-register.ts'
 import { votersOf } from './list.ts'
+import { noteComparedList, storedRegister, storeRegister } from './stored-register.ts'
 
 export function readPart({ folder }: DeskElection, name: string): Promise<Uint8Array> {
   return readInput(join(folder.credentials, name), REGISTERS_BYTES_MAX)
@@ -33,7 +33,7 @@ export function readPart({ folder }: DeskElection, name: string): Promise<Uint8A
 /** Returns all that a desk passes to the other registrars. */
 export async function partsOf(desk: Desk, election: DeskElection): Promise<HandoverFiles> {
   const parts = { ...(await registerParts(desk, election)) }
-  if (election.situation.files.allowsPaper) parts[ON_PAPER] = new Uint8Array()
+  if (election.snapshot.files.allowsPaper) parts[ON_PAPER] = new Uint8Array()
   const { record } = election.members[0]!
   if (isRoster(record) && !(MOTIONS_FILE in parts) && (await holdsCodes(election)))
     parts[MOTIONS_FILE] = utf8(await motionsText(record, election.folder.credentials))
@@ -42,8 +42,8 @@ export async function partsOf(desk: Desk, election: DeskElection): Promise<Hando
 
 /** Says whether this registrar can `sign` another one's roll, or only `keep` the register of the accepted roll. */
 export async function comparingOf(election: DeskElection): Promise<'sign' | 'keep' | undefined> {
-  const { situation } = election
-  const task = tasksOf(situation).find(({ id }) => id === 'compare')
+  const { snapshot } = election
+  const task = tasksOf(snapshot).find(({ id }) => id === 'compare')
   if (task?.state === 'todo') return 'sign'
   if (task === undefined || !election.acceptedRoll || !mayFixRegister(election.slowest!.record))
     return undefined
@@ -64,9 +64,9 @@ export interface ComparedRolls {
 const last = new WeakMap<BackgroundWork, ComparedRolls>()
 
 /** Returns the last comparison, if it was made with this election's present list. */
-export function comparedIn({ work }: Desk, { uuid, journal }: DeskElection): ComparedRolls | undefined {
+export function comparedIn({ work }: Desk, { uuid, progress }: DeskElection): ComparedRolls | undefined {
   const compared = last.get(work)
-  return compared?.uuid === uuid && versionOf(compared.list) === versionOf(journal.voters)
+  return compared?.uuid === uuid && versionOf(compared.list) === versionOf(progress.voters)
     ? compared
     : undefined
 }
@@ -82,7 +82,7 @@ export async function compareParts(
   }: { readonly parts: HandoverFiles; readonly unproven: 'trust' | 'refuse'; readonly key: SigningKey },
   reporter: Reporter,
 ): Promise<void> {
-  const { uuid, folder, journal, papers, members } = election
+  const { uuid, folder, progress, papers, members } = election
   last.delete(desk.work)
   // The registers of ballot papers and exchanges are noted beside the key, and that note is never replaced.
   const isNoted = papers !== undefined || exchangeIn(members[0]!.record.draft.questions) !== undefined
@@ -91,7 +91,7 @@ export async function compareParts(
       ...(await oldFilesOf(desk, election)),
       ...(!papers && { register: paths.slice(1) }),
       ...(isNoted && { signer: { key: keyPath(desk.folder, 'registrar'), signingKey: key } }),
-      list: await votersOf(folder, journal.voters!),
+      list: await votersOf(folder, progress.voters!),
       registrar: key.publicKey,
       unproven,
       earlyReserve: 'refuse' as const,
@@ -101,7 +101,7 @@ export async function compareParts(
     )
     const isAccepted = plan.rolls.every(({ record }) => record.roll !== undefined)
     const replaces = unproven === 'refuse' && !isAccepted && !isNoted
-    const compared = { uuid, list: journal.voters!, plan, replaces, parts }
+    const compared = { uuid, list: progress.voters!, plan, replaces, parts }
     if (!isAccepted) return void last.set(desk.work, compared)
     for (const { message } of plan.problems) warn(reporter, message)
     await keep(election, compared)

@@ -36,14 +36,14 @@ export function copyVoters(
   paper?: Membership,
 ): Promise<void> {
   return turns.runExclusive(async () => {
-    if ((await election.journal.read()).voters !== undefined) return
-    const inherited = await inheritedVoters(earlier, await earlier.journal.read(), paper)
+    if ((await election.progress.read()).voters !== undefined) return
+    const inherited = await inheritedVoters(earlier, await earlier.progress.read(), paper)
     if (inherited === undefined) return
     const { bytes, ...voters } = inherited.voters
     const file = await storeList(election, voters.file, bytes)
-    await election.journal.change((journal) => ({
+    await election.progress.change((progress) => ({
       letters: inherited.letters,
-      ...journal,
+      ...progress,
       voters: { ...voters, file },
     }))
   })

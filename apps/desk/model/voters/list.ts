@@ -7,20 +7,20 @@ import { sha256, sha256Hex } from '../../../../core/crypto/index.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { DOUBLE_BYTE_PAGES, SINGLE_BYTE_PAGES } from '../../../office/encodings/code-pages.ts'
 import { ofFile } from '../../../office/error.ts'
-import { makePrivateDirectory, readInput, writeNewFile } from '../../../office/files/read-write.ts'
 import { createReadCache } from '../../../office/files/read-cache.ts'
+import { makePrivateDirectory, readInput, writeNewFile } from '../../../office/files/read-write.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { readList } from '../../../office/reading/tables/read.ts'
 import type { VoterListLayout } from '../../../office/reading/voters/layout.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
 import { haveSameVotes } from '../../../office/reading/voters/scale.ts'
 import {
+  type ListedVoter,
   mapVoters,
   readVoterList,
-  type ListedVoter,
   type VoterList,
-  type VoterOptions,
   type VoterListRejection,
+  type VoterOptions,
 } from '../../../office/reading/voters/voter-list.ts'
 import { readVoters, type VotersFile } from '../../../office/reading/voters/voters-file.ts'
 import type { ElectionFolder, ElectionProgress, OfferedList, StoredList } from '../../store/election.ts'
@@ -135,8 +135,12 @@ export interface ListDifferences {
  * Compares two lists. Two entries are the same person if their names match and their voter numbers match. For
  * an entry without a voter number, the e-mail address is used instead.
  */
-export function differencesOf(before: readonly ListedVoter[], after: readonly ListedVoter[]): ListDifferences {
-  const keyOf = ({ name, id, email }: ListedVoter): string => `${nameKey(name)}\n${nameKey(id ?? email ?? '')}`
+export function differencesOf(
+  before: readonly ListedVoter[],
+  after: readonly ListedVoter[],
+): ListDifferences {
+  const keyOf = ({ name, id, email }: ListedVoter): string =>
+    `${nameKey(name)}\n${nameKey(id ?? email ?? '')}`
   const [old, now] = [before, after].map((list) => new Map(list.map((voter) => [keyOf(voter), voter])))
   const names = (list: readonly ListedVoter[]): readonly string[] => list.map(({ name }) => name)
   return {

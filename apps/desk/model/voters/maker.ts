@@ -2,7 +2,7 @@
 import { equalBytes } from '../../../../core/base/index.ts'
 import { presentDraft, printerOf, provisionsOf } from '../../../../core/ledger/index.ts'
 import type { SignedRoll } from '../members.ts'
-import { isOwnKey, type ElectionSnapshot } from '../tasks/task.ts'
+import { type ElectionSnapshot, isOwnKey } from '../tasks/task.ts'
 
 /** Whether the published draft names the maker, so that the ledger takes no other registrar's roll. */
 export function namesMaker({ slowest }: ElectionSnapshot): boolean {
@@ -18,9 +18,9 @@ function fixedMakerOf({ slowest }: ElectionSnapshot): Uint8Array | undefined {
 }
 
 /** Whether another registrar must make the codes, and this desk cannot take over. */
-export function hasOtherMaker(situation: ElectionSnapshot): boolean {
-  const maker = fixedMakerOf(situation)
-  return maker !== undefined && !isOwnKey(situation, maker)
+export function hasOtherMaker(snapshot: ElectionSnapshot): boolean {
+  const maker = fixedMakerOf(snapshot)
+  return maker !== undefined && !isOwnKey(snapshot, maker)
 }
 
 /**
@@ -28,17 +28,20 @@ export function hasOtherMaker(situation: ElectionSnapshot): boolean {
  * draft's first registrar, unless another one may publish a roll and has done so, or has the codes that a
  * copy keeps.
  */
-export function makerOf(situation: ElectionSnapshot): Uint8Array | undefined {
-  const { slowest, rolls, originalMaker } = situation
+export function makerOf(snapshot: ElectionSnapshot): Uint8Array | undefined {
+  const { slowest, rolls, originalMaker } = snapshot
   if (slowest === undefined) return undefined
   const first = printerOf(presentDraft(slowest.record))
-  return fixedMakerOf(situation) ?? rolls[0]?.publisher ?? originalMaker ?? first
+  return fixedMakerOf(snapshot) ?? rolls[0]?.publisher ?? originalMaker ?? first
 }
 
 /** Whether other registrars can compare a roll. A named maker must have signed it, and still hold office. */
-export function isOffered(situation: ElectionSnapshot, { isComplete, signers, publisher }: SignedRoll): boolean {
-  if (!namesMaker(situation) || situation.acceptedRoll !== undefined) return isComplete
-  const hasLeft = situation.vacancies?.some(
+export function isOffered(
+  snapshot: ElectionSnapshot,
+  { isComplete, signers, publisher }: SignedRoll,
+): boolean {
+  if (!namesMaker(snapshot) || snapshot.acceptedRoll !== undefined) return isComplete
+  const hasLeft = snapshot.vacancies?.some(
     ({ office, leaving }) => office === 'registrar' && equalBytes(leaving, publisher),
   )
   return isComplete && signers.length > 0 && !hasLeft

@@ -58,7 +58,11 @@ function knownOf(kind: ListKind, layout: VoterListLayout | undefined): readonly 
 }
 
 /** Remembers the roles of a list's columns for the next file with the same headings. */
-export async function rememberColumns(desk: DeskFolder, kind: ListKind, layout: VoterListLayout): Promise<void> {
+export async function rememberColumns(
+  desk: DeskFolder,
+  kind: ListKind,
+  layout: VoterListLayout,
+): Promise<void> {
   for (const known of knownOf(kind, layout))
     await knownColumnsFile(desk).change((before) => ({
       ...before,
@@ -69,7 +73,7 @@ export async function rememberColumns(desk: DeskFolder, kind: ListKind, layout: 
 /** Proposes the columns of the election's own list, or else remembered ones, if the file has their headings. */
 export async function proposedList(
   desk: DeskFolder,
-  { folder, journal: { voters } }: Pick<DeskElection, 'folder' | 'journal'>,
+  { folder, progress: { voters } }: Pick<DeskElection, 'folder' | 'progress'>,
   kind: ListKind,
   { file, options: stated }: OfferedList,
 ): Promise<OfferedList> {

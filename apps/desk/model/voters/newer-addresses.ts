@@ -1,14 +1,19 @@
 /** Copies the addresses from a newer list of voters to the voting codes that were made from an older list. */
 import { rm } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
-import { moveDurably } from '../../../../node/system/files/durable-writes.ts'
 import { exists } from '../../../../node/home/home.ts'
+import { moveDurably } from '../../../../node/system/files/durable-writes.ts'
 import { readBytesAs } from '../../../office/files/read-write.ts'
+import { writeTable } from '../../../office/files/spreadsheet.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'
 import { addressOfCodes, saveAddress } from '../../../office/output/letters/address-file.ts'
 import { readRecipients } from '../../../office/output/mail/recipients.ts'
 import { kindOf } from '../../../office/reading/tables/headings.ts'
-import { type CellsByHeading, headingsOf, isDeliverable } from '../../../office/reading/voters/addresses/address.ts'
+import {
+  type CellsByHeading,
+  headingsOf,
+  isDeliverable,
+} from '../../../office/reading/voters/addresses/address.ts'
 import { ADDRESS_ROLES, type AddressColumns } from '../../../office/reading/voters/addresses/address-roles.ts'
 import { personKey } from '../../../office/reading/voters/directory.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
@@ -16,7 +21,6 @@ import type { ListedVoter } from '../../../office/reading/voters/voter-list.ts'
 import { tableOf, type VoterTable } from '../../../office/register/codes/credentials.ts'
 import { readHolders } from '../../../office/register/codes/credentials-file.ts'
 import { readRegister } from '../../../office/register/codes/register.ts'
-import { writeTable } from '../../../office/files/spreadsheet.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import { mailLogOf } from '../../store/mail.ts'
 import { votersOf } from './list.ts'
@@ -82,7 +86,7 @@ export async function inheritAddresses(
     lines.has(lineOf(before)) && lineOf({ ...after, id: before.id ?? '' }) !== lineOf(before)
   const moved = new Map<string, ListedVoter>()
   for (const original of originals) {
-    const { voters, newerVoters } = await original.journal.read()
+    const { voters, newerVoters } = await original.progress.read()
     if (!voters || !newerVoters || !(await exists(join(original.path, newerVoters.file)))) continue
     const newer = tableOf(await votersOf(original, newerVoters))
     const matches = matchesOf((await votersOf(original, voters)).voters, newer.voters)

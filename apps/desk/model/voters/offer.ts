@@ -7,11 +7,11 @@ import type { DeskElection } from '../load-election.ts'
 
 /** Replaces the offered list. Deletes the file of the rejected one, because it holds people's data. */
 export async function offerList(
-  { folder, journal }: Pick<DeskElection, 'folder' | 'journal'>,
+  { folder, progress }: Pick<DeskElection, 'folder' | 'progress'>,
   offered: ElectionProgress['offered'],
 ): Promise<undefined> {
-  const { voters } = await folder.journal.change((before) => ({ ...before, offered }))
-  const rejected = journal.offered?.file
+  const { voters } = await folder.progress.change((before) => ({ ...before, offered }))
+  const rejected = progress.offered?.file
   if (rejected !== undefined && rejected !== offered?.file && rejected !== voters?.file)
     await deletePrivate([join(folder.path, rejected)])
 }

@@ -12,12 +12,16 @@ import { copyVoters, inheritedVoters } from './copy-voters.ts'
 
 interface Settled {
   readonly folder: ElectionFolder
-  readonly journal: ElectionProgress
+  readonly progress: ElectionProgress
   readonly originalMaker?: Uint8Array | undefined
 }
 
 /** Returns an election's folder and journal as the record implies them. Changes files only if it `writes`. */
-export async function settledFiles(desk: Desk, election: PublishedElection, writes: boolean): Promise<Settled> {
+export async function settledFiles(
+  desk: Desk,
+  election: PublishedElection,
+  writes: boolean,
+): Promise<Settled> {
   const { folder: stored, acceptedRoll } = election
   const record = ownRecord(election)
   const own = await forRoll(stored, acceptedRoll, writes)
@@ -34,13 +38,15 @@ export async function settledFiles(desk: Desk, election: PublishedElection, writ
     writes,
   )
   if (writes) await copyVoters(earlier.folder, stored, paper)
-  const journal = writes ? await stored.journal.read() : own.journal
-  const inherited = journal.voters ? undefined : await inheritedVoters(earlier.folder, earlier.journal, paper)
-  return { ...own, originalMaker, journal: { ...inherited, ...journal } }
+  const progress = writes ? await stored.progress.read() : own.progress
+  const inherited = progress.voters
+    ? undefined
+    : await inheritedVoters(earlier.folder, earlier.progress, paper)
+  return { ...own, originalMaker, progress: { ...inherited, ...progress } }
 }
 
 async function forRoll(folder: ElectionFolder, hash: string | undefined, writes: boolean): Promise<Settled> {
-  if (hash === undefined) return { folder, journal: await folder.journal.read() }
+  if (hash === undefined) return { folder, progress: await folder.progress.read() }
   if (writes) await settleCodes(folder, hash)
   return acceptedCodes(folder, hash)
 }

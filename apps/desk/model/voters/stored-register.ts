@@ -6,15 +6,15 @@
 
 import { rm } from 'node:fs/promises'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
-import { moveDurably } from '../../../../node/system/files/durable-writes.ts'
 import { exists } from '../../../../node/home/home.ts'
+import { moveDurably } from '../../../../node/system/files/durable-writes.ts'
 import { OfficeError } from '../../../office/error.ts'
+import { writeTable } from '../../../office/files/spreadsheet.ts'
 import { readingsOf } from '../../../office/reading/voters/directory.ts'
 import type { ListedVoter } from '../../../office/reading/voters/voter-list.ts'
 import { type ComparedVoter, finderOf, labelOf, quotedNames } from '../../../office/register/codes/compare.ts'
 import { type RegisterEntry, readRegister } from '../../../office/register/codes/register.ts'
-import { writeTable } from '../../../office/files/spreadsheet.ts'
-import { type ElectionFolder, storedRegisterPath, type StoredList } from '../../store/election.ts'
+import { type ElectionFolder, type StoredList, storedRegisterPath } from '../../store/election.ts'
 import { fileIn } from '../../store/files.ts'
 import type { PublishedElection } from '../members.ts'
 
@@ -56,7 +56,10 @@ async function requireSame(path: string, voters: readonly KeptLine[]): Promise<v
 }
 
 /** Returns the path of the accepted roll's stored register, or undefined if there is none. */
-export async function storedRegister({ folder, acceptedRoll }: PublishedElection): Promise<string | undefined> {
+export async function storedRegister({
+  folder,
+  acceptedRoll,
+}: PublishedElection): Promise<string | undefined> {
   const path = acceptedRoll && storedRegisterPath(folder, fromHex(acceptedRoll)!)
   return path !== undefined && (await exists(path)) ? path : undefined
 }
@@ -93,13 +96,13 @@ function marksOf({ id = '', email = '' }: Pick<ListedVoter, 'id' | 'email'>): st
  * `replaces` is set.
  */
 export async function noteComparedList(
-  { journal }: ElectionFolder,
+  { progress }: ElectionFolder,
   rollHash: Uint8Array,
   list: StoredList,
   replaces: boolean,
 ): Promise<void> {
   const hash = toHex(rollHash)
-  await journal.change((before) => {
+  await progress.change((before) => {
     const kept = replaces ? list : (before.comparedLists?.[hash] ?? list)
     return { ...before, comparedLists: { ...before.comparedLists, [hash]: kept } }
   })

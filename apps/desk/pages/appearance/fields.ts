@@ -5,7 +5,7 @@
 
 import { parse } from 'node:path'
 import { plainProse } from '../../../../client/drawing/index.ts'
-import { ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import { MAX_DOCUMENT_BYTES } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, userText } from '../../../office/format/html.ts'
@@ -13,12 +13,12 @@ import type { DraftFiles } from '../../../office/reading/drafts/appearance/load.
 import { type FileRole, prepareFile } from '../../../office/reading/drafts/appearance/prepare.ts'
 import { type DraftAnswer, type DraftContent, type DraftPresentation, profileOf } from '../../store/draft.ts'
 import { storeFile } from '../../store/draft-files.ts'
-import type { AmendedForm } from '../draft/paste.ts'
 import { type FieldPosition, shownNumber } from '../draft/field-errors.ts'
+import type { AmendedForm } from '../draft/paste.ts'
 import { type SubmittedForm, type UploadedFile, withFields } from '../forms.ts'
 import { actions, link, quiet, stack } from '../frame/components.ts'
-import { button, checkbox, field, foldedFields, hidden, rowButton } from '../frame/fields.ts'
 import { errorText } from '../frame/errors.ts'
+import { button, checkbox, field, foldedFields, hidden, rowButton } from '../frame/fields.ts'
 import type { FieldErrors } from '../page.ts'
 import { PICTURE_FILE, pictureHtml, pictureIn } from './parts.ts'
 import { draftDocumentLink } from './shown.ts'
@@ -98,7 +98,11 @@ function documentFields(texts: Texts, i: number, { draft, errors }: FilesView): 
 }
 
 /** Reads these fields and the answers. `rows` has the numbers that the answers have in the form. */
-export function presentationFrom(form: SubmittedForm, number: number, rows: readonly number[]): DraftPresentation {
+export function presentationFrom(
+  form: SubmittedForm,
+  number: number,
+  rows: readonly number[],
+): DraftPresentation {
   const file = pathIn(form, `document-${number}`)
   return {
     answers: answersFrom(form, `${number}`, rows),
@@ -108,7 +112,11 @@ export function presentationFrom(form: SubmittedForm, number: number, rows: read
 }
 
 /** Reads the answers of a question (`1`), or the candidates of a party list (`1-2`). */
-export function answersFrom(form: SubmittedForm, parent: string, rows: readonly number[]): readonly DraftAnswer[] {
+export function answersFrom(
+  form: SubmittedForm,
+  parent: string,
+  rows: readonly number[],
+): readonly DraftAnswer[] {
   return rows.map((row): DraftAnswer => {
     const name = form.text(`answer-${parent}-${row}`)
     const statement = form.text(`statement-${parent}-${row}`)
@@ -124,7 +132,11 @@ function pathIn(form: SubmittedForm, name: string): string {
 }
 
 /** Stores the chosen files, and puts their paths into the form. A refused file replaces nothing. */
-export async function withUploads(form: SubmittedForm, texts: Texts, directory: string): Promise<AmendedForm> {
+export async function withUploads(
+  form: SubmittedForm,
+  texts: Texts,
+  directory: string,
+): Promise<AmendedForm> {
   const fields: Record<string, string> = {}
   const errors: Record<string, string> = {}
   for (const name of form.names.filter((one) => one.endsWith('-file'))) {

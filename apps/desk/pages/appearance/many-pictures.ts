@@ -17,7 +17,7 @@ import {
 import type { ElectionFolder } from '../../store/election.ts'
 import { numbersIn } from '../draft/order.ts'
 import type { SubmittedForm, UploadedFile } from '../forms.ts'
-import { type FieldErrors, linkTo, type DeskPageRequest } from '../page.ts'
+import { type DeskPageRequest, type FieldErrors, linkTo } from '../page.ts'
 import { storeUpload } from './fields.ts'
 
 /** A file for one of the answers of a question, which counts from 0. */

@@ -7,26 +7,26 @@ import { canShowTimesIn } from '../../../office/format/local-time.ts'
 import { DraftField } from '../../../office/reading/drafts/draft-field.ts'
 import { checkTelephone } from '../../../office/reading/drafts/translations.ts'
 import { checkLabel } from '../../model/draft.ts'
-import { isSent } from '../../model/draft-editing.ts'
 import { takesRules } from '../../model/draft-context.ts'
+import { isSent } from '../../model/draft-editing.ts'
 import type { DraftOrganiser } from '../../store/draft.ts'
 import { carryOrganiser, filesForForm } from '../../store/draft-files.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import type { DeskSettings } from '../../store/folder.ts'
 import { organiserFile } from '../../store/profile.ts'
-import { townFields } from '../draft/more-fields.ts'
 import { fieldErrors } from '../draft/field-errors.ts'
+import { townFields } from '../draft/more-fields.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, paragraph, sheet } from '../frame/components.ts'
 import { button, checkbox, field, hidden, postForm } from '../frame/fields.ts'
 import {
-  type FieldErrors,
-  linkTo,
   type DeskPage,
   type DeskPageRequest,
-  type PageResponse,
   type DeskScreen,
+  type FieldErrors,
+  linkTo,
+  type PageResponse,
 } from '../page.ts'
 import { storeUpload } from './fields.ts'
 import { organiserHtml, PICTURE_FILE, pictureIn, swatch, uploading } from './parts.ts'
@@ -106,7 +106,11 @@ async function screenOf(
   return { title: draft ? t.title : t.town, back, errors, body }
 }
 
-async function submit(request: DeskPageRequest, form: SubmittedForm, draft?: ElectionFolder): Promise<PageResponse> {
+async function submit(
+  request: DeskPageRequest,
+  form: SubmittedForm,
+  draft?: ElectionFolder,
+): Promise<PageResponse> {
   const { texts, folder: desk } = request
   const { path } = draft ?? desk
   const [upload] = await form.files('newLogo')

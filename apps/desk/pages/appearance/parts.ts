@@ -5,7 +5,7 @@ import type { ElectionOrganiser } from '../../../../core/election/rules/index.ts
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, userText } from '../../../office/format/html.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
-import { type TagAttributes, paragraph } from '../frame/components.ts'
+import { paragraph, type TagAttributes } from '../frame/components.ts'
 
 export const PICTURE_FILE = { type: 'file', more: { accept: 'image/jpeg,image/png,image/webp' } } as const
 

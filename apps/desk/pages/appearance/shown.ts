@@ -13,7 +13,7 @@ import type { DraftContent } from '../../store/draft.ts'
 import { filesForForm } from '../../store/draft-files.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import { savedFile } from '../frame/downloads.ts'
-import { type DownloadResponse, linkTo, type DeskPage } from '../page.ts'
+import { type DeskPage, type DownloadResponse, linkTo } from '../page.ts'
 import { pictureIn } from './parts.ts'
 
 export interface DeskAppearance {
@@ -52,7 +52,10 @@ export function plannedAppearance(draft: AccompaniedDraft): DeskAppearance {
 const fetched = new LruMap<Promise<DeskAppearance>>(CACHED_APPEARANCES_MAX)
 
 /** Fetches the look of a published election. If that takes long, it goes on for a later page. */
-export async function publishedAppearance(network: NetworkCache, record: ElectionRecord): Promise<DeskAppearance> {
+export async function publishedAppearance(
+  network: NetworkCache,
+  record: ElectionRecord,
+): Promise<DeskAppearance> {
   const { appearance } = companionOf(record)
   const documentAt = (question: number): string =>
     linkTo('document', { election: record.draft.uuid, question })

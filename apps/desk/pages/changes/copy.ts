@@ -21,10 +21,10 @@ import { electoratesWith, isChangeable } from '../../../office/plans/changes/sco
 import { copyOf, originalOf, whyUncorrectable } from '../../../office/reading/drafts/copy.ts'
 import { ownCopies } from '../../model/changes/copies.ts'
 import { withReachableOpening } from '../../model/changes/correction.ts'
-import { decisionsOf } from '../../model/ending.ts'
-import { ownRecord } from '../../model/members.ts'
-import type { DeskElection } from '../../model/load-election.ts'
 import { asIfCancelled, draftContextOf } from '../../model/draft-context.ts'
+import { decisionsOf } from '../../model/ending.ts'
+import type { DeskElection } from '../../model/load-election.ts'
+import { ownRecord } from '../../model/members.ts'
 import { isAdministratorOf, isCorrectable } from '../../model/tasks/correction.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
 import type { ElectionSnapshot } from '../../model/tasks/task.ts'
@@ -32,14 +32,14 @@ import { isRegistrar } from '../../model/tasks/task.ts'
 import { copyVoters } from '../../model/voters/copy-voters.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { draftLinks } from '../draft/links.ts'
-import { draftOf, pollDraftOf, type CopySource, sourceOf } from '../draft/source.ts'
+import { type CopySource, draftOf, pollDraftOf, sourceOf } from '../draft/source.ts'
 import { stepLink } from '../draft/steps.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { newId, OFFICERS } from '../elections/new.ts'
-import { actions, type PageContent, link, linkButton, paragraph, stack } from '../frame/components.ts'
+import { actions, link, linkButton, type PageContent, paragraph, stack } from '../frame/components.ts'
 import { button, checkbox, electionForm, hidden, postForm } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
-import { linkTo, type DeskPage, type DeskPageRequest } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, linkTo } from '../page.ts'
 import { loadChangeLocale } from './parts.ts'
 
 const NETWORKS_TRUSTEES = { trustees: undefined, trusteeThreshold: undefined, mandatoryTrustees: undefined }
@@ -75,12 +75,12 @@ export const copyPage: DeskPage = electionPage({
 })
 
 /** Whether a mistake is corrected in all ballot papers at once. The copy of one would need letters of its own. */
-export function isRedrafted({ papers, members, situation }: DeskElection): boolean {
+export function isRedrafted({ papers, members, snapshot }: DeskElection): boolean {
   return (
     papers !== undefined &&
     members.every(
       ({ record }) =>
-        !record.roll && isChangeable(record, situation.now) && isAdministratorOf(record, situation),
+        !record.roll && isChangeable(record, snapshot.now) && isAdministratorOf(record, snapshot),
     )
   )
 }
@@ -93,7 +93,7 @@ async function redraftOf(
   if (source === undefined) return undefined
   const officers = await officersOf(request, election.members[0]!.record)
   return async (folder) => {
-    await folder.journal.change((journal) => ({ ...journal, replaces: election.uuid }))
+    await folder.progress.change((progress) => ({ ...progress, replaces: election.uuid }))
     return { ...(await source.copyInto(folder)), ...officers }
   }
 }
@@ -101,11 +101,11 @@ async function redraftOf(
 /** Returns what makes a copy; undefined if this clerk cannot publish one, or the form cannot show it. */
 async function correctionOf(
   request: DeskPageRequest,
-  { situation }: DeskElection,
+  { snapshot }: DeskElection,
   record: ElectionRecord,
 ): Promise<CopySource['copyInto'] | undefined> {
   const { uuid, closesAt } = record.draft
-  if (!record.safeguards || !isAdministratorOf(record, situation) || !isCorrectable(record, request.now))
+  if (!record.safeguards || !isAdministratorOf(record, snapshot) || !isCorrectable(record, request.now))
     return undefined
   if (whyUncorrectable(asIfCancelled(record, request.now)) !== undefined) return undefined
   // Only from protocol version 5 on does the copy of an electorate take its place in the poll.
@@ -153,7 +153,7 @@ export function correctButton(
   election: DeskElection,
   paper?: ElectionRecord,
 ): PageContent {
-  const { situation, kind } = election
+  const { snapshot, kind } = election
   const label = texts.plans.acts.correct
   if (isRedrafted(election))
     return paper === undefined && editForm(election.uuid, button(label, undefined, 'secondary'))
@@ -162,9 +162,9 @@ export function correctButton(
   if (!record || kind === 'meeting' || pollIdIn(election.voteId) || !isChangeable(record, now)) return false
   const { uuid, name } = record.draft
   const named = { 'aria-label': paper && `${label}: ${name}` }
-  if (isAdministratorOf(record, situation))
+  if (isAdministratorOf(record, snapshot))
     return editForm(uuid, button(label, undefined, paper ? 'plain' : 'secondary', named))
-  return isRegistrar(situation) && link(linkTo('change', { election: uuid, act: 'correct' }), label, named)
+  return isRegistrar(snapshot) && link(linkTo('change', { election: uuid, act: 'correct' }), label, named)
 }
 
 /** Warns of the withdrawn candidates that a copy has again. */
@@ -201,7 +201,7 @@ export async function copyOffer(
   const mayLackTrustee = applies('pollCopies', version) && statusOf(record) !== 'cancelled'
   return [
     await withdrawnHtml(texts, record),
-    lettersOfCopyHtml(texts, election.situation, record),
+    lettersOfCopyHtml(texts, election.snapshot, record),
     electionForm('copy', record.draft.uuid, [
       newId('copy'),
       mayLackTrustee && checkbox('trustees', texts.successor.otherTrustees, false),
@@ -224,15 +224,15 @@ export async function copyHtml(
 ): Promise<Html> {
   const { texts } = request
   const { plans: t, elections } = texts
-  const { uuid, voteId, papers, situation } = election
+  const { uuid, voteId, papers, snapshot } = election
   if (record.course?.successor !== undefined)
     return paragraph(linkButton(linkTo('election', { election: voteId }), t.toCopy))
   const offer = !papers && (await copyOffer(request, election, record))
-  if (!situation.files.hasDraft) return stack([offer, draftLinks(texts, uuid, record)])
+  if (!snapshot.files.hasDraft) return stack([offer, draftLinks(texts, uuid, record)])
   const from = (!papers && statusOf(record) === 'cancelled' && (await pollDraftOf(request, uuid))) || uuid
   return stack([
     offer || (await withdrawnHtml(texts, record)),
-    offer && lettersOfCopyHtml(texts, situation, record) && !hasDigits(situation) && paragraph(t.againStory),
+    offer && lettersOfCopyHtml(texts, snapshot, record) && !hasDigits(snapshot) && paragraph(t.againStory),
     postForm('new', [
       newId(),
       hidden('from', from),
@@ -245,9 +245,9 @@ export async function copyHtml(
 /** Says whether the letters stay valid in a copy. The desk keeps only the codes of an accepted roll. */
 export function lettersOfCopyHtml(
   texts: LocalTexts,
-  situation: ElectionSnapshot,
+  snapshot: ElectionSnapshot,
   { roll }: ElectionRecord,
 ): Html | false {
-  const { copyStory } = hasDigits(situation) ? texts.digits : texts.plans
-  return !situation.files.logsIn && roll !== undefined && paragraph(copyStory)
+  const { copyStory } = hasDigits(snapshot) ? texts.digits : texts.plans
+  return !snapshot.files.logsIn && roll !== undefined && paragraph(copyStory)
 }

@@ -14,11 +14,11 @@ import {
 } from '../../model/changes/correction.ts'
 import { correctionReason } from '../../model/changes/reason.ts'
 import { draftProblems } from '../../model/draft.ts'
+import { draftContextOf } from '../../model/draft-context.ts'
 import { isSent } from '../../model/draft-editing.ts'
+import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { originalsOf, recordsOf, resolveElection } from '../../model/members.ts'
 import { planDraft } from '../../model/publication.ts'
-import { type DeskElection, loadElection } from '../../model/load-election.ts'
-import { draftContextOf } from '../../model/draft-context.ts'
 import { lacksFiles } from '../../model/tasks/before.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { acceptedList } from '../../model/voters/list.ts'
@@ -29,18 +29,18 @@ import { electionPage } from '../elections/election-page.ts'
 import { rulesLink } from '../elections/terms.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
-  type PageContent,
   details,
   facts,
   heading,
   linkButton,
   list,
+  type PageContent,
   paragraph,
   remark,
 } from '../frame/components.ts'
 import type { LocalTexts } from '../frame/format.ts'
 import { type SigningView, signingPage } from '../frame/signing.ts'
-import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { allotmentHtml } from '../series/parts.ts'
 import { earlierPaperPrompt } from '../voters/earlier-paper.ts'
 import { editLinks, withdrawnHtml } from './copy.ts'
@@ -55,16 +55,20 @@ export const correctionPage: DeskPage = electionPage({
   readsAnew: true,
 })
 
-async function review(request: DeskPageRequest, edit: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
+async function review(
+  request: DeskPageRequest,
+  edit: DeskElection,
+  form?: SubmittedForm,
+): Promise<PageResponse> {
   const { texts, now, network } = request
-  const { uuid, folder, situation } = edit
+  const { uuid, folder, snapshot } = edit
   const corrects = await correctedBy(folder)
   if (corrects === undefined || edit.members.length > 0 || edit.poll) return onward(request, edit)
   const title = texts.plans.acts.correct
   const refusal = (content: PageContent): PageResponse => ({ title, body: [content, editLinks(texts, uuid)] })
   const originals = recordsOf(await resolveElection(network!, new ElectionFolder(request.folder, corrects)))
   if (originals.length === 0) return refusal(paragraph(texts.errors['no-peer']))
-  if (!situation.administrator) return refusal(paragraph(texts.elections.obstacles['not-administrator']))
+  if (!snapshot.administrator) return refusal(paragraph(texts.elections.obstacles['not-administrator']))
   if (originals.length > 1 && originals.some(({ roll }) => roll))
     return refusal(paragraph(texts.correction.overtaken))
   const stored = await folder.draft.read()
@@ -74,7 +78,7 @@ async function review(request: DeskPageRequest, edit: DeskElection, form?: Submi
     return { goTo: linkTo('draft', { election: uuid, check: 'yes' }) }
   if (!publication.ok) return refusal(rejectionHtml(texts, publication.error))
   const series = publication.value.papers?.series
-  const voters = series && (await acceptedList(folder, edit.journal))
+  const voters = series && (await acceptedList(folder, edit.progress))
   const allotment = series && voters && allot(series, voters)
   if (allotment?.faults.length) return refusal(allotmentHtml(texts, series!, allotment))
   const rows = await rowsOf(texts, originals, publication.value)
@@ -118,12 +122,12 @@ async function review(request: DeskPageRequest, edit: DeskElection, form?: Submi
 /** Leads to this clerk's next step. After a failure the page stays, because its frame shows the error. */
 async function onward(request: DeskPageRequest, edit: DeskElection): Promise<PageResponse> {
   const { texts, work } = request
-  const { uuid, situation, acceptedRoll, slowest } =
+  const { uuid, snapshot, acceptedRoll, slowest } =
     (edit.poll && (await loadElection(request, edit.poll))) || edit
   const hasFile =
-    situation.files.roll !== undefined && (!acceptedRoll || slowest!.record.draft.registrars.length > 1)
-  const hasCodes = !isVoid(slowest?.record) && (hasFile || findTask(situation, 'codes')?.state === 'todo')
-  const goTo = linkTo(lacksFiles(situation) ? 'publish-files' : hasCodes ? 'codes' : 'election', {
+    snapshot.files.roll !== undefined && (!acceptedRoll || slowest!.record.draft.registrars.length > 1)
+  const hasCodes = !isVoid(slowest?.record) && (hasFile || findTask(snapshot, 'codes')?.state === 'todo')
+  const goTo = linkTo(lacksFiles(snapshot) ? 'publish-files' : hasCodes ? 'codes' : 'election', {
     election: uuid,
   })
   if (work.at(linkTo(PATH, { election: edit.uuid }))?.state !== 'failed') return { goTo }
@@ -175,7 +179,11 @@ async function paperVotersIn(
   ])
 }
 
-function effectsHtml({ texts }: DeskPageRequest, plan: CorrectionPlan, isCarried: boolean | undefined): PageContent {
+function effectsHtml(
+  { texts }: DeskPageRequest,
+  plan: CorrectionPlan,
+  isCarried: boolean | undefined,
+): PageContent {
   const t = texts.correction
   const { ending, content, originals, draft, publication } = plan
   const original = originals[0]!

@@ -1,7 +1,7 @@
 /** Words the differences between a corrected copy and its original. Each certified difference is in a row. */
 import { provisionLines } from '../../../../client/changes/index.ts'
 import { tieRules } from '../../../../client/counting/index.ts'
-import { quorumLines, ruleLines, localeForRules } from '../../../../client/rules/index.ts'
+import { localeForRules, quorumLines, ruleLines } from '../../../../client/rules/index.ts'
 import {
   allTrustees,
   companionOf,
@@ -12,7 +12,7 @@ import { html, userText } from '../../../office/format/html.ts'
 import { briefTime } from '../../../office/format/local-time.ts'
 import { type DraftDifference, differencesOf, TIME_PATH } from '../../../office/reading/drafts/differences.ts'
 import { type DraftLocale, loadDraftLocale, ruleOf } from '../draft/preview.ts'
-import { type PageContent, type LabelledValue, facts, heading } from '../frame/components.ts'
+import { facts, heading, type LabelledValue, type PageContent } from '../frame/components.ts'
 import { type LocalTexts, previewFormatOf } from '../frame/format.ts'
 import { loadChangeLocale, zoneOf } from './parts.ts'
 

@@ -7,32 +7,32 @@ import { userText } from '../../../office/format/html.ts'
 import { fieldTime } from '../../../office/format/local-time.ts'
 import { type ChangePlan, planChange, planDraftWithdrawal } from '../../../office/plans/changes/plan.ts'
 import { reasonError } from '../../../office/plans/changes/requests.ts'
-import type { WithdrawableCandidate, ChangeIntent } from '../../../office/plans/changes/scope.ts'
+import type { ChangeIntent, WithdrawableCandidate } from '../../../office/plans/changes/scope.ts'
 import { readTime } from '../../../office/reading/tables/times.ts'
 import {
   ACTS,
   type ChangeAct,
   closingRange,
   endingOf,
-  scopeAt,
   remainingCandidates,
+  scopeAt,
   subjectsOf,
 } from '../../model/changes/acts.ts'
 import { announcing, announcingNothing } from '../../model/changes/reason.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, type PageContent, details, link, list, paragraph } from '../frame/components.ts'
+import { actions, details, link, list, type PageContent, paragraph } from '../frame/components.ts'
 import { button, choices, electionForm, field, hidden, hiddenFields } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
 import {
-  type FieldErrors,
-  linkTo,
   type DeskPage,
   type DeskPageRequest,
-  type PageResponse,
   type DeskScreen,
+  type FieldErrors,
+  linkTo,
+  type PageResponse,
 } from '../page.ts'
 import { lettersOfCopyHtml } from './copy.ts'
 import { zoneOf } from './parts.ts'
@@ -56,14 +56,18 @@ interface Asking {
 /** The fields that the signing page passes on. */
 const TYPED = ['act', 'reason', 'end-date', 'end-time', 'candidate']
 
-async function answer(request: DeskPageRequest, election: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
+async function answer(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form?: SubmittedForm,
+): Promise<PageResponse> {
   const { texts, query, now } = request
-  const { uuid, situation } = election
+  const { uuid, snapshot } = election
   const t = texts.plans
   const back = [linkTo('changes', { election: uuid }), t.title] as const
   const act = (form?.text('act') ?? query.act) as ChangeAct
   const scope = await scopeAt(request, election)
-  const records = Object.hasOwn(ACTS, act) ? subjectsOf(act, scope, situation) : []
+  const records = Object.hasOwn(ACTS, act) ? subjectsOf(act, scope, snapshot) : []
   if (records.length === 0) return { title: t.title, back, body: paragraph(t.refused) }
   const frame = { title: t.acts[act], back }
   const links = records.map(({ draft }) =>
@@ -78,7 +82,7 @@ async function answer(request: DeskPageRequest, election: DeskElection, form?: S
     body: electionForm('change', uuid, [
       hidden('act', act),
       paragraph(t.effects[act === 'shorten' ? 'move' : act]),
-      act === 'correct' && lettersOfCopyHtml(texts, situation, records[0]!),
+      act === 'correct' && lettersOfCopyHtml(texts, snapshot, records[0]!),
       fieldsOf(asking, errors, form),
       election.papers && ACTS[act] === 'cancel' && details(texts.correction.onePaper, papers),
     ]),
@@ -91,13 +95,13 @@ async function answer(request: DeskPageRequest, election: DeskElection, form?: S
   const [intent, fault] = [intentIn(asking, form), reasonError(reason)]
   if ('errors' in intent || fault)
     return writing({ ...('errors' in intent && intent.errors), ...(fault && { reason: t[fault] }) })
-  const isWithdrawal = act === 'draft' || (act === 'correct' && endingOf(scope, situation) === 'draft')
+  const isWithdrawal = act === 'draft' || (act === 'correct' && endingOf(scope, snapshot) === 'draft')
   let plan: ChangePlan
   try {
     const lacking = records.filter((record) => intent.kind !== 'move' || closingOf(record) !== intent.to)
     plan = isWithdrawal
-      ? planDraftWithdrawal(records, reason, { publicKey: situation.administrator! })
-      : planChange(lacking, intent, reason, { publicKey: situation.registrar! })
+      ? planDraftWithdrawal(records, reason, { publicKey: snapshot.administrator! })
+      : planChange(lacking, intent, reason, { publicKey: snapshot.registrar! })
   } catch (error) {
     if (isFailure(error, 'change-invalid')) return writing({ '': `${t.refused} (${error.message})` })
     throw error

@@ -4,13 +4,13 @@ import { type ChangeLocale, madeText, standstillLines } from '../../../../client
 import type { CertifiedGenesis } from '../../../../client/index.ts'
 import { groupBy, toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, isVoid, madeChanges } from '../../../../core/ledger/index.ts'
-import { type Html, userText } from '../../../office/format/html.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
+import { type Html, userText } from '../../../office/format/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
 import { reopeningProblems } from '../../../office/plans/ending/release.ts'
 import { takesVoterChanges } from '../../../office/plans/voters/code-change.ts'
-import { requestsOf } from '../../../office/reading/chain/requests.ts'
 import { registrarNames } from '../../../office/reading/chain/request-status.ts'
+import { requestsOf } from '../../../office/reading/chain/requests.ts'
 import { ACTS, type ChangeAct, endingOf, scopeAt, subjectsOf } from '../../model/changes/acts.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { awaitsTotals, hasTooFewBallots } from '../../model/tasks/ending.ts'
@@ -18,16 +18,16 @@ import { isRegistrar } from '../../model/tasks/task.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { papersHtml } from '../elections/papers.ts'
 import { details, heading, link, list, paragraph, withDetailBelow } from '../frame/components.ts'
-import { linkTo, type DeskPage, type DeskPageRequest, type DeskScreen } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 import { copyHtml, correctButton } from './copy.ts'
-import { loadChangeLocale, courseHtml } from './parts.ts'
+import { courseHtml, loadChangeLocale } from './parts.ts'
 import { requestHtml, requestsIn } from './request.ts'
 
 export const changesPage: DeskPage = electionPage({ path: 'changes', show })
 
 async function show(request: DeskPageRequest, election: DeskElection): Promise<DeskScreen> {
   const { texts, now } = request
-  const { uuid, situation } = election
+  const { uuid, snapshot } = election
   const t = texts.plans
   const { record } = election.slowest ?? {}
   if (record === undefined) return { title: t.title, body: paragraph(whyNoRecord(request, election)) }
@@ -45,15 +45,15 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
       parts.flatMap(([, own]) => own),
     ),
   )
-  const needless = endingOf(scope, situation) === 'draft' ? 'cancel' : 'draft'
+  const needless = endingOf(scope, snapshot) === 'draft' ? 'cancel' : 'draft'
   const offers = (Object.keys(ACTS) as ChangeAct[])
-    .filter((act) => act !== needless && act !== 'correct' && subjectsOf(act, scope, situation).length > 0)
+    .filter((act) => act !== needless && act !== 'correct' && subjectsOf(act, scope, snapshot).length > 0)
     .map((act) => link(linkTo('change', { election: uuid, act }), t.acts[act]))
-  if (isRegistrar(situation) && scope.own.some(takesVoterChanges))
+  if (isRegistrar(snapshot) && scope.own.some(takesVoterChanges))
     offers.unshift(link(linkTo('spares', { election: uuid }), texts.spares.title))
-  if (isRegistrar(situation) && awaitsTotals(record))
+  if (isRegistrar(snapshot) && awaitsTotals(record))
     offers.push(link(linkTo('totals', { election: uuid }), texts.elections.tasks.totals))
-  if (requestsOf(scope.own, now).some(({ kind }) => kind === 'release') && isRegistrar(situation))
+  if (requestsOf(scope.own, now).some(({ kind }) => kind === 'release') && isRegistrar(snapshot))
     offers.push(link(linkTo('release', { election: uuid }), texts.elections.tasks.release))
   const offices = await request.network!.knownOffices()
   const history = scope.all

@@ -18,18 +18,18 @@ import {
   waitingActs,
 } from '../../../office/reading/chain/request-status.ts'
 import { familyAt } from '../../model/ending.ts'
-import { missedIn } from '../../model/paper/carried.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
+import { missedIn } from '../../model/paper/carried.ts'
 import { votersHomeOf } from '../../model/spares.ts'
 import type { ElectionSnapshot } from '../../model/tasks/task.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { details, linkButton, paragraph, remark, sheet, subheading } from '../frame/components.ts'
+import { errorHtml } from '../frame/errors.ts'
 import { readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { errorHtml } from '../frame/errors.ts'
 import { toMeeting } from '../meeting/entries.ts'
-import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { changeSigningPage } from './signing.ts'
 
 /** The acts whose figures only a page of their own can show. */
@@ -68,7 +68,7 @@ function openTo(
 /** Draws a request with its signers, and with what this clerk can do about it. */
 export function requestHtml(
   { texts }: DeskPageRequest,
-  { uuid, name, situation }: DeskElection,
+  { uuid, name, snapshot }: DeskElection,
   words: ChangeLocale,
   outcomes: readonly AnyStatus[],
 ): Html {
@@ -77,7 +77,7 @@ export function requestHtml(
   const { record, request: asked, signers, missing } = outcomes[0]!
   const id = idOf(outcomes[0]!)
   const namesOf = (some: readonly number[]): string =>
-    words.format.names(some.map((i) => situation.nameOf(registrarsOf(record)[i]!)))
+    words.format.names(some.map((i) => snapshot.nameOf(registrarsOf(record)[i]!)))
   const awaited = awaitedBy(outcomes[0]!)
   const until = formatOf(texts).time(lapsesAt(outcomes[0]!))
   const waiting = { names: namesOf(awaited), needed: missing, isSome: missing < awaited.length, until }
@@ -88,22 +88,26 @@ export function requestHtml(
     paragraph(html`${t.appliesTo}: ${listed(outcomes.map((one) => one.record.draft.name))}`),
     paragraph(html`${texts.signing.signed}: ${namesOf(signers)}`),
     remark(awaited.length < missing ? t.refused : awaits({ ...waiting, hasUntil: true })),
-    openTo('sign', outcomes, situation).length > 0 && paragraph(linkButton(to('sign'), t.check)),
-    openTo('retract', outcomes, situation).length > 0 && [
+    openTo('sign', outcomes, snapshot).length > 0 && paragraph(linkButton(to('sign'), t.check)),
+    openTo('retract', outcomes, snapshot).length > 0 && [
       details(askThem, readyText(texts, `text-${id}`, askThem, t.message({ election: name, until }))),
       paragraph(linkButton(to('retract'), t.retract, 'secondary')),
     ],
   ])
 }
 
-async function answer(request: DeskPageRequest, election: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
+async function answer(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form?: SubmittedForm,
+): Promise<PageResponse> {
   const { texts, query, now } = request
-  const { uuid, situation } = election
+  const { uuid, snapshot } = election
   const t = texts.plans
   const id = form?.text('request') ?? query.request ?? ''
   const does = (form?.text('does') ?? query.does) === 'sign' ? 'sign' : 'retract'
   const family = await familyAt(request, election)
-  const signings = openTo(does, requestsIn(family, now).get(id) ?? [], situation)
+  const signings = openTo(does, requestsIn(family, now).get(id) ?? [], snapshot)
   const common = { title: t[does], back: [linkTo('changes', { election: uuid }), t.title] as const }
   if (signings.length === 0) return { ...common, body: paragraph(t.gone) }
   const { record, request: asked } = signings[0]!
@@ -133,7 +137,7 @@ async function answer(request: DeskPageRequest, election: DeskElection, form?: S
   let plan: AnyPlan
   try {
     plan = (does === 'sign' ? planCosigning : planRetraction)(family.all, id, {
-      publicKey: situation.registrar!,
+      publicKey: snapshot.registrar!,
     })
   } catch (error) {
     if (isFailure(error, 'change-invalid')) return { ...common, body: errorHtml(texts, error) }

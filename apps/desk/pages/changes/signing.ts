@@ -10,9 +10,9 @@ import { signaturesUnder } from '../../../office/reading/chain/signatures.ts'
 import { actOf, scopeAt } from '../../model/changes/acts.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { type PageContent, facts, lead, paragraph } from '../frame/components.ts'
+import { facts, lead, type PageContent, paragraph } from '../frame/components.ts'
 import { type SigningView, signingPage } from '../frame/signing.ts'
-import { linkTo, type DeskPageRequest, type PageResponse } from '../page.ts'
+import { type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { loadChangeLocale } from './parts.ts'
 
 type ChangeSigning = Pick<SigningView<AnyPlan>, 'plan' | 'path' | 'fields' | 'more'> & {

@@ -10,7 +10,7 @@ import { FILE_GROUPS } from '../../store/file-groups.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { actions, countedLines, facts, linkButton, paragraph } from '../frame/components.ts'
 import { button, electionForm } from '../frame/fields.ts'
-import { linkTo, type DeskPage, type DeskPageRequest, type DeskScreen } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 
 const QUESTIONS_SHOWN = 10
 
@@ -30,10 +30,10 @@ async function isDeletable(
   { now, work, network, folder: desk }: DeskPageRequest,
   election: DeskElection,
 ): Promise<boolean> {
-  const { uuid, folder, journal, situation } = election
-  if (isSent(election, await folder.draft.read(), now) || situation.files.roll !== undefined) return false
+  const { uuid, folder, progress, snapshot } = election
+  if (isSent(election, await folder.draft.read(), now) || snapshot.files.roll !== undefined) return false
   if (work.at(linkTo('publish', { election: uuid }))?.state === 'running') return false
-  const wasSent = journal.isPublishing || isSeriesId(uuid) || pollIdIn(uuid) !== undefined
+  const wasSent = progress.isPublishing || isSeriesId(uuid) || pollIdIn(uuid) !== undefined
   for (const id of [...(wasSent ? [uuid] : []), ...(await sentGroups(folder))]) {
     if ((await new ElectionFolder(desk, id).roll()) !== undefined) return false
     const { value, problem } = await network!.election(isSeriesId(id) ? memberUuid(id, 0) : id)
@@ -47,7 +47,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
   const { texts } = request
   const t = texts.editor.delete
   if (!(await isDeletable(request, election))) return { title: t.title, body: paragraph(t.refused) }
-  const { uuid, name, folder, journal } = election
+  const { uuid, name, folder, progress } = election
   const questions = (await folder.draft.read()).questions.map(({ question }) => userText(question))
   return {
     title: t.title,
@@ -56,7 +56,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
         [texts.draft.name, userText(name || texts.elections.unnamed)],
         [t.questions, countedLines(questions, QUESTIONS_SHOWN)],
         [t.lists, (await FILE_GROUPS.lists.find(folder.path)).length],
-        journal.voters !== undefined && [texts.voters.count, journal.voters.voters],
+        progress.voters !== undefined && [texts.voters.count, progress.voters.voters],
       ]),
       paragraph(t.story),
       electionForm('delete-draft', uuid, [

@@ -19,7 +19,7 @@ import {
 } from '../../store/draft.ts'
 import { organiserHtml, pictureIn, uploading } from '../appearance/parts.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, block, type PageContent, facts, heading, paragraph, remark } from '../frame/components.ts'
+import { actions, block, facts, heading, type PageContent, paragraph, remark } from '../frame/components.ts'
 import { button, electionForm, field, hidden, selectField } from '../frame/fields.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
 import { paperHeadFrom } from '../series/draft.ts'
@@ -153,7 +153,11 @@ function ballotFields(texts: Texts, view: DraftView): PageContent {
 }
 
 /** Reads the ballot. Adds, removes or moves a question or an answer at the press of a button. */
-function ballotFrom(form: SubmittedForm, _draft: DraftContent, { texts, hasRules }: Context): Partial<DraftContent> {
+function ballotFrom(
+  form: SubmittedForm,
+  _draft: DraftContent,
+  { texts, hasRules }: Context,
+): Partial<DraftContent> {
   const papers = questionOrder(form)
   const questions = papers
     .flatMap((paper) => paper.questions)

@@ -58,7 +58,10 @@ export function papersFrom(form: SubmittedForm, draft: DraftContent): DraftConte
 }
 
 /** Reads the names of the groups. If the draft's file has further settings for a group, they are kept. */
-export function groupsFrom(form: SubmittedForm, { electorates = [] }: DraftContent): DraftContent['electorates'] {
+export function groupsFrom(
+  form: SubmittedForm,
+  { electorates = [] }: DraftContent,
+): DraftContent['electorates'] {
   if (form.text('lists') !== 'several') return undefined
   return linesOf(form.text('groups'))
     .map((line) => line.replace(/\s+/g, ' '))

@@ -7,9 +7,9 @@ import { LANGUAGES } from '../../../locales/index.ts'
 import { html, userText } from '../../../office/format/html.ts'
 import { isChangeable } from '../../../office/plans/changes/scope.ts'
 import { draftProblems } from '../../model/draft.ts'
+import { draftContextOf, takesEndings, takesLots, takesRules } from '../../model/draft-context.ts'
 import { isSent, saveDraft } from '../../model/draft-editing.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { draftContextOf, takesEndings, takesLots, takesRules } from '../../model/draft-context.ts'
 import { acceptedList } from '../../model/voters/list.ts'
 import { offerList } from '../../model/voters/offer.ts'
 import { wardColumns } from '../../model/voters/wards.ts'
@@ -27,22 +27,22 @@ import { block, linkButton, paragraph } from '../frame/components.ts'
 import { autosaveResponse } from '../frame/downloads.ts'
 import { errorText } from '../frame/errors.ts'
 import {
-  type FieldErrors,
-  linkTo,
   type DeskPage,
   type DeskPageRequest,
-  type PageResponse,
   type DeskScreen,
+  type FieldErrors,
+  linkTo,
+  type PageResponse,
 } from '../page.ts'
 import { markedDraft } from '../practice/mark.ts'
 import { previewFrame } from '../trial/voters-page.ts'
 import { uploadedList } from '../voters/mapping/steps.ts'
+import { fieldErrors, stepOf } from './field-errors.ts'
 import { type DraftView, draftForm, draftFrom, formLocationOf } from './form.ts'
 import { focusAfter } from './order.ts'
 import { type AmendedForm, withPasted } from './paste.ts'
-import { fieldErrors, stepOf } from './field-errors.ts'
 import { printersOf } from './provision-fields.ts'
-import { STEPS, type DraftStep, stepLink, stepsHtml } from './steps.ts'
+import { type DraftStep, STEPS, stepLink, stepsHtml } from './steps.ts'
 
 export const draftPage: DeskPage = electionPage({
   path: 'draft',
@@ -88,12 +88,12 @@ async function fixed(request: DeskPageRequest, election: DeskElection): Promise<
 
 async function writing(
   request: DeskPageRequest,
-  { uuid, folder, journal }: DeskElection,
+  { uuid, folder, progress }: DeskElection,
   shown: Pick<DraftView, 'draft' | 'errors'> & Partial<DraftView>,
 ): Promise<DeskScreen> {
   const { texts } = request
   const { draft, errors, step = 'details', into } = shown
-  const list = step === 'ballot' && draft.paperHeads ? await acceptedList(folder, journal) : undefined
+  const list = step === 'ballot' && draft.paperHeads ? await acceptedList(folder, progress) : undefined
   const form = draftForm(texts, {
     version: versionOf(draft),
     ...shown,
@@ -102,7 +102,7 @@ async function writing(
     hasLots: await takesLots(request),
     hasEndings: await takesEndings(request),
     printers: await printersOf(request, draft),
-    voters: journal.voters?.voters,
+    voters: progress.voters?.voters,
     wards: list && wardColumns(list),
   })
   const hasPreview = step === 'details' || step === 'ballot'
@@ -129,7 +129,11 @@ async function firstFaulty(
   return problems && { step: stepOf(problems[0]!), errors: fieldErrors(request.texts, problems, draft) }
 }
 
-async function submit(request: DeskPageRequest, election: DeskElection, posted: SubmittedForm): Promise<PageResponse> {
+async function submit(
+  request: DeskPageRequest,
+  election: DeskElection,
+  posted: SubmittedForm,
+): Promise<PageResponse> {
   const { texts, now } = request
   const { draft: file } = election.folder
   const isQuiet = posted.text('does') === 'quietly'
@@ -144,7 +148,7 @@ async function submit(request: DeskPageRequest, election: DeskElection, posted: 
   // Mistakes and pictures refer to the numbers in the form, so with them a button only saves.
   const form =
     Object.keys(errors).length + pictures.length > 0 ? withFields(filled, { does: 'save' }) : filled
-  const context = { texts, hasRules: await takesRules(request), voters: election.journal.voters?.voters }
+  const context = { texts, hasRules: await takesRules(request), voters: election.progress.voters?.voters }
   const edit = (draft: DraftContent): DraftContent => markedDraft(request, draftFrom(form, draft, context))
   const again = (draft: DraftContent, found: FieldErrors, version = versionOf(draft)): Promise<DeskScreen> =>
     writing(request, election, { step, into, form, draft, errors: found, version })
@@ -185,7 +189,7 @@ async function onward(
   const { step = 'letters', into } = formLocationOf(form.text('step'), form.text('into'))
   if (into) return { goTo: stepLink(uuid, step) }
   // A correction is complete from the start.
-  const next = (draft.corrects ?? election.journal.replaces) ? 'review' : STEPS[STEPS.indexOf(step) + 1]!
+  const next = (draft.corrects ?? election.progress.replaces) ? 'review' : STEPS[STEPS.indexOf(step) + 1]!
   const faulty = await firstFaulty(request, draft, next === 'review' ? STEPS : [step])
   if (faulty) return writing(request, election, { draft, ...faulty })
   // The first draft fills the gaps in the town's profile.
@@ -195,7 +199,11 @@ async function onward(
 }
 
 /** Takes in pasted answers and chosen files. */
-async function amended({ texts }: DeskPageRequest, { path }: ElectionFolder, posted: SubmittedForm): Promise<AmendedForm> {
+async function amended(
+  { texts }: DeskPageRequest,
+  { path }: ElectionFolder,
+  posted: SubmittedForm,
+): Promise<AmendedForm> {
   refusedPictures.delete(path)
   const uploaded = await withUploads(posted, texts, path)
   const { form, errors } = withPasted(uploaded.form, texts)

@@ -4,8 +4,8 @@
  */
 import { MAX_ANSWERS } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/format/html.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
+import type { Html } from '../../../office/format/html.ts'
 import { readDelimited } from '../../../office/reading/tables/delimited.ts'
 import { type SubmittedForm, withFields } from '../forms.ts'
 import { actions, details } from '../frame/components.ts'

@@ -5,15 +5,15 @@ import { joinSentences } from '../../../../client/format/index.ts'
 import {
   costText,
   impliedLines,
+  localeForRules,
   quorumLines,
   type RuleLocale,
   ruleLines,
-  localeForRules,
 } from '../../../../client/rules/index.ts'
 import type { Profile } from '../../../../core/election/files/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
-import type { QuestionRule, ElectionRules } from '../../../../core/election/rules/index.ts'
+import type { ElectionRules, QuestionRule } from '../../../../core/election/rules/index.ts'
 import { loadTexts as loadCounting } from '../../../locales/compiled/counting.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { loadTexts as loadResults, type Texts as ResultTexts } from '../../../locales/compiled/results.ts'

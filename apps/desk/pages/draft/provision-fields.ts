@@ -6,15 +6,15 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/format/html.ts'
 import { CONTACT_LENGTH_MAX } from '../../../office/limits.ts'
 import { partyCalled } from '../../../office/reading/drafts/draft-trustees.ts'
-import { isYes, DEFAULT_MIN_VOTERS, makerNameOf } from '../../../office/reading/drafts/provisions.ts'
+import { DEFAULT_MIN_VOTERS, isYes, makerNameOf } from '../../../office/reading/drafts/provisions.ts'
 import { isVacancy } from '../../../office/reading/drafts/vacancy.ts'
 import { minBallotsOf } from '../../model/draft.ts'
-import { suggestedFor } from '../../model/draft-editing.ts'
 import { draftContextOf } from '../../model/draft-context.ts'
+import { suggestedFor } from '../../model/draft-editing.ts'
 import { type DraftContent, paperSetting, storedNumber, textIn } from '../../store/draft.ts'
 import { heldKey } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { block, type PageContent, heading, list, paragraph, remark } from '../frame/components.ts'
+import { block, heading, list, type PageContent, paragraph, remark } from '../frame/components.ts'
 import {
   COUNT,
   checkbox,
@@ -140,7 +140,11 @@ export async function printersOf(
 }
 
 /** Reads the step. An option that is off is undefined, and an empty field gets its suggested value. */
-export function provisionsFrom(form: SubmittedForm, draft: DraftContent, voters?: number): Partial<DraftContent> {
+export function provisionsFrom(
+  form: SubmittedForm,
+  draft: DraftContent,
+  voters?: number,
+): Partial<DraftContent> {
   const ifTicked = <T>(name: string, value: T): T | undefined =>
     form.text(name) === 'yes' ? value : undefined
   const { latestClosing, earliestClosing, spares } = suggestedFor(draft, voters)

@@ -2,8 +2,8 @@
 
 import { isBeforeCount, namedMakerOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { listed, userText } from '../../../office/format/html.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
+import { listed, userText } from '../../../office/format/html.ts'
 import { nameOf } from '../../../office/network/party-names.ts'
 import type { PublicationPlan } from '../../../office/plans/drafts/plan.ts'
 import type { ExchangePlanRejection } from '../../../office/reading/drafts/exchange-plan.ts'
@@ -11,30 +11,30 @@ import { nameKey } from '../../../office/reading/voters/names.ts'
 import { allot } from '../../../office/register/rolls/series/allot.ts'
 import { correctedBy } from '../../model/changes/copies.ts'
 import { draftProblems, lacksEligible } from '../../model/draft.ts'
-import { planDraft, sendDraft } from '../../model/publication.ts'
-import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { draftContextOf } from '../../model/draft-context.ts'
+import { type DeskElection, loadElection } from '../../model/load-election.ts'
+import { planDraft, sendDraft } from '../../model/publication.ts'
 import { lacksFiles } from '../../model/tasks/before.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
 import { acceptedList } from '../../model/voters/list.ts'
-import { saveProofreader, proofreaderOf } from '../../store/checks.ts'
+import { proofreaderOf, saveProofreader } from '../../store/checks.ts'
 import { accessOf, type DraftContent, groupNames, profilesOf } from '../../store/draft.ts'
 import { draftDocumentLink, plannedAppearance } from '../appearance/shown.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { ballotsHtml, rulesLink, termsHtml } from '../elections/terms.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, type PageContent, details, link, list, paragraph } from '../frame/components.ts'
+import { actions, details, link, list, type PageContent, paragraph } from '../frame/components.ts'
 import { button, electionForm, field } from '../frame/fields.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
 import { reasonHtml } from '../frame/reason.ts'
 import { type SigningView, signingPage } from '../frame/signing.ts'
 import {
-  type ScreenNotice,
-  linkTo,
   type DeskPage,
   type DeskPageRequest,
+  linkTo,
   type PageResponse,
   type RedirectResponse,
+  type ScreenNotice,
 } from '../page.ts'
 import { allotmentHtml } from '../series/parts.ts'
 import { loadDraftLocale, warningsHtml } from './preview.ts'
@@ -43,10 +43,14 @@ import { warningsOf } from './warnings.ts'
 
 export const publishPage: DeskPage = electionPage({ path: 'publish', show: review, submit: review })
 
-async function review(request: DeskPageRequest, election: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
+async function review(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form?: SubmittedForm,
+): Promise<PageResponse> {
   const { texts, now } = request
   const t = texts.publish
-  const { uuid, folder, journal, situation } = election
+  const { uuid, folder, progress, snapshot } = election
   if (election.poll !== undefined) return onward((await loadElection(request, election.poll)) ?? election)
   if (election.members.length > 0) return onward(election)
   if (await correctedBy(folder)) return { goTo: linkTo('correction', { election: uuid }) }
@@ -54,22 +58,22 @@ async function review(request: DeskPageRequest, election: DeskElection, form?: S
   const { draft, plan } = await planDraft(request, election)
   // An interrupted publication must go on with the same draft, even if an earlier desk checked less.
   const problems = draftProblems(draft, now, (await draftContextOf(request)).genesis)
-  if (problems.some(({ code }) => !['paper-missing', 'group-alone'].includes(code) || !journal.isPublishing))
+  if (problems.some(({ code }) => !['paper-missing', 'group-alone'].includes(code) || !progress.isPublishing))
     return { goTo: linkTo('draft', { election: uuid, check: 'yes' }) }
   const title = texts.draft.steps.review
   const steps = stepsHtml(texts, uuid, 'review')
-  if (lacksEligible(draft) && !journal.isPublishing)
+  if (lacksEligible(draft) && !progress.isPublishing)
     return { title, body: [steps, paragraph(textOf((all) => all.draft['eligible-missing'], texts.tag))] }
   if (!plan.ok) return { title, body: [steps, rejectionHtml(texts, plan.error)] }
   const next = stepLink(uuid, 'review')
   const series = plan.value.papers?.series
-  const voters = series && !journal.isPublishing ? await acceptedList(folder, journal) : undefined
+  const voters = series && !progress.isPublishing ? await acceptedList(folder, progress) : undefined
   const allotment = series && voters && allot(series, voters)
   const wards = allotment && allotmentHtml(texts, series, { ...allotment, doubts: [] })
   if (allotment?.faults.length) return { title, body: [steps, wards] }
   const doubts = (allotment?.doubts ?? []).map((message) => ({ code: 'values-unused', message }))
   const summary = [steps, wards, await planHtml(request, election, draft, plan.value)]
-  if (situation.administrator === undefined)
+  if (snapshot.administrator === undefined)
     return {
       title,
       body: [summary, paragraph(texts.elections.obstacles['not-administrator']), rulesLink(texts, uuid)],
@@ -88,7 +92,7 @@ async function review(request: DeskPageRequest, election: DeskElection, form?: S
   }
   const page = await signingPage(request, signing, form)
   // After an interruption, the network has some of this draft's own elections.
-  if (!('body' in page) || journal.isPublishing) return page
+  if (!('body' in page) || progress.isPublishing) return page
   return { ...page, notices: [...(page.notices ?? []), await namesakesNotice(request, draft)] }
 }
 
@@ -102,11 +106,11 @@ export function rejectionHtml(
 }
 
 /** Leads to the files that are still missing, or else to the codes if this desk can make them now. */
-function onward({ uuid, journal, situation }: DeskElection): RedirectResponse {
+function onward({ uuid, progress, snapshot }: DeskElection): RedirectResponse {
   const makesCodes =
-    journal.voters && tasksOf(situation).some(({ id, state }) => id === 'codes' && state === 'todo')
+    progress.voters && tasksOf(snapshot).some(({ id, state }) => id === 'codes' && state === 'todo')
   return {
-    goTo: linkTo(makesCodes && !lacksFiles(situation) ? 'codes' : 'publish-files', { election: uuid }),
+    goTo: linkTo(makesCodes && !lacksFiles(snapshot) ? 'codes' : 'publish-files', { election: uuid }),
   }
 }
 
@@ -168,12 +172,12 @@ function accessHtml(texts: LocalTexts, content: DraftContent, plan: PublicationP
   ]
 }
 
-async function moreHtml(texts: Texts, { uuid, folder, situation }: DeskElection): Promise<PageContent> {
+async function moreHtml(texts: Texts, { uuid, folder, snapshot }: DeskElection): Promise<PageContent> {
   const value = await proofreaderOf(folder)
   const name = field({ name: 'proofreader', label: texts.draft.wasProofRead, value })
   const form = electionForm('publish', uuid, [name, actions(button(texts.save, undefined, 'secondary'))])
   return [
-    !situation.files.isTried &&
+    !snapshot.files.isTried &&
       paragraph(link(linkTo('trial', { election: uuid }), texts.elections.tasks.trial)),
     details(texts.publish.proofreader, form, value !== ''),
     rulesLink(texts, uuid),
@@ -181,7 +185,10 @@ async function moreHtml(texts: Texts, { uuid, folder, situation }: DeskElection)
 }
 
 /** Warns of coming or open elections with the draft's name, because voters could not tell them apart. */
-async function namesakesNotice({ texts, network }: DeskPageRequest, draft: DraftContent): Promise<ScreenNotice> {
+async function namesakesNotice(
+  { texts, network }: DeskPageRequest,
+  draft: DraftContent,
+): Promise<ScreenNotice> {
   const groups = groupNames(draft).map((group) => `${draft.name}: ${group}`)
   const papers = (draft.paperHeads ?? []).map(({ name }) => name)
   const names = new Set([draft.name, ...groups, ...papers].map(nameKey))

@@ -2,8 +2,8 @@
 
 import { unicodeJson, utf8 } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/format/html.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
+import type { Html } from '../../../office/format/html.ts'
 import {
   answersOf,
   type BareQuestion,
@@ -29,9 +29,9 @@ import { actions, block, heading, remark, stack } from '../frame/components.ts'
 import { button, checkbox, field, fieldGroup, foldedFields, hidden, rowButton } from '../frame/fields.ts'
 import type { FieldErrors } from '../page.ts'
 import { type PaperFieldsView, paperFields } from '../series/draft.ts'
+import { type FieldPosition, shownNumber } from './field-errors.ts'
 import { answerOrder } from './order.ts'
 import { pasteFields } from './paste.ts'
-import { type FieldPosition, shownNumber } from './field-errors.ts'
 import {
   abstainButton,
   cannotWinField,

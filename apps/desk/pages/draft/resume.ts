@@ -3,9 +3,9 @@
 import { isRoster } from '../../../../core/ledger/index.ts'
 import { type PublicationPlan, publicationOf } from '../../../office/plans/drafts/plan.ts'
 import { signPublication } from '../../../office/plans/drafts/publish.ts'
-import { planDraft } from '../../model/publication.ts'
-import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { planContext } from '../../model/draft-context.ts'
+import { type DeskElection, loadElection } from '../../model/load-election.ts'
+import { planDraft } from '../../model/publication.ts'
 import { lacksFiles } from '../../model/tasks/before.ts'
 import { organiserFile } from '../../store/profile.ts'
 import { electionPage } from '../elections/election-page.ts'
@@ -13,22 +13,26 @@ import type { SubmittedForm } from '../forms.ts'
 import { paragraph } from '../frame/components.ts'
 import { signingPage } from '../frame/signing.ts'
 import { workReport } from '../frame/working.ts'
-import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { pollDraftOf } from './source.ts'
 
 export const resumePage: DeskPage = electionPage({ path: 'publish-files', show: resume, submit: resume })
 
-async function resume(request: DeskPageRequest, election: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
+async function resume(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form?: SubmittedForm,
+): Promise<PageResponse> {
   const { texts } = request
   const fields = { election: election.uuid }
-  if (!lacksFiles(election.situation)) return { goTo: linkTo('election', fields) }
+  if (!lacksFiles(election.snapshot)) return { goTo: linkTo('election', fields) }
   const title = texts.look.resume
   const next = linkTo('publish-files', fields)
   const summary = [
     request.work.at(next) === undefined && workReport(request, linkTo('publish', fields)),
     paragraph(texts.errors['files-missing']),
   ]
-  const plan = election.situation.administrator && (await planAgain(request, election))
+  const plan = election.snapshot.administrator && (await planAgain(request, election))
   if (plan === undefined) return { title, body: summary }
   const signing = { title, plan, summary, button: title, path: 'publish-files', fields, next }
   return signingPage(request, { ...signing, sign: signPublication }, form)
@@ -51,7 +55,7 @@ async function planAgain(
     return publicationOf({ drafts: [roster] }, context)
   }
   const origin = await loadElection(request, (await pollDraftOf(request, uuid)) ?? uuid)
-  if (!origin?.situation.files.hasDraft) return undefined
+  if (!origin?.snapshot.files.hasDraft) return undefined
   const { plan } = await planDraft(request, origin)
   return plan.ok && plan.value.elections.includes(record.draft.uuid) ? plan.value : undefined
 }

@@ -231,7 +231,10 @@ export function countedTieFields(
 }
 
 /** Reads the fields that `countedTieFields` draws. */
-export function countedTiesFrom(form: SubmittedForm, number: number): Pick<CountedQuestion, 'lot' | 'tieOrder'> {
+export function countedTiesFrom(
+  form: SubmittedForm,
+  number: number,
+): Pick<CountedQuestion, 'lot' | 'tieOrder'> {
   const name = `ties-${number}`
   const chosen = form.text(name)
   if (chosen === 'lot' || chosen === 'answer-order') return { lot: chosen === 'lot' }
@@ -252,7 +255,11 @@ function tieOrderFrom(form: SubmittedForm, name: string, number: number): readon
 }
 
 /** Draws the rule for rankings with a mistake. Only methods with rounds have one. */
-export function irregularMarksField(texts: Texts, question: CountedQuestion, number: number): Html | undefined {
+export function irregularMarksField(
+  texts: Texts,
+  question: CountedQuestion,
+  number: number,
+): Html | undefined {
   const t = texts.decision
   if (!['instant-runoff', 'stv', 'scottish-stv'].includes(question.method)) return undefined
   return choiceOf(`mistakes-${number}`, t.ranking, ['usual', ...MISTAKES], t.rankings, question.mistakes)

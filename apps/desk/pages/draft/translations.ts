@@ -5,12 +5,12 @@
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { LANGUAGES, type Language } from '../../../locales/index.ts'
-import { userText } from '../../../office/format/html.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
+import { userText } from '../../../office/format/html.ts'
 import { outdatedTexts, translatableTexts } from '../../model/draft.ts'
 import type { DraftContent } from '../../store/draft.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, type PageContent, details, list, paragraph } from '../frame/components.ts'
+import { actions, details, list, type PageContent, paragraph } from '../frame/components.ts'
 import { button, field, hidden } from '../frame/fields.ts'
 import { numbersIn } from './order.ts'
 

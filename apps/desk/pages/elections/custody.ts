@@ -4,7 +4,7 @@
  */
 
 import { methodText, tieRules } from '../../../../client/counting/index.ts'
-import { custodyOf, type CustodySubject } from '../../../../client/index.ts'
+import { type CustodySubject, custodyOf } from '../../../../client/index.ts'
 import { type AnyQuestion, isNumbers } from '../../../../core/election/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { loadTexts as countTexts } from '../../../locales/compiled/counting.ts'

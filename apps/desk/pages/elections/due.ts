@@ -2,13 +2,13 @@
 import { changeText, courseLines, withdrawalLines } from '../../../../client/changes/index.ts'
 import { applies, closingOf, hasCountBegun, isVoid, openingOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, type HtmlPart, userText } from '../../../office/format/html.ts'
+import { type Html, type HtmlPart, html, userText } from '../../../office/format/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
 import type { SignatureRequest } from '../../../office/reading/chain/requests.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import { decisionsOf } from '../../model/ending.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { type PendingCorrection, correctionStage } from '../../model/tasks/correction.ts'
+import { correctionStage, type PendingCorrection } from '../../model/tasks/correction.ts'
 import type { ClerkTask } from '../../model/tasks/index.ts'
 import { groupOf } from '../../model/tasks/requests.ts'
 import { hasOwnKey } from '../../model/tasks/task.ts'
@@ -18,12 +18,12 @@ import { editForm, editLinks } from '../changes/copy.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import {
   actions,
-  type PageContent,
   details,
   lead,
   link,
   linkButton,
   list,
+  type PageContent,
   paragraph,
 } from '../frame/components.ts'
 import { button, checkbox, electionForm, hidden, readyText } from '../frame/fields.ts'
@@ -45,7 +45,7 @@ export async function dueHtml(
     const [name, address] = [taskName(texts, vote, task), addressOf(election, task)]
     const subject = await subjectOf(request, election, task)
     const stage = correction && paragraph(texts.correction.stages[correctionStage(correction, request.now)])
-    const deadline = deadlineHtml(texts, election.situation, task)
+    const deadline = deadlineHtml(texts, election.snapshot, task)
     const title = lead(address ? link(address, subject ?? name) : (subject ?? name))
     if (task.request?.missing === 0)
       return [title, deadline, await followUpHtml(request, election, task.request, kind)]
@@ -83,13 +83,16 @@ export function taskName(
   { id, state, election }: VoteTask<DeskElection>,
 ): HtmlPart {
   // Nobody can be struck off once the count has begun.
-  const isLate = id === 'paper' && state === 'todo' && hasCountBegun(election.situation.slowest!.record)
+  const isLate = id === 'paper' && state === 'todo' && hasCountBegun(election.snapshot.slowest!.record)
   const name = isLate ? texts.paper.lateTask : texts.elections.tasks[id]
   return reissued.includes(election) ? html`${name}: ${userText(election.name)}` : name
 }
 
 /** A copy can have lapsed because a trustee is gone. */
-async function trusteesField({ texts, network }: DeskPageRequest, { hasLapsed }: PendingCorrection): Promise<PageContent> {
+async function trusteesField(
+  { texts, network }: DeskPageRequest,
+  { hasLapsed }: PendingCorrection,
+): Promise<PageContent> {
   const mayChange = hasLapsed && applies('pollCopies', (await decisionsOf(network!))?.version ?? 0)
   return mayChange && checkbox('trustees', texts.successor.otherTrustees, false)
 }
@@ -100,11 +103,11 @@ function exitsHtml(
   { correction, election, request }: VoteTask<DeskElection>,
 ): PageContent {
   if (correction === undefined) return false
-  const { uuid, situation } = election
+  const { uuid, snapshot } = election
   const stage = correctionStage(correction, now)
   if (stage === 'cancel')
     return (
-      hasOwnKey(situation, request!.signed) &&
+      hasOwnKey(snapshot, request!.signed) &&
       paragraph(link(linkTo('request', { election: uuid, request: request!.id }), texts.plans.retract))
     )
   if (correction.edit !== undefined) return editLinks(texts, correction.edit)
@@ -120,7 +123,7 @@ function exitsHtml(
 /** Says what a task is about; undefined if its name says it all. */
 export async function subjectOf(
   { texts }: DeskPageRequest,
-  { uuid, situation: { files } }: DeskElection,
+  { uuid, snapshot: { files } }: DeskElection,
   { id, request, correction }: ClerkTask & Pick<VoteTask, 'correction'>,
 ): Promise<HtmlPart> {
   const t = texts.elections
@@ -149,14 +152,14 @@ async function followUpHtml(
   kind?: 'secondary',
 ): Promise<PageContent> {
   const { texts } = request
-  const { uuid, situation } = election
+  const { uuid, snapshot } = election
   const t = texts.elections
   const text = made.follows === 'tell-voters' && (await messageOf(request, election, made))
   return [
-    paragraph(t.responsible({ name: situation.nameOf(made.record.roll!.registrar) })),
+    paragraph(t.responsible({ name: snapshot.nameOf(made.record.roll!.registrar) })),
     text && details(t.askThem, readyText(texts, `message-${made.id}`, t.askThem, text)),
     electionForm('election', uuid, [
-      hidden('done', groupOf(made, situation)),
+      hidden('done', groupOf(made, snapshot)),
       actions(button(t.isDone, undefined, kind)),
     ]),
   ]
@@ -165,16 +168,16 @@ async function followUpHtml(
 /** Words a change for voters, in the language of their letters. */
 async function messageOf(
   request: DeskPageRequest,
-  { name, journal, members }: DeskElection,
+  { name, progress, members }: DeskElection,
   { record, asked }: SignatureRequest,
 ): Promise<string> {
-  const own = await votersTexts(request, journal.letters)
+  const own = await votersTexts(request, progress.letters)
   const t = own.elections
   const { time } = formatOf(own)
   const words = { ...(await loadChangeLocale(own, record)), name: String }
   const kind = asked?.change.kind
   // A corrected ballot paper has a folder of its own.
-  const { needsLetters } = await new ElectionFolder(request.folder, record.draft.uuid).journal.read()
+  const { needsLetters } = await new ElectionFolder(request.folder, record.draft.uuid).progress.read()
   const live = members.map((one) => one.record).filter((one) => !isVoid(one))
   const changed = kind === 'move' ? live.filter((one) => closingOf(one) === closingOf(record)) : [record]
   const isForAll = live.length === 0 || (kind === 'move' && changed.length === live.length)

@@ -8,14 +8,25 @@ import type { SubmittedForm } from '../forms.ts'
 import { linkButton, paragraph } from '../frame/components.ts'
 import { about } from '../frame/subject.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
-import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse, type DeskScreen, type PageSubject } from '../page.ts'
+import {
+  type DeskPage,
+  type DeskPageRequest,
+  type DeskScreen,
+  linkTo,
+  type PageResponse,
+  type PageSubject,
+} from '../page.ts'
 import { detourOf } from '../series/routes.ts'
 import { pageDeadline } from './task-parts.ts'
 
 /** The answer to a form. If it is undefined, the browser loads the page again. */
 export type FormOutcome = Promise<PageResponse | undefined>
 
-export type FormAction = (request: DeskPageRequest, election: DeskElection, form: SubmittedForm) => FormOutcome
+export type FormAction = (
+  request: DeskPageRequest,
+  election: DeskElection,
+  form: SubmittedForm,
+) => FormOutcome
 
 export interface ElectionPage {
   readonly path: string
@@ -88,7 +99,7 @@ async function withElection(
       back: [linkTo('election', { election: election.voteId }), request.texts.draft.toTasks],
       ...answer,
       body: [
-        !hasDeadline && pageDeadline(local.texts, election.situation, path),
+        !hasDeadline && pageDeadline(local.texts, election.snapshot, path),
         workReport(local, linkTo(path, { election: uuid })),
         answer.body,
       ],

@@ -6,8 +6,8 @@ import { exists } from '../../../../node/home/home.ts'
 import { systemRandom } from '../../../../node/system/random.ts'
 import { userText } from '../../../office/format/html.ts'
 import { machineTimeZone } from '../../../office/format/local-time.ts'
-import { suggestedFor } from '../../model/draft-editing.ts'
 import { takesEndings, takesRules } from '../../model/draft-context.ts'
+import { suggestedFor } from '../../model/draft-editing.ts'
 import { copyVoters } from '../../model/voters/copy-voters.ts'
 import { type DraftContent, NO_DRAFT, questionOf, TEMPLATES, templatesFor } from '../../store/draft.ts'
 import { carryOrganiser } from '../../store/draft-files.ts'
@@ -18,7 +18,7 @@ import { sourceOf } from '../draft/source.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, lead, list, paragraph, quiet } from '../frame/components.ts'
 import { button, checkbox, hidden, postForm } from '../frame/fields.ts'
-import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse, type DeskScreen } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo, type PageResponse } from '../page.ts'
 
 /** The fields in which a corrected copy keeps the officers of its original. The form does not show them. */
 export const OFFICERS: readonly string[] = [
@@ -74,7 +74,7 @@ async function copying(request: DeskPageRequest, from: string): Promise<DeskScre
   const source = await sourceOf(request, from)
   if (source === undefined) return { ...frame, body: paragraph(t.refused) }
   const folder = new ElectionFolder(request.folder, from)
-  const { voters } = await folder.journal.read()
+  const { voters } = await folder.progress.read()
   const hasList = voters !== undefined && (await exists(join(folder.path, voters.file)))
   return {
     ...frame,

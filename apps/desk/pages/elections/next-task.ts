@@ -33,7 +33,7 @@ export function withNextTask(page: DeskPage): DeskPage {
         task.state === 'todo' &&
         task.id !== 'save-codes' &&
         (!isFollowUp(task) ||
-          (isHere(task) && isOwnKey(vote.current.situation, task.request!.record.roll!.registrar))),
+          (isHere(task) && isOwnKey(vote.current.snapshot, task.request!.record.roll!.registrar))),
     )
     if (next === undefined || (isHere(next) && !isFollowUp(next))) return screen
     const due = await dueHtml(inZone(request, vote.current.timeZone), vote, [next])

@@ -21,11 +21,11 @@ import { requestsOf } from '../../../office/reading/chain/requests.ts'
 import { LIST_LENGTHS, REQUESTS_READ_MAX } from '../../limits.ts'
 import { withLatestCopies } from '../../model/changes/listed.ts'
 import { publishedPoll } from '../../model/groups.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { voteIdOf } from '../../model/members.ts'
 import type { ElectionListEntry, NetworkCache } from '../../model/network-cache.ts'
 import { oldVotes } from '../../model/old-votes.ts'
 import { membersAmong } from '../../model/polls.ts'
-import type { DeskElection } from '../../model/load-election.ts'
 import { isAdministratorOf, isCorrectable } from '../../model/tasks/correction.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { type DeskVote, voteTasks } from '../../model/tasks/vote.ts'
@@ -34,12 +34,12 @@ import { dueLists } from '../../store/attendance.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import {
   actions,
-  type PageContent,
   details,
   heading,
   link,
   linkButton,
   list,
+  type PageContent,
   paragraph,
   remark,
   rowLink,
@@ -48,10 +48,10 @@ import {
 } from '../frame/components.ts'
 import { inZone, zonesOf } from '../frame/subject.ts'
 import { withoutMotions } from '../meeting/entries.ts'
-import { linkTo, type DeskPage, type DeskPageRequest } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, linkTo } from '../page.ts'
 import { withPapersJoined } from '../series/entries.ts'
 import { subjectOf } from './due.ts'
-import { entriesOf, type ElectionListRow, statusText } from './poll.ts'
+import { type ElectionListRow, entriesOf, statusText } from './poll.ts'
 import { staleHtml } from './task-parts.ts'
 
 export const electionsPage: DeskPage = {
@@ -132,16 +132,19 @@ export const electionsPage: DeskPage = {
 }
 
 /** Names the most urgent task of each election in which a request concerns this registrar. */
-async function requestReminders(request: DeskPageRequest, all: readonly ElectionListEntry[]): Promise<readonly Html[]> {
+async function requestReminders(
+  request: DeskPageRequest,
+  all: readonly ElectionListEntry[],
+): Promise<readonly Html[]> {
   const t = request.texts.elections
   const lines = (await busyVotes(request, all)).map(async (vote) => {
-    const { name, situation } = vote.current
+    const { name, snapshot } = vote.current
     const task = voteTasks(vote).due.find(
       (one) =>
         one.correction ||
         one.request ||
         ['successor', 'too-few', 'finish-change'].includes(one.id) ||
-        (one.id === 'paper' && situation.files.paper?.step),
+        (one.id === 'paper' && snapshot.files.paper?.step),
     )
     if (task === undefined) return []
     const subject = (await subjectOf(request, task.election, task)) ?? t.tasks[task.id]
@@ -157,7 +160,8 @@ async function busyVotes(
   all: readonly ElectionListEntry[],
 ): Promise<readonly DeskVote<DeskElection>[]> {
   const folders = new Set(await electionsIn(desk.folder))
-  const isOwn = ({ uuid }: ElectionListEntry): boolean => folders.has(uuid) || folders.has(seriesIdIn(uuid) ?? '')
+  const isOwn = ({ uuid }: ElectionListEntry): boolean =>
+    folders.has(uuid) || folders.has(seriesIdIn(uuid) ?? '')
   const rank = (one: ElectionListEntry): number =>
     2 * Number(isOwn(one) && isBeforeCount(one)) + Number(isOwn(one) || isBeforeCount(one))
   const newest = all.toSorted((a, b) => rank(a) - rank(b)).slice(-REQUESTS_READ_MAX)
@@ -172,13 +176,16 @@ async function busyVotes(
   const loaded = await Promise.all(
     [...new Set(await Promise.all(ids))].map((id) => loadVote(desk, id).catch(() => undefined)),
   )
-  const isConcerned = ({ current: { situation }, corrections }: DeskVote): boolean =>
-    isRegistrar(situation) || corrections.some(({ original }) => isAdministratorOf(original, situation))
+  const isConcerned = ({ current: { snapshot }, corrections }: DeskVote): boolean =>
+    isRegistrar(snapshot) || corrections.some(({ original }) => isAdministratorOf(original, snapshot))
   return loaded.flatMap((one) => (one && isConcerned(one) ? [one] : []))
 }
 
 /** Removes exchanges from the list, because an exchange appears as a task of its main election. */
-async function withoutExchanges(network: NetworkCache, all: readonly ElectionListEntry[]): Promise<readonly ElectionListEntry[]> {
+async function withoutExchanges(
+  network: NetworkCache,
+  all: readonly ElectionListEntry[],
+): Promise<readonly ElectionListEntry[]> {
   const administrators = all.map(({ administrator }) => administrator)
   const hasSafeguards = all.every((one) => one.hasSafeguards)
   const exchanges = await checkedExchangesAmong(

@@ -1,12 +1,12 @@
 /** Lists the current ballot papers of a vote. A row says only what sets its paper apart from the others. */
 import { type ElectionRecord, isCopy, isVoid } from '../../../../core/ledger/index.ts'
 import { html, userText } from '../../../office/format/html.ts'
-import { recordsOf } from '../../model/members.ts'
 import type { DeskElection } from '../../model/load-election.ts'
+import { recordsOf } from '../../model/members.ts'
 import type { PendingCorrection } from '../../model/tasks/correction.ts'
 import { copyOffer, correctButton } from '../changes/copy.ts'
 import { courseHtml } from '../changes/parts.ts'
-import { block, type PageContent, heading, list, withDetailBelow } from '../frame/components.ts'
+import { block, heading, list, type PageContent, withDetailBelow } from '../frame/components.ts'
 import type { DeskPageRequest } from '../page.ts'
 import { statusText } from './poll.ts'
 
@@ -28,7 +28,7 @@ export async function papersHtml(
     return [
       block({ class: 'batch' }, [
         html`<span>${note ? withDetailBelow(name, note) : name}</span>`,
-        correctButton(request, election, correction?.copy?.situation.slowest?.record ?? record),
+        correctButton(request, election, correction?.copy?.snapshot.slowest?.record ?? record),
       ]),
       isVoid(record) &&
         !correction && [

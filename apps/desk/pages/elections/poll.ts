@@ -27,7 +27,7 @@ import { copyLink } from '../draft/links.ts'
 import { linkButton, list, paragraph, rowLink } from '../frame/components.ts'
 import { formatOf } from '../frame/format.ts'
 import { about, fetchZone } from '../frame/subject.ts'
-import { linkTo, type DeskPageRequest, type DeskScreen } from '../page.ts'
+import { type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 
 /**
  * Maximum number of groups for which a poll's page shows the next task. A larger poll shows only each group's

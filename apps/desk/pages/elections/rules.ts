@@ -7,12 +7,12 @@ import { companionOf, provisionsOf, type WithCompanion } from '../../../../core/
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/format/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
-import { planDraft } from '../../model/publication.ts'
-import type { DeskElection } from '../../model/load-election.ts'
 import { takesRules } from '../../model/draft-context.ts'
+import type { DeskElection } from '../../model/load-election.ts'
+import { planDraft } from '../../model/publication.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { stepLink } from '../draft/steps.ts'
-import { type PageContent, heading, list, paragraph, stack } from '../frame/components.ts'
+import { heading, list, type PageContent, paragraph, stack } from '../frame/components.ts'
 import { risksHtml } from '../network/risks.ts'
 import type { DeskPage, DeskPageRequest, PageResponse } from '../page.ts'
 import { custodySection } from './custody.ts'
@@ -31,13 +31,16 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
   const review = stepLink(election.uuid, 'review')
   const { plan } = await planDraft(request, election)
   if (!plan.ok) return { goTo: review }
-  const { administrator } = election.situation
+  const { administrator } = election.snapshot
   const drafts = plan.value.content.drafts.map((draft) => ({ record: { ...draft, draft, administrator } }))
   return { title, back: [review, texts.draft.steps.review], body: await rulesHtml(request, drafts) }
 }
 
 /** Draws the background of elections that are published together. Equal sections appear once. */
-export async function rulesHtml(request: DeskPageRequest, elections: readonly CustodySubject[]): Promise<PageContent> {
+export async function rulesHtml(
+  request: DeskPageRequest,
+  elections: readonly CustodySubject[],
+): Promise<PageContent> {
   const { texts, network } = request
   const hasProvisions = await takesRules(request)
   const sections = new Map<string, Html>()

@@ -8,9 +8,9 @@ import { hasOwnKey } from '../../model/tasks/task.ts'
 import { publishedAppearance } from '../appearance/shown.ts'
 import { differenceRows, differencesHtml } from '../changes/differences.ts'
 import { loadDraftLocale } from '../draft/preview.ts'
-import { type PageContent, details, type LabelledValue, paragraph, stack } from '../frame/components.ts'
+import { details, type LabelledValue, type PageContent, paragraph, stack } from '../frame/components.ts'
 import type { DeskPageRequest } from '../page.ts'
-import { ballotsHtml, termsWarningsHtml, rulesLink, termsHtml } from './terms.ts'
+import { ballotsHtml, rulesLink, termsHtml, termsWarningsHtml } from './terms.ts'
 
 /**
  * Returns the parts above and below the button. The terms are folded if the clerk has seen them, also as those
@@ -18,7 +18,7 @@ import { ballotsHtml, termsWarningsHtml, rulesLink, termsHtml } from './terms.ts
  */
 export async function electionSummary(
   { network, texts }: DeskPageRequest,
-  { uuid, papers, members, situation }: DeskElection,
+  { uuid, papers, members, snapshot }: DeskElection,
   { hasSeenBallot }: { readonly hasSeenBallot: boolean },
 ): Promise<{ readonly summary: PageContent; readonly more: PageContent; readonly isShownWhole: boolean }> {
   const records = members.map(({ record }) => record)
@@ -32,7 +32,9 @@ export async function electionSummary(
     [texts.elections.id, userText(uuid)],
   ]
   // Ballot papers with the same terms show them once.
-  const terms = records.map((record) => stack([termsHtml(texts, record, origin), termsWarningsHtml(texts, record)]))
+  const terms = records.map((record) =>
+    stack([termsHtml(texts, record, origin), termsWarningsHtml(texts, record)]),
+  )
   const whole = [
     ballotsHtml(words, ballots, papers?.series),
     terms.filter((one, i) => terms.findIndex(({ text }) => text === one.text) === i),
@@ -42,7 +44,7 @@ export async function electionSummary(
       const { corrects } = companionOf(record)
       const original = corrects && (await network!.election(corrects)).value?.record
       if (!original) return undefined
-      const isKnown = hasOwnKey(situation, original.roll?.signers)
+      const isKnown = hasOwnKey(snapshot, original.roll?.signers)
       const rows = await differenceRows(texts, original, record)
       return { content: differencesHtml(texts, rows), isPlain: rows.every((row) => row.isPlain), isKnown }
     }),

@@ -2,16 +2,16 @@
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/format/html.ts'
 import { actOf } from '../../model/changes/acts.ts'
-import type { CachedRead } from '../../model/network-cache.ts'
 import type { DeskElection } from '../../model/load-election.ts'
+import type { CachedRead } from '../../model/network-cache.ts'
 import { deadlineOf } from '../../model/tasks/deadlines.ts'
-import { type ElectionSnapshot, type ClerkTask, type TaskId, tasksOf } from '../../model/tasks/index.ts'
+import { type ClerkTask, type ElectionSnapshot, type TaskId, tasksOf } from '../../model/tasks/index.ts'
 import type { VoteTask } from '../../model/tasks/vote.ts'
 import { namesMaker } from '../../model/voters/maker.ts'
 import { details, paragraph, remark, stack } from '../frame/components.ts'
 import { readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { linkTo, type DeskPageRequest } from '../page.ts'
+import { type DeskPageRequest, linkTo } from '../page.ts'
 
 /** The page of each task that has no page of its own name; undefined if the clerk can only wait. */
 const OTHER_PAGES: Readonly<Partial<Record<TaskId, string | undefined>>> = {
@@ -35,7 +35,7 @@ const pageOf = (id: TaskId): string | undefined => (id in OTHER_PAGES ? OTHER_PA
 
 /** Returns the address at which the clerk does a task. */
 export function addressOf(
-  { uuid, situation }: DeskElection,
+  { uuid, snapshot }: DeskElection,
   { id, state, request, correction }: ClerkTask & Pick<VoteTask, 'correction'>,
 ): string | undefined {
   if (correction?.edit && state === 'todo') return linkTo('correction', { election: correction.edit })
@@ -47,8 +47,8 @@ export function addressOf(
       act: actOf({ record: request.record, request: request.asked })!,
     })
   if (id === 'finish-change')
-    return linkTo('spares', { election: uuid, request: situation.files.lagging![0]! })
-  if (request && id === 'signatures') return situation.files.roll && linkTo('codes', { election: uuid })
+    return linkTo('spares', { election: uuid, request: snapshot.files.lagging![0]! })
+  if (request && id === 'signatures') return snapshot.files.roll && linkTo('codes', { election: uuid })
   if (id === 'delete-codes')
     return state === 'todo' ? linkTo('destroy', { election: uuid, what: 'codes' }) : undefined
   const page = state === 'blocked' ? undefined : pageOf(id)
@@ -56,8 +56,8 @@ export function addressOf(
 }
 
 /** Says by when a task must be done; undefined if it has no deadline ahead. */
-export function deadlineHtml(texts: Texts, situation: ElectionSnapshot, task: ClerkTask): Html | undefined {
-  const deadline = deadlineOf(task, situation)
+export function deadlineHtml(texts: Texts, snapshot: ElectionSnapshot, task: ClerkTask): Html | undefined {
+  const deadline = deadlineOf(task, snapshot)
   if (deadline === undefined) return undefined
   const { kind, at } = deadline
   const format = formatOf(texts)
@@ -68,17 +68,17 @@ export function deadlineHtml(texts: Texts, situation: ElectionSnapshot, task: Cl
 }
 
 /** Draws the deadline of the task that the clerk does on the page `path`. */
-export function pageDeadline(texts: Texts, situation: ElectionSnapshot, path: string): Html | undefined {
-  return tasksOf(situation)
+export function pageDeadline(texts: Texts, snapshot: ElectionSnapshot, path: string): Html | undefined {
+  return tasksOf(snapshot)
     .filter(({ id }) => pageOf(id) === path)
-    .map((task) => deadlineHtml(texts, situation, task))
+    .map((task) => deadlineHtml(texts, snapshot, task))
     .find(Boolean)
 }
 
 /** Names the people who still have to act for a task, with a message that the clerk can send them. */
 export function awaitedHtml(
   { texts }: DeskPageRequest,
-  { voteId, name, situation }: DeskElection,
+  { voteId, name, snapshot }: DeskElection,
   { id, awaited, request, correction }: ClerkTask & Pick<VoteTask, 'correction'>,
 ): Html | undefined {
   if (awaited === undefined) return undefined
@@ -105,7 +105,7 @@ export function awaitedHtml(
   return stack([
     sentence(names.slice(0, apart), apart),
     sentence(names.slice(apart), needed - apart),
-    id === 'codes' && namesMaker(situation) && remark(texts.codes.withoutMaker),
+    id === 'codes' && namesMaker(snapshot) && remark(texts.codes.withoutMaker),
     details(
       t.askThem,
       readyText(texts, `text-${id}-${correction?.original.draft.uuid ?? request?.id ?? ''}`, t.askThem, text),

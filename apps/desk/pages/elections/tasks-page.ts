@@ -18,12 +18,12 @@ import { isChangeable } from '../../../office/plans/changes/scope.ts'
 import { takesVoterChanges } from '../../../office/plans/voters/code-change.ts'
 import { READING_FRESH_MS } from '../../limits.ts'
 import { finishFollowUp } from '../../model/follow-ups.ts'
-import { recordsOf } from '../../model/members.ts'
 import { type DeskElection, loadElection, takenId } from '../../model/load-election.ts'
+import { recordsOf } from '../../model/members.ts'
 import { GIVEN_UP, isAdministratorOf } from '../../model/tasks/correction.ts'
-import { hasDigits } from '../../model/tasks/return-codes.ts'
 import { mayLogIn } from '../../model/tasks/enrolment.ts'
 import { dueTasks } from '../../model/tasks/index.ts'
+import { hasDigits } from '../../model/tasks/return-codes.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { type DeskVote, type VoteTask, voteTasks } from '../../model/tasks/vote.ts'
 import { loadVote } from '../../model/vote.ts'
@@ -48,7 +48,7 @@ import { errorHtml } from '../frame/errors.ts'
 import { about } from '../frame/subject.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
 import { isPastMeeting, toMeeting } from '../meeting/entries.ts'
-import { linkTo, type DeskPage, type DeskPageRequest, type DeskScreen } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { tableLinks } from '../voters/table.ts'
 import { dueHtml, taskName } from './due.ts'
@@ -73,14 +73,14 @@ export const tasksPage: DeskPage = {
     if (id !== uuid) return { goTo: linkTo('election', { election: id }) }
     const meeting = toMeeting(election.slowest?.record)
     // The members of a cancelled meeting must still be told, and the results of a past one declared.
-    const isOwed = election.kind === 'meeting' && dueTasks(election.situation).length > 0
+    const isOwed = election.kind === 'meeting' && dueTasks(election.snapshot).length > 0
     if (meeting !== undefined && !isOwed) return meeting
     const screen = await about(request, election, (local) => screenOf(local, vote))
     const taken = await takenId(request, election)
     const { texts } = request
-    const { situation } = election
+    const { snapshot } = election
     const content = taken ? errorHtml(texts, taken) : paragraph(texts.successor.removed)
-    const when = taken !== undefined || (situation.isRemoved === true && isRegistrar(situation))
+    const when = taken !== undefined || (snapshot.isRemoved === true && isRegistrar(snapshot))
     return {
       ...screen,
       body: [workReport(request, pageUrl), screen.body],
@@ -90,7 +90,7 @@ export const tasksPage: DeskPage = {
   submit: async (request, form) => {
     const election = await loadElection(request, form.text('election'))
     if (election === undefined) return unknownElection(request)
-    await finishFollowUp(request, election.situation, form.text('done'))
+    await finishFollowUp(request, election.snapshot, form.text('done'))
     const paper = recordsOf(election).find((one) => isVoid(one) && one.draft.uuid === form.text('cancelled'))
     if (paper !== undefined)
       await followUpsFile(request.folder, paper.draft.uuid).change((file) => ({
@@ -104,7 +104,7 @@ export const tasksPage: DeskPage = {
 async function screenOf(request: DeskPageRequest, vote: DeskVote<DeskElection>): Promise<DeskScreen> {
   const { current: election, corrections } = vote
   const { texts, now } = request
-  const { uuid, name, reading, slowest, situation } = election
+  const { uuid, name, reading, slowest, snapshot } = election
   const t = texts.elections
   const record = slowest?.record
   const title = name || t.unnamed
@@ -145,14 +145,14 @@ async function screenOf(request: DeskPageRequest, vote: DeskVote<DeskElection>):
       papers,
       parts,
       finished.length > 0 && details(t.finished, list(finished.map(rowOf), 'tasks')),
-      mayLogIn(situation) && details(texts.draft.more, paragraph(evidence)),
-      situation.files.voters !== undefined && tableLinks(texts, uuid),
+      mayLogIn(snapshot) && details(texts.draft.more, paragraph(evidence)),
+      snapshot.files.voters !== undefined && tableLinks(texts, uuid),
       record &&
         (isChangeable(record, now) || madeChanges(record).length > 0) &&
         actions(
           correctButton(request, election),
-          isRegistrar(situation) &&
-            recordsOf(situation).some(takesVoterChanges) &&
+          isRegistrar(snapshot) &&
+            recordsOf(snapshot).some(takesVoterChanges) &&
             linkButton(linkTo('spares', { election: uuid }), texts.spares.title, 'secondary'),
           linkButton(changes, texts.plans.title, 'secondary'),
         ),
@@ -168,10 +168,10 @@ async function firstHtml(
   due: readonly VoteTask<DeskElection>[],
 ): Promise<Html> {
   const { texts, now } = request
-  const { slowest, situation } = vote.current
+  const { slowest, snapshot } = vote.current
   const canCopy = (one: ElectionRecord): boolean =>
-    isVoid(one) && now < closingOf(one) && isAdministratorOf(one, situation)
-  const isIdle = !isVoid(slowest?.record) && !recordsOf(situation).some(canCopy)
+    isVoid(one) && now < closingOf(one) && isAdministratorOf(one, snapshot)
+  const isIdle = !isVoid(slowest?.record) && !recordsOf(snapshot).some(canCopy)
   const turn = {
     id: 'turn',
     'data-version': due.map(({ id, state }) => `${id} ${state}`).join(),
@@ -203,7 +203,7 @@ function row(
   return stack([
     address ? link(address, name) : paragraph(name),
     obstacle && isObstacleNew && remark(t.obstacles[obstacle]),
-    state !== 'blocked' && deadlineHtml(texts, election.situation, task),
+    state !== 'blocked' && deadlineHtml(texts, election.snapshot, task),
     awaitedHtml(request, election, task),
   ])
 }
@@ -214,12 +214,12 @@ async function abandoned(
   record: ElectionRecord,
 ): Promise<Html> {
   const { texts } = request
-  const { uuid, situation } = election
+  const { uuid, snapshot } = election
   const stored = storedCause(record)
   const reason = storedCauseText(stored, { causes: await loadCauses(texts.tag), name: isolated })
   const t = texts.elections
   // If roll and election key were ready, only the key of the return codes can have been missing.
-  const key = hasDigits(situation) && situation.slowest!.ceremony.step === 'done' ? 'returnKey' : 'key'
+  const key = hasDigits(snapshot) && snapshot.slowest!.ceremony.step === 'done' ? 'returnKey' : 'key'
   const why = [
     paragraph(t.wasAbandoned),
     stored.cause?.code === 'notReady' && paragraph(texts.lapsed[record.roll === undefined ? 'roll' : key]),
@@ -231,7 +231,7 @@ async function abandoned(
     await copyHtml(request, election, record),
     madeChanges(record).length > 0 &&
       paragraph(link(linkTo('changes', { election: uuid }), texts.plans.title)),
-    situation.files.voters !== undefined &&
+    snapshot.files.voters !== undefined &&
       paragraph(link(linkTo('put-away', { election: uuid }), t.tasks['put-away'])),
   ])
 }

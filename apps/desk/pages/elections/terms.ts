@@ -19,12 +19,12 @@ import { isShortElection } from '../../../office/plans/drafts/terms.ts'
 import type { DeskAppearance } from '../appearance/shown.ts'
 import { type DraftLocale, questionsHtml, titleHtml } from '../draft/preview.ts'
 import {
-  type PageContent,
-  type LabelledValue,
   facts,
   heading,
+  type LabelledValue,
   link,
   list,
+  type PageContent,
   paragraph,
   sheet,
   stack,

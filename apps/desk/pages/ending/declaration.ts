@@ -1,8 +1,8 @@
 /** The page from which the clerk prints the declaration, and the file itself. */
 import { declarationPage as declarationFile } from '../../../office/output/report/declaration.ts'
 import { declarationId, declaredAt } from '../../model/ending.ts'
-import { recountElection, recountSeries } from '../../model/recount.ts'
 import type { DeskElection } from '../../model/load-election.ts'
+import { recountElection, recountSeries } from '../../model/recount.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { familyIn } from '../../model/tasks/task.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
@@ -11,7 +11,7 @@ import { electionPage, unknownElection } from '../elections/election-page.ts'
 import { actions, lead, linkButton, NEW_TAB, paragraph } from '../frame/components.ts'
 import { printable, savedFile } from '../frame/downloads.ts'
 import { button, electionForm } from '../frame/fields.ts'
-import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { beginRecount } from '../results/result.ts'
 
 export const declarationPage: DeskPage = electionPage({ path: 'declaration', show, submit })
@@ -20,7 +20,7 @@ export const declarationFilePage: DeskPage = electionPage({
   path: 'declaration-file',
   show: async (request, election) => {
     const { texts, network, query } = request
-    if (declaredAt(familyIn(election.situation).all) === 0) return unknownElection(request)
+    if (declaredAt(familyIn(election.snapshot).all) === 0) return unknownElection(request)
     const text = await declarationFile(
       await declarationId(network!, election),
       await network!.connection(),
@@ -30,10 +30,10 @@ export const declarationFilePage: DeskPage = electionPage({
   },
 })
 
-function show({ texts }: DeskPageRequest, { uuid, situation }: DeskElection): PageResponse {
+function show({ texts }: DeskPageRequest, { uuid, snapshot }: DeskElection): PageResponse {
   const t = texts.ending
   const title = texts.elections.tasks.declaration
-  if (declaredAt(familyIn(situation).all) === 0)
+  if (declaredAt(familyIn(snapshot).all) === 0)
     return { title, body: paragraph(texts.elections.obstacles['not-declared']) }
   const file = linkTo('declaration-file', { election: uuid })
   return {
@@ -53,11 +53,11 @@ function show({ texts }: DeskPageRequest, { uuid, situation }: DeskElection): Pa
 /** Marks the declaration as printed, for all electorates of a poll, and brings the report up to date. */
 async function submit(request: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
   const { folder } = request
-  const { uuid, kind, situation } = election
-  const printedDeclaration = declaredAt(familyIn(situation).all)
-  for (const id of situation.electorates?.map(({ draft }) => draft.uuid) ?? [uuid])
+  const { uuid, kind, snapshot } = election
+  const printedDeclaration = declaredAt(familyIn(snapshot).all)
+  for (const id of snapshot.electorates?.map(({ draft }) => draft.uuid) ?? [uuid])
     await afterwardsFile(new ElectionFolder(folder, id)).change((after) => ({ ...after, printedDeclaration }))
-  if (findTask(situation, 'result')?.state !== 'todo') return { goTo: linkTo('election', { election: uuid }) }
+  if (findTask(snapshot, 'result')?.state !== 'todo') return { goTo: linkTo('election', { election: uuid }) }
   const path = kind === 'papers' ? 'papers-result' : 'result'
   await beginRecount(request, election, path, kind === 'papers' ? recountSeries : recountElection)
   return { goTo: linkTo(path, { election: uuid }) }

@@ -1,31 +1,43 @@
 /** The page on which registrars declare results. The first of them records the lots for any ties. */
 import { lacksTotals, seatOf, statusOf } from '../../../../core/ledger/index.ts'
+import type { Problem } from '../../../office/diagnostics/problem.ts'
 import { isFailure } from '../../../office/error.ts'
 import { userText } from '../../../office/format/html.ts'
 import type { AnyPlan } from '../../../office/plans/changes/plan.ts'
 import { reasonError } from '../../../office/plans/changes/requests.ts'
 import type { ElectionFamily } from '../../../office/plans/changes/scope.ts'
-import { type DeclaredContest, contestsOf, planDeclaration } from '../../../office/plans/ending/declaration.ts'
+import {
+  contestsOf,
+  type DeclaredContest,
+  planDeclaration,
+} from '../../../office/plans/ending/declaration.ts'
 import { planSignature } from '../../../office/plans/requests/cosign.ts'
-import type { Problem } from '../../../office/diagnostics/problem.ts'
-import { requestsOf } from '../../../office/reading/chain/requests.ts'
 import { idOf } from '../../../office/reading/chain/request-status.ts'
+import { requestsOf } from '../../../office/reading/chain/requests.ts'
 import { declaredAt, familyAt } from '../../model/ending.ts'
-import { castMailWarning } from '../../model/mail.ts'
 import { type DeskElection, loadElection, whyNoRecord } from '../../model/load-election.ts'
+import { castMailWarning } from '../../model/mail.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, type PageContent, details, facts, lead, link, paragraph } from '../frame/components.ts'
-import { button, electionForm, field, foldedFields, hidden } from '../frame/fields.ts'
+import { actions, details, facts, lead, link, type PageContent, paragraph } from '../frame/components.ts'
 import { errorHtml } from '../frame/errors.ts'
+import { button, electionForm, field, foldedFields, hidden } from '../frame/fields.ts'
 import { PLAN_FIELD, signingPage } from '../frame/signing.ts'
-import { type FieldErrors, linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
 import { decisionHtml } from '../results/tables.ts'
 import { differenceScreen } from './difference.ts'
-import { type LotEntries, drawnIn, isAbout, lotScreen, NONE_DRAWN, unansweredTies, withAnswers } from './lot.ts'
+import {
+  drawnIn,
+  isAbout,
+  type LotEntries,
+  lotScreen,
+  NONE_DRAWN,
+  unansweredTies,
+  withAnswers,
+} from './lot.ts'
 import { contestsHtml } from './overview.ts'
 import { pendingRequestsFor, signedHtml, signingAt } from './parts.ts'
 
@@ -48,18 +60,22 @@ function titleOf({ texts }: DeskPageRequest, { kind }: DeskElection): string {
   return texts.elections.tasks[kind === 'meeting' ? 'declare-all' : 'declare']
 }
 
-async function answer(request: DeskPageRequest, election: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
+async function answer(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form?: SubmittedForm,
+): Promise<PageResponse> {
   const { texts, query, now } = request
-  const { uuid, slowest, situation } = election
+  const { uuid, slowest, snapshot } = election
   const t = texts.ending
   const title = titleOf(request, election)
   if (slowest === undefined) return { title, body: paragraph(whyNoRecord(request, election)) }
   const family = await familyAt(request, election)
-  const { registrar: publicKey } = situation
+  const { registrar: publicKey } = snapshot
   const due = requestsOf(family.all, now).filter(({ kind }) => kind === 'declare')
   if (due.length === 0 && declaredAt(family.all) > 0)
     return { goTo: linkTo('declaration', { election: uuid }) }
-  const { obstacle } = tasksOf(situation).find(({ id }) => id.startsWith('declare')) ?? {}
+  const { obstacle } = tasksOf(snapshot).find(({ id }) => id.startsWith('declare')) ?? {}
   if (due.length === 0 || (family.isPoll && obstacle))
     return { title, body: paragraph(texts.elections.obstacles[obstacle ?? 'no-result']) }
   if (publicKey === undefined || !due.some(({ record }) => seatOf(record, publicKey) >= 0))
@@ -133,7 +149,7 @@ async function ownDeclaration(
   const { acceptance } = answers
   const acceptsDifference = acceptance !== undefined
   const { texts, now } = request
-  const { uuid, situation } = election
+  const { uuid, snapshot } = election
   const t = texts.ending
   const typed = form?.text('remark') ?? ''
   const fault = typed === '' ? undefined : reasonError(typed)
@@ -141,7 +157,7 @@ async function ownDeclaration(
   const planWith = ({ lots, later }: LotEntries): ReturnType<typeof planDeclaration> =>
     planDeclaration(
       dueIn(family, { later }),
-      { publicKey: situation.registrar! },
+      { publicKey: snapshot.registrar! },
       { lots, leavesTies: true, acceptsDifference, reason: acceptance ?? (reason || undefined), now },
     )
   let drawn = answers
@@ -221,7 +237,7 @@ async function signing(
 /** Returns the doubt about the mailing `cast`, if there is one. A poll has a mailing for each electorate. */
 async function castDoubts(request: DeskPageRequest, election: DeskElection): Promise<readonly Problem[]> {
   const elections: DeskElection[] = []
-  for (const uuid of election.situation.electorates?.map(({ draft }) => draft.uuid) ?? [election.uuid]) {
+  for (const uuid of election.snapshot.electorates?.map(({ draft }) => draft.uuid) ?? [election.uuid]) {
     const one = uuid === election.uuid ? election : await loadElection(request, uuid)
     if (one !== undefined) elections.push(one)
   }

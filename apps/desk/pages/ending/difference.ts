@@ -3,7 +3,7 @@ import { userText } from '../../../office/format/html.ts'
 import { type DeclaredContest, isVoidable } from '../../../office/plans/ending/declaration.ts'
 import { actions, details, heading, lead, link, list, paragraph } from '../frame/components.ts'
 import { button, electionForm, field, hidden } from '../frame/fields.ts'
-import { linkTo, type DeskPageRequest, type DeskScreen } from '../page.ts'
+import { type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 import { decisionHtml } from '../results/tables.ts'
 import type { LotForm } from './lot.ts'
 

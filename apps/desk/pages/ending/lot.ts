@@ -4,9 +4,9 @@ import { type OpenTie, withLot } from '../../../../client/verdict/index.ts'
 import { html, listed, userText } from '../../../office/format/html.ts'
 import type { DeclaredContest, DrawnLots } from '../../../office/plans/ending/declaration.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, type PageContent, details, paragraph } from '../frame/components.ts'
+import { actions, details, type PageContent, paragraph } from '../frame/components.ts'
 import { button, electionForm, fieldGroup, hidden, selectField } from '../frame/fields.ts'
-import type { FieldErrors, DeskPageRequest, DeskScreen } from '../page.ts'
+import type { DeskPageRequest, DeskScreen, FieldErrors } from '../page.ts'
 
 const NUMBER = z.int().min(0)
 const DRAWN = z.object({
@@ -44,7 +44,10 @@ export interface ContestTie extends OpenTie {
 }
 
 /** Returns the ties on which the clerk has not answered. */
-export function unansweredTies(contests: readonly DeclaredContest[], { left }: LotEntries): readonly ContestTie[] {
+export function unansweredTies(
+  contests: readonly DeclaredContest[],
+  { left }: LotEntries,
+): readonly ContestTie[] {
   return contests
     .flatMap((contest) =>
       contest.ties.map((tie) => ({

@@ -5,8 +5,8 @@ import { answerNames } from '../../../../client/rules/index.ts'
 import { caveatLines, type OverviewPaper } from '../../../../client/verdict/index.ts'
 import { type ElectionRecord, isRoster } from '../../../../core/ledger/index.ts'
 import type { Html } from '../../../office/format/html.ts'
-import { overviewHtml, overviewPaper } from '../../../office/output/report/overview.ts'
 import { isolated, type ReportLocale } from '../../../office/output/report/locale.ts'
+import { overviewHtml, overviewPaper } from '../../../office/output/report/overview.ts'
 import type { ElectionFamily } from '../../../office/plans/changes/scope.ts'
 import type { DeclaredContest } from '../../../office/plans/ending/declaration.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
@@ -17,7 +17,10 @@ export async function loadOverviewLocale(
   texts: DeskPageRequest['texts'],
   record: ElectionRecord,
 ): Promise<Pick<ReportLocale, 'verdicts'> & { readonly changes: ChangeLocale }> {
-  return { changes: await loadChangeLocale(texts, record), verdicts: await loadDeskVerdictLocale(texts, isolated) }
+  return {
+    changes: await loadChangeLocale(texts, record),
+    verdicts: await loadDeskVerdictLocale(texts, isolated),
+  }
 }
 
 /** Draws the figures to compare of the `released` papers. Paper totals show only once they are agreed. */

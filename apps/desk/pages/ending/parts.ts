@@ -3,14 +3,14 @@
 import { groupBy } from '../../../../core/base/index.ts'
 import { type ElectionRecord, seatOf, type WholeAct } from '../../../../core/ledger/index.ts'
 import { type AnyPlan, requireInTime, signChange } from '../../../office/plans/changes/plan.ts'
-import { signaturesUnder } from '../../../office/reading/chain/signatures.ts'
 import { type AnyStatus, awaitedBy, idOf, waitingActs } from '../../../office/reading/chain/request-status.ts'
+import { signaturesUnder } from '../../../office/reading/chain/signatures.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { requestHtml } from '../changes/request.ts'
-import { type PageContent, heading, paragraph } from '../frame/components.ts'
+import { heading, type PageContent, paragraph } from '../frame/components.ts'
 import type { SigningView } from '../frame/signing.ts'
-import { linkTo, type DeskPageRequest } from '../page.ts'
+import { type DeskPageRequest, linkTo } from '../page.ts'
 
 /** The waiting requests for one kind of act, each with all its parts. */
 export interface PendingRequests {
@@ -23,7 +23,7 @@ export interface PendingRequests {
 export function pendingRequestsFor(
   kind: WholeAct['kind'],
   records: readonly ElectionRecord[],
-  { situation: { registrar, now } }: DeskElection,
+  { snapshot: { registrar, now } }: DeskElection,
 ): PendingRequests {
   const parts = waitingActs(records, now).filter(({ request }) => request.change.kind === kind)
   const whole = [...groupBy(parts, idOf).values()].filter((own) => own.length === own[0]!.whole?.elections)
@@ -51,7 +51,7 @@ export async function signedHtml(
 /** Returns the fields that each of these signing pages has. The page at `path` also shows the outcome. */
 export function signingAt(
   path: string,
-  { uuid, situation }: DeskElection,
+  { uuid, snapshot }: DeskElection,
   plan: AnyPlan,
   fields: Readonly<Record<string, string>> = {},
 ): Pick<SigningView<AnyPlan>, 'plan' | 'path' | 'fields' | 'next' | 'signatures' | 'sign'> {
@@ -60,7 +60,7 @@ export function signingAt(
     path,
     fields: { ...fields, election: uuid },
     next: linkTo(path, { election: uuid }),
-    signatures: signaturesUnder(plan.requests, situation.now),
+    signatures: signaturesUnder(plan.requests, snapshot.now),
     sign: async (approved, session) => requireInTime(plan, await signChange(approved, session)),
   }
 }

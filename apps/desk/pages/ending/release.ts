@@ -13,25 +13,25 @@ import {
   seatOf,
   statusOf,
 } from '../../../../core/ledger/index.ts'
-import { html, userText } from '../../../office/format/html.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
-import { hashOfPlan } from '../../../office/signing/plan.ts'
+import { mergeProblems, type Problem } from '../../../office/diagnostics/problem.ts'
+import { html, userText } from '../../../office/format/html.ts'
+import { oneLine } from '../../../office/format/text.ts'
 import { type AnyPlan, changePlan } from '../../../office/plans/changes/plan.ts'
 import { planRequests } from '../../../office/plans/changes/requests.ts'
 import { differenceIn, planRelease, readOriginals } from '../../../office/plans/ending/release.ts'
 import { planSignature } from '../../../office/plans/requests/cosign.ts'
 import { takesUnstrikes } from '../../../office/plans/voters/unstrike.ts'
-import { mergeProblems, type Problem } from '../../../office/diagnostics/problem.ts'
-import { requestsOf } from '../../../office/reading/chain/requests.ts'
 import { idOf } from '../../../office/reading/chain/request-status.ts'
+import { requestsOf } from '../../../office/reading/chain/requests.ts'
 import type { MissedRevocation } from '../../../office/register/codes/changes/later-changes.ts'
 import { labelOf } from '../../../office/register/codes/compare.ts'
-import { oneLine } from '../../../office/format/text.ts'
+import { hashOfPlan } from '../../../office/signing/plan.ts'
 import { familyAt } from '../../model/ending.ts'
+import { type DeskElection, loadElection, whyNoRecord } from '../../model/load-election.ts'
 import { missedIn, uncarriedIn } from '../../model/paper/carried.ts'
 import { lapsedIn } from '../../model/paper/late.ts'
 import { needsOwnSignature } from '../../model/paper/status.ts'
-import { type DeskElection, loadElection, whyNoRecord } from '../../model/load-election.ts'
 import { votersHomeOf } from '../../model/spares.ts'
 import { awaitsTotals } from '../../model/tasks/ending.ts'
 import { findTask } from '../../model/tasks/index.ts'
@@ -42,19 +42,19 @@ import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
   actions,
-  type PageContent,
   facts,
   heading,
   lead,
   link,
   linkButton,
   list,
+  type PageContent,
   paragraph,
   subheading,
 } from '../frame/components.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
 import { PLAN_FIELD, signingPage } from '../frame/signing.ts'
-import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { nameHtml } from '../polling/look-up.ts'
 import { lapsedHtml } from '../polling/retract.ts'
 import { checksHtml } from './overview.ts'
@@ -67,13 +67,17 @@ export const releasePage: DeskPage = electionPage({
   readsAnew: true,
 })
 
-async function answer(request: DeskPageRequest, election: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
+async function answer(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form?: SubmittedForm,
+): Promise<PageResponse> {
   const { texts, network, now } = request
-  const { slowest, situation } = election
+  const { slowest, snapshot } = election
   const title = texts.elections.tasks.release
   if (slowest === undefined) return { title, body: paragraph(whyNoRecord(request, election)) }
   const family = await familyAt(request, election)
-  const { registrar: publicKey } = situation
+  const { registrar: publicKey } = snapshot
   const uncounted = family.all.filter(awaitsTotals)
   const due = requestsOf(family.all, now).flatMap(({ kind, record }) => (kind === 'release' ? [record] : []))
   if (publicKey === undefined || ![...due, ...uncounted].some((record) => seatOf(record, publicKey) >= 0))
@@ -87,7 +91,7 @@ async function answer(request: DeskPageRequest, election: DeskElection, form?: S
   const uncarried = new Map<string, readonly KnownVoter[]>()
   for (const id of new Set(await Promise.all(closed.map((one) => votersHomeOf(request, one))))) {
     const home = await loadElection(request, id)
-    if (home === undefined || !isRegistrar(home.situation)) continue
+    if (home === undefined || !isRegistrar(home.snapshot)) continue
     const obstacle = await strikesHtml(request, home)
     if (obstacle) return { title, body: obstacle }
     const missed = await missedIn(request, home)
@@ -144,7 +148,7 @@ async function signing(
   const title = texts.elections.tasks.release
   const records = plan.requests.map(({ record }) => record)
   const figures = await checksHtml(request, all, records)
-  const hasPaper = election.situation.files.allowsPaper !== false
+  const hasPaper = election.snapshot.files.allowsPaper !== false
   const despite = hashOfPlan(plan)
   const doubtful = records.filter(({ draft }) =>
     plan.problems.some(({ code, field }) => code !== 'request-waits' && field?.[0] === draft.uuid),
@@ -193,7 +197,11 @@ async function signing(
 }
 
 /** Links to the pages that correct an election's strikes and totals. */
-function mendsHtml({ texts }: DeskPageRequest, election: string, records: readonly ElectionRecord[]): PageContent {
+function mendsHtml(
+  { texts }: DeskPageRequest,
+  election: string,
+  records: readonly ElectionRecord[],
+): PageContent {
   const to = (page: string, text: string) => link(linkTo(page, { election }), text)
   return list([
     to('paper', texts.elections.tasks.paper),
@@ -206,12 +214,15 @@ function mendsHtml({ texts }: DeskPageRequest, election: string, records: readon
 async function strikesHtml(request: DeskPageRequest, home: DeskElection): Promise<PageContent> {
   const { texts } = request
   const toPaper = linkButton(linkTo('paper', { election: home.uuid }), texts.elections.tasks.paper)
-  if (needsOwnSignature(home.situation.files.paper))
+  if (needsOwnSignature(home.snapshot.files.paper))
     return [paragraph(texts.elections.obstacles['not-struck']), paragraph(toPaper)]
   return (await lapsedIn(request, home)).length > 0 ? lapsedHtml(texts, home.uuid) : undefined
 }
 
-function totalsHtml({ texts: { elections: t } }: DeskPageRequest, records: readonly ElectionRecord[]): PageContent {
+function totalsHtml(
+  { texts: { elections: t } }: DeskPageRequest,
+  records: readonly ElectionRecord[],
+): PageContent {
   const links = records.map(({ draft }) =>
     link(linkTo('totals', { election: draft.uuid }), html`${t.tasks.totals}: ${userText(draft.name)}`),
   )
@@ -232,9 +243,7 @@ async function revoking(
     ({ change }) => !asked.signed.flat().some((one) => isSameAct(one.request.change, change)),
   )
   if (next === undefined) return { title, body: await signedHtml(request, election, asked) }
-  const plan = changePlan(
-    planRequests([next], next.reason, { publicKey: election.situation.registrar! }, now),
-  )
+  const plan = changePlan(planRequests([next], next.reason, { publicKey: election.snapshot.registrar! }, now))
   const summary = [
     lead(userText(labelOf(next.person))),
     paragraph(texts.ending.revoked),
@@ -253,13 +262,13 @@ async function revoking(
 /** Says why there is nothing to sign. */
 async function standingHtml(
   request: DeskPageRequest,
-  { uuid, slowest, situation }: DeskElection,
+  { uuid, slowest, snapshot }: DeskElection,
   all: readonly ElectionRecord[],
 ): Promise<PageContent> {
   const { texts } = request
   const { record } = slowest!
   const lines = waitLines(all.find(awaitsCount) ?? record, await loadChangeLocale(texts, record))
-  const obstacle = findTask(situation, 'release')?.obstacle ?? (isVoid(record) ? 'abandoned' : 'not-closed')
+  const obstacle = findTask(snapshot, 'release')?.obstacle ?? (isVoid(record) ? 'abandoned' : 'not-closed')
   if (lines.length === 0 && !all.some(hasCountBegun)) return paragraph(texts.elections.obstacles[obstacle])
   return [
     (lines.length > 0 ? lines : [texts.ending.begun]).map((line) => paragraph(line)),

@@ -15,7 +15,7 @@ import type { SubmittedForm } from '../forms.ts'
 import { actions, facts, lead, link, linkButton, paragraph } from '../frame/components.ts'
 import { button, choices, electionForm } from '../frame/fields.ts'
 import { signingPage } from '../frame/signing.ts'
-import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { pendingRequestsFor, signedHtml, signingAt } from './parts.ts'
 
 export const successorPage: DeskPage = electionPage({
@@ -28,18 +28,22 @@ export const successorPage: DeskPage = electionPage({
 const keyOf = ({ office, leaving, joining }: Omit<SuccessionAct, 'kind'>): string =>
   [office, toHex(leaving), toHex(joining)].join()
 
-async function answer(request: DeskPageRequest, election: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
+async function answer(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form?: SubmittedForm,
+): Promise<PageResponse> {
   const { texts, network, query, now } = request
-  const { uuid, slowest, situation } = election
+  const { uuid, slowest, snapshot } = election
   const t = texts.successor
   const title = texts.elections.tasks.successor
   const decisions = await decisionsOf(network!)
   if (!slowest || !decisions) return { title, body: paragraph(whyNoRecord(request, election)) }
   const { all } = await familyAt(request, election)
   const vacant = vacanciesOf(all, decisions)
-  const orphaned = vacant.filter((one) => awaitsAdministrator(one, situation.administrator))
+  const orphaned = vacant.filter((one) => awaitsAdministrator(one, snapshot.administrator))
   const standsIn = orphaned.length > 0
-  const publicKey = standsIn ? situation.administrator : situation.registrar
+  const publicKey = standsIn ? snapshot.administrator : snapshot.registrar
   const vacancies = standsIn
     ? orphaned
     : vacant.filter(({ records, orphans }) => orphans.length < records.length)

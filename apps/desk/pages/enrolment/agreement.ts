@@ -11,14 +11,20 @@ import { ENROLMENTS_BYTES_MAX } from '../../../office/limits.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { acceptedRolls, enrolledIn } from '../../model/tasks/enrolment.ts'
 import { hasOwnKey, isOwnKey } from '../../model/tasks/task.ts'
-import { type CountedEvidence, countedIn, evidencePath, matchingRolls, rollHashes } from '../../store/enrolment.ts'
+import {
+  type CountedEvidence,
+  countedIn,
+  evidencePath,
+  matchingRolls,
+  rollHashes,
+} from '../../store/enrolment.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import { actions, details, heading, link, list, paragraph, stack } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { button, choices, electionForm } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
-import { type FieldErrors, linkTo, type DeskPage, type DeskPageRequest } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo } from '../page.ts'
 
 /** Serves a stored evidence file for download, so that the clerk can pass it to another clerk. */
 export const evidencePage: DeskPage = electionPage({
@@ -48,7 +54,7 @@ export interface RollAgreement {
 }
 
 export async function agreementOf(
-  { folder, journal, situation }: DeskElection,
+  { folder, progress, snapshot }: DeskElection,
   counted: CountedEvidence,
 ): Promise<RollAgreement> {
   const hashes = await rollHashes(folder, counted)
@@ -56,14 +62,14 @@ export async function agreementOf(
     (roll === undefined ? rolls : [roll])
       .filter(({ hash }) => (toHex(hash) === hashes.get(draft.uuid)) === isSame)
       .flatMap(({ signers }) => signers)
-  const records = enrolledIn(situation)
+  const records = enrolledIn(snapshot)
   const open = records.filter((one) => one.roll === undefined && !isVoid(one))
-  const lacking = records.filter((record) => !hasOwnKey(situation, signersIn(record, true)))
-  const others = open.flatMap((record) => signersIn(record, false)).filter((key) => !isOwnKey(situation, key))
+  const lacking = records.filter((record) => !hasOwnKey(snapshot, signersIn(record, true)))
+  const others = open.flatMap((record) => signersIn(record, false)).filter((key) => !isOwnKey(snapshot, key))
   // If the list of voters has changed, the desk counts the evidence again before it signs, and might get
   // different rolls.
   const isListNew =
-    open.length > 0 && counted.list !== undefined && counted.list !== versionOf(journal.voters)
+    open.length > 0 && counted.list !== undefined && counted.list !== versionOf(progress.voters)
   return {
     isToSign: isListNew || open.some((record) => lacking.includes(record)),
     isSigned: !isListNew && lacking.length === 0,
@@ -71,7 +77,7 @@ export async function agreementOf(
       .filter((one) => lacking.includes(one))
       .slice(0, 1)
       .flatMap((one) => signersIn(one, true)),
-    differing: [...new Set(others.map(situation.nameOf))],
+    differing: [...new Set(others.map(snapshot.nameOf))],
   }
 }
 
@@ -81,7 +87,7 @@ export async function otherListHtml(
   election: DeskElection,
 ): Promise<Html | undefined> {
   const counted = await countedIn(election.folder)
-  const accepted = acceptedRolls(election.situation)
+  const accepted = acceptedRolls(election.snapshot)
   if (counted === undefined) return undefined
   if ((await matchingRolls(election.folder, counted, accepted)).length === accepted.size) return undefined
   const t = texts.enrolment
@@ -94,11 +100,11 @@ export async function otherListHtml(
 /** Lists the stored evidence files with their fingerprints. */
 export function filesHtml(
   { texts }: DeskPageRequest,
-  { uuid, situation }: DeskElection,
+  { uuid, snapshot }: DeskElection,
   { files = [] }: CountedEvidence,
 ): Html {
   const t = texts.enrolment
-  const nameOf = (key: string): string => situation.nameOf(fromHex(key)!)
+  const nameOf = (key: string): string => snapshot.nameOf(fromHex(key)!)
   const rows = files.map(({ registrar, fingerprint, isUsed }) =>
     stack([
       userText(nameOf(registrar)),
@@ -113,14 +119,14 @@ export function filesHtml(
 /** Draws the form that removes one registrar's evidence files. */
 export function removalHtml(
   { enrolment: t }: LocalTexts,
-  { uuid, slowest, situation }: DeskElection,
+  { uuid, slowest, snapshot }: DeskElection,
   { files }: CountedEvidence,
   errors: FieldErrors,
 ): Html {
   // If an earlier release of psephos counted the evidence, `files` is undefined. The form then lists all
   // registrars.
   const options = registrarsOf(slowest!.record)
-    .map((key) => ({ value: toHex(key), text: userText(situation.nameOf(key)) }))
+    .map((key) => ({ value: toHex(key), text: userText(snapshot.nameOf(key)) }))
     .filter(({ value }) => files?.some(({ registrar }) => registrar === value) ?? true)
   const question = { name: 'registrar', legend: t.removeWhose, hint: t.removeHint, value: '', options }
   const fields = [choices(question, errors), actions(button(t.remove, 'remove', 'secondary'))]

@@ -23,16 +23,20 @@ import { gapsOf } from './gaps.ts'
 
 export const exchangedPage: DeskPage = electionPage({ path: 'exchanged', show, submit: show })
 
-async function show(request: DeskPageRequest, election: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
+async function show(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form?: SubmittedForm,
+): Promise<PageResponse> {
   const { texts } = request
-  const { situation, journal, members } = election
+  const { snapshot, progress, members } = election
   const t = texts.enrolment
-  const task = findTask(situation, 'exchanged')
+  const task = findTask(snapshot, 'exchanged')
   if (task?.state !== 'todo') {
     const text = task?.obstacle === undefined ? texts.compare.done : texts.elections.obstacles[task.obstacle]
     return { title: t.exchangedTitle, body: outcomeHtml(request, election, text) }
   }
-  const records = livingExchanges(situation).map(({ record }) => record)
+  const records = livingExchanges(snapshot).map(({ record }) => record)
   const sizes = records.map(({ draft, roll, voted }) => ({
     uuid: draft.uuid,
     weight: Number(exchangeIn(draft.questions)!.weight),
@@ -50,13 +54,13 @@ async function show(request: DeskPageRequest, election: DeskElection, form?: Sub
     ...problemsOf({ 'not-exchanged': sizes.some((one) => one.ballots < one.tickets) && t.notAllExchanged }),
     ...(await lostExchanges(request, election)),
   ]
-  const lacksGroup = heldExchanges(situation).some(({ record }) => record.voted === 0 || isVoid(record))
+  const lacksGroup = heldExchanges(snapshot).some(({ record }) => record.voted === 0 || isVoid(record))
   return rollSigningPage(
     request,
     election,
     {
       title: t.exchangedTitle,
-      plan: await planFrom(request, election, { list: journal.voters, sizes }, problems),
+      plan: await planFrom(request, election, { list: progress.voters, sizes }, problems),
       summary: list(sizes.map(t.exchangeSizes)),
       signers: members[0]!.record.rolls[0]?.signers ?? [],
       button: lacksGroup ? t.signWithout : t.sign,
@@ -70,11 +74,11 @@ async function show(request: DeskPageRequest, election: DeskElection, form?: Sub
 /** Returns a problem for each abandoned exchange. It says how many people had enrolled, if that is known. */
 async function lostExchanges(
   { texts }: DeskPageRequest,
-  { folder, situation }: DeskElection,
+  { folder, snapshot }: DeskElection,
 ): Promise<readonly Problem[]> {
   const rolls = (await countedIn(folder))?.rolls ?? []
-  const records = (situation.exchanges ?? []).map(({ record }) => record)
-  const lost = heldExchanges(situation).filter(({ record }) => isVoid(record))
+  const records = (snapshot.exchanges ?? []).map(({ record }) => record)
+  const lost = heldExchanges(snapshot).filter(({ record }) => isVoid(record))
   return lost.flatMap(({ record }) => {
     const { weight, group } = exchangeIn(record.draft.questions)!
     const sizes = records.flatMap(({ draft, roll }) => {

@@ -6,8 +6,8 @@
 import { votesText } from '../../../../client/format/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { EXCHANGE_VOTERS_MIN } from '../../../office/limits.ts'
 import type { Problem } from '../../../office/diagnostics/problem.ts'
+import { EXCHANGE_VOTERS_MIN } from '../../../office/limits.ts'
 import { statedScale } from '../../../office/reading/voters/scale.ts'
 import {
   groupsWithoutExchange,
@@ -21,17 +21,17 @@ import { problemsOf } from '../voters/signing.ts'
 /** Returns the problems of the election's exchanges. `rolls` are those that the registrar is about to sign. */
 export async function gapsOf(
   { enrolment: t }: Texts,
-  { situation, folder, journal }: DeskElection,
+  { snapshot, folder, progress }: DeskElection,
   rolls: readonly MadeRoll[] = [],
 ): Promise<readonly Problem[]> {
-  const exchanges = (situation.exchanges ?? []).flatMap(({ record: { draft, roll } }) => {
+  const exchanges = (snapshot.exchanges ?? []).flatMap(({ record: { draft, roll } }) => {
     const stated = exchangeIn(draft.questions)
     const voters = roll?.voters ?? rolls.find((one) => one.election === draft.uuid)?.voters
     return stated === undefined ? [] : [{ ...stated, voters }]
   })
   if (exchanges.length === 0) return []
-  const list = journal.voters && (await viewList(folder, journal.voters)).list
-  const scale = situation.slowest && statedScale(situation.slowest.record)
+  const list = progress.voters && (await viewList(folder, progress.voters)).list
+  const scale = snapshot.slowest && statedScale(snapshot.slowest.record)
   const weights = [
     ...votesWithoutExchange(exchanges, list?.ok ? list.value.voters : [], scale),
     ...groupsWithoutExchange(exchanges).map(({ weight }) => votesText(weight, scale)),

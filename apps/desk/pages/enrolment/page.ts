@@ -13,15 +13,15 @@ import { OfficeError } from '../../../office/error.ts'
 import { type Html, html, listed, userText } from '../../../office/format/html.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
 import {
-  importEvidence,
   confirmCount,
   countAgain,
   type EvidenceInputs,
   expectedOf,
+  importEvidence,
   isStale,
   removeEvidence,
 } from '../../model/enrolment/evidence.ts'
-import { type RollOverlap, overlapOfAll } from '../../model/enrolment/other-groups.ts'
+import { overlapOfAll, type RollOverlap } from '../../model/enrolment/other-groups.ts'
 import { signAll } from '../../model/enrolment/signing.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { enrolledIn } from '../../model/tasks/enrolment.ts'
@@ -32,12 +32,12 @@ import { electionPage, type FormOutcome, unknownElection } from '../elections/el
 import type { SubmittedForm } from '../forms.ts'
 import {
   actions,
-  type PageContent,
   details,
   heading,
   lead,
   linkButton,
   list,
+  type PageContent,
   paragraph,
   remark,
   stack,
@@ -47,12 +47,12 @@ import { button, choices, electionFileForm, electionForm, field, readyText } fro
 import { formatOf } from '../frame/format.ts'
 import { reasonHtml } from '../frame/reason.ts'
 import {
-  type FieldErrors,
-  linkTo,
   type DeskPage,
   type DeskPageRequest,
-  type PageResponse,
   type DeskScreen,
+  type FieldErrors,
+  linkTo,
+  type PageResponse,
 } from '../page.ts'
 import { problemsOf, rollSigningPage } from '../voters/signing.ts'
 import { agreementOf, filesHtml, otherListHtml, removalHtml } from './agreement.ts'
@@ -85,10 +85,10 @@ async function screenOf(
   errors: FieldErrors = {},
 ): Promise<DeskScreen> {
   const { texts, now } = request
-  const { uuid, journal, folder, slowest } = election
+  const { uuid, progress, folder, slowest } = election
   const t = texts.enrolment
   const common = { title: texts.elections.tasks.enrolment, errors }
-  if (slowest === undefined || journal.voters === undefined) {
+  if (slowest === undefined || progress.voters === undefined) {
     const obstacle = slowest === undefined ? 'not-published' : 'no-voters'
     return { ...common, body: paragraph(texts.elections.obstacles[obstacle]) }
   }
@@ -98,7 +98,7 @@ async function screenOf(
   const overlap = counted && agreement?.isToSign ? await overlapOfAll(election, counted) : undefined
   const warnings = [
     [t.twice, overlap?.twice],
-    [t.leftOut, counted?.leftOut?.map((key) => election.situation.nameOf(fromHex(key)!))],
+    [t.leftOut, counted?.leftOut?.map((key) => election.snapshot.nameOf(fromHex(key)!))],
     [t.otherSigned, agreement?.differing],
   ] as const
   const content = stack([
@@ -144,7 +144,7 @@ function takesFiles({ slowest }: DeskElection): boolean {
  */
 function countedHtml(
   { texts, now }: DeskPageRequest,
-  { uuid, name, situation }: DeskElection,
+  { uuid, name, snapshot }: DeskElection,
   counted: CountedEvidence,
 ): Html {
   const t = texts.enrolment
@@ -158,7 +158,7 @@ function countedHtml(
     hasDesks: desks.length > 0,
     time: formatOf(texts).recentTime(at, now),
   })
-  const undated = (counted.undated ?? []).map((key) => situation.nameOf(fromHex(key)!))
+  const undated = (counted.undated ?? []).map((key) => snapshot.nameOf(fromHex(key)!))
   return stack([
     lead(t.counted({ enrolled, eligible })),
     remark(html`${asOf} ${isOpen ? t.until({ time: until }) : t.over({ time: until })}`),
@@ -206,8 +206,12 @@ function isSignable({ standing, at, closesAt, rolls }: CountedEvidence, now: num
 }
 
 /** Names the registrars from whom an up-to-date evidence file is still needed. */
-function awaitedHtml(texts: Texts, { situation }: DeskElection, { awaited = [] }: CountedEvidence): PageContent {
-  const names = formatOf(texts).names(awaited.map((key) => situation.nameOf(fromHex(key)!)))
+function awaitedHtml(
+  texts: Texts,
+  { snapshot }: DeskElection,
+  { awaited = [] }: CountedEvidence,
+): PageContent {
+  const names = formatOf(texts).names(awaited.map((key) => snapshot.nameOf(fromHex(key)!)))
   return awaited.length > 0 && paragraph(texts.enrolment.awaited({ names }))
 }
 
@@ -237,7 +241,7 @@ function nextStep(
   const question = { name: 'complete', legend: t.complete, hint: t.completeHint, value: '', options }
   // If some people are in two groups, the clerk can sign anyway as a last resort. Offer this only if the
   // stored count is up to date, because counting the evidence again might remove the duplicates.
-  const isLastResort = twice.length > 0 && !isStale(counted, expectedOf(election, election.journal.voters!))
+  const isLastResort = twice.length > 0 && !isStale(counted, expectedOf(election, election.progress.voters!))
   return electionForm('enrolment', uuid, [
     isUnknown && paragraph(t.groupUnknown),
     missing,
@@ -248,7 +252,7 @@ function nextStep(
 
 /** Returns the inputs for counting the evidence; undefined if evidence cannot be imported now. */
 function expectedNow(election: DeskElection): EvidenceInputs | undefined {
-  const { voters } = election.journal
+  const { voters } = election.progress
   return voters !== undefined && takesFiles(election) ? expectedOf(election, voters) : undefined
 }
 
@@ -274,7 +278,11 @@ async function bring(request: DeskPageRequest, election: DeskElection, form: Sub
   return undefined
 }
 
-async function sign(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): Promise<PageResponse> {
+async function sign(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form: SubmittedForm,
+): Promise<PageResponse> {
   const { texts, now } = request
   const { uuid, folder } = election
   const pageUrl = linkTo('enrolment', { election: uuid })
@@ -303,7 +311,7 @@ async function sign(request: DeskPageRequest, election: DeskElection, form: Subm
       plan: await planFrom(request, election, { approved, twice, isComplete, allowsTwice }, problems),
       summary: lead(t.counted(seen)),
       signers: agreement.signers,
-      records: enrolledIn(election.situation),
+      records: enrolledIn(election.snapshot),
       button: t.sign,
       path: 'enrolment',
       fields: { does: form.text('does'), complete: form.text('complete') },

@@ -12,12 +12,19 @@ const TYPES = {
 type FileType = keyof typeof TYPES
 
 /** Returns a file that the browser saves. */
-export function savedFile(saveAs: string, content: DownloadResponse['content'], type: FileType = 'bytes'): DownloadResponse {
+export function savedFile(
+  saveAs: string,
+  content: DownloadResponse['content'],
+  type: FileType = 'bytes',
+): DownloadResponse {
   return { content, type: TYPES[type], saveAs }
 }
 
 /** Serves letters or a report. Their HTML has a stricter policy, which names their style sheet by its hash. */
-export function printable(content: DownloadResponse['content'], framedBy: 'none' | 'self' = 'none'): DownloadResponse {
+export function printable(
+  content: DownloadResponse['content'],
+  framedBy: 'none' | 'self' = 'none',
+): DownloadResponse {
   const policy = "default-src 'none'; style-src 'unsafe-inline'; img-src data:; form-action 'none'"
   return { content, type: 'text/html; charset=utf-8', policy: `${policy}; frame-ancestors '${framedBy}'` }
 }

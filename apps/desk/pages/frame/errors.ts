@@ -1,9 +1,9 @@
 /** Explains errors to the clerk. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html } from '../../../office/format/html.ts'
 import { ImpossibleError } from '../../../office/diagnostics/impossible-error.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
+import { type Html, html } from '../../../office/format/html.ts'
 import { details, paragraph, stack } from './components.ts'
 
 /**

@@ -1,18 +1,18 @@
 /** Form components: fields, buttons and lists of error messages. All text is HTML-escaped. */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, type HtmlPart, typed } from '../../../office/format/html.ts'
+import { type Html, type HtmlPart, html, typed } from '../../../office/format/html.ts'
 import type { FieldErrors } from '../page.ts'
 import {
-  type TagAttributes,
   attributesOf,
-  type PageContent,
   details,
   heading,
   link,
   list,
+  type PageContent,
   section,
   stack,
+  type TagAttributes,
   withDetailBelow,
 } from './components.ts'
 
@@ -47,7 +47,12 @@ export function hiddenFields(values: Readonly<Record<string, string>>): Html {
 }
 
 /** Draws a submit button. `does` is the name of the page action that handles the form. */
-export function button(text: HtmlPart, does?: string, kind?: 'secondary' | 'plain', more: TagAttributes = {}): Html {
+export function button(
+  text: HtmlPart,
+  does?: string,
+  kind?: 'secondary' | 'plain',
+  more: TagAttributes = {},
+): Html {
   const attributes = { name: does && 'does', value: does, class: kind, ...more }
   return html`<button type="submit"${attributesOf(attributes)}>${text}</button>`
 }
@@ -181,7 +186,10 @@ export function select({ id, name, chosen, options }: SelectField, more: TagAttr
 }
 
 /** Draws a drop-down list below its label and its error message. Its name is also its id. */
-export function selectField(list: Omit<SelectField, 'id'> & Pick<FormField, 'label'>, errors: FieldErrors = {}): Html {
+export function selectField(
+  list: Omit<SelectField, 'id'> & Pick<FormField, 'label'>,
+  errors: FieldErrors = {},
+): Html {
   const { name, label } = list
   const wrong = { 'aria-invalid': 'true', 'aria-describedby': `${name}-mistake` }
   const more = errors[name] === undefined ? {} : wrong

@@ -2,17 +2,22 @@
 
 import { registrarsOf } from '../../../../core/ledger/index.ts'
 import { isFailure } from '../../../office/error.ts'
-import { type HandoverStep, openHandover, type HandoverFiles, sealHandover } from '../../../office/signing/handover.ts'
 import type { Html } from '../../../office/format/html.ts'
+import {
+  type HandoverFiles,
+  type HandoverStep,
+  openHandover,
+  sealHandover,
+} from '../../../office/signing/handover.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { isOwnKey } from '../../model/tasks/task.ts'
 import type { SubmittedForm } from '../forms.ts'
-import type { DownloadResponse, FieldErrors, DeskPageRequest } from '../page.ts'
+import type { DeskPageRequest, DownloadResponse, FieldErrors } from '../page.ts'
 import { actions, paragraph } from './components.ts'
 import { savedFile } from './downloads.ts'
+import { errorText } from './errors.ts'
 import { button, electionForm } from './fields.ts'
 import { formatOf } from './format.ts'
-import { errorText } from './errors.ts'
 import { unlocked, unlockField } from './unlock.ts'
 
 type OrErrors<T> = Promise<T | { readonly errors: FieldErrors }>
@@ -20,13 +25,13 @@ type OrErrors<T> = Promise<T | { readonly errors: FieldErrors }>
 /** Draws the button that saves the file. The page at `path` gets the action `handover`. */
 export async function handoverForm(
   request: DeskPageRequest,
-  { uuid, situation }: DeskElection,
+  { uuid, snapshot }: DeskElection,
   path: string,
   errors: FieldErrors = {},
 ): Promise<Html> {
   const { texts } = request
-  const { slowest, nameOf } = situation
-  const others = registrarsOf(slowest!.record).filter((key) => !isOwnKey(situation, key))
+  const { slowest, nameOf } = snapshot
+  const others = registrarsOf(slowest!.record).filter((key) => !isOwnKey(snapshot, key))
   const names = formatOf(texts).names(others.map(nameOf))
   return electionForm(path, uuid, [
     paragraph(texts.handover.send({ names })),
@@ -67,7 +72,11 @@ export async function handoverParts(
   }
 }
 
-function handoverOf({ network }: DeskPageRequest, { uuid, situation }: DeskElection, step: string): HandoverStep {
-  const registrars = registrarsOf(situation.slowest!.record)
+function handoverOf(
+  { network }: DeskPageRequest,
+  { uuid, snapshot }: DeskElection,
+  step: string,
+): HandoverStep {
+  const registrars = registrarsOf(snapshot.slowest!.record)
   return { networkId: network!.trust.networkId, election: uuid, step, registrars }
 }

@@ -5,12 +5,12 @@ import type { Keyring } from '../../model/keyring.ts'
 import { heldKey } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
-  type FieldErrors,
-  linkTo,
   type DeskPage,
   type DeskPageRequest,
-  type PageResponse,
   type DeskScreen,
+  type FieldErrors,
+  linkTo,
+  type PageResponse,
 } from '../page.ts'
 import { actions, linkButton, paragraph } from './components.ts'
 import { button, hiddenFields, postForm } from './fields.ts'

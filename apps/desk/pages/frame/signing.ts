@@ -3,17 +3,23 @@
  * back, the caller plans again, and the desk signs only if the hash is still the same.
  */
 import { equalBytes, toHex } from '../../../../core/base/index.ts'
-import { type HtmlPart, userText } from '../../../office/format/html.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
-import { openSession } from '../../../office/signing/session.ts'
-import { type ApprovedPlan, type ApprovedSession, approve, hashOfPlan, type ActPlan } from '../../../office/signing/plan.ts'
 import { mergeProblems } from '../../../office/diagnostics/problem.ts'
+import { type HtmlPart, userText } from '../../../office/format/html.ts'
 import type { SignatureProgress } from '../../../office/reading/chain/signatures.ts'
+import {
+  type ActPlan,
+  type ApprovedPlan,
+  type ApprovedSession,
+  approve,
+  hashOfPlan,
+} from '../../../office/signing/plan.ts'
+import { openSession } from '../../../office/signing/session.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { heldKey, isRemoved, keyPath } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
-import type { FieldErrors, DeskPageRequest, PageResponse, DeskScreen } from '../page.ts'
-import { actions, type PageContent, facts, paragraph } from './components.ts'
+import type { DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
+import { actions, facts, type PageContent, paragraph } from './components.ts'
 import { button, hiddenFields, postForm } from './fields.ts'
 import { formatOf } from './format.ts'
 import { unlocked, unlockField } from './unlock.ts'

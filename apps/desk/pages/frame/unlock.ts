@@ -4,7 +4,7 @@ import type { SigningKey } from '../../../office/signing/session.ts'
 import { KEYS_OPEN_MS } from '../../limits.ts'
 import type { DeskOffice } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
-import type { FieldErrors, DeskPage, DeskPageRequest } from '../page.ts'
+import type { DeskPage, DeskPageRequest, FieldErrors } from '../page.ts'
 import type { PageContent } from './components.ts'
 import { field } from './fields.ts'
 

@@ -1,13 +1,13 @@
 /** Shows the progress of background work, and its errors and warnings. */
 
+import { textOf } from '../../../office/diagnostics/message.ts'
 import { LockedError } from '../../../office/files/encryption.ts'
 import { type Html, html } from '../../../office/format/html.ts'
-import { textOf } from '../../../office/diagnostics/message.ts'
-import type { ScreenNotice, DeskPageRequest, DeskScreen } from '../page.ts'
+import type { DeskPageRequest, DeskScreen, ScreenNotice } from '../page.ts'
 import { linkTo } from '../page.ts'
 import { attributesOf, heading, linkButton, paragraph, section } from './components.ts'
-import { formatOf } from './format.ts'
 import { errorHtml } from './errors.ts'
+import { formatOf } from './format.ts'
 
 /**
  * Returns a progress screen if the page at the URL `pageUrl` has background work running; otherwise undefined.

@@ -4,7 +4,7 @@ import { loadTexts as custodyTexts } from '../../../locales/compiled/custody.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
 import { hasVacancy } from '../../../office/reading/drafts/vacancy.ts'
 import { paragraph, withLink } from '../frame/components.ts'
-import type { ScreenNotice, DeskPageRequest } from '../page.ts'
+import type { DeskPageRequest, ScreenNotice } from '../page.ts'
 
 const needsNotice = (members: Genesis): boolean => members.validators.length === 1 || hasVacancy(members)
 

@@ -4,18 +4,18 @@ import { webAddress } from '../../../../network/index.ts'
 import { requireGenesis } from '../../../../node/home/home.ts'
 import { SITE_TIMEOUT_MS } from '../../../office/limits.ts'
 import { genesisPeers, withClient } from '../../../office/network/connection.ts'
+import { readSite } from '../../../office/network/site.ts'
 import { dictatedTrust } from '../../../office/plans/founding/checkpoint.ts'
 import {
   decodeInvitation,
   type Invitation,
   invitationPeers,
 } from '../../../office/plans/founding/invitation.ts'
-import { readSite } from '../../../office/network/site.ts'
 import type { DeskSettings } from '../../store/folder.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, paragraph } from '../frame/components.ts'
 import { button, field, fileForm, VERBATIM } from '../frame/fields.ts'
-import type { FieldErrors, DeskPage, DeskPageRequest, PageResponse, DeskScreen } from '../page.ts'
+import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
 
 export const invitationPage: DeskPage = {
   path: 'invitation',

@@ -11,12 +11,12 @@ import { actions, link, linkButton, list, paragraph, withDetail } from '../frame
 import { savedFile } from '../frame/downloads.ts'
 import { button, field, fileForm } from '../frame/fields.ts'
 import {
-  type FieldErrors,
-  linkTo,
   type DeskPage,
   type DeskPageRequest,
-  type PageResponse,
   type DeskScreen,
+  type FieldErrors,
+  linkTo,
+  type PageResponse,
 } from '../page.ts'
 import { officeOf } from './page.ts'
 

@@ -5,7 +5,7 @@ import { publicKeyOf } from '../../../../core/crypto/index.ts'
 import { isPartyName } from '../../../../node/home/card.ts'
 import { MAX_CARD_BYTES, MAX_NAME_LENGTH } from '../../../../node/home/limits.ts'
 import { openKey } from '../../../../node/keys/keys.ts'
-import { passphraseError, normalisePassphrase } from '../../../../node/keys/keystore.ts'
+import { normalisePassphrase, passphraseError } from '../../../../node/keys/keystore.ts'
 import type { Html } from '../../../office/format/html.ts'
 import { cardFileOf } from '../../../office/signing/keys.ts'
 import {
@@ -21,16 +21,16 @@ import {
 import type { SubmittedForm } from '../forms.ts'
 import { actions, heading, linkButton, paragraph, remark, section, stack } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
+import { codeOf } from '../frame/errors.ts'
 import { button, field, fileForm, hidden, postForm } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
-import { codeOf } from '../frame/errors.ts'
 import {
-  type FieldErrors,
-  linkTo,
   type DeskPage,
   type DeskPageRequest,
-  type PageResponse,
   type DeskScreen,
+  type FieldErrors,
+  linkTo,
+  type PageResponse,
 } from '../page.ts'
 
 export const keysPage: DeskPage = { path: 'keys', show: showKeys }
@@ -109,7 +109,12 @@ export function newKeyFields({ keys: t }: LocalTexts, errors: FieldErrors, form?
   ])
 }
 
-function getting({ texts }: DeskPageRequest, office: DeskOffice, errors: FieldErrors = {}, form?: SubmittedForm): DeskScreen {
+function getting(
+  { texts }: DeskPageRequest,
+  office: DeskOffice,
+  errors: FieldErrors = {},
+  form?: SubmittedForm,
+): DeskScreen {
   const t = texts.keys
   return {
     title: t.getFor[office],

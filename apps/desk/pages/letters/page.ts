@@ -7,20 +7,20 @@ import { join } from 'node:path'
 import { splitTelephone } from '../../../../client/index.ts'
 import { isSeriesId } from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/home.ts'
-import { LockedError } from '../../../office/files/encryption.ts'
+import { textOf as messageText } from '../../../office/diagnostics/message.ts'
 import { isFailure } from '../../../office/error.ts'
+import { LockedError } from '../../../office/files/encryption.ts'
 import { type Html, userText } from '../../../office/format/html.ts'
 import { LETTERS_IN_FILE_MAX } from '../../../office/limits.ts'
-import { textOf as messageText } from '../../../office/diagnostics/message.ts'
 import { lettersOf } from '../../../office/output/letters/letters.ts'
 import { OWN_COLUMNS } from '../../../office/reading/voters/addresses/address-warnings.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
 import { presentSettings } from '../../model/desk.ts'
-import { holdsCodes } from '../../model/safekeeping/editions.ts'
 import type { DeskElection } from '../../model/load-election.ts'
+import { holdsCodes } from '../../model/safekeeping/editions.ts'
 import { changedRegisterOf } from '../../model/spares.ts'
-import { hasDigits, withoutReturnKey } from '../../model/tasks/return-codes.ts'
 import { findTask } from '../../model/tasks/index.ts'
+import { hasDigits, withoutReturnKey } from '../../model/tasks/return-codes.ts'
 import type { LetterSettings } from '../../store/election.ts'
 import { FILE_GROUPS } from '../../store/file-groups.ts'
 import { contactOf } from '../../store/profile.ts'
@@ -43,12 +43,12 @@ import { printable } from '../frame/downloads.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import {
-  type FieldErrors,
-  linkTo,
   type DeskPage,
   type DeskPageRequest,
-  type PageResponse,
   type DeskScreen,
+  type FieldErrors,
+  linkTo,
+  type PageResponse,
 } from '../page.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { foundHtml, searchFields } from '../voters/search.ts'
@@ -87,7 +87,10 @@ export const lettersFilePage: DeskPage = electionPage({
   },
 })
 
-function rangeOf({ spares, letter, batch }: DeskPageRequest['query'], count: number): readonly [number, number] {
+function rangeOf(
+  { spares, letter, batch }: DeskPageRequest['query'],
+  count: number,
+): readonly [number, number] {
   if (spares !== undefined) return [0, count]
   if (letter !== undefined) return [Number(letter), Number(letter) + 1]
   return [(Number(batch) - 1) * LETTERS_IN_FILE_MAX, Math.min(Number(batch) * LETTERS_IN_FILE_MAX, count)]
@@ -100,34 +103,35 @@ async function screenOf(
   more: { readonly sent?: SubmittedForm; readonly found?: Html } = {},
 ): Promise<DeskScreen> {
   const { texts, folder: desk } = request
-  const { uuid, journal, situation, folder } = election
+  const { uuid, progress, snapshot, folder } = election
   const t = texts.letters
-  const task = findTask(situation, 'letters')
+  const task = findTask(snapshot, 'letters')
   const common = { title: texts.elections.tasks.letters, errors }
   if (task === undefined || task.obstacle !== undefined)
     return {
       ...common,
       body: paragraph(task?.obstacle === undefined ? t.ofOthers : texts.elections.obstacles[task.obstacle]),
     }
-  if (journal.codesFrom && isSeriesId(journal.codesFrom) && !(await holdsCodes(election)))
-    return { ...common, body: paragraph(link(linkTo('letters', { election: journal.codesFrom }), t.again)) }
-  if ((await FILE_GROUPS.codes.find(folder.path)).length === 0) return { ...common, body: paragraph(t.deleted) }
+  if (progress.codesFrom && isSeriesId(progress.codesFrom) && !(await holdsCodes(election)))
+    return { ...common, body: paragraph(link(linkTo('letters', { election: progress.codesFrom }), t.again)) }
+  if ((await FILE_GROUPS.codes.find(folder.path)).length === 0)
+    return { ...common, body: paragraph(t.deleted) }
   const settings = await presentSettings(request)
   const draft = await folder.draft.read()
   const published = splitTelephone(election.slowest?.record.draft.description ?? '')
-  const preset: LetterSettings = journal.letters ?? {
+  const preset: LetterSettings = progress.letters ?? {
     language: texts.tag,
     page: settings.page[0] ?? '',
     contact: await contactOf(desk, { ...draft, ...published }),
     paperPlace: draft.paperPlace,
   }
-  const isReady = journal.letters !== undefined && (await exists(join(folder.path, ELECTION_FILE)))
-  const editing = settingsForm(request, election, { stored: journal.letters, preset }, errors, more.sent)
+  const isReady = progress.letters !== undefined && (await exists(join(folder.path, ELECTION_FILE)))
+  const editing = settingsForm(request, election, { stored: progress.letters, preset }, errors, more.sent)
   const outdated = outdatedListHtml(texts, election)
   if (!isReady) return { ...common, body: [outdated, paragraph(t.settings), editing] }
   const ready = await lettersIfAny(request, election)
   const doubts = ready?.doubts.map((doubt) => paragraph(messageText(doubt, texts.tag))) ?? []
-  const lacksKey = withoutReturnKey(situation).length > 0
+  const lacksKey = withoutReturnKey(snapshot).length > 0
   const toKey = linkTo('return-key', { election: uuid })
   return {
     ...common,
@@ -141,21 +145,21 @@ async function screenOf(
     ],
     body: [
       paragraph(t.story),
-      hasDigits(situation) && paragraph(texts.digits.letters.bothSides),
+      hasDigits(snapshot) && paragraph(texts.digits.letters.bothSides),
       paragraph(t.zone({ zone: formatOf(texts).zone(election.timeZone) })),
       paragraph(linkButton(linkTo('letter-text', { election: uuid }), t.text.title, 'secondary')),
       (await changedRegisterOf(election)) && paragraph(texts.spares.leftOut),
-      batches(request, election, ready?.voters.length ?? journal.voters?.voters ?? 0),
+      batches(request, election, ready?.voters.length ?? progress.voters?.voters ?? 0),
       (ready?.roll.spareLetters ?? 0) > 0 && [
         paragraph(texts.spares.printStory),
         paragraph(link(linkTo('letters-file', { election: uuid, spares: 1 }), texts.spares.print, NEW_TAB)),
       ],
       task.state === 'done' &&
-        findTask(situation, 'mail')?.state === 'todo' &&
+        findTask(snapshot, 'mail')?.state === 'todo' &&
         paragraph(link(linkTo('mail', { election: uuid }), texts.elections.tasks.mail)),
       heading(t.again),
       paragraph(t.againStory),
-      hasDigits(situation) && paragraph(texts.digits.letters.lost),
+      hasDigits(snapshot) && paragraph(texts.digits.letters.lost),
       electionForm('letters', uuid, searchFields(texts, errors)),
       more.found,
       details(t.change, editing, more.sent !== undefined),
@@ -163,14 +167,14 @@ async function screenOf(
   }
 }
 
-function batches({ texts }: DeskPageRequest, { uuid, journal }: DeskElection, count: number): Html {
+function batches({ texts }: DeskPageRequest, { uuid, progress }: DeskElection, count: number): Html {
   const t = texts.letters
   const all = Array.from({ length: Math.ceil(count / LETTERS_IN_FILE_MAX) }, (_, i) => i + 1)
-  const next = all.find((batch) => !journal.printed.includes(batch))
+  const next = all.find((batch) => !progress.printed.includes(batch))
   return list(
     all.map((batch) => {
       const [before, upTo] = rangeOf({ batch: String(batch) }, count)
-      const isPrinted = journal.printed.includes(batch)
+      const isPrinted = progress.printed.includes(batch)
       return stack([
         linkButton(
           linkTo('letters-file', { election: uuid, batch }),
@@ -190,21 +194,33 @@ function batches({ texts }: DeskPageRequest, { uuid, journal }: DeskElection, co
 }
 
 /** Marks a batch of letters as printed, or removes the mark. */
-async function markPrinted(_visit: DeskPageRequest, { folder }: DeskElection, form: SubmittedForm): Promise<undefined> {
+async function markPrinted(
+  _visit: DeskPageRequest,
+  { folder }: DeskElection,
+  form: SubmittedForm,
+): Promise<undefined> {
   const batch = Number(form.text('batch'))
-  await folder.journal.change((journal) => {
-    const others = journal.printed.filter((one) => one !== batch)
-    return { ...journal, printed: form.text('does') === 'undo' ? others : [...others, batch] }
+  await folder.progress.change((progress) => {
+    const others = progress.printed.filter((one) => one !== batch)
+    return { ...progress, printed: form.text('does') === 'undo' ? others : [...others, batch] }
   })
 }
 
-async function saveSettings(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
+async function saveSettings(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form: SubmittedForm,
+): FormOutcome {
   const errors = await takeSettings(request, election, form)
   return errors && screenOf(request, election, errors, { sent: form })
 }
 
 /** Finds voters' letters by searching for part of a name. */
-async function find(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): Promise<PageResponse> {
+async function find(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form: SubmittedForm,
+): Promise<PageResponse> {
   const { voting, spares } = request.texts
   if (nameKey(form.text('name')) === '') return screenOf(request, election, { name: voting.noName })
   const { voters } = await lettersIn(request, election)

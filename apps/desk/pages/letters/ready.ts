@@ -20,22 +20,22 @@ export async function lettersIn(
   election: DeskElection,
   spares = false,
 ): Promise<ReadyLetters> {
-  const { folder, journal } = election
-  const { letters } = journal
+  const { folder, progress } = election
+  const { letters } = progress
   if (letters === undefined) throw new OfficeError('no-letters', texts.letters.settings)
   const record = election.slowest?.record
   const { timeZone } = election
   const { language, contact, page } = letters
   const isPage = letterKind(letters) === 'page'
-  const hasBack = hasDigits(election.situation)
+  const hasBack = hasDigits(election.snapshot)
   const ready = await cachedLetters(folder.credentials, {
     draft: join(folder.path, ELECTION_FILE),
     language,
     timeZone,
     closesAt: record && provisionsOf(record).closing && closingOf(record),
     spares,
-    isMappingSeen: journal.voters?.options.mapping !== undefined,
-    text: journal.letterTexts?.[textKey(letters)],
+    isMappingSeen: progress.voters?.options.mapping !== undefined,
+    text: progress.letterTexts?.[textKey(letters)],
     date: letters.date || undefined,
     ...(letters.isPreprinted ? { letterhead: false } : { sender: letters.sender || undefined }),
     ...(isPage ? { page: [page] } : { where: page }),

@@ -10,17 +10,17 @@ import { organiserField } from '../../../office/output/letters/organiser.ts'
 import { sheetsField } from '../../../office/output/letters/sheets.ts'
 import { electionJson } from '../../../office/output/text/election-text.ts'
 import { oneBallotField } from '../../../office/reading/chain/papers.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { hasNoPaper } from '../../model/paper/strike.ts'
-import type { DeskElection } from '../../model/load-election.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
 import type { LetterSettings } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { paperPlaceField } from '../draft/provision-fields.ts'
-import { type SubmittedForm, isOutdated } from '../forms.ts'
+import { isOutdated, type SubmittedForm } from '../forms.ts'
 import { actions } from '../frame/components.ts'
 import { button, checkbox, choices, electionForm, type FormField, field, hidden } from '../frame/fields.ts'
-import type { FieldErrors, DeskPageRequest } from '../page.ts'
+import type { DeskPageRequest, FieldErrors } from '../page.ts'
 
 export function settingsForm(
   { texts }: DeskPageRequest,
@@ -32,8 +32,10 @@ export function settingsForm(
   const t = texts.letters
   const textOf = (name: Exclude<keyof LetterSettings, 'isPreprinted'>): string =>
     form?.text(name) ?? preset[name] ?? ''
-  const typed = (name: 'page' | 'contact' | 'sender' | 'date', kind?: Pick<FormField, 'type' | 'more'>): Html =>
-    field({ name, label: t[name], hint: t[`${name}Hint`], value: textOf(name), ...kind }, errors)
+  const typed = (
+    name: 'page' | 'contact' | 'sender' | 'date',
+    kind?: Pick<FormField, 'type' | 'more'>,
+  ): Html => field({ name, label: t[name], hint: t[`${name}Hint`], value: textOf(name), ...kind }, errors)
   return electionForm('letters', election.uuid, [
     hidden('before', versionOf(stored ?? null)),
     choices({
@@ -67,7 +69,7 @@ export async function takeSettings(
   form: SubmittedForm,
 ): Promise<FieldErrors | undefined> {
   const { texts, network } = request
-  const { uuid, name, folder, members, slowest, acceptedRoll, journal, papers } = election
+  const { uuid, name, folder, members, slowest, acceptedRoll, progress, papers } = election
   const t = texts.letters
   const letters = {
     language: Object.hasOwn(LANGUAGES, form.text('language')) ? form.text('language') : 'en',
@@ -82,11 +84,11 @@ export async function takeSettings(
   if (page === '') return { page: t.noPage }
   if (/^http/i.test(page) && !parsePageAddress(page).ok)
     return { page: texts.network.siteErrors['page-invalid']! }
-  if (hasDigits(election.situation) && !hasTelephone(letters.contact))
+  if (hasDigits(election.snapshot) && !hasTelephone(letters.contact))
     return { contact: texts.digits.letters.telephone }
   if (sender.length > SENDER_LENGTH_MAX) return { sender: t.tooLong({ most: SENDER_LENGTH_MAX }) }
   if (date !== '' && !isDay(date)) return { date: t.noDate }
-  if (isOutdated(form, journal.letters ?? null, letters)) return { '': texts.changedElsewhere }
+  if (isOutdated(form, progress.letters ?? null, letters)) return { '': texts.changedElsewhere }
   const genesis = (await network!.offices()).value
   if (slowest === undefined || genesis === undefined) return { '': texts.errors['no-peer'] }
   const { client } = await network!.connection()
@@ -104,9 +106,9 @@ export async function takeSettings(
     }),
     ...sheetsField(network!.trust.networkId, recordsOf(election)),
     ...organiser,
-    votingOnPaper: election.situation.files.allowsPaper,
+    votingOnPaper: election.snapshot.files.allowsPaper,
     paperPlace: letters.paperPlace,
   })
-  await folder.journal.change((now) => ({ ...now, letters }))
+  await folder.progress.change((now) => ({ ...now, letters }))
   return undefined
 }

@@ -1,8 +1,8 @@
 /** The page on which the clerk edits the text of the letters, with a sample that has an invented code. */
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import { textOf } from '../../../office/diagnostics/message.ts'
 import { html } from '../../../office/format/html.ts'
 import { LETTER_TEXT_LENGTH_MAX } from '../../../office/limits.ts'
-import { textOf } from '../../../office/diagnostics/message.ts'
 import type { LetterField } from '../../../office/output/letters/fields.ts'
 import { readLanguage } from '../../../office/output/letters/language.ts'
 import { type ReadyLetters, templateIn } from '../../../office/output/letters/letters.ts'
@@ -12,7 +12,7 @@ import { OWN_COLUMNS } from '../../../office/reading/voters/addresses/address-wa
 import type { DeskElection } from '../../model/load-election.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { electionPage } from '../elections/election-page.ts'
-import { type SubmittedForm, isOutdated } from '../forms.ts'
+import { isOutdated, type SubmittedForm } from '../forms.ts'
 import {
   actions,
   details,
@@ -26,11 +26,11 @@ import {
 import { printable } from '../frame/downloads.ts'
 import { button, electionForm, field, hidden } from '../frame/fields.ts'
 import {
+  type DeskPage,
+  type DeskPageRequest,
   type DownloadResponse,
   type FieldErrors,
   linkTo,
-  type DeskPage,
-  type DeskPageRequest,
   type PageResponse,
 } from '../page.ts'
 import { TRIAL_CODE } from '../trial/draft.ts'
@@ -40,27 +40,31 @@ const PATH = 'letter-text'
 
 export const letterTextPage: DeskPage = electionPage({ path: PATH, show: answerOf, submit: answerOf })
 
-async function answerOf(request: DeskPageRequest, election: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
+async function answerOf(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form?: SubmittedForm,
+): Promise<PageResponse> {
   const { texts } = request
-  const { uuid, journal, folder } = election
+  const { uuid, progress, folder } = election
   const ready = await lettersIfAny(request, election)
-  if (ready === undefined || journal.letters === undefined)
+  if (ready === undefined || progress.letters === undefined)
     return { goTo: linkTo('letters', { election: uuid }) }
   const { isOneBallot, back } = ready.content
-  const language = readLanguage(journal.letters.language, {
+  const language = readLanguage(progress.letters.language, {
     oneBallot: isOneBallot,
     returnCodes: back !== undefined,
   })
-  const usual = templateIn(language, letterKind(journal.letters)).trim()
-  const key = textKey(journal.letters)
-  const stored = journal.letterTexts?.[key] ?? usual
+  const usual = templateIn(language, letterKind(progress.letters)).trim()
+  const key = textKey(progress.letters)
+  const stored = progress.letterTexts?.[key] ?? usual
   if (form === undefined) return screenOf(texts, uuid, ready, { stored, text: stored })
   // The usual text is only shown, so that the clerk's own text stays until they save.
   if (form.text('does') === 'reset') return screenOf(texts, uuid, ready, { stored, text: usual })
   const text = form.text('text')
   const mistake = isOutdated(form, stored, text) ? texts.changedElsewhere : mistakeIn(texts, text, ready)
   if (mistake !== undefined) return screenOf(texts, uuid, ready, { stored, text }, { text: mistake })
-  await folder.journal.change((before) => {
+  await folder.progress.change((before) => {
     const { [key]: _, ...others } = before.letterTexts ?? {}
     return { ...before, letterTexts: text === usual ? others : { ...others, [key]: text } }
   })

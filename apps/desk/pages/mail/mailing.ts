@@ -6,8 +6,9 @@
 import { type Html, html, userText } from '../../../office/format/html.ts'
 import type { MailRecipient } from '../../../office/output/mail/recipients.ts'
 import { waitingAmong } from '../../../office/output/mail/send.ts'
-import { mailTextErrors, type Mailing, type MailText } from '../../../office/output/mail/text.ts'
+import { type Mailing, type MailText, mailTextErrors } from '../../../office/output/mail/text.ts'
 import { votersTexts } from '../../languages.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import {
   type ElectionMail,
   isForSome,
@@ -17,11 +18,10 @@ import {
   mailingOf,
   needsWarning,
 } from '../../model/mail.ts'
-import type { DeskElection } from '../../model/load-election.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { mailFile } from '../../store/mail.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
-import { type SubmittedForm, isOutdated } from '../forms.ts'
+import { isOutdated, type SubmittedForm } from '../forms.ts'
 import {
   actions,
   details,
@@ -38,22 +38,22 @@ import { button, field, hidden } from '../frame/fields.ts'
 import { textLanguageForm } from '../frame/language.ts'
 import { workReport } from '../frame/working.ts'
 import {
-  type FieldErrors,
-  linkTo,
   type DeskPage,
   type DeskPageRequest,
-  type PageResponse,
   type DeskScreen,
+  type FieldErrors,
+  linkTo,
+  type PageResponse,
 } from '../page.ts'
 import { TRIAL_CODE } from '../trial/draft.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { decide, needLetters, outcomes } from './outcomes.ts'
 import { type MailingView, mailingForm, serverFirst } from './parts.ts'
-import { secretPrompt, missingSecret, rememberSecret, secretFrom } from './secret.ts'
+import { missingSecret, rememberSecret, secretFrom, secretPrompt } from './secret.ts'
 import {
   LEFT_TO_RIGHT_MARK,
-  pause,
   mailingUrl,
+  pause,
   progressScreen,
   startSending,
   tryNow,
@@ -132,7 +132,10 @@ async function nextStep(request: DeskPageRequest, view: MailingView): Promise<Ht
     : example(request, view, first, waiting.length)
 }
 
-async function writing(request: DeskPageRequest, { mails, mailing, errors, form }: MailingView): Promise<Html> {
+async function writing(
+  request: DeskPageRequest,
+  { mails, mailing, errors, form }: MailingView,
+): Promise<Html> {
   const t = request.texts.mail
   const ready = await textOf(request, mails, mailing)
   const typed = (name: keyof MailText): string =>
@@ -140,7 +143,7 @@ async function writing(request: DeskPageRequest, { mails, mailing, errors, form 
   const { election, page, settings } = mails
   const isUnchanged = settings.texts[mailing] === undefined
   const isSilent = page === '' && isUnchanged && mailing !== 'cast'
-  const own = await votersTexts(request, election.journal.letters)
+  const own = await votersTexts(request, election.progress.letters)
   const query = { election: election.uuid, mailing }
   return stack([
     isUnchanged && textLanguageForm(request.texts, own, { page: 'mailing', id: 'text', query }),
@@ -208,7 +211,11 @@ async function example(
   ])
 }
 
-async function submit(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): Promise<PageResponse> {
+async function submit(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form: SubmittedForm,
+): Promise<PageResponse> {
   const { work } = request
   const mailing = mailingOf(election, form.text('mailing'))
   if (mailing === undefined) return unknownElection(request)

@@ -1,10 +1,10 @@
 /** Shows the states of a mailing's e-mails, and lets the clerk correct a state or send an e-mail again. */
 
 import { type Html, html, userText } from '../../../office/format/html.ts'
-import { classifyReply } from '../../../office/output/mail/smtp-errors.ts'
+import { failedAddresses, innocentAddresses } from '../../../office/output/mail/bounces.ts'
 import type { MailRecipient } from '../../../office/output/mail/recipients.ts'
 import type { MailState } from '../../../office/output/mail/record.ts'
-import { failedAddresses, innocentAddresses } from '../../../office/output/mail/bounces.ts'
+import { classifyReply } from '../../../office/output/mail/smtp-errors.ts'
 import type { Mailing } from '../../../office/output/mail/text.ts'
 import { addressesIn, addressKey } from '../../../office/reading/voters/addresses/mail-addresses.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
@@ -27,7 +27,7 @@ import {
   withLink,
 } from '../frame/components.ts'
 import { button, field, hidden } from '../frame/fields.ts'
-import { type FieldErrors, linkTo, type DeskPageRequest } from '../page.ts'
+import { type DeskPageRequest, type FieldErrors, linkTo } from '../page.ts'
 import { foundHtml, searchFields } from '../voters/search.ts'
 import { type MailingView, mailingForm } from './parts.ts'
 
@@ -35,7 +35,11 @@ import { type MailingView, mailingForm } from './parts.ts'
 const NAMES_SHOWN = 200
 
 /** Returns the voters whose e-mail has this state. */
-function votersWith(mails: ElectionMail, mailing: Mailing, what: MailState['what']): readonly MailRecipient[] {
+function votersWith(
+  mails: ElectionMail,
+  mailing: Mailing,
+  what: MailState['what'],
+): readonly MailRecipient[] {
   return mails.recipients.filter(({ voter }) => mails.record.stateOf(mailing, voter).what === what)
 }
 
@@ -189,7 +193,10 @@ export async function decide(
 ): Promise<FieldErrors | undefined> {
   const t = texts.mail
   const book = mailLogOf(mails.election.folder)
-  const noteAll = async (voters: readonly MailRecipient[], what: 'handed' | 'waiting'): Promise<undefined> => {
+  const noteAll = async (
+    voters: readonly MailRecipient[],
+    what: 'handed' | 'waiting',
+  ): Promise<undefined> => {
     for (const { voter } of voters) await book.note({ what, mailing, voter })
   }
   switch (form.text('does')) {

@@ -1,7 +1,7 @@
 /** The overview of an election's e-mails: the voters without an address, and the state of each mailing. */
 
-import { type Html, html, userText } from '../../../office/format/html.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
+import { type Html, html, userText } from '../../../office/format/html.ts'
 import type { Mailing } from '../../../office/output/mail/text.ts'
 import { checksMaker, type ElectionMail, loadMail, mailingsOf } from '../../model/mail.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
@@ -22,7 +22,7 @@ import {
   withLink,
 } from '../frame/components.ts'
 import { electionForm, hidden, rowButton } from '../frame/fields.ts'
-import { linkTo, type DeskPage, type DeskPageRequest, type DeskScreen } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { namesHtml } from './outcomes.ts'
 import { mailingUrl } from './sending.ts'
@@ -56,7 +56,7 @@ function screenOf(request: DeskPageRequest, mails: ElectionMail): DeskScreen {
       outdatedListHtml(texts, election),
       checksMaker(election)
         ? paragraph(t.cast.story)
-        : hasDigits(election.situation) && paragraph(textOf((all) => all.returnCodes.onlyLetters, texts.tag)),
+        : hasDigits(election.snapshot) && paragraph(textOf((all) => all.returnCodes.onlyLetters, texts.tag)),
       server.isTested &&
         paragraph(
           withLink(
@@ -114,7 +114,10 @@ export const unreachedPage: DeskPage = electionPage({
   },
 })
 
-function unreachedScreen({ texts }: DeskPageRequest, { election, recipients, record }: ElectionMail): DeskScreen {
+function unreachedScreen(
+  { texts }: DeskPageRequest,
+  { election, recipients, record }: ElectionMail,
+): DeskScreen {
   const t = texts.mail
   const { uuid } = election
   const rows = recipients.flatMap(({ name, id, voter, address = '' }): readonly Html[] => {

@@ -5,7 +5,7 @@ import type { Html } from '../../../office/format/html.ts'
 import type { Mailing } from '../../../office/output/mail/text.ts'
 import type { ElectionMail } from '../../model/mail.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { type PageContent, linkButton, paragraph } from '../frame/components.ts'
+import { linkButton, type PageContent, paragraph } from '../frame/components.ts'
 import { electionFileForm, hidden } from '../frame/fields.ts'
 import { type FieldErrors, linkTo } from '../page.ts'
 

@@ -8,9 +8,9 @@ import type { Html } from '../../../office/format/html.ts'
 import type { MailServer } from '../../../office/output/mail/server.ts'
 import type { DeskFolder } from '../../store/folder.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { field } from '../frame/fields.ts'
 import { codeOf } from '../frame/errors.ts'
-import type { FieldErrors, DeskPageRequest } from '../page.ts'
+import { field } from '../frame/fields.ts'
+import type { DeskPageRequest, FieldErrors } from '../page.ts'
 
 /** The ways to sign in. Each is also the name of the field for its secret. */
 export const SIGN_INS = ['password', 'microsoft', 'google'] as const

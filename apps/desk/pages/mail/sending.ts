@@ -3,23 +3,23 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { letterLink } from '../../../../client/index.ts'
-import { html } from '../../../office/format/html.ts'
 import { warn } from '../../../office/diagnostics/message.ts'
+import type { Reporter } from '../../../office/diagnostics/reporter.ts'
+import { html } from '../../../office/format/html.ts'
 import { withCountedBallots } from '../../../office/output/mail/cast.ts'
 import { BUSY_FIRST_WAIT_MS, BUSY_WAIT_MS } from '../../../office/output/mail/limits.ts'
-import { RecipientCodes, type MailRecipient } from '../../../office/output/mail/recipients.ts'
+import { type MailRecipient, RecipientCodes } from '../../../office/output/mail/recipients.ts'
 import { type StopSignals, sendMailing } from '../../../office/output/mail/send.ts'
 import { type Mailing, type MailText, quotedName, writeMail } from '../../../office/output/mail/text.ts'
-import type { Reporter } from '../../../office/diagnostics/reporter.ts'
+import type { BackgroundWork } from '../../model/background-work.ts'
+import { loadElection } from '../../model/load-election.ts'
 import { type ElectionMail, isReady, loadMail } from '../../model/mail.ts'
 import { participationIn } from '../../model/paper/boxes.ts'
-import { loadElection } from '../../model/load-election.ts'
-import type { BackgroundWork } from '../../model/background-work.ts'
 import { mailLogOf } from '../../store/mail.ts'
 import { actions, block, linkButton, paragraph } from '../frame/components.ts'
-import { button } from '../frame/fields.ts'
 import { codeOf } from '../frame/errors.ts'
-import { linkTo, type DeskPageRequest, type DeskScreen } from '../page.ts'
+import { button } from '../frame/fields.ts'
+import { type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 import { mailingForm } from './parts.ts'
 import { withSecret } from './secret.ts'
 import { isWebPage, sentTextOf } from './view.ts'
@@ -56,7 +56,11 @@ export interface SendRequest {
 }
 
 /** Starts or resumes sending a mailing. If the mail server is busy, the mailing waits and then continues. */
-export async function startSending(request: DeskPageRequest, mails: ElectionMail, order: SendRequest): Promise<void> {
+export async function startSending(
+  request: DeskPageRequest,
+  mails: ElectionMail,
+  order: SendRequest,
+): Promise<void> {
   const { folder, work } = request
   const { mailing, password, only } = order
   const pageUrl = mailingUrl(mails, mailing)

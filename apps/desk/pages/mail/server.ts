@@ -6,24 +6,32 @@
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { OfficeError } from '../../../office/error.ts'
 import type { Html } from '../../../office/format/html.ts'
-import { classifyReply } from '../../../office/output/mail/smtp-errors.ts'
 import { isTenant } from '../../../office/output/mail/grants.ts'
 import { MAILS_PER_MINUTE_MAX } from '../../../office/output/mail/limits.ts'
 import { exposesToken, MailConnection, type MailServer } from '../../../office/output/mail/server.ts'
+import { classifyReply } from '../../../office/output/mail/smtp-errors.ts'
 import { addressIn } from '../../../office/reading/voters/addresses/mail-addresses.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { type ServerSettings, serverFile } from '../../store/mail.ts'
-import { type SubmittedForm, isOutdated } from '../forms.ts'
+import { isOutdated, type SubmittedForm } from '../forms.ts'
 import { actions, block, details, linkButton, paragraph, stack } from '../frame/components.ts'
-import { button, choices, electionFileForm, type FormField, field, hidden, VERBATIM } from '../frame/fields.ts'
+import {
+  button,
+  choices,
+  electionFileForm,
+  type FormField,
+  field,
+  hidden,
+  VERBATIM,
+} from '../frame/fields.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
 import {
-  type FieldErrors,
-  linkTo,
   type DeskPage,
   type DeskPageRequest,
-  type PageResponse,
   type DeskScreen,
+  type FieldErrors,
+  linkTo,
+  type PageResponse,
 } from '../page.ts'
 import {
   missingSecret,

@@ -28,13 +28,17 @@ export function notYetText(
 }
 
 /** Returns the text that the clerk wrote for a mailing, or else the default text in the voters' language. */
-export async function textOf(request: DeskPageRequest, mails: ElectionMail, mailing: Mailing): Promise<MailText> {
+export async function textOf(
+  request: DeskPageRequest,
+  mails: ElectionMail,
+  mailing: Mailing,
+): Promise<MailText> {
   const { election, settings, page, contact } = mails
   const written = settings.texts[mailing]
   if (written !== undefined) return written
   const record = election.slowest?.record
   const { timeZone } = election
-  const texts = await votersTexts(request, election.journal.letters)
+  const texts = await votersTexts(request, election.progress.letters)
   const time = (ms = 0): string => timeWriter(texts, timeZone)(ms)
   const [safePage, safeContact] = [withoutFields(page), withoutFields(contact)]
   const provisions = record && provisionsOf(record)
@@ -74,6 +78,6 @@ export async function sentTextOf(
 ): Promise<MailText> {
   const { subject, text } = await textOf(request, mails, mailing)
   if (!request.network?.trust.genesis.practice) return { subject, text }
-  const { title, notice } = (await votersTexts(request, mails.election.journal.letters)).practice
+  const { title, notice } = (await votersTexts(request, mails.election.progress.letters)).practice
   return { subject: `[${title}] ${subject}`, text: `${notice}\n\n${text}` }
 }

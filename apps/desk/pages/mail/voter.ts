@@ -7,16 +7,16 @@ import { userText } from '../../../office/format/html.ts'
 import type { MailRecipient } from '../../../office/output/mail/recipients.ts'
 import type { Mailing } from '../../../office/output/mail/text.ts'
 import { addressIn } from '../../../office/reading/voters/addresses/mail-addresses.ts'
-import { type ElectionMail, isReady, loadMail, mailingOf } from '../../model/mail.ts'
 import type { DeskElection } from '../../model/load-election.ts'
+import { type ElectionMail, isReady, loadMail, mailingOf } from '../../model/mail.ts'
 import { mailLogOf } from '../../store/mail.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, facts, paragraph } from '../frame/components.ts'
 import { button, electionFileForm, field, hidden } from '../frame/fields.ts'
-import type { FieldErrors, DeskPage, DeskPageRequest, PageResponse, DeskScreen } from '../page.ts'
+import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
 import { serverFirst } from './parts.ts'
-import { secretPrompt, missingSecret, rememberSecret, secretFrom } from './secret.ts'
+import { missingSecret, rememberSecret, secretFrom, secretPrompt } from './secret.ts'
 import { mailingUrl, progressScreen, startSending } from './sending.ts'
 
 export const mailVoterPage: DeskPage = electionPage({
@@ -88,7 +88,11 @@ function screenOf(
   }
 }
 
-async function submit(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): Promise<PageResponse> {
+async function submit(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form: SubmittedForm,
+): Promise<PageResponse> {
   const { texts, folder, work } = request
   const found = await find(request, election, form.text('mailing'), form.text('voter'))
   if (found === undefined) return unknownElection(request)

@@ -31,21 +31,21 @@ import { html, userText } from '../../../office/format/html.ts'
 import { namesOf } from '../../../office/network/party-names.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
 import { proseHtml } from '../../../office/output/report/drawing.ts'
-import { hashOfPlan } from '../../../office/signing/plan.ts'
 import { type MotionAct, planMotion, requestsFor } from '../../../office/plans/meeting/acts.ts'
 import { unusualTerms } from '../../../office/plans/meeting/drafts.ts'
 import { rollStatusOf } from '../../../office/plans/rolls/roll-transactions.ts'
 import type { RollFile } from '../../../office/register/codes/roll.ts'
+import { hashOfPlan } from '../../../office/signing/plan.ts'
 import { hasTooFewBallots } from '../../model/tasks/ending.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { loadDraftLocale, questionsHtml } from '../draft/preview.ts'
 import {
   actions,
   block,
-  type PageContent,
   details,
   lead,
   linkButton,
+  type PageContent,
   paragraph,
   remark,
   reminder,
@@ -54,7 +54,7 @@ import {
 import { button, electionForm, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { PLAN_FIELD } from '../frame/signing.ts'
-import { linkTo, type DeskPageRequest } from '../page.ts'
+import { type DeskPageRequest, linkTo } from '../page.ts'
 import { resultHtml } from '../results/tables.ts'
 
 /** Marks a button that works only after a moment, so that the chair cannot swap a motion under a click. */

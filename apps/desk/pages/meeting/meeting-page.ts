@@ -2,24 +2,34 @@
 
 import { followMeeting, type MeetingProceedings } from '../../../../client/index.ts'
 import { closingOf, seriesIdIn } from '../../../../core/ledger/index.ts'
+import { type ActPlan, type ApprovedPlan, approve } from '../../../office/signing/plan.ts'
 import { openSession, type SigningSession } from '../../../office/signing/session.ts'
-import { type ApprovedPlan, approve, type ActPlan } from '../../../office/signing/plan.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
-import { meetingKeys } from '../../model/meeting.ts'
 import { electionZone } from '../../model/load-election.ts'
+import { meetingKeys } from '../../model/meeting.ts'
 import { type DeskOffice, keyPath } from '../../store/keys.ts'
 import { unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { facts } from '../frame/components.ts'
-import { formatOf } from '../frame/format.ts'
 import { errorHtml } from '../frame/errors.ts'
+import { formatOf } from '../frame/format.ts'
 import { about } from '../frame/subject.ts'
-import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse, type RedirectResponse } from '../page.ts'
+import {
+  type DeskPage,
+  type DeskPageRequest,
+  linkTo,
+  type PageResponse,
+  type RedirectResponse,
+} from '../page.ts'
 
 export function meetingPage(
   path: string,
   show: (request: DeskPageRequest, meeting: MeetingProceedings) => Promise<PageResponse>,
-  submit: (request: DeskPageRequest, meeting: MeetingProceedings, form: SubmittedForm) => Promise<PageResponse>,
+  submit: (
+    request: DeskPageRequest,
+    meeting: MeetingProceedings,
+    form: SubmittedForm,
+  ) => Promise<PageResponse>,
 ): DeskPage {
   return {
     path,

@@ -19,8 +19,8 @@ import { USUAL_MOTIONS } from '../../../office/plans/meeting/limits.ts'
 import { wholeIn } from '../../../office/reading/drafts/shares.ts'
 import { finerScale } from '../../../office/reading/voters/scale.ts'
 import { draftProblems } from '../../model/draft.ts'
-import { deleteDraft, suggestedFor } from '../../model/draft-editing.ts'
 import { planContext, takesRules } from '../../model/draft-context.ts'
+import { deleteDraft, suggestedFor } from '../../model/draft-editing.ts'
 import { copyVoters } from '../../model/voters/copy-voters.ts'
 import { acceptedList } from '../../model/voters/list.ts'
 import { offerList } from '../../model/voters/offer.ts'
@@ -31,27 +31,27 @@ import { heldKey } from '../../store/keys.ts'
 import { organiserFile } from '../../store/profile.ts'
 import { organiserHtml, pictureIn } from '../appearance/parts.ts'
 import { plannedAppearance } from '../appearance/shown.ts'
-import { loadDraftLocale } from '../draft/preview.ts'
 import { fieldErrors } from '../draft/field-errors.ts'
+import { loadDraftLocale } from '../draft/preview.ts'
 import { scaleField } from '../draft/share-fields.ts'
 import { newId } from '../elections/new.ts'
 import { rulesHtml } from '../elections/rules.ts'
 import { ballotHtml, termsHtml } from '../elections/terms.ts'
-import { type SubmittedForm, formOf, withFields } from '../forms.ts'
+import { formOf, type SubmittedForm, withFields } from '../forms.ts'
 import { actions, details, heading, largePanel, paragraph, remark } from '../frame/components.ts'
+import { errorHtml } from '../frame/errors.ts'
 import { button, COUNT, checkbox, field, fileForm, hidden, hiddenFields, postForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { errorHtml } from '../frame/errors.ts'
 import { PLAN_FIELD, type SigningView, signingPage } from '../frame/signing.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
 import {
-  type FieldErrors,
-  linkTo,
   type DeskPage,
   type DeskPageRequest,
-  type PageResponse,
   type DeskScreen,
+  type FieldErrors,
+  linkTo,
+  type PageResponse,
 } from '../page.ts'
 import { markedName } from '../practice/mark.ts'
 import { listFields, uploadedList } from '../voters/mapping/steps.ts'
@@ -115,7 +115,11 @@ async function copiedFields(
   }
 }
 
-async function screenOf(request: DeskPageRequest, form: SubmittedForm, errors: FieldErrors = {}): Promise<DeskScreen> {
+async function screenOf(
+  request: DeskPageRequest,
+  form: SubmittedForm,
+  errors: FieldErrors = {},
+): Promise<DeskScreen> {
   const { texts } = request
   const t = texts.meeting
   const frame = { title: t.new, back: ['elections', texts.elections.title] as const, errors }
@@ -128,7 +132,7 @@ async function screenOf(request: DeskPageRequest, form: SubmittedForm, errors: F
   }
   const { organiser } = await organiserFile(request.folder).read()
   const files = await filesForForm({ organiser }, request.folder.path)
-  const { voters } = isUuid(form.text('election')) ? await draftFolder(request, form).journal.read() : {}
+  const { voters } = isUuid(form.text('election')) ? await draftFolder(request, form).progress.read() : {}
   const spares = { name: 'spares', label: texts.provisions.spares.label, hint: t.sparesHint, ...COUNT }
   const scale = form.text('weightScale')
   const fields = [
@@ -159,7 +163,7 @@ async function screenOf(request: DeskPageRequest, form: SubmittedForm, errors: F
 
 async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
   const folder = draftFolder(request, form)
-  const own = { folder, journal: await folder.journal.read() }
+  const own = { folder, progress: await folder.progress.read() }
   const offered = await uploadedList(request, own, 'voters', form)
   if (offered) await offerList(own, offered)
   // A signature changes no field, and deletes the draft.
@@ -176,8 +180,8 @@ async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<Pa
 async function checked(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
   const { texts, now } = request
   const folder = draftFolder(request, form)
-  const journal = await folder.journal.read()
-  const { voters = [] } = (await acceptedList(folder, journal)) ?? {}
+  const progress = await folder.progress.read()
+  const { voters = [] } = (await acceptedList(folder, progress)) ?? {}
   const basics = {
     name: markedName(request, form.text('name')),
     opensAt: timeFrom(form, 'opens'),
@@ -198,7 +202,7 @@ async function checked(request: DeskPageRequest, form: SubmittedForm): Promise<P
     if (number > 0) file[name] = number
   }
   if (Object.keys(errors).length > 0 || form.text('does') === 'back') return screenOf(request, form, errors)
-  if (journal.offered) return { goTo: linkTo('voters', { election: folder.uuid }) }
+  if (progress.offered) return { goTo: linkTo('voters', { election: folder.uuid }) }
   file.weightScale = Number(finerScale(voters, BigInt(Number(file.weightScale))) ?? file.weightScale)
   try {
     return await review(request, file, form, voters.length)

@@ -1,32 +1,37 @@
 /** The page of the chair and the registrars during a meeting. It follows the network by itself. */
 
-import { currentMotion, isOnFloor, type MeetingMotion, type MeetingProceedings } from '../../../../client/index.ts'
+import {
+  currentMotion,
+  isOnFloor,
+  type MeetingMotion,
+  type MeetingProceedings,
+} from '../../../../client/index.ts'
 import { utf8 } from '../../../../core/base/index.ts'
 import { isVoid } from '../../../../core/ledger/index.ts'
 import { loadTexts as loadResults } from '../../../locales/compiled/results.ts'
-import { isHandover } from '../../../office/signing/handover.ts'
 import { userText } from '../../../office/format/html.ts'
 import { motionOnFloor, planMotion, signMotion } from '../../../office/plans/meeting/acts.ts'
 import { MOTIONS_FILE, motionRollsIn } from '../../../office/plans/meeting/rolls.ts'
 import { requestsOf } from '../../../office/reading/chain/requests.ts'
+import { isHandover } from '../../../office/signing/handover.ts'
 import { UNLOCKED_MS } from '../../limits.ts'
 import { presentSettings } from '../../model/desk.ts'
 import { declaredAt } from '../../model/ending.ts'
-import { meetingKeys, motionsOf, officesIn, rollOfMotion, rosterFolder, seatIn } from '../../model/meeting.ts'
 import { loadElection } from '../../model/load-election.ts'
+import { meetingKeys, motionsOf, officesIn, rollOfMotion, rosterFolder, seatIn } from '../../model/meeting.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { saveMotions } from '../../store/motions.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
   actions,
   block,
-  type PageContent,
   details,
   heading,
   link,
   linkButton,
   list,
   NEW_TAB,
+  type PageContent,
   panel,
   paragraph,
   remark,
@@ -40,12 +45,12 @@ import { handoverDownload, handoverForm, handoverParts } from '../frame/handover
 import { PLAN_FIELD } from '../frame/signing.ts'
 import { workReport } from '../frame/working.ts'
 import {
-  type FieldErrors,
-  linkTo,
   type DeskPage,
   type DeskPageRequest,
-  type PageResponse,
   type DeskScreen,
+  type FieldErrors,
+  linkTo,
+  type PageResponse,
 } from '../page.ts'
 import { buttonsHtml, motionHtml, requestsHtml, turnoutHtml } from './floor.ts'
 import { acting, linkIn, meetingPage } from './meeting-page.ts'
@@ -149,7 +154,11 @@ async function controls(
   ]
 }
 
-function wordingLinks({ texts }: DeskPageRequest, meeting: MeetingProceedings, motion: MeetingMotion | undefined): PageContent {
+function wordingLinks(
+  { texts }: DeskPageRequest,
+  meeting: MeetingProceedings,
+  motion: MeetingMotion | undefined,
+): PageContent {
   const t = texts.meeting
   if (meeting.motions.length === meeting.uuids.length) return remark(texts.errors['motions-used'])
   const to = (kind: string): string => linkIn(meeting, 'motion', { kind })
@@ -179,7 +188,11 @@ function motionList(
 }
 
 /** Leads to the declaration of all results that are provisional, and to the sheets of the declared ones. */
-function endingLinks({ texts, now }: DeskPageRequest, meeting: MeetingProceedings, isOver: boolean): PageContent {
+function endingLinks(
+  { texts, now }: DeskPageRequest,
+  meeting: MeetingProceedings,
+  isOver: boolean,
+): PageContent {
   const { tasks } = texts.elections
   const records = meeting.motions.map(({ record }) => record)
   const isDue = requestsOf(records, now).some(({ kind }) => kind === 'declare')
@@ -194,7 +207,7 @@ async function moreLinks(request: DeskPageRequest, meeting: MeetingProceedings):
   const { texts } = request
   const t = texts.meeting
   const { keyring } = seatIn(request, meeting)
-  const { letters } = await rosterFolder(request, meeting).journal.read()
+  const { letters } = await rosterFolder(request, meeting).progress.read()
   const page = letters?.page ?? (await presentSettings(request)).page[0]
   const { series } = await loadResults(texts.tag)
   const hall = `results.html#${meeting.id}/hall`
@@ -230,7 +243,11 @@ async function fileHtml(request: DeskPageRequest, meeting: MeetingProceedings): 
   return details(t.file.label, content)
 }
 
-async function submit(request: DeskPageRequest, meeting: MeetingProceedings, form: SubmittedForm): Promise<PageResponse> {
+async function submit(
+  request: DeskPageRequest,
+  meeting: MeetingProceedings,
+  form: SubmittedForm,
+): Promise<PageResponse> {
   const does = form.text('does')
   // The file outlasts the voting codes from which this desk may have derived it.
   const motions = await motionsOf(request, meeting)

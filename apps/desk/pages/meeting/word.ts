@@ -5,8 +5,6 @@ import { companionOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { loadTexts as loadResults } from '../../../locales/compiled/results.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
-import type { SigningSession } from '../../../office/signing/session.ts'
-import { type ApprovedPlan, coveredBy, hashOfPlan } from '../../../office/signing/plan.ts'
 import {
   planMotion,
   planWording,
@@ -14,19 +12,21 @@ import {
   signWording,
   type WordingPlan,
 } from '../../../office/plans/meeting/acts.ts'
-import { motionDraft, type MotionWording, writtenQuestion } from '../../../office/plans/meeting/drafts.ts'
+import { type MotionWording, motionDraft, writtenQuestion } from '../../../office/plans/meeting/drafts.ts'
 import { readRuled } from '../../../office/reading/drafts/rules.ts'
 import { wholeIn } from '../../../office/reading/drafts/shares.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
+import { type ApprovedPlan, coveredBy, hashOfPlan } from '../../../office/signing/plan.ts'
+import type { SigningSession } from '../../../office/signing/session.ts'
 import { meetingKeys, rollOfMotion, seatIn } from '../../model/meeting.ts'
 import { linesOf } from '../../store/draft.ts'
 import { fieldErrors } from '../draft/field-errors.ts'
 import { shareFields, shareFrom } from '../draft/share-fields.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, largePanel, paragraph } from '../frame/components.ts'
-import { button, COUNT, electionForm, field, hidden } from '../frame/fields.ts'
 import { errorHtml } from '../frame/errors.ts'
-import type { FieldErrors, DeskPage, DeskPageRequest, PageResponse, DeskScreen } from '../page.ts'
+import { button, COUNT, electionForm, field, hidden } from '../frame/fields.ts'
+import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
 import { markedName } from '../practice/mark.ts'
 import { acting, linkIn, meetingPage } from './meeting-page.ts'
 
@@ -129,7 +129,11 @@ function mistakesIn(wording: MotionWording, texts: Texts, { roster }: MeetingPro
   }
 }
 
-async function submit(request: DeskPageRequest, meeting: MeetingProceedings, form: SubmittedForm): Promise<PageResponse> {
+async function submit(
+  request: DeskPageRequest,
+  meeting: MeetingProceedings,
+  form: SubmittedForm,
+): Promise<PageResponse> {
   const { texts } = request
   const wording = wordingFrom(form, request)
   const errors = mistakesIn(wording, texts, meeting)
@@ -151,7 +155,11 @@ async function submit(request: DeskPageRequest, meeting: MeetingProceedings, for
 }
 
 /** Drafts the motion. A chair who is also a registrar signs it, and signs the cancellation of the earlier one. */
-async function put(request: DeskPageRequest, plan: ApprovedPlan<WordingPlan>, session: SigningSession): Promise<void> {
+async function put(
+  request: DeskPageRequest,
+  plan: ApprovedPlan<WordingPlan>,
+  session: SigningSession,
+): Promise<void> {
   const { meeting, content } = plan
   seatIn(request, meeting).worded = content.wording
   const motion = await signWording(plan, session)

@@ -4,11 +4,15 @@
  */
 import { dictatedTrust } from '../../../office/plans/founding/checkpoint.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, type PageContent, details, paragraph } from '../frame/components.ts'
+import { actions, details, type PageContent, paragraph } from '../frame/components.ts'
 import { button, field, postForm, VERBATIM } from '../frame/fields.ts'
-import type { FieldErrors, DeskPageRequest } from '../page.ts'
+import type { DeskPageRequest, FieldErrors } from '../page.ts'
 
-export function checkpointForm({ texts }: DeskPageRequest, errors: FieldErrors, form?: SubmittedForm): PageContent {
+export function checkpointForm(
+  { texts }: DeskPageRequest,
+  errors: FieldErrors,
+  form?: SubmittedForm,
+): PageContent {
   const t = texts.network
   const more = { ...VERBATIM, class: 'id' }
   const id = {

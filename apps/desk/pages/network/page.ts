@@ -6,13 +6,12 @@
 import { floorOf, parsePageAddress } from '../../../../client/index.ts'
 import { networkIdOf, parseGenesis } from '../../../../core/ledger/index.ts'
 import { type Html, html } from '../../../office/format/html.ts'
-import { knownPeers } from '../../../office/network/connection.ts'
-import { dictatedTrust, hasOtherValidators, presentId } from '../../../office/plans/founding/checkpoint.ts'
-import { readSite } from '../../../office/network/site.ts'
 import { idText } from '../../../office/format/text.ts'
+import { knownPeers } from '../../../office/network/connection.ts'
+import { readSite } from '../../../office/network/site.ts'
+import { dictatedTrust, hasOtherValidators, presentId } from '../../../office/plans/founding/checkpoint.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
-  type TagAttributes,
   actions,
   details,
   facts,
@@ -20,12 +19,13 @@ import {
   linkButton,
   paragraph,
   remark,
+  type TagAttributes,
   withLink,
 } from '../frame/components.ts'
+import { codeOf } from '../frame/errors.ts'
 import { button, field, fileForm, VERBATIM } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { codeOf } from '../frame/errors.ts'
-import type { FieldErrors, DeskPage, DeskPageRequest, PageResponse, DeskScreen } from '../page.ts'
+import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, PageResponse } from '../page.ts'
 import { entranceForm } from '../practice/entrance.ts'
 import { checkpointForm, renewCheckpoint } from './checkpoint.ts'
 import { risksHtml } from './risks.ts'
@@ -36,7 +36,11 @@ async function show(request: DeskPageRequest): Promise<DeskScreen> {
   return request.network === undefined ? choosing(request, {}) : chosen(request)
 }
 
-async function choosing(request: DeskPageRequest, errors: FieldErrors, form?: SubmittedForm): Promise<DeskScreen> {
+async function choosing(
+  request: DeskPageRequest,
+  errors: FieldErrors,
+  form?: SubmittedForm,
+): Promise<DeskScreen> {
   const { texts } = request
   const t = texts.network
   const typed = (name: 'address' | 'id', lines: number, own: TagAttributes): Html => {
@@ -70,7 +74,11 @@ async function choosing(request: DeskPageRequest, errors: FieldErrors, form?: Su
   }
 }
 
-async function chosen(request: DeskPageRequest, errors: FieldErrors = {}, form?: SubmittedForm): Promise<DeskScreen> {
+async function chosen(
+  request: DeskPageRequest,
+  errors: FieldErrors = {},
+  form?: SubmittedForm,
+): Promise<DeskScreen> {
   const { texts, network, folder, now } = request
   const t = texts.network
   const { trust, addresses } = network!

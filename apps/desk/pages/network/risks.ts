@@ -2,8 +2,8 @@
 
 import { NEWEST_VERSION } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/format/html.ts'
 import { risksOf, versionIn } from '../../../office/diagnostics/protocol-risks.ts'
+import type { Html } from '../../../office/format/html.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'
 import { heading, largePanel, list, paragraph } from '../frame/components.ts'
 

@@ -10,9 +10,9 @@ import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { BASE_STYLE } from '../../../office/output/report/style.ts'
 import { readList } from '../../../office/reading/tables/read.ts'
 import { saveAttendance } from '../../../office/register/turnout/attendance.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { participationIn } from '../../model/paper/boxes.ts'
 import { registerOf } from '../../model/paper/people.ts'
-import type { DeskElection } from '../../model/load-election.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { contestDay } from '../../store/afterwards.ts'
 import {
@@ -30,12 +30,12 @@ import { button, electionForm, field } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
 import {
-  type FieldErrors,
-  linkTo,
   type DeskPage,
   type DeskPageRequest,
-  type PageResponse,
   type DeskScreen,
+  type FieldErrors,
+  linkTo,
+  type PageResponse,
 } from '../page.ts'
 
 export const attendancePage: DeskPage = electionPage({
@@ -100,7 +100,7 @@ async function screenOf(
   form?: SubmittedForm,
 ): Promise<DeskScreen> {
   const { texts } = request
-  const { uuid, folder, situation } = election
+  const { uuid, folder, snapshot } = election
   const t = texts.attendance
   const common = { title: t.title, errors }
   const until = await attendanceUntil(folder)
@@ -117,7 +117,7 @@ async function screenOf(
       ],
       body: await madeHtml(request, election, until),
     }
-  const record = situation.slowest?.record
+  const record = snapshot.slowest?.record
   if (record === undefined || !hasCountBegun(record))
     return { ...common, body: paragraph(texts.elections.obstacles['not-closed']) }
   const { deletedAt } = await attendanceFile(folder).read()
@@ -125,7 +125,7 @@ async function screenOf(
     deletedAt === undefined
       ? undefined
       : paragraph(texts.deletedOn({ time: formatOf(texts).time(deletedAt) }))
-  if (!isRegistrar(situation) || (await registerOf(election)) === undefined)
+  if (!isRegistrar(snapshot) || (await registerOf(election)) === undefined)
     return { ...common, body: [gone, paragraph(t.noRegister)] }
   const typed = (name: 'reason' | 'until', type: 'text' | 'date', preset: string): Html => {
     const value = form?.text(name) ?? preset
@@ -188,14 +188,18 @@ async function destroy({ now }: DeskPageRequest, { folder }: DeskElection): Prom
   if ((await attendanceUntil(folder)) !== undefined) await deleteAttendance(folder, now)
 }
 
-async function make(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): Promise<PageResponse> {
+async function make(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form: SubmittedForm,
+): Promise<PageResponse> {
   const { texts, network, work, now } = request
-  const { uuid, folder, situation } = election
+  const { uuid, folder, snapshot } = election
   const t = texts.attendance
   const pageUrl = linkTo('attendance', { election: uuid })
   const isThere = (await attendanceUntil(folder)) !== undefined
   const register = await registerOf(election)
-  const mayMake = hasCountBegun(situation.slowest?.record) && isRegistrar(situation)
+  const mayMake = hasCountBegun(snapshot.slowest?.record) && isRegistrar(snapshot)
   if (isThere || register === undefined || !mayMake) return { goTo: pageUrl }
   const [reason, until] = [form.text('reason'), form.text('until')]
   const opened = await unlocked(request, 'registrar', form)

@@ -12,13 +12,17 @@ import { type ElectionRecord, provisionsOf } from '../../../../core/ledger/index
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, userText } from '../../../office/format/html.ts'
 import { hasLettersLeft, isFromSpareLetter } from '../../../office/register/codes/validity.ts'
-import { type RegisterElection, credentialIn, currentCodeIn } from '../../../office/register/codes/voter-register.ts'
+import {
+  credentialIn,
+  currentCodeIn,
+  type RegisterElection,
+} from '../../../office/register/codes/voter-register.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { boxesOf } from '../../model/paper/boxes.ts'
 import { type DeskElectorate, peopleOf } from '../../model/paper/people.ts'
 import { findPeople, looksLikeCode } from '../../model/paper/search.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
-import type { DeskElection } from '../../model/load-election.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
@@ -36,7 +40,7 @@ import {
   withDetail,
 } from '../frame/components.ts'
 import { button, electionForm, field } from '../frame/fields.ts'
-import { type FieldErrors, linkTo, type DeskPageRequest } from '../page.ts'
+import { type DeskPageRequest, type FieldErrors, linkTo } from '../page.ts'
 import { callsLink } from '../return-codes/calls.ts'
 import { noRegisterHtml } from '../safekeeping/restore.ts'
 
@@ -150,7 +154,11 @@ export function voterButton({ name, about, credential }: KnownVoter): Html {
   )
 }
 
-async function standingHtml(request: DeskPageRequest, election: DeskElection, voter: KnownVoter): Promise<Html> {
+async function standingHtml(
+  request: DeskPageRequest,
+  election: DeskElection,
+  voter: KnownVoter,
+): Promise<Html> {
   const parts = [subheading(withDetail(userText(voter.name), userText(voter.about)))]
   for (const box of await boxesOf(election))
     if (credentialIn(box, fromHex(voter.credential)!))

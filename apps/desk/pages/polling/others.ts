@@ -6,11 +6,12 @@
 import { csvLine, fromHex, utf8 } from '../../../../core/base/index.ts'
 import { hasResult } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { isHandover } from '../../../office/signing/handover.ts'
 import { type Html, html, listed, userText } from '../../../office/format/html.ts'
 import { readHolders } from '../../../office/register/codes/credentials-file.ts'
 import { CREDENTIAL_BYTES } from '../../../office/register/codes/register.ts'
 import { COPIES_MARK, copiesIn } from '../../../office/register/turnout/paper-voters.ts'
+import { isHandover } from '../../../office/signing/handover.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { originalsOf, recordsOf } from '../../model/members.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'
 import { checkLines, NAMES_SHOWN } from '../../model/paper/checked.ts'
@@ -18,16 +19,15 @@ import { copiesAmong, refusedIn } from '../../model/paper/copies.ts'
 import type { DeskElectorate } from '../../model/paper/people.ts'
 import { takesCodes } from '../../model/paper/strike.ts'
 import { digestOf, sourcesIn, ticked } from '../../model/paper/ticks.ts'
-import type { DeskElection } from '../../model/load-election.ts'
 import { heldExchanges } from '../../model/tasks/enrolment.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
   actions,
-  type PageContent,
   details,
   list,
+  type PageContent,
   paragraph,
   stack,
   withDetailBelow,
@@ -38,7 +38,7 @@ import { button, electionFileForm, electionForm, field, hidden } from '../frame/
 import { formatOf } from '../frame/format.ts'
 import { handoverDownload, handoverForm, handoverParts } from '../frame/handover.ts'
 import { unlockField } from '../frame/unlock.ts'
-import { type FieldErrors, linkTo, type DeskPage, type DeskPageRequest } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo } from '../page.ts'
 
 const PLAIN_NAME = 'voters-on-paper.csv'
 const STEP = 'strikes'
@@ -86,7 +86,11 @@ export async function saveHtml(
 }
 
 /** Draws the form that imports another registrar's file. */
-export async function takeOverHtml(request: DeskPageRequest, uuid: string, errors: FieldErrors): Promise<Html> {
+export async function takeOverHtml(
+  request: DeskPageRequest,
+  uuid: string,
+  errors: FieldErrors,
+): Promise<Html> {
   const t = request.texts.paper
   return electionFileForm('paper', uuid, [
     field({ name: 'file', label: request.texts.registrarFile, type: 'file' }, errors),
@@ -193,12 +197,12 @@ type Kind = 'ticket' | 'credential' | 'unknown'
  */
 async function kindOf(
   network: Pick<NetworkCache, 'voter'>,
-  { uuid, situation }: DeskElection,
+  { uuid, snapshot }: DeskElection,
   credential: Uint8Array,
 ): Promise<Kind | undefined> {
   // For several ballot papers, only a register knows the voters.
-  if (situation.kind === 'papers') return 'unknown'
-  const held = heldExchanges(situation).filter(({ record }) => hasResult(record))
+  if (snapshot.kind === 'papers') return 'unknown'
+  const held = heldExchanges(snapshot).filter(({ record }) => hasResult(record))
   for (const place of [...held.map(({ record }) => record.draft.uuid), uuid]) {
     const { value } = await network.voter(place, credential)
     if (value === undefined) return undefined

@@ -19,17 +19,17 @@ import { html, userText } from '../../../office/format/html.ts'
 import { statedScale } from '../../../office/reading/voters/scale.ts'
 import { isValidCode } from '../../../office/register/codes/validity.ts'
 import { readPaperCode } from '../../../office/register/turnout/paper-codes.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { ownerOfCode } from '../../model/paper/checked.ts'
 import { paperPeopleOf } from '../../model/paper/people.ts'
 import { isStrikeable, takesCodes } from '../../model/paper/strike.ts'
 import { ticked } from '../../model/paper/ticks.ts'
-import type { DeskElection } from '../../model/load-election.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, panel, paragraph } from '../frame/components.ts'
 import { button, choices, electionForm, field } from '../frame/fields.ts'
-import { type FieldErrors, linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
 
 export const paperCodesPage: DeskPage = electionPage({ path: 'paper-codes', show: screenOf, submit })
 
@@ -49,13 +49,13 @@ function hasNames({ waiting, sent, unclear }: PaperFile): boolean {
 
 async function screenOf(
   request: DeskPageRequest,
-  { uuid, folder, situation }: DeskElection,
+  { uuid, folder, snapshot }: DeskElection,
   errors: FieldErrors = {},
   { station = '', only = '' } = request.query,
 ): Promise<PageResponse> {
   const t = request.texts.paperCodes
   const back = linkTo('paper', { election: uuid })
-  if (!isStrikeable(situation) || !takesCodes(situation)) return { goTo: back }
+  if (!isStrikeable(snapshot) || !takesCodes(snapshot)) return { goTo: back }
   const { waiting } = await paperFileOf(folder).read()
   const last = request.query.taken === undefined ? undefined : waiting.at(-1)
   const weight = last && /^[\d./]+$/.exec(request.query.weight ?? '')?.[0]
@@ -90,14 +90,18 @@ async function screenOf(
   }
 }
 
-async function submit(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): Promise<PageResponse> {
-  const { uuid, folder, situation } = election
+async function submit(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form: SubmittedForm,
+): Promise<PageResponse> {
+  const { uuid, folder, snapshot } = election
   const t = request.texts.paperCodes
   const station = form.text('station').trim()
   const only = form.text('only')
   const refuse = (errors: FieldErrors): Promise<PageResponse> =>
     screenOf(request, election, errors, { station, only })
-  if (!isStrikeable(situation) || !takesCodes(situation)) return { goTo: linkTo('paper', { election: uuid }) }
+  if (!isStrikeable(snapshot) || !takesCodes(snapshot)) return { goTo: linkTo('paper', { election: uuid }) }
   if (only !== 'yes') return refuse({ only: only === 'no' ? t.noCodes : request.texts.paper.noAnswer })
   if (station === '') return refuse({ station: t.noStation })
   const read = readPaperCode(form.text('code'), { uuid, station })
@@ -106,7 +110,7 @@ async function submit(request: DeskPageRequest, election: DeskElection, form: Su
   // Check the roll, because anybody can make a valid code for an invented credential.
   const { value, problem } = await request.network!.voter(uuid, read.credential)
   if (value === undefined || problem !== undefined) return refuse({ code: request.texts.errors['no-peer'] })
-  const { record } = situation.slowest!
+  const { record } = snapshot.slowest!
   if (!value.isOnRoll || !isValidCode(record, read.credential, value.place))
     return refuse({ code: t.notOnRoll })
   if (value.isStruckOff) return refuse({ code: t.again })

@@ -3,18 +3,22 @@
  * voter, and which are unclear. If a correction has ruled out paper ballots, it asks when the voters voted.
  */
 
-import { type Html, type HtmlPart, userText } from '../../../office/format/html.ts'
 import { type TranslatableMessage, textOf } from '../../../office/diagnostics/message.ts'
+import { type Html, type HtmlPart, userText } from '../../../office/format/html.ts'
 import type { VoterList } from '../../../office/reading/voters/voter-list.ts'
 import { labelOf } from '../../../office/register/codes/compare.ts'
-import { type UnmatchedReason, matchPaperList, readingWarnings } from '../../../office/register/turnout/paper-list.ts'
+import {
+  matchPaperList,
+  readingWarnings,
+  type UnmatchedReason,
+} from '../../../office/register/turnout/paper-list.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { copiesAmong } from '../../model/paper/copies.ts'
 import type { DeskElectorate } from '../../model/paper/people.ts'
 import { isOpenElsewhere, periodsOf, startsIn, withList } from '../../model/paper/periods.ts'
 import type { RegisteredVoter } from '../../model/paper/search.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
-import type { DeskElection } from '../../model/load-election.ts'
 import { rememberColumns } from '../../model/voters/mapping.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { type PaperFile, paperFileOf } from '../../store/paper.ts'
@@ -31,13 +35,13 @@ import {
 } from '../frame/components.ts'
 import { button, electionFileForm, electionForm, hidden } from '../frame/fields.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
-import type { FieldErrors, DeskPageRequest, DeskScreen } from '../page.ts'
+import type { DeskPageRequest, DeskScreen, FieldErrors } from '../page.ts'
 import { rowsTexts } from '../voters/mapping/rows.ts'
 import {
-  submitMapping,
   importOf,
   listFields,
   mappingScreen,
+  submitMapping,
   uploadedList,
   waysBack,
 } from '../voters/mapping/steps.ts'
@@ -121,12 +125,12 @@ export async function previewScreen(
   paper: PaperFile,
 ): Promise<DeskScreen> {
   const { texts } = request
-  const { uuid, situation } = election
+  const { uuid, snapshot } = election
   const { offered } = paper
   const t = texts.paper
   const current = await importOf(request, election, 'paper', offered!)
   if (current.ready === undefined) return mappingScreen(current)
-  const isTicked = tickedIn(paper, copiesAmong(recordsOf(situation)))
+  const isTicked = tickedIn(paper, copiesAmong(recordsOf(snapshot)))
   const starts = await startsIn(request, election, paper)
   const periods = periodsOf(election, starts)
   const { voters, unclear, warnings } = matchesOf(electorate, current.ready)

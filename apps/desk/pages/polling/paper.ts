@@ -17,10 +17,11 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { isFailure } from '../../../office/error.ts'
 import { type Html, html, listed, userText } from '../../../office/format/html.ts'
 import { takesUnstrikes } from '../../../office/plans/voters/unstrike.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { uncheckedAmong } from '../../model/paper/checked.ts'
 import { copiesAmong, dated, uncopiedVoters, votingNow } from '../../model/paper/copies.ts'
-import { unconfirmedIn, lapsedIn, lateIn, findDoubleVoters } from '../../model/paper/late.ts'
+import { findDoubleVoters, lapsedIn, lateIn, unconfirmedIn } from '../../model/paper/late.ts'
 import { type DeskElectorate, paperElectorateOf, paperPeopleOf } from '../../model/paper/people.ts'
 import { findPeople, looksLikeCode, type RegisteredVoter } from '../../model/paper/search.ts'
 import { countersOf, type PaperStatus, type PaperStep, paperStatus } from '../../model/paper/status.ts'
@@ -34,7 +35,6 @@ import {
   waitingIn,
   withoutSource,
 } from '../../model/paper/ticks.ts'
-import type { DeskElection } from '../../model/load-election.ts'
 import { logsIn } from '../../model/tasks/enrolment.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { type PaperFile, paperFileOf } from '../../store/paper.ts'
@@ -44,7 +44,6 @@ import type { SubmittedForm } from '../forms.ts'
 import {
   actions,
   attributesOf,
-  type PageContent,
   details,
   facts,
   heading,
@@ -52,6 +51,7 @@ import {
   link,
   linkButton,
   list,
+  type PageContent,
   panel,
   paragraph,
   quiet,
@@ -63,12 +63,12 @@ import { button, electionForm, hidden, rowButton } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { leftText } from '../frame/time-left.ts'
 import {
-  type ScreenNotice,
-  linkTo,
   type DeskPage,
   type DeskPageRequest,
-  type PageResponse,
   type DeskScreen,
+  linkTo,
+  type PageResponse,
+  type ScreenNotice,
 } from '../page.ts'
 import { noRegisterHtml } from '../safekeeping/restore.ts'
 import { absentHtml, FOUND_MAX, nameHtml, type SearchResult, searchForm, voterButton } from './look-up.ts'
@@ -109,7 +109,7 @@ async function screenOf(
   wanted: string | undefined = request.query.view,
 ): Promise<DeskScreen> {
   const { texts, now } = request
-  const { uuid, reading, situation, folder } = election
+  const { uuid, reading, snapshot, folder } = election
   const { errors = {} } = outcome
   const t = texts.paper
   const common = { title: t.title, errors }
@@ -118,7 +118,7 @@ async function screenOf(
   if (isDraft(record) || isVoid(record))
     return { ...common, body: paragraph(texts.elections.obstacles['not-ready']) }
   if (hasNoPaper(election)) return { ...common, body: paragraph(texts.ending.noPaper) }
-  if (!isRegistrar(situation)) return { ...common, body: paragraph(t.notRegistrar) }
+  if (!isRegistrar(snapshot)) return { ...common, body: paragraph(t.notRegistrar) }
   const file = await paperFileOf(folder).read()
   const status = await checkedStatus(request, election)
   const { step } = status
@@ -206,17 +206,17 @@ async function checkedStatus(request: DeskPageRequest, election: DeskElection): 
 /** Says how many voters can still be counted twice, who must act, and by when. */
 function riskNotice(
   texts: Texts,
-  { situation }: DeskElection,
+  { snapshot }: DeskElection,
   { step, atRisk, deadline, sent }: PaperStatus,
 ): ScreenNotice {
-  const { record } = situation.slowest!
+  const { record } = snapshot.slowest!
   const format = formatOf(texts)
-  const others = registrarsOf(record).filter((key) => !equalBytes(key, situation.registrar!))
+  const others = registrarsOf(record).filter((key) => !equalBytes(key, snapshot.registrar!))
   const isFirst =
     record.draft.registrarThreshold > 1 &&
-    !recordsOf(situation).some((one) => !isVoid(one) && undecidedStrikes(one) > 0)
+    !recordsOf(snapshot).some((one) => !isVoid(one) && undecidedStrikes(one) > 0)
   const turn = step === 'awaits-others' ? 'others' : step === 'awaits-me' ? 'file' : isFirst ? 'both' : 'own'
-  const names = format.names(others.map(situation.nameOf))
+  const names = format.names(others.map(snapshot.nameOf))
   const content = [
     paragraph(html`<strong>${texts.paper.atRisk({ count: atRisk })}</strong>`),
     paragraph(
@@ -231,7 +231,7 @@ function riskNotice(
   ]
   return {
     rank: 'act',
-    when: step !== undefined && recordsOf(situation).some(takesStrikes),
+    when: step !== undefined && recordsOf(snapshot).some(takesStrikes),
     deadline,
     content,
   }
@@ -245,13 +245,13 @@ async function tickHtml(
   { found, errors = {} }: SearchResult,
 ): Promise<PageContent> {
   const { texts, now } = request
-  const { uuid, situation } = election
+  const { uuid, snapshot } = election
   const t = texts.paper
   const people = await paperPeopleOf(election)
   const left = html`<span${attributesOf({ 'data-until': deadline })}>${leftText(deadline - now)}</span>`
-  const offersCodes = !election.papers && takesCodes(election) && (people === undefined || logsIn(situation))
+  const offersCodes = !election.papers && takesCodes(election) && (people === undefined || logsIn(snapshot))
   return [
-    file.sent.length === 0 && [paragraph(t.story), rankingsHtml(texts, situation.slowest!.record)],
+    file.sent.length === 0 && [paragraph(t.story), rankingsHtml(texts, snapshot.slowest!.record)],
     deadline - now < COUNTDOWN_MS && facts([[t.left, left]]),
     await otherListHtml(request, election),
     people === undefined
@@ -266,7 +266,7 @@ async function tickHtml(
     sourcesHtml(request, uuid, file),
     people && importFormHtml(request, uuid, errors),
     offersCodes && paragraph(link(linkTo('paper-codes', { election: uuid }), texts.paperCodes.title)),
-    !provisionsOf(situation.slowest!.record).reconcile && remark(t.margin({ minutes: MARGIN_MINUTES })),
+    !provisionsOf(snapshot.slowest!.record).reconcile && remark(t.margin({ minutes: MARGIN_MINUTES })),
   ]
 }
 
@@ -299,14 +299,18 @@ function waitingHtml(
   ])
 }
 
-async function submit(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): Promise<PageResponse> {
-  const { uuid, folder, situation } = election
+async function submit(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form: SubmittedForm,
+): Promise<PageResponse> {
+  const { uuid, folder, snapshot } = election
   const goTo = linkTo('paper', { election: uuid })
-  const record = situation.slowest?.record
-  if (record === undefined || hasNoPaper(election) || !isRegistrar(situation)) return { goTo }
+  const record = snapshot.slowest?.record
+  if (record === undefined || hasNoPaper(election) || !isRegistrar(snapshot)) return { goTo }
   const does = form.text('does')
   // The search for double votes waits until the clerk has said who voted on paper.
-  if (hasCountBegun(record) && (!situation.files.paper?.step || does.startsWith('untick'))) {
+  if (hasCountBegun(record) && (!snapshot.files.paper?.step || does.startsWith('untick'))) {
     if (does !== 'twice') return { goTo }
     // Reading the register asks for the passphrase, which work in the background cannot do.
     await paperPeopleOf(election)
@@ -368,7 +372,7 @@ async function submit(request: DeskPageRequest, election: DeskElection, form: Su
 /** Searches for people by name, so that the clerk can select the right person and tick that person off. */
 async function find(
   request: DeskPageRequest,
-  { uuid, folder, situation }: DeskElection,
+  { uuid, folder, snapshot }: DeskElection,
   { people, absent }: DeskElectorate,
   form: SubmittedForm,
 ): Promise<SearchResult> {
@@ -381,7 +385,7 @@ async function find(
   const others = absentHtml(request, absent, name)
   if (found.length === 0) return others === undefined ? { errors: { name: t.nobody } } : { found: others }
   const file = await paperFileOf(folder).read()
-  const isTicked = tickedIn(file, copiesAmong(recordsOf(situation)))
+  const isTicked = tickedIn(file, copiesAmong(recordsOf(snapshot)))
   // If a voter is ticked off only in another registrar's file, let the clerk tick the voter off here too. The
   // imported tick would vanish if the clerk removed that file.
   const files = sourcesIn(file)
@@ -411,7 +415,11 @@ async function find(
 }
 
 /** Shows, after the closing, the voters who were not struck off in time. */
-async function lateHtml(request: DeskPageRequest, election: DeskElection, file: PaperFile): Promise<PageContent> {
+async function lateHtml(
+  request: DeskPageRequest,
+  election: DeskElection,
+  file: PaperFile,
+): Promise<PageContent> {
   const { texts } = request
   const t = texts.paper
   const { waiting, sent, twice } = file

@@ -3,17 +3,17 @@ import { applies, takesStrikes } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/format/html.ts'
 import type { StrikePlan } from '../../../office/plans/voters/strike.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { unfinishedIn } from '../../model/paper/late.ts'
 import { planTickRetraction, signTickRetraction } from '../../model/paper/strike.ts'
 import { tickOf } from '../../model/paper/ticks.ts'
-import type { DeskElection } from '../../model/load-election.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, lead, link, linkButton, paragraph, stack } from '../frame/components.ts'
 import { button, choices, electionForm } from '../frame/fields.ts'
 import { type SigningView, signingPage } from '../frame/signing.ts'
-import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { nameHtml } from './look-up.ts'
 
 const PATH = 'retract-strike'
@@ -41,7 +41,11 @@ export function lapsedHtml({ unstrike: t }: Texts, election: string): Html {
   ])
 }
 
-async function answer(request: DeskPageRequest, election: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
+async function answer(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form?: SubmittedForm,
+): Promise<PageResponse> {
   const { texts } = request
   const { uuid } = election
   const t = texts.unstrike

@@ -8,13 +8,13 @@ import {
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, userText } from '../../../office/format/html.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
+import { type Html, userText } from '../../../office/format/html.ts'
 import { takesPaperRankings } from '../../../office/reading/ballots/paper-figures.ts'
 import { requestDeadline } from '../../../office/reading/chain/requests.ts'
 import { signaturesOf } from '../../../office/reading/chain/signatures.ts'
-import { planTicks, signTicks, type TicksPlan, untickUnchecked } from '../../model/paper/strike.ts'
 import type { DeskElection } from '../../model/load-election.ts'
+import { planTicks, signTicks, type TicksPlan, untickUnchecked } from '../../model/paper/strike.ts'
 import { paperFileOf } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -22,7 +22,7 @@ import { actions, facts, heading, list, paragraph } from '../frame/components.ts
 import { button, hiddenFields, postForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { type SigningView, signingPage } from '../frame/signing.ts'
-import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { nameHtml } from './look-up.ts'
 
 export const strikePage: DeskPage = electionPage({
@@ -32,7 +32,11 @@ export const strikePage: DeskPage = electionPage({
   waitsFor: ['paper'],
 })
 
-async function signing(request: DeskPageRequest, election: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
+async function signing(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form?: SubmittedForm,
+): Promise<PageResponse> {
   const { texts } = request
   const t = texts.paper
   const isAgain = (form?.text('again') ?? request.query.again) === 'yes'
@@ -53,7 +57,7 @@ async function signing(request: DeskPageRequest, election: DeskElection, form?: 
   const [registrars, count] = [registrarsOf(records[0]!), records[0]!.draft.registrarThreshold]
   const deadline = requestDeadline('strikes', records)
   const format = formatOf(texts)
-  const signers = userText(format.names(registrars.map(election.situation.nameOf)))
+  const signers = userText(format.names(registrars.map(election.snapshot.nameOf)))
   const page: SigningView<TicksPlan> = {
     ...common,
     plan,

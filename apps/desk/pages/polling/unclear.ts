@@ -4,11 +4,15 @@ import { type Html, userText } from '../../../office/format/html.ts'
 import type { PaperFile } from '../../store/paper.ts'
 import { heading, list, stack } from '../frame/components.ts'
 import { electionForm, hidden, rowButton } from '../frame/fields.ts'
-import { linkTo, type DeskPageRequest, type DeskScreen } from '../page.ts'
+import { type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 import { type SearchResult, searchForm } from './look-up.ts'
 
 /** Lists the unclear names. A search leaves out the details, so that it finds all people with the name. */
-export function unclearHtml({ texts }: DeskPageRequest, uuid: string, { unclear }: PaperFile): Html | undefined {
+export function unclearHtml(
+  { texts }: DeskPageRequest,
+  uuid: string,
+  { unclear }: PaperFile,
+): Html | undefined {
   if (unclear.length === 0) return undefined
   const t = texts.paper
   return stack([

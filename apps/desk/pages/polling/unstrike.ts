@@ -1,11 +1,12 @@
 /** The page on which registrars take back a strike that is made. Each finds the voter in its own register. */
 
-import { listed } from '../../../office/format/html.ts'
 import { ImpossibleError } from '../../../office/diagnostics/impossible-error.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
+import { listed } from '../../../office/format/html.ts'
 import { type AnyPlan, changePlan } from '../../../office/plans/changes/plan.ts'
 import { planUnstrike, takesUnstrikes } from '../../../office/plans/voters/unstrike.ts'
 import { type AnyStatus, idOf } from '../../../office/reading/chain/request-status.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { boxesOf } from '../../model/paper/boxes.ts'
 import { uncheckedAmong } from '../../model/paper/checked.ts'
@@ -14,16 +15,15 @@ import { findPeople, looksLikeCode } from '../../model/paper/search.ts'
 import { paperVoterOf } from '../../model/paper/strike.ts'
 import { tickOf } from '../../model/paper/ticks.ts'
 import { knownVoters, signUnstrike, votersOfRequest } from '../../model/paper/unstrike.ts'
-import type { DeskElection } from '../../model/load-election.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import type { KnownVoter } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { pendingRequestsFor, signingAt } from '../ending/parts.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { type PageContent, facts, list, paragraph } from '../frame/components.ts'
+import { facts, list, type PageContent, paragraph } from '../frame/components.ts'
 import { electionForm } from '../frame/fields.ts'
 import { type SigningView, signingPage } from '../frame/signing.ts'
-import { type FieldErrors, linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
 import { noRegisterHtml } from '../safekeeping/restore.ts'
 import { FOUND_MAX, nameHtml, searchForm, voterButton } from './look-up.ts'
 
@@ -37,11 +37,15 @@ export const unstrikePage: DeskPage = electionPage({
   waitsFor: ['election'],
 })
 
-async function answer(request: DeskPageRequest, election: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
+async function answer(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form?: SubmittedForm,
+): Promise<PageResponse> {
   const { texts, query, now } = request
-  const { uuid, situation } = election
+  const { uuid, snapshot } = election
   const t = texts.unstrike
-  if (!isRegistrar(situation) || !recordsOf(election).some(takesUnstrikes))
+  if (!isRegistrar(snapshot) || !recordsOf(election).some(takesUnstrikes))
     return { title: t.agreed, body: paragraph(texts.plans.nothing) }
   const id = form?.text('request') ?? query.request
   if (id) return cosigning(request, election, id, form)
@@ -77,7 +81,7 @@ async function answer(request: DeskPageRequest, election: DeskElection, form?: S
       await request.network!.connection(),
       await boxesOf(election),
       [chosen],
-      { publicKey: situation.registrar! },
+      { publicKey: snapshot.registrar! },
       { reason: t.reason, now },
     )
     return await signing(request, election, { plan, voters: [voter], fields }, form)

@@ -16,8 +16,8 @@ import {
 import { type Html, html } from '../../../office/format/html.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import { presentSettings } from '../../model/desk.ts'
-import { registerOf } from '../../model/paper/people.ts'
 import type { DeskElection } from '../../model/load-election.ts'
+import { registerOf } from '../../model/paper/people.ts'
 import { isReturnKeyDue } from '../../model/tasks/return-codes.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { electionPage } from '../elections/election-page.ts'
@@ -25,7 +25,7 @@ import { facts, link, paragraph, stack } from '../frame/components.ts'
 import { readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { textLanguageForm } from '../frame/language.ts'
-import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { callsLink } from '../return-codes/calls.ts'
 import { paperLinks, seriesOfPaper } from '../series/parts.ts'
 import { helpHtml, type SearchResult, takeHelp } from './look-up.ts'
@@ -44,7 +44,7 @@ async function screenOf(
   help: SearchResult = {},
 ): Promise<PageResponse> {
   const { texts, now } = request
-  const { uuid, reading, slowest, situation } = election
+  const { uuid, reading, slowest, snapshot } = election
   const common = { title: texts.elections.tasks.voting, errors: help.errors ?? {} }
   if (slowest === undefined) return { ...common, body: paragraph(texts.errors['no-peer']) }
   const status = statusOf(slowest.record)
@@ -52,11 +52,11 @@ async function screenOf(
   if (isDraft(slowest.record) || isVoid(slowest.record))
     return {
       ...common,
-      body: paragraph(texts.elections.obstacles[isReturnKeyDue(situation) ? 'no-return-key' : 'not-ready']),
+      body: paragraph(texts.elections.obstacles[isReturnKeyDue(snapshot) ? 'no-return-key' : 'not-ready']),
     }
   const isOver = !isBeforeClosing(slowest.record)
   const mayList =
-    hasCountBegun(slowest.record) && isRegistrar(situation) && (await registerOf(election)) !== undefined
+    hasCountBegun(slowest.record) && isRegistrar(snapshot) && (await registerOf(election)) !== undefined
   return {
     ...common,
     ...(isOver && { title: texts.paper.lateTitle }),
@@ -68,7 +68,7 @@ async function screenOf(
         : await turnoutHtml(request, election, slowest),
       callsLink(texts, election),
       !isOver && seriesOfPaper(election) === undefined && (await helpHtml(request, election, help)),
-      (mayList || situation.files.attendance !== undefined) &&
+      (mayList || snapshot.files.attendance !== undefined) &&
         paragraph(link(linkTo('attendance', { election: uuid }), texts.attendance.title)),
     ],
   }
@@ -77,7 +77,7 @@ async function screenOf(
 /** Draws the turnout, and a text about it for the website. */
 async function turnoutHtml(
   request: DeskPageRequest,
-  { uuid, journal }: DeskElection,
+  { uuid, progress }: DeskElection,
   { record, time }: CertifiedElection,
 ): Promise<Html> {
   const { texts } = request
@@ -89,7 +89,7 @@ async function turnoutHtml(
   const until = formatOf(texts).time(closesAt)
   const [page = ''] = (await presentSettings(request)).page
   const isComing = statusOf(record) === 'frozen'
-  const own = await votersTexts(request, journal.letters)
+  const own = await votersTexts(request, progress.letters)
   const news = { election: name, until: formatOf(own).time(closesAt), page, hasPage: page !== '' }
   const text = isComing
     ? own.voting.newsBefore({ ...news, from: formatOf(own).time(opensAt) })

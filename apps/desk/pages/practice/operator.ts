@@ -6,7 +6,7 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html } from '../../../office/format/html.ts'
 import { languageOf } from '../../languages.ts'
 import { actions, heading, linkButton, list, paragraph, sheet, stack } from '../frame/components.ts'
-import { linkTo, type DeskPage } from '../page.ts'
+import { type DeskPage, linkTo } from '../page.ts'
 
 export const operatorPage: DeskPage = {
   path: 'operator',

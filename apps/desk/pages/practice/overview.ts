@@ -18,12 +18,12 @@ import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import {
   actions,
   block,
-  type PageContent,
   heading,
   link,
   linkButton,
   list,
   NEW_TAB,
+  type PageContent,
   paragraph,
   remark,
   section,
@@ -31,7 +31,7 @@ import {
 } from '../frame/components.ts'
 import { button, electionForm, postForm } from '../frame/fields.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
-import { linkTo, type DeskPage, type DeskPageRequest, type DeskScreen } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 import { turnoutOf } from '../polling/turnout.ts'
 
 export const OVERVIEW = 'overview'
@@ -125,7 +125,7 @@ async function votingStep(
   const folder = new ElectionFolder(desk, uuid)
   const [own, ...neighbours] = await codeHolders(folder)
   if (own === undefined) return undefined
-  const { letters } = await folder.journal.read()
+  const { letters } = await folder.progress.read()
   return [
     subheading(t.first),
     paragraph(t.voteStory({ name: own.name })),

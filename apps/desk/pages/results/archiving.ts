@@ -6,24 +6,31 @@
 import { isoTime } from '../../../../core/base/index.ts'
 import { closingOf, type ElectionRecord, isBeforeCount, isVoid } from '../../../../core/ledger/index.ts'
 import { type Html, html } from '../../../office/format/html.ts'
-import { PUBLIC_FILES, type PublicFile, type PublicFileId, publicFiles, zippedFiles, zipWith } from '../../model/public-files.ts'
-import { ownRecord } from '../../model/members.ts'
-import { foldersToClear, fileGroupsLeftIn } from '../../model/safekeeping/deletion.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
-import { letters } from '../../model/tasks/before.ts'
-import { hasDigits, withoutReturnKey } from '../../model/tasks/return-codes.ts'
-import { findTask } from '../../model/tasks/index.ts'
+import { ownRecord } from '../../model/members.ts'
 import {
-  type ClosingSteps,
+  PUBLIC_FILES,
+  type PublicFile,
+  type PublicFileId,
+  publicFiles,
+  zippedFiles,
+  zipWith,
+} from '../../model/public-files.ts'
+import { fileGroupsLeftIn, foldersToClear } from '../../model/safekeeping/deletion.ts'
+import { letters } from '../../model/tasks/before.ts'
+import { findTask } from '../../model/tasks/index.ts'
+import { hasDigits, withoutReturnKey } from '../../model/tasks/return-codes.ts'
+import {
   afterwardsFile,
+  type ClosingSteps,
   checkedFigures,
   contestDay,
   destroyFileGroup,
   isCurrent,
 } from '../../store/afterwards.ts'
 import type { ElectionFolder } from '../../store/election.ts'
-import type { FileGroupId } from '../../store/files.ts'
 import { FILE_GROUPS } from '../../store/file-groups.ts'
+import type { FileGroupId } from '../../store/files.ts'
 import { electionPage, type FormOutcome, unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
@@ -42,12 +49,12 @@ import { button, electionForm, field, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { isPastMeeting } from '../meeting/entries.ts'
 import {
-  type FieldErrors,
-  linkTo,
   type DeskPage,
   type DeskPageRequest,
-  type PageResponse,
   type DeskScreen,
+  type FieldErrors,
+  linkTo,
+  type PageResponse,
 } from '../page.ts'
 import { paperLinks } from '../series/parts.ts'
 import { partiesHtml } from './parties.ts'
@@ -139,9 +146,9 @@ function isOver(record: ElectionRecord | undefined): record is ElectionRecord {
  * Whether a group of files may be deleted. The codes may go as soon as all voters have theirs, and the
  * trustees have the key of the return codes, which is deleted with them.
  */
-function mayDelete({ slowest, situation }: DeskElection, id: FileGroupId): boolean {
+function mayDelete({ slowest, snapshot }: DeskElection, id: FileGroupId): boolean {
   if (isOver(slowest?.record)) return true
-  return id === 'codes' && letters(situation)?.state === 'done' && withoutReturnKey(situation).length === 0
+  return id === 'codes' && letters(snapshot)?.state === 'done' && withoutReturnKey(snapshot).length === 0
 }
 
 /** Whether people have voted or could vote, even if the election was cancelled afterwards. */
@@ -277,14 +284,22 @@ async function remember({ folder }: DeskElection, changes: Partial<ClosingSteps>
   await afterwardsFile(folder).change((after) => ({ ...after, ...changes }))
 }
 
-async function setContestDay(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
+async function setContestDay(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form: SubmittedForm,
+): FormOutcome {
   const until = form.text('until')
   if (!/^\d{4}-\d\d-\d\d$/.test(until) || Number.isNaN(Date.parse(until)))
     return screenOf(request, election, { until: request.texts.afterwards.putAway.noDay })
   return remember(election, { contestUntil: until })
 }
 
-async function asking(request: DeskPageRequest, election: DeskElection, id: FileGroupId): Promise<DeskScreen> {
+async function asking(
+  request: DeskPageRequest,
+  election: DeskElection,
+  id: FileGroupId,
+): Promise<DeskScreen> {
   const { uuid, folder, slowest } = election
   const { texts, now } = request
   const t = texts.afterwards.putAway
@@ -293,7 +308,7 @@ async function asking(request: DeskPageRequest, election: DeskElection, id: File
   const back = [linkTo('put-away', { election: uuid }), texts.elections.tasks['put-away']] as const
   const common = { title: place.name, ...(isOver(record) && { back }) }
   if (!mayDelete(election, id)) {
-    const isKeyNeeded = id === 'codes' && withoutReturnKey(election.situation).length > 0
+    const isKeyNeeded = id === 'codes' && withoutReturnKey(election.snapshot).length > 0
     return {
       ...common,
       body: paragraph(isKeyNeeded ? texts.digits.key.first : stillNeeded(request, election)),
@@ -306,7 +321,7 @@ async function asking(request: DeskPageRequest, election: DeskElection, id: File
     notices: [{ rank: 'know', when: !isOver(record) || now < Date.parse(day), content: paragraph(warning) }],
     body: [
       paragraph(place.loss),
-      id === 'codes' && hasDigits(election.situation) && paragraph(texts.digits.deletion),
+      id === 'codes' && hasDigits(election.snapshot) && paragraph(texts.digits.deletion),
       id === 'codes' && paragraph(texts.safekeeping.backup.remains),
       paragraph(texts.signing.final, { class: 'effect' }),
       electionForm('destroy', uuid, [hidden('what', id), actions(button(place.destroy))]),
@@ -314,11 +329,16 @@ async function asking(request: DeskPageRequest, election: DeskElection, id: File
   }
 }
 
-async function destroy(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): Promise<PageResponse> {
+async function destroy(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form: SubmittedForm,
+): Promise<PageResponse> {
   const id = placeIn(form.text('what'))
   if (id === undefined) return unknownElection(request)
   if (!mayDelete(election, id)) return asking(request, election, id)
-  for (const folder of await foldersToClear(request, election)) await destroyFileGroup(folder, id, request.now)
-  const isArchiving = id !== 'codes' || findTask(election.situation, 'put-away')?.obstacle === undefined
+  for (const folder of await foldersToClear(request, election))
+    await destroyFileGroup(folder, id, request.now)
+  const isArchiving = id !== 'codes' || findTask(election.snapshot, 'put-away')?.obstacle === undefined
   return { goTo: linkTo(isArchiving ? 'put-away' : 'election', { election: election.uuid }) }
 }

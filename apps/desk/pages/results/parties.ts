@@ -3,8 +3,8 @@
 import { shell } from '../../../../core/base/index.ts'
 import { monthOf, monthText } from '../../../../node/keys/trustee-months.ts'
 import { type Html, html } from '../../../office/format/html.ts'
-import { recordsOf } from '../../model/members.ts'
 import type { DeskElection } from '../../model/load-election.ts'
+import { recordsOf } from '../../model/members.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
 import { heading, paragraph, stack, table } from '../frame/components.ts'
 import type { DeskPageRequest } from '../page.ts'
@@ -13,7 +13,7 @@ const PARTIES = ['registrars', 'printer', 'administrator', 'trustees', 'network'
 
 export function partiesHtml({ texts }: DeskPageRequest, election: DeskElection): Html {
   const t = texts.afterwards.putAway.parties
-  const rows = PARTIES.filter((id) => id !== 'printer' || hasDigits(election.situation)).map((id) => {
+  const rows = PARTIES.filter((id) => id !== 'printer' || hasDigits(election.snapshot)).map((id) => {
     const { name, keeps, destroys } = t[id]
     return [name, keeps, destroys]
   })

@@ -32,7 +32,10 @@ export function recountFilesHtml(
 }
 
 /** Returns the download of a file; undefined if the result has no file of this name. */
-export function recountDownload(figures: ElectionFigures, name: string | undefined): PageResponse | undefined {
+export function recountDownload(
+  figures: ElectionFigures,
+  name: string | undefined,
+): PageResponse | undefined {
   if (name === undefined) return undefined
   const file = recountFiles(figures).find((one) => one.name === name)
   return file && savedFile(file.name, utf8(file.write()))
@@ -52,7 +55,10 @@ function recountFiles(figures: ElectionFigures): readonly RecountFile[] {
  * Returns the writers of a question's files, by their endings. A question without a verdict has none, because
  * another program would name winners from them.
  */
-function writersOf(one: DecidedQuestion, figures: ElectionFigures): Readonly<Record<string, RecountFile['write']>> {
+function writersOf(
+  one: DecidedQuestion,
+  figures: ElectionFigures,
+): Readonly<Record<string, RecountFile['write']>> {
   const { verdict } = one
   const title = one.question.question
   if (one.kind === 'numbers') {

@@ -15,28 +15,28 @@ import {
   votersOnPaper,
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html } from '../../../office/format/html.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
+import { type Html, html } from '../../../office/format/html.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import { presentSettings } from '../../model/desk.ts'
 import { pollOfMember } from '../../model/ending.ts'
+import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { ownRecord } from '../../model/members.ts'
 import { recountElection } from '../../model/recount.ts'
-import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { areTotalsDue } from '../../model/tasks/after.ts'
 import { findTask, type TaskId, tasksOf } from '../../model/tasks/index.ts'
-import { type ClosingSteps, afterwardsFile, checkedFigures, isCurrent } from '../../store/afterwards.ts'
+import { afterwardsFile, type ClosingSteps, checkedFigures, isCurrent } from '../../store/afterwards.ts'
 import { loneWarnings } from '../elections/custody.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { addressOf, awaitedHtml } from '../elections/task-parts.ts'
 import {
   actions,
-  type PageContent,
   details,
   heading,
   link,
   linkButton,
   NEW_TAB,
+  type PageContent,
   panel,
   paragraph,
   section,
@@ -46,7 +46,7 @@ import {
 import { button, electionForm, readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { textLanguageForm } from '../frame/language.ts'
-import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { callsOf } from '../return-codes/calls.ts'
 import { recountDownload, recountFilesHtml } from './recount-files.ts'
 import { noticeText, summaryHtml } from './tables.ts'
@@ -55,12 +55,12 @@ export const resultPage: DeskPage = electionPage({ path: 'result', show, submit 
 
 async function show(request: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
   const { texts } = request
-  const { uuid, situation, folder } = election
+  const { uuid, snapshot, folder } = election
   const t = texts.afterwards.result
   const record = ownRecord(election)
   if (record === undefined) return { title: t.title, body: paragraph(whyNoRecord(request, election)) }
   if (record.result === undefined) {
-    const task = findTask(situation, 'result')
+    const task = findTask(snapshot, 'result')
     const why = task?.obstacle === undefined ? t.notYet : texts.elections.obstacles[task.obstacle]
     return {
       title: t.title,
@@ -69,15 +69,15 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
   }
   const after = await afterwardsFile(folder).read()
   const { page } = await presentSettings(request)
-  const own = await votersTexts(request, election.journal.letters)
-  const totals = findTask(situation, 'totals')
+  const own = await votersTexts(request, election.progress.letters)
+  const totals = findTask(snapshot, 'totals')
   const agreed = agreedTotals(record)
   const struck = votersOnPaper(record)
   const figures = await checkedFigures(folder, record)
   const download = recountDownload(figures, request.query.file)
   if (download !== undefined) return download
   const isPaperMissing = totals !== undefined && agreed === undefined
-  const whyMissing = areTotalsDue(record, situation) ? t.paperMissing : t.paperNotAgreed
+  const whyMissing = areTotalsDue(record, snapshot) ? t.paperMissing : t.paperNotAgreed
   const totalsLink = link(linkTo('totals', { election: uuid }), texts.elections.tasks.totals)
   const notice = await noticeText(own, figures, formatOf(own).time(closingOf(record)), page[0])
   const warnings = await loneWarnings(request, own, election.members)
@@ -121,7 +121,7 @@ export function announcementHtml(
 /** Draws the button of the next task after the count; nothing if none can start. */
 export function onwardHtml(texts: Texts, election: DeskElection): PageContent {
   const later: readonly TaskId[] = ['lot', 'declare', 'declaration', 'put-away']
-  const task = tasksOf(election.situation).find(({ id, state }) => later.includes(id) && state === 'todo')
+  const task = tasksOf(election.snapshot).find(({ id, state }) => later.includes(id) && state === 'todo')
   return task && actions(linkButton(addressOf(election, task)!, texts.elections.tasks[task.id]))
 }
 

@@ -3,12 +3,12 @@
 import type { CountPart } from '../../../../client/counting/index.ts'
 import { drawQuestion, paragraphs } from '../../../../client/drawing/index.ts'
 import {
-  type VoteAmounts,
   type ElectionFigures,
   inChoiceOrder,
   lacksPaperTotals,
   type ResultTurnout,
   rowName,
+  type VoteAmounts,
 } from '../../../../client/index.ts'
 import {
   type DecidedElection,
@@ -22,17 +22,20 @@ import {
 } from '../../../../client/verdict/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
+import { workbook } from '../../../office/files/spreadsheet.ts'
 import { type Html, html, userText } from '../../../office/format/html.ts'
 import { drawingHtml } from '../../../office/output/report/drawing.ts'
-import { overviewHtml } from '../../../office/output/report/overview.ts'
 import { isolated } from '../../../office/output/report/locale.ts'
+import { overviewHtml } from '../../../office/output/report/overview.ts'
 import { resultSheet } from '../../../office/output/results/result-sheet.ts'
-import { workbook } from '../../../office/files/spreadsheet.ts'
 import { details, heading, stack } from '../frame/components.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
 
 /** Loads the words of verdicts in the desk's language. */
-export async function loadDeskVerdictLocale(texts: LocalTexts, name: (name: string) => string): Promise<VerdictLocale> {
+export async function loadDeskVerdictLocale(
+  texts: LocalTexts,
+  name: (name: string) => string,
+): Promise<VerdictLocale> {
   return { ...(await loadVerdictTexts(texts.tag)), format: formatOf(texts), name }
 }
 
@@ -77,7 +80,10 @@ export function oneLine(text: string): string {
 /**
  * Returns two labelled rows for the workbook: the number of ballots, and the number of people who voted.
  */
-function peopleOf(texts: Texts, { ballots, voters }: ResultTurnout): readonly (readonly [string, VoteAmounts])[] {
+function peopleOf(
+  texts: Texts,
+  { ballots, voters }: ResultTurnout,
+): readonly (readonly [string, VoteAmounts])[] {
   const t = texts.afterwards.result
   return [
     [t.ballots, ballots],

@@ -5,19 +5,20 @@ import { votesText } from '../../../../client/format/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import { textOf } from '../../../office/diagnostics/message.ts'
 import { type Html, html, listed, userText } from '../../../office/format/html.ts'
 import { PAPER_ERRORS_MAX } from '../../../office/limits.ts'
-import { textOf } from '../../../office/diagnostics/message.ts'
 import {
   ballotParts,
   ballotsIn,
   kindOf,
   labelParts,
-  type TotalsRow,
   rowScale,
+  type TotalsRow,
 } from '../../../office/reading/ballots/paper-figures.ts'
-import { totalsWarnings, isRefused } from '../../../office/reading/chain/totals-status.ts'
-import { type TotalsProgress, formVersions } from '../../model/paper/counting.ts'
+import { isRefused, totalsWarnings } from '../../../office/reading/chain/totals-status.ts'
+import type { DeskElection } from '../../model/load-election.ts'
+import { formVersions, type TotalsProgress } from '../../model/paper/counting.ts'
 import {
   numberIn,
   personOf,
@@ -36,26 +37,25 @@ import {
   lineDifferences,
   linesIn,
 } from '../../model/paper/typed-lines.ts'
-import type { DeskElection } from '../../model/load-election.ts'
 import type { TotalsFields } from '../../store/totals.ts'
 import {
   actions,
   block,
-  type PageContent,
-  type LabelledValue,
   facts,
   heading,
+  type LabelledValue,
   largePanel,
   list,
+  type PageContent,
   paragraph,
   remark,
   stack,
   withDetailBelow,
 } from '../frame/components.ts'
 import { button, electionForm, field, fieldGroup, foldedFields, hiddenFields } from '../frame/fields.ts'
-import type { FieldErrors, DeskPageRequest } from '../page.ts'
+import type { DeskPageRequest, FieldErrors } from '../page.ts'
 import { broughtHtml, paperHeading } from './totals-parts.ts'
-import { type LabelledNumbers, differencesTable, rowLabel } from './totals-tables.ts'
+import { differencesTable, type LabelledNumbers, rowLabel } from './totals-tables.ts'
 
 /** Draws the form with what this person has typed so far. It omits all on which the two people agree. */
 export function typingScreen(
@@ -98,7 +98,11 @@ export function typingScreen(
   ])
 }
 
-function sheetFields(texts: Texts, { sheet, typed, prefix }: TotalsProgress, errors: FieldErrors): PageContent {
+function sheetFields(
+  texts: Texts,
+  { sheet, typed, prefix }: TotalsProgress,
+  errors: FieldErrors,
+): PageContent {
   const t = texts.paperTotals
   const rows = rowsLeft(sheet, typed)
   const fields = typed.drafts?.[personOf(typed)] ?? {}
@@ -160,7 +164,11 @@ export function fileKey({ index }: RankedField): string {
   return `file-${index + 1}`
 }
 
-function fileFields({ paperTotals: t }: Texts, papers: readonly TotalsProgress[], errors: FieldErrors): PageContent {
+function fileFields(
+  { paperTotals: t }: Texts,
+  papers: readonly TotalsProgress[],
+  errors: FieldErrors,
+): PageContent {
   const fields = papers.flatMap(({ sheet, typed, prefix, record }) =>
     (takesFiles(sheet, typed) ? rankedOf(sheet) : []).map((one) => {
       const label = (prefix && `${record.draft.name}: `) + one.question.question

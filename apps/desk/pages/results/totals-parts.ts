@@ -2,8 +2,8 @@
 
 import { registrarsOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, listed, userText } from '../../../office/format/html.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
+import { type Html, html, listed, userText } from '../../../office/format/html.ts'
 import { reopeningProblems } from '../../../office/plans/ending/release.ts'
 import {
   type JointTotalsPlan,
@@ -13,20 +13,20 @@ import {
   type TotalsPlan,
 } from '../../../office/plans/paper/paper-count.ts'
 import { ballotsIn } from '../../../office/reading/ballots/paper-figures.ts'
-import { totalsOutcome, lastTotals } from '../../../office/reading/chain/totals-status.ts'
+import { lastTotals, totalsOutcome } from '../../../office/reading/chain/totals-status.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import type { TotalsProgress } from '../../model/paper/counting.ts'
 import { rankedOf, totalsOf } from '../../model/paper/double-entry.ts'
 import { pilesIn } from '../../model/paper/typed-lines.ts'
-import type { DeskElection } from '../../model/load-election.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { familyIn } from '../../model/tasks/task.ts'
 import { awaitedHtml } from '../elections/task-parts.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { type PageContent, details, heading, lead, list, paragraph, stack } from '../frame/components.ts'
+import { details, heading, lead, list, type PageContent, paragraph, stack } from '../frame/components.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
 import { type SigningView, signingPage } from '../frame/signing.ts'
-import { linkTo, type DeskPageRequest, type PageResponse } from '../page.ts'
+import { type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { differencesHtml, totalsHtml } from './totals-tables.ts'
 
 /** Names a ballot paper, if the vote has several. */
@@ -65,7 +65,7 @@ export function signing(
   const papers = all.filter(({ step }) => step === 'sign')
   const later = all.filter(({ step }) => step === 'first')
   const plans = papers.map(({ record, registrar, sheet, typed }) =>
-    planTotals(record, registrar, totalsOf(sheet, typed)!, election.situation.now),
+    planTotals(record, registrar, totalsOf(sheet, typed)!, election.snapshot.now),
   )
   const hasFiles = papers.some(({ typed }) => typed.files !== undefined)
   const story = papers.every(({ isOnce }) => isOnce) ? t.compare : t.same
@@ -74,7 +74,7 @@ export function signing(
     title: texts.elections.tasks.totals,
     plan: {
       ...joinTotals(plans, namesOf(papers)),
-      warnings: reopeningProblems(familyIn(election.situation).all, now),
+      warnings: reopeningProblems(familyIn(election.snapshot).all, now),
     },
     summary: [
       paragraph(hasFiles ? t.sameWithFile : story),
@@ -128,14 +128,18 @@ function othersAgreedHtml(texts: Texts, { sheet }: TotalsProgress, { agreed }: T
  * Draws this registrar's totals, and says which other registrars have signed different totals or have yet to
  * sign.
  */
-export function totalsStatusHtml(request: DeskPageRequest, election: DeskElection, papers: readonly TotalsProgress[]): Html {
+export function totalsStatusHtml(
+  request: DeskPageRequest,
+  election: DeskElection,
+  papers: readonly TotalsProgress[],
+): Html {
   const { texts } = request
   const t = texts.paperTotals
-  const { situation } = election
+  const { snapshot } = election
   const parts = papers.map((one) => {
-    const own = lastTotals(one.record, one.registrar, situation.now)!
+    const own = lastTotals(one.record, one.registrar, snapshot.now)!
     const fate = totalsOutcome(one.record, own)
-    const plan = planTotals(one.record, one.registrar, own.totals, situation.now)
+    const plan = planTotals(one.record, one.registrar, own.totals, snapshot.now)
     return { one, totals: own.totals, fate, plan, isDisputed: fate !== 'agreed' && plan.rivals.length > 0 }
   })
   const isUniform = parts.every(({ fate }) => fate === parts[0]!.fate)
@@ -146,7 +150,7 @@ export function totalsStatusHtml(request: DeskPageRequest, election: DeskElectio
     overruled: t.overruled,
     'over-roll': textOf((all) => all.totals['over-roll'], texts.tag),
   }
-  const task = findTask(situation, 'totals')
+  const task = findTask(snapshot, 'totals')
   return stack([
     isUniform && lead(verdicts[parts[0]!.fate]),
     task && awaitedHtml(request, election, task),
@@ -168,12 +172,12 @@ export function totalsStatusHtml(request: DeskPageRequest, election: DeskElectio
 /** Shows where the totals of other registrars differ from this registrar's. */
 function rivalsHtml(
   texts: Texts,
-  { situation }: DeskElection,
+  { snapshot }: DeskElection,
   counting: TotalsProgress,
   plan: TotalsPlan,
 ): PageContent {
   return plan.rivals.map((stated) => {
-    const name = situation.nameOf(registrarsOf(counting.record)[stated.registrar]!)
+    const name = snapshot.nameOf(registrarsOf(counting.record)[stated.registrar]!)
     return differencesHtml(texts, counting.sheet, plan.content.totals, stated.totals, name)
   })
 }

@@ -3,15 +3,15 @@
 import { votesText } from '../../../../client/format/index.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, listed, type HtmlPart, userText } from '../../../office/format/html.ts'
+import { type Html, type HtmlPart, html, listed, userText } from '../../../office/format/html.ts'
 import { PAPER_DIFFERENCES_MAX } from '../../../office/limits.ts'
 import {
   type CountingSheet,
   differencesOf,
   figuresOf,
   labelParts,
-  type TotalsRow,
   rowScale,
+  type TotalsRow,
 } from '../../../office/reading/ballots/paper-figures.ts'
 import { paragraph, stack } from '../frame/components.ts'
 import { formatOf } from '../frame/format.ts'
@@ -31,7 +31,11 @@ export function numbersTable([first, ...columns]: LabelledNumbers, rows: readonl
 }
 
 /** Draws the first differences as a table, and says how many more there are. */
-export function differencesTable(texts: Texts, columns: LabelledNumbers, rows: readonly LabelledNumbers[]): Html {
+export function differencesTable(
+  texts: Texts,
+  columns: LabelledNumbers,
+  rows: readonly LabelledNumbers[],
+): Html {
   const count = rows.length - PAPER_DIFFERENCES_MAX
   return stack([
     numbersTable(columns, rows.slice(0, PAPER_DIFFERENCES_MAX)),

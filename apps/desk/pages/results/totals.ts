@@ -7,8 +7,8 @@ import { Mutex } from '../../../../core/base/index.ts'
 import { agreedTotals, statusOf } from '../../../../core/ledger/index.ts'
 import { readPaperRankings } from '../../../office/reading/ballots/paper-files.ts'
 import { lastTotals } from '../../../office/reading/chain/totals-status.ts'
-import { type TotalsProgress, countingsOf, formVersions, papersToType } from '../../model/paper/counting.ts'
-import { hasNoPaper } from '../../model/paper/strike.ts'
+import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
+import { countingsOf, formVersions, papersToType, type TotalsProgress } from '../../model/paper/counting.ts'
 import {
   areBlank,
   hasEntries,
@@ -22,8 +22,8 @@ import {
   takesFiles,
   withDraft,
 } from '../../model/paper/double-entry.ts'
+import { hasNoPaper } from '../../model/paper/strike.ts'
 import { linesOf } from '../../model/paper/typed-lines.ts'
-import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { versionOf } from '../../store/json-file.ts'
 import type { BroughtFile, TotalsFields } from '../../store/totals.ts'
@@ -32,7 +32,7 @@ import { awaitedHtml } from '../elections/task-parts.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { paragraph } from '../frame/components.ts'
 import { autosaveResponse } from '../frame/downloads.ts'
-import type { FieldErrors, DeskPage, DeskPageRequest, PageResponse } from '../page.ts'
+import type { DeskPage, DeskPageRequest, FieldErrors, PageResponse } from '../page.ts'
 import { fileKey, typingErrors, typingScreen } from './totals-form.ts'
 import { restartForm, signing, totalsStatusHtml } from './totals-parts.ts'
 
@@ -52,11 +52,11 @@ async function screenOf(
   errors: FieldErrors = {},
 ): Promise<PageResponse> {
   const { texts } = request
-  const { situation } = election
+  const { snapshot } = election
   const t = texts.paperTotals
-  const all = await countingsOf(request.folder, situation)
+  const all = await countingsOf(request.folder, snapshot)
   if (all.length === 0) {
-    const task = findTask(situation, 'totals')
+    const task = findTask(snapshot, 'totals')
     const other = task?.obstacle === undefined ? t.ofOthers : texts.elections.obstacles[task.obstacle]
     const record = election.slowest?.record
     const final = record && statusOf(record) === 'declared' && texts.ending.isDeclared
@@ -87,13 +87,11 @@ async function screenOf(
   }
 }
 
-function restart({ folder }: DeskPageRequest, { situation }: DeskElection, form: SubmittedForm): FormOutcome {
+function restart({ folder }: DeskPageRequest, { snapshot }: DeskElection, form: SubmittedForm): FormOutcome {
   return mutex.runExclusive(async () => {
-    const counting = (await countingsOf(folder, situation)).find(
-      ({ prefix }) => prefix === form.text('paper'),
-    )
+    const counting = (await countingsOf(folder, snapshot)).find(({ prefix }) => prefix === form.text('paper'))
     if (counting === undefined) return undefined
-    const after = lastTotals(counting.record, counting.registrar, situation.now)?.number
+    const after = lastTotals(counting.record, counting.registrar, snapshot.now)?.number
     await counting.file.change((typed) => (counting.isOnce ? reopened : restarted)(typed, after))
     return undefined
   })
@@ -102,10 +100,10 @@ function restart({ folder }: DeskPageRequest, { situation }: DeskElection, form:
 /** Returns the papers of a form; none if another window has taken a step since the form was drawn. */
 async function papersSeen(
   { folder }: DeskPageRequest,
-  { situation }: DeskElection,
+  { snapshot }: DeskElection,
   form: SubmittedForm,
 ): Promise<readonly TotalsProgress[]> {
-  const open = papersToType(await countingsOf(folder, situation))
+  const open = papersToType(await countingsOf(folder, snapshot))
   return form.text('seen') === formVersions(open).seen ? open : []
 }
 
@@ -136,7 +134,11 @@ async function takeTyped(request: DeskPageRequest, election: DeskElection, form:
 }
 
 /** Saves the form. Then reads its files if it has any, or ends the person's turn. Returns the mistakes. */
-async function saveForm(request: DeskPageRequest, open: readonly TotalsProgress[], form: SubmittedForm): Promise<FieldErrors> {
+async function saveForm(
+  request: DeskPageRequest,
+  open: readonly TotalsProgress[],
+  form: SubmittedForm,
+): Promise<FieldErrors> {
   const parts = await Promise.all(
     open.map(async (one) => ({
       ...one,
@@ -192,6 +194,6 @@ async function filesIn(
 }
 
 async function sign(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
-  const all = await countingsOf(request.folder, election.situation)
+  const all = await countingsOf(request.folder, election.snapshot)
   return all.some(({ step }) => step === 'sign') ? signing(request, election, all, form) : undefined
 }

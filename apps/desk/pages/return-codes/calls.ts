@@ -9,16 +9,16 @@ import { closingOf, type ElectionRecord, isBeforeClosing } from '../../../../cor
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/format/html.ts'
 import { hasLettersLeft } from '../../../office/register/codes/validity.ts'
-import { recordsOf } from '../../model/members.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { hasDigits, printsDigits } from '../../model/tasks/return-codes.ts'
+import { recordsOf } from '../../model/members.ts'
 import { findTask } from '../../model/tasks/index.ts'
+import { hasDigits, printsDigits } from '../../model/tasks/return-codes.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
-import { type FormAction, electionPage } from '../elections/election-page.ts'
+import { electionPage, type FormAction } from '../elections/election-page.ts'
 import { actions, heading, lead, linkButton, list, paragraph, stack } from '../frame/components.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { seriesOfPaper } from '../series/parts.ts'
 
 const PATH = 'calls'
@@ -30,8 +30,8 @@ export const callsPage: DeskPage = electionPage({
 })
 
 /** Links to this page; undefined if the election has no return codes. */
-export function callsLink({ digits }: Texts, { uuid, situation }: DeskElection): Html | undefined {
-  if (!hasDigits(situation)) return undefined
+export function callsLink({ digits }: Texts, { uuid, snapshot }: DeskElection): Html | undefined {
+  if (!hasDigits(snapshot)) return undefined
   return paragraph(linkButton(linkTo(PATH, { election: uuid }), digits.calls.title, 'secondary'))
 }
 
@@ -39,20 +39,20 @@ export function callsLink({ digits }: Texts, { uuid, situation }: DeskElection):
  * Returns the number of calls for the report. Voters call the printer, so another desk that has counted none
  * states no number. Calls about several ballot papers are only in their joint report.
  */
-export async function callsOf({ folder, situation }: DeskElection): Promise<number | undefined> {
-  if (seriesOfPaper(situation) !== undefined) return undefined
+export async function callsOf({ folder, snapshot }: DeskElection): Promise<number | undefined> {
+  if (seriesOfPaper(snapshot) !== undefined) return undefined
   const { calls } = await afterwardsFile(folder).read()
-  return calls ?? (printsDigits(situation) ? 0 : undefined)
+  return calls ?? (printsDigits(snapshot) ? 0 : undefined)
 }
 
 async function show({ texts }: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
-  const { uuid, folder, situation } = election
-  if (!hasDigits(situation)) return { goTo: linkTo('election', { election: uuid }) }
+  const { uuid, folder, snapshot } = election
+  if (!hasDigits(snapshot)) return { goTo: linkTo('election', { election: uuid }) }
   const t = texts.digits.calls
   const { calls = 0 } = await afterwardsFile(folder).read()
   const running = recordsOf(election).filter(isBeforeClosing)
   const until = running.length > 0 && formatOf(texts).time(Math.min(...running.map(closingOf)))
-  const canTest = findTask(situation, 'return-key')?.state === 'done'
+  const canTest = findTask(snapshot, 'return-key')?.state === 'done'
   return {
     title: t.title,
     body: [
@@ -88,8 +88,8 @@ function counterHtml(texts: Texts, uuid: string, records: readonly ElectionRecor
 }
 
 function counting(step: 1 | -1): FormAction {
-  return async (_, { uuid, folder, situation }) => {
-    if (!hasDigits(situation)) return undefined
+  return async (_, { uuid, folder, snapshot }) => {
+    if (!hasDigits(snapshot)) return undefined
     await afterwardsFile(folder).change((after) => ({
       ...after,
       calls: Math.max(0, (after.calls ?? 0) + step),

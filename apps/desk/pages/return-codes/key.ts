@@ -15,7 +15,7 @@ import { button, electionForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { signingPage } from '../frame/signing.ts'
 import { letterKind } from '../letters/ready.ts'
-import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 
 const PATH = 'return-key'
 
@@ -27,12 +27,16 @@ export const returnKeyPage: DeskPage = electionPage({
   readsAnew: true,
 })
 
-async function show(request: DeskPageRequest, election: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
+async function show(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form?: SubmittedForm,
+): Promise<PageResponse> {
   const { texts, now } = request
   const { uuid } = election
   const t = texts.digits.key
   const tasks = linkTo('election', { election: uuid })
-  const task = findTask(election.situation, PATH)
+  const task = findTask(election.snapshot, PATH)
   if (task === undefined) return { goTo: tasks }
   const pageUrl = linkTo(PATH, { election: uuid })
   const title = texts.elections.tasks['return-key']
@@ -74,14 +78,14 @@ async function show(request: DeskPageRequest, election: DeskElection, form?: Sub
 }
 
 /** Returns the address of the voters' page, if the letters are set up and name one. */
-function pagesOf({ journal: { letters } }: DeskElection): readonly string[] {
+function pagesOf({ progress: { letters } }: DeskElection): readonly string[] {
   return letters !== undefined && letterKind(letters) === 'page' ? [letters.page] : []
 }
 
 /** Asks each trustee to prove that it has its part of the key. */
 async function test({ network, work }: DeskPageRequest, election: DeskElection): Promise<undefined> {
   const { uuid, members } = election
-  if (findTask(election.situation, PATH)?.state !== 'done') return
+  if (findTask(election.snapshot, PATH)?.state !== 'done') return
   const keyed = members.filter(({ record }) => record.returnKey !== undefined && !isVoid(record))
   await work.begin(linkTo(PATH, { election: uuid }), async (reporter) => {
     const { client } = await network!.connection()

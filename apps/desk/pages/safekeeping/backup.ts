@@ -4,11 +4,11 @@ import { isoTime } from '../../../../core/base/index.ts'
 import type { DeskElection } from '../../model/desk-election.ts'
 import { makeBackup } from '../../model/safekeeping/backup.ts'
 import { electionPage } from '../elections/election-page.ts'
-import { actions, type PageContent, linkButton, paragraph } from '../frame/components.ts'
+import { actions, linkButton, type PageContent, paragraph } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
-import { type FieldErrors, linkTo, type DeskPage, type DeskPageRequest, type DeskScreen } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, type DeskScreen, type FieldErrors, linkTo } from '../page.ts'
 
 export const saveCodesPage: DeskPage = electionPage({
   path: 'save-codes',

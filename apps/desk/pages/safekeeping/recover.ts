@@ -6,12 +6,12 @@
 import { equalBytes } from '../../../../core/base/index.ts'
 import { publicKeyOf } from '../../../../core/crypto/index.ts'
 import { openKey } from '../../../../node/keys/keys.ts'
-import { passphraseError, normalisePassphrase } from '../../../../node/keys/keystore.ts'
+import { normalisePassphrase, passphraseError } from '../../../../node/keys/keystore.ts'
 import { isFailure } from '../../../office/error.ts'
-import { claimsOf, openHandover } from '../../../office/signing/handover.ts'
 import { knownPeers } from '../../../office/network/connection.ts'
-import type { SigningKey } from '../../../office/signing/session.ts'
 import { dictatedTrust } from '../../../office/plans/founding/checkpoint.ts'
+import { claimsOf, openHandover } from '../../../office/signing/handover.ts'
+import type { SigningKey } from '../../../office/signing/session.ts'
 import { resolveElection } from '../../model/members.ts'
 import { NetworkCache } from '../../model/network-cache.ts'
 import { type CarriedNetwork, networkIn } from '../../model/safekeeping/network-parts.ts'
@@ -27,9 +27,9 @@ import {
 } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, paragraph } from '../frame/components.ts'
-import { button, field, fileForm, VERBATIM } from '../frame/fields.ts'
 import { codeOf, errorText } from '../frame/errors.ts'
-import type { FieldErrors, DeskPage, DeskPageRequest, RedirectResponse, DeskScreen } from '../page.ts'
+import { button, field, fileForm, VERBATIM } from '../frame/fields.ts'
+import type { DeskPage, DeskPageRequest, DeskScreen, FieldErrors, RedirectResponse } from '../page.ts'
 import { restoring } from './restore.ts'
 
 export const recoverPage: DeskPage = {
@@ -118,8 +118,7 @@ async function keysIn(
   form: SubmittedForm,
   passphrase: string,
 ): Promise<ReadonlyMap<DeskOffice, SigningKey> | Refused> {
-  if (passphraseError(passphrase) !== undefined)
-    return { errors: { passphrase: texts.keys.shortPassphrase } }
+  if (passphraseError(passphrase) !== undefined) return { errors: { passphrase: texts.keys.shortPassphrase } }
   const files = await form.files('keys')
   const keys = new Map<DeskOffice, SigningKey>()
   for (const { name, bytes } of files.slice(0, OFFICES.length)) {

@@ -9,7 +9,7 @@ import { electionPage } from '../elections/election-page.ts'
 import { details, heading, link, paragraph, withLink } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { handoverDownload, handoverForm } from '../frame/handover.ts'
-import { type FieldErrors, linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
 import { backupForm } from './backup.ts'
 
 export const registerPage: DeskPage = electionPage({

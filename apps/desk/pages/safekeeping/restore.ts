@@ -8,20 +8,25 @@ import { restoreVote } from '../../model/safekeeping/restore.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, details, paragraph, withLink } from '../frame/components.ts'
-import { button, checkbox, electionFileForm, field } from '../frame/fields.ts'
 import { codeOf } from '../frame/errors.ts'
+import { button, checkbox, electionFileForm, field } from '../frame/fields.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
 import {
-  type FieldErrors,
-  linkTo,
   type DeskPage,
   type DeskPageRequest,
+  type FieldErrors,
+  linkTo,
   type PageResponse,
   type RedirectResponse,
 } from '../page.ts'
 import { plainFields, plainParts } from '../voters/plain-parts.ts'
 
-export const restorePage: DeskPage = electionPage({ path: 'restore', show: screenOf, submit, readsAnew: true })
+export const restorePage: DeskPage = electionPage({
+  path: 'restore',
+  show: screenOf,
+  submit,
+  readsAnew: true,
+})
 
 /** Says that this desk lacks the register, and leads here. */
 export function noRegisterHtml({ texts }: DeskPageRequest, { uuid }: DeskElection): Html {
@@ -36,10 +41,10 @@ async function screenOf(
   errors: FieldErrors = {},
 ): Promise<PageResponse> {
   const { texts, work } = request
-  const { uuid, situation } = election
+  const { uuid, snapshot } = election
   const t = texts.safekeeping.restore
   const last = work.at(linkTo('restore', { election: uuid }))
-  const isPartial = last?.state === 'done' && situation.files.safekeeping?.register === 'lost'
+  const isPartial = last?.state === 'done' && snapshot.files.safekeeping?.register === 'lost'
   const asksTrust = codeOf(last?.error) === 'register-unconfirmed'
   return {
     title: texts.elections.tasks.restore,
@@ -62,7 +67,11 @@ async function screenOf(
   }
 }
 
-async function submit(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): Promise<PageResponse> {
+async function submit(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form: SubmittedForm,
+): Promise<PageResponse> {
   const { uuid } = election
   const given = (await form.file('file')) ?? (await plainParts(request, election, form))
   if ('errors' in given) return screenOf(request, election, given.errors)

@@ -11,7 +11,7 @@ import { valueKey } from '../../../office/reading/voters/values.ts'
 import type { WardColumn } from '../../model/voters/wards.ts'
 import { beginsPaper, type DraftContent, linesOf, NEW_HEAD, type PaperHead } from '../../store/draft.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { attributesOf, block, type PageContent, details, quiet, stack } from '../frame/components.ts'
+import { attributesOf, block, details, type PageContent, quiet, stack } from '../frame/components.ts'
 import { checkbox, errorAt, field, hidden } from '../frame/fields.ts'
 import type { FieldErrors } from '../page.ts'
 

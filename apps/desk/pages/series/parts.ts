@@ -2,11 +2,11 @@
 import type { PaperSeries } from '../../../../core/election/rules/index.ts'
 import { type ElectionRecord, membershipOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, type HtmlPart, userText } from '../../../office/format/html.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
+import { type Html, type HtmlPart, html, userText } from '../../../office/format/html.ts'
 import type { CertifiedPapers } from '../../../office/reading/chain/papers.ts'
 import { type Allotment, audienceOf } from '../../../office/register/rolls/series/allot.ts'
-import { type VoteMembers, ownRecord } from '../../model/members.ts'
+import { ownRecord, type VoteMembers } from '../../model/members.ts'
 import { heading, list, panelOf, rowLink, stack, table } from '../frame/components.ts'
 import { linkTo } from '../page.ts'
 

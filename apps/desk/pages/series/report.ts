@@ -1,14 +1,14 @@
 /** The page that recounts all ballot papers or motions of a series, and offers their one report. */
 
-import { recountSeries, storedSeriesReport } from '../../model/recount.ts'
 import type { DeskElection } from '../../model/load-election.ts'
+import { recountSeries, storedSeriesReport } from '../../model/recount.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
 import { electionPage, type FormOutcome } from '../elections/election-page.ts'
 import { actions, linkButton, NEW_TAB, paragraph } from '../frame/components.ts'
 import { printable } from '../frame/downloads.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { beginRecount } from '../results/result.ts'
 
 const PATH = 'series-report'

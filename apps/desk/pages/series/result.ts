@@ -7,8 +7,8 @@ import { userText } from '../../../office/format/html.ts'
 import { overviewHtml, overviewPaper } from '../../../office/output/report/overview.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import { presentSettings } from '../../model/desk.ts'
-import { recountSeries } from '../../model/recount.ts'
 import type { DeskElection } from '../../model/load-election.ts'
+import { recountSeries } from '../../model/recount.ts'
 import { afterwardsFile, checkedFigures, isCurrent, stateOf } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
@@ -16,13 +16,13 @@ import { statusText } from '../elections/poll.ts'
 import { loadOverviewLocale } from '../ending/overview.ts'
 import {
   actions,
-  type PageContent,
   details,
   heading,
   lead,
   link,
   linkButton,
   NEW_TAB,
+  type PageContent,
   panel,
   paragraph,
   withLink,
@@ -30,7 +30,7 @@ import {
 import { button, electionForm, readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { textLanguageForm } from '../frame/language.ts'
-import { linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { announcementHtml, beginRecount, isUnproven, onwardHtml } from '../results/result.ts'
 import { noticeText, oneLine, resultHtml } from '../results/tables.ts'
 
@@ -41,11 +41,11 @@ export const papersResultPage: DeskPage = electionPage({
 })
 
 async function show(request: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
-  const { uuid, papers, journal } = election
+  const { uuid, papers, progress } = election
   if (papers === undefined) return unknownElection(request)
   const { texts } = request
   const t = texts.afterwards.result
-  const own = await votersTexts(request, journal.letters)
+  const own = await votersTexts(request, progress.letters)
   const records = papers.papers.map(({ record }) => record)
   const results = await Promise.all(records.map((record) => resultOf(request, own, record)))
   const words = await loadOverviewLocale(texts, records[0]!)

@@ -1,7 +1,7 @@
 /** Says which pages are about all ballot papers together, and which are about a single paper. */
 
-import { ownRecord } from '../../model/members.ts'
 import type { DeskElection } from '../../model/load-election.ts'
+import { ownRecord } from '../../model/members.ts'
 import { linkTo, type PageResponse } from '../page.ts'
 import { seriesOfPaper } from './parts.ts'
 

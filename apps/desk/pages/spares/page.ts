@@ -4,34 +4,34 @@
  */
 import { toHex } from '../../../../core/base/index.ts'
 import { maxRemovals } from '../../../../core/ledger/index.ts'
-import { type Html, userText } from '../../../office/format/html.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
+import { type Html, userText } from '../../../office/format/html.ts'
 import { entryText } from '../../../office/output/text/code-change.ts'
 import { unseenProblems } from '../../../office/plans/voters/code-change.ts'
 import { givesCodes } from '../../../office/register/codes/validity.ts'
 import type { VoterChangeRow, VoterRegister } from '../../../office/register/codes/voter-register.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { paperPeopleOf } from '../../model/paper/people.ts'
 import { findPeople, looksLikeCode } from '../../model/paper/search.ts'
-import type { DeskElection } from '../../model/load-election.ts'
 import { votersHomeOf } from '../../model/spares.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
 import { electionPage } from '../elections/election-page.ts'
-import { type SubmittedForm, formOf, withFields } from '../forms.ts'
+import { formOf, type SubmittedForm, withFields } from '../forms.ts'
 import { actions, details, heading, lead, list, paragraph, withLink } from '../frame/components.ts'
 import { button, checkbox, choices, electionForm, field, hidden } from '../frame/fields.ts'
 import {
-  type FieldErrors,
-  linkTo,
   type DeskPage,
   type DeskPageRequest,
-  type PageResponse,
   type DeskScreen,
+  type FieldErrors,
+  linkTo,
+  type PageResponse,
 } from '../page.ts'
 import { FOUND_MAX } from '../polling/look-up.ts'
 import { noRegisterHtml } from '../safekeeping/restore.ts'
 import { foundText, searchFields } from '../voters/search.ts'
-import { type VoterChangeCause, signersRegister, takeDecision } from './sign.ts'
+import { signersRegister, takeDecision, type VoterChangeCause } from './sign.ts'
 
 export const sparesPage: DeskPage = electionPage({
   path: 'spares',
@@ -95,7 +95,7 @@ async function screenOf(
     body: [
       rows.slice(0, current).map(lead),
       rows.length > 0 &&
-        hasDigits(election.situation) &&
+        hasDigits(election.snapshot) &&
         paragraph(textOf((all) => all.returnCodes.handOut, texts.tag)),
       heading(t.change),
       electionForm('spares', uuid, searchFields(texts, errors)),
@@ -137,7 +137,11 @@ function additionForm(
   ])
 }
 
-async function find(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): Promise<PageResponse> {
+async function find(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form: SubmittedForm,
+): Promise<PageResponse> {
   const { texts } = request
   const { voting, spares: t } = texts
   const name = form.text('name')

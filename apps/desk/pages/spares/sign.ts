@@ -3,15 +3,15 @@ import { toHex } from '../../../../core/base/index.ts'
 import { ImpossibleError } from '../../../office/diagnostics/impossible-error.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
 import { mayHidePaperBallot } from '../../../office/output/text/code-change.ts'
-import { type VoterDecision, planVoterChange } from '../../../office/plans/voters/code-change.ts'
+import { planVoterChange, type VoterDecision } from '../../../office/plans/voters/code-change.ts'
 import { cleanName, voterNameError } from '../../../office/reading/voters/names.ts'
 import { weightIn } from '../../../office/reading/voters/weights.ts'
 import { notePerson } from '../../../office/register/codes/changes/added.ts'
 import { givesCodes } from '../../../office/register/codes/validity.ts'
 import { loadVoterRegister, type VoterRegister } from '../../../office/register/codes/voter-register.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { papersRegisters } from '../../model/paper/boxes.ts'
 import { registerOf } from '../../model/paper/people.ts'
-import type { DeskElection } from '../../model/load-election.ts'
 import { knownRegisters } from '../../model/spares.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { storedRegister } from '../../model/voters/stored-register.ts'
@@ -19,7 +19,7 @@ import { paperFileOf } from '../../store/paper.ts'
 import { changeSigningPage } from '../changes/signing.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { details, lead, paragraph } from '../frame/components.ts'
-import { type FieldErrors, linkTo, type DeskPageRequest, type PageResponse } from '../page.ts'
+import { type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
 
 /**
  * The fixed public reasons, and the change that each calls for. Free text could reveal a name for ever. Wrong
@@ -31,7 +31,7 @@ export type VoterChangeCause = keyof typeof KINDS
 /** Loads the register for signing; undefined if this desk has none. Throws if it lacks that of a paper. */
 export async function signersRegister(election: DeskElection): Promise<VoterRegister | undefined> {
   const all = (await registerOf(election)) ?? (await storedRegister(election))
-  if (all === undefined || !isRegistrar(election.situation)) return undefined
+  if (all === undefined || !isRegistrar(election.snapshot)) return undefined
   return loadVoterRegister(
     await (election.papers ? papersRegisters(election) : knownRegisters(election, all)),
   )
@@ -45,7 +45,7 @@ export async function takeDecision(
   refuse: (errors: FieldErrors) => Promise<PageResponse>,
 ): Promise<PageResponse> {
   const { texts } = request
-  const { uuid, situation } = election
+  const { uuid, snapshot } = election
   const cause = form.text('cause') as VoterChangeCause
   let register = await signersRegister(election)
   if (register === undefined || !Object.hasOwn(KINDS, cause)) return refuse({})
@@ -65,7 +65,7 @@ export async function takeDecision(
       client,
       register,
       { ...decision, newReason },
-      { publicKey: situation.registrar! },
+      { publicKey: snapshot.registrar! },
     )
     if (plan.requests.length === 0) return { goTo: linkTo('spares', { election: uuid }) }
     const names = ['cause', 'voter', 'person', 'number', 'weight', ...(decision.papers ?? [])]

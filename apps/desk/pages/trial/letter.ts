@@ -26,12 +26,12 @@ import { VOTERS_PAGE } from './voters-page.ts'
 export const trialLetterPage: DeskPage = electionPage({
   path: 'trial-letter',
   show: async (request, election) => {
-    const { folder, journal } = election
+    const { folder, progress } = election
     const draft = await folder.draft.read()
-    const texts = await votersTexts(request, journal.letters)
+    const texts = await votersTexts(request, progress.letters)
     const content = await contentOf(
       { ...request, texts },
-      journal,
+      progress,
       trialElection(draft, request.now, texts),
       draft,
     )

@@ -13,7 +13,7 @@ import { electionPage } from '../elections/election-page.ts'
 import { actions, heading, lead, linkButton, NEW_TAB, paragraph, remark, stack } from '../frame/components.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { textLanguageForm } from '../frame/language.ts'
-import { linkTo, type DeskPage } from '../page.ts'
+import { type DeskPage, linkTo } from '../page.ts'
 import { TRIAL_CODE } from './draft.ts'
 import { VOTERS_PAGE } from './voters-page.ts'
 
@@ -28,7 +28,7 @@ export const trialPage: DeskPage = electionPage({
     const change = linkTo('draft', { election: uuid })
     const draft = await folder.draft.read()
     if (draftProblems(draft, now).length > 0) return { goTo: `${change}&check=yes` }
-    const own = await votersTexts(request, election.journal.letters)
+    const own = await votersTexts(request, election.progress.letters)
     const letter = linkTo('trial-letter', { election: uuid, language: own.tag })
     const voting = letterLink(`${address}${VOTERS_PAGE}`, uuid, TRIAL_CODE)
     const beginning =

@@ -12,7 +12,7 @@ import { languageOf } from '../../languages.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import { documentDownload, draftAppearance } from '../appearance/shown.ts'
 import { heading, linkButton, paragraph, section } from '../frame/components.ts'
-import { type DownloadResponse, linkTo, type DeskPage, type DeskPageRequest } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, type DownloadResponse, linkTo } from '../page.ts'
 import { TRIAL_CODE, trialElection } from './draft.ts'
 
 /** The folder of the page, relative to the other pages of the desk. */
@@ -90,12 +90,15 @@ export const trialDraftsPage: DeskPage = {
   },
 }
 
-async function readDraft({ folder, now, texts }: DeskPageRequest, uuid: string): Promise<TrialFile['elections']> {
+async function readDraft(
+  { folder, now, texts }: DeskPageRequest,
+  uuid: string,
+): Promise<TrialFile['elections']> {
   const election = new ElectionFolder(folder, uuid)
   // Published drafts have no trial run. Neither do the groups of a poll, because their folders are only
   // created when the poll is published.
   if (pollIdIn(uuid) !== undefined || !(await election.hasDraft())) return []
-  if ((await election.journal.read()).isPublishing) return []
+  if ((await election.progress.read()).isPublishing) return []
   const draft = await election.draft.read()
   const trial = trialElection(draft, now, texts)
   const { appearance } = await draftAppearance(election, draft)

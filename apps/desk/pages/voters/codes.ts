@@ -4,12 +4,18 @@
  */
 
 import { companionOf } from '../../../../core/ledger/index.ts'
-import type { ApprovedSession } from '../../../office/signing/plan.ts'
 import { replacementProblems } from '../../../office/plans/rolls/maker.ts'
+import type { ApprovedSession } from '../../../office/signing/plan.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { ownRecord } from '../../model/members.ts'
 import { partNames } from '../../model/safekeeping/registers.ts'
-import type { DeskElection } from '../../model/load-election.ts'
-import { othersRolls, hasCodesElsewhere, mayMakeCodes, type ClerkTask, tasksOf } from '../../model/tasks/index.ts'
+import {
+  type ClerkTask,
+  hasCodesElsewhere,
+  mayMakeCodes,
+  othersRolls,
+  tasksOf,
+} from '../../model/tasks/index.ts'
 import { useList } from '../../model/voters/code-sets.ts'
 import { hasCodesFor, planCodes, publishCodes, publishedRolls } from '../../model/voters/codes.ts'
 import { partsOf, readPart } from '../../model/voters/comparison.ts'
@@ -19,10 +25,10 @@ import { planFrom } from '../../model/voters/rolls.ts'
 import type { StoredList } from '../../store/election.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { type PageContent, details, link, list, paragraph } from '../frame/components.ts'
+import { details, link, list, type PageContent, paragraph } from '../frame/components.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { handoverDownload, handoverForm } from '../frame/handover.ts'
-import { type FieldErrors, linkTo, type DeskPage, type DeskPageRequest, type PageResponse } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, type FieldErrors, linkTo, type PageResponse } from '../page.ts'
 import { backupForm } from '../safekeeping/backup.ts'
 import { outcomeHtml, problemsOf, rollSigningPage } from './signing.ts'
 import { tableLinks } from './table.ts'
@@ -32,7 +38,7 @@ export const codesPage: DeskPage = electionPage({
   show,
   actions: { handover },
   submit: async (request, election, form) =>
-    taskOf(election)?.state === 'todo' || mayMakeCodes(election.situation)
+    taskOf(election)?.state === 'todo' || mayMakeCodes(election.snapshot)
       ? codesSigning(request, election, form)
       : undefined,
   // Bypass the cache, because the same registrar may have made the codes at another desk a moment ago.
@@ -48,14 +54,14 @@ const TYPES: Readonly<Record<string, string>> = {
 export const rollPage: DeskPage = electionPage({
   path: 'roll',
   show: async (request, election) => {
-    if (election.situation.files.roll === undefined) return unknownElection(request)
+    if (election.snapshot.files.roll === undefined) return unknownElection(request)
     const name = partNames(election).at(request.query.register === undefined ? 0 : -1)!
     return { content: await readPart(election, name), type: TYPES[name] ?? 'application/zip', saveAs: name }
   },
 })
 
-function taskOf({ situation }: DeskElection): ClerkTask | undefined {
-  return tasksOf(situation).find(({ id }) => id === 'codes')
+function taskOf({ snapshot }: DeskElection): ClerkTask | undefined {
+  return tasksOf(snapshot).find(({ id }) => id === 'codes')
 }
 
 async function show(
@@ -64,10 +70,10 @@ async function show(
   errors: FieldErrors = {},
 ): Promise<PageResponse> {
   const { codes: t, elections } = request.texts
-  const { uuid, situation, members } = election
+  const { uuid, snapshot, members } = election
   const task = taskOf(election)
   if (task?.state === 'todo') return codesSigning(request, election)
-  const isOwn = task?.state === 'done' && situation.files.roll !== undefined
+  const isOwn = task?.state === 'done' && snapshot.files.roll !== undefined
   const hasFile = isOwn && members[0]!.record.draft.registrars.length > 1
   const standing = isOwn ? request.texts.compare.done : t.ofOthers({ name: makerName(election) })
   const text = task?.obstacle ? elections.obstacles[task.obstacle] : standing
@@ -92,16 +98,16 @@ async function show(
   }
 }
 
-function makerName({ situation }: DeskElection): string {
-  const maker = makerOf(situation)
-  return maker === undefined ? '' : situation.nameOf(maker)
+function makerName({ snapshot }: DeskElection): string {
+  const maker = makerOf(snapshot)
+  return maker === undefined ? '' : snapshot.nameOf(maker)
 }
 
 /** Offers to make the codes in another registrar's place. */
 export function takeoverHtml({ texts }: DeskPageRequest, election: DeskElection): PageContent {
   const form = electionForm('codes', election.uuid, button(texts.codes.takeOver, undefined, 'secondary'))
   return (
-    mayMakeCodes(election.situation) &&
+    mayMakeCodes(election.snapshot) &&
     details(texts.codes.takeOver, [paragraph(texts.codes.rival({ name: makerName(election) })), form])
   )
 }
@@ -111,7 +117,7 @@ async function handover(
   election: DeskElection,
   form: SubmittedForm,
 ): Promise<PageResponse | undefined> {
-  if (election.situation.files.roll === undefined) return undefined
+  if (election.snapshot.files.roll === undefined) return undefined
   const answer = await handoverDownload(request, election, form, 'roll', await partsOf(request, election))
   return 'errors' in answer ? show(request, election, answer.errors) : answer
 }
@@ -124,20 +130,20 @@ export async function codesSigning(
   offered?: StoredList,
 ): Promise<PageResponse> {
   const { texts } = request
-  const { uuid, folder, journal, situation } = election
+  const { uuid, folder, progress, snapshot } = election
   const t = texts.codes
-  const voters = offered ?? journal.voters!
+  const voters = offered ?? progress.voters!
   const { problems: doubts, ...codes } = await planCodes(request, election, voters)
   const { count, keepsCodes } = codes
   const record = ownRecord(election)
   const needsLetters = !keepsCodes && record !== undefined && companionOf(record).corrects !== undefined
   const [story, begin] = keepsCodes ? [t.keptStory, t.keep] : [t.story, t.make({ count })]
-  const [rival] = othersRolls(situation)
+  const [rival] = othersRolls(snapshot)
   const source = { list: await digestOf(folder, voters), codes, published: publishedRolls(election) }
-  const isElsewhere = hasCodesElsewhere(situation)
+  const isElsewhere = hasCodesElsewhere(snapshot)
   const problems = problemsOf({
     'other-desk': isElsewhere && texts.elections.obstacles['other-desk'],
-    'rival-roll': rival !== undefined && t.rival({ name: situation.nameOf(rival.publisher) }),
+    'rival-roll': rival !== undefined && t.rival({ name: snapshot.nameOf(rival.publisher) }),
   })
   const ofMaker = hasCodesFor(election, voters) ? [] : replacementProblems(election.members)
   const signing = {

@@ -6,12 +6,12 @@
 import { equalBytes } from '../../../../core/base/index.ts'
 import { seatOf } from '../../../../core/ledger/index.ts'
 import { type Html, userText } from '../../../office/format/html.ts'
-import { hashOfPlan } from '../../../office/signing/plan.ts'
 import { rollStatusOf } from '../../../office/plans/rolls/roll-transactions.ts'
 import { PeopleDiffer } from '../../../office/register/codes/compare.ts'
-import { NEW_LETTERS } from '../../model/safekeeping/registers.ts'
+import { hashOfPlan } from '../../../office/signing/plan.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { othersRolls, hasSignedOthersRoll } from '../../model/tasks/index.ts'
+import { NEW_LETTERS } from '../../model/safekeeping/registers.ts'
+import { hasSignedOthersRoll, othersRolls } from '../../model/tasks/index.ts'
 import { comparedIn, compareParts, comparingOf, signCompared } from '../../model/voters/comparison.ts'
 import { namesMaker } from '../../model/voters/maker.ts'
 import { planFrom } from '../../model/voters/rolls.ts'
@@ -27,18 +27,18 @@ import {
   list,
   paragraph,
 } from '../frame/components.ts'
+import { codeOf } from '../frame/errors.ts'
 import { button, choices, electionFileForm, field } from '../frame/fields.ts'
 import { handoverParts } from '../frame/handover.ts'
-import { codeOf } from '../frame/errors.ts'
 import { PLAN_FIELD } from '../frame/signing.ts'
 import { unlocked, unlockField } from '../frame/unlock.ts'
 import {
-  type FieldErrors,
-  linkTo,
   type DeskPage,
   type DeskPageRequest,
-  type PageResponse,
   type DeskScreen,
+  type FieldErrors,
+  linkTo,
+  type PageResponse,
 } from '../page.ts'
 import { takeoverHtml } from './codes.ts'
 import { plainFields, plainParts } from './plain-parts.ts'
@@ -50,9 +50,13 @@ export const comparePage: DeskPage = electionPage({ path: 'compare', show, submi
 const NAMES_SHOWN = 20
 
 /** Shows the last comparison for signing, or else asks for the file. */
-async function show(request: DeskPageRequest, election: DeskElection, form?: SubmittedForm): Promise<PageResponse> {
+async function show(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form?: SubmittedForm,
+): Promise<PageResponse> {
   const { texts } = request
-  const { situation } = election
+  const { snapshot } = election
   const t = texts.compare
   const compared = request.query.file === undefined ? comparedIn(request, election) : undefined
   if (compared === undefined || (await comparingOf(election)) !== 'sign')
@@ -62,11 +66,11 @@ async function show(request: DeskPageRequest, election: DeskElection, form?: Sub
   const now = election.members.find(({ record }) => record.draft.uuid === last.record.draft.uuid)
   const standing = now && rollStatusOf(now.record, last.roll)
   // A named maker can have signed another register since the comparison.
-  if (standing === undefined || (namesMaker(situation) && standing.signers.length === 0))
+  if (standing === undefined || (namesMaker(snapshot) && standing.signers.length === 0))
     return fileScreen(request, election, { '': texts.errors['roll-unknown'] })
   const doubts = problemsOf({
-    'rival-roll': situation.files.roll !== undefined && t.twoLists,
-    'withdraws-signature': hasSignedOthersRoll(situation) && t.withdraws,
+    'rival-roll': snapshot.files.roll !== undefined && t.twoLists,
+    'withdraws-signature': hasSignedOthersRoll(snapshot) && t.withdraws,
   })
   const source = { rolls: hashOfPlan(compared.plan), list: compared.list }
   return rollSigningPage(
@@ -96,18 +100,18 @@ async function fileScreen(
   errors: FieldErrors,
 ): Promise<DeskScreen> {
   const { texts } = request
-  const { uuid, situation, journal, papers } = election
+  const { uuid, snapshot, progress, papers } = election
   const t = texts.compare
-  const rolls = othersRolls(situation)
+  const rolls = othersRolls(snapshot)
   const comparing = await comparingOf(election)
   const common = { title: texts.elections.tasks.compare, errors }
   if (rolls.length === 0 || comparing === undefined) {
-    const isSigned = rolls[0]?.signers.some((one) => equalBytes(one, situation.registrar!)) === true
+    const isSigned = rolls[0]?.signers.some((one) => equalBytes(one, snapshot.registrar!)) === true
     return { ...common, body: outcomeHtml(request, election, isSigned ? t.done : t.notNeeded) }
   }
   const toList = linkButton(linkTo('voters', { election: uuid }), texts.elections.tasks.voters)
-  if (journal.voters === undefined) return { ...common, body: [paragraph(t.listFirst), paragraph(toList)] }
-  const publisher = rolls.map((one) => situation.nameOf(one.publisher)).join(' / ')
+  if (progress.voters === undefined) return { ...common, body: [paragraph(t.listFirst), paragraph(toList)] }
+  const publisher = rolls.map((one) => snapshot.nameOf(one.publisher)).join(' / ')
   const pageUrl = linkTo('compare', { election: uuid })
   const trust = papers ? undefined : trustHtml(request, pageUrl)
   const plain = plainFields(election, errors)
@@ -129,10 +133,10 @@ async function fileScreen(
 }
 
 /** Whether this clerk, who must sign a named maker's roll, has signed an earlier one at this desk. */
-function hasLapsed({ situation, journal, slowest }: DeskElection): boolean {
-  if (!namesMaker(situation) || journal.comparedLists === undefined) return false
+function hasLapsed({ snapshot, progress, slowest }: DeskElection): boolean {
+  if (!namesMaker(snapshot) || progress.comparedLists === undefined) return false
   const { record } = slowest!
-  return record.safeguards!.signatureSteps[seatOf(record, situation.registrar!)]! > 0
+  return record.safeguards!.signatureSteps[seatOf(record, snapshot.registrar!)]! > 0
 }
 
 /**
@@ -169,7 +173,7 @@ async function submit(
   form: SubmittedForm,
 ): Promise<PageResponse | undefined> {
   if (form.names.includes(PLAN_FIELD) || form.names.includes('carry')) return show(request, election, form)
-  if ((await comparingOf(election)) === undefined || election.journal.voters === undefined) return undefined
+  if ((await comparingOf(election)) === undefined || election.progress.voters === undefined) return undefined
   const opened = await unlocked(request, 'registrar', form)
   if ('errors' in opened) return fileScreen(request, election, opened.errors)
   const given = await partsIn(request, election, form)

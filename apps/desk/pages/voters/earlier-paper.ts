@@ -1,10 +1,10 @@
 /** Asks whether the paper ballots of a copy's original still count, before a registrar signs the roll. */
 
-import type { ActPlan } from '../../../office/signing/plan.ts'
 import { earlierPaperVoters } from '../../../office/plans/ending/release.ts'
+import type { ActPlan } from '../../../office/signing/plan.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { originalsOf, ownRecord } from '../../model/members.ts'
 import { settleEarlierPaper } from '../../model/paper/strike.ts'
-import type { DeskElection } from '../../model/load-election.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, paragraph } from '../frame/components.ts'
 import { button, hiddenFields, postForm } from '../frame/fields.ts'
@@ -20,7 +20,7 @@ export async function withEarlierPaper<P extends ActPlan>(
 ): Promise<PageResponse> {
   const { texts, network } = request
   const copy = ownRecord(election)
-  const isOwnRoll = copy !== undefined && !election.situation.exchanges?.length
+  const isOwnRoll = copy !== undefined && !election.snapshot.exchanges?.length
   const count = isOwnRoll ? earlierPaperVoters(copy, await originalsOf(network!, copy)) : 0
   if (count === 0) return signingPage(request, signing, form)
   const carry = form?.text('carry')

@@ -23,8 +23,8 @@ const NAMES_SHOWN = 100
  * Draws the warning that appears on the tasks, letters and e-mails pages. Returns undefined if the accepted
  * roll matches the newest list.
  */
-export function outdatedListHtml({ elections }: Texts, { uuid, journal }: DeskElection): Html | undefined {
-  if (journal.newerVoters === undefined) return undefined
+export function outdatedListHtml({ elections }: Texts, { uuid, progress }: DeskElection): Html | undefined {
+  if (progress.newerVoters === undefined) return undefined
   const toVoters = link(linkTo('voters', { election: uuid }), elections.outdatedLink)
   return block({}, [paragraph(elections.outdatedList, { class: 'effect' }), paragraph(toVoters)])
 }
@@ -35,11 +35,11 @@ export function outdatedListHtml({ elections }: Texts, { uuid, journal }: DeskEl
  */
 export async function outdatedPeopleHtml(
   texts: Texts,
-  { uuid, folder, journal, situation }: DeskElection,
+  { uuid, folder, progress, snapshot }: DeskElection,
   { voters: accepted, address }: VoterList,
 ): Promise<Html | undefined> {
-  if (journal.newerVoters === undefined) return undefined
-  const { list } = await viewList(folder, journal.newerVoters)
+  if (progress.newerVoters === undefined) return undefined
+  const { list } = await viewList(folder, progress.newerVoters)
   if (!list.ok) return undefined
   const newest = list.value.voters
   const t = texts.elections
@@ -55,7 +55,7 @@ export async function outdatedPeopleHtml(
     [t.sharedNames, some(shared)],
   ])
   const addresses = keepsOldAddresses(address, list.value.address) ? [t.oldAddresses] : []
-  const hasSpares = situation.slowest && provisionsOf(situation.slowest.record).spares !== undefined
+  const hasSpares = snapshot.slowest && provisionsOf(snapshot.slowest.record).spares !== undefined
   const advice = hasSpares ? [t.outdatedHelp[1]!, texts.spares.outdated] : t.outdatedHelp
   const help = [...addresses, ...advice].map((text) => paragraph(text))
   const remedy = hasSpares && paragraph(link(linkTo('spares', { election: uuid }), texts.spares.title))

@@ -5,35 +5,35 @@
 
 import { votesText } from '../../../../client/format/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
-import { type Html, html, type HtmlPart, userText } from '../../../office/format/html.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
+import { type Html, type HtmlPart, html, userText } from '../../../office/format/html.ts'
 import { addressLines } from '../../../office/reading/voters/addresses/address.ts'
-import { listWarnings, postalWarnings } from '../../../office/reading/voters/warnings.ts'
 import { VOTER_MAPPING } from '../../../office/reading/voters/mapping.ts'
 import { finerScale, requiredScale, statedScale } from '../../../office/reading/voters/scale.ts'
 import type { VoterList } from '../../../office/reading/voters/voter-list.ts'
+import { listWarnings, postalWarnings } from '../../../office/reading/voters/warnings.ts'
 import { mayFixRegister } from '../../../office/register/codes/fixed-registers.ts'
 import { weightReport, weightWarning } from '../../../office/register/codes/weight-report.ts'
 import { votesWithoutExchange } from '../../../office/register/rolls/exchange/weights.ts'
 import { allot, audienceColumns } from '../../../office/register/rolls/series/allot.ts'
 import { followVoters } from '../../model/draft-editing.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { findTask, isCosigned, mayReplaceRoll, type ElectionSnapshot } from '../../model/tasks/index.ts'
+import { type ElectionSnapshot, findTask, isCosigned, mayReplaceRoll } from '../../model/tasks/index.ts'
 import { useList } from '../../model/voters/code-sets.ts'
-import { adoptIfFitting } from '../../model/voters/stored-register.ts'
 import { differencesOf, hasList, viewList } from '../../model/voters/list.ts'
 import { rememberColumns } from '../../model/voters/mapping.ts'
 import { offerList } from '../../model/voters/offer.ts'
+import { adoptIfFitting } from '../../model/voters/stored-register.ts'
 import { wardColumns } from '../../model/voters/wards.ts'
 import { stepLink } from '../draft/steps.ts'
-import { type FormAction, electionPage } from '../elections/election-page.ts'
+import { electionPage, type FormAction } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
   actions,
   countedLines,
-  type LabelledValue,
   facts,
   heading,
+  type LabelledValue,
   lead,
   linkButton,
   panelOf,
@@ -44,27 +44,27 @@ import {
 import { button, electionFileForm, electionForm, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import {
-  type FieldErrors,
-  linkTo,
   type DeskPage,
   type DeskPageRequest,
-  type PageResponse,
   type DeskScreen,
+  type FieldErrors,
+  linkTo,
+  type PageResponse,
 } from '../page.ts'
 import { allotmentHtml } from '../series/parts.ts'
 import { codesSigning } from './codes.ts'
 import { meaningsHtml, shortened } from './mapping/columns.ts'
-import { warningTexts } from './mapping/warnings.ts'
 import { rowsTexts } from './mapping/rows.ts'
 import {
-  submitMapping,
-  type ListImport,
   importOf,
+  type ListImport,
   listFields,
   mappingScreen,
+  submitMapping,
   uploadedList,
   waysBack,
 } from './mapping/steps.ts'
+import { warningTexts } from './mapping/warnings.ts'
 import { outdatedPeopleHtml } from './outdated-list.ts'
 import { tableLinks } from './table.ts'
 
@@ -86,9 +86,9 @@ async function screenOf(
   errors: FieldErrors = {},
 ): Promise<DeskScreen> {
   const { texts } = request
-  const { uuid, journal, folder } = election
+  const { uuid, progress, folder } = election
   const t = texts.voters
-  const { offered, voters } = journal
+  const { offered, voters } = progress
   if (offered !== undefined && !isFixed(election)) {
     const current = await importOf(request, election, 'voters', offered)
     if (current.ready === undefined) return mappingScreen(current, errors)
@@ -133,8 +133,8 @@ async function screenOf(
 }
 
 /** Whether this desk has made voting codes that can no longer be replaced. */
-function isFixed({ situation }: DeskElection): boolean {
-  return situation.files.roll !== undefined && !mayReplaceRoll(situation)
+function isFixed({ snapshot }: DeskElection): boolean {
+  return snapshot.files.roll !== undefined && !mayReplaceRoll(snapshot)
 }
 
 /** Returns the parts of one vote that a list needs, if the published election cannot count its votes. */
@@ -196,7 +196,7 @@ function understood(
   const warning = isWeighted
     ? weightWarning(weightReport(voters.map(({ weight }) => weight)), weightScale)
     : undefined
-  const exchanges = (election.situation.exchanges ?? []).flatMap(
+  const exchanges = (election.snapshot.exchanges ?? []).flatMap(
     ({ record }) => exchangeIn(record.draft.questions) ?? [],
   )
   const left = votesWithoutExchange(
@@ -215,7 +215,7 @@ function understood(
     voters[0]!.name,
     list.address,
     cells,
-    election.journal.letters?.language ?? texts.tag,
+    election.progress.letters?.language ?? texts.tag,
   )
   const series = election.papers?.series
   const allotment = series && allot(series, list)
@@ -264,8 +264,8 @@ function understood(
  * Whether accepting a new list of voters replaces the codes and their roll. A roll that another registrar has
  * signed cannot be replaced.
  */
-function replacesRoll(situation: ElectionSnapshot): boolean {
-  return mayReplaceRoll(situation) && !isCosigned(situation)
+function replacesRoll(snapshot: ElectionSnapshot): boolean {
+  return mayReplaceRoll(snapshot) && !isCosigned(snapshot)
 }
 
 /** Draws the first and the last voters, as the mapping reads them. */
@@ -319,8 +319,12 @@ async function bring(
     : screenOf(request, election, { list: request.texts.voters.nothing })
 }
 
-async function answer(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): Promise<DeskScreen | undefined> {
-  const { offered } = election.journal
+async function answer(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form: SubmittedForm,
+): Promise<DeskScreen | undefined> {
+  const { offered } = election.progress
   if (offered === undefined) return undefined
   return submitMapping(await importOf(request, election, 'voters', offered), form, (next) =>
     offerList(election, next),
@@ -331,9 +335,13 @@ async function answer(request: DeskPageRequest, election: DeskElection, form: Su
  * Accepts the list that the clerk has seen. If the list has since been changed in another window, shows the
  * list again instead.
  */
-async function accept(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): Promise<PageResponse> {
-  const { uuid, folder, journal, situation } = election
-  const { offered } = journal
+async function accept(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form: SubmittedForm,
+): Promise<PageResponse> {
+  const { uuid, folder, progress, snapshot } = election
+  const { offered } = progress
   const goTo = linkTo('voters', { election: uuid })
   if (offered === undefined) return { goTo }
   const { ready: list, digest } = await importOf(request, election, 'voters', offered)
@@ -344,17 +352,17 @@ async function accept(request: DeskPageRequest, election: DeskElection, form: Su
   const mapping = VOTER_MAPPING.parse(list.layout.mapping)
   const voters = { file: offered.file, options: { mapping }, voters: list.voters.length }
   await rememberColumns(request.folder, 'voters', list.layout)
-  if (replacesRoll(situation)) return codesSigning(request, election, form, voters)
+  if (replacesRoll(snapshot)) return codesSigning(request, election, form, voters)
   await adoptIfFitting(election, voters, list.voters)
   await useList(folder, voters)
   await followVoters(election, voters.voters, request.now)
   // After a newer list, this page says whose codes are outdated.
-  if (journal.voters !== undefined) return { goTo: draftStep(election) ?? goTo }
-  const next = findTask(situation, 'compare')?.state === 'todo' ? 'compare' : 'election'
+  if (progress.voters !== undefined) return { goTo: draftStep(election) ?? goTo }
+  const next = findTask(snapshot, 'compare')?.state === 'todo' ? 'compare' : 'election'
   return { goTo: draftStep(election) ?? linkTo(next, { election: uuid }) }
 }
 
 /** Returns the address of the step that follows the list, if the election is an unpublished draft. */
-function draftStep({ uuid, members, journal }: DeskElection): string | undefined {
-  return members.length === 0 && !journal.isPublishing ? stepLink(uuid, 'ballot') : undefined
+function draftStep({ uuid, members, progress }: DeskElection): string | undefined {
+  return members.length === 0 && !progress.isPublishing ? stepLink(uuid, 'ballot') : undefined
 }

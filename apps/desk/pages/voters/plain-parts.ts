@@ -4,7 +4,7 @@ import { partNames } from '../../model/safekeeping/registers.ts'
 import type { SubmittedForm } from '../forms.ts'
 import type { PageContent } from '../frame/components.ts'
 import { field } from '../frame/fields.ts'
-import type { FieldErrors, DeskPageRequest } from '../page.ts'
+import type { DeskPageRequest, FieldErrors } from '../page.ts'
 
 function fieldOf(part: string): string {
   return part === 'roll.json' ? 'roll' : 'register'

@@ -3,7 +3,7 @@
 import type { Html } from '../../../office/format/html.ts'
 import type { ListedPerson } from '../../../office/reading/voters/directory.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
-import { actions, type PageContent, list, paragraph, stack } from '../frame/components.ts'
+import { actions, list, type PageContent, paragraph, stack } from '../frame/components.ts'
 import { button, field } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
 import type { FieldErrors } from '../page.ts'

@@ -1,17 +1,17 @@
 /** The parts that all pages share on which a registrar signs a roll. */
 import { equalBytes } from '../../../../core/base/index.ts'
 import { type ElectionRecord, isDraft, seatOf } from '../../../../core/ledger/index.ts'
-import type { ActPlan } from '../../../office/signing/plan.ts'
 import type { Problem } from '../../../office/diagnostics/problem.ts'
 import { requestDeadline } from '../../../office/reading/chain/requests.ts'
 import { signaturesOf } from '../../../office/reading/chain/signatures.ts'
-import { singleMember } from '../../model/members.ts'
+import type { ActPlan } from '../../../office/signing/plan.ts'
 import type { DeskElection } from '../../model/load-election.ts'
+import { singleMember } from '../../model/members.ts'
 import { electionSummary } from '../elections/summary.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { type PageContent, linkButton, paragraph } from '../frame/components.ts'
+import { linkButton, type PageContent, paragraph } from '../frame/components.ts'
 import type { SigningView } from '../frame/signing.ts'
-import { linkTo, type DeskPageRequest, type PageResponse } from '../page.ts'
+import { type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { withEarlierPaper } from './earlier-paper.ts'
 
 type RollSigning<P extends ActPlan> = Omit<SigningView<P>, 'fields' | 'next'> &
@@ -29,18 +29,18 @@ export async function rollSigningPage<P extends ActPlan>(
   signing: RollSigning<P>,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
-  const { uuid, members, situation } = election
+  const { uuid, members, snapshot } = election
   const {
     title,
     signers = [],
     records = members.map(({ record }) => record),
     next = linkTo(signing.path, { election: uuid }),
   } = signing
-  const { files, registrar, exchanges = [] } = situation
+  const { files, registrar, exchanges = [] } = snapshot
   const rolls = [...members, ...exchanges].flatMap((one) => singleMember(one).rolls)
   const hasSigned = rolls.some((roll) => roll.signers.some((key) => registrar && equalBytes(key, registrar)))
   const { summary, more, isShownWhole } = await electionSummary(request, election, {
-    hasSeenBallot: (files.hasDraft && election.journal.publisher !== undefined) || hasSigned,
+    hasSeenBallot: (files.hasDraft && election.progress.publisher !== undefined) || hasSigned,
   })
   if (!isShownWhole) return { title, body: [summary, more] }
   const { record } = members[0]!

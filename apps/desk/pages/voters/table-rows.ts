@@ -6,12 +6,12 @@
  */
 import { LETTERS_IN_FILE_MAX } from '../../../office/limits.ts'
 import type { MailRecord } from '../../../office/output/mail/record.ts'
-import { type VoterWarning, warningsByVoter } from '../../../office/reading/voters/warnings.ts'
 import type { ListedVoter, VoterList } from '../../../office/reading/voters/voter-list.ts'
+import { type VoterWarning, warningsByVoter } from '../../../office/reading/voters/warnings.ts'
+import type { DeskElection } from '../../model/load-election.ts'
 import { paperElectorateOf, registerOf } from '../../model/paper/people.ts'
 import { type RegisteredVoter, searchKey } from '../../model/paper/search.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
-import type { DeskElection } from '../../model/load-election.ts'
 import { logsIn } from '../../model/tasks/enrolment.ts'
 import { mailLogOf } from '../../store/mail.ts'
 import { paperFileOf } from '../../store/paper.ts'
@@ -98,12 +98,12 @@ function identityOf({ name, id, email }: VoterRow['voter']): string {
 }
 
 /** Returns the state of all voters while this desk has no register of an accepted roll. Empty if unknown. */
-function commonStates({ situation, journal }: DeskElection): readonly VoterRowState[] {
-  const { members, rolls, acceptedRoll, files } = situation
-  if (members.length === 0 || acceptedRoll !== undefined || logsIn(situation)) return []
+function commonStates({ snapshot, progress }: DeskElection): readonly VoterRowState[] {
+  const { members, rolls, acceptedRoll, files } = snapshot
+  if (members.length === 0 || acceptedRoll !== undefined || logsIn(snapshot)) return []
   if (files.roll === undefined) return rolls.length === 0 ? ['noCode'] : []
-  const source = journal.codeSets?.[files.roll] ?? journal.voters
-  return source?.file === journal.voters?.file ? ['unsigned'] : []
+  const source = progress.codeSets?.[files.roll] ?? progress.voters
+  return source?.file === progress.voters?.file ? ['unsigned'] : []
 }
 
 /** Puts an address that the clerk has corrected in the place of the list's. */
@@ -124,8 +124,8 @@ async function stateFinder(
   const paper = await paperFileOf(election.folder).read()
   const [isTicked, isStruck] = [tickedIn(paper), tickedIn({ ...paper, waiting: [] })]
   const hasLetters = (await registerOf(election)) !== undefined
-  const printed = new Set(election.journal.printed)
-  const access = logsIn(election.situation) ? 'enrolled' : 'code'
+  const printed = new Set(election.progress.printed)
+  const access = logsIn(election.snapshot) ? 'enrolled' : 'code'
   return (person, index) => {
     const states: VoterRowState[] = [person.revoked ?? access]
     if (hasLetters && index !== undefined && person.revoked === undefined)

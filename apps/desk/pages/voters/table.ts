@@ -4,20 +4,20 @@
  */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, listed, type HtmlPart, userText } from '../../../office/format/html.ts'
+import { type Html, type HtmlPart, html, listed, userText } from '../../../office/format/html.ts'
 import type { VoterList } from '../../../office/reading/voters/voter-list.ts'
 import { TABLE_ROWS_MAX } from '../../limits.ts'
-import { looksLikeCode, searchWords } from '../../model/paper/search.ts'
 import type { DeskElection } from '../../model/load-election.ts'
+import { looksLikeCode, searchWords } from '../../model/paper/search.ts'
 import { hasList, viewList } from '../../model/voters/list.ts'
 import { electionPage } from '../elections/election-page.ts'
 import {
   actions,
   block,
-  type PageContent,
   link,
   linkButton,
   list,
+  type PageContent,
   paragraph,
   quiet,
   remark,
@@ -26,9 +26,9 @@ import {
 } from '../frame/components.ts'
 import { button, electionForm, field, hidden, selectField } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { type FieldErrors, linkTo, type DeskPage, type DeskPageRequest, type DeskScreen } from '../page.ts'
+import { type DeskPage, type DeskPageRequest, type DeskScreen, type FieldErrors, linkTo } from '../page.ts'
 import { outdatedListHtml } from './outdated-list.ts'
-import { countMarks, listRows, type VoterMark, marksOf, rowsWithStates, type VoterRow } from './table-rows.ts'
+import { countMarks, listRows, marksOf, rowsWithStates, type VoterMark, type VoterRow } from './table-rows.ts'
 
 const PATH = 'all-voters'
 
@@ -52,12 +52,16 @@ export function tableLinks(texts: Texts, uuid: string, voters?: VoterList, isOff
   ]
 }
 
-async function screenOf(request: DeskPageRequest, election: DeskElection, wanted: Wanted): Promise<DeskScreen> {
+async function screenOf(
+  request: DeskPageRequest,
+  election: DeskElection,
+  wanted: Wanted,
+): Promise<DeskScreen> {
   const { texts } = request
-  const { uuid, journal, folder } = election
+  const { uuid, progress, folder } = election
   const t = texts.table
-  const offered = wanted('offered') === '' ? undefined : journal.offered
-  const stored = offered ?? journal.voters
+  const offered = wanted('offered') === '' ? undefined : progress.offered
+  const stored = offered ?? progress.voters
   const frame = {
     title: t.title,
     ...(offered && { back: [linkTo('voters', { election: uuid }), texts.back] as const }),

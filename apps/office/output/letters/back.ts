@@ -4,12 +4,12 @@
  * pages. So if the file is printed on both sides, no sheet of paper has parts of two letters.
  */
 import type { Question } from '../../../../core/election/index.ts'
-import { type ReturnCodeLine, linesOf } from '../../../../core/election/return-codes/index.ts'
+import { linesOf, type ReturnCodeLine } from '../../../../core/election/return-codes/index.ts'
 import type { Translations } from '../../../../core/election/rules/index.ts'
 import { MAX_TEXT_BYTES } from '../../../../core/ledger/index.ts'
 import { asPrinted, type Html, html, userText } from '../../format/html.ts'
-import { PAGE_MM, type UnbreakableBlock, paginate } from './pagination.ts'
 import { widthOf } from './letterhead.ts'
+import { PAGE_MM, paginate, type UnbreakableBlock } from './pagination.ts'
 import { backTextsIn } from './texts.ts'
 
 export interface BackPaper {
@@ -62,7 +62,9 @@ export function hasTelephone(contact: string): boolean {
 export function pagedLetter(
   content: BackContent,
   { name, front }: { readonly name: string; readonly front: readonly Html[] },
-  digits: LetterCheckNumbers = content.back.papers.map(({ questions }) => linesOf(questions).map(() => '0000')),
+  digits: LetterCheckNumbers = content.back.papers.map(({ questions }) =>
+    linesOf(questions).map(() => '0000'),
+  ),
 ): Html {
   const t = backTextsIn(content.language.tag)
   const papers = content.back.papers.flatMap((paper, i) =>
@@ -103,7 +105,11 @@ function rulePieces({ back, language, contact = '', isSpare }: BackContent): rea
   ]
 }
 
-function paperPieces(content: BackContent, paper: BackPaper, digits: readonly string[]): readonly UnbreakableBlock[] {
+function paperPieces(
+  content: BackContent,
+  paper: BackPaper,
+  digits: readonly string[],
+): readonly UnbreakableBlock[] {
   const { back, language, isSpare } = content
   const t = backTextsIn(language.tag)
   const label = (text: string): Label => translated(text, paper.translations, language.tag)

@@ -10,7 +10,7 @@ import { isYes, paperPlaceOf } from '../../reading/drafts/provisions.ts'
 import { wholeIn } from '../../reading/drafts/shares.ts'
 import { loadShown } from '../../reading/tables/election-json.ts'
 import { ORGANISER, type WrittenOrganiser } from './organiser.ts'
-import { SHEETS, type ReturnCodeSheets } from './sheets.ts'
+import { type ReturnCodeSheets, SHEETS } from './sheets.ts'
 
 /** A draft has the uuid in `uuid`; the output of `election show --json` has it in `election`. */
 const ELECTION = z.looseObject({

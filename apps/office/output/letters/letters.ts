@@ -15,16 +15,16 @@ import {
   placeOnRoll,
   publicCredential,
 } from '../../../../core/election/index.ts'
+import { type TranslatableMessage, warn } from '../../diagnostics/message.ts'
+import type { Reporter } from '../../diagnostics/reporter.ts'
 import { OfficeError, orFail, usageError } from '../../error.ts'
 import { readAs, readBytesAs, requireFree, writeStacks } from '../../files/read-write.ts'
-import * as limits from '../../limits.ts'
 import { announcedEnd, machineTimeZone } from '../../format/local-time.ts'
-import { type TranslatableMessage, warn } from '../../diagnostics/message.ts'
-import type { SigningKey } from '../../signing/session.ts'
+import * as limits from '../../limits.ts'
 import { headingKey } from '../../reading/tables/headings.ts'
 import { isDeliverable } from '../../reading/voters/addresses/address.ts'
-import { addressWarnings, laysOutAddress } from '../../reading/voters/addresses/address-warnings.ts'
 import type { AddressColumns } from '../../reading/voters/addresses/address-roles.ts'
+import { addressWarnings, laysOutAddress } from '../../reading/voters/addresses/address-warnings.ts'
 import {
   credentialsIn,
   type PrivateCredential,
@@ -34,18 +34,25 @@ import { readSpareCodes } from '../../register/codes/register.ts'
 import { type LetterCounts, rollForLetters } from '../../register/codes/roll.ts'
 import { isRollOf } from '../../register/codes/roll-forms.ts'
 import { readPages } from '../../register/codes/voters-page.ts'
-import type { Reporter } from '../../diagnostics/reporter.ts'
+import type { SigningKey } from '../../signing/session.ts'
 import { addressOfCodes } from './address-file.ts'
 import { hasTelephone } from './back.ts'
 import { type AcceptedRoll, loadElection } from './election-file.ts'
-import { type LetterField, LATER_FIELDS } from './fields.ts'
-import { hasOverlongBlock, mayOverflow } from './pagination.ts'
+import { LATER_FIELDS, type LetterField } from './fields.ts'
 import { type LetterLanguage, letterDate, readLanguage, timeWriter } from './language.ts'
 import type { PrintedLetterhead } from './letterhead.ts'
 import { loadOrganiser, type WrittenOrganiser } from './organiser.ts'
 import { LETTERS_END, type LetterContent, letter, lettersHead } from './page.ts'
+import { hasOverlongBlock, mayOverflow } from './pagination.ts'
 import { loadBack, type ReadyBack } from './sheets.ts'
-import { type TemplateBlock, columnsIn, hasField, readTemplate, withoutLinesOf, withPaper } from './template.ts'
+import {
+  columnsIn,
+  hasField,
+  readTemplate,
+  type TemplateBlock,
+  withoutLinesOf,
+  withPaper,
+} from './template.ts'
 import { phrasesIn } from './texts.ts'
 
 export interface LettersOptions {

@@ -5,10 +5,10 @@ import { asResult, type Client } from '../../../../client/index.ts'
 import { decodePicture, type Picture, pictureUrl } from '../../../../core/election/files/index.ts'
 import { MAX_LABEL_LENGTH } from '../../../../core/election/rules/index.ts'
 import { companionOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
+import type { Reporter } from '../../diagnostics/reporter.ts'
 import { OfficeError, orFail } from '../../error.ts'
 import { readInput } from '../../files/read-write.ts'
 import { PICTURE_FILE_BYTES_MAX } from '../../reading/drafts/appearance/limits.ts'
-import type { Reporter } from '../../diagnostics/reporter.ts'
 import type { PrintedLetterhead } from './letterhead.ts'
 
 /** The field `organiser` of a draft file, or of `election show --json`. */

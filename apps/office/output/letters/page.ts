@@ -16,9 +16,9 @@ import type { VotersPages } from '../../register/codes/voters-page.ts'
 import { BASE_STYLE } from '../report/style.ts'
 import { BACK_STYLE, type LetterBack, type LetterCheckNumbers, pagedLetter } from './back.ts'
 import type { LetterField } from './fields.ts'
-import { heightsOf, paginate, surplusOf } from './pagination.ts'
 import type { LetterLanguage } from './language.ts'
-import { type PrintedLetterhead, letterheadHtml, letterheadStyle, logoSymbol } from './letterhead.ts'
+import { letterheadHtml, letterheadStyle, logoSymbol, type PrintedLetterhead } from './letterhead.ts'
+import { heightsOf, paginate, surplusOf } from './pagination.ts'
 import type { TemplateBlock, TemplatePart } from './template.ts'
 import { backTextsIn, phrasesIn } from './texts.ts'
 
@@ -107,7 +107,11 @@ function englishNotice({ election, back }: LetterContent, count: number, part: s
 }
 
 /** Returns the HTML of one letter. Without `digits`, any check numbers are zeros. */
-export function letter(content: LetterContent, voter: PrivateCredential, digits?: LetterCheckNumbers): string {
+export function letter(
+  content: LetterContent,
+  voter: PrivateCredential,
+  digits?: LetterCheckNumbers,
+): string {
   const partHtml = (part: TemplatePart): Html => {
     if ('text' in part) return trustedText(part.text)
     if ('column' in part) return userText(voter.columns?.[part.column] ?? '')
@@ -156,7 +160,11 @@ function withBreaks(lines: readonly Html[]): Html {
 /** The HTML after the last letter. */
 export const LETTERS_END = '</main>\n</body>\n</html>\n'
 
-function fieldHtml(field: LetterField, content: LetterContent, { name, credential }: PrivateCredential): Html {
+function fieldHtml(
+  field: LetterField,
+  content: LetterContent,
+  { name, credential }: PrivateCredential,
+): Html {
   switch (field) {
     case 'voter':
       return userText(name)

@@ -10,7 +10,6 @@ import { credentialSecret, placeOnRoll, publicCredential } from '../../../../cor
 import { digitsOf, returnLinesError } from '../../../../core/election/return-codes/index.ts'
 import { companionOf, type ElectionRecord, isVoid, provisionsOf } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
-import type { SigningKey } from '../../signing/session.ts'
 import { TRANSLATIONS_FIELD } from '../../reading/drafts/translations.ts'
 import {
   belongsTo,
@@ -20,7 +19,8 @@ import {
   secretOf,
 } from '../../register/codes/return-secret.ts'
 import { type RollFile, readRoll } from '../../register/codes/roll.ts'
-import type { LetterBack, BackPaper, LetterCheckNumbers } from './back.ts'
+import type { SigningKey } from '../../signing/session.ts'
+import type { BackPaper, LetterBack, LetterCheckNumbers } from './back.ts'
 
 /** The field `sheets` of `election show --json`. */
 export interface ReturnCodeSheets {
@@ -123,7 +123,10 @@ export async function loadBack(
         'Make the codes again, with psephos credentials generate --draft FILE',
     )
   const networkId = fromHex(sheets?.network ?? '', 32)
-  const papers: (ReturnCodeSheets['papers'][number] & { readonly own: ReturnSecret; readonly roll: RollFile })[] = []
+  const papers: (ReturnCodeSheets['papers'][number] & {
+    readonly own: ReturnSecret
+    readonly roll: RollFile
+  })[] = []
   for (const paper of sheets?.papers ?? []) {
     const own = secrets.find(({ election }) => election === paper.election)
     if (own !== undefined) papers.push({ ...paper, own, roll: await readRoll(own.roll) })

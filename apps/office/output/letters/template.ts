@@ -6,13 +6,16 @@
  *
  * There is no other markup, so a template cannot load or run anything.
  */
-import { ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import { headingKey } from '../../reading/tables/headings.ts'
-import { FIELDS, type LetterField, LATER_FIELDS } from './fields.ts'
+import { FIELDS, LATER_FIELDS, type LetterField } from './fields.ts'
 import { phrasesIn } from './texts.ts'
 
 /** A part of a line: literal text, a field, or the heading of a column in the list of voters. */
-export type TemplatePart = { readonly text: string } | { readonly field: LetterField } | { readonly column: string }
+export type TemplatePart =
+  | { readonly text: string }
+  | { readonly field: LetterField }
+  | { readonly column: string }
 
 export interface TemplateBlock {
   readonly kind: 'heading' | 'paragraph'
@@ -73,7 +76,10 @@ export function withPaper(
 }
 
 /** Removes every line that contains this field. */
-export function withoutLinesOf(blocks: readonly TemplateBlock[], field: LetterField): readonly TemplateBlock[] {
+export function withoutLinesOf(
+  blocks: readonly TemplateBlock[],
+  field: LetterField,
+): readonly TemplateBlock[] {
   return blocks
     .map(({ kind, lines }) => ({
       kind,
@@ -86,7 +92,11 @@ export function withoutLinesOf(blocks: readonly TemplateBlock[], field: LetterFi
  * Splits a line into text and fields. An unknown field is kept as text with its braces, and {@link faultOf}
  * then refuses it.
  */
-function partsOf(line: string, columns: readonly string[], yielding: readonly LetterField[]): readonly TemplatePart[] {
+function partsOf(
+  line: string,
+  columns: readonly string[],
+  yielding: readonly LetterField[],
+): readonly TemplatePart[] {
   return line
     .split(/(\{[^{}]+\})/)
     .filter((text) => text !== '')

@@ -12,9 +12,12 @@ import {
   isVoid,
   seatOf,
 } from '../../../../core/ledger/index.ts'
+import { someOf, warn } from '../../diagnostics/message.ts'
+import type { Reporter } from '../../diagnostics/reporter.ts'
 import { OfficeError } from '../../error.ts'
 import { requireFree } from '../../files/read-write.ts'
-import { someOf, warn } from '../../diagnostics/message.ts'
+import { writeTable } from '../../files/spreadsheet.ts'
+import { tableFormatOf } from '../../files/table-format.ts'
 import { fetchPapers } from '../../reading/chain/papers.ts'
 import { headingsOf } from '../../reading/voters/addresses/address.ts'
 import { addressIn } from '../../reading/voters/addresses/mail-addresses.ts'
@@ -22,9 +25,6 @@ import { finderOf, labelOf } from '../../register/codes/compare.ts'
 import type { AttendanceOptions } from '../../register/turnout/attendance.ts'
 import { type Participant, readParticipation } from '../../register/turnout/participation.ts'
 import { readPeople } from '../../register/turnout/registered-list.ts'
-import type { Reporter } from '../../diagnostics/reporter.ts'
-import { writeTable } from '../../files/spreadsheet.ts'
-import { tableFormatOf } from '../../files/table-format.ts'
 import type { MailRecipient } from './recipients.ts'
 
 /** Whether a registrar has a seat in these elections, and not the one from which their roll was published. */

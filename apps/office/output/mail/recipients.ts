@@ -8,16 +8,16 @@ import { setImmediate as turn } from 'node:timers/promises'
 import { present, toHex } from '../../../../core/base/index.ts'
 import { credentialSecret, publicCredential } from '../../../../core/election/index.ts'
 import { exists } from '../../../../node/home/home.ts'
-import { OfficeError } from '../../error.ts'
-import { readBytesAs } from '../../files/read-write.ts'
-import { createReadCache } from '../../files/read-cache.ts'
-import { CREDENTIALS_BYTES_MAX } from '../../limits.ts'
 import { textOf } from '../../diagnostics/message.ts'
+import { OfficeError } from '../../error.ts'
+import { createReadCache } from '../../files/read-cache.ts'
+import { readBytesAs } from '../../files/read-write.ts'
+import { CREDENTIALS_BYTES_MAX } from '../../limits.ts'
 import { addressIn } from '../../reading/voters/addresses/mail-addresses.ts'
 import type { ListedPerson } from '../../reading/voters/directory.ts'
 import {
-  credentialsIn,
   type CredentialHolder,
+  credentialsIn,
   readCredentials,
   registerIn,
 } from '../../register/codes/credentials-file.ts'

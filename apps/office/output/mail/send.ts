@@ -4,8 +4,8 @@
  */
 import { randomUUID } from 'node:crypto'
 import { OfficeError } from '../../error.ts'
-import type { MailLog } from './mail-log.ts'
 import { LOST_IN_A_ROW_MAX, REFUSED_IN_A_ROW_MAX } from './limits.ts'
+import type { MailLog } from './mail-log.ts'
 import { MailPacer } from './pacer.ts'
 import type { MailRecipient } from './recipients.ts'
 import type { MailRecord } from './record.ts'
@@ -94,7 +94,10 @@ class Pass {
   }
 
   /** Sends an e-mail, unless another desk has claimed it first. */
-  async send(connection: MailConnection, recipient: MailRecipient): Promise<DeliveryResult['what'] | undefined> {
+  async send(
+    connection: MailConnection,
+    recipient: MailRecipient,
+  ): Promise<DeliveryResult['what'] | undefined> {
     const { book, mailing, mailTo } = this.#job
     const { voter, address } = recipient
     const mail = await mailTo(recipient)

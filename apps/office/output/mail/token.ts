@@ -2,8 +2,8 @@
 import * as z from 'zod'
 import { OfficeError } from '../../error.ts'
 import { fetchThroughProxy } from '../../network/proxy-fetch.ts'
-import { type OAuthGrant, grantOf, type OAuth } from './grants.ts'
-import { CONNECT_TIMEOUT_MS, TOKEN_RESPONSE_BYTES_MAX, TOKEN_MARGIN_MS } from './limits.ts'
+import { grantOf, type OAuth, type OAuthGrant } from './grants.ts'
+import { CONNECT_TIMEOUT_MS, TOKEN_MARGIN_MS, TOKEN_RESPONSE_BYTES_MAX } from './limits.ts'
 import { redact } from './redact.ts'
 
 const ISSUED = z.object({ access_token: z.string().min(1), expires_in: z.number().catch(0) })
@@ -39,7 +39,10 @@ export class AccessToken {
   }
 }
 
-async function post({ url, fields }: OAuthGrant): Promise<{ readonly status: number; readonly body: unknown }> {
+async function post({
+  url,
+  fields,
+}: OAuthGrant): Promise<{ readonly status: number; readonly body: unknown }> {
   const response = await fetchThroughProxy(url, {
     method: 'POST',
     body: new URLSearchParams(fields),

@@ -11,14 +11,14 @@ import {
   GENESIS_FILE,
   parseSite,
   SITE_FILE,
-  type SiteSettings,
   type SiteFile,
+  type SiteSettings,
 } from '../../../../node/web/index.ts'
 import { isFailure, orFail } from '../../error.ts'
 import { GENESIS_BYTES_MAX, PAGE_FILES_AT_ONCE, SITE_BYTES_MAX, SITE_REDIRECTS_MAX } from '../../limits.ts'
 import { changesIn, type ShownChange } from './checkpoints.ts'
-import { type ReleaseDifference, differencesOf, type FileMismatch } from './differences.ts'
-import { type PageFileResponse, fetchPageFile } from './fetch.ts'
+import { differencesOf, type FileMismatch, type ReleaseDifference } from './differences.ts'
+import { fetchPageFile, type PageFileResponse } from './fetch.ts'
 import { headerErrors } from './headers.ts'
 import { MANIFEST_FILE, ownRelease, releasedFiles, releaseIn } from './release.ts'
 

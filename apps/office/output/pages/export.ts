@@ -9,14 +9,14 @@ import {
   PAGES_SETTINGS,
   type PagesSettings,
   pagesSettingErrors,
-  type SiteSettings,
   type SiteOptions,
+  type SiteSettings,
 } from '../../../../node/web/index.ts'
+import type { Reporter } from '../../diagnostics/reporter.ts'
 import { OfficeError, usageError } from '../../error.ts'
 import { readInput, replaceFile, unwritable } from '../../files/read-write.ts'
 import { GENESIS_BYTES_MAX } from '../../limits.ts'
 import { trustOf } from '../../network/connection.ts'
-import type { Reporter } from '../../diagnostics/reporter.ts'
 import { MANIFEST_FILE, releasedFiles } from './release.ts'
 import { MARK, serverFiles } from './server-files.ts'
 
@@ -115,7 +115,9 @@ async function hasContent(path: string, content: Uint8Array): Promise<boolean> {
   return size === content.length && equalBytes(await readFile(path), content)
 }
 
-async function siteOf(options: PagesExportOptions): Promise<Pick<SiteOptions, 'site' | 'genesis' | 'checkpoint'>> {
+async function siteOf(
+  options: PagesExportOptions,
+): Promise<Pick<SiteOptions, 'site' | 'genesis' | 'checkpoint'>> {
   const { home, genesis: file, address } = options
   if ((home === undefined) === (file === undefined))
     throw usageError('name the network: --home DIR, or --genesis FILE with --host ADDRESS')

@@ -38,7 +38,11 @@ const DECODERS: ReadonlyMap<string, (() => Transform) | undefined> = new Map([
 ])
 
 /** Fetches one file. Fails with `site-unreachable` if there is no answer in time. */
-export async function fetchPageFile(from: URL, bytesMax: number, signal: AbortSignal): Promise<PageFileResponse> {
+export async function fetchPageFile(
+  from: URL,
+  bytesMax: number,
+  signal: AbortSignal,
+): Promise<PageFileResponse> {
   const timeout = AbortSignal.timeout(PAGE_FILE_TIMEOUT_MS)
   const limit = AbortSignal.any([signal, timeout])
   let url = from
@@ -62,7 +66,12 @@ function isRedirect(status: number): boolean {
 }
 
 /** Sends one request. It does not use `fetch`, which replaces `Sec-Fetch-Mode` with a value of its own. */
-async function ask(url: URL, bytesMax: number, signal: AbortSignal, withoutZstd = false): Promise<PageFileResponse> {
+async function ask(
+  url: URL,
+  bytesMax: number,
+  signal: AbortSignal,
+  withoutZstd = false,
+): Promise<PageFileResponse> {
   const sent = { ...browserHeaders(url), ...(withoutZstd && { 'Accept-Encoding': 'gzip, deflate, br' }) }
   const { get } = url.protocol === 'https:' ? https : http
   const response = await new Promise<http.IncomingMessage>((resolve, reject) => {

@@ -16,6 +16,7 @@
 import { statSync } from 'node:fs'
 import { delayJit } from '../../../../node/system/process/jit-delay.ts'
 import type { Language } from '../../../locales/index.ts'
+import type { Reporter } from '../../diagnostics/reporter.ts'
 import { readInput, requireFree } from '../../files/read-write.ts'
 import { ARCHIVE_BYTES_MAX } from '../../limits.ts'
 import { sharedBytes, startAuditThreads } from '../../reading/archives/audit-threads.ts'
@@ -23,7 +24,6 @@ import { readCompanion } from '../../reading/archives/companion.ts'
 import { openShared, sourceOfShared } from '../../reading/archives/file-source.ts'
 import { readProofs } from '../../reading/archives/proofs.ts'
 import type { TimedAudit } from '../../reading/archives/timed-audit.ts'
-import type { Reporter } from '../../diagnostics/reporter.ts'
 
 export interface AuditOptions {
   readonly threads?: number

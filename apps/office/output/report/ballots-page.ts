@@ -8,10 +8,10 @@ import { COUNT_TEXTS, mistakesOf } from '../../../../client/counting/index.ts'
 import { optionArgs, shell } from '../../../../core/base/index.ts'
 import type { CountingMethod, MistakeRule } from '../../../../core/election/counting/index.ts'
 import { type Html, html, listed, pageHead, userText } from '../../format/html.ts'
-import type { FileRankings } from '../../reading/ballots/rankings.ts'
 import { count } from '../../format/text.ts'
-import { BASE_STYLE } from './style.ts'
+import type { FileRankings } from '../../reading/ballots/rankings.ts'
 import { ENGLISH } from './locale.ts'
+import { BASE_STYLE } from './style.ts'
 
 /** The content of the printed ballots of one question. */
 export interface BallotsContent extends Pick<FileRankings, 'answers' | 'ballots' | 'grades'> {

@@ -10,14 +10,15 @@ import {
   type CertifiedPoll,
   type Client,
   companionFileOf,
-  type ElectionRecords,
   type ElectionFigures,
+  type ElectionRecords,
   proofsFileOf,
   recordFigures,
 } from '../../../../client/index.ts'
 import type { ByteSource } from '../../../../core/election/index.ts'
 import { companionOf, type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
 import type { Language } from '../../../locales/index.ts'
+import { partOf, type Reporter } from '../../diagnostics/reporter.ts'
 import { OfficeError, orFail } from '../../error.ts'
 import { replaceFile, replaceFileBy, requireFree, writeNewFile } from '../../files/read-write.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
@@ -30,13 +31,12 @@ import { type AuditSummary, timedAudit } from '../../reading/archives/timed-audi
 import { describeFailure } from '../../reading/archives/verify.ts'
 import { requireAddable } from '../../reading/chain/other-questions.ts'
 import type { WholeSeries } from '../../reading/chain/series.ts'
-import { partOf, type Reporter } from '../../diagnostics/reporter.ts'
 import { archiveFacts } from './archive.ts'
 import type { ReportContent } from './figures.ts'
+import { loadReportLocale, type ReportLocale } from './locale.ts'
 import { reportPage } from './page.ts'
 import { pollPage } from './poll-page.ts'
 import { seriesPage } from './series-page.ts'
-import { loadReportLocale, type ReportLocale } from './locale.ts'
 
 export interface CertifiedContent extends ReportContent {
   readonly chain: NonNullable<ReportContent['chain']>

@@ -3,12 +3,12 @@
 import { causeText } from '../../../../client/causes/index.ts'
 import { holderText } from '../../../../client/custody/index.ts'
 import {
-  type RecordedAct,
   actSentence,
   condenseActs,
   custodyOf,
   type ElectionRecords,
   keyHolder,
+  type RecordedAct,
   roleText,
   trusteeParts,
   trusteeViews,
@@ -36,7 +36,9 @@ export function trusteesSection({ read, genesis }: ElectionRecords, locale: Repo
     const why = fault && lineHtml(causeText(faultCause(read.record.draft, fault), locale.changes))
     const translated = why ? html`${locale.results.parts['left-out']} (${why})` : t.making
     const inKey = isMade && role !== 'left-out' ? roles[role] : locale.texts.tag === 'en' ? exact : translated
-    const inCount = locale.format.names(trusteeParts(read, index).map((key) => locale.changes.acts.parts[key]))
+    const inCount = locale.format.names(
+      trusteeParts(read, index).map((key) => locale.changes.acts.parts[key]),
+    )
     return html`<tr><th scope="row">${userText(names[index] ?? '')}</th><td>${inKey}</td><td>${inCount}</td></tr>`
   })
   const story = read.record.mixing === undefined ? t.sum : t.mixed

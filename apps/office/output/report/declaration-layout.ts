@@ -11,7 +11,12 @@ import {
 export interface DeclarationLayout {
   hasLanguage(tag: string): boolean
   /** Returns the HTML of the pages. The layout must have the language. */
-  draw(results: readonly DeclaredResult[], network: DeclaringNetwork, language: string, timeZone: string): string
+  draw(
+    results: readonly DeclaredResult[],
+    network: DeclaringNetwork,
+    language: string,
+    timeZone: string,
+  ): string
 }
 
 /** The declared result of an election or a poll. */

@@ -5,8 +5,8 @@ import { createBoardCheck } from '../../../../client/index.ts'
 import { arrivingParts } from '../../../../core/election/index.ts'
 import { archiveTimestamp, type ElectionRecord } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
-import { withFile } from '../../reading/archives/file-source.ts'
 import { oneLine } from '../../format/text.ts'
+import { withFile } from '../../reading/archives/file-source.ts'
 import { archiveFacts } from './archive.ts'
 
 export interface DeclaredArchive {

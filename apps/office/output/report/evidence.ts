@@ -103,7 +103,10 @@ function blocks({ blocks: all }: ElectionRecords, locale: ReportLocale): Html {
  * Shows the complete certificate of the last block. That block proves the state of the election after all the
  * acts in the report.
  */
-function lastCertificate({ blocks: all }: ElectionRecords, { texts, results }: ReportLocale): Html | undefined {
+function lastCertificate(
+  { blocks: all }: ElectionRecords,
+  { texts, results }: ReportLocale,
+): Html | undefined {
   const t = texts.evidence
   const last = all.at(-1)
   const certificate = last && decodeCertificate(last.head.certificate)

@@ -1,8 +1,8 @@
 /** Defines the content of a report, which comes either from the network's records or from an archive. */
 import {
   auditFigures,
-  type ElectionRecords,
   type ElectionFigures,
+  type ElectionRecords,
   shownFigures,
   type TrustRoot,
 } from '../../../../client/index.ts'

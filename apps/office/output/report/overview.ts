@@ -8,7 +8,10 @@ import type { Html } from '../../format/html.ts'
 import { drawingHtml } from './drawing.ts'
 import type { ReportLocale } from './locale.ts'
 
-export function overviewHtml(papers: readonly OverviewPaper[], { verdicts }: Pick<ReportLocale, 'verdicts'>): Html {
+export function overviewHtml(
+  papers: readonly OverviewPaper[],
+  { verdicts }: Pick<ReportLocale, 'verdicts'>,
+): Html {
   const rows = papers.flatMap((paper) => overviewRows(paper, verdicts))
   return drawingHtml(drawOverview(rows, verdicts.verdict))
 }

@@ -15,16 +15,16 @@ import { LANGUAGES, type Language } from '../../../locales/index.ts'
 import { writeNewFile } from '../../files/read-write.ts'
 import { type Html, html, pageHead, userText } from '../../format/html.ts'
 import { archiveFacts } from './archive.ts'
-import { checksSection, outcomeText, auditErrorHtml } from './checks.ts'
+import { auditErrorHtml, checksSection, outcomeText } from './checks.ts'
 import { courseSection, trusteesSection } from './course.ts'
 import { proseHtml } from './drawing.ts'
 import { evidenceSection } from './evidence.ts'
 import { callsHtml, exceptionsIn, figuresOf, organiserIn, type ReportContent } from './figures.ts'
+import { ENGLISH, loadReportLocale, type ReportLocale } from './locale.ts'
 import { overviewHtml } from './overview.ts'
 import { resultSections } from './result.ts'
 import { networkAndTime, rulesSection, statusHtml } from './rules.ts'
 import { styleOf } from './style.ts'
-import { ENGLISH, loadReportLocale, type ReportLocale } from './locale.ts'
 
 export function reportPage(content: ReportContent, locale: ReportLocale = ENGLISH): string {
   const { texts } = locale
@@ -73,7 +73,11 @@ interface Cover {
   readonly verdict: Html
 }
 
-export function reportFile(cover: Cover, sections: readonly (Html | undefined)[], locale: ReportLocale): string {
+export function reportFile(
+  cover: Cover,
+  sections: readonly (Html | undefined)[],
+  locale: ReportLocale,
+): string {
   const { texts } = locale
   const { direction } = LANGUAGES[texts.tag]
   const { kind, title, id, figures, first = {}, chain, verdict } = cover
@@ -107,8 +111,13 @@ function questionTitle({ result, gap }: ElectionFigures, { texts, results }: Rep
  * Summarises the state of the election and the outcome of the audit. If there is a problem, reports only the
  * problem.
  */
-function verdict({ chain, board, problem }: ReportContent, { result }: ElectionFigures, locale: ReportLocale): Html {
-  if (board !== undefined && !board.audit.ok) return html`<strong>${outcomeText(board.audit, locale)}</strong>`
+function verdict(
+  { chain, board, problem }: ReportContent,
+  { result }: ElectionFigures,
+  locale: ReportLocale,
+): Html {
+  if (board !== undefined && !board.audit.ok)
+    return html`<strong>${outcomeText(board.audit, locale)}</strong>`
   if (problem !== undefined) return auditErrorHtml(problem, locale)
   const alone = result === undefined ? locale.texts.noResult : locale.texts.hasResult
   const standing = chain === undefined ? alone : statusHtml(chain.records.read.record, locale)

@@ -8,15 +8,15 @@ import { decide } from '../../../../client/verdict/index.ts'
 import { assert, shell } from '../../../../core/base/index.ts'
 import { type Html, html, userText } from '../../format/html.ts'
 import { changesHtml } from './changes.ts'
-import { outcomeText, auditErrorHtml } from './checks.ts'
+import { auditErrorHtml, outcomeText } from './checks.ts'
 import { custodyHtml, lineHtml } from './custody.ts'
 import { proseHtml } from './drawing.ts'
 import { exceptionsIn, figuresOf, pair, type ReportContent } from './figures.ts'
+import { isolated, type ReportLocale } from './locale.ts'
 import { overviewHtml } from './overview.ts'
 import { reportFile } from './page.ts'
 import { resultSections } from './result.ts'
 import { finalityHtml, statusHtml } from './rules.ts'
-import { isolated, type ReportLocale } from './locale.ts'
 
 export interface PollContent {
   readonly id: string
@@ -86,7 +86,11 @@ psephos records IDENTIFIER --html report.html --genesis genesis.json --peer ADDR
 }
 
 /** Renders the result, if there is one, and the turnout. */
-function figuresHtml(figures: ElectionFigures, contents: readonly ReportContent[], locale: ReportLocale): Html {
+function figuresHtml(
+  figures: ElectionFigures,
+  contents: readonly ReportContent[],
+  locale: ReportLocale,
+): Html {
   const { questions, turnout } = resultSections(figures, locale, 'network', exceptionsIn(...contents))
   return html`${figures.result && questions}${turnout}`
 }
@@ -102,7 +106,12 @@ export function keyHoldersHtml({ chain }: ReportContent, locale: ReportLocale): 
 }
 
 /** Renders one electorate of a poll, or one member of a series. Leaves out key holders that are `stated`. */
-export function partSection(content: ReportContent, figures: ElectionFigures, locale: ReportLocale, stated?: Html): Html {
+export function partSection(
+  content: ReportContent,
+  figures: ElectionFigures,
+  locale: ReportLocale,
+  stated?: Html,
+): Html {
   const holders = keyHoldersHtml(content, locale)
   const { chain, board, problem } = content
   const hash = board?.facts.hash

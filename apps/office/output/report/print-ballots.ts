@@ -4,13 +4,13 @@
  */
 
 import { mistakesOf } from '../../../../client/counting/index.ts'
+import type { Reporter } from '../../diagnostics/reporter.ts'
 import { OfficeError, ofFile } from '../../error.ts'
 import { readInput, requireFree, writeStacks } from '../../files/read-write.ts'
 import { ARCHIVE_BYTES_MAX, BALLOTS_IN_FILE_MAX } from '../../limits.ts'
 import { companionNote } from '../../reading/archives/companion.ts'
 import { requireSound } from '../../reading/archives/require-sound.ts'
 import { readArchivedRankings } from '../../reading/ballots/archive.ts'
-import type { Reporter } from '../../diagnostics/reporter.ts'
 import { archiveFacts } from './archive.ts'
 import { auditFile } from './audit-file.ts'
 import { type BallotsContent, ballotsFile } from './ballots-page.ts'

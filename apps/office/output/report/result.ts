@@ -7,8 +7,8 @@ import type { ElectionFigures, PaperFigures, ResultRow } from '../../../../clien
 import { costText, quorumLines } from '../../../../client/rules/index.ts'
 import {
   countLocaleOf,
-  type DecidedQuestion,
   type DecidedElection,
+  type DecidedQuestion,
   decide,
   type QuestionView,
   resultView,
@@ -113,7 +113,10 @@ function turnoutTable(
     ${hasFailed ? undefined : html`<p class="note">${note}</p>`}`
 }
 
-function paperRows({ struck, undecided, leftOut, totals }: PaperFigures, locale: ReportLocale): readonly Html[] {
+function paperRows(
+  { struck, undecided, leftOut, totals }: PaperFigures,
+  locale: ReportLocale,
+): readonly Html[] {
   const { number } = locale.format
   const t = locale.texts.turnout
   const rows = [pair(t.struck, number(struck)), pair(t.leftOut, number(leftOut))]

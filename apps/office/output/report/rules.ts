@@ -7,8 +7,8 @@ import { storedCause, storedCauseText } from '../../../../client/causes/index.ts
 import { courseLines, originLines } from '../../../../client/changes/index.ts'
 import { holderText } from '../../../../client/custody/index.ts'
 import {
-  type ElectionRecords,
   type ElectionFigures,
+  type ElectionRecords,
   keyHolder,
   lacksPaperVotes,
   recordFigures,
@@ -26,12 +26,12 @@ import {
   registrarsOf,
   statusOf,
 } from '../../../../core/ledger/index.ts'
-import { type Html, html, listed, type HtmlPart, userText } from '../../format/html.ts'
+import { type Html, type HtmlPart, html, listed, userText } from '../../format/html.ts'
 import { namesOf } from '../../network/party-names.ts'
 import { changesHtml } from './changes.ts'
 import { lineHtml } from './custody.ts'
 import { pair, provisionsIn, type ReportContent } from './figures.ts'
-import { isolated, timeText, type ReportLocale } from './locale.ts'
+import { isolated, type ReportLocale, timeText } from './locale.ts'
 
 export function rulesSection(content: ReportContent, { uuid }: ElectionFigures, locale: ReportLocale): Html {
   const { chain, board } = content
@@ -43,7 +43,10 @@ export function rulesSection(content: ReportContent, { uuid }: ElectionFigures, 
     ${chain && changesHtml(chain.records, locale)}${chain && signersTable(chain.records, locale)}`
 }
 
-function chainRows({ records, trust }: NonNullable<ReportContent['chain']>, locale: ReportLocale): readonly HtmlPart[] {
+function chainRows(
+  { records, trust }: NonNullable<ReportContent['chain']>,
+  locale: ReportLocale,
+): readonly HtmlPart[] {
   const t = locale.texts.rules
   const { read, genesis } = records
   const { draft, administrator, roll } = read.record
@@ -120,7 +123,10 @@ export function networkAndTime(
 }
 
 /** Returns the times of the voting after all changes; undefined if it has no opening time. */
-function periodOf(record: ElectionRecord, locale: ReportLocale): Readonly<Record<'from' | 'to', string>> | undefined {
+function periodOf(
+  record: ElectionRecord,
+  locale: ReportLocale,
+): Readonly<Record<'from' | 'to', string>> | undefined {
   const { awaitsOpening, cancelledAt = Number.POSITIVE_INFINITY } = record.course ?? {}
   if (awaitsOpening || cancelledAt < openingOf(record)) return undefined
   const end = Math.min(closingOf(record), cancelledAt)

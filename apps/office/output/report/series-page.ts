@@ -8,11 +8,11 @@ import { changesHtml } from './changes.ts'
 import { lineHtml } from './custody.ts'
 import { proseHtml } from './drawing.ts'
 import { callsHtml, figuresOf, type ReportContent } from './figures.ts'
+import { isolated, type ReportLocale } from './locale.ts'
 import { overviewHtml, overviewPaper } from './overview.ts'
 import { reportFile } from './page.ts'
 import { keyHoldersHtml, partSection } from './poll-page.ts'
 import { networkAndTime } from './rules.ts'
-import { isolated, type ReportLocale } from './locale.ts'
 
 type Member = ReportContent & Required<Pick<ReportContent, 'chain'>>
 

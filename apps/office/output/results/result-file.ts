@@ -3,22 +3,22 @@
 import { extname } from 'node:path'
 import type { ElectionFigures } from '../../../../client/index.ts'
 import {
+  type DecidedElection,
   type DecidedNumbers,
   type DecidedQuestion,
-  type DecidedElection,
   decide,
   publishedCount,
   resultView,
 } from '../../../../client/verdict/index.ts'
 import type { CountingMethod } from '../../../../core/election/counting/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
-import { ENGLISH_VERDICTS } from '../../format/english.ts'
 import { OfficeError, usageError } from '../../error.ts'
 import { requireFree, writeNewFile } from '../../files/read-write.ts'
+import { writeTable } from '../../files/spreadsheet.ts'
+import { ENGLISH_VERDICTS } from '../../format/english.ts'
+import { count } from '../../format/text.ts'
 import { KINDS } from '../../reading/ballots/kinds.ts'
 import { ballotsBlt, ballotsCsv } from '../../reading/ballots/write.ts'
-import { writeTable } from '../../files/spreadsheet.ts'
-import { count } from '../../format/text.ts'
 import { budgetFile, isBudget } from './budget-file.ts'
 import { resultSheet } from './result-sheet.ts'
 
@@ -74,7 +74,11 @@ export async function saveResult(file: ResultFile, figures: ElectionFigures, tab
   return `${file.path} has this result as a table.`
 }
 
-async function saveBallots(file: ResultFile, { name }: ElectionFigures, decision: DecidedElection): Promise<string> {
+async function saveBallots(
+  file: ResultFile,
+  { name }: ElectionFigures,
+  decision: DecidedElection,
+): Promise<string> {
   const ranked = decision.questions.map((one) =>
     one.kind === 'numbers' && exchangeIn([one.question]) === undefined ? one : undefined,
   )
@@ -100,7 +104,10 @@ async function saveBallots(file: ResultFile, { name }: ElectionFigures, decision
 }
 
 /** Writes the ballots without withdrawn answers. Refuses such rankings, which would have empty places. */
-function standingCsv({ question, ballots, withdrawn }: DecidedNumbers, method: CountingMethod | undefined): string {
+function standingCsv(
+  { question, ballots, withdrawn }: DecidedNumbers,
+  method: CountingMethod | undefined,
+): string {
   if (withdrawn.length > 0 && method !== undefined && KINDS[method] === 'places')
     throw usageError('a CSV file of rankings cannot say that a candidate has withdrawn; use --save NAME.blt')
   const standing = <T>(all: readonly T[]): readonly T[] =>
@@ -108,7 +115,11 @@ function standingCsv({ question, ballots, withdrawn }: DecidedNumbers, method: C
   return ballotsCsv({ answers: standing(question.answers), ballots: ballots.map(standing) })
 }
 
-async function saveBudget(file: ResultFile, figures: ElectionFigures, decision: DecidedElection): Promise<string> {
+async function saveBudget(
+  file: ResultFile,
+  figures: ElectionFigures,
+  decision: DecidedElection,
+): Promise<string> {
   const budgets = decision.questions.map((one) => (isBudget(one) ? one : undefined))
   const one = chosenAmong(budgets, file, 'a budget')
   requireComplete(one, file)

@@ -1,14 +1,14 @@
 /** Shows the count of a budget file, as text for a terminal and as JSON. */
 import { decimalText } from '../../../../core/election/counting/index.ts'
 import { ENGLISH_VERDICTS } from '../../format/english.ts'
+import { count, oneLine } from '../../format/text.ts'
 import { someOf } from '../../reading/ballots/rankings.ts'
 import { hasPoints } from '../../reading/budgets/ballots.ts'
 import type { BudgetCount } from '../../reading/budgets/count-budget.ts'
 import type { FundingRule } from '../../reading/budgets/fundings.ts'
 import { CENTS } from '../../reading/budgets/sections.ts'
-import { shortNames } from '../../terminal/short-names.ts'
 import { figuresTable } from '../../terminal/figures.ts'
-import { count, oneLine } from '../../format/text.ts'
+import { shortNames } from '../../terminal/short-names.ts'
 
 const FUNDING_TEXTS: Readonly<Record<FundingRule, string>> = {
   greedy: 'Funding by votes: a project that costs more than is left is skipped.',

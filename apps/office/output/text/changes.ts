@@ -11,8 +11,9 @@ import {
   type WholeAct,
 } from '../../../../core/ledger/index.ts'
 import { ENGLISH_CHANGES } from '../../format/english.ts'
-import type { RequestStatus } from '../../library/api.ts'
 import { localTime } from '../../format/local-time.ts'
+import { count, oneLine, toIntegers } from '../../format/text.ts'
+import type { RequestStatus } from '../../library/api.ts'
 import { nameOf } from '../../network/party-names.ts'
 import { lapseLine } from '../../plans/changes/plan.ts'
 import {
@@ -24,7 +25,6 @@ import {
   lapsesAt,
   registrarNames,
 } from '../../reading/chain/request-status.ts'
-import { count, oneLine, toIntegers } from '../../format/text.ts'
 
 type Names = Pick<CertifiedGenesis, 'nameOf'>
 

@@ -22,7 +22,12 @@ import {
   trusteeViews,
   waitingText,
 } from '../../../../client/index.ts'
-import { type DecidedElection, decide, finalityLines, turnoutShare } from '../../../../client/verdict/index.ts'
+import {
+  type DecidedElection,
+  decide,
+  finalityLines,
+  turnoutShare,
+} from '../../../../client/verdict/index.ts'
 import { isoTime, present, shell, toHex } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { splitDescription } from '../../../../core/election/rules/index.ts'
@@ -47,6 +52,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { ENGLISH_CHANGES, ENGLISH_VERDICTS } from '../../format/english.ts'
 import { localTime, machineTimeZone } from '../../format/local-time.ts'
+import { count, indent, oneLine, pairs, table, toIntegers } from '../../format/text.ts'
 import { namesOf } from '../../network/party-names.ts'
 import {
   answerLines,
@@ -59,12 +65,11 @@ import {
 import { statusText } from '../../reading/chain/request-status.ts'
 import { statedScale } from '../../reading/voters/scale.ts'
 import {
+  exchangeStatusView,
   exchangesTable,
   exchangeText,
   exchangeView,
-  exchangeStatusView,
 } from '../../register/rolls/exchange/view.ts'
-import { count, indent, oneLine, pairs, table, toIntegers } from '../../format/text.ts'
 import { changedFields, changedLines, openingText } from './course.ts'
 import { paperText, paperView } from './paper-text.ts'
 import { requestsJson, requestsText } from './requests.ts'

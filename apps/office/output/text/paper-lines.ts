@@ -3,16 +3,16 @@
 import { votesText } from '../../../../client/format/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
+import { oneLine } from '../../format/text.ts'
 import {
   type CountingSheet,
-  type PaperFigure,
   figuresOf,
   labelParts,
-  type TotalsRow,
+  type PaperFigure,
   type RowLabels,
   rowScale,
+  type TotalsRow,
 } from '../../reading/ballots/paper-figures.ts'
-import { oneLine } from '../../format/text.ts'
 
 const WORDS: RowLabels = {
   ballots: 'paper ballots',

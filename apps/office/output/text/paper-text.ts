@@ -19,10 +19,10 @@ import {
   undecidedStrikes,
   votersOnPaper,
 } from '../../../../core/ledger/index.ts'
+import { toIntegers } from '../../format/text.ts'
 import { namesOf } from '../../network/party-names.ts'
 import { takesPaperRankings } from '../../reading/ballots/paper-figures.ts'
-import { type TotalsOutcome, totalsOutcome, statedTotals } from '../../reading/chain/totals-status.ts'
-import { toIntegers } from '../../format/text.ts'
+import { statedTotals, type TotalsOutcome, totalsOutcome } from '../../reading/chain/totals-status.ts'
 
 /** Returns the JSON about paper ballots, with the registrars' names; undefined if nobody voted on paper. */
 export function paperView(record: ElectionRecord, genesis: CertifiedGenesis, time = 0): object | undefined {

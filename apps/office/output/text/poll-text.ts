@@ -2,10 +2,10 @@
 
 import { loneRegistrarLines } from '../../../../client/custody/index.ts'
 import {
+  type CertifiedElectorate,
   type CertifiedGenesis,
   type CertifiedPoll,
   custodyOf,
-  type CertifiedElectorate,
   type ElectionFigures,
   gapOf,
   pollFigures,
@@ -22,14 +22,14 @@ import {
   type PaperTotals,
   statusOf,
 } from '../../../../core/ledger/index.ts'
+import { textOf } from '../../diagnostics/message.ts'
 import { OfficeError } from '../../error.ts'
 import { localTime, machineTimeZone } from '../../format/local-time.ts'
-import { textOf } from '../../diagnostics/message.ts'
+import { oneLine, pairs, table, toIntegers } from '../../format/text.ts'
 import { provisionsPreview } from '../../plans/drafts/preview.ts'
 import { requireAddable } from '../../reading/chain/other-questions.ts'
 import { descriptionMessages } from '../../reading/chain/polls.ts'
 import { statusText } from '../../reading/chain/request-status.ts'
-import { oneLine, pairs, table, toIntegers } from '../../format/text.ts'
 import { changedLines, courseFields } from './course.ts'
 import { ballotsText, electionJson, questionsText, whyNoResult } from './election-text.ts'
 import { paperText } from './paper-text.ts'

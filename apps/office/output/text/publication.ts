@@ -1,5 +1,6 @@
 /** Describes the plan of a publication in English, for commands and programs. */
 
+import { oneLine } from '../../format/text.ts'
 import { custodyText } from '../../plans/drafts/custody.ts'
 import { byElectorate, type PublicationPlan } from '../../plans/drafts/plan.ts'
 import { draftPreview } from '../../plans/drafts/preview.ts'
@@ -7,7 +8,6 @@ import { differenceLines } from '../../reading/drafts/differences.ts'
 import { exchangePreview, exchangeWarnings, sizesPreview } from '../../reading/drafts/exchange-drafts.ts'
 import type { ExchangePlan } from '../../reading/drafts/exchange-plan.ts'
 import { audienceOf, audienceText } from '../../register/rolls/series/allot.ts'
-import { oneLine } from '../../format/text.ts'
 
 /** Returns the lines that an administrator reads before signing. */
 export function planLines(plan: PublicationPlan, timeZone: string): readonly string[] {

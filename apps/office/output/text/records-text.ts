@@ -5,12 +5,12 @@
 
 import { originLines, provisionLines } from '../../../../client/changes/index.ts'
 import {
-  type RecordedAct,
-  condenseActs,
   type BallotDays,
+  condenseActs,
   custodyOf,
-  type ElectionRecords,
   type ElectionFigures,
+  type ElectionRecords,
+  type RecordedAct,
   recordFigures,
 } from '../../../../client/index.ts'
 import { type DecisionField, decide, decisionField, finalityLines } from '../../../../client/verdict/index.ts'
@@ -18,9 +18,9 @@ import { isoTime, present, toBase64 } from '../../../../core/base/index.ts'
 import { type ElectionRecord, isRoster, statusOf } from '../../../../core/ledger/index.ts'
 import { ENGLISH_CHANGES, ENGLISH_VERDICTS } from '../../format/english.ts'
 import { clockTime, localTime, machineTimeZone } from '../../format/local-time.ts'
+import { oneLine, pairs } from '../../format/text.ts'
 import { custodyText } from '../../plans/drafts/custody.ts'
 import { statusText } from '../../reading/chain/request-status.ts'
-import { oneLine, pairs } from '../../format/text.ts'
 import { changedFields, changedLines } from './course.ts'
 import { paperText, paperView } from './paper-text.ts'
 import { verdictLines } from './result-text.ts'

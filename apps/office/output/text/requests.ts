@@ -4,9 +4,9 @@ import type { CertifiedElection, CertifiedGenesis } from '../../../../client/ind
 import { isoTime, present } from '../../../../core/base/index.ts'
 import { ENGLISH_CHANGES } from '../../format/english.ts'
 import { localTime } from '../../format/local-time.ts'
+import { count, oneLine } from '../../format/text.ts'
 import { namesOf } from '../../network/party-names.ts'
 import { requestsOf, type SignatureRequest } from '../../reading/chain/requests.ts'
-import { count, oneLine } from '../../format/text.ts'
 
 const ACTS = {
   roll: 'The roll',

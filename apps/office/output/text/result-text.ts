@@ -1,8 +1,13 @@
 /** Writes the result of an election or a poll for a terminal, and returns its fields for `--json`. */
-import { countJson, type DecidedElection, decisionField, resultView } from '../../../../client/verdict/index.ts'
+import {
+  countJson,
+  type DecidedElection,
+  decisionField,
+  resultView,
+} from '../../../../client/verdict/index.ts'
 import { ENGLISH_VERDICTS } from '../../format/english.ts'
-import { drawResult } from '../../terminal/result-drawing.ts'
 import { oneLine } from '../../format/text.ts'
+import { drawResult } from '../../terminal/result-drawing.ts'
 
 /** Draws a result in English. */
 export function resultText(decision: DecidedElection): string {

@@ -26,10 +26,8 @@ import {
   statusOf,
   type WholeAct,
 } from '../../../../core/ledger/index.ts'
-import { OfficeError, usageError } from '../../error.ts'
-import type { SigningSession } from '../../signing/session.ts'
-import type { ApprovedPlan, ActPlan } from '../../signing/plan.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
+import { OfficeError, usageError } from '../../error.ts'
 import {
   type AnyRequested,
   type AnyStatus,
@@ -41,17 +39,19 @@ import {
   pendingIn,
   type RequestedChange,
 } from '../../reading/chain/request-status.ts'
+import type { ActPlan, ApprovedPlan } from '../../signing/plan.ts'
+import type { SigningSession } from '../../signing/session.ts'
 import {
   checkedReason,
   electionName,
   isJoint,
   type ProposedChange,
   planRequests,
-  rejectionError,
+  type RequestSigner,
   registrarIndex,
+  rejectionError,
   requirePossible,
   requireWithdrawable,
-  type RequestSigner,
 } from './requests.ts'
 import { type ChangeIntent, wishesOf } from './scope.ts'
 import { signRequests } from './send.ts'
@@ -122,7 +122,10 @@ export function planChange(
     const { record, change } = wish
     const fault = faultOfChange(record, change, Date.now())
     if (fault !== undefined && !canDoWithout(wish))
-      throw rejectionError(record, wishes.length > 1 ? `${fault}. So none of the elections was changed` : fault)
+      throw rejectionError(
+        record,
+        wishes.length > 1 ? `${fault}. So none of the elections was changed` : fault,
+      )
     const isForeign = !isJoint(wish) && registrarIndex(record, signer) < 0
     const why = fault ?? (isForeign ? 'its own registrars must sign' : undefined)
     return why === undefined ? [] : [{ record, why }]

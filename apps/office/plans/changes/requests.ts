@@ -16,8 +16,8 @@ import {
   type WholeAct,
 } from '../../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../error.ts'
+import { oneLine } from '../../format/text.ts'
 import { PROMPT_REQUEST_MS, REQUEST_MS } from '../../limits.ts'
-import type { SigningKey } from '../../signing/session.ts'
 import {
   type AnyStatus,
   awaitedBy,
@@ -28,7 +28,7 @@ import {
   retractorsOf,
   waitingActs,
 } from '../../reading/chain/request-status.ts'
-import { oneLine } from '../../format/text.ts'
+import type { SigningKey } from '../../signing/session.ts'
 
 /** An act that a registrar wants in one election. */
 export interface ProposedChange<A extends WholeAct = PlanChange> {
@@ -136,7 +136,10 @@ export function requireWithdrawable(record: ElectionRecord, { publicKey }: Reque
     throw new OfficeError('unknown-administrator', `another administrator drafted ${electionName(record)}`)
   requirePossible({ record, change: { kind: 'cancel' } }, Date.now())
   if (record.roll !== undefined)
-    throw rejectionError(record, 'its roll is accepted, so only the registrars can end it: psephos change cancel')
+    throw rejectionError(
+      record,
+      'its roll is accepted, so only the registrars can end it: psephos change cancel',
+    )
 }
 
 /** Returns a reason without blanks around it. Fails if the ledger would refuse it. */

@@ -2,10 +2,10 @@
 import { equalBytes } from '../../../../core/base/index.ts'
 import { applies, type ElectionRecord, isDraft, isNamedMaker, seatOf } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
-import type { SigningSession } from '../../signing/session.ts'
-import type { ApprovedPlan, ActPlan } from '../../signing/plan.ts'
 import { sendAndWait } from '../../network/transactions.ts'
-import { electionName, rejectionError, type RequestSigner } from './requests.ts'
+import type { ActPlan, ApprovedPlan } from '../../signing/plan.ts'
+import type { SigningSession } from '../../signing/session.ts'
+import { electionName, type RequestSigner, rejectionError } from './requests.ts'
 import { signedAtOnce } from './send.ts'
 
 /** `content` has the hash of the signed roll in each election. */
@@ -29,10 +29,16 @@ export function signedRollOf(record: ElectionRecord, { publicKey }: RequestSigne
 }
 
 /** Plans the retraction in each election whose roll waits with this registrar's signature. */
-export function planRollRetraction(all: readonly ElectionRecord[], signer: RequestSigner): RollRetractionPlan {
+export function planRollRetraction(
+  all: readonly ElectionRecord[],
+  signer: RequestSigner,
+): RollRetractionPlan {
   const records = all.filter((record) => signedRollOf(record, signer) !== undefined)
   if (records.length === 0)
-    throw rejectionError(all[0]!, all[0]!.roll ? 'the roll is accepted already' : 'no roll has a signature of yours')
+    throw rejectionError(
+      all[0]!,
+      all[0]!.roll ? 'the roll is accepted already' : 'no roll has a signature of yours',
+    )
   for (const record of records) requireRetractable(record)
   const dropsOthers = (record: ElectionRecord): boolean =>
     isNamedMaker(record, signer.publicKey) && record.rolls.some(({ signers }) => signers.length > 1)

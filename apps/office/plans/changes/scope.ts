@@ -109,7 +109,10 @@ export function isChangeable(record: ElectionRecord, now: number): boolean {
 }
 
 /** Returns the elections that must change together. Only a ballot paper has its own text and candidates. */
-export function affectedBy(kind: PlanChange['kind'], { own, all, isPoll }: ChangeScope): readonly ElectionRecord[] {
+export function affectedBy(
+  kind: PlanChange['kind'],
+  { own, all, isPoll }: ChangeScope,
+): readonly ElectionRecord[] {
   return !isPoll && (kind === 'cancel' || kind === 'withdraw') ? own : all
 }
 
@@ -121,7 +124,10 @@ export interface WithdrawableCandidate {
 }
 
 /** Lists the candidates. A poll's electorates share one ballot, but two papers can have two of one name. */
-export function candidatesOf(records: readonly ElectionRecord[], isPoll: boolean): readonly WithdrawableCandidate[] {
+export function candidatesOf(
+  records: readonly ElectionRecord[],
+  isPoll: boolean,
+): readonly WithdrawableCandidate[] {
   const all = new Map<string, WithdrawableCandidate>()
   const isOneBallot = isPoll && haveSameQuestions(records)
   for (const record of records)
@@ -147,7 +153,10 @@ export type ChangeIntent =
   | { readonly kind: 'withdraw'; readonly candidate: WithdrawableCandidate }
 
 /** Returns the change that an intent means in each election. */
-export function wishesOf(records: readonly ElectionRecord[], intent: ChangeIntent): readonly ProposedChange[] {
+export function wishesOf(
+  records: readonly ElectionRecord[],
+  intent: ChangeIntent,
+): readonly ProposedChange[] {
   if (intent.kind === 'withdraw') return intent.candidate.wishes
   if (intent.kind === 'move')
     return records.map((record) => ({ record, change: { ...intent, from: closingOf(record) } }))

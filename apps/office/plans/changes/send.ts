@@ -27,7 +27,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { isFailure, OfficeError } from '../../error.ts'
 import { PROMPT_REQUEST_MS } from '../../limits.ts'
-import type { SigningSession } from '../../signing/session.ts'
+import { send } from '../../network/transactions.ts'
 import {
   type AnyRequested,
   agreementOn,
@@ -39,7 +39,7 @@ import {
   type RequestedChange,
   retractorsOf,
 } from '../../reading/chain/request-status.ts'
-import { send } from '../../network/transactions.ts'
+import type { SigningSession } from '../../signing/session.ts'
 import { rejectionError } from './requests.ts'
 
 type Author = Pick<SigningSession, 'trust' | 'key'>
@@ -101,7 +101,8 @@ export async function signRequests<A extends AnyRequested['request']['change']>(
     const open = group.filter((one) => !isDone(one, session, isRetraction))
     const transactions = transactionsFor(session, group, open, isRetraction)
     const size = outcomes.size + transactions.length
-    if (transactions.length > 0) await send(session, transactions).catch((error) => rethrowPartial(error, size))
+    if (transactions.length > 0)
+      await send(session, transactions).catch((error) => rethrowPartial(error, size))
     // Only an election in which the signer has a seat shows that the signature is final.
     for (const one of [...open, ...group.filter((other) => !open.includes(other))])
       outcomes.set(one, await settled(session, one, isRetraction))

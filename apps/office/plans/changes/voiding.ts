@@ -28,5 +28,8 @@ export function requireVoidable(cancelled: readonly ElectionRecord[], all: reado
   const voidable = counted.length > 0 ? voidableAmong(all) : []
   const standing = counted.find((record) => !voidable.includes(record))
   if (standing !== undefined)
-    throw rejectionError(standing, 'the ballots are counted, and no verdict is withheld for uncertain ballots')
+    throw rejectionError(
+      standing,
+      'the ballots are counted, and no verdict is withheld for uncertain ballots',
+    )
 }

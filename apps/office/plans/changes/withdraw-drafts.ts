@@ -1,7 +1,7 @@
 /** Withdraws drafts as their administrator. */
 import { type ElectionRecord, isVoid, signTransaction, statusOf } from '../../../../core/ledger/index.ts'
-import type { SigningSession } from '../../signing/session.ts'
 import { send } from '../../network/transactions.ts'
+import type { SigningSession } from '../../signing/session.ts'
 import { checkedReason, rejectionError, requireWithdrawable } from './requests.ts'
 import { rethrowPartial } from './send.ts'
 

@@ -12,10 +12,10 @@ import {
   missingPieces,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
-import type { SigningSession } from '../../signing/session.ts'
 import { contentOf, UUID_LENGTH } from '../../reading/drafts/exchange-drafts.ts'
 import { isFields } from '../../reading/drafts/rules.ts'
 import { readTime } from '../../reading/tables/times.ts'
+import type { SigningSession } from '../../signing/session.ts'
 import { type PlanContext, type PublicationPlan, planPublication } from './plan.ts'
 
 /** How far the time from which `+2m` has counted can be from the block that has the draft. */

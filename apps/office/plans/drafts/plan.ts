@@ -2,7 +2,7 @@
 
 import * as z from 'zod'
 import { type Custody, custodyOf } from '../../../../client/index.ts'
-import { equalBytes, ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
+import { type CodedError, equalBytes, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
 import { exchangeIn, exchangeUuid } from '../../../../core/election/internal.ts'
 import {
@@ -14,10 +14,10 @@ import {
   registrarsOf,
 } from '../../../../core/ledger/index.ts'
 import { runtimeWarnings } from '../../../../node/system/process/runtime-warnings.ts'
+import { type Problem, problemLine } from '../../diagnostics/problem.ts'
+import { risksText } from '../../diagnostics/protocol-risks.ts'
 import { isMidnight, isUtc, machineTimeZone } from '../../format/local-time.ts'
 import { nameOf } from '../../network/party-names.ts'
-import type { ActPlan } from '../../signing/plan.ts'
-import { type Problem, problemLine } from '../../diagnostics/problem.ts'
 import { changesMaker, correctionRejection } from '../../reading/drafts/copy.ts'
 import { type DraftFileContext, readDraft, timeZoneOf } from '../../reading/drafts/draft-file.ts'
 import { checkEligible, checkQuorumUnit } from '../../reading/drafts/eligible.ts'
@@ -27,19 +27,23 @@ import {
   type ExchangeFields,
   withoutExchange,
 } from '../../reading/drafts/exchange-field.ts'
-import { type ExchangePlan, type ExchangePlanRejection, planExchanges } from '../../reading/drafts/exchange-plan.ts'
+import {
+  type ExchangePlan,
+  type ExchangePlanRejection,
+  planExchanges,
+} from '../../reading/drafts/exchange-plan.ts'
 import { labelProblems, labelsOf } from '../../reading/drafts/labels.ts'
 import {
   isPapersFile,
-  type SeriesOrigin,
   type PlannedPapers,
   planPapers,
+  type SeriesOrigin,
 } from '../../reading/drafts/papers-file.ts'
 import { identifiedDrafts, isPollFile, readPollDraft } from '../../reading/drafts/poll-file.ts'
 import { checkSpares } from '../../reading/drafts/provisions.ts'
 import { isSoonForReturnKey } from '../../reading/drafts/return-codes.ts'
 import { DESCRIBED } from '../../reading/drafts/translations.ts'
-import { risksText } from '../../diagnostics/protocol-risks.ts'
+import type { ActPlan } from '../../signing/plan.ts'
 import { custodyProblems } from './custody.ts'
 import { rulesIn } from './preview.ts'
 

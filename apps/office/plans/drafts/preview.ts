@@ -7,9 +7,9 @@ import {
   costText,
   ENGLISH_RULES,
   impliedLines,
+  localeForRules,
   quorumLines,
   ruleLines,
-  localeForRules,
 } from '../../../../client/rules/index.ts'
 import type { CountingMethod } from '../../../../core/election/counting/index.ts'
 import type { Booklet, Profile } from '../../../../core/election/files/index.ts'
@@ -20,7 +20,7 @@ import {
   type NumbersQuestion,
 } from '../../../../core/election/index.ts'
 import { exchangeIn, statedMethod } from '../../../../core/election/internal.ts'
-import type { QuestionRule, ElectionRules } from '../../../../core/election/rules/index.ts'
+import type { ElectionRules, QuestionRule } from '../../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
   companionOf,
@@ -30,13 +30,13 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { ENGLISH_CHANGES } from '../../format/english.ts'
 import { localTimeText } from '../../format/local-time.ts'
+import { durationText, oneLine } from '../../format/text.ts'
 import {
   bookletIn,
   organiserLines,
   profileLines,
   questionNotes,
 } from '../../reading/drafts/appearance/text.ts'
-import { durationText, oneLine } from '../../format/text.ts'
 
 /** Returns the rules in a draft's companion, if it has any. */
 export function rulesIn(draft: AccompaniedDraft): ElectionRules | undefined {

@@ -13,8 +13,8 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { isFailure, OfficeError } from '../../error.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
-import type { SigningSession } from '../../signing/session.ts'
 import { send } from '../../network/transactions.ts'
+import type { SigningSession } from '../../signing/session.ts'
 import { sendFiles } from './send-files.ts'
 
 type SignedDraft = TransactionOf<'draft'>

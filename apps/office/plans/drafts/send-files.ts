@@ -12,9 +12,9 @@ import {
   signTransaction,
 } from '../../../../core/ledger/index.ts'
 import { isFailure, OfficeError, orFail } from '../../error.ts'
-import type { SigningSession } from '../../signing/session.ts'
-import { PIECES_AT_ONCE } from '../../reading/drafts/appearance/limits.ts'
 import { send } from '../../network/transactions.ts'
+import { PIECES_AT_ONCE } from '../../reading/drafts/appearance/limits.ts'
+import type { SigningSession } from '../../signing/session.ts'
 
 /** Sends the pieces that an election lacks, and waits until all are final. */
 export async function sendFiles(

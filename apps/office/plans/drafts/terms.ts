@@ -17,11 +17,11 @@ import {
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
 import { ENGLISH_CHANGES } from '../../format/english.ts'
-import { VOTING_FAIR_MS } from '../../limits.ts'
 import { machineTimeZone } from '../../format/local-time.ts'
+import { durationText, oneLine } from '../../format/text.ts'
+import { VOTING_FAIR_MS } from '../../limits.ts'
 import { fetchPublished } from '../../reading/drafts/appearance/published.ts'
 import { differenceLines } from '../../reading/drafts/differences.ts'
-import { durationText, oneLine } from '../../format/text.ts'
 import { draftPreview } from './preview.ts'
 
 /** The blocks of Unicode whose characters are written from right to left. */

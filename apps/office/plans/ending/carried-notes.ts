@@ -16,9 +16,9 @@ import {
 import { exists } from '../../../../node/home/home.ts'
 import { readText, replaceFile } from '../../files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../limits.ts'
-import type { SigningSession } from '../../signing/session.ts'
 import { canNote } from '../../register/codes/fixed-registers.ts'
 import { struckKeys, takenBackKeys } from '../../register/turnout/double-votes.ts'
+import type { SigningSession } from '../../signing/session.ts'
 import { earlierPaperVoters, readOriginals } from './release.ts'
 
 interface Carried {
@@ -32,7 +32,11 @@ async function notesOf({ keyFile }: SigningSession): Promise<readonly (readonly 
 }
 
 /** Notes the voters whose paper ballots count in a copy: none if they are void. Skips a read-only folder. */
-export async function noteCarried(session: SigningSession, uuid: string, voters: readonly Carried[]): Promise<void> {
+export async function noteCarried(
+  session: SigningSession,
+  uuid: string,
+  voters: readonly Carried[],
+): Promise<void> {
   const { keyFile } = session
   if (keyFile === undefined || !(await canNote(keyFile))) return
   const others = (await notesOf(session)).filter(([copy]) => copy !== uuid)

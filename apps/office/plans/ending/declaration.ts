@@ -20,15 +20,15 @@ import {
   resultFigures,
   statusOf,
 } from '../../../../core/ledger/index.ts'
-import { ENGLISH_VERDICTS } from '../../format/english.ts'
-import { OfficeError, usageError } from '../../error.ts'
 import { quotedList } from '../../diagnostics/message.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
+import { OfficeError, usageError } from '../../error.ts'
+import { ENGLISH_VERDICTS } from '../../format/english.ts'
+import { oneLine } from '../../format/text.ts'
 import { requireSameQuestions } from '../../reading/chain/other-questions.ts'
 import { obstacleTo, waitingActs } from '../../reading/chain/request-status.ts'
-import { oneLine } from '../../format/text.ts'
 import { type ChangePlan, changePlan } from '../changes/plan.ts'
-import { electionName, planRequests, rejectionError, type RequestSigner } from '../changes/requests.ts'
+import { electionName, planRequests, type RequestSigner, rejectionError } from '../changes/requests.ts'
 import type { ElectionFamily } from '../changes/scope.ts'
 
 /** The elections that have one verdict: the electorates of a poll, or else a single election. */

@@ -17,8 +17,8 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { quotedList } from '../../diagnostics/message.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
-import { obstacleTo, waitingActs } from '../../reading/chain/request-status.ts'
 import { oneLine } from '../../format/text.ts'
+import { obstacleTo, waitingActs } from '../../reading/chain/request-status.ts'
 import { type ChangePlan, changePlan } from '../changes/plan.ts'
 import { planRequests, type RequestSigner } from '../changes/requests.ts'
 

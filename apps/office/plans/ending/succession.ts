@@ -2,14 +2,12 @@
 import { equalBytes, groupBy, toHex } from '../../../../core/base/index.ts'
 import {
   type Amended,
+  actError,
   administratorOf,
   applies,
   decidedOffices,
   type ElectionOffice,
   type ElectionRecord,
-  actError,
-  statusError,
-  successorError,
   hasLeft,
   holdersOf,
   isDraft,
@@ -20,15 +18,23 @@ import {
   type Party,
   type SuccessionAct,
   seatHolders,
+  statusError,
+  successorError,
   vacantSeatsAt,
 } from '../../../../core/ledger/index.ts'
+import type { Problem } from '../../diagnostics/problem.ts'
+import { versionIn } from '../../diagnostics/protocol-risks.ts'
 import { OfficeError } from '../../error.ts'
 import { PROMPT_REQUEST_MS } from '../../limits.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
-import type { Problem } from '../../diagnostics/problem.ts'
-import { versionIn } from '../../diagnostics/protocol-risks.ts'
 import { type ChangePlan, changePlan } from '../changes/plan.ts'
-import { checkedReason, newRequest, planRequests, rejectionError, type RequestSigner } from '../changes/requests.ts'
+import {
+  checkedReason,
+  newRequest,
+  planRequests,
+  type RequestSigner,
+  rejectionError,
+} from '../changes/requests.ts'
 
 /** The validators' decisions, and the protocol version that is in force. */
 export interface ValidatorDecisions extends Amended {
@@ -80,7 +86,10 @@ export function requireSuccessors({ version }: ValidatorDecisions): void {
 }
 
 /** Lists the vacant seats of these elections. There are none before protocol version 5. */
-export function vacanciesOf(all: readonly ElectionRecord[], decisions: ValidatorDecisions): readonly VacantSeat[] {
+export function vacanciesOf(
+  all: readonly ElectionRecord[],
+  decisions: ValidatorDecisions,
+): readonly VacantSeat[] {
   if (!applies('successors', decisions.version)) return []
   const seats = all.filter(needsOfficers).flatMap((record) =>
     OFFICES.flatMap((office) =>
@@ -121,7 +130,11 @@ function needsOfficers(record: ElectionRecord): boolean {
   return statusError(record, 'succeed', 0) === undefined
 }
 
-function faultOf(record: ElectionRecord, act: SuccessionAct, decisions: ValidatorDecisions): string | undefined {
+function faultOf(
+  record: ElectionRecord,
+  act: SuccessionAct,
+  decisions: ValidatorDecisions,
+): string | undefined {
   return actError(record, act, 0) ?? successorError(decisions, record, act)
 }
 
@@ -140,7 +153,8 @@ export function planSuccession(
   const change = { kind: 'succeed', office, leaving, joining } as const
   const seated = all.filter((record) => seatHolders(record, office).some((key) => equalBytes(key, leaving)))
   const records = seated.filter(needsOfficers)
-  if (records.length === 0) throw rejectionError(all[0]!, `the leaving ${office} has no seat that needs a successor`)
+  if (records.length === 0)
+    throw rejectionError(all[0]!, `the leaving ${office} has no seat that needs a successor`)
   for (const record of records) {
     const fault = faultOf(record, change, decisions)
     if (fault !== undefined) throw rejectionError(record, fault)

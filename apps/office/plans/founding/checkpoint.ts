@@ -22,10 +22,10 @@ import { sha256 } from '../../../../core/crypto/index.ts'
 import { type Genesis, validatorsRoot } from '../../../../core/ledger/index.ts'
 import { NodeError } from '../../../../node/error.ts'
 import { checkpointPath, saveCheckpoint, trustIn } from '../../../../node/home/checkpoint.ts'
+import { idText, indent } from '../../format/text.ts'
 import { SITE_TIMEOUT_MS } from '../../limits.ts'
 import { type NetworkConnection, withClient } from '../../network/connection.ts'
-import { idText, indent } from '../../format/text.ts'
-import { digitsOf, type DictationMismatch, mismatchOf } from './dictation.ts'
+import { type DictationMismatch, digitsOf, mismatchOf } from './dictation.ts'
 
 /** Number of digits by which a present id is recognised. */
 const MARK_DIGITS = 8

@@ -10,7 +10,6 @@ import { type Genesis, networkIdOf } from '../../../../core/ledger/index.ts'
 import { peerNameOf } from '../../../../network/index.ts'
 import { peerAt } from '../../../../network/multiaddrs.ts'
 import { NodeError } from '../../../../node/error.ts'
-import { createDirectory, createFile } from '../../../../node/system/files/durable-writes.ts'
 import { decodeCard, encodeCard, signCard, type ValidatorCard } from '../../../../node/home/card.ts'
 import {
   cardPath,
@@ -25,6 +24,7 @@ import type { NodeSettings } from '../../../../node/home/settings.ts'
 import { createKeys } from '../../../../node/keys/keys.ts'
 import type { KeyProtection } from '../../../../node/keys/keystore.ts'
 import { trusteePublicKey, trusteeSigningKey } from '../../../../node/keys/trustee-secrets.ts'
+import { createDirectory, createFile } from '../../../../node/system/files/durable-writes.ts'
 import { systemRandom } from '../../../../node/system/random.ts'
 import { differenceTo } from './founding.ts'
 

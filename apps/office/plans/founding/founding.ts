@@ -4,7 +4,7 @@
  * whatever their order, and no single founder has to be trusted. The genesis time is the time on the newest
  * card.
  */
-import { fromHex, ok, type CodedError, type Result, refuse, toHex } from '../../../../core/base/index.ts'
+import { type CodedError, fromHex, ok, type Result, refuse, toHex } from '../../../../core/base/index.ts'
 import {
   DEFAULT_PARAMETERS,
   type Genesis,
@@ -27,7 +27,9 @@ interface Choices {
   readonly allowsVacancies?: boolean
 }
 
-export type FoundingRejection = CodedError<'card-expired' | 'card-early' | 'card-repeated' | 'genesis-invalid'>
+export type FoundingRejection = CodedError<
+  'card-expired' | 'card-early' | 'card-repeated' | 'genesis-invalid'
+>
 
 /**
  * Makes the genesis from the cards. `now` (milliseconds since 1970) is only used to refuse cards that are too

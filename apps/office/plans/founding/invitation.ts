@@ -6,8 +6,8 @@
 import * as z from 'zod'
 import { validatorPages } from '../../../../client/index.ts'
 import {
-  ok,
   type CodedError,
+  ok,
   type Result,
   refuse,
   unicodeJson,

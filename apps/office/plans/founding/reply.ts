@@ -3,8 +3,8 @@
  * so the validators admit it only with the fingerprint that its owner reads to them by telephone.
  */
 import {
-  ok,
   type CodedError,
+  ok,
   type Result,
   refuse,
   toHex,

@@ -3,7 +3,12 @@
  * open a motion before the meeting's stated beginning, for example as a trial. A motion expires if the
  * trustees have not made its key within `MOTION_PREPARATION_MS`.
  */
-import { currentMotion, isOnFloor, type MeetingMotion, type MeetingProceedings } from '../../../../client/index.ts'
+import {
+  currentMotion,
+  isOnFloor,
+  type MeetingMotion,
+  type MeetingProceedings,
+} from '../../../../client/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
 import {
   administratorOf,
@@ -14,16 +19,21 @@ import {
   isVoid,
 } from '../../../../core/ledger/index.ts'
 import { isFailure, OfficeError } from '../../error.ts'
-import type { SigningSession } from '../../signing/session.ts'
-import type { ApprovedPlan, ActPlan } from '../../signing/plan.ts'
-import { awaitedBy, type ChangeStatus, outcomeOf, waitingRequests } from '../../reading/chain/request-status.ts'
+import {
+  awaitedBy,
+  type ChangeStatus,
+  outcomeOf,
+  waitingRequests,
+} from '../../reading/chain/request-status.ts'
 import type { RollFile } from '../../register/codes/roll.ts'
+import type { ActPlan, ApprovedPlan } from '../../signing/plan.ts'
+import type { SigningSession } from '../../signing/session.ts'
 import { checkedReason, newRequest, registrarIndex } from '../changes/requests.ts'
 import { signRequests } from '../changes/send.ts'
 import { withdrawDrafts } from '../changes/withdraw-drafts.ts'
 import { sendDrafts } from '../drafts/send-drafts.ts'
-import { despiteCopies, publishRoll, signRoll, rollStatusOf } from '../rolls/roll-transactions.ts'
-import { motionDraft, unusualTerms, type MotionWording } from './drafts.ts'
+import { despiteCopies, publishRoll, rollStatusOf, signRoll } from '../rolls/roll-transactions.ts'
+import { type MotionWording, motionDraft, unusualTerms } from './drafts.ts'
 import { MOTION_REQUEST_MS } from './limits.ts'
 import { acceptedRoll, MOTIONS_FILE } from './rolls.ts'
 
@@ -35,7 +45,8 @@ export interface WordingPlan
 type MotionChange = 'open' | 'close' | 'cancel'
 export type MotionAct = 'sign' | MotionChange
 
-export interface MotionPlan extends ActPlan<{ readonly reason: string; readonly roll: Uint8Array | undefined }> {
+export interface MotionPlan
+  extends ActPlan<{ readonly reason: string; readonly roll: Uint8Array | undefined }> {
   readonly act: MotionAct
   readonly meeting: MeetingProceedings
   readonly motion: MeetingMotion

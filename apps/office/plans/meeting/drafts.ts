@@ -25,11 +25,11 @@ import {
   seriesId,
 } from '../../../../core/ledger/index.ts'
 import { OfficeError, orFail } from '../../error.ts'
+import { oneLine } from '../../format/text.ts'
 import { readDraft } from '../../reading/drafts/draft-file.ts'
 import { type FieldsOf, MEETING_FIELDS, type MeetingFile } from '../../reading/drafts/file-types.ts'
 import { readRuled } from '../../reading/drafts/rules.ts'
 import { attachCompanion } from '../../reading/drafts/translations.ts'
-import { oneLine } from '../../format/text.ts'
 import { type PlanContext, type PublicationPlan, publicationOf } from '../drafts/plan.ts'
 import { MOTION_NAME_MAX, MOTION_PREPARATION_MS, MOTION_RELEASE_MS, USUAL_MOTIONS } from './limits.ts'
 

@@ -1,31 +1,31 @@
 /** Plans and signs a registrar's totals of the paper ballots, after the election has closed. */
 
 import {
+  actError,
   agreedTotals,
   applies,
   areSameTotals,
   type ElectionRecord,
-  actError,
   faultOfTotals,
   type PaperTotals,
   seatOf,
   signTransaction,
 } from '../../../../core/ledger/index.ts'
-import { OfficeError } from '../../error.ts'
-import type { SigningSession } from '../../signing/session.ts'
-import type { ApprovedPlan, ActPlan } from '../../signing/plan.ts'
 import { type Problem, problemLine } from '../../diagnostics/problem.ts'
+import { OfficeError } from '../../error.ts'
+import { sendAndWait } from '../../network/transactions.ts'
+import { type AnyRequested, idOf, waitingActs } from '../../reading/chain/request-status.ts'
+import { type SignatureProgress, signaturesOf } from '../../reading/chain/signatures.ts'
 import {
-  totalsWarnings,
-  totalsOutcome,
   lastTotals,
   revealsVotes,
   type StatedTotals,
   statedTotals,
+  totalsOutcome,
+  totalsWarnings,
 } from '../../reading/chain/totals-status.ts'
-import { type SignatureProgress, signaturesOf } from '../../reading/chain/signatures.ts'
-import { type AnyRequested, idOf, waitingActs } from '../../reading/chain/request-status.ts'
-import { sendAndWait } from '../../network/transactions.ts'
+import type { ActPlan, ApprovedPlan } from '../../signing/plan.ts'
+import type { SigningSession } from '../../signing/session.ts'
 import { planRequests } from '../changes/requests.ts'
 import { signRequests, timeAfter } from '../changes/send.ts'
 import { byElectorate } from '../drafts/plan.ts'
@@ -132,7 +132,10 @@ export function joinTotals(parts: readonly TotalsPlan[], names: readonly string[
 }
 
 /** Publishes a request for each paper, so that a dispute about one box holds up no other. */
-export async function signJointTotals({ parts }: ApprovedPlan<JointTotalsPlan>, session: SigningSession): Promise<void> {
+export async function signJointTotals(
+  { parts }: ApprovedPlan<JointTotalsPlan>,
+  session: SigningSession,
+): Promise<void> {
   for (const part of parts) await publishTotals(part, session)
 }
 
@@ -145,7 +148,10 @@ async function publishTotals(plan: TotalsPlan, session: SigningSession): Promise
 }
 
 /** Publishes the totals of an election that was drafted before protocol version 5. */
-async function signStatement({ elections, content }: TotalsPlan, session: SigningSession): Promise<ElectionRecord> {
+async function signStatement(
+  { elections, content }: TotalsPlan,
+  session: SigningSession,
+): Promise<ElectionRecord> {
   const { publicKey: registrar, privateKey } = session.key
   const body = { kind: 'paperTotals', uuid: elections[0]!, registrar, ...content } as const
   const transaction = signTransaction(session.trust.networkId, body, privateKey)

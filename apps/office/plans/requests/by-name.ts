@@ -19,12 +19,12 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { usageError } from '../../error.ts'
 import { machineTimeZone } from '../../format/local-time.ts'
-import type { SigningSession } from '../../signing/session.ts'
 import { readTime } from '../../reading/tables/times.ts'
 import { nameKey } from '../../reading/voters/names.ts'
+import type { SigningSession } from '../../signing/session.ts'
 import { type AnyPlan, type ChangePlan, planChange, planRetraction, requestsCalled } from '../changes/plan.ts'
-import type { WithdrawableCandidate, ElectionFamily } from '../changes/scope.ts'
-import { candidatesOf, electionsOf, type ChangeIntent, readFamily } from '../changes/scope.ts'
+import type { ElectionFamily, WithdrawableCandidate } from '../changes/scope.ts'
+import { type ChangeIntent, candidatesOf, electionsOf, readFamily } from '../changes/scope.ts'
 import { countUncarried } from '../ending/carried-notes.ts'
 import { type DeclarationPlan, planDeclaration } from '../ending/declaration.ts'
 import { lotsFrom, requireDeclaredLot } from '../ending/named-lots.ts'
@@ -74,7 +74,10 @@ export async function planNamedRelease(
   }
 }
 
-async function aboutCopies(session: SigningSession, records: readonly ElectionRecord[]): Promise<ReleaseOptions> {
+async function aboutCopies(
+  session: SigningSession,
+  records: readonly ElectionRecord[],
+): Promise<ReleaseOptions> {
   return {
     originals: await readOriginals(session.client, records),
     uncarried: await countUncarried(session, records.filter(awaitsCount)),
@@ -126,7 +129,11 @@ export async function planNamedSignature(
 }
 
 /** Plans to take back a signature under a request. */
-export async function planNamedRetraction(session: SigningSession, id: string, request: string): Promise<AnyPlan> {
+export async function planNamedRetraction(
+  session: SigningSession,
+  id: string,
+  request: string,
+): Promise<AnyPlan> {
   return planRetraction((await placesOf(session, id, request)).all, request, session.key)
 }
 

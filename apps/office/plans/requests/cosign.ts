@@ -1,12 +1,12 @@
 /** Plans a further signature under a waiting request for any act, with the checks that its first signer had. */
 import { applies, isAccepting } from '../../../../core/ledger/index.ts'
 import { usageError } from '../../error.ts'
-import { totalsWarnings } from '../../reading/chain/totals-status.ts'
 import { isChange } from '../../reading/chain/request-status.ts'
+import { totalsWarnings } from '../../reading/chain/totals-status.ts'
 import { type AnyPlan, changePlan, planCosigning, requestsCalled, signable } from '../changes/plan.ts'
 import type { RequestSigner } from '../changes/requests.ts'
 import type { ElectionFamily } from '../changes/scope.ts'
-import { type DeclaredContest, contestsOf, declarationProblems } from '../ending/declaration.ts'
+import { contestsOf, type DeclaredContest, declarationProblems } from '../ending/declaration.ts'
 import { type ReleaseOptions, releaseProblems } from '../ending/release.ts'
 
 export interface CosigningPlan extends AnyPlan {

@@ -10,7 +10,6 @@ import {
   resultFigures,
   seatOf,
 } from '../../../../core/ledger/index.ts'
-import type { SigningSession } from '../../signing/session.ts'
 import {
   type AnyRequested,
   type AnyStatus,
@@ -19,6 +18,7 @@ import {
   outcomeOf,
   requestId,
 } from '../../reading/chain/request-status.ts'
+import type { SigningSession } from '../../signing/session.ts'
 import { type AnyPlan, type ChangePlan, changePlan, fulfilmentOf } from '../changes/plan.ts'
 import { electionsOf, wishesOf } from '../changes/scope.ts'
 

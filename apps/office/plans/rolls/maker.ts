@@ -17,14 +17,14 @@ import {
   WITHOUT_MAKER,
 } from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/home.ts'
+import type { Problem } from '../../diagnostics/problem.ts'
 import { OfficeError, usageError } from '../../error.ts'
 import { nameOf } from '../../network/party-names.ts'
-import type { Problem } from '../../diagnostics/problem.ts'
+import { pollUntil } from '../../network/transactions.ts'
 import { credentialsIn } from '../../register/codes/credentials-file.ts'
 import { linesIn, type RegisterFile, readRegisterFile } from '../../register/codes/register.ts'
 import type { RollFile } from '../../register/codes/roll.ts'
 import { isAsMakerSigned } from '../../register/codes/signed-roll.ts'
-import { pollUntil } from '../../network/transactions.ts'
 import { rollStatusOf } from './roll-transactions.ts'
 
 /** An election that names a maker, and what a registrar is about to do in it. */

@@ -17,11 +17,11 @@ import {
   signTransaction,
 } from '../../../../core/ledger/index.ts'
 import { systemRandom } from '../../../../node/system/random.ts'
-import { OfficeError } from '../../error.ts'
 import { textOf } from '../../diagnostics/message.ts'
+import { OfficeError } from '../../error.ts'
+import { oneLine } from '../../format/text.ts'
 import { namesOf } from '../../network/party-names.ts'
-import type { SigningSession } from '../../signing/session.ts'
-import { type ApprovedPlan, type ApprovedSession, coveredBy, type ActPlan } from '../../signing/plan.ts'
+import { pollUntil, sendAndWait } from '../../network/transactions.ts'
 import { returnCodesError } from '../../reading/drafts/return-codes.ts'
 import {
   belongsTo,
@@ -32,8 +32,8 @@ import {
   secretOf,
 } from '../../register/codes/return-secret.ts'
 import type { RollFile } from '../../register/codes/roll.ts'
-import { oneLine } from '../../format/text.ts'
-import { pollUntil, sendAndWait } from '../../network/transactions.ts'
+import { type ActPlan, type ApprovedPlan, type ApprovedSession, coveredBy } from '../../signing/plan.ts'
+import type { SigningSession } from '../../signing/session.ts'
 import { rollStatusOf } from './roll-transactions.ts'
 import { testTrustees } from './trustees-test.ts'
 

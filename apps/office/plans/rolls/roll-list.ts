@@ -5,6 +5,7 @@ import { toHex } from '../../../../core/base/index.ts'
 import { rollDigest, rollEntries } from '../../../../core/election/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
+import type { Reporter } from '../../diagnostics/reporter.ts'
 import { OfficeError, usageError } from '../../error.ts'
 import { atScale } from '../../reading/voters/scale.ts'
 import type { VoterList } from '../../reading/voters/voter-list.ts'
@@ -28,14 +29,13 @@ import { type RollFile, rollOfPeople } from '../../register/codes/roll.ts'
 import type { SealedFor } from '../../register/codes/seal.ts'
 import { compareSpares, requireSpares } from '../../register/codes/signed-roll.ts'
 import {
-  type TicketHolders,
   otherExchanges,
-  requireOneGroupEach,
   type RollSigner,
+  requireOneGroupEach,
   splitRegisters,
+  type TicketHolders,
 } from '../../register/rolls/exchange/groups.ts'
 import type { ProblemCollector } from '../../register/rolls/problem-collector.ts'
-import type { Reporter } from '../../diagnostics/reporter.ts'
 import { checkRegisters } from '../voters/strike.ts'
 import { withFingerprint } from './maker.ts'
 

@@ -19,10 +19,10 @@ import {
   membershipOf,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
-import { OfficeError } from '../../error.ts'
 import { ImpossibleError } from '../../diagnostics/impossible-error.ts'
-import type { SigningSession } from '../../signing/session.ts'
-import type { ApprovedPlan, ActPlan } from '../../signing/plan.ts'
+import type { Reporter } from '../../diagnostics/reporter.ts'
+import { OfficeError } from '../../error.ts'
+import { pollUntil } from '../../network/transactions.ts'
 import { requireSameQuestions } from '../../reading/chain/other-questions.ts'
 import { fetchPapers, requireSameTerms } from '../../reading/chain/papers.ts'
 import { warnOfDescriptions } from '../../reading/chain/polls.ts'
@@ -48,12 +48,12 @@ import { noteHolders, warnOfUncomparedGroups } from '../../register/rolls/exchan
 import { type ProblemCollector, withProblems } from '../../register/rolls/problem-collector.ts'
 import { limitedPaperName } from '../../register/rolls/series/allot.ts'
 import type { RollPaths } from '../../register/rolls/series/registers.ts'
-import type { Reporter } from '../../diagnostics/reporter.ts'
-import { pollUntil } from '../../network/transactions.ts'
+import type { ActPlan, ApprovedPlan } from '../../signing/plan.ts'
+import type { SigningSession } from '../../signing/session.ts'
 import { readOrigin } from '../changes/scope.ts'
 import { custodyProblems } from '../drafts/custody.ts'
 import { readTerms } from '../drafts/terms.ts'
-import { replacementProblems, requireMakersRegister, requireMakerFirst, withOwnRegister } from './maker.ts'
+import { replacementProblems, requireMakerFirst, requireMakersRegister, withOwnRegister } from './maker.ts'
 import {
   afterSigning,
   awaitsReturnKey,
@@ -61,8 +61,8 @@ import {
   requireFitForReturnCodes,
   requirePrintersRoll,
 } from './return-key.ts'
-import { type RollComparison, compareWithList, type ListInput } from './roll-list.ts'
-import { despiteCopies, publishRoll, signRoll, rollStatusOf } from './roll-transactions.ts'
+import { compareWithList, type ListInput, type RollComparison } from './roll-list.ts'
+import { despiteCopies, publishRoll, rollStatusOf, signRoll } from './roll-transactions.ts'
 import { comparePapers, ofPaper } from './series-rolls.ts'
 
 export interface RollInput extends ListInput, ListedExchangeOptions {
@@ -341,7 +341,10 @@ export async function signedRolls(
 }
 
 /** Signs the rolls, and sends the return keys that this makes due. Returns the rolls with the new records. */
-export async function signRolls(plan: ApprovedPlan<RollPlan>, session: SigningSession): Promise<readonly CheckedRoll[]> {
+export async function signRolls(
+  plan: ApprovedPlan<RollPlan>,
+  session: SigningSession,
+): Promise<readonly CheckedRoll[]> {
   const { reporter } = session
   const { rolls } = plan
   await noteRegisters(plan, session)

@@ -15,10 +15,10 @@ import {
   withStep,
 } from '../../../../core/ledger/index.ts'
 import { isFailure } from '../../error.ts'
-import type { SigningSession } from '../../signing/session.ts'
+import { send } from '../../network/transactions.ts'
 import type { RollFile } from '../../register/codes/roll.ts'
 import { isAsMakerSigned, isSignedBy, signedFields } from '../../register/codes/signed-roll.ts'
-import { send } from '../../network/transactions.ts'
+import type { SigningSession } from '../../signing/session.ts'
 
 type Sender = Pick<SigningSession, 'client' | 'trust' | 'key' | 'timeoutS'>
 

@@ -3,6 +3,7 @@
 import { toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
 import { isFailure, OfficeError, usageError } from '../../error.ts'
+import { oneLine } from '../../format/text.ts'
 import { type CertifiedPapers, requireSameTerms } from '../../reading/chain/papers.ts'
 import { personKey } from '../../reading/voters/directory.ts'
 import { labelOf, PeopleDiffer } from '../../register/codes/compare.ts'
@@ -11,8 +12,7 @@ import { requireSameSpares } from '../../register/codes/signed-roll.ts'
 import type { ProblemCollector } from '../../register/rolls/problem-collector.ts'
 import { audienceOf, audienceText, requireAllotment } from '../../register/rolls/series/allot.ts'
 import { type RollPaths, withRegisters } from '../../register/rolls/series/registers.ts'
-import { oneLine } from '../../format/text.ts'
-import { type RollComparison, compareWithList, type ListInput } from './roll-list.ts'
+import { compareWithList, type ListInput, type RollComparison } from './roll-list.ts'
 
 type PaperRoll = RollComparison & { readonly record: ElectionRecord; readonly terms: readonly string[] }
 

@@ -6,13 +6,13 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import type { CertifiedElection, Client, TrustRoot } from '../../../../client/index.ts'
 import { allTrustees } from '../../../../core/ledger/index.ts'
-import { interrupted, isFailure } from '../../error.ts'
-import { PAGE_TEST_TIMEOUT_MS } from '../../limits.ts'
 import { warn } from '../../diagnostics/message.ts'
-import { type NetworkConnection, withClient } from '../../network/connection.ts'
 import type { Reporter } from '../../diagnostics/reporter.ts'
-import { readSite } from '../../network/site.ts'
+import { interrupted, isFailure } from '../../error.ts'
 import { oneLine } from '../../format/text.ts'
+import { PAGE_TEST_TIMEOUT_MS } from '../../limits.ts'
+import { type NetworkConnection, withClient } from '../../network/connection.ts'
+import { readSite } from '../../network/site.ts'
 
 /** The trustees of one election that did not answer, and how many must answer a voter. */
 interface Silent {

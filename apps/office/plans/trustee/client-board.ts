@@ -35,8 +35,8 @@ import {
   statusOf,
   type WithStatus,
 } from '../../../../core/ledger/index.ts'
-import type { Clock } from '../../../../node/system/time/clock.ts'
 import { NodeError } from '../../../../node/error.ts'
+import type { Clock } from '../../../../node/system/time/clock.ts'
 import type { OpenBatch, TrusteeBoard } from '../../../../node/trustee/board.ts'
 import {
   MAX_KNOWN_EXCHANGES,

@@ -21,7 +21,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { type MonthKey, monthOf, monthText } from '../../../../node/keys/trustee-months.ts'
 import { trusteePublicKey } from '../../../../node/keys/trustee-secrets.ts'
-import { attemptSecrets, type SecretHolder, hasPublished } from '../../../../node/trustee/dkg-secrets.ts'
+import { attemptSecrets, hasPublished, type SecretHolder } from '../../../../node/trustee/dkg-secrets.ts'
 import type { ChainView } from './chain-view.ts'
 
 /**
@@ -158,7 +158,11 @@ function partIn(holder: SecretHolder, index: number, election: ElectionWithCerem
   )
 }
 
-function sourceOf(holder: SecretHolder, index: number, election: ElectionWithCeremony): Own['source'] | undefined {
+function sourceOf(
+  holder: SecretHolder,
+  index: number,
+  election: ElectionWithCeremony,
+): Own['source'] | undefined {
   const secrets = hasPublished(election, index) ? attemptSecrets(holder, index, election) : undefined
   if (secrets?.ok === false && secrets.error.code !== 'forgotten') return 'unknown'
   // A draft can still get a new attempt at its ceremony, which takes the month key.

@@ -13,7 +13,6 @@ import { dirname, resolve } from 'node:path'
 import { assert, equalBytes, isoTime, toHex } from '../../../../core/base/index.ts'
 import { PRIVATE_KEY_BYTES } from '../../../../core/crypto/index.ts'
 import { NodeError } from '../../../../node/error.ts'
-import { replaceFile, syncDirectory } from '../../../../node/system/files/durable-writes.ts'
 import type { TrusteeCard } from '../../../../node/home/card.ts'
 import { dataPaths, type Home, homeKeyFiles, once, openHome, readHome } from '../../../../node/home/home.ts'
 import { asCaller } from '../../../../node/home/owner.ts'
@@ -30,11 +29,12 @@ import {
   monthOf,
   monthText,
 } from '../../../../node/keys/trustee-months.ts'
+import { replaceFile, syncDirectory } from '../../../../node/system/files/durable-writes.ts'
 import { nodeError } from '../../../../node/system/process/lifetime.ts'
 import { systemRandom } from '../../../../node/system/random.ts'
 import { type Database, openLevelDatabase } from '../../../../storage/index.ts'
 import { readInput, requireFree, writeNewFile } from '../../files/read-write.ts'
-import type { ShareOutcome, ForgetPlan } from './forget-plan.ts'
+import type { ForgetPlan, ShareOutcome } from './forget-plan.ts'
 import { backupTrustee, requireSeed } from './trustee-home.ts'
 
 /** A trustee's home that no other process uses. */

@@ -13,7 +13,6 @@ import { join } from 'node:path'
 import {
   type Client,
   type ClientConnection,
-  wrapReader,
   compareCheckpoints,
   connect,
   createClientTransport,
@@ -22,25 +21,26 @@ import {
   PsephosError,
   type TrustRoot,
   trustedStart,
+  wrapReader,
 } from '../../../../client/index.ts'
 import { Mutex } from '../../../../core/base/index.ts'
 import { isWebSocket } from '../../../../network/multiaddrs.ts'
-import { systemClock, type Timer } from '../../../../node/system/time/clock.ts'
 import { NodeError } from '../../../../node/error.ts'
 import { saveCheckpoint, trustIn } from '../../../../node/home/checkpoint.ts'
 import { dataPaths, type Home, homeKeyFiles } from '../../../../node/home/home.ts'
 import { inForce } from '../../../../node/home/settings.ts'
 import { openDecryptions } from '../../../../node/home/trustee-decryptions.ts'
 import { trusteePublicKey } from '../../../../node/keys/trustee-secrets.ts'
+import type { Logger } from '../../../../node/system/log/logger.ts'
 import {
   createLifetime,
-  type ServiceLifetime,
   nodeError,
+  type ServiceLifetime,
   stopWith,
   throwNodeError,
 } from '../../../../node/system/process/lifetime.ts'
-import type { Logger } from '../../../../node/system/log/logger.ts'
 import { systemRandom } from '../../../../node/system/random.ts'
+import { systemClock, type Timer } from '../../../../node/system/time/clock.ts'
 import { LIGHT_SYNC_MS } from '../../../../node/trustee/limits.ts'
 import { mixOnThread, shuffleCheck } from '../../../../node/trustee/mixer.ts'
 import { Trustee } from '../../../../node/trustee/trustee.ts'

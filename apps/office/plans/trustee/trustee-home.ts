@@ -7,9 +7,7 @@
 
 import { readFile } from 'node:fs/promises'
 import { toHex } from '../../../../core/base/index.ts'
-import { systemClock } from '../../../../node/system/time/clock.ts'
 import { NodeError } from '../../../../node/error.ts'
-import { replaceFile } from '../../../../node/system/files/durable-writes.ts'
 import {
   decodeTrusteeCard,
   encodeCard,
@@ -34,7 +32,9 @@ import { createKeys, loadKey, readKeyFile, saveKey } from '../../../../node/keys
 import { isKeystore, type KeyProtection } from '../../../../node/keys/keystore.ts'
 import { encodeBackup, type TrusteeBackup } from '../../../../node/keys/trustee-backup.ts'
 import { joinTrusteeKeys, type TrusteeKeys } from '../../../../node/keys/trustee-months.ts'
+import { replaceFile } from '../../../../node/system/files/durable-writes.ts'
 import { systemRandom } from '../../../../node/system/random.ts'
+import { systemClock } from '../../../../node/system/time/clock.ts'
 
 /** The content of a trustee's home. If `seed` is omitted, a new seed is created. */
 export interface TrusteeHomeContent extends Partial<TrusteeKeys> {

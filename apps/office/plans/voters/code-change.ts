@@ -26,6 +26,7 @@ import {
 import { ImpossibleError } from '../../diagnostics/impossible-error.ts'
 import type { TranslatableMessage } from '../../diagnostics/message.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
+import { oneLine } from '../../format/text.ts'
 import { fetchPapers, paperOf } from '../../reading/chain/papers.ts'
 import { waitingRequests } from '../../reading/chain/request-status.ts'
 import { type ListedPerson, personKey } from '../../reading/voters/directory.ts'
@@ -35,9 +36,8 @@ import { labelOf } from '../../register/codes/compare.ts'
 import { givesCodes } from '../../register/codes/validity.ts'
 import { type ElectionCodes, isLive, type VoterRegister } from '../../register/codes/voter-register.ts'
 import { exclusivePapers } from '../../register/rolls/series/allot.ts'
-import { oneLine } from '../../format/text.ts'
 import { type ChangePlan, changePlan } from '../changes/plan.ts'
-import { planRequests, registrarIndex, type RequestSigner } from '../changes/requests.ts'
+import { planRequests, type RequestSigner, registrarIndex } from '../changes/requests.ts'
 
 export interface VoterDecision {
   readonly kind: VoterChange['kind']
@@ -217,7 +217,8 @@ async function requireCompatible(
   const places = await Promise.all([...held, ...chosen].map(({ record }) => paperOf(record, client.election)))
   const numbers = places.flatMap((place) => place?.number ?? [])
   const names = places[0] ? exclusivePapers(places[0].series, numbers) : []
-  if (names.length > 0) throw new ImpossibleError((t) => t.spares.exclusive({ papers: oneLine(names.join(', ')) }))
+  if (names.length > 0)
+    throw new ImpossibleError((t) => t.spares.exclusive({ papers: oneLine(names.join(', ')) }))
 }
 
 /**

@@ -33,12 +33,13 @@ import {
   type Transaction,
   takesStrikes,
 } from '../../../../core/ledger/index.ts'
+import type { Problem } from '../../diagnostics/problem.ts'
+import { type Reporter, slowProgress } from '../../diagnostics/reporter.ts'
 import { isFailure, OfficeError, orFail } from '../../error.ts'
+import { oneLine } from '../../format/text.ts'
 import { PROPAGATION_MS } from '../../limits.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
-import type { SigningSession, SigningKey } from '../../signing/session.ts'
-import type { ApprovedPlan, ActPlan } from '../../signing/plan.ts'
-import type { Problem } from '../../diagnostics/problem.ts'
+import { send, UnconfirmedRejectionError } from '../../network/transactions.ts'
 import { quotedNames } from '../../register/codes/compare.ts'
 import {
   canBeExchanged,
@@ -47,12 +48,11 @@ import {
   heldExchanges,
 } from '../../register/codes/fixed-registers.ts'
 import { linesIn, readRegisterFile } from '../../register/codes/register.ts'
-import { type RegisterElection, credentialIn } from '../../register/codes/voter-register.ts'
+import { credentialIn, type RegisterElection } from '../../register/codes/voter-register.ts'
 import { takesPaperCodes } from '../../register/turnout/paper-codes.ts'
 import { type CopyDecisions, joinErrors, type PaperVoter } from '../../register/turnout/paper-voters.ts'
-import { type Reporter, slowProgress } from '../../diagnostics/reporter.ts'
-import { oneLine } from '../../format/text.ts'
-import { UnconfirmedRejectionError, send } from '../../network/transactions.ts'
+import type { ActPlan, ApprovedPlan } from '../../signing/plan.ts'
+import type { SigningKey, SigningSession } from '../../signing/session.ts'
 import { requireRetractable } from '../changes/retract.ts'
 import { signedAtOnce } from '../changes/send.ts'
 
@@ -79,7 +79,10 @@ export function isDraftOfCopy(record: ElectionRecord): boolean {
 }
 
 /** Says whether a voter's paper ballot is for a box. Undefined if no clerk has decided. */
-export function isPaperBallotFor({ read, credentials }: RegisterElection, copies?: CopyDecisions): CopyDecisions[string] | undefined {
+export function isPaperBallotFor(
+  { read, credentials }: RegisterElection,
+  copies?: CopyDecisions,
+): CopyDecisions[string] | undefined {
   if (!copies || !companionOf(read.record).corrects) return 'yes'
   return copies[read.record.draft.uuid] ?? (credentials ? undefined : 'yes')
 }
@@ -161,7 +164,10 @@ interface LeftOut extends Strike {
 }
 
 /** Signs or retracts the strikes of each election, and waits until they are final. */
-export async function signStrikes(plan: ApprovedPlan<StrikePlan>, session: SigningSession): Promise<readonly StrikeOutcome[]> {
+export async function signStrikes(
+  plan: ApprovedPlan<StrikePlan>,
+  session: SigningSession,
+): Promise<readonly StrikeOutcome[]> {
   const struck: StrikeOutcome[] = []
   for (const [i, strikes] of plan.content.entries())
     struck.push(await strikeOff(session, plan.records[i]!, strikes, plan.act === 'strike-retraction'))

@@ -3,9 +3,9 @@ import {
   BALLOTS_AT_ONCE,
   BALLOTS_WITH_HINTS,
   type BadCredential,
-  type ExaminedBallots,
   type BallotWork,
   ballotCount,
+  type ExaminedBallots,
   type FileLocation,
 } from '../../../../core/election/audit/index.ts'
 import type { SharedArchive, SharedFile } from './file-source.ts'

@@ -6,7 +6,7 @@ import { availableParallelism } from 'node:os'
 import type { Worker } from 'node:worker_threads'
 import type { BadCredential, ExaminedBallots, FileLocation } from '../../../../core/election/audit/index.ts'
 import { startThread } from '../../../../node/system/threads/start-thread.ts'
-import type { AuditResponse, AuditTask, MadeHints, AuditRequest } from './audit-task.ts'
+import type { AuditRequest, AuditResponse, AuditTask, MadeHints } from './audit-task.ts'
 import type { SharedArchive } from './file-source.ts'
 
 /** The default number of threads that verify ballots, including the main thread. */

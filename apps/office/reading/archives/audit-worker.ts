@@ -8,7 +8,13 @@ import { assert } from '../../../../core/base/index.ts'
 import { arithmetic } from '../../../../core/crypto/index.ts'
 import { createHintMaker, findBadCredential, rollAt } from '../../../../core/election/audit/index.ts'
 import { delayJit } from '../../../../node/system/process/jit-delay.ts'
-import { type AuditResponse, type AuditTask, type MadeHints, nextBallots, type AuditRequest } from './audit-task.ts'
+import {
+  type AuditRequest,
+  type AuditResponse,
+  type AuditTask,
+  type MadeHints,
+  nextBallots,
+} from './audit-task.ts'
 import { sourceOfShared } from './file-source.ts'
 import { examinerOf } from './task-examiner.ts'
 

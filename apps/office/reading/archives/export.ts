@@ -12,19 +12,19 @@ import { shell } from '../../../../core/base/index.ts'
 import { compareArchives } from '../../../../core/election/index.ts'
 import { type ElectionRecord, isRoster, leftOutCount, statusOf } from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/home.ts'
+import { type Reporter, slowProgress } from '../../diagnostics/reporter.ts'
 import { isFailure, OfficeError, orFail } from '../../error.ts'
 import { fileName, makePrivateDirectory, replaceFileBy } from '../../files/read-write.ts'
-import type { ConnectionOptions } from '../../network/connection.ts'
-import { type Reporter, slowProgress } from '../../diagnostics/reporter.ts'
 import { oneLine } from '../../format/text.ts'
+import type { ConnectionOptions } from '../../network/connection.ts'
 import { pollOf } from '../chain/polls.ts'
-import { wholeSeries } from '../chain/series.ts'
 import { statusText } from '../chain/request-status.ts'
+import { wholeSeries } from '../chain/series.ts'
 import { fetchPublished, savePublished } from '../drafts/appearance/published.ts'
-import { pathBeside } from './sidecar-files.ts'
 import { writeCompanion } from './companion.ts'
 import { withFile } from './file-source.ts'
 import { writeProofs } from './proofs.ts'
+import { pathBeside } from './sidecar-files.ts'
 
 export interface ArchiveExportOptions extends ConnectionOptions {
   readonly out: string
@@ -97,7 +97,12 @@ export async function exportArchives(
  * Writes an archive, its factor proofs and its companion. If `out` already holds an archive, the new archive
  * must extend it (T25).
  */
-async function exportTo(client: Client, uuid: string, out: string, reporter: Reporter): Promise<ExportedArchive> {
+async function exportTo(
+  client: Client,
+  uuid: string,
+  out: string,
+  reporter: Reporter,
+): Promise<ExportedArchive> {
   const isUpdate = await exists(out)
   const { record, bytes } = await replaceFileBy(out, async (draft) => {
     const exported = await fetchArchive(client, uuid, draft, reporter)

@@ -10,8 +10,8 @@ import {
   openAudit,
 } from '../../../../core/election/audit/index.ts'
 import type { PendingFile } from '../../../../node/system/files/durable-writes.ts'
-import { replaceFileBy } from '../../files/read-write.ts'
 import { type Reporter, slowProgress } from '../../diagnostics/reporter.ts'
+import { replaceFileBy } from '../../files/read-write.ts'
 import { type MadeHints, nextBallots } from './audit-task.ts'
 import { startAuditThreads } from './audit-threads.ts'
 import { openShared, sourceOfShared } from './file-source.ts'

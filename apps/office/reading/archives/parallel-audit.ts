@@ -4,15 +4,15 @@
  * about the same time, even if one started late.
  */
 import {
-  type OpenAudit,
+  type AuditProgress,
   type AuditReport,
   BALLOTS_AT_ONCE,
-  type ExaminedBallots,
   ballotCount,
+  type ExaminedBallots,
   findBadCredential,
   findRoll,
+  type OpenAudit,
   openAudit,
-  type AuditProgress,
   rollAt,
 } from '../../../../core/election/audit/index.ts'
 import { nextBallots } from './audit-task.ts'

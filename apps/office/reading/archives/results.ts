@@ -7,8 +7,8 @@
 import { auditFigures, type CheckedCompanion, checkCompanion } from '../../../../client/archive/index.ts'
 import { blankIn } from '../../../../client/counting/index.ts'
 import {
-  type DecidedNumbers,
   type DecidedElection,
+  type DecidedNumbers,
   type DecisionField,
   decide,
   decisionField,
@@ -19,8 +19,8 @@ import type { AuditReport, QuestionOutcome } from '../../../../core/election/aud
 import type { CountingMethod } from '../../../../core/election/counting/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
-import { drawResult } from '../../terminal/result-drawing.ts'
 import { toInteger } from '../../format/text.ts'
+import { drawResult } from '../../terminal/result-drawing.ts'
 
 /** The numbers of ballots and the winners of a question with rankings or grades. */
 interface CountSummary {
@@ -73,7 +73,8 @@ export async function auditedResult(
     return { ...outcomeJson(outcome), ...(decided.kind === 'numbers' && countSummary(decided)) }
   })
   // Only a record has the time of a declaration, so an audit of an archive need not load the time zones.
-  const words = record === undefined ? ENGLISH_VERDICTS : (await import('../../format/english.ts')).ENGLISH_VERDICTS
+  const words =
+    record === undefined ? ENGLISH_VERDICTS : (await import('../../format/english.ts')).ENGLISH_VERDICTS
   return { companion, fields: { results, ...decisionField(decision) }, text: drawResult(shown, words) }
 }
 

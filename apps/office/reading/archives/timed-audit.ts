@@ -2,15 +2,15 @@
 import type { CheckedCompanion } from '../../../../client/index.ts'
 import {
   type AuditCheck,
+  type AuditProgress,
   type AuditReport,
   auditArchive,
   isNotYet,
   isPending,
-  type AuditProgress,
 } from '../../../../core/election/audit/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
-import { OfficeError } from '../../error.ts'
 import { type Reporter, slowProgress } from '../../diagnostics/reporter.ts'
+import { OfficeError } from '../../error.ts'
 import { count, oneLine, table } from '../../format/text.ts'
 import { type AuditThreads, startAuditThreads } from './audit-threads.ts'
 import { companionNote } from './companion.ts'

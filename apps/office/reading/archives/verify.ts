@@ -13,10 +13,10 @@ import {
   type UrnCounts,
 } from '../../../../client/index.ts'
 import type { Genesis } from '../../../../core/ledger/index.ts'
-import { OfficeError, orFail } from '../../error.ts'
-import type { ConnectionOptions } from '../../network/connection.ts'
 import type { Reporter } from '../../diagnostics/reporter.ts'
+import { OfficeError, orFail } from '../../error.ts'
 import { oneLine } from '../../format/text.ts'
+import type { ConnectionOptions } from '../../network/connection.ts'
 import { startAuditThreads } from './audit-threads.ts'
 import { fetchArchive } from './export.ts'
 import { sourceOfShared } from './file-source.ts'

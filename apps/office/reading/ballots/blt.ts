@@ -11,19 +11,19 @@
  *     "Ann"            the names of the answers, then the title
  */
 
-import { listText } from '../../terminal/figures.ts'
 import { count } from '../../format/text.ts'
+import { listText } from '../../terminal/figures.ts'
 import {
   ballotsOf,
   checkSize,
-  rejectFile,
-  type NumberedLine,
+  type FileRankings,
   linesOf,
   lineText,
+  type NumberedLine,
   numbered,
   quote,
   type RankedLine,
-  type FileRankings,
+  rejectFile,
   someOf,
 } from './rankings.ts'
 
@@ -46,7 +46,8 @@ export function bltRankings(text: string): FileRankings {
   checkSize(size)
   if (seats < 1 || seats > size) rejectFile(`line ${head!.line}: ${size} answers cannot fill ${seats} seats`)
   const end = lines.map((one) => END.test(one.text)).lastIndexOf(true)
-  if (end === -1) rejectFile('the line with only a 0, which ends the ballots, is missing; is the file complete?')
+  if (end === -1)
+    rejectFile('the line with only a 0, which ends the ballots, is missing; is the file complete?')
   const start = lines.findIndex((one) => !/^-\d/.test(one.text))
   const { entries, joined } = entriesOf(lines.slice(start, end), size)
   const names = namesOf(lines.slice(end + 1), size)
@@ -102,7 +103,8 @@ function entriesOf(
   for (const { line, text } of lines) {
     const words = wordsOf(text)
     if (!hasZeros) open = undefined
-    if (open === undefined && words.join() === '0') rejectFile(`line ${line} ends the ballots, but more follow`)
+    if (open === undefined && words.join() === '0')
+      rejectFile(`line ${line} ends the ballots, but more follow`)
     for (const word of words) {
       if (open === undefined) {
         if (!/^\d{1,9}(?:\.00?)?$/.test(word))
@@ -139,7 +141,9 @@ function namesOf(lines: readonly NumberedLine[], size: number): readonly Numbere
     rejectFile(`it has ${size} answers, but only ${count(parts.length, 'name')}; write each name on a line`)
   if (parts.length <= size + 1 || parts.length === lines.length) return parts
   if (lines.length < size || parted[0]!.length >= size + Number(parted[1]?.length === size))
-    rejectFile(`it has ${size} answers, but ${parts.length} names; write each name on a line, and then the title`)
+    rejectFile(
+      `it has ${size} answers, but ${parts.length} names; write each name on a line, and then the title`,
+    )
   return parted.map((some) => ({ ...some[0]!, text: some.flatMap(({ text }) => text || []).join(', ') }))
 }
 

@@ -5,16 +5,23 @@ import type { NumbersBallot } from '../../../../core/election/counting/index.ts'
 import { listText } from '../../terminal/figures.ts'
 import { columnsOption, optionText } from './advice.ts'
 import { isAmong, numberIn, placeIn, wordKey } from './cells.ts'
-import { type BallotColumn, columnText, copiesIn, type CountColumns, rowText, type BallotTable } from './layout.ts'
+import {
+  type BallotColumn,
+  type BallotTable,
+  type CountColumns,
+  columnText,
+  copiesIn,
+  rowText,
+} from './layout.ts'
 import type { BallotMapping } from './mapping.ts'
 import {
   ballotsOf,
-  rejectFile,
+  type FileRankings,
   neededKind,
   numbered,
   quote,
   type RankingOptions,
-  type FileRankings,
+  rejectFile,
   someOf,
 } from './rankings.ts'
 import { OWN_HEADING } from './write.ts'

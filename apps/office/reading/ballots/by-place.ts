@@ -4,10 +4,10 @@
  */
 
 import { isAmong, memoizeCells } from './cells.ts'
-import { columnText, copiesIn, type CountColumns, type BallotTable } from './layout.ts'
+import { type BallotTable, type CountColumns, columnText, copiesIn } from './layout.ts'
 import type { BallotMapping } from './mapping.ts'
 import { namedBallots } from './names.ts'
-import { type RankingOptions, type FileRankings, someOf } from './rankings.ts'
+import { type FileRankings, type RankingOptions, someOf } from './rankings.ts'
 
 /** Reads the columns of the places. Without known answers, each name in them is an answer. */
 export function byPlace(

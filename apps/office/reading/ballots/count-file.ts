@@ -1,12 +1,12 @@
 /** Counts the rankings, grades or points in one or more files. */
 import { type CountedNumbers, mistakesOf } from '../../../../client/counting/index.ts'
-import { type NumbersBallot, countBallots } from '../../../../core/election/counting/index.ts'
+import { countBallots, type NumbersBallot } from '../../../../core/election/counting/index.ts'
 import { ofFile, orFail, usageError } from '../../error.ts'
 import { numberIn } from './cells.ts'
 import { KINDS } from './kinds.ts'
 import { type KnownBallots, prepareKnownBallots } from './known.ts'
 import { type LoadedFile, loadFiles } from './load-files.ts'
-import { checkSize, catchRejection } from './rankings.ts'
+import { catchRejection, checkSize } from './rankings.ts'
 import { type CountOptions, type CountPlan, planOf } from './settings.ts'
 
 export interface CountedFile extends KnownBallots {
@@ -42,7 +42,9 @@ export async function countFiles(paths: readonly string[], options: CountOptions
     const note =
       seats === settings.seats ? [] : [`seats: the file states ${seats}, this count has ${settings.seats}`]
     const warnings = [...(i === 0 ? unused : []), ...(one.warnings ?? [])]
-    const ballots = catchRejection(() => prepareKnownBallots({ ...one, account: [...one.account, ...note], warnings }, known))
+    const ballots = catchRejection(() =>
+      prepareKnownBallots({ ...one, account: [...one.account, ...note], warnings }, known),
+    )
     return { ...ofFile(one.file, ballots), file: one.file }
   })
   const ballots = files.flatMap((file) => file.ballots)

@@ -1,9 +1,13 @@
 /** Explains how the ballots of files were counted, in plain text and for programs. */
 
 import { countView, explainCount, mistakesOf, PLAIN_ENGLISH } from '../../../../client/counting/index.ts'
-import type { NumbersBallot, CountSettings, CountingMethod } from '../../../../core/election/counting/index.ts'
-import { partsText } from '../../terminal/parts-text.ts'
+import type {
+  CountingMethod,
+  CountSettings,
+  NumbersBallot,
+} from '../../../../core/election/counting/index.ts'
 import { count, oneLine } from '../../format/text.ts'
+import { partsText } from '../../terminal/parts-text.ts'
 import { memoizeCells } from './cells.ts'
 import { type FileCount, sizeOf } from './count-file.ts'
 import { LISTED_MAX } from './rankings.ts'

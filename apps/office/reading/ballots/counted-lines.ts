@@ -4,7 +4,7 @@
  */
 import { wholeNumberIn } from '../tables/numbers.ts'
 import { type NamedEntry, namedBallots } from './names.ts'
-import { rejectFile, linesOf, lineText, type RankingOptions, type FileRankings } from './rankings.ts'
+import { type FileRankings, linesOf, lineText, type RankingOptions, rejectFile } from './rankings.ts'
 
 /** A sign between the digits of a number: a separator, a fraction bar or an exponent. */
 const INNER_SIGN = String.raw`(?:[.,．，'’٫٬\p{Zs}]| ?[/⁄] ?|[Ee][+-]?)`
@@ -44,14 +44,17 @@ export function countedLinesRankings(text: string, options: RankingOptions): Fil
     const [, parameter = '', value = ''] = /^#\/([^:]*):(.*)/.exec(content)?.map((one) => one.trim()) ?? []
     if (/^candidates$/i.test(parameter)) answers = value.split(';').flatMap((name) => name.trim() || [])
     else if (/^number of seats$/i.test(parameter))
-      seats = /^[1-9]\d?\d?$/.test(value) ? Number(value) : rejectFile(`${lineText(line)} is no number of seats`)
+      seats = /^[1-9]\d?\d?$/.test(value)
+        ? Number(value)
+        : rejectFile(`${lineText(line)} is no number of seats`)
     else if (/^implicit ranking$/i.test(parameter) && !/^true$/i.test(value))
       rejectFile(`${lineText(line)} cannot be counted, because psephos puts unranked answers last`)
     else if (line.text.startsWith('#')) leftOut.push(lineText(line))
     else {
       const [, tags = '', ballot = ''] = /^(.*\|\|)?(.*)$/s.exec(content)!
       if (tags + comment !== '') leftOut.push(lineText({ ...line, text: tags + comment }))
-      if (ballot.includes('^')) rejectFile(`${lineText(line)} has a weight; write a number of ballots, as in * 3`)
+      if (ballot.includes('^'))
+        rejectFile(`${lineText(line)} has a weight; write a number of ballots, as in * 3`)
       const [written = '', amount = '1'] = countIn(ballot, answers) ?? []
       const count =
         wholeNumberIn(amount) ??

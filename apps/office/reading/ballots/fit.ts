@@ -1,9 +1,9 @@
 /** Checks that a counting method fits the ballots of a file, and converts them to what the method needs. */
-import type { NumbersBallot, CountingMethod } from '../../../../core/election/counting/index.ts'
+import type { CountingMethod, NumbersBallot } from '../../../../core/election/counting/index.ts'
 import { listText } from '../../terminal/figures.ts'
 import { isAmong, isMark, memoizeCells, wordKey } from './cells.ts'
-import { isStrictRanking, KINDS, type BallotKind } from './kinds.ts'
-import { rejectFile, quote, type FileRankings } from './rankings.ts'
+import { type BallotKind, isStrictRanking, KINDS } from './kinds.ts'
+import { type FileRankings, quote, rejectFile } from './rankings.ts'
 
 export interface FitOptions {
   readonly method: CountingMethod
@@ -24,7 +24,9 @@ export function fitToMethod(read: FileRankings, options: FitOptions): FileRankin
     const fitting = Object.entries(KINDS).filter(([, one]) => one === (has === 'names' ? 'places' : has))
     const methods = fitting.map(([name]) => name).join(' or ')
     const stray = read.table !== undefined ? '. If a column is no answer, name it with --leave-out' : ''
-    return rejectFile(`it has ${has}, but ${method} counts ${needed}; use --method ${methods}${advice}${stray}`)
+    return rejectFile(
+      `it has ${has}, but ${method} counts ${needed}; use --method ${methods}${advice}${stray}`,
+    )
   }
   if (kind === undefined) {
     const isRanking = (ballot: NumbersBallot): boolean => isStrictRanking(ballot) && ballot.includes(2)
@@ -92,7 +94,9 @@ function regraded(read: FileRankings, { grades = [] }: FitOptions): FileRankings
 
 function renumbered(read: FileRankings, change: (number: number) => number): FileRankings {
   const changed = memoizeCells(change)
-  const convert = memoizeCells((ballot: NumbersBallot): NumbersBallot => ballot.map((number) => number && changed(number)))
+  const convert = memoizeCells(
+    (ballot: NumbersBallot): NumbersBallot => ballot.map((number) => number && changed(number)),
+  )
   const irregular = new Map([...(read.irregular ?? [])].map(([ballot, places]) => [convert(ballot), places]))
   return { ...read, ballots: read.ballots.map(convert), irregular }
 }

@@ -1,5 +1,5 @@
 /** Says what each counting method needs from a ballot. */
-import type { NumbersBallot, CountingMethod } from '../../../../core/election/counting/index.ts'
+import type { CountingMethod, NumbersBallot } from '../../../../core/election/counting/index.ts'
 
 /** The meaning of the numbers on a ballot. */
 export type BallotKind = 'places' | 'grades' | 'points' | 'marks'

@@ -4,7 +4,14 @@ import type { NumbersBallot } from '../../../../core/election/counting/index.ts'
 import { listText } from '../../terminal/figures.ts'
 import { memoizeCells, wordKey } from './cells.ts'
 import { type FitOptions, fitToMethod } from './fit.ts'
-import { rejectFile, quote, type FileRankings, type RankingsRejection, catchRejection, someOf } from './rankings.ts'
+import {
+  catchRejection,
+  type FileRankings,
+  quote,
+  type RankingsRejection,
+  rejectFile,
+  someOf,
+} from './rankings.ts'
 import { type ReadRankingsOptions, readRankings } from './read.ts'
 import { type IrregularMarkOptions, type SettledBallots, settleBallots } from './scanned.ts'
 
@@ -43,8 +50,16 @@ export function prepareKnownBallots(read: FileRankings, options: KnownOptions): 
   const sources = sourcesOf(read.answers, answers)
   const missing = answers.filter((_, answer) => sources[answer] === -1)
   const own = { ...options, withdrawn: (options.withdrawn ?? []).map((answer) => sources[answer]!) }
-  const { ballots, account, leftOut = [], warnings = [], ...rest } = settleBallots(fitToMethod(read, options), own)
-  const reordered = memoizeCells((ballot: NumbersBallot): NumbersBallot => sources.map((at) => ballot[at] ?? 0))
+  const {
+    ballots,
+    account,
+    leftOut = [],
+    warnings = [],
+    ...rest
+  } = settleBallots(fitToMethod(read, options), own)
+  const reordered = memoizeCells(
+    (ballot: NumbersBallot): NumbersBallot => sources.map((at) => ballot[at] ?? 0),
+  )
   return {
     ...rest,
     answers,

@@ -4,9 +4,9 @@ import { headingsOf, mappedColumns, type RoleColumns, typedColumn } from '../tab
 import { plainSigns, wholeNumberIn, withoutExponent } from '../tables/numbers.ts'
 import type { TableRow } from '../tables/table.ts'
 import { columnsOption } from './advice.ts'
-import { isAmong, numberIn, memoizeCells, wordKey } from './cells.ts'
+import { isAmong, memoizeCells, numberIn, wordKey } from './cells.ts'
 import type { BallotMapping, BallotRole } from './mapping.ts'
-import { rejectFile, lineText, quote, type RankingOptions, someOf } from './rankings.ts'
+import { lineText, quote, type RankingOptions, rejectFile, someOf } from './rankings.ts'
 import { OWN_HEADING } from './write.ts'
 
 export interface BallotColumn {
@@ -108,7 +108,8 @@ export function partsOf(table: BallotTable, { columns, answers, headings }: Ball
   const isNamed = answers
     ? answers.length === answer.length
     : !table.hasHeading || answer.every((one) => one.heading)
-  if (!isNamed) rejectFile(`the mapping needs ${answer.length} "answers", a name for each column under "answer"`)
+  if (!isNamed)
+    rejectFile(`the mapping needs ${answer.length} "answers", a name for each column under "answer"`)
   return { role: 'answer', used: answer, copies: copies[0] }
 }
 
@@ -118,7 +119,11 @@ export function rolesIn({ role, used, copies }: CountColumns): RoleColumns<Ballo
 }
 
 /** Returns the number of ballots that a row stands for. */
-export function copiesIn({ number: line, cells }: TableRow, { copies }: CountColumns, { number }: BallotTable): number {
+export function copiesIn(
+  { number: line, cells }: TableRow,
+  { copies }: CountColumns,
+  { number }: BallotTable,
+): number {
   if (copies === undefined) return 1
   const cell = cells[copies.at] ?? ''
   const whole = wholeNumberIn(withoutExponent(plainSigns(cell)) ?? '')

@@ -47,7 +47,11 @@ export async function loadFiles(
   }
   inputs.sort((one, other) => Number(isArchive(other.bytes)) - Number(isArchive(one.bytes)))
   const all: LoadedFile[] = []
-  let known: BallotLoadOptions = { ...options, isInherited: !options.answers, hasOtherFiles: files.length > 1 }
+  let known: BallotLoadOptions = {
+    ...options,
+    isInherited: !options.answers,
+    hasOtherFiles: files.length > 1,
+  }
   for (const { file, bytes } of inputs) {
     const read = await withRules(file, ofFile(file, readRankings(bytes, known)), options)
     const { method, grades, isUnnamed, archived, warnings = [] } = read
@@ -110,7 +114,11 @@ function inferredText(answers: readonly string[]): string {
 }
 
 /** Adds an archive's rule for mistakes, which is in the companion beside it. Asks for withdrawals. */
-async function withRules(file: string, read: FileRankings, options: BallotLoadOptions): Promise<FileRankings> {
+async function withRules(
+  file: string,
+  read: FileRankings,
+  options: BallotLoadOptions,
+): Promise<FileRankings> {
   const { archived, method, settings } = read
   if (archived === undefined) return read
   const { status, companion } = checkCompanion(archived, await readCompanion(file))

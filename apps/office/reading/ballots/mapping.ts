@@ -6,7 +6,7 @@
 
 import { z } from 'zod'
 import { COLUMNS_MAX } from '../../limits.ts'
-import { type TableMapping, mappingSchema, type RoleColumns } from '../tables/mapping.ts'
+import { mappingSchema, type RoleColumns, type TableMapping } from '../tables/mapping.ts'
 import type { TableRow } from '../tables/table.ts'
 import { wordKey } from './cells.ts'
 

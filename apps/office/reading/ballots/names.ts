@@ -1,11 +1,11 @@
 /** Reads ballots that name their answers, from the first place to the last. */
 
-import { listText } from '../../terminal/figures.ts'
 import { count } from '../../format/text.ts'
+import { listText } from '../../terminal/figures.ts'
 import { isDitto } from '../tables/table.ts'
 import { optionText } from './advice.ts'
-import { isEmptyPlace, isInvalidWord, isOvervote, placeIn, memoizeCells, wordKey } from './cells.ts'
-import { ballotsOf, checkSize, rejectFile, type RankGroup, quote, type FileRankings } from './rankings.ts'
+import { isEmptyPlace, isInvalidWord, isOvervote, memoizeCells, placeIn, wordKey } from './cells.ts'
+import { ballotsOf, checkSize, type FileRankings, quote, type RankGroup, rejectFile } from './rankings.ts'
 
 export interface NamedEntry {
   readonly line: number
@@ -116,7 +116,9 @@ function refuseUnclear(found: readonly Found[], rows: number): void {
       (_, j) => j !== i && ([letters[i], bare].includes(letters[j]) || words[i] === words[j]),
     )
     if (twin !== undefined)
-      rejectFile(`line ${line}: ${quote(name)} can be the same answer as ${quote(twin.name)}; ${remedy(found)}`)
+      rejectFile(
+        `line ${line}: ${quote(name)} can be the same answer as ${quote(twin.name)}; ${remedy(found)}`,
+      )
   }
 }
 

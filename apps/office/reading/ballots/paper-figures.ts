@@ -18,7 +18,7 @@ import {
   pilesOf,
 } from '../../../../core/ledger/index.ts'
 import { statedScale } from '../voters/scale.ts'
-import { KINDS, type BallotKind } from './kinds.ts'
+import { type BallotKind, KINDS } from './kinds.ts'
 
 /** Says which figures the paper totals of an election have. */
 export interface CountingSheet {
@@ -127,10 +127,16 @@ function valuesOf({ ballots, counts, details }: PaperTotals): (row: TotalsRow) =
 }
 
 /** The labels of the rows that have no answer's name. */
-export type RowLabels = Readonly<Record<'ballots' | 'weight' | 'blank' | 'invalid' | 'emptyOrInvalid', string>>
+export type RowLabels = Readonly<
+  Record<'ballots' | 'weight' | 'blank' | 'invalid' | 'emptyOrInvalid', string>
+>
 
 /** Returns the label of a row, without its question. A pile has one part for each answer that it marks. */
-export function labelParts({ questions }: CountingSheet, row: TotalsRow, words: RowLabels): readonly string[] {
+export function labelParts(
+  { questions }: CountingSheet,
+  row: TotalsRow,
+  words: RowLabels,
+): readonly string[] {
   if (row.question === undefined) return [words[row.kind]]
   const question = questions[row.question]!
   if (row.kind === 'votes') return [choiceLabels(question, words.blank)[row.choice]!]

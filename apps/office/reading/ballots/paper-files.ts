@@ -8,7 +8,7 @@
 import { dirname, resolve } from 'node:path'
 import * as z from 'zod'
 import { votesText } from '../../../../client/format/index.ts'
-import { ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import {
   type AnyQuestion,
   isLists,
@@ -26,11 +26,11 @@ import {
   pilesOf,
   withdrawalsOf,
 } from '../../../../core/ledger/index.ts'
+import type { Reporter } from '../../diagnostics/reporter.ts'
 import { OfficeError } from '../../error.ts'
 import { readBytesAs } from '../../files/read-write.ts'
-import { ARCHIVE_BYTES_MAX } from '../../limits.ts'
-import type { Reporter } from '../../diagnostics/reporter.ts'
 import { count, oneLine } from '../../format/text.ts'
+import { ARCHIVE_BYTES_MAX } from '../../limits.ts'
 import { loadMapping } from '../tables/mapping-file.ts'
 import { readStructured } from '../tables/yaml-or-json.ts'
 import { totalIn } from '../voters/weights.ts'

@@ -3,7 +3,15 @@
 import { jsonOf } from '../../../../core/base/index.ts'
 import type { NumbersBallot } from '../../../../core/election/counting/index.ts'
 import { COLUMNS_MAX, ROWS_MAX } from '../../limits.ts'
-import { ballotsOf, rejectFile, linesOf, lineText, numbered, type RankedLine, type FileRankings } from './rankings.ts'
+import {
+  ballotsOf,
+  type FileRankings,
+  linesOf,
+  lineText,
+  numbered,
+  type RankedLine,
+  rejectFile,
+} from './rankings.ts'
 
 /** Reads `[[1,2,0],[2,1,3]]`: a row for each ballot, with a number for each answer. */
 export function jsonRankings(text: string): FileRankings {

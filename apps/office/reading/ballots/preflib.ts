@@ -8,7 +8,7 @@
  * Files from before 2022 have another layout: the number of answers, a line such as `1,Ann` for each answer,
  * a line with three sums, and then rankings such as `12,1,{2,3}`.
  */
-import { ballotsOf, rejectFile, type NumberedLine, linesOf, lineText, type FileRankings } from './rankings.ts'
+import { ballotsOf, type FileRankings, linesOf, lineText, type NumberedLine, rejectFile } from './rankings.ts'
 
 /** Whether a text is in one of PrefLib's formats. */
 export function isPrefLib(text: string): boolean {
@@ -32,7 +32,9 @@ export function prefLibRankings(text: string): FileRankings {
   const numbers = new Map(names.map(([id], answer) => [id, answer]))
   const entries = data.map((line) => {
     const wrong = (): never =>
-      rejectFile(`${lineText(line)} is no ranking of ${names.length} answers; it should look like 12: 1,{2,3}`)
+      rejectFile(
+        `${lineText(line)} is no ranking of ${names.length} answers; it should look like 12: 1,{2,3}`,
+      )
     const [, count, ranking = ''] = /^(\d{1,9}) ?[:,](.*)$/.exec(line.text) ?? wrong()
     if (/[^ ,]/.test(ranking.replace(PLACE, ''))) wrong()
     const places = (ranking.match(PLACE) ?? []).map((place) =>

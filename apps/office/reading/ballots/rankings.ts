@@ -1,11 +1,15 @@
 /** Types and helpers for the rankings, grades or points that are read from a file. */
 
-import { ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
-import type { NumbersBallot, CountSettings, CountingMethod } from '../../../../core/election/counting/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
+import type {
+  CountingMethod,
+  CountSettings,
+  NumbersBallot,
+} from '../../../../core/election/counting/index.ts'
 import type { AnyElection } from '../../../../core/election/internal.ts'
 import { COLUMNS_MAX, ROWS_MAX } from '../../limits.ts'
 import type { ReadOptions } from '../tables/read.ts'
-import { KINDS, type BallotKind } from './kinds.ts'
+import { type BallotKind, KINDS } from './kinds.ts'
 import type { BallotMapping, MappedSheet } from './mapping.ts'
 
 export interface FileRankings {

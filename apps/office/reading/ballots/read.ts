@@ -14,7 +14,7 @@ import { bltRankings, isBlt } from './blt.ts'
 import { countedLinesRankings, isCountedLines } from './counted-lines.ts'
 import { isTallySheet, jsonRankings, tallyRankings } from './plain-lists.ts'
 import { isPrefLib, prefLibRankings } from './preflib.ts'
-import { type RankingOptions, type FileRankings, type RankingsRejection, catchRejection } from './rankings.ts'
+import { catchRejection, type FileRankings, type RankingOptions, type RankingsRejection } from './rankings.ts'
 import { sheetRankings } from './sheet.ts'
 import { OWN_HEADING } from './write.ts'
 

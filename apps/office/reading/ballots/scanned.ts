@@ -6,9 +6,9 @@
  */
 
 import { mistakesOf } from '../../../../client/counting/index.ts'
-import type { NumbersBallot, CountingMethod, MistakeRule } from '../../../../core/election/counting/index.ts'
+import type { CountingMethod, MistakeRule, NumbersBallot } from '../../../../core/election/counting/index.ts'
 import { count } from '../../format/text.ts'
-import { ballotOf, type RankGroup, type FileRankings } from './rankings.ts'
+import { ballotOf, type FileRankings, type RankGroup } from './rankings.ts'
 
 export interface IrregularMarkOptions {
   readonly method: CountingMethod
@@ -27,7 +27,8 @@ export interface SettledBallots extends FileRankings {
 /** Ends each ballot where the rule says, and sets aside those of which nothing counts. */
 export function settleBallots(read: FileRankings, options: IrregularMarkOptions): SettledBallots {
   const { method, mistakes, skipAtMost, withdrawn = [] } = options
-  const isBlank = (ballot: NumbersBallot): boolean => ballot.every((place, at) => !place || withdrawn.includes(at))
+  const isBlank = (ballot: NumbersBallot): boolean =>
+    ballot.every((place, at) => !place || withdrawn.includes(at))
   const rule = mistakesOf(method, mistakes)
   const ballots: NumbersBallot[] = []
   const lines: number[] = []
@@ -78,7 +79,11 @@ function withoutWithdrawn(places: readonly RankGroup[], withdrawn: readonly numb
   })
 }
 
-function upToOvervote(written: readonly RankGroup[], answers: number, rule: MistakeRule): NumbersBallot | undefined {
+function upToOvervote(
+  written: readonly RankGroup[],
+  answers: number,
+  rule: MistakeRule,
+): NumbersBallot | undefined {
   // A shared place stays shared, even if one of its answers also has a better place.
   const places = written.map((place) =>
     place !== 'overvote' && new Set(place).size > 1 ? 'overvote' : place,

@@ -10,7 +10,7 @@ import type { CountingMethod, MistakeRule } from '../../../../core/election/coun
 import { usageError } from '../../error.ts'
 import { wordKey } from './cells.ts'
 import { KINDS } from './kinds.ts'
-import type { LoadedFile, BallotLoadOptions } from './load-files.ts'
+import type { BallotLoadOptions, LoadedFile } from './load-files.ts'
 
 export interface CountOptions extends BallotLoadOptions {
   readonly seats?: number
@@ -91,7 +91,11 @@ function agreed<T>(
 }
 
 /** Refuses an option that the count would ignore. */
-function refuseUnused(method: CountingMethod, mistakes: MistakeRule | undefined, options: CountOptions): void {
+function refuseUnused(
+  method: CountingMethod,
+  mistakes: MistakeRule | undefined,
+  options: CountOptions,
+): void {
   if (options.mistakes !== undefined && mistakesOf(method) === undefined)
     throw usageError('--mistakes is only for instant-runoff, stv and scottish-stv')
   if (options.skipAtMost !== undefined && !mistakes?.startsWith('skip'))

@@ -16,20 +16,24 @@ import { isEmptyPlace, placeIn, wordKey } from './cells.ts'
 import { subjectOf } from './headings.ts'
 import {
   type BallotColumn,
+  type BallotTable,
   columnText,
   copiesIn,
   partsOf,
   rolesIn,
   rowText,
-  type BallotTable,
   tableOf,
 } from './layout.ts'
 import type { BallotMapping } from './mapping.ts'
-import { rejectFile, quote, type RankingOptions, type FileRankings, someOf } from './rankings.ts'
+import { type FileRankings, quote, type RankingOptions, rejectFile, someOf } from './rankings.ts'
 import { OWN_HEADING } from './write.ts'
 
 /** Reads the ballots of a sheet. A fault names the line, or the field of the mapping. */
-export function mappedRankings(sheet: TableSheet, mapping: BallotMapping, options: RankingOptions): FileRankings {
+export function mappedRankings(
+  sheet: TableSheet,
+  mapping: BallotMapping,
+  options: RankingOptions,
+): FileRankings {
   const table = tableOf(sheet.rows, mapping, options)
   const { rows, headings, headingRow } = table
   const parts = partsOf(table, mapping)
@@ -111,7 +115,11 @@ export function emptyEnd(text: string): readonly string[] {
 }
 
 /** Warns of rows with a text only outside the ballot's columns. They can be notes, or lack separators. */
-function blankRows(rows: readonly TableRow[], used: readonly BallotColumn[], isOwn: boolean): readonly string[] {
+function blankRows(
+  rows: readonly TableRow[],
+  used: readonly BallotColumn[],
+  isOwn: boolean,
+): readonly string[] {
   const meantBlank = isOwn ? /^(?:-|\d+)$/ : /^-$/
   const blank = rows
     .filter(({ cells }) => used.every(({ at }) => !cells[at]) && !meantBlank.test(cells.join('')))

@@ -3,9 +3,9 @@
 import { mistakesOf } from '../../../../client/counting/index.ts'
 import { csvLine } from '../../../../core/base/index.ts'
 import {
-  type NumbersBallot,
-  type CountSettings,
   type CountingMethod,
+  type CountSettings,
+  type NumbersBallot,
   preferencesOf,
 } from '../../../../core/election/counting/index.ts'
 import { KINDS } from './kinds.ts'

@@ -1,5 +1,13 @@
 /** Reads the ballots of a Pabulib file, and checks them against the limits that the file states. */
-import { type PabulibCell, cellOf, centsOf, malformed, type PabulibSection, type PabulibSections, wholeOf } from './sections.ts'
+import {
+  cellOf,
+  centsOf,
+  malformed,
+  type PabulibCell,
+  type PabulibSection,
+  type PabulibSections,
+  wholeOf,
+} from './sections.ts'
 
 export const VOTE_TYPES = ['approval', 'choose-1', 'cumulative', 'scoring', 'ordinal'] as const
 export type VoteType = (typeof VOTE_TYPES)[number]

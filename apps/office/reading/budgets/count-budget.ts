@@ -8,15 +8,15 @@ import {
 } from '../../../../core/election/counting/index.ts'
 import type { BudgetRule } from '../../../../core/election/rules/index.ts'
 import { type BudgetVerdict, fundProjects } from '../../../../core/election/verdict/index.ts'
+import type { Reporter } from '../../diagnostics/reporter.ts'
 import { readTextBytes } from '../../encodings/decode-text.ts'
 import { OfficeError, ofFile, usageError } from '../../error.ts'
 import { readBytesAs } from '../../files/read-write.ts'
-import type { Reporter } from '../../diagnostics/reporter.ts'
 import { oneLine } from '../../format/text.ts'
 import { hasPoints } from './ballots.ts'
 import { FUNDINGS, type FundingRule, GREEDY_WITH_MINIMUM } from './fundings.ts'
 import { BUDGET_BYTES_MAX, SHARES_STEPS_MAX } from './limits.ts'
-import { type PabulibBudget, MINIMUM_KEY, readPabulib } from './read.ts'
+import { MINIMUM_KEY, type PabulibBudget, readPabulib } from './read.ts'
 import { CENTS } from './sections.ts'
 
 /** The options of a count. They replace what the file says. */
@@ -140,7 +140,11 @@ function projectsOf({ ids }: PabulibBudget, named: readonly string[], option: st
   return named.map((id) => ids.indexOf(id))
 }
 
-function orderOf(budget: PabulibBudget, named: readonly string[], withdrawn: readonly number[]): readonly number[] {
+function orderOf(
+  budget: PabulibBudget,
+  named: readonly string[],
+  withdrawn: readonly number[],
+): readonly number[] {
   const order = [...new Set([...projectsOf(budget, named, '--tie-order'), ...withdrawn])]
   const missing = budget.ids.filter((_, project) => !order.includes(project))
   if (missing.length > 0) throw usageError(shell`--tie-order: name every project, also ${missing.join(', ')}`)

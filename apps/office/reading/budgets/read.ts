@@ -9,7 +9,7 @@
  *
  * Amounts can have two decimal places.
  */
-import { ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import { isFailure } from '../../error.ts'
 import {
   type BallotForm,
@@ -21,10 +21,10 @@ import {
 } from './ballots.ts'
 import { NUMBER_MAX, PROJECTS_MAX } from './limits.ts'
 import {
-  type PabulibCell,
   cellOf,
   centsOf,
   malformed,
+  type PabulibCell,
   type PabulibSection,
   type PabulibSections,
   sectionsOf,

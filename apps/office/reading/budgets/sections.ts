@@ -88,7 +88,11 @@ function sectionOf(name: SectionName, [head, ...rows]: readonly TableRow[]): Pab
 }
 
 /** Returns a row's cell in a column, or undefined if the section has no such column. */
-export function cellOf({ columns }: Pick<PabulibSection, 'columns'>, row: TableRow, name: string): PabulibCell | undefined {
+export function cellOf(
+  { columns }: Pick<PabulibSection, 'columns'>,
+  row: TableRow,
+  name: string,
+): PabulibCell | undefined {
   const column = columns.indexOf(name)
   return column === -1 ? undefined : { name, text: row.cells[column] ?? '', line: row.number }
 }

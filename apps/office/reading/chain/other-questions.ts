@@ -12,7 +12,8 @@ export function otherQuestionsMessage(names: readonly string[]): TranslatableMes
 
 /** Fails with `questions-differ` if the votes of a poll cannot be added up. */
 export function requireAddable({ otherQuestions }: Pick<CertifiedPoll, 'otherQuestions'>): void {
-  if (otherQuestions?.length) throw new ImpossibleError(otherQuestionsMessage(otherQuestions), 'questions-differ')
+  if (otherQuestions?.length)
+    throw new ImpossibleError(otherQuestionsMessage(otherQuestions), 'questions-differ')
 }
 
 /** Like {@link requireAddable}, for the records of a poll's electorates as last corrected. */

@@ -7,9 +7,9 @@ import {
   isPollId,
   pollIdIn,
 } from '../../../../core/ledger/index.ts'
-import { orFail } from '../../error.ts'
 import { type TranslatableMessage, warn } from '../../diagnostics/message.ts'
 import type { Reporter } from '../../diagnostics/reporter.ts'
+import { orFail } from '../../error.ts'
 import { oneLine } from '../../format/text.ts'
 import { otherQuestionsMessage } from './other-questions.ts'
 

@@ -5,17 +5,17 @@
 import type { CertifiedGenesis } from '../../../../client/index.ts'
 import { equalBytes, sha256Hex, toHex, utf8 } from '../../../../core/base/index.ts'
 import {
-  type MadeAct,
+  actError,
   agreedTotals,
   applies,
   type ChangeRequest,
   closingOf,
   type ElectionRecord,
-  actError,
   faultOfChange,
   isBeforeCount,
   isPlanChange,
   isSameAct,
+  type MadeAct,
   madeChanges,
   missingSignatures,
   type PlanChange,

@@ -4,15 +4,14 @@
  */
 import { equalBytes } from '../../../../core/base/index.ts'
 import {
+  actError,
   applies,
   type ChangeRequest,
   closingOf,
   companionOf,
   type ElectionRecord,
   everSeatOf,
-  actError,
   faultOfChange,
-  statusError,
   hasCountBegun,
   hasEnded,
   isBeforeCount,
@@ -32,13 +31,12 @@ import {
   releaseFigures,
   resultFigures,
   revocationOf,
+  statusError,
   takesStrikes,
   undecidedStrikes,
   votersOnPaper,
   type WholeAct,
 } from '../../../../core/ledger/index.ts'
-import { totalsOutcome, totalsStatus, statedTotals } from './totals-status.ts'
-import { type SignatureProgress, signaturesOf, signaturesUnder } from './signatures.ts'
 import {
   type AnyStatus,
   countDeadline,
@@ -49,6 +47,8 @@ import {
   waitingActs,
   waitingRequests,
 } from './request-status.ts'
+import { type SignatureProgress, signaturesOf, signaturesUnder } from './signatures.ts'
+import { statedTotals, totalsOutcome, totalsStatus } from './totals-status.ts'
 
 /** A `motion` is the roll, opening, closing or cancellation of a meeting's motion. */
 export type SignatureRequestKind =

@@ -74,7 +74,10 @@ export function lastTotals(
 export type TotalsOutcome = 'agreed' | 'waiting' | 'challenging' | 'overruled' | 'over-roll'
 
 /** Returns the status of a registrar's latest totals. */
-export function totalsOutcome(record: ElectionRecord, { registrar, totals }: Omit<StatedTotals, 'number'>): TotalsOutcome {
+export function totalsOutcome(
+  record: ElectionRecord,
+  { registrar, totals }: Omit<StatedTotals, 'number'>,
+): TotalsOutcome {
   const agreed = agreedTotals(record)
   if (agreed !== undefined && areSameTotals(agreed, totals)) return 'agreed'
   if (excessOverRoll(record, totals) !== undefined) return 'over-roll'

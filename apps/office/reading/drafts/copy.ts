@@ -9,7 +9,12 @@ import { readDescription, splitTelephone, withoutTelephone } from '../../../../c
 import { equalBytes, isoTime, present, toHex } from '../../../../core/base/index.ts'
 import { type AnyQuestion, anyQuestionsJson, isLists, isNumbers } from '../../../../core/election/index.ts'
 import { exchangeIn, statedMethod } from '../../../../core/election/internal.ts'
-import type { Majority, QuestionRule, TurnoutQuorum, RequiredShare } from '../../../../core/election/rules/index.ts'
+import type {
+  Majority,
+  QuestionRule,
+  RequiredShare,
+  TurnoutQuorum,
+} from '../../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
   applies,
@@ -30,7 +35,7 @@ import {
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
 import { writtenDuration } from './provisions.ts'
-import { writtenBase, COMPARISON_WORDS, QUORUM_WORDS, writtenVotes } from './shares.ts'
+import { COMPARISON_WORDS, QUORUM_WORDS, writtenBase, writtenVotes } from './shares.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 type Parties = Pick<Genesis, 'registrars' | 'trustees'>

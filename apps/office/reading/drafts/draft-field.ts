@@ -82,7 +82,9 @@ export class DraftField {
 }
 
 /** Runs a reader of a draft, which returns undefined only after it has added a problem. */
-export function collectProblems<T>(read: (draft: DraftField) => T | undefined): Result<T, Required<DraftRejection>> {
+export function collectProblems<T>(
+  read: (draft: DraftField) => T | undefined,
+): Result<T, Required<DraftRejection>> {
   const draft = new DraftField()
   const value = draft.take(checkedJson('draft-invalid', () => read(draft)))
   const { problems } = draft

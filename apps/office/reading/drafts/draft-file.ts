@@ -5,8 +5,8 @@
  */
 
 import * as z from 'zod'
-import { ok, type CodedError, type Result, refuse, toHex } from '../../../../core/base/index.ts'
-import type { Provisions, ElectionSeries } from '../../../../core/election/rules/index.ts'
+import { type CodedError, ok, type Result, refuse, toHex } from '../../../../core/base/index.ts'
+import type { ElectionSeries, Provisions } from '../../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
   type ElectionDraft,
@@ -16,15 +16,15 @@ import {
   type Party,
   pollIdIn,
 } from '../../../../core/ledger/index.ts'
-import { canShowTimesIn } from '../../format/local-time.ts'
 import { textOf } from '../../diagnostics/message.ts'
+import { canShowTimesIn } from '../../format/local-time.ts'
 import { readTime as readAnyTime } from '../tables/times.ts'
 import { commonMultiple } from '../voters/weights.ts'
 import type { DraftFiles } from './appearance/load.ts'
 import { splitAppearance } from './appearance/written.ts'
+import { collectProblems, type DraftField, type DraftRejection } from './draft-field.ts'
 import { partyCalled, readTrustees } from './draft-trustees.ts'
 import type { ElectionFile, FieldsOf } from './file-types.ts'
-import { collectProblems, type DraftField, type DraftRejection } from './draft-field.ts'
 import {
   makerNameOf,
   PROVISION_FIELDS,
@@ -209,7 +209,9 @@ function issueOf(error: z.ZodError): string {
   }
   const message = issue?.message.replace(/^Invalid input: /, '') ?? 'malformed'
   if (fieldPath === '') return `the draft: ${message}`
-  return /received (?:undefined|null)$/.test(message) ? `"${fieldPath}" is missing` : `"${fieldPath}": ${message}`
+  return /received (?:undefined|null)$/.test(message)
+    ? `"${fieldPath}" is missing`
+    : `"${fieldPath}": ${message}`
 }
 
 /** Returns the registrars' keys. The maker or printer comes first, which is its place in the ledger. */

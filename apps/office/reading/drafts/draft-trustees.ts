@@ -8,7 +8,7 @@
  */
 
 import { quorum } from '../../../../consensus/index.ts'
-import { fromHex, ok, type CodedError, type Result, refuse, toHex } from '../../../../core/base/index.ts'
+import { type CodedError, fromHex, ok, type Result, refuse, toHex } from '../../../../core/base/index.ts'
 import { isStrictPublicKey, PUBLIC_KEY_BYTES } from '../../../../core/crypto/index.ts'
 import type { ElectionDraft, Genesis, Party } from '../../../../core/ledger/index.ts'
 import { type TrusteeCard, trusteeOf } from '../../../../node/home/card.ts'

@@ -4,7 +4,7 @@
  */
 
 import { dependsOnEligible } from '../../../../client/rules/index.ts'
-import { ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import type { ElectionRules } from '../../../../core/election/rules/index.ts'
 import type { ExchangeFields } from './exchange-field.ts'
 import { writtenVotes } from './shares.ts'

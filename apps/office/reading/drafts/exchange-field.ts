@@ -4,7 +4,7 @@
  * and the file can give the number of voters for each electorate.
  */
 import * as z from 'zod'
-import { ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
 import type { ExchangeSize, ExchangeTimes, FieldsOf } from './file-types.ts'
 

@@ -5,7 +5,7 @@
  */
 
 import { EXCHANGES_MAX } from '../../../../client/index.ts'
-import { ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import { MAX_TICKETS } from '../../../../core/election/index.ts'
 import { MAX_EXCHANGE_GROUPS } from '../../../../core/election/internal.ts'
 import {
@@ -170,9 +170,7 @@ function planTimes(
   if (wanted === false) return ok({ sizes, first: first.value })
   const second = defaultReserve(first.value, election, closesBy)
   const written = wanted === true ? {} : wanted
-  const reserve = draftedReserve
-    ? ok(draftedReserve)
-    : timesOf('exchange.reserve', written, second, context)
+  const reserve = draftedReserve ? ok(draftedReserve) : timesOf('exchange.reserve', written, second, context)
   if (!reserve.ok) return reserve
   const fault =
     reserveFault(reserve.value, first.value) ??
@@ -366,7 +364,11 @@ export function mixingTimes(
  * case, only the threshold number of trustees take part, and all others miss their turns to shuffle. Returns
  * zero if the threshold requires all trustees.
  */
-function safeRoomMs(election: ElectionDraft, sizes: readonly PlannedExchangeSize[], parameters: Parameters): number {
+function safeRoomMs(
+  election: ElectionDraft,
+  sizes: readonly PlannedExchangeSize[],
+  parameters: Parameters,
+): number {
   const missed = election.trustees.length - election.trusteeThreshold
   if (missed <= 0) return 0
   // A trustee's turn to shuffle takes longer with more ballots.

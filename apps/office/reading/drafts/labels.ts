@@ -5,8 +5,8 @@
 import type { Translations } from '../../../../client/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
-import { asPrinted } from '../../format/html.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
+import { asPrinted } from '../../format/html.ts'
 import { oneLine } from '../../format/text.ts'
 import { nameKey } from '../voters/names.ts'
 

@@ -4,7 +4,7 @@
  */
 
 import * as z from 'zod'
-import { bigEndian, ok, type CodedError, type Result, refuse, utf8 } from '../../../../core/base/index.ts'
+import { bigEndian, type CodedError, ok, type Result, refuse, utf8 } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import { base58Digits } from '../../../../core/election/index.ts'
 import { MAX_SERIES, type PaperSeries } from '../../../../core/election/rules/index.ts'

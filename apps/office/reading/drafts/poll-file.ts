@@ -4,7 +4,7 @@
  * maker, printer, trustees and thresholds. Questions, rules, texts and times are the same for all of them.
  */
 import * as z from 'zod'
-import { ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import {
   type AccompaniedDraft,
   checkDraft,

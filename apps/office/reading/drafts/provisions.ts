@@ -1,7 +1,7 @@
 /** Reads the fields of a draft file that say what registrars may change, and how the election ends. */
 
 import * as z from 'zod'
-import { ok, present, type CodedError, type Result } from '../../../../core/base/index.ts'
+import { type CodedError, ok, present, type Result } from '../../../../core/base/index.ts'
 import { throwJsonError } from '../../../../core/base/json/index.ts'
 import {
   type ClosingRange,
@@ -19,8 +19,8 @@ import {
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
 import { readTime } from '../tables/times.ts'
-import type { ElectionFile, NamesOf } from './file-types.ts'
 import { collectProblems, type DraftField } from './draft-field.ts'
+import type { ElectionFile, NamesOf } from './file-types.ts'
 import { whole } from './shares.ts'
 
 const NAMES = [
@@ -124,7 +124,10 @@ export function provisionsFor(
   draft: DraftField,
 ): Provisions {
   if (provisions.reconcile && !applies('reconciliation', version))
-    throwJsonError('"reconcile"', `needs protocol version 6, but the network has version ${version}; leave it out`)
+    throwJsonError(
+      '"reconcile"',
+      `needs protocol version 6, but the network has version ${version}; leave it out`,
+    )
   if (applies('endings', version)) return provisions
   const { paper: _, release, releaseMs, countMs, leastBallots, maker, ...older } = provisions
   const stated = {

@@ -17,6 +17,7 @@ import { APPORTIONMENTS } from '../../../../core/election/rules/index.ts'
 import { MAX_ANSWERS, MAX_NUMBERS, MAX_TEXT_BYTES } from '../../../../core/ledger/index.ts'
 import { count } from '../../format/text.ts'
 import { nameKey } from '../voters/names.ts'
+import type { DraftField } from './draft-field.ts'
 import type {
   ChoiceQuestion,
   FieldsOf,
@@ -25,7 +26,6 @@ import type {
   PresentationFields,
   RankedQuestion,
 } from './file-types.ts'
-import type { DraftField } from './draft-field.ts'
 
 const COUNTED = z.strictObject({
   question: z.string(),

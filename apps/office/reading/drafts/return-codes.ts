@@ -5,11 +5,11 @@
 
 import { equalBytes } from '../../../../core/base/index.ts'
 import type { AnyQuestion } from '../../../../core/election/index.ts'
-import { returnLinesError, MAX_RETURN_LINES } from '../../../../core/election/return-codes/index.ts'
+import { MAX_RETURN_LINES, returnLinesError } from '../../../../core/election/return-codes/index.ts'
 import type { ElectionDraft, Party } from '../../../../core/ledger/index.ts'
 import { MAX_HOSTS } from '../../../../node/web/limits.ts'
-import { asPrinted } from '../../format/html.ts'
 import type { TranslatableMessage } from '../../diagnostics/message.ts'
+import { asPrinted } from '../../format/html.ts'
 import { oneLine } from '../../format/text.ts'
 import { repeatedIn, visibleKey } from './labels.ts'
 

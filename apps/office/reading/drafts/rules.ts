@@ -5,28 +5,28 @@
  */
 
 import type { Result } from '../../../../core/base/index.ts'
-import { throwJsonError, object, oneOf } from '../../../../core/base/json/index.ts'
+import { object, oneOf, throwJsonError } from '../../../../core/base/json/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
 import {
   APPORTIONMENTS,
   BASE_ERRORS,
-  type MajorityBase,
+  baseError,
   baseOf,
   currencyOf,
-  baseError,
+  type ElectionRules,
   MAX_CURRENCY_LENGTH,
   MAX_SEATS,
   MAX_WEIGHT_SCALE,
   type Majority,
+  type MajorityBase,
   newerForms,
   parseRules,
   type QuestionRule,
-  type ElectionRules,
 } from '../../../../core/election/rules/index.ts'
 import { applies, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
-import type { ChoiceQuestion, ListsQuestion, RankedQuestion } from './file-types.ts'
 import { collectProblems, type DraftField, type DraftRejection } from './draft-field.ts'
+import type { ChoiceQuestion, ListsQuestion, RankedQuestion } from './file-types.ts'
 import { questionsIn, tieOrderOf } from './questions.ts'
 import { majorityOf, money, phraseOf, QUORUM_WORDS, quorumOf, thresholdOf, votes, whole } from './shares.ts'
 
@@ -169,9 +169,11 @@ function ruleOf(fields: Fields, field: DraftField, question: AnyQuestion, scale:
   const { needed, optional } = FIELDS[kind]
   const known: readonly string[] = [...needed, ...optional]
   const other = Object.keys(fields).find((key) => !known.includes(key))
-  if (other !== undefined) throwJsonError(where, `"${other}" does not fit this rule, which has ${known.join(', ')}`)
+  if (other !== undefined)
+    throwJsonError(where, `"${other}" does not fit this rule, which has ${known.join(', ')}`)
   const missing = needed.find((key) => fields[key] === undefined)
-  if (missing !== undefined) throwJsonError(where, `"${missing}" is missing, such as ${missing}: ${EXAMPLES[missing]}`)
+  if (missing !== undefined)
+    throwJsonError(where, `"${missing}" is missing, such as ${missing}: ${EXAMPLES[missing]}`)
   const names = isLists(question) ? question.answers.map(([list = '']) => list) : question.answers.flat()
   const asked = { kind, question, names, cannotWin: cannotWinOf(fields, field.at('cannotWin'), names) }
   switch (kind) {
@@ -230,7 +232,11 @@ function majorityIn(written: unknown, field: DraftField, asked: Asked): Majority
  * Refuses a part that the question lacks, if the base would then miss the voters that it means. Without an
  * answer for it, people abstain by a blank ballot. Without a blank vote, an empty paper ballot is invalid.
  */
-function checkParts({ plus }: MajorityBase, field: DraftField, { kind, question, names, cannotWin }: Asked): void {
+function checkParts(
+  { plus }: MajorityBase,
+  field: DraftField,
+  { kind, question, names, cannotWin }: Asked,
+): void {
   const hasAbstentions = kind === 'motion' ? names.length > 2 : cannotWin !== undefined
   const hasBlank = 'min' in question && (question.blank || question.min === 0)
   if (!hasAbstentions && plus.includes('abstentions') && !plus.includes('blank'))
@@ -270,7 +276,10 @@ function listsOf(fields: Fields, field: DraftField, asked: Asked): Fields {
   const { where } = field
   const { method, candidates = 'list-order', unfilled = 'stay-empty' } = fields
   if (hasCandidates && fields.candidates === undefined)
-    throwJsonError(where, "say who takes a list's seats: add candidates: personal-votes, or candidates: list-order")
+    throwJsonError(
+      where,
+      "say who takes a list's seats: add candidates: personal-votes, or candidates: list-order",
+    )
   if (!hasCandidates && ('candidates' in fields || 'unfilled' in fields))
     throwJsonError(where, '"candidates" and "unfilled" need a question with "lists" instead of "answers"')
   return {
@@ -307,7 +316,8 @@ function budgetOf(fields: Fields, field: DraftField, asked: Asked, scale: number
 function costsOf(costs: unknown, where: string, { names, cannotWin = [] }: Asked): readonly unknown[] {
   if (Array.isArray(costs) && costs.length === names.length)
     return costs.map((cost, k) => (cost === '' && cannotWin.includes(k) ? 0 : cost))
-  if (!isFields(costs)) throwJsonError(where, `each of the ${names.length} answers needs one: ${EXAMPLES.costs}`)
+  if (!isFields(costs))
+    throwJsonError(where, `each of the ${names.length} answers needs one: ${EXAMPLES.costs}`)
   for (const name of Object.keys(costs)) answerOf(name, where, names)
   return names.map((name, k) => {
     if (Object.hasOwn(costs, name)) return costs[name]
@@ -341,7 +351,10 @@ function tiesOf(
 
 function answerOf(name: unknown, where: string, names: readonly string[]): number {
   if (typeof name === 'string' && names.includes(name)) return names.indexOf(name)
-  return throwJsonError(where, `the question has no answer ${JSON.stringify(name)}; write it exactly as there`)
+  return throwJsonError(
+    where,
+    `the question has no answer ${JSON.stringify(name)}; write it exactly as there`,
+  )
 }
 
 function eligibleOf(written: unknown, quorum: unknown, field: DraftField, scale: number): Fields {
@@ -349,9 +362,13 @@ function eligibleOf(written: unknown, quorum: unknown, field: DraftField, scale:
   const people = field.read(whole(stated.people, 1), 'number-invalid')
   const weightOf = (where: string): number | undefined => {
     if ('weight' in stated) return votes(stated.weight, people ?? 1, scale)(where)
-    if (scale > 1) throwJsonError(where, 'the voters have weights, so state their sum too: {people: 240, weight: 900}')
+    if (scale > 1)
+      throwJsonError(where, 'the voters have weights, so state their sum too: {people: 240, weight: 900}')
     if (phraseOf(quorum).ending !== QUORUM_WORDS.share.weights) return people
-    return throwJsonError(where, 'the quorum counts weights, so state their sum too: {people: 240, weight: 900}')
+    return throwJsonError(
+      where,
+      'the quorum counts weights, so state their sum too: {people: 240, weight: 900}',
+    )
   }
   return { people, weight: field.at('weight').read(weightOf, 'weight-invalid') }
 }

@@ -12,10 +12,10 @@ import {
   type BasePart,
   MAX_DENOMINATOR,
   type Majority,
-  type TurnoutQuorum,
   type RequiredShare,
   type StatedBase,
   statedBase,
+  type TurnoutQuorum,
 } from '../../../../core/election/rules/index.ts'
 import { canBeThousands, weightIn } from '../voters/weights.ts'
 
@@ -48,7 +48,9 @@ export function writtenBase(base: StatedBase): string {
 }
 
 /** The words with which a quorum ends, after a share or after a fixed number. */
-export const QUORUM_WORDS: Readonly<Record<'share' | 'fixed', Readonly<Record<TurnoutQuorum['counts'], string>>>> = {
+export const QUORUM_WORDS: Readonly<
+  Record<'share' | 'fixed', Readonly<Record<TurnoutQuorum['counts'], string>>>
+> = {
   share: { people: 'of eligible voters', weights: 'of total weight' },
   fixed: { people: 'voters', weights: 'weight' },
 }
@@ -97,7 +99,9 @@ export function whole(written: unknown, min: number, max = Infinity): (where: st
   const number = wholeIn(written) ?? -1
   const range = max === Infinity ? `from ${min} on` : `from ${min} to ${max}`
   return (where) =>
-    number >= min && number <= max ? number : throwJsonError(where, `must be a whole number ${range}, in digits only`)
+    number >= min && number <= max
+      ? number
+      : throwJsonError(where, `must be a whole number ${range}, in digits only`)
 }
 
 /** Returns a reader of a number of votes. It gives their weight, which must be at least `min`. */
@@ -105,7 +109,10 @@ export function votes(written: unknown, min: number, scale: number): (where: str
   if (scale === 1) return whole(written, min)
   if (typeof written === 'string' && canBeThousands(written))
     return (where) =>
-      throwJsonError(where, `${written} has two meanings; write thousands in digits only, or decimals as ${written}0`)
+      throwJsonError(
+        where,
+        `${written} has two meanings; write thousands in digits only, or decimals as ${written}0`,
+      )
   const weight = weightIn(written, scale) ?? -1
   const range = `from ${votesText(min, scale)} on, in steps of ${votesText(1, scale)}`
   return (where) => (weight >= min ? weight : throwJsonError(where, `must be a number ${range}`))
@@ -169,7 +176,8 @@ function baseIn({ ending, plus }: SharePhrase, where: string): StatedBase {
 /** Reads a quorum, such as "at least 1/4 of eligible voters" or "at least 30 voters". */
 export function quorumOf(written: unknown, where: string, scale = 1): TurnoutQuorum {
   const phrase = phraseOf(written)
-  if (phrase.plus.length > 0) throwJsonError(where, 'counts all ballots already; leave out the words from "plus" on')
+  if (phrase.plus.length > 0)
+    throwJsonError(where, 'counts all ballots already; leave out the words from "plus" on')
   const isScaled = phrase.ending === QUORUM_WORDS.fixed.weights && scale > 1
   const number = isScaled ? votes(phrase.amount, 1, scale)(where) : wholeIn(phrase.amount)
   for (const counts of ['people', 'weights'] as const) {
@@ -193,7 +201,8 @@ function shareOf(phrase: SharePhrase, where: string): RequiredShare {
   const comparison = comparisonOf(phrase, where)
   const [numerator, denominator] = fractionOf(plainDigits(phrase.amount), where)
   const max = comparison === 'more-than' ? denominator - 1 : denominator
-  if (denominator > MAX_DENOMINATOR) throwJsonError(where, `the denominator can be at most ${MAX_DENOMINATOR}`)
+  if (denominator > MAX_DENOMINATOR)
+    throwJsonError(where, `the denominator can be at most ${MAX_DENOMINATOR}`)
   if (numerator === 0) throwJsonError(where, 'the share must be above 0')
   if (numerator > max) throwJsonError(where, `${phrase.comparison} ${phrase.amount} can never be reached`)
   return { comparison, numerator, denominator }
@@ -203,11 +212,15 @@ function fractionOf(text: string, where: string): readonly [number, number] {
   const fraction = /^(\d+) ?\/ ?(\d+)$/.exec(text)
   if (fraction !== null) return [Number(fraction[1]), Number(fraction[2])]
   const [, whole, decimals = ''] = /^(\d+)(?:[.,](\d+))? ?%$/.exec(text) ?? []
-  if (whole === undefined) throwJsonError(where, `"${text}" is no fraction such as 2/3, and no percentage such as 60%`)
+  if (whole === undefined)
+    throwJsonError(where, `"${text}" is no fraction such as 2/3, and no percentage such as 60%`)
   const [numerator, denominator] = [Number(whole + decimals), 100 * 10 ** decimals.length]
   if (/^(?:33\.3|66\.[67])/.test(`${whole}.${decimals}`)) {
     const third = whole === '33' ? '1/3' : '2/3'
-    throwJsonError(where, `${text} is not ${third}; write ${third}, or ${numerator}/${denominator} if you mean that`)
+    throwJsonError(
+      where,
+      `${text} is not ${third}; write ${third}, or ${numerator}/${denominator} if you mean that`,
+    )
   }
   return [numerator, denominator]
 }

@@ -14,7 +14,7 @@ import {
   type Translations,
   withTelephone,
 } from '../../../../client/index.ts'
-import { ok, present, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
+import { type CodedError, ok, present, type Result, refuse } from '../../../../core/base/index.ts'
 import type { AnyQuestion } from '../../../../core/election/index.ts'
 import {
   type Appearance,

@@ -4,7 +4,7 @@
  * separator. Otherwise the reader picks a separator that yields a heading row or, failing that, one that
  * yields several columns.
  */
-import { ok, plainCell, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
+import { type CodedError, ok, plainCell, type Result, refuse } from '../../../../core/base/index.ts'
 import { CELL_LENGTH_MAX, COLUMNS_MAX, ROWS_MAX } from '../../limits.ts'
 import { isHeading } from './headings.ts'
 import { QuotedLines } from './quoted-lines.ts'

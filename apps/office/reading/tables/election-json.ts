@@ -1,5 +1,5 @@
 /** Reads the saved output of `election show --json`, or a draft file in its place. */
-import { assert, ok, type CodedError, type Result, refuse, unicodeJson } from '../../../../core/base/index.ts'
+import { assert, type CodedError, ok, type Result, refuse, unicodeJson } from '../../../../core/base/index.ts'
 import { MAX_SERIES } from '../../../../core/election/rules/index.ts'
 import { MAX_TRANSACTION_BYTES } from '../../../../core/ledger/index.ts'
 import { readTextBytes } from '../../encodings/decode-text.ts'

@@ -3,7 +3,7 @@
  * file stores. Lists of voters and sheets of ballots have the same mapping, each with its own roles.
  */
 import { z } from 'zod'
-import { ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import { COLUMNS_MAX, ROWS_MAX } from '../../limits.ts'
 import { SEPARATORS } from './delimited.ts'
 import { headingKey } from './headings.ts'

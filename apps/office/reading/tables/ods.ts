@@ -1,7 +1,7 @@
 /** Reads the sheets of an OpenDocument spreadsheet from its `content.xml`. */
 import { earlierOdsNumber } from './legacy-cells.ts'
 import { numberCell, plainNumber } from './numbers.ts'
-import { type TableCell, type TableSheet, SheetBuilder } from './table.ts'
+import { SheetBuilder, type TableCell, type TableSheet } from './table.ts'
 import { readXml } from './xml.ts'
 
 type Attributes = Readonly<Record<string, string>>

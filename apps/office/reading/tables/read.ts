@@ -3,7 +3,7 @@
  * pasted cells. Text can be in any common encoding. The reader reports how it interpreted the file, and
  * refuses ambiguous files.
  */
-import { ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import { binaryKind, readTextBytes } from '../../encodings/decode-text.ts'
 import { readDelimited, type Separator } from './delimited.ts'
 import type { TableSheet } from './table.ts'

@@ -124,7 +124,8 @@ export class SheetBuilder {
     if (++this.#count > CELLS_MAX) throw new TooManyCellsError(`a sheet has more than ${CELLS_MAX} cells`)
     const { text, stored = '', earlier = '', fault } = cell
     const length = Math.max(text.length, stored.length, earlier.length)
-    if (length > CELL_LENGTH_MAX) throw new TooManyCellsError(`a cell has more than ${CELL_LENGTH_MAX} characters`)
+    if (length > CELL_LENGTH_MAX)
+      throw new TooManyCellsError(`a cell has more than ${CELL_LENGTH_MAX} characters`)
     this.#take(length / CELL_CHARACTERS)
     if (fault !== undefined && column < COLUMNS_MAX) {
       this.#take(FAULT_CELLS)
@@ -173,6 +174,8 @@ export class SheetBuilder {
   #take(cells: number): void {
     this.#room -= cells
     if (this.#room < 0)
-      throw new TooManyCellsError('the sheets have too many cells or too much text; save the list as "CSV UTF-8"')
+      throw new TooManyCellsError(
+        'the sheets have too many cells or too much text; save the list as "CSV UTF-8"',
+      )
   }
 }

@@ -3,9 +3,9 @@
  * "2027年5月2日 8時". Each step takes its part out of the text, and a text with a word left over is refused. A
  * text that can be read in two ways is refused, too, and the error shows both readings.
  */
-import { normalised, ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
-import { TIME_LENGTH_MAX } from '../../limits.ts'
+import { type CodedError, normalised, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import { isTimeZone, localDateText, momentsOf } from '../../format/local-time.ts'
+import { TIME_LENGTH_MAX } from '../../limits.ts'
 import { asciiDigits } from './numbers.ts'
 import {
   ANTE_MERIDIEM,
@@ -15,8 +15,8 @@ import {
   NIGHT,
   PARTS_AFTER,
   PARTS_BEFORE,
-  weekdaysCalled,
   tokenizeTime,
+  weekdaysCalled,
 } from './time-words.ts'
 
 /** A number of milliseconds, or what is wrong with the text. */
@@ -74,7 +74,9 @@ function timeIn(text: string, timeZone: string | undefined): Reading {
   if (typeof date === 'string') return date
   if (typeof clock === 'string') return clock
   if (typeof offset === 'string') return offset
-  const rest = tokenizeTime(unread).filter((word) => !weekdaysCalled(word).includes(new Date(date).getUTCDay()))
+  const rest = tokenizeTime(unread).filter(
+    (word) => !weekdaysCalled(word).includes(new Date(date).getUTCDay()),
+  )
   if (rest.length > 0 && rest.every((word) => weekdaysCalled(word).length > 0))
     return `names another day of the week with "${rest.join(' ')}": it is a ${localDateText(date, 'UTC')}`
   if (offset === 0 && /\bGMT\b(?! ?[+-])/i.test(text) && hasLeftGmt(timeZone, date + clock))

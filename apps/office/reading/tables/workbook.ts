@@ -8,10 +8,10 @@
  * A list of voters is refused if a name, id, weight or e-mail address looks different in each program. If an
  * election already uses the list, such a cell causes only a warning, so that the election can go on.
  */
-import { ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
-import { WorkbookZip, UnreadableWorkbookError } from './workbook-zip.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import { readOds } from './ods.ts'
 import { type TableSheet, TooManyCellsError, unclearText } from './table.ts'
+import { UnreadableWorkbookError, WorkbookZip } from './workbook-zip.ts'
 import { readXlsx } from './xlsx.ts'
 import { xlsxPartsIn } from './xlsx-parts.ts'
 
@@ -44,7 +44,9 @@ function sheetsIn(archive: WorkbookZip): readonly TableSheet[] {
     .map((part) => new TextDecoder().decode(part))
   if (type === '' || type.includes('spreadsheet')) {
     if (manifest.includes(':encryption-data'))
-      throw new UnreadableWorkbookError('this is a workbook with a password; open it, and save it without one')
+      throw new UnreadableWorkbookError(
+        'this is a workbook with a password; open it, and save it without one',
+      )
     const [content] = archive.unpack(['content.xml'])
     if (content !== undefined) return readOds(content)
   }

@@ -1,6 +1,6 @@
 /** Finds the parts of an .xlsx file by their relationships (ECMA-376, part 2), or else by their usual names. */
 import { posix } from 'node:path'
-import { type WorkbookZip, partName, UnreadableWorkbookError } from './workbook-zip.ts'
+import { partName, UnreadableWorkbookError, type WorkbookZip } from './workbook-zip.ts'
 import { isTrue, readXml } from './xml.ts'
 
 export interface XlsxParts {
@@ -49,7 +49,9 @@ export function xlsxPartsIn(archive: WorkbookZip): XlsxParts | undefined {
   const sheets = [...names.values()].map((name, i) => {
     const part = parts[i]
     if (part !== undefined) return { name, part }
-    throw new UnreadableWorkbookError(`the workbook is damaged: its sheet "${name}" is missing; export it again`)
+    throw new UnreadableWorkbookError(
+      `the workbook is damaged: its sheet "${name}" is missing; export it again`,
+    )
   })
   const [is1904, was1904] = [from1904.includes(true), from1904.at(-1) === true]
   return { sheets, strings, styles, is1904, was1904, isUncalculated }

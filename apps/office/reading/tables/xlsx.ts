@@ -1,10 +1,10 @@
 /** Reads the cells of an .xlsx file. */
 import { FORMATS_MAX } from '../../limits.ts'
-import { UnreadableWorkbookError } from './workbook-zip.ts'
+import { type CellFormat, FORMAT_LENGTH_MAX, formatFor } from './formats.ts'
 import { earlierDate, earlierFormat } from './legacy-cells.ts'
-import { FORMAT_LENGTH_MAX, type CellFormat, formatFor } from './formats.ts'
 import { daysOf } from './numbers.ts'
-import { type TableCell, cellName, type TableSheet, SheetBuilder } from './table.ts'
+import { cellName, SheetBuilder, type TableCell, type TableSheet } from './table.ts'
+import { UnreadableWorkbookError } from './workbook-zip.ts'
 import type { XlsxParts } from './xlsx-parts.ts'
 import { isTrue, readXml } from './xml.ts'
 
@@ -104,7 +104,9 @@ function readStyles({ styles: part, is1904, was1904 }: XlsxParts): Tables['style
     if (!styles.has(code ?? id))
       styles.set(code ?? id, { ...formatFor(id, code, is1904), earlier: earlierFormat(id, code, was1904) })
     if (styles.size <= FORMATS_MAX) return styles.get(code ?? id)!
-    throw new UnreadableWorkbookError(`it has more than ${FORMATS_MAX} number formats; save the list as "CSV UTF-8"`)
+    throw new UnreadableWorkbookError(
+      `it has more than ${FORMATS_MAX} number formats; save the list as "CSV UTF-8"`,
+    )
   }
 }
 

@@ -44,7 +44,11 @@ export class PersonDirectory<T extends ListedPerson> {
   }
 }
 
-function enter<T>(index: Map<string, T | 'several'>, { name, id = '', email = '' }: ListedPerson, person: T): void {
+function enter<T>(
+  index: Map<string, T | 'several'>,
+  { name, id = '', email = '' }: ListedPerson,
+  person: T,
+): void {
   for (const key of new Set([name, id, email].map(nameKey)))
     if (key !== '') index.set(key, index.has(key) ? 'several' : person)
 }

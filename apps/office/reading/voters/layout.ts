@@ -2,7 +2,7 @@
  * Applies a mapping to the cells of a list of voters. For each field it takes the user's option, else the
  * given mapping, else a proposal (`proposal/`). Only a proposal can raise doubts.
  */
-import { ok, present, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
+import { type CodedError, ok, present, type Result, refuse } from '../../../../core/base/index.ts'
 import { ambiguousListError } from '../../encodings/ambiguous-list.ts'
 import { headingsOf, mappedColumns, namedColumns, type RoleColumns, typedColumns } from '../tables/mapping.ts'
 import type { TableFile } from '../tables/read.ts'
@@ -15,7 +15,7 @@ import {
   proposeAddress,
 } from './addresses/address-roles.ts'
 import { isBeleniosText, withDefaults } from './belenios-list.ts'
-import { type VoterColumns, columnsOf } from './columns.ts'
+import { columnsOf, type VoterColumns } from './columns.ts'
 import {
   COLUMN_OPTIONS,
   type ColumnOption,
@@ -25,12 +25,12 @@ import {
   type VoterRole,
 } from './mapping.ts'
 import { columnWarnings } from './proposal/column-warnings.ts'
-import { proposeColumns, type ProfiledTable } from './proposal/columns.ts'
-import type { MappingWarning } from './proposal/mapping-warning.ts'
+import { type ProfiledTable, proposeColumns } from './proposal/columns.ts'
 import { type HeadingProposal, headingByWords, proposeHeading } from './proposal/heading.ts'
+import type { MappingWarning } from './proposal/mapping-warning.ts'
 import { proposeRows, type RowProposal } from './proposal/rows.ts'
 import { profileOf } from './proposal/shapes.ts'
-import { type AppliedSelection, selectionWarnings, selectionOf, unselectedLines } from './selection.ts'
+import { type AppliedSelection, selectionOf, selectionWarnings, unselectedLines } from './selection.ts'
 
 export interface VoterListLayout {
   readonly sheet: TableSheet
@@ -61,7 +61,11 @@ export interface FileCells extends TableFile {
 type Found<T> = Result<T, CodedError<'voters-invalid'>>
 
 /** Finds the layout. An error names the option that settles it. For `isByWords`, see `proposal/mapping-warning.ts`. */
-export function layoutOf(cells: FileCells, options: MappingOptions, isByWords: boolean): Found<VoterListLayout> {
+export function layoutOf(
+  cells: FileCells,
+  options: MappingOptions,
+  isByWords: boolean,
+): Found<VoterListLayout> {
   const { mapping } = options
   const { separator, decimalSign, hiddenRows, sheet: sheetName } = { ...mapping, ...options }
   const isSameFile =
@@ -93,7 +97,13 @@ export function layoutOf(cells: FileCells, options: MappingOptions, isByWords: b
   const rows = body.filter(({ number }) => !skips.has(number))
   const storedRows = isSameFile ? mapping?.skippedRows : undefined
   const profiles = headings.map((_, i) => profileOf(storedRows ? [] : rows, i))
-  const table: ProfiledTable = { headings, hasHeading: heading !== undefined, rows, profiles, stated: stated.value }
+  const table: ProfiledTable = {
+    headings,
+    hasHeading: heading !== undefined,
+    rows,
+    profiles,
+    stated: stated.value,
+  }
   const { roles, columns, doubts, nameByWords } = rolesOf(
     table,
     houseNumberColumn(headings, body),
@@ -149,14 +159,25 @@ function sheetOf(sheets: readonly TableSheet[], name: string | undefined): Found
   if (name !== undefined) {
     const named = sheets.find((sheet) => sheet.name?.trim() === name.trim())
     if (named !== undefined) return ok(named)
-    return ambiguousListError('voters-invalid', 'sheet', `there is no visible sheet "${name}" with text; ${known}`)
+    return ambiguousListError(
+      'voters-invalid',
+      'sheet',
+      `there is no visible sheet "${name}" with text; ${known}`,
+    )
   }
   const [only, other] = sheets.length === 1 ? sheets : sheets.filter(({ rows }) => headingByWords(rows, []))
   if (only !== undefined && other === undefined) return ok(only)
-  return ambiguousListError('voters-invalid', 'sheet', `several sheets can be the list; ${known}: name it with --sheet`)
+  return ambiguousListError(
+    'voters-invalid',
+    'sheet',
+    `several sheets can be the list; ${known}: name it with --sheet`,
+  )
 }
 
-function visibleRows({ rows }: TableSheet, hiddenRows: MappingOptions['hiddenRows']): Found<readonly TableRow[]> {
+function visibleRows(
+  { rows }: TableSheet,
+  hiddenRows: MappingOptions['hiddenRows'],
+): Found<readonly TableRow[]> {
   const hidden = rows.filter(({ isHidden }) => isHidden)
   if (hidden.length === 0 || hiddenRows === 'keep') return ok(rows)
   if (hiddenRows === 'skip') return ok(rows.filter(({ isHidden }) => !isHidden))
@@ -169,7 +190,10 @@ function visibleRows({ rows }: TableSheet, hiddenRows: MappingOptions['hiddenRow
 }
 
 /** Finds a stated row after the end of the list, which is a typing error or means another file. */
-function absentRow({ rows }: TableSheet, { skipRows = [], keepRows = [] }: MappingOptions): number | undefined {
+function absentRow(
+  { rows }: TableSheet,
+  { skipRows = [], keepRows = [] }: MappingOptions,
+): number | undefined {
   return [...skipRows, ...keepRows].find((number) => number > rows.at(-1)!.number)
 }
 
@@ -194,7 +218,11 @@ function headingOf(
   }
   const heading = rows.find((row) => row.number === number)
   if (heading !== undefined || number === 0) return ok({ heading, doubts: [] })
-  return ambiguousListError('voters-invalid', 'headingRow', `line ${number} is empty or left out; correct --heading-row`)
+  return ambiguousListError(
+    'voters-invalid',
+    'headingRow',
+    `line ${number} is empty or left out; correct --heading-row`,
+  )
 }
 
 function columnOptionsIn(options: MappingOptions): readonly (readonly [ColumnOption, string])[] {
@@ -257,7 +285,10 @@ function rolesOf(
 /** The roles that are still proposed if the user has stated the lines of the address. */
 const PLACE_ROLES: readonly VoterRole[] = ['postcode', 'city', 'region', 'country']
 
-function proposedAddress(others: VoterColumns['others'], stated: RoleColumns<VoterRole>): RoleColumns<VoterRole> {
+function proposedAddress(
+  others: VoterColumns['others'],
+  stated: RoleColumns<VoterRole>,
+): RoleColumns<VoterRole> {
   const taken = new Set(ADDRESS_ROLES.flatMap((role) => stated[role] ?? []))
   const proposed = proposeAddress([...others.keys()].filter((heading) => !taken.has(others.get(heading)!)))
   const isOpen = (role: VoterRole): boolean =>
@@ -271,7 +302,10 @@ function proposedAddress(others: VoterColumns['others'], stated: RoleColumns<Vot
 }
 
 /** Returns the headings, among `columns.others`, of the columns with a role. */
-export function otherHeadingsOf({ roles, columns }: VoterListLayout, role: AddressRole | 'papers'): readonly string[] {
+export function otherHeadingsOf(
+  { roles, columns }: VoterListLayout,
+  role: AddressRole | 'papers',
+): readonly string[] {
   const headings = new Map([...columns.others].map(([heading, column]) => [column, heading]))
   return (roles[role] ?? []).map((column) => headings.get(column)!)
 }
@@ -301,7 +335,10 @@ function otherFileDoubts(
 }
 
 /** A mapping without weights says nothing about a column of numbers that its own file lacked. */
-function newColumnDoubts(table: ProfiledTable, { mapping, weightColumn }: MappingOptions): readonly MappingWarning[] {
+function newColumnDoubts(
+  table: ProfiledTable,
+  { mapping, weightColumn }: MappingOptions,
+): readonly MappingWarning[] {
   const { weight = [], ...stated } = table.stated
   if (weight.length > 0 || weightColumn !== undefined) return []
   const profiles = table.profiles.map((one, i) =>

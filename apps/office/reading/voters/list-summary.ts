@@ -15,7 +15,14 @@ import type { VoterList } from './voter-list.ts'
 const LEFT_OUT_MAX = 5
 
 /** Describes a mapping: the sheet and the heading, and a table of all columns. */
-export function layoutLines({ sheet, heading, headings, roles, rows, mapping }: VoterListLayout): readonly string[] {
+export function layoutLines({
+  sheet,
+  heading,
+  headings,
+  roles,
+  rows,
+  mapping,
+}: VoterListLayout): readonly string[] {
   const source = [
     ...(sheet.name === undefined ? [] : [`sheet "${sheet.name}"`]),
     ...(mapping.encoding === undefined ? [] : [`encoding ${mapping.encoding}`]),

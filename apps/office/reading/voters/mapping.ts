@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import { z } from 'zod'
 import { exists } from '../../../../node/home/home.ts'
-import { COLUMN_NAME, type ColumnName, type TableMapping, mappingSchema } from '../tables/mapping.ts'
+import { COLUMN_NAME, type ColumnName, mappingSchema, type TableMapping } from '../tables/mapping.ts'
 import { loadMapping } from '../tables/mapping-file.ts'
 import type { ReadOptions } from '../tables/read.ts'
 import { ADDRESS_ROLES, type AddressColumns, type AddressRole } from './addresses/address-roles.ts'

@@ -2,9 +2,9 @@
  * Selects the rows of a list by the values in one column. Offices often keep one list and mark it, as in
  * "Voted on paper: yes" or "Status: Deceased".
  */
-import { ok, type CodedError, type Result } from '../../../../core/base/index.ts'
-import { ambiguousListError } from '../../encodings/ambiguous-list.ts'
+import { type CodedError, ok, type Result } from '../../../../core/base/index.ts'
 import type { TranslatableMessage } from '../../diagnostics/message.ts'
+import { ambiguousListError } from '../../encodings/ambiguous-list.ts'
 import { mappedColumns, namedColumns, typedColumn } from '../tables/mapping.ts'
 import type { TableRow } from '../tables/table.ts'
 import type { MappingOptions, RowSelection } from './mapping.ts'
@@ -41,7 +41,10 @@ export function selectionOf(
 }
 
 /** Returns the numbers of those `rows` that have none of the selected values. */
-export function unselectedLines(selection: AppliedSelection | undefined, rows: readonly TableRow[]): ReadonlySet<number> {
+export function unselectedLines(
+  selection: AppliedSelection | undefined,
+  rows: readonly TableRow[],
+): ReadonlySet<number> {
   const left = selection ? valuesOf({ ...selection, among: rows }).left : []
   return new Set(left.flatMap(({ places }) => places.map((index) => rows[index]!.number)))
 }
@@ -52,7 +55,11 @@ export function groupsIn(rows: readonly TableRow[], column: number, max?: number
   return [...groupValues(cells, max).values()]
 }
 
-function valuesOf({ only, column, among }: AppliedSelection): Record<'taken' | 'left', readonly ValueGroup[]> {
+function valuesOf({
+  only,
+  column,
+  among,
+}: AppliedSelection): Record<'taken' | 'left', readonly ValueGroup[]> {
   const groups = new Map(groupsIn(among, column).map((group) => [valueKey(group.value), group]))
   const wanted = new Map(only.values.map((value) => [valueKey(value), value]))
   return {
@@ -62,7 +69,10 @@ function valuesOf({ only, column, among }: AppliedSelection): Record<'taken' | '
 }
 
 /** Says which values are taken and which are left out, each with its number of rows. */
-export function selectionMessage(selection: AppliedSelection, headings: readonly string[]): TranslatableMessage {
+export function selectionMessage(
+  selection: AppliedSelection,
+  headings: readonly string[],
+): TranslatableMessage {
   const { taken, left } = valuesOf(selection)
   const columns = columnsText([selection.column], headings)
   return (t) =>

@@ -1,5 +1,5 @@
 /** Groups rows by their value in one column. Ballot papers and mappings both select voters in this way. */
-import { type TranslatableMessage, someOf } from '../../diagnostics/message.ts'
+import { someOf, type TranslatableMessage } from '../../diagnostics/message.ts'
 import { oneLine } from '../../format/text.ts'
 import { nameKey } from './names.ts'
 

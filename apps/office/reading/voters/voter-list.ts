@@ -4,21 +4,21 @@
  */
 import { createHash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
-import { ok, present, type CodedError, type Result, refuse, shell } from '../../../../core/base/index.ts'
+import { type CodedError, ok, present, type Result, refuse, shell } from '../../../../core/base/index.ts'
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
-import { ambiguousListError } from '../../encodings/ambiguous-list.ts'
 import { problemLine } from '../../diagnostics/problem.ts'
+import { ambiguousListError } from '../../encodings/ambiguous-list.ts'
 import { earlierSheet } from '../tables/legacy-cells.ts'
 import { optionValue } from '../tables/mapping.ts'
 import { hasAmbiguousSign, wholeNumberIn, withoutExponent } from '../tables/numbers.ts'
-import { type TableFileRejection, readList } from '../tables/read.ts'
+import { readList, type TableFileRejection } from '../tables/read.ts'
 import { cellName, columnLetter, extraCells, type UnclearCell, unclearText } from '../tables/table.ts'
 import type { AddressColumns } from './addresses/address-roles.ts'
 import { beleniosJson } from './belenios-list.ts'
-import { type VoterColumns, nameIn } from './columns.ts'
-import { addressOf, type FileCells, type VoterListLayout, layoutOf, otherHeadingsOf } from './layout.ts'
+import { nameIn, type VoterColumns } from './columns.ts'
+import { addressOf, type FileCells, layoutOf, otherHeadingsOf, type VoterListLayout } from './layout.ts'
 import type { MappingOptions } from './mapping.ts'
-import { cleanName, voterNameError, nameKey } from './names.ts'
+import { cleanName, nameKey, voterNameError } from './names.ts'
 import { isUnique } from './proposal/columns.ts'
 import { rowText } from './proposal/mapping-warning.ts'
 import { unclearCellsOf, withoutRounding } from './unclear-cells.ts'
@@ -87,7 +87,9 @@ export interface LineError {
   readonly name: string
 }
 
-export type VoterListRejection = (CodedError<'voters-invalid'> & { readonly fault?: LineError }) | TableFileRejection
+export type VoterListRejection =
+  | (CodedError<'voters-invalid'> & { readonly fault?: LineError })
+  | TableFileRejection
 
 /**
  * Reads the voters from a file in any format that `readList` supports. An error names the line and says how
@@ -116,12 +118,18 @@ export function readVoterList(
 }
 
 /** Returns the mapping and its doubts without reading the voters, so that the user can correct it first. */
-export function mapVoters(bytes: Uint8Array, options: MappingOptions = {}): Result<VoterListLayout, VoterListRejection> {
+export function mapVoters(
+  bytes: Uint8Array,
+  options: MappingOptions = {},
+): Result<VoterListLayout, VoterListRejection> {
   const cells = cellsIn(bytes, options)
   return cells.ok ? layoutOf(cells.value, options, false) : cells
 }
 
-function cellsIn(bytes: Uint8Array, { mapping, ...options }: MappingOptions): Result<FileCells, TableFileRejection> {
+function cellsIn(
+  bytes: Uint8Array,
+  { mapping, ...options }: MappingOptions,
+): Result<FileCells, TableFileRejection> {
   const fileHash = createHash('sha256').update(bytes).digest('hex')
   const json = beleniosJson(bytes)
   if (json !== undefined) return ok({ sheets: [json], fileHash })
@@ -144,10 +152,15 @@ function votersOf(layout: VoterListLayout, options: VoterOptions): Result<VoterL
   const blocking = layout.doubts.find(
     ({ isBlocking, code }) => isBlocking && !(options.isInUse && code === 'sum-possible'),
   )
-  if (blocking !== undefined) return ambiguousListError('voters-invalid', blocking.option, problemLine(blocking))
+  if (blocking !== undefined)
+    return ambiguousListError('voters-invalid', blocking.option, problemLine(blocking))
   if (rows.length === 0) return refuse('voters-invalid', 'there is no voter in it')
   if (columns.name.length === 0)
-    return ambiguousListError('voters-invalid', 'nameColumn', 'no column has the names; choose it with --name-column')
+    return ambiguousListError(
+      'voters-invalid',
+      'nameColumn',
+      'no column has the names; choose it with --name-column',
+    )
   const stray = strayNumber(layout, options)
   if (stray !== undefined) return stray
   const weights = weightsOf(layout)
@@ -195,7 +208,10 @@ function votersOf(layout: VoterListLayout, options: VoterOptions): Result<VoterL
   })
 }
 
-function refuseLines(fault: LineError, detail: string): { readonly ok: false; readonly error: VoterListRejection } {
+function refuseLines(
+  fault: LineError,
+  detail: string,
+): { readonly ok: false; readonly error: VoterListRejection } {
   return { ok: false, error: { code: 'voters-invalid', detail, fault } }
 }
 
@@ -217,7 +233,11 @@ function weightsOf({ rows, columns, mapping }: VoterListLayout): Result<WeightCo
   const [lines, name] = [faulty.map(({ number }) => number), nameIn(faulty[0]!.cells, columns)]
   const detail = `line ${lines[0]}: "${name}": ${read.ok ? '0 votes' : read.error.detail}`
   if (!read.ok && read.error.code === 'ambiguous')
-    return ambiguousListError('voters-invalid', 'decimalSign', `${detail}; add --decimal-sign . or --decimal-sign ,`)
+    return ambiguousListError(
+      'voters-invalid',
+      'decimalSign',
+      `${detail}; add --decimal-sign . or --decimal-sign ,`,
+    )
   return refuseLines(
     { kind: 'votes-unclear', lines, name },
     `${detail}${skipAdvice(lines)}. If each voter has one vote, add --weight-column none`,
@@ -313,7 +333,10 @@ function faultOfAll(voters: readonly ListedVoter[], scale: bigint): string | und
  * Finds a person who is on the list twice, perhaps in two spellings. Voter numbers and e-mail addresses
  * distinguish different people with the same name.
  */
-function twice(voters: readonly ListedVoter[], layout: VoterListLayout): ReturnType<typeof refuseLines> | undefined {
+function twice(
+  voters: readonly ListedVoter[],
+  layout: VoterListLayout,
+): ReturnType<typeof refuseLines> | undefined {
   const seen = new Map<string, number>()
   for (const [i, voter] of voters.entries()) {
     const key = nameKey(voter.name)

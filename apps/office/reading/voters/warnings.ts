@@ -1,11 +1,11 @@
 /** Finds the lines of a list of voters that can be read, but that the clerk should check. */
 
-import { type TranslatableMessage, someOf } from '../../diagnostics/message.ts'
+import { someOf, type TranslatableMessage } from '../../diagnostics/message.ts'
 import { type ColumnKind, headingKey, kindOf } from '../tables/headings.ts'
 import { asciiDigits } from '../tables/numbers.ts'
 import { cellName, commentedRows, extraCells, type TableRow } from '../tables/table.ts'
-import { addressWarnings, type AddressGap, gapIn } from './addresses/address-warnings.ts'
 import { isAddressHeading } from './addresses/address-roles.ts'
+import { type AddressGap, addressWarnings, gapIn } from './addresses/address-warnings.ts'
 import { addressIn, addressKey } from './addresses/mail-addresses.ts'
 import { nameKey } from './names.ts'
 import type { ListedVoter, VoterList } from './voter-list.ts'

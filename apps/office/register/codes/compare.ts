@@ -11,7 +11,13 @@ import type { FlatRoll, RollEntry } from '../../../../core/election/index.ts'
 import type { ExchangeTerms } from '../../../../core/election/internal.ts'
 import { OfficeError } from '../../error.ts'
 import { PAPER_ERRORS_MAX } from '../../limits.ts'
-import { byReadings, PersonDirectory, type ListedPerson, personKey, readingsOf } from '../../reading/voters/directory.ts'
+import {
+  byReadings,
+  type ListedPerson,
+  PersonDirectory,
+  personKey,
+  readingsOf,
+} from '../../reading/voters/directory.ts'
 import { nameKey } from '../../reading/voters/names.ts'
 import type { ListedVoter } from '../../reading/voters/voter-list.ts'
 import type { RegisterEntry } from './register.ts'
@@ -237,7 +243,12 @@ export function labelOf({ name, id = '', email = '' }: ListedPerson): string {
  * Fails unless, for each weight, the roll and the list have the same number of voters. Without a register,
  * nothing more can be compared.
  */
-export function compareNumbers(file: string, roll: FlatRoll, path: string, voters: readonly ListedVoter[]): void {
+export function compareNumbers(
+  file: string,
+  roll: FlatRoll,
+  path: string,
+  voters: readonly ListedVoter[],
+): void {
   const counts = new Map<bigint, number>()
   for (const { weight } of voters) counts.set(weight, (counts.get(weight) ?? 0) + 1)
   for (const weight of roll.weights) counts.set(BigInt(weight), (counts.get(BigInt(weight)) ?? 0) - 1)

@@ -6,7 +6,7 @@
  */
 
 import { basename, dirname, join } from 'node:path'
-import { ok, type CodedError, type Result, refuse } from '../../../../core/base/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import { isCredential } from '../../../../core/election/index.ts'
 import { seriesIdIn } from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/home.ts'
@@ -18,7 +18,7 @@ import type { TableRow, TableSheet } from '../../reading/tables/table.ts'
 import type { ListedPerson } from '../../reading/voters/directory.ts'
 import { cleanName, voterNameError } from '../../reading/voters/names.ts'
 import { SPARE_CODES_FILE } from './spare-lines.ts'
-import { credentialsOf, unreadLineError, proofsOf, type ReadEntry, unreadText } from './unread.ts'
+import { credentialsOf, proofsOf, type ReadEntry, unreadLineError, unreadText } from './unread.ts'
 
 /** The secret of the check numbers (`return-secret.ts`). */
 export const RETURN_SECRET_FILE = 'return-secret.json'
@@ -32,7 +32,8 @@ export interface CredentialHolder extends ListedPerson {
 }
 
 /** A voter with a private credential. */
-export type PrivateCredential = Pick<CredentialHolder, 'name' | 'credential'> & Partial<Pick<CredentialHolder, 'columns'>>
+export type PrivateCredential = Pick<CredentialHolder, 'name' | 'credential'> &
+  Partial<Pick<CredentialHolder, 'columns'>>
 
 type CredentialsRefusal = CodedError<'credentials-invalid'>
 

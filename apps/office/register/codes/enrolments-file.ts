@@ -7,12 +7,12 @@
  */
 import * as z from 'zod'
 import {
+  type CodedError,
   csvLine,
   fromHex,
   jsonOf,
   ok,
   plainCell,
-  type CodedError,
   type Result,
   refuse,
   toHex,

@@ -20,13 +20,13 @@ import {
   type WithStatus,
 } from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/home.ts'
+import { warn } from '../../diagnostics/message.ts'
+import type { Reporter } from '../../diagnostics/reporter.ts'
 import { OfficeError } from '../../error.ts'
 import { readText, replaceFile } from '../../files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../limits.ts'
-import { warn } from '../../diagnostics/message.ts'
-import type { SigningKey } from '../../signing/session.ts'
 import { personKey } from '../../reading/voters/directory.ts'
-import type { Reporter } from '../../diagnostics/reporter.ts'
+import type { SigningKey } from '../../signing/session.ts'
 import type { RegisterEntry } from './register.ts'
 
 /**

@@ -89,7 +89,9 @@ export async function planForgetting(directory: string, keepRegister = false): P
     throw new OfficeError('nothing-to-forget', `there are no private credentials in ${directory}`)
   const names = found.flatMap(({ lists, single }, i) => [
     ...lists.map((path) => `  ${path}`),
-    ...(single.length > 0 ? [`  ${join(folders[i]!, 'voters')}/  ${single.length} files, one per voter`] : []),
+    ...(single.length > 0
+      ? [`  ${join(folders[i]!, 'voters')}/  ${single.length} files, one per voter`]
+      : []),
   ])
   if (files.some((path) => basename(path) === SPARE_CODES_FILE))
     names.push(

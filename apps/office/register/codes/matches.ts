@@ -7,11 +7,11 @@
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { groupBy } from '../../../../core/base/index.ts'
-import type { ListedPerson } from '../../reading/voters/directory.ts'
 import type { Reporter } from '../../diagnostics/reporter.ts'
 import { writeTable } from '../../files/spreadsheet.ts'
 import { TABLE_FORMATS, type TableFormat } from '../../files/table-format.ts'
 import { printable } from '../../format/text.ts'
+import type { ListedPerson } from '../../reading/voters/directory.ts'
 
 /** A voter on the registrar's list, with the file and position of the entry that matches this voter. */
 export interface EnrolmentMatch extends ListedPerson {
@@ -65,7 +65,10 @@ export async function writeMatches(
  * Warns about each file with more than one entry. Does not warn if all entries are in one file, because the
  * clerk has then collected them into that file.
  */
-export function warnOfSharedFiles(matches: readonly EnrolmentMatch[], reporter: Pick<Reporter, 'warn'>): void {
+export function warnOfSharedFiles(
+  matches: readonly EnrolmentMatch[],
+  reporter: Pick<Reporter, 'warn'>,
+): void {
   const files = groupBy(matches, ({ file }) => file)
   if (files.size < 2) return
   for (const [file, voters] of files) {

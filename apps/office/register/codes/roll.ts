@@ -1,6 +1,6 @@
 /** Reads and checks a roll file: the public credentials of an election. */
 
-import { equalBytes, ok, present, type CodedError, type Result } from '../../../../core/base/index.ts'
+import { type CodedError, equalBytes, ok, present, type Result } from '../../../../core/base/index.ts'
 import { POINT_BYTES } from '../../../../core/crypto/index.ts'
 import {
   type FlatRoll,
@@ -10,12 +10,12 @@ import {
   payloadHash,
 } from '../../../../core/election/index.ts'
 import { type ElectionRecord, MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
+import { warn } from '../../diagnostics/message.ts'
+import type { Reporter } from '../../diagnostics/reporter.ts'
 import { OfficeError, ofFile } from '../../error.ts'
 import { readText } from '../../files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../limits.ts'
-import { warn } from '../../diagnostics/message.ts'
 import { scaleOf } from '../../reading/voters/scale.ts'
-import type { Reporter } from '../../diagnostics/reporter.ts'
 import { rollParts } from './roll-forms.ts'
 import { type WeightReport, weightReport, weightWarning } from './weight-report.ts'
 

@@ -11,9 +11,9 @@ import {
   madeChanges,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
-import { OfficeError } from '../../error.ts'
 import { warn } from '../../diagnostics/message.ts'
 import type { Reporter } from '../../diagnostics/reporter.ts'
+import { OfficeError } from '../../error.ts'
 import { oneLine } from '../../format/text.ts'
 import type { ComparedVoter } from './compare.ts'
 import type { RegisterFile } from './register.ts'

@@ -20,7 +20,14 @@ import { OfficeError, usageError } from '../../error.ts'
 import { requestId, waitingRequests } from '../../reading/chain/request-status.ts'
 import { type ListedPerson, personKey } from '../../reading/voters/directory.ts'
 import { scaleOf } from '../../reading/voters/scale.ts'
-import { type AddedVoter, addedVoters, notedPeople, type PaperRegister, type SharedRegisters, tagOf } from './changes/added.ts'
+import {
+  type AddedVoter,
+  addedVoters,
+  notedPeople,
+  type PaperRegister,
+  type SharedRegisters,
+  tagOf,
+} from './changes/added.ts'
 import { finderOf, labelOf } from './compare.ts'
 import { type RegisterEntry, readRegisterFile, type SpareLine } from './register.ts'
 
@@ -270,7 +277,10 @@ export interface RegisterElection extends Partial<PaperPeople> {
 }
 
 /** Turns a credential of the register of all voters into the voter's credential in a box, if there is one. */
-export function credentialIn({ credentials }: RegisterElection, registered: Uint8Array): Uint8Array | undefined {
+export function credentialIn(
+  { credentials }: RegisterElection,
+  registered: Uint8Array,
+): Uint8Array | undefined {
   return credentials === undefined ? registered : credentials.get(toHex(registered))
 }
 

@@ -5,8 +5,8 @@
  */
 
 import type { Client } from '../../../../client/index.ts'
-import { requireFree } from '../../files/read-write.ts'
 import type { Reporter } from '../../diagnostics/reporter.ts'
+import { requireFree } from '../../files/read-write.ts'
 import { writeTable } from '../../files/spreadsheet.ts'
 import { tableFormatOf } from '../../files/table-format.ts'
 import { type Participant, readParticipation } from './participation.ts'

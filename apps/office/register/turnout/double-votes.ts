@@ -3,7 +3,7 @@
  * also counts.
  */
 
-import { type RecordedAct, type Client, madeStrikes } from '../../../../client/index.ts'
+import { type Client, madeStrikes, type RecordedAct } from '../../../../client/index.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import {
   currentCredential,
@@ -12,8 +12,8 @@ import {
   type MadeUnstrike,
   ticketsNamedBy,
 } from '../../../../core/ledger/index.ts'
-import { interrupted, OfficeError } from '../../error.ts'
 import type { Reporter } from '../../diagnostics/reporter.ts'
+import { interrupted, OfficeError } from '../../error.ts'
 import type { PaperVoter } from './paper-voters.ts'
 
 /** Maximum number of voters that are looked up at once, so that a single node is not overloaded. */

@@ -7,7 +7,7 @@
  * their rows, so a number never overrules a name unless the clerk has named its column.
  */
 import { fromHex, memoize } from '../../../../core/base/index.ts'
-import { type TranslatableMessage, someOf } from '../../diagnostics/message.ts'
+import { someOf, type TranslatableMessage } from '../../diagnostics/message.ts'
 import { mayNumberRows } from '../../reading/tables/headings.ts'
 import type { TableRow } from '../../reading/tables/table.ts'
 import { nameIn } from '../../reading/voters/columns.ts'

@@ -14,29 +14,29 @@
  */
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { isPaperCode } from '../../../../core/election/index.ts'
+import { textOf } from '../../diagnostics/message.ts'
+import type { Reporter } from '../../diagnostics/reporter.ts'
 import { OfficeError } from '../../error.ts'
 import { PAPER_ERRORS_MAX } from '../../limits.ts'
-import { textOf } from '../../diagnostics/message.ts'
 import { optionValue } from '../../reading/tables/mapping.ts'
 import type { ListedPerson } from '../../reading/voters/directory.ts'
 import { nameKey, unorderedKey } from '../../reading/voters/names.ts'
 import { profileOf } from '../../reading/voters/proposal/shapes.ts'
 import type { ListedVoter } from '../../reading/voters/voter-list.ts'
 import type { VotersFile } from '../../reading/voters/voters-file.ts'
-import type { Reporter } from '../../diagnostics/reporter.ts'
 import { cellsOf, labelOf } from '../codes/compare.ts'
 import { CREDENTIAL_BYTES, type RegisterEntry, readRegister } from '../codes/register.ts'
 import { enrolledBeside, missingBeside } from './missing.ts'
 import { readPaperCode } from './paper-codes.ts'
 import {
-  type UnmatchedReason,
-  type RegisteredPerson,
   electorateOf,
   electorateWithMissing,
   type MatchOptions,
   matchPaperList,
   type PaperRow,
+  type RegisteredPerson,
   readingWarnings,
+  type UnmatchedReason,
 } from './paper-list.ts'
 import { readPeople } from './registered-list.ts'
 import type { ScannedCode } from './scans.ts'
@@ -148,7 +148,8 @@ export async function readPaperVoters(
   const notes = rows.flatMap((row) =>
     'doubt' in row && row.doubt === 'note' ? [`line ${row.line}: "${row.written.name}"`] : [],
   )
-  if (notes.length > 0) throw new OfficeError('voters-invalid', `${file}: ${joinErrors(notes)}${REASONS.note}`)
+  if (notes.length > 0)
+    throw new OfficeError('voters-invalid', `${file}: ${joinErrors(notes)}${REASONS.note}`)
   const faults: string[] = []
   const voters: [number, PaperVoter][] = []
   const codeFaults: string[] = []

@@ -14,15 +14,20 @@ import { dirname, join } from 'node:path'
 import { archivedBallots, type Client } from '../../../../client/index.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { isRoster, isSeriesId, revocationOf } from '../../../../core/ledger/index.ts'
+import type { Reporter } from '../../diagnostics/reporter.ts'
 import { OfficeError, ofFile } from '../../error.ts'
 import { fetchArchive } from '../../reading/archives/export.ts'
 import { sourceOfShared } from '../../reading/archives/file-source.ts'
 import { withTemporaryFile } from '../../reading/archives/temporary-file.ts'
 import type { ListedPerson } from '../../reading/voters/directory.ts'
-import type { Reporter } from '../../diagnostics/reporter.ts'
 import { singleRegister } from '../codes/changes/added.ts'
 import { type RegisterEntry, readRegister } from '../codes/register.ts'
-import { type RegisterElection, credentialIn, currentCodeIn, loadVoterRegister } from '../codes/voter-register.ts'
+import {
+  credentialIn,
+  currentCodeIn,
+  loadVoterRegister,
+  type RegisterElection,
+} from '../codes/voter-register.ts'
 import { type PapersRegisters, withPapersRegisters } from '../rolls/series/people.ts'
 import { REGISTERS_FILE } from '../rolls/series/registers.ts'
 

@@ -12,8 +12,8 @@ import { nameKey } from '../../reading/voters/names.ts'
 import {
   readVoterList,
   type VoterList,
-  type VoterOptions,
   type VoterListRejection,
+  type VoterOptions,
 } from '../../reading/voters/voter-list.ts'
 import { readVoters } from '../../reading/voters/voters-file.ts'
 import { readRegister } from '../codes/register.ts'

@@ -6,6 +6,7 @@ import { failureLines, waitLines } from '../../../../client/changes/index.ts'
 import {
   canChange,
   currentMotion,
+  type ElectionWatch,
   followMeeting,
   type MeetingMotion,
   type MeetingProceedings,
@@ -13,7 +14,6 @@ import {
   recordFigures,
   STALE_AFTER_MS,
   turnoutOf,
-  type ElectionWatch,
 } from '../../../../client/index.ts'
 import { cancellationOf, companionOf, hasEnded, isVoid, statusOf } from '../../../../core/ledger/index.ts'
 import { type ElementChild, element, userText } from '../../parts/element.ts'
@@ -22,9 +22,9 @@ import { setTranslations } from '../../parts/original.ts'
 import { prose } from '../../parts/prose.ts'
 import { withLoneWarning } from '../lone.ts'
 import { letterheadIn, type ObserverNetwork } from '../network.ts'
+import type { ObserverLocale } from '../parts.ts'
 import { quorumPart } from '../turnout.ts'
 import { drawnLater } from '../verdict/lazy-drawer.ts'
-import type { ObserverLocale } from '../parts.ts'
 
 /** How long the screen waits at least before it asks the network again. */
 const FOLLOW_MS = 300

@@ -11,10 +11,10 @@ import { type AuditReport, isNotYet, isPending } from '../../../../core/election
 import { type ElectionRecord, isUnderWay, statusOf } from '../../../../core/ledger/index.ts'
 import { button, type ElementChild, element } from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
-import { pairs, table, type ObserverLocale, ways } from '../parts.ts'
-import type { RecountResult } from './worker-messages.ts'
+import { type ObserverLocale, pairs, table, ways } from '../parts.ts'
 import { checkText } from './running.ts'
-import { recountedVotes, type RecountSources } from './votes.ts'
+import { type RecountSources, recountedVotes } from './votes.ts'
+import type { RecountResult } from './worker-messages.ts'
 
 /** The download links for the archive and the files beside it, keyed by file extension. */
 export type DownloadLinks = { readonly bel: string; readonly proofs?: string; readonly companion?: string }
@@ -34,7 +34,11 @@ export interface RecountOutcome extends RecountResult, RecountSources {
 /**
  * Draws the outcome of a recount. The `again` callback goes back to the screen on which a recount is started.
  */
-export function outcomeScreen(locale: ObserverLocale, outcome: RecountOutcome, again: () => void): PageScreen {
+export function outcomeScreen(
+  locale: ObserverLocale,
+  outcome: RecountOutcome,
+  again: () => void,
+): PageScreen {
   const { texts, format } = locale
   const { recount } = texts
   const { report, seconds, record, download } = outcome
@@ -74,7 +78,10 @@ export function outcomeScreen(locale: ObserverLocale, outcome: RecountOutcome, a
 }
 
 /** Says how many ballots the archive leaves out, and why. */
-function leftOutOf({ texts: { recount }, format }: ObserverLocale, { record, isWhole }: RecountOutcome): ElementChild {
+function leftOutOf(
+  { texts: { recount }, format }: ObserverLocale,
+  { record, isWhole }: RecountOutcome,
+): ElementChild {
   const revoked = record?.changes?.leftOut ?? 0
   const onPaper = (record?.paper?.leftOut ?? 0) - revoked
   const sealed = record?.reconciliation?.sealed

@@ -10,11 +10,11 @@ import type { PageFrame, PageScreen } from '../../parts/frame.ts'
 import type { ObserverNetwork } from '../network.ts'
 import type { ObserverLocale } from '../parts.ts'
 import { checkMissing, type DownloadedArchive, loadArchive } from './load.ts'
-import type { RecountResult } from './worker-messages.ts'
 import { type DownloadLinks, outcomeScreen, type RecountOutcome } from './outcome.ts'
 import { recount } from './recount.ts'
 import { createRunningView, type RunningView } from './running.ts'
 import { type ExtraFiles, startScreen, titleOf } from './start.ts'
+import type { RecountResult } from './worker-messages.ts'
 
 /** The parts of the page that a recount uses. */
 export interface RecountPage {
@@ -179,7 +179,9 @@ async function readCompanion(file: Blob): Promise<Uint8Array> {
 }
 
 /** Awaits a recount, and adds its duration in seconds to the result. */
-async function timed(recounting: Promise<RecountResult>): Promise<RecountResult & { readonly seconds: number }> {
+async function timed(
+  recounting: Promise<RecountResult>,
+): Promise<RecountResult & { readonly seconds: number }> {
   const began = performance.now()
   const recounted = await recounting
   return { ...recounted, seconds: (performance.now() - began) / 1000 }

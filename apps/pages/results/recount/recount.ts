@@ -5,8 +5,9 @@
  * small batch of ballots to each idle worker, and the first worker collects the findings of all workers. The
  * archive is a `Blob`, so every worker can read it without making a copy.
  */
-import type { RecountRequest, RecountResult, RecountInput, WorkerMessage } from './worker-messages.ts'
+
 import { WORKER } from './worker.ts'
+import type { RecountInput, RecountRequest, RecountResult, WorkerMessage } from './worker-messages.ts'
 
 /**
  * How many ballots a worker gets in one batch. A hints file speeds up verification, so batches are larger

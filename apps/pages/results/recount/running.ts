@@ -109,7 +109,10 @@ function describe(
   }
 }
 
-function checkList({ texts: { recount } }: ObserverLocale, stage: RecountProgress['stage']): readonly HTMLElement[] {
+function checkList(
+  { texts: { recount } }: ObserverLocale,
+  stage: RecountProgress['stage'],
+): readonly HTMLElement[] {
   const items = CHECKS[stage].map((id) => element('li', {}, checkText(recount, id)))
   return [element('h2', {}, recount.checksNow), element('ul', {}, ...items)]
 }

@@ -9,7 +9,7 @@ import { choiceCount, isNumbers } from '../../../../core/election/index.ts'
 import { type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
 import { button, element } from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
-import { section, type ObserverLocale, ways } from '../parts.ts'
+import { type ObserverLocale, section, ways } from '../parts.ts'
 import type { RecountOptions } from './recount.ts'
 
 /** Returns the heading of a recount. */

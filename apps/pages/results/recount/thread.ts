@@ -5,16 +5,16 @@
 import { assert } from '../../../../core/base/index.ts'
 import { loadArithmetic } from '../../../../core/crypto/index.ts'
 import {
-  type OpenAudit,
+  type AuditHints,
   BALLOTS_AT_ONCE,
   BALLOTS_WITH_HINTS,
-  type ExaminedBallots,
   type BallotWork,
   type ByteSource,
   ballotCount,
   createExaminer,
-  type AuditHints,
+  type ExaminedBallots,
   MAX_PROOFS_FILE_BYTES,
+  type OpenAudit,
   openAudit,
   readingAhead,
 } from '../../../../core/election/audit/index.ts'

@@ -1,12 +1,17 @@
 /** Draws the result that a recount found, and its votes beside the certified ones. */
-import { auditFigures, checkCompanion, type ElectionFigures, recordFigures } from '../../../../client/index.ts'
+import {
+  auditFigures,
+  checkCompanion,
+  type ElectionFigures,
+  recordFigures,
+} from '../../../../client/index.ts'
 import type { AuditReport } from '../../../../core/election/audit/index.ts'
 import { type AnyQuestion, isNumbers } from '../../../../core/election/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { type ElementChild, element } from '../../parts/element.ts'
+import { type ObserverLocale, section } from '../parts.ts'
 import { drawnLater } from '../verdict/lazy-drawer.ts'
-import { section, type ObserverLocale } from '../parts.ts'
 
 /** The sources of a recount's figures. */
 export interface RecountSources {
@@ -21,7 +26,11 @@ export interface RecountSources {
  * Draws the result of a recount. `isCertified` says that the archive is sound and is that of the record. Only
  * then does the result use the record's rules and paper ballots.
  */
-export function recountedVotes(locale: ObserverLocale, sources: RecountSources, isCertified: boolean): readonly ElementChild[] {
+export function recountedVotes(
+  locale: ObserverLocale,
+  sources: RecountSources,
+  isCertified: boolean,
+): readonly ElementChild[] {
   const { texts } = locale
   const { record } = sources
   const found = archiveFigures(sources)
@@ -53,7 +62,11 @@ function archiveFigures({ report, companion: file }: RecountSources): ElectionFi
  * Draws the certified votes under the certified names, because a forged file could swap the answers. Adds the
  * recounted votes if the file has the same question.
  */
-function comparisons(locale: ObserverLocale, found: ElectionFigures, certified: ElectionFigures): readonly ElementChild[] {
+function comparisons(
+  locale: ObserverLocale,
+  found: ElectionFigures,
+  certified: ElectionFigures,
+): readonly ElementChild[] {
   const { recount } = locale.texts
   return certified.questions.map((question, i) => {
     const inFile = found.questions[i]

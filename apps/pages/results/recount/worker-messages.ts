@@ -1,5 +1,5 @@
 /** Defines the messages that the recount page and its workers exchange. */
-import type { AuditReport, ExaminedBallots, BallotWork } from '../../../../core/election/audit/index.ts'
+import type { AuditReport, BallotWork, ExaminedBallots } from '../../../../core/election/audit/index.ts'
 
 /**
  * The data that workers need to examine ballots. Each worker gets its own copy, because the page cannot use
@@ -14,7 +14,12 @@ export type RecountInput = Omit<BallotWork, 'archive'>
  */
 export type RecountRequest =
   | { readonly kind: 'open'; readonly archive: Blob; readonly hints?: Blob | undefined }
-  | { readonly kind: 'help'; readonly archive: Blob; readonly hints?: Blob | undefined; readonly work: RecountInput }
+  | {
+      readonly kind: 'help'
+      readonly archive: Blob
+      readonly hints?: Blob | undefined
+      readonly work: RecountInput
+    }
   /** Examines the ballots from `from` up to but excluding `to`. */
   | { readonly kind: 'examine'; readonly from: number; readonly to: number }
   /** Passes a worker's findings about some ballots to the first worker. */

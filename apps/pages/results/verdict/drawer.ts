@@ -9,7 +9,7 @@ import {
 } from '../../../../client/drawing/index.ts'
 import type { Translations } from '../../../../client/index.ts'
 import { type ElectionFigures, rowName, type VotesResult, voteRows } from '../../../../client/result/index.ts'
-import { quorumLines, ruleLines, weightText, localeForRules } from '../../../../client/rules/index.ts'
+import { localeForRules, quorumLines, ruleLines, weightText } from '../../../../client/rules/index.ts'
 import {
   countLocaleOf,
   type DecidedElection,
@@ -23,7 +23,7 @@ import {
 import { type AnyQuestion, isNumbers } from '../../../../core/election/index.ts'
 import type { ElectionRules } from '../../../../core/election/rules/index.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
-import { element, userText, isolated } from '../../parts/element.ts'
+import { element, isolated, userText } from '../../parts/element.ts'
 import { type DomNodes, nodesOf } from '../../parts/nodes.ts'
 import { translationOf } from '../../parts/original.ts'
 import type { ObserverLocale } from '../parts.ts'
@@ -56,11 +56,18 @@ export interface VerdictDrawer {
   rule(question: AnyQuestion, rules?: ElectionRules, index?: number): DomNodes
   quorum(rules: ElectionRules): DomNodes
   /** Draws several counts of one question side by side, in the order of the ballot. */
-  comparison(question: VotesResult['question'], columns: readonly VotesColumn[], rules?: ElectionRules): DomNodes
+  comparison(
+    question: VotesResult['question'],
+    columns: readonly VotesColumn[],
+    rules?: ElectionRules,
+  ): DomNodes
 }
 
 /** Loads the texts of a language, and returns its drawer. */
-export async function loadDrawer({ language, format }: Pick<ObserverLocale, 'language' | 'format'>): Promise<VerdictDrawer> {
+export async function loadDrawer({
+  language,
+  format,
+}: Pick<ObserverLocale, 'language' | 'format'>): Promise<VerdictDrawer> {
   const locale: VerdictLocale = {
     ...(await loadVerdictTexts(language)),
     format,

@@ -1,8 +1,8 @@
 /** Loads the code and the texts of rules and verdicts when a screen first needs them. */
 import type { Language } from '../../../locales/index.ts'
 import { element } from '../../parts/element.ts'
-import type { DomNodes } from '../../parts/nodes.ts'
 import { errorText, PageError } from '../../parts/errors.ts'
+import type { DomNodes } from '../../parts/nodes.ts'
 import { commonTexts } from '../../parts/translation.ts'
 import type { ObserverLocale } from '../parts.ts'
 import type { VerdictDrawer } from './drawer.ts'

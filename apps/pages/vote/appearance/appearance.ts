@@ -15,8 +15,8 @@ import { bookletLine, type ProfiledQuestion, withProfile } from './profiles.ts'
 const random = (length: number): Uint8Array => crypto.getRandomValues(new Uint8Array(length))
 
 /** Loads the texts around pictures, statements and documents in the page's language. */
-export async function loadAppearance(visit: VoterSession, voter: VotersClient): Promise<ShownAppearance> {
-  const texts = await visit.addTexts(TEXTS, loadTexts)
+export async function loadAppearance(session: VoterSession, voter: VotersClient): Promise<ShownAppearance> {
+  const texts = await session.addTexts(TEXTS, loadTexts)
   let last: { readonly key: string; readonly booklet: AwaitedBooklet } | undefined
   const bookletOf = (election: Election): AwaitedBooklet => {
     // In a trial, the appearance changes while the clerk types.
@@ -25,7 +25,7 @@ export async function loadAppearance(visit: VoterSession, voter: VotersClient): 
     return last.booklet
   }
   const profiledAt = (index: number): ProfiledQuestion | undefined => {
-    const election = electionOf(visit)
+    const election = electionOf(session)
     const own = election.appearance?.questions?.[index]
     if ((own?.pictures ?? own?.statements) === undefined) return undefined
     const { answers } = election.questions[index]!
@@ -40,13 +40,13 @@ export async function loadAppearance(visit: VoterSession, voter: VotersClient): 
       return organiser && letterheadOf(organiser, () => voter.logo(election))
     },
     order: (index) => {
-      const { questions, appearance } = electionOf(visit)
+      const { questions, appearance } = electionOf(session)
       if (!appearance?.questions?.[index]?.randomOrder) return undefined
-      visit.memory.orders ??= questions.map((question) => shownOrder(question, random))
-      return visit.memory.orders[index]
+      session.memory.orders ??= questions.map((question) => shownOrder(question, random))
+      return session.memory.orders[index]
     },
     notes: (index) => {
-      const election = electionOf(visit)
+      const election = electionOf(session)
       const { document, randomOrder } = election.appearance?.questions?.[index] ?? {}
       const hasLists = election.questions[index]!.kind === 'lists'
       return [

@@ -12,9 +12,9 @@ import type { Election } from '../../../../client/pages.ts'
 import { isDraft, isUpcoming, isVoid } from '../../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-enrolment.ts'
 import type { VoterSession } from '../session.ts'
-import { type VoterKey, type VoterKeyStore, openKeys } from './keys.ts'
+import { openKeys, type VoterKey, type VoterKeyStore } from './keys.ts'
 import { refreshLetters, statusOf } from './letters.ts'
-import { queryServers, handIn, readArrival, sentKeys } from './log-in.ts'
+import { handIn, queryServers, readArrival, sentKeys } from './log-in.ts'
 import type { EnrolmentModule, EnrolmentView } from './part.ts'
 import { checkCopyScreen, saveScreen } from './screens/copy.ts'
 import { keyScreen } from './screens/key.ts'
@@ -23,7 +23,7 @@ import { logInScreen } from './screens/log-in.ts'
 import { paperScreen } from './screens/paper.ts'
 import { endOf, startOf } from './screens/start.ts'
 import { votingOf } from './screens/voting.ts'
-import { type LogInReturn, clientOf, isEnrolled, keyOf, redrawStart, type EnrolmentState } from './state.ts'
+import { clientOf, type EnrolmentState, isEnrolled, keyOf, type LogInReturn, redrawStart } from './state.ts'
 
 let arrival: LogInReturn | undefined
 
@@ -52,16 +52,16 @@ export interface EnrolmentContext {
  * network answer.
  */
 export async function openEnrolment(
-  visit: VoterSession,
+  session: VoterSession,
   election: Election,
   context: EnrolmentContext,
 ): Promise<EnrolmentModule> {
   const keys: VoterKeyStore = openKeys()
-  const texts = await visit.addTexts(TEXTS, loadTexts)
+  const texts = await session.addTexts(TEXTS, loadTexts)
   const pause = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms))
   const state: EnrolmentState = {
     ...context,
-    visit,
+    session,
     election,
     keys,
     texts,
@@ -72,7 +72,7 @@ export async function openEnrolment(
   // The exchange is over. The code in the letter was only for the exchange and cannot be used to vote, so
   // clear it from the input field.
   if (state.exchange !== undefined && !isDraft(election))
-    Object.assign(visit.memory, { typed: '', isFromLink: false })
+    Object.assign(session.memory, { typed: '', isFromLink: false })
   arrival = undefined
   if (state.arrival === undefined) void findStatus(state)
   return {
@@ -98,7 +98,7 @@ export async function openEnrolment(
     continue: () => {
       if (state.arrival === undefined) return false
       if (state.arrival.kind === 'under-way') void handIn(state, state.arrival)
-      else visit.replace({ name: 'enrolment', view: 'log-in' })
+      else session.replace({ name: 'enrolment', view: 'log-in' })
       return true
     },
   }
@@ -175,10 +175,10 @@ async function lookUp(state: EnrolmentState, key: VoterKey): Promise<void> {
  * Whether every exchange that the entry was made for has been abandoned. If so, the key cannot get on the
  * roll.
  */
-async function isEntryVoid({ visit, election }: EnrolmentState, entry: string): Promise<boolean> {
+async function isEntryVoid({ session, election }: EnrolmentState, entry: string): Promise<boolean> {
   const { tickets } = JSON.parse(entry) as { readonly tickets: readonly { readonly election: string }[] }
   const exchanges = tickets.map((ticket) => ticket.election).filter((uuid) => uuid !== election.uuid)
-  const client = await clientOf(visit)
+  const client = await clientOf(session)
   const read = await Promise.all(exchanges.map((uuid) => client.election(uuid)))
   return read.length > 0 && read.every(isVoid)
 }

@@ -7,7 +7,7 @@ import type { Election, PreparedExchange, VoterStatus } from '../../../../client
 import { isUpcoming, isVoid, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { codeOf, PageError } from '../../parts/errors.ts'
 import { requestPersistence, type VoterKey } from './keys.ts'
-import { clientOf, keyOf, type LettersState, redrawStart, type EnrolmentState } from './state.ts'
+import { clientOf, type EnrolmentState, keyOf, type LettersState, redrawStart } from './state.ts'
 
 /** Asks the network whether letters can be exchanged now, and redraws the start screen. */
 export async function refreshLetters(state: EnrolmentState): Promise<void> {
@@ -16,8 +16,12 @@ export async function refreshLetters(state: EnrolmentState): Promise<void> {
   redrawStart(state)
 }
 
-async function readLetters({ visit, election, exchange }: EnrolmentState): Promise<LettersState | undefined> {
-  const client = await clientOf(visit)
+async function readLetters({
+  session,
+  election,
+  exchange,
+}: EnrolmentState): Promise<LettersState | undefined> {
+  const client = await clientOf(session)
   return lettersIn(await client.exchanges(election.uuid), exchange)
 }
 
@@ -52,8 +56,8 @@ function kindOf(exchange: Exchange): 'early' | 'open' | 'over' {
 
 /** Finds the exchange that a letter's code belongs to, and makes a key. Does not submit the key yet. */
 export async function prepareLetter(state: EnrolmentState, code: string): Promise<PreparedExchange> {
-  const { visit, letters } = state
-  const client = await clientOf(visit)
+  const { session, letters } = state
+  const client = await clientOf(session)
   const failures: unknown[] = []
   for (const election of letters !== undefined && 'exchanges' in letters ? letters.exchanges : [])
     try {
@@ -125,8 +129,8 @@ export async function exchangeLetter(
 
 /** Asks the network whether a key is on the roll, and whether it has been used to vote. */
 export async function statusOf(
-  { visit, election }: Pick<EnrolmentState, 'visit' | 'election'>,
+  { session, election }: Pick<EnrolmentState, 'session' | 'election'>,
   { code }: VoterKey,
 ): Promise<VoterStatus> {
-  return (await visit.voter()).ballotOf({ election: election.uuid, credential: code })
+  return (await session.voter()).ballotOf({ election: election.uuid, credential: code })
 }

@@ -14,14 +14,14 @@ import { warningsIn } from '../../../../client/index.ts'
 import type { DeskFailure, DeskNotice, HandedIn, PreparedLogIn } from '../../../../client/pages.ts'
 import { requestPersistence, type VoterKey, type VoterKeyStore } from './keys.ts'
 import {
-  type LogInReturn,
   clientOf,
-  type ServersState,
+  type EnrolmentState,
   isEnrolled,
   keyOf,
+  type LogInReturn,
   type LogInToken,
   redrawStart,
-  type EnrolmentState,
+  type ServersState,
   usableKey,
 } from './state.ts'
 
@@ -29,10 +29,10 @@ import {
  * Asks the site's enrolment servers whether they serve this election, and makes a key if enrolment is open.
  */
 export async function queryServers(state: EnrolmentState): Promise<void> {
-  const { visit, election, addresses } = state
+  const { session, election, addresses } = state
   state.desks = { kind: 'asking' }
   state.failure = undefined
-  const client = await clientOf(visit)
+  const client = await clientOf(session)
   const answers = await Promise.all(
     addresses.map((address) =>
       client.readDesk(address).then(
@@ -121,7 +121,7 @@ export function opensLater({ opensAt, time = Date.now() }: DeskNotice): boolean 
 
 /** Stores a new key and sends the voter to the identity provider. Returns false if storing fails. */
 export async function leaveForLogIn(state: EnrolmentState): Promise<boolean> {
-  const { visit, election, keys, desks, prepared } = state
+  const { session, election, keys, desks, prepared } = state
   if (desks.kind !== 'there') return true
   const { address: desk, notice, all } = desks
   const before = keyOf(state)
@@ -141,7 +141,7 @@ export async function leaveForLogIn(state: EnrolmentState): Promise<boolean> {
   // newsletters have long query strings.
   const language = new URLSearchParams(location.search).get('lang')?.match(/^[\w-]{1,35}$/)?.[0]
   const returnTo = location.origin + location.pathname + (language === undefined ? '' : `?lang=${language}`)
-  location.assign((await clientOf(visit)).logInAddress(desk, key.nonce, returnTo, { isByReference: true }))
+  location.assign((await clientOf(session)).logInAddress(desk, key.nonce, returnTo, { isByReference: true }))
   return true
 }
 
@@ -216,18 +216,18 @@ function nonceIn(token: string): string {
 
 /** Sends the entry to all enrolment servers, and stores their receipts. */
 export async function handIn(state: EnrolmentState, logIn: LogInToken): Promise<void> {
-  const { visit, keys } = state
+  const { session, keys } = state
   const key = keyOf(state)
   if (key === undefined) return
   const show = (arrival: LogInReturn | undefined): void => {
     state.arrival = arrival
-    visit.replace({ name: 'enrolment', view: arrival === undefined ? 'save' : 'log-in' })
+    session.replace({ name: 'enrolment', view: arrival === undefined ? 'save' : 'log-in' })
   }
   show({ kind: 'under-way', ...logIn })
   const { entry, desks, desk = '' } = key
   let token = 'token' in logIn ? logIn.token : undefined
   try {
-    const client = await clientOf(visit)
+    const client = await clientOf(session)
     token = 'token' in logIn ? logIn.token : await client.takeToken({ desk, reference: logIn.reference })
     await state.pause(TOKEN_SECOND_MS)
     if (!markAsSent(state, key.nonce, token))
@@ -269,7 +269,7 @@ export async function enrolAgain(state: EnrolmentState, nonce: string): Promise<
   const key = keyOf(state)
   // Keep the key in `unconfirmed`, because it may still get on the roll if the voter does not log in again.
   if (key?.nonce === nonce) state.keys.keep({ ...key, receipts: [], unconfirmed: sentKeys(key) })
-  await state.visit.begin(state.election.uuid)
+  await state.session.begin(state.election.uuid)
 }
 
 /**
@@ -338,7 +338,11 @@ const REFUSALS_BY_PRIORITY: readonly DeskFailure['code'][] = [
  * - A suspicious refusal is never ignored if it comes from the server that handled the current log-in. That
  *   server can force only one more log-in, because the next log-in uses another server.
  */
-function isAccepted(handed: HandedIn, { desk = '', contested }: VoterKey, doubting: readonly string[]): boolean {
+function isAccepted(
+  handed: HandedIn,
+  { desk = '', contested }: VoterKey,
+  doubting: readonly string[],
+): boolean {
   if (!handed.hasMajority) return false
   if (contested === undefined || contested.desk === desk) return doubting.length === 0
   if (doubting.includes(new URL(desk).host)) return false

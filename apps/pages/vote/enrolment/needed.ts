@@ -20,7 +20,10 @@ export function isFromLogIn(hash: string): boolean {
  * Whether the election needs the enrolment module: either its voters might have to log in, or this device has
  * a key for it.
  */
-export function needsEnrolment(site: Pick<SiteSettings, 'enrolment'> | undefined, election: Election): boolean {
+export function needsEnrolment(
+  site: Pick<SiteSettings, 'enrolment'> | undefined,
+  election: Election,
+): boolean {
   const isBeforeEnd = isBeforeCount(election)
   return (site?.enrolment !== undefined && isBeforeEnd) || hasKey(election.uuid)
 }

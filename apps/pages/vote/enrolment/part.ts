@@ -47,5 +47,5 @@ export interface EnrolmentLoader {
    */
   open(election: Election, exchange?: string): Promise<EnrolmentModule | undefined>
   /** Whether the site's settings list any enrolment servers. */
-  readonly hasDesks: boolean
+  readonly hasServers: boolean
 }

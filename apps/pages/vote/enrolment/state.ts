@@ -58,7 +58,7 @@ export type LogInReturn =
 
 /** The state of one election's enrolment. */
 export interface EnrolmentState {
-  readonly visit: VoterSession
+  readonly session: VoterSession
   readonly election: Election
   readonly keys: VoterKeyStore
   readonly texts: () => Texts
@@ -129,12 +129,12 @@ export function isEnrolled(key: VoterKey | undefined): key is VoterKey {
 }
 
 /** Returns the client, typed with the methods that enrolment needs. */
-export async function clientOf(visit: VoterSession): Promise<NetworkClient> {
-  return (await visit.voter()) as NetworkClient
+export async function clientOf(session: VoterSession): Promise<NetworkClient> {
+  return (await session.voter()) as NetworkClient
 }
 
 /** Redraws the election's start screen if the voter is still on it. */
-export function redrawStart({ visit, election }: EnrolmentState): void {
-  if (visit.isBegun && visit.step.name === 'start' && visit.election?.uuid === election.uuid)
-    visit.frame.redraw()
+export function redrawStart({ session, election }: EnrolmentState): void {
+  if (session.isBegun && session.step.name === 'start' && session.election?.uuid === election.uuid)
+    session.frame.redraw()
 }

@@ -4,8 +4,8 @@ import type { Texts } from '../../../locales/compiled/vote-kinds.ts'
 import { element, userText } from '../../parts/element.ts'
 import type { VoterChoice } from '../choices.ts'
 import { background } from '../screens/parts.ts'
-import { type QuestionContext, type QuestionRenderer, type MethodOf, rowsOf } from './kind.ts'
 import { idOf } from './controls.ts'
+import { type MethodOf, type QuestionContext, type QuestionRenderer, rowsOf } from './kind.ts'
 
 /** Returns the question type in which voters grade each answer. */
 export function gradesKind(texts: () => Texts, methodOf: MethodOf): QuestionRenderer {
@@ -45,7 +45,11 @@ export interface GradeOption {
  * Draws each answer with a radio button for every grade. If the voter has tried to continue, shows the text
  * `missing` next to each answer that has no grade yet.
  */
-export function graded(context: QuestionContext, grades: readonly GradeOption[], missing?: string): readonly HTMLElement[] {
+export function graded(
+  context: QuestionContext,
+  grades: readonly GradeOption[],
+  missing?: string,
+): readonly HTMLElement[] {
   const radio = (index: number, { value, text }: GradeOption, isFirst: boolean): HTMLElement =>
     element(
       'label',

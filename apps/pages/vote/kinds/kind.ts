@@ -24,7 +24,10 @@ export interface QuestionRenderer {
    * Returns the error message for a choice with too few answers, and the id of the control that the voter
    * must correct. By default, the screen shows the same message as for an ordinary question.
    */
-  mistake?(order: QuestionContext['order'], choice: VoterChoice): { readonly text: string; readonly field: string }
+  mistake?(
+    order: QuestionContext['order'],
+    choice: VoterChoice,
+  ): { readonly text: string; readonly field: string }
   /**
    * Describes the choice for the screen on which voters check their answers. By default, the chosen answers
    * are listed.

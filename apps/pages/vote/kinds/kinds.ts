@@ -9,13 +9,16 @@ import '../../parts/errors.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-kinds.ts'
 import type { PageTranslation } from '../../parts/translation.ts'
 import { gradesKind } from './grades.ts'
-import type { QuestionRenderer, QuestionRenderers, MethodOf } from './kind.ts'
+import type { MethodOf, QuestionRenderer, QuestionRenderers } from './kind.ts'
 import { listsKind } from './lists.ts'
 import { approvalKind, pointsKind } from './points.ts'
 import { rankingKind } from './ranking.ts'
 
 /** Loads the texts for the special kinds of question in the page's language, and returns those kinds. */
-export async function openKinds(addTexts: PageTranslation<unknown>['add'], methodOf: MethodOf): Promise<QuestionRenderers> {
+export async function openKinds(
+  addTexts: PageTranslation<unknown>['add'],
+  methodOf: MethodOf,
+): Promise<QuestionRenderers> {
   const texts = await addTexts(TEXTS, loadTexts)
   const kinds = {
     lists: listsKind(texts),

@@ -5,8 +5,8 @@
 import type { Question } from '../../../../client/pages.ts'
 import type { Texts } from '../../../locales/compiled/vote-kinds.ts'
 import { button, element, userText } from '../../parts/element.ts'
-import type { QuestionContext, QuestionRenderer } from './kind.ts'
 import { idOf, preserveScroll } from './controls.ts'
+import type { QuestionContext, QuestionRenderer } from './kind.ts'
 
 /** A list of candidates. `place` and `candidates` are indexes into the question's answers. */
 interface List {

@@ -6,9 +6,9 @@ import type { Question } from '../../../../client/pages.ts'
 import type { Texts } from '../../../locales/compiled/vote-kinds.ts'
 import { element, userText } from '../../parts/element.ts'
 import { background } from '../screens/parts.ts'
-import { giveGrade, graded, gradeList, gradeNumbers, gradeOf, showGrades } from './grades.ts'
-import { type QuestionContext, type QuestionRenderer, type MethodOf, rowsOf } from './kind.ts'
 import { idOf } from './controls.ts'
+import { giveGrade, graded, gradeList, gradeNumbers, gradeOf, showGrades } from './grades.ts'
+import { type MethodOf, type QuestionContext, type QuestionRenderer, rowsOf } from './kind.ts'
 
 /**
  * Maximum number of points that voters choose with radio buttons. A question that allows more points per
@@ -43,7 +43,12 @@ export function pointsKind(texts: () => Texts, methodOf: MethodOf): QuestionRend
   }
 }
 
-function pointsField(context: QuestionContext, answer: string, index: number, points: readonly number[]): HTMLElement {
+function pointsField(
+  context: QuestionContext,
+  answer: string,
+  index: number,
+  points: readonly number[],
+): HTMLElement {
   const field = element(
     'select',
     { id: idOf(index), onchange: () => giveGrade(context, index, Number(field.value)) },

@@ -7,8 +7,8 @@ import type { Question } from '../../../../client/pages.ts'
 import type { Texts } from '../../../locales/compiled/vote-kinds.ts'
 import { button, element, userText } from '../../parts/element.ts'
 import { background } from '../screens/parts.ts'
-import { type QuestionContext, type QuestionRenderer, rowsOf } from './kind.ts'
 import { idOf, preserveScroll, spoken } from './controls.ts'
+import { type QuestionContext, type QuestionRenderer, rowsOf } from './kind.ts'
 
 /** How long to wait between scroll steps while the voter drags an answer at the edge of the window. */
 const SCROLL_MS = 150

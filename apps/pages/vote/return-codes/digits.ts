@@ -9,7 +9,7 @@ import { isVoid } from '../../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-digits.ts'
 import { notice } from '../../parts/notices.ts'
 import type { OwnBallot } from '../receipts.ts'
-import { type ShownCheckNumbers, electionOf, type VoterSession } from '../session.ts'
+import { electionOf, type ShownCheckNumbers, type VoterSession } from '../session.ts'
 import { type DigitsState, digitsScreen } from './screen.ts'
 import { openTabBallots } from './tab.ts'
 
@@ -20,9 +20,9 @@ export const DIGITS_WAIT_MS = 30_000
 const SCREEN_ORDER = ['asking', 'shown', 'failed', 'lost'] as const
 
 /** Loads the texts about check numbers in the page's language. */
-export async function loadDigits(visit: VoterSession): Promise<ShownCheckNumbers> {
-  const texts = await visit.addTexts(TEXTS, loadTexts)
-  const { ownBallots } = visit
+export async function loadDigits(session: VoterSession): Promise<ShownCheckNumbers> {
+  const texts = await session.addTexts(TEXTS, loadTexts)
+  const { ownBallots } = session
   const tab = openTabBallots()
   /** The requests that are under way or have failed, by tracker. */
   const requests = new Map<string, DigitsState>()
@@ -30,14 +30,14 @@ export async function loadDigits(visit: VoterSession): Promise<ShownCheckNumbers
   const ask = async (own: OwnBallot, tracker: string, opening: string): Promise<void> => {
     requests.set(tracker, { kind: 'asking' })
     try {
-      const voter = await visit.voter()
+      const voter = await session.voter()
       const digits = await voter.returnCodes({ election: own.election, opening, timeoutMs: DIGITS_WAIT_MS })
       if (tab.of(tracker) !== undefined) tab.settle(voterOf(own), tracker, digits)
       requests.delete(tracker)
     } catch (error) {
       requests.set(tracker, { kind: 'failed', error })
     }
-    if (visit.step.name === 'done' && visit.owner === own.owner) visit.replace(visit.step)
+    if (session.step.name === 'done' && session.owner === own.owner) session.replace(session.step)
   }
   const outcomeOf = (own: OwnBallot, tracker: string): DigitsState => {
     const held = tab.of(tracker)
@@ -47,7 +47,7 @@ export async function loadDigits(visit: VoterSession): Promise<ShownCheckNumbers
     return requests.get(tracker)!
   }
   const ownIn = (election: string): OwnBallot | undefined =>
-    visit.owner === undefined ? undefined : ownBallots.of(election, visit.owner)
+    session.owner === undefined ? undefined : ownBallots.of(election, session.owner)
   const isDue = (election: Election): boolean => {
     const { uuid, provisions } = election
     const own = ownIn(uuid)
@@ -82,7 +82,7 @@ export async function loadDigits(visit: VoterSession): Promise<ShownCheckNumbers
       if (ballots.length === 0) return undefined
       const again = (): void => {
         for (const { tracker } of ballots) requests.delete(tracker)
-        visit.replace({ name: 'done' })
+        session.replace({ name: 'done' })
       }
       const leave = (isMatched: boolean): void => {
         for (const { own } of ballots) {
@@ -90,14 +90,14 @@ export async function loadDigits(visit: VoterSession): Promise<ShownCheckNumbers
           ownBallots.keep({ ...own, isPastDigits: true, isMatched })
         }
         // The voter may have stayed for long, so the next screen must ask whether the ballot still counts.
-        visit.memory.hasJustArrived = false
-        visit.replace({ name: 'done' })
+        session.memory.hasJustArrived = false
+        session.replace({ name: 'done' })
       }
-      return digitsScreen(visit, texts, { ballots, outcome: ballots[0]!.outcome, again, leave })
+      return digitsScreen(session, texts, { ballots, outcome: ballots[0]!.outcome, again, leave })
     },
     remove: (election, owner) =>
       owner === undefined ? tab.removeAll(`${election}/`) : tab.remove(voterOf({ election, owner })),
-    reminder: (elections = [electionOf(visit)]) =>
+    reminder: (elections = [electionOf(session)]) =>
       elections.some(({ uuid, provisions }) => provisions?.returnCodes && !ownIn(uuid)?.isMatched) &&
       notice('act', joinSentences([texts().reminder, texts().call])),
   }

@@ -8,9 +8,9 @@ import { joinSentences } from '../../../../client/format/index.ts'
 import type { Election, QuestionDigits } from '../../../../client/pages.ts'
 import type { Texts } from '../../../locales/compiled/vote-digits.ts'
 import { button, type ElementChild, element, userText } from '../../parts/element.ts'
+import { errorDetails } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
-import { errorDetails } from '../../parts/errors.ts'
 import { actions, lead, paragraph, strong } from '../screens/parts.ts'
 import type { VoterSession } from '../session.ts'
 
@@ -39,7 +39,7 @@ interface Check {
 }
 
 /** Shows the check numbers, or says what to do without them. */
-export function digitsScreen(visit: VoterSession, words: () => Texts, check: Check): PageScreen {
+export function digitsScreen(session: VoterSession, words: () => Texts, check: Check): PageScreen {
   const texts = words()
   const { ballots, outcome, again, leave } = check
   const hasHeadings = ballots.length > 1 && outcome.kind === 'shown'
@@ -54,7 +54,7 @@ export function digitsScreen(visit: VoterSession, words: () => Texts, check: Che
   const call = (when: string): HTMLElement => notice('act', joinSentences([when, texts.call]))
   const giveUp = button(texts.giveUp, () => leave(false), { class: 'plain' })
   const doubt = (): void =>
-    visit.frame.show(() => digitsScreen(visit, words, { ...check, outcome: { kind: 'doubted' } }))
+    session.frame.show(() => digitsScreen(session, words, { ...check, outcome: { kind: 'doubted' } }))
   switch (outcome.kind) {
     case 'asking':
       return screen(texts.arrived, element('p', { class: 'waiting lead' }, texts.asking), call(texts.ifNone))
@@ -62,21 +62,21 @@ export function digitsScreen(visit: VoterSession, words: () => Texts, check: Che
       return screen(
         texts.failed,
         call(texts.unchecked),
-        actions(button(visit.common().tryAgain, again), giveUp),
-        errorDetails(outcome.error, visit.common()),
+        actions(button(session.common().tryAgain, again), giveUp),
+        errorDetails(outcome.error, session.common()),
       )
     case 'lost':
       return screen(
         texts.lost,
         lead(texts.lostWhy),
         call(texts.reminder),
-        actions(button(visit.texts().next, () => leave(false))),
+        actions(button(session.texts().next, () => leave(false))),
       )
     case 'doubted':
       return screen(
         texts.callNow,
         call(texts.unchecked),
-        actions(button(visit.texts().back, again, { class: 'secondary' }), giveUp),
+        actions(button(session.texts().back, again, { class: 'secondary' }), giveUp),
       )
     case 'shown':
       return screen(

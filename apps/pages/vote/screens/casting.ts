@@ -4,16 +4,16 @@
  */
 import type { Election } from '../../../../client/pages.ts'
 import { button, type ElementChild, element } from '../../parts/element.ts'
-import type { PageScreen } from '../../parts/frame.ts'
 import { codeOf, errorDetails, errorText } from '../../parts/errors.ts'
+import type { PageScreen } from '../../parts/frame.ts'
 import { castNow } from '../casting.ts'
 import { forgetBallot, type VoterSession } from '../session.ts'
 import { actions, lead, paragraph, reasonLine } from './parts.ts'
 
 /** Shows the progress of casting the ballot, or why casting failed. */
-export function castingScreen(visit: VoterSession): PageScreen {
-  const texts = visit.texts()
-  const { casting } = visit.memory
+export function castingScreen(session: VoterSession): PageScreen {
+  const texts = session.texts()
+  const { casting } = session.memory
   if (casting === undefined || casting.kind === 'under-way') {
     const progress = texts.steps[casting?.step ?? 'encrypting']
     return {
@@ -22,9 +22,11 @@ export function castingScreen(visit: VoterSession): PageScreen {
     }
   }
   const { kind, error } = casting
-  const again = button(kind === 'unknown' ? texts.lookAgain : visit.common().tryAgain, () => castNow(visit))
-  const details = errorDetails(error, visit.common())
-  const choices = button(texts.backToChoices, () => visit.go({ name: 'check' }), { class: 'plain' })
+  const again = button(kind === 'unknown' ? texts.lookAgain : session.common().tryAgain, () =>
+    castNow(session),
+  )
+  const details = errorDetails(error, session.common())
+  const choices = button(texts.backToChoices, () => session.go({ name: 'check' }), { class: 'plain' })
   if (casting.kind === 'unknown')
     return {
       title: texts.unknown,
@@ -32,25 +34,25 @@ export function castingScreen(visit: VoterSession): PageScreen {
         lead(texts.unknownWhy),
         paragraph(texts.unknownHow),
         actions(again),
-        visit.digits?.reminder() || paragraph(texts.unknownHelp),
+        session.digits?.reminder() || paragraph(texts.unknownHelp),
         details,
       ],
     }
   const code = codeOf(error)
   if (code === 'other-ballot') {
-    const replace = button(texts.replaceOther, () => castNow(visit))
-    const keep = button(texts.keepOther, () => keepOther(visit), { class: 'secondary' })
+    const replace = button(texts.replaceOther, () => castNow(session))
+    const keep = button(texts.keepOther, () => keepOther(session), { class: 'secondary' })
     return {
       title: texts.refused,
-      body: [lead(errorText(error, visit.common())), actions(replace, keep), details],
+      body: [lead(errorText(error, session.common())), actions(replace, keep), details],
     }
   }
-  const restart = button(texts.toStart, visit.restart, { class: 'secondary' })
+  const restart = button(texts.toStart, session.restart, { class: 'secondary' })
   return {
     title: texts.refused,
     body: [
-      ...whyRefused(visit, error, casting.ended),
-      code === 'already-voted' && visit.digits?.reminder(),
+      ...whyRefused(session, error, casting.ended),
+      code === 'already-voted' && session.digits?.reminder(),
       isFinal(error) ? actions(restart) : actions(again, choices),
       details,
     ],
@@ -58,11 +60,11 @@ export function castingScreen(visit: VoterSession): PageScreen {
 }
 
 /** Forgets the refused ballot, and says that the other one counts. In a meeting, the overview says so. */
-function keepOther(visit: VoterSession): unknown {
-  if (visit.guide !== undefined) return visit.restart()
-  forgetBallot(visit.memory)
-  visit.memory.choices = []
-  return visit.replace({ name: 'standing' })
+function keepOther(session: VoterSession): unknown {
+  if (session.guide !== undefined) return session.restart()
+  forgetBallot(session.memory)
+  session.memory.choices = []
+  return session.replace({ name: 'standing' })
 }
 
 /** Whether another attempt would be refused, too. */
@@ -71,12 +73,16 @@ export function isFinal(error: unknown): boolean {
 }
 
 /** Explains a refusal. `election` was read after it. */
-export function whyRefused(visit: VoterSession, error: unknown, election: Election | undefined): readonly ElementChild[] {
-  if (codeOf(error) !== 'not-open') return [lead(errorText(error, visit.common()))]
-  const { cancelled, cancelledHelp, refusedClosed, refusedPaper } = visit.texts()
+export function whyRefused(
+  session: VoterSession,
+  error: unknown,
+  election: Election | undefined,
+): readonly ElementChild[] {
+  if (codeOf(error) !== 'not-open') return [lead(errorText(error, session.common()))]
+  const { cancelled, cancelledHelp, refusedClosed, refusedPaper } = session.texts()
   if (election?.cancelled !== undefined)
-    return [lead(cancelled), paragraph(cancelledHelp), reasonLine(visit, election.cancelled.reason)]
-  return (election && visit.notices?.waiting(election)) ?? [lead(refusedClosed), paragraph(refusedPaper)]
+    return [lead(cancelled), paragraph(cancelledHelp), reasonLine(session, election.cancelled.reason)]
+  return (election && session.notices?.waiting(election)) ?? [lead(refusedClosed), paragraph(refusedPaper)]
 }
 
 /** Returns the screen that is shown after a reload, while the page looks for a sent ballot. */

@@ -3,11 +3,11 @@
  * used to vote.
  */
 import { isVoid, takesBallots } from '../../../../core/ledger/record/status.ts'
-import { type ElementAttributes, button, type ElementChild, element, form } from '../../parts/element.ts'
+import { button, type ElementAttributes, type ElementChild, element, form } from '../../parts/element.ts'
+import { codeOf, ERROR_SUMMARY_ID, errorText } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
-import { codeOf, errorText, ERROR_SUMMARY_ID } from '../../parts/errors.ts'
-import { typoIn, typoText } from '../typing.ts'
 import { electionOf, emptyMemory, forgetBallot, isOneBallot, type VoterSession } from '../session.ts'
+import { typoIn, typoText } from '../typing.ts'
 import { fetchCustody } from './custody.ts'
 import { actions, folded, formActions, formScreen, lead, paragraph } from './parts.ts'
 
@@ -28,12 +28,12 @@ function hintOf(text: string): readonly ElementChild[] {
  * and autocorrection. If the label is the screen's heading, only the summary above it shows the mistake.
  */
 export function codeField(
-  visit: VoterSession,
+  session: VoterSession,
   label: HTMLElement,
   hint: string,
   mistake?: string,
 ): readonly HTMLElement[] {
-  const { memory } = visit
+  const { memory } = session
   const isRepeated = mistake !== undefined && label.tagName !== 'H1'
   const field = element('input', {
     id: FIELD,
@@ -72,19 +72,19 @@ export function codeLabel({ texts }: VoterSession, attributes: ElementAttributes
 }
 
 /** Asks for the voting code, and looks it up before the first question. */
-export function codeScreen(visit: VoterSession, mistake?: () => string): PageScreen {
-  const { texts, memory } = visit
+export function codeScreen(session: VoterSession, mistake?: () => string): PageScreen {
+  const { texts, memory } = session
   const { code, codeHint, codeFromLink, checkingCode } = texts()
   const hint = memory.isFromLink && mistake === undefined ? codeFromLink : codeHint
   const fields = form(
-    () => admit(visit, visit.memory.typed),
-    ...codeField(visit, element('h1', {}, codeLabel(visit)), hint, mistake?.()),
+    () => admit(session, session.memory.typed),
+    ...codeField(session, element('h1', {}, codeLabel(session)), hint, mistake?.()),
     element('p', { id: 'progress', class: 'waiting', hidden: true }, checkingCode),
-    formActions(visit),
+    formActions(session),
     memory.isFromLink && folded(texts().shared, paragraph(texts().linkStays)),
   )
-  const offer = mistake === undefined ? [] : keyFileOffer(visit)
-  return formScreen(visit, code, mistake && { text: mistake(), field: FIELD }, [fields, ...offer])
+  const offer = mistake === undefined ? [] : keyFileOffer(session)
+  return formScreen(session, code, mistake && { text: mistake(), field: FIELD }, [fields, ...offer])
 }
 
 /** Offers the field for a key file, if voters may have keys and this device has none. */
@@ -94,46 +94,46 @@ function keyFileOffer({ enrolment }: VoterSession): readonly ElementChild[] {
 }
 
 /** Looks up a voting code and goes to the first question. If the code is refused, shows the reason. */
-export async function admit(visit: VoterSession, typed: string): Promise<void> {
-  // Reset `visit.memory` if the voting code has changed, so that the new code does not inherit the previous
+export async function admit(session: VoterSession, typed: string): Promise<void> {
+  // Reset `session.memory` if the voting code has changed, so that the new code does not inherit the previous
   // code's choices and ballot.
-  if (typed !== visit.memory.typed) visit.memory = { ...emptyMemory(), typed }
-  const { memory, texts, common, frame } = visit
-  const refuse = (mistake: () => string): void => frame.show(() => codeScreen(visit, mistake))
+  if (typed !== session.memory.typed) session.memory = { ...emptyMemory(), typed }
+  const { memory, texts, common, frame } = session
+  const refuse = (mistake: () => string): void => frame.show(() => codeScreen(session, mistake))
   const typo = typoIn(typed)
   if (typo !== undefined) return refuse(() => typoText(texts(), typo))
   document.getElementById('progress')?.removeAttribute('hidden')
   frame.say(texts().checkingCode)
-  const { step } = visit
-  const isGone = (): boolean => visit.step !== step || memory.typed !== typed
+  const { step } = session
+  const isGone = (): boolean => session.step !== step || memory.typed !== typed
   try {
-    if (visit.guide !== undefined) {
-      const refusal = await visit.guide.admit(typed, isGone)
+    if (session.guide !== undefined) {
+      const refusal = await session.guide.admit(typed, isGone)
       if (refusal !== undefined && !isGone()) refuse(() => refusal(texts()))
       return
     }
-    const { uuid: election, provisions, questions, description } = electionOf(visit)
-    const voter = await visit.voter()
+    const { uuid: election, provisions, questions, description } = electionOf(session)
+    const voter = await session.voter()
     const { status, election: current } = await voter.lookUp({ election, credential: typed })
     if (isGone()) return
     const { isOnRoll, isStruckOff, tracker, whyInvalid } = status
-    if (isVoid(status) || (provisions && !takesBallots(current))) return await visit.restart()
-    if (provisions) visit.election = Object.assign(current, { questions, description })
+    if (isVoid(status) || (provisions && !takesBallots(current))) return await session.restart()
+    if (provisions) session.election = Object.assign(current, { questions, description })
     if (whyInvalid !== undefined) return refuse(() => texts().invalid[whyInvalid])
-    if (!isOnRoll) return await refuseUnknown(visit, isGone)
+    if (!isOnRoll) return await refuseUnknown(session, isGone)
     const owner = voter.ownerOf(typed)
-    if (owner !== visit.owner) memory.choices = []
-    visit.owner = owner
-    if (visit.digits?.claim(status, owner) !== undefined) {
-      visit.memory = emptyMemory()
-      return visit.go({ name: 'done' })
+    if (owner !== session.owner) memory.choices = []
+    session.owner = owner
+    if (session.digits?.claim(status, owner) !== undefined) {
+      session.memory = emptyMemory()
+      return session.go({ name: 'done' })
     }
-    fetchCustody(visit)
-    memory.isAdmitted = !isStruckOff && (tracker === undefined || !isOneBallot(visit))
+    fetchCustody(session)
+    memory.isAdmitted = !isStruckOff && (tracker === undefined || !isOneBallot(session))
     memory.isInterrupted = false
     memory.standing = isStruckOff ? 'struck-off' : tracker === undefined ? undefined : 'voted'
     memory.replaces = tracker
-    visit.go(memory.standing === undefined ? { name: 'question', place: 0 } : { name: 'standing' })
+    session.go(memory.standing === undefined ? { name: 'question', place: 0 } : { name: 'standing' })
   } catch (error) {
     if (isGone()) return
     refuse(() => (codeOf(error) === 'unknown-credential' ? texts().notOnRoll : errorText(error, common())))
@@ -141,18 +141,18 @@ export async function admit(visit: VoterSession, typed: string): Promise<void> {
 }
 
 /** Refuses a code that is not on the roll. Looks for an exchange first, which would explain the refusal. */
-async function refuseUnknown(visit: VoterSession, isGone: () => boolean): Promise<void> {
-  const election = electionOf(visit)
-  visit.exchangeHints = [election.uuid]
-  const enrolment = visit.enrolment ?? (await visit.enrolments?.open(election).catch(() => undefined))
+async function refuseUnknown(session: VoterSession, isGone: () => boolean): Promise<void> {
+  const election = electionOf(session)
+  session.exchangeHints = [election.uuid]
+  const enrolment = session.enrolment ?? (await session.enrolments?.open(election).catch(() => undefined))
   if (isGone()) return
-  visit.enrolment = enrolment
-  visit.frame.show(() => codeScreen(visit, () => visit.texts().notOnRoll))
+  session.enrolment = enrolment
+  session.frame.show(() => codeScreen(session, () => session.texts().notOnRoll))
 }
 
 /** Says that somebody has already voted with this code, on paper or online. */
-export function alreadyVotedScreen(visit: VoterSession): PageScreen {
-  const { texts, memory } = visit
+export function alreadyVotedScreen(session: VoterSession): PageScreen {
+  const { texts, memory } = session
   const all = texts()
   if (memory.standing === 'struck-off')
     return {
@@ -163,11 +163,11 @@ export function alreadyVotedScreen(visit: VoterSession): PageScreen {
     title: all.alreadyVoted,
     body: [
       lead(all.alreadyVotedHelp),
-      !electionOf(visit).provisions?.returnCodes && paragraph(all.againUntilEnd),
-      !isOneBallot(visit) &&
-        actions(button(all.change, () => visit.go({ name: 'question', place: 0 }), { class: 'secondary' })),
+      !electionOf(session).provisions?.returnCodes && paragraph(all.againUntilEnd),
+      !isOneBallot(session) &&
+        actions(button(all.change, () => session.go({ name: 'question', place: 0 }), { class: 'secondary' })),
       paragraph(all.alreadyVotedOther),
-      visit.digits?.reminder(),
+      session.digits?.reminder(),
     ],
   }
 }

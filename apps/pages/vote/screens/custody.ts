@@ -11,25 +11,25 @@ import { electionOf, type VoterSession, type VotersClient } from '../session.ts'
 import { paragraph } from './parts.ts'
 
 /** Asks the network who can decrypt, unless the page already has the answer or is waiting for it. */
-export function fetchCustody(visit: VoterSession): void {
-  const { memory } = visit
-  memory.custody ??= loadCustody(visit)
+export function fetchCustody(session: VoterSession): void {
+  const { memory } = session
+  memory.custody ??= loadCustody(session)
   memory.custody.catch(() => {
     memory.custody = undefined
   })
 }
 
 /** Asks at once if the network began with one validator, so that the first screen has that warning, too. */
-export function warnIfAlone(visit: VoterSession, voter: VotersClient): void {
-  if (voter.hasBegunAlone === true && visit.election !== undefined) fetchCustody(visit)
+export function warnIfAlone(session: VoterSession, voter: VotersClient): void {
+  if (voter.hasBegunAlone === true && session.election !== undefined) fetchCustody(session)
 }
 
-async function loadCustody(visit: VoterSession): Promise<() => CustodyLines> {
-  const { uuid } = electionOf(visit)
-  const voter = await visit.voter()
+async function loadCustody(session: VoterSession): Promise<() => CustodyLines> {
+  const { uuid } = electionOf(session)
+  const voter = await session.voter()
   if (voter.custody === undefined) return () => ({ dangers: [], facts: [] })
   const [custody, { prepareCustody }] = await Promise.all([voter.custody(uuid), import('../custody.ts')])
-  return prepareCustody(visit, uuid, custody)
+  return prepareCustody(session, uuid, custody)
 }
 
 /** Returns a place for the warning that one party could read the ballots. The network's answer fills it. */
@@ -45,9 +45,9 @@ export function custodyWarning(papers: readonly VoterSession[]): HTMLElement {
 
 /** Draws "Rules and security of this vote", folded. The frame adds the screen's own background. */
 export function rulesAndSecurity(
-  visit: VoterSession,
-  papers: readonly VoterSession[] = [visit],
-  rules: readonly ElementChild[] = rulesOf(visit),
+  session: VoterSession,
+  papers: readonly VoterSession[] = [session],
+  rules: readonly ElementChild[] = rulesOf(session),
 ): HTMLElement {
   const custody = element('div')
   const ontoggle = async (): Promise<void> => {
@@ -57,19 +57,19 @@ export function rulesAndSecurity(
   return element(
     'details',
     { id: 'security', class: 'unprinted', ontoggle },
-    element('summary', {}, visit.texts().rules),
+    element('summary', {}, session.texts().rules),
     ...rules,
     custody,
   )
 }
 
 /** Draws an election's changes of plans, its quorum, and whether voters can vote again. */
-export function rulesOf(visit: VoterSession): readonly ElementChild[] {
-  const { againUntilEnd, secret } = visit.texts()
-  const election = electionOf(visit)
+export function rulesOf(session: VoterSession): readonly ElementChild[] {
+  const { againUntilEnd, secret } = session.texts()
+  const election = electionOf(session)
   return [
-    ...(visit.notices?.changes(election) ?? []),
-    visit.rules?.quorum(),
+    ...(session.notices?.changes(election) ?? []),
+    session.rules?.quorum(),
     takesBallots(election) && paragraph(joinSentences([againUntilEnd, secret])),
   ]
 }
@@ -81,10 +81,10 @@ async function allLinesOf(papers: readonly VoterSession[]): Promise<CustodyLines
   return { dangers: once('dangers'), facts: once('facts') }
 }
 
-function linesOf(visit: VoterSession): Promise<CustodyLines> {
-  fetchCustody(visit)
-  return visit.memory.custody!.then(
+function linesOf(session: VoterSession): Promise<CustodyLines> {
+  fetchCustody(session)
+  return session.memory.custody!.then(
     (lines) => lines(),
-    () => ({ dangers: [visit.texts().custodyUnknown], facts: [] }),
+    () => ({ dangers: [session.texts().custodyUnknown], facts: [] }),
   )
 }

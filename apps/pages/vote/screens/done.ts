@@ -6,11 +6,11 @@
  */
 import { isUnderWay, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { button, element, userText } from '../../parts/element.ts'
+import { errorText } from '../../parts/errors.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
 import type { PageScreen } from '../../parts/frame.ts'
-import { errorText } from '../../parts/errors.ts'
 import type { ArrivedBallot } from '../receipts.ts'
-import { electionOf, isOneBallot, removeReceipt, type VoteStep, type VoterSession } from '../session.ts'
+import { electionOf, isOneBallot, removeReceipt, type VoterSession, type VoteStep } from '../session.ts'
 import { actions, folded, paragraph, reasonLine } from './parts.ts'
 import { type ReceiptState, receiptStateOf } from './receipt.ts'
 
@@ -27,39 +27,39 @@ interface Finding {
 const findings = new WeakMap<VoteStep, Finding>()
 
 /** Says whether the ballot counts, and offers the receipt. */
-export function doneScreen(visit: VoterSession, arrival: ArrivedBallot): PageScreen {
-  const texts = visit.texts()
-  const election = electionOf(visit)
+export function doneScreen(session: VoterSession, arrival: ArrivedBallot): PageScreen {
+  const texts = session.texts()
+  const election = electionOf(session)
   const { name } = election
   const { receipt } = arrival
-  const voting = visit.enrolment?.voting()
+  const voting = session.enrolment?.voting()
   const print = button(texts.print, () => window.print(), { class: 'secondary' })
   const save =
     receipt !== undefined &&
     button(texts.saveReceipt, () => saveFile(fileName(name, `-${texts.receiptFile}.json`), receipt))
-  const { verdict, error } = findingOf(visit, arrival)
+  const { verdict, error } = findingOf(session, arrival)
   const counts = verdict === 'counts'
   const isVoting = counts && takesBallots(election)
-  const canChange = isVoting && !isOneBallot(visit)
-  const reminder = visit.digits?.reminder()
+  const canChange = isVoting && !isOneBallot(session)
+  const reminder = session.digits?.reminder()
   const isDone = counts && !reminder
   const title = isDone ? texts.done : texts[verdict ?? 'receipt']
-  const open = error === undefined ? texts.checking : errorText(error, visit.common())
+  const open = error === undefined ? texts.checking : errorText(error, session.common())
   const help = verdict === undefined ? open : texts[counts ? 'doneHelp' : (`${verdict}Help` as const)]
   // After a cancellation, read the election again, because it may have a corrected copy.
-  const toStart = verdict === 'cancelled' ? visit.restart : (): void => visit.go({ name: 'start' })
+  const toStart = verdict === 'cancelled' ? session.restart : (): void => session.go({ name: 'start' })
   return {
     title,
     body: [
       element('div', { class: isDone && 'done' }, element('h1', {}, title), paragraph(help)),
       (counts || verdict === undefined) && reminder,
       verdict === 'replaced' && paragraph(texts.replacedWrong),
-      reasonLine(visit, election.cancelled?.reason),
+      reasonLine(session, election.cancelled?.reason),
       verdict !== undefined && element('h2', {}, texts.receipt),
       isDone && element('p', { class: 'unprinted' }, texts.receiptWhy),
       facts([
         [texts.election, userText(name)],
-        [texts.arrived, visit.time(arrival.time)],
+        [texts.arrived, session.time(arrival.time)],
         [texts.tracker, element('span', { class: 'exact', dir: 'ltr', translate: 'no' }, arrival.tracker)],
       ]),
       element('p', { class: 'printed' }, texts.check, ': ', element('span', { dir: 'ltr' }, pageAddress())),
@@ -76,7 +76,7 @@ export function doneScreen(visit: VoterSession, arrival: ArrivedBallot): PageScr
         isUnderWay(election) && voting?.keyWarning,
         isUnderWay(election) && paragraph(texts.linkStays),
         paragraph(texts.sharedHelp),
-        paragraph(button(texts.remove, () => remove(visit), { class: 'secondary' })),
+        paragraph(button(texts.remove, () => remove(session), { class: 'secondary' })),
       ),
       // Offer a button that leads to the start screen, because Safari returns to this screen when the voter
       // opens the page's address again.
@@ -89,25 +89,25 @@ export function doneScreen(visit: VoterSession, arrival: ArrivedBallot): PageScr
  * Returns whether the ballot counts, as far as the page knows. Asks the network once, unless the ballot has
  * just arrived.
  */
-function findingOf(visit: VoterSession, arrival: ArrivedBallot): Finding {
-  const { step, memory } = visit
+function findingOf(session: VoterSession, arrival: ArrivedBallot): Finding {
+  const { step, memory } = session
   const known = findings.get(step)
   if (known !== undefined) return known
   const first: Finding = memory.hasJustArrived === true ? { verdict: 'counts' } : {}
   memory.hasJustArrived = false
   findings.set(step, first)
   if (first.verdict === undefined)
-    void ask(visit, arrival).then((finding) => {
+    void ask(session, arrival).then((finding) => {
       findings.set(step, finding)
-      if (visit.step === step) visit.frame.show(() => doneScreen(visit, arrival))
+      if (session.step === step) session.frame.show(() => doneScreen(session, arrival))
     })
   return first
 }
 
-async function ask(visit: VoterSession, { receipt, tracker }: ArrivedBallot): Promise<Finding> {
-  const election = electionOf(visit).uuid
+async function ask(session: VoterSession, { receipt, tracker }: ArrivedBallot): Promise<Finding> {
+  const election = electionOf(session).uuid
   try {
-    const voter = await visit.voter()
+    const voter = await session.voter()
     const standing = receipt === undefined ? voter.find({ election, tracker }) : voter.check(receipt)
     return { verdict: receiptStateOf(await standing) }
   } catch (error) {
@@ -120,10 +120,10 @@ function pageAddress(): string {
   return location.origin + location.pathname
 }
 
-function remove(visit: VoterSession): void {
-  removeReceipt(visit, electionOf(visit).uuid)
-  visit.replace({ name: 'start' })
-  visit.frame.say(visit.texts().removed)
+function remove(session: VoterSession): void {
+  removeReceipt(session, electionOf(session).uuid)
+  session.replace({ name: 'start' })
+  session.frame.say(session.texts().removed)
 }
 
 /** Draws a list of names and values. */

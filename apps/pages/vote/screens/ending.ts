@@ -10,9 +10,9 @@ import { electionOf, networkTime, type VoterSession } from '../session.ts'
 const SOON_MS = 30 * 60_000
 
 /** Returns the warning if voting closes soon. */
-export function endsSoon(visit: VoterSession): HTMLElement | undefined {
-  const { closesAt, series } = electionOf(visit)
+export function endsSoon(session: VoterSession): HTMLElement | undefined {
+  const { closesAt, series } = electionOf(session)
   // The chair closes a motion by hand, so its planned closing would mislead.
-  if (series?.kind === 'meeting' || closesAt - networkTime(visit) > SOON_MS) return undefined
-  return notice('know', visit.texts().endsSoon({ time: visit.time(closesAt) }))
+  if (series?.kind === 'meeting' || closesAt - networkTime(session) > SOON_MS) return undefined
+  return notice('know', session.texts().endsSoon({ time: session.time(closesAt) }))
 }

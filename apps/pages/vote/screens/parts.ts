@@ -1,8 +1,8 @@
 /** Small elements that several screens use. */
 import { button, type ElementChild, element, userText } from '../../parts/element.ts'
+import { ERROR_SUMMARY_ID, errorSummary, type FieldError } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
-import { ERROR_SUMMARY_ID, type FieldError, errorSummary } from '../../parts/errors.ts'
 import type { VoterSession } from '../session.ts'
 
 export const paragraph = (...content: readonly ElementChild[]): HTMLElement => element('p', {}, ...content)
@@ -34,12 +34,12 @@ export function formActions({ texts }: VoterSession, submit: string = texts().ne
 
 /** Returns the screen of a form. If there is a mistake, the title says so, and its summary gets the focus. */
 export function formScreen(
-  visit: VoterSession,
+  session: VoterSession,
   title: string,
   mistake: FieldError | undefined,
   body: readonly ElementChild[],
 ): PageScreen {
   if (mistake === undefined) return { title, body }
-  const summary = errorSummary(visit.texts().mistakes, mistake)
-  return { title: visit.common().errorTitle({ title }), body: [summary, ...body], focus: ERROR_SUMMARY_ID }
+  const summary = errorSummary(session.texts().mistakes, mistake)
+  return { title: session.common().errorTitle({ title }), body: [summary, ...body], focus: ERROR_SUMMARY_ID }
 }

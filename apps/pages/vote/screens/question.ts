@@ -5,12 +5,12 @@
 
 import type { Question } from '../../../../client/pages.ts'
 import { rangeValues } from '../../../locales/index.ts'
-import { button, element, userText, form } from '../../parts/element.ts'
+import { button, element, form, userText } from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { linked } from '../../parts/prose.ts'
-import { type VoterChoice, excessOf, isSingle, isSkipped, NO_CHOICE } from '../choices.ts'
+import { excessOf, isSingle, isSkipped, NO_CHOICE, type VoterChoice } from '../choices.ts'
 import { type QuestionContext, type QuestionRenderer, rowsOf } from '../kinds/kind.ts'
-import { electionOf, forgetBallot, type TextPicker, type VoteStep, type VoterSession } from '../session.ts'
+import { electionOf, forgetBallot, type TextPicker, type VoterSession, type VoteStep } from '../session.ts'
 import { rulesAndSecurity } from './custody.ts'
 import { endsSoon } from './ending.ts'
 import { formActions, formScreen, strong } from './parts.ts'
@@ -28,9 +28,9 @@ interface Mistake {
 }
 
 /** Draws a question. An error message is shown only after the voter has tried to continue. */
-export function questionScreen(visit: VoterSession, step: QuestionStep, mistake?: Mistake): PageScreen {
-  const texts = visit.texts()
-  const { questions } = electionOf(visit)
+export function questionScreen(session: VoterSession, step: QuestionStep, mistake?: Mistake): PageScreen {
+  const texts = session.texts()
+  const { questions } = electionOf(session)
   const question = questions[step.place]!
   const { blank, min, max } = question
   const number = questions.length > 1 && texts.place({ place: step.place + 1, all: questions.length })
@@ -41,75 +41,75 @@ export function questionScreen(visit: VoterSession, step: QuestionStep, mistake?
     linked(question.question),
   )
   const wrong = mistake?.say(texts)
-  const kind = visit.kinds?.of(question)
-  const context = askingOf(visit, step, mistake !== undefined)
-  const clear = button(texts.clear, () => takeBack(visit, step), { id: 'clear', class: 'plain' })
-  const task = kind?.hint(question) ?? visit.rules?.task(step.place) ?? texts.range(rangeValues(min, max))
+  const kind = session.kinds?.of(question)
+  const context = askingOf(session, step, mistake !== undefined)
+  const clear = button(texts.clear, () => takeBack(session, step), { id: 'clear', class: 'plain' })
+  const task = kind?.hint(question) ?? session.rules?.task(step.place) ?? texts.range(rangeValues(min, max))
   const answerRow = (answer: string, index: number): HTMLElement => {
-    const cost = visit.rules?.cost(step.place, index)
-    return row(visit, step, index, cost ? element('span', {}, userText(answer), cost) : userText(answer))
+    const cost = session.rules?.cost(step.place, index)
+    return row(session, step, index, cost ? element('span', {}, userText(answer), cost) : userText(answer))
   }
   const fieldset = element(
     'fieldset',
     { 'aria-describedby': wrong ? 'range mistake' : 'range' },
     element('legend', {}, heading),
-    element('div', { id: 'range' }, strong(task), visit.rules?.sides(step.place)),
-    ...(visit.appearance?.notes(step.place) ?? []),
-    visit.notices?.withdrawals(step.place),
+    element('div', { id: 'range' }, strong(task), session.rules?.sides(step.place)),
+    ...(session.appearance?.notes(step.place) ?? []),
+    session.notices?.withdrawals(step.place),
     wrong !== undefined && element('p', { id: 'mistake', class: 'mistake' }, wrong),
     ...(kind?.controls?.(context) ?? rowsOf(context, answerRow)),
     ...(blank
-      ? [element('p', { class: 'or' }, texts.or), row(visit, step, BLANK, element('span', {}, texts.blank))]
+      ? [element('p', { class: 'or' }, texts.or), row(session, step, BLANK, element('span', {}, texts.blank))]
       : []),
   )
   const fields = form(
-    () => next(visit, step),
+    () => next(session, step),
     fieldset,
-    visit.rules?.sum(step.place, NO_CHOICE) !== undefined && element('p', { id: 'sum' }),
+    session.rules?.sum(step.place, NO_CHOICE) !== undefined && element('p', { id: 'sum' }),
     ...(kind?.below?.(context) ?? []),
     kind !== undefined || isSingle(question) ? clear : element('p', { id: 'count', class: 'quiet' }),
-    formActions(visit),
-    visit.rules?.counting(step.place),
-    question.kind === 'numbers' && rulesAndSecurity(visit),
-    visit.appearance?.progress(step.place),
+    formActions(session),
+    session.rules?.counting(step.place),
+    question.kind === 'numbers' && rulesAndSecurity(session),
+    session.appearance?.progress(step.place),
   )
-  visit.notices?.mark(step.place, fields)
-  show(visit, step, fields)
+  session.notices?.mark(step.place, fields)
+  show(session, step, fields)
   const title = number ? `${question.question} – ${number}` : question.question
-  if (mistake === undefined || wrong === undefined) return { title, body: [endsSoon(visit), fields] }
-  return formScreen(visit, title, { text: wrong, field: mistake.field }, [fields])
+  if (mistake === undefined || wrong === undefined) return { title, body: [endsSoon(session), fields] }
+  return formScreen(session, title, { text: wrong, field: mistake.field }, [fields])
 }
 
-function row(visit: VoterSession, step: QuestionStep, index: number, text: HTMLElement): HTMLElement {
-  const type = isSingle(electionOf(visit).questions[step.place]!) ? 'radio' : 'checkbox'
+function row(session: VoterSession, step: QuestionStep, index: number, text: HTMLElement): HTMLElement {
+  const type = isSingle(electionOf(session).questions[step.place]!) ? 'radio' : 'checkbox'
   const input = element('input', {
     id: idOf(index),
     type,
     name: 'answer',
     value: index,
-    onchange: () => choose(visit, step, index, input.checked),
+    onchange: () => choose(session, step, index, input.checked),
   })
   return element('label', { class: 'choice' }, input, text)
 }
 
 /** Returns the question in the form that `kinds/` uses. */
-function askingOf(visit: VoterSession, step: QuestionStep, isRefused = false): QuestionContext {
+function askingOf(session: VoterSession, step: QuestionStep, isRefused = false): QuestionContext {
   return {
-    question: electionOf(visit).questions[step.place]!,
+    question: electionOf(session).questions[step.place]!,
     isRefused,
-    order: orderFor(visit, step),
-    withProfile: (index, row) => visit.appearance?.withProfile(step.place, index, row) ?? row,
-    choice: () => choiceFor(visit, step),
+    order: orderFor(session, step),
+    withProfile: (index, row) => session.appearance?.withProfile(step.place, index, row) ?? row,
+    choice: () => choiceFor(session, step),
     choose: (choice, announcement) => {
-      const wasBlank = choiceFor(visit, step).isBlank
-      keep(visit, step, choice)
-      visit.frame.say(wasBlank ? visit.texts().blankTakenBack : announcement)
+      const wasBlank = choiceFor(session, step).isBlank
+      keep(session, step, choice)
+      session.frame.say(wasBlank ? session.texts().blankTakenBack : announcement)
     },
   }
 }
 
-function orderFor(visit: VoterSession, { place: index }: QuestionStep): readonly number[] {
-  return visit.appearance?.order(index) ?? [...electionOf(visit).questions[index]!.answers.keys()]
+function orderFor(session: VoterSession, { place: index }: QuestionStep): readonly number[] {
+  return session.appearance?.order(index) ?? [...electionOf(session).questions[index]!.answers.keys()]
 }
 
 function choiceFor({ memory }: VoterSession, { place: index }: QuestionStep): VoterChoice {
@@ -120,18 +120,20 @@ function choiceFor({ memory }: VoterSession, { place: index }: QuestionStep): Vo
  * Stores and shows a choice. Announces any side effects to screen readers, such as the new number of chosen
  * answers.
  */
-function choose(visit: VoterSession, step: QuestionStep, index: number, isChosen: boolean): void {
-  const question = electionOf(visit).questions[step.place]!
-  const before = choiceFor(visit, step)
+function choose(session: VoterSession, step: QuestionStep, index: number, isChosen: boolean): void {
+  const question = electionOf(session).questions[step.place]!
+  const before = choiceFor(session, step)
   const after = chosen(question, before, index, isChosen)
-  keep(visit, step, after)
-  const texts = visit.texts()
+  keep(session, step, after)
+  const texts = session.texts()
   if (isSingle(question)) return
-  if (after.isBlank && before.answers.length > 0) visit.frame.say(texts.blankChosen)
-  else if (visit.kinds?.of(question) !== undefined) return
-  else if (before.isBlank && !after.isBlank && isChosen) visit.frame.say(texts.blankTakenBack)
+  if (after.isBlank && before.answers.length > 0) session.frame.say(texts.blankChosen)
+  else if (session.kinds?.of(question) !== undefined) return
+  else if (before.isBlank && !after.isBlank && isChosen) session.frame.say(texts.blankTakenBack)
   else
-    visit.frame.say([countText(visit, question, after), visit.rules?.sum(step.place, after)].join(' ').trim())
+    session.frame.say(
+      [countText(session, question, after), session.rules?.sum(step.place, after)].join(' ').trim(),
+    )
 }
 
 /** Returns the choice after an answer was ticked or unticked. A blank vote excludes all answers. */
@@ -141,20 +143,20 @@ function chosen(question: Question, { answers }: VoterChoice, index: number, isC
   return { answers: isChosen ? [...others, index].sort((a, b) => a - b) : others, isBlank: false }
 }
 
-function keep(visit: VoterSession, step: QuestionStep, choice: VoterChoice): void {
-  const { memory } = visit
-  memory.choices = electionOf(visit).questions.map((_, index) =>
+function keep(session: VoterSession, step: QuestionStep, choice: VoterChoice): void {
+  const { memory } = session
+  memory.choices = electionOf(session).questions.map((_, index) =>
     index === step.place ? choice : (memory.choices[index] ?? NO_CHOICE),
   )
   // Discard the prepared ballot, which was encrypted for the previous choices.
   forgetBallot(memory)
-  show(visit, step, document)
+  show(session, step, document)
 }
 
 /** Updates the controls to show the stored choice. */
-function show(visit: VoterSession, step: QuestionStep, root: ParentNode): void {
-  const question = electionOf(visit).questions[step.place]!
-  const choice = choiceFor(visit, step)
+function show(session: VoterSession, step: QuestionStep, root: ParentNode): void {
+  const question = electionOf(session).questions[step.place]!
+  const choice = choiceFor(session, step)
   for (const input of root.querySelectorAll<HTMLInputElement>('input[name=answer]')) {
     const index = Number(input.value)
     input.checked = index === BLANK ? choice.isBlank : choice.answers.includes(index)
@@ -162,39 +164,41 @@ function show(visit: VoterSession, step: QuestionStep, root: ParentNode): void {
   const clear = root.querySelector<HTMLElement>('#clear')
   if (clear !== null) clear.hidden = isSkipped(choice)
   const count = root.querySelector('#count')
-  if (count !== null) count.textContent = countText(visit, question, choice)
+  if (count !== null) count.textContent = countText(session, question, choice)
   const sum = root.querySelector('#sum')
-  if (sum !== null) sum.textContent = visit.rules?.sum(step.place, choice) ?? ''
-  visit.kinds?.of(question)?.show?.(askingOf(visit, step), root)
+  if (sum !== null) sum.textContent = session.rules?.sum(step.place, choice) ?? ''
+  session.kinds?.of(question)?.show?.(askingOf(session, step), root)
 }
 
-function countText(visit: VoterSession, { max }: Question, { answers }: VoterChoice): string {
-  return visit.texts().chosen({ count: answers.length, max })
+function countText(session: VoterSession, { max }: Question, { answers }: VoterChoice): string {
+  return session.texts().chosen({ count: answers.length, max })
 }
 
-function takeBack(visit: VoterSession, step: QuestionStep): void {
-  keep(visit, step, NO_CHOICE)
+function takeBack(session: VoterSession, step: QuestionStep): void {
+  keep(session, step, NO_CHOICE)
   // The button that cleared the choice is hidden now, so move the focus to the first answer.
-  document.getElementById(idOf(orderFor(visit, step)[0]!))?.focus()
-  visit.frame.say(visit.texts().cleared)
+  document.getElementById(idOf(orderFor(session, step)[0]!))?.focus()
+  session.frame.say(session.texts().cleared)
 }
 
-function next(visit: VoterSession, step: QuestionStep): void {
-  const { questions } = electionOf(visit)
+function next(session: VoterSession, step: QuestionStep): void {
+  const { questions } = electionOf(session)
   const question = questions[step.place]!
-  const choice = choiceFor(visit, step)
+  const choice = choiceFor(session, step)
   const excess = excessOf(question, choice)
   if (excess !== undefined) {
     const { min, max } = question
-    const order = orderFor(visit, step)
+    const order = orderFor(session, step)
     const mistake = (): ReturnType<NonNullable<QuestionRenderer['mistake']>> | undefined =>
-      visit.kinds?.of(question)?.mistake?.(order, choice)
+      session.kinds?.of(question)?.mistake?.(order, choice)
     const say: TextPicker = (texts) =>
       mistake()?.text ??
       (excess.kind === 'too-few' ? texts.tooFew({ min }) : texts.tooMany({ max, chosen: excess.chosen }))
-    visit.frame.show(() => questionScreen(visit, step, { say, field: mistake()?.field ?? idOf(order[0]!) }))
+    session.frame.show(() =>
+      questionScreen(session, step, { say, field: mistake()?.field ?? idOf(order[0]!) }),
+    )
     return
   }
   const isLast = step.place + 1 === questions.length
-  visit.go(step.isChange || isLast ? { name: 'check' } : { name: 'question', place: step.place + 1 })
+  session.go(step.isChange || isLast ? { name: 'check' } : { name: 'question', place: step.place + 1 })
 }

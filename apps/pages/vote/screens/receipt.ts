@@ -6,13 +6,13 @@
 import type { Translations } from '../../../../client/index.ts'
 import type { Standing } from '../../../../client/pages.ts'
 import { isVoid, takesBallots } from '../../../../core/ledger/record/status.ts'
-import { button, type ElementChild, element, userText, form } from '../../parts/element.ts'
+import { button, type ElementChild, element, form, userText } from '../../parts/element.ts'
+import { errorText } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { allTranslations, setTranslations } from '../../parts/original.ts'
-import { errorText } from '../../parts/errors.ts'
 import { searchVotes } from '../search.ts'
-import { typoIn, typoText } from '../typing.ts'
 import { isOneBallot, type TextPicker, type VoterSession } from '../session.ts'
+import { typoIn, typoText } from '../typing.ts'
 import { admit, codeField, codeLabel } from './code.ts'
 import { actions, formScreen, lead, paragraph, strong } from './parts.ts'
 
@@ -23,19 +23,19 @@ interface Wrong {
 }
 
 /** Asks for a receipt or for the voting code. */
-export function receiptScreen(visit: VoterSession, wrong?: Wrong): PageScreen {
-  const { election, memory } = visit
-  const texts = visit.texts()
+export function receiptScreen(session: VoterSession, wrong?: Wrong): PageScreen {
+  const { election, memory } = session
+  const texts = session.texts()
   const text = wrong?.say(texts)
-  const own = visit.guide
+  const own = session.guide
     ? undefined
-    : visit.ownBallots.of(election?.uuid ?? '', visit.owner)?.arrived?.receipt
+    : session.ownBallots.of(election?.uuid ?? '', session.owner)?.arrived?.receipt
   const mistakeAt = (field: Wrong['field']): string | undefined => (wrong?.field === field ? text : undefined)
   const part = (label: string, act: () => unknown, ...content: readonly ElementChild[]): HTMLElement => {
     const progress = element('p', { class: 'waiting', hidden: true }, texts.checking)
     const check = (): unknown => {
       progress.hidden = false
-      visit.frame.say(texts.checking)
+      session.frame.say(texts.checking)
       return act()
     }
     return form(check, ...content, progress, actions(element('button', {}, label)))
@@ -58,11 +58,11 @@ export function receiptScreen(visit: VoterSession, wrong?: Wrong): PageScreen {
   const hint = memory.isFromLink ? texts.codeFromLink : texts.codeHint
   const body = [
     element('h1', {}, texts.check),
-    own !== undefined && part(texts.onThisDevice, () => checkReceipt(visit, own)),
+    own !== undefined && part(texts.onThisDevice, () => checkReceipt(session, own)),
     element('h2', {}, texts.byReceipt),
     part(
       texts.checkNow,
-      async () => checkReceipt(visit, (await file.files?.[0]?.text()) ?? pasted.value),
+      async () => checkReceipt(session, (await file.files?.[0]?.text()) ?? pasted.value),
       receiptMistake !== undefined &&
         element('p', { id: 'receipt-mistake', class: 'mistake' }, receiptMistake),
       element('label', { for: 'receipt-file', class: 'field' }, texts.receiptField),
@@ -73,20 +73,20 @@ export function receiptScreen(visit: VoterSession, wrong?: Wrong): PageScreen {
     element('h2', {}, texts.byCode),
     part(
       texts.checkNow,
-      () => checkCode(visit, memory.typed),
-      ...codeField(visit, codeLabel(visit, { class: 'field' }), hint, mistakeAt('code')),
+      () => checkCode(session, memory.typed),
+      ...codeField(session, codeLabel(session, { class: 'field' }), hint, mistakeAt('code')),
     ),
   ]
-  return formScreen(visit, texts.check, wrong && { text: wrong.say(texts), field: wrong.field }, body)
+  return formScreen(session, texts.check, wrong && { text: wrong.say(texts), field: wrong.field }, body)
 }
 
-async function checkReceipt(visit: VoterSession, text: string): Promise<void> {
+async function checkReceipt(session: VoterSession, text: string): Promise<void> {
   const refuse = (say: TextPicker): void =>
-    visit.frame.show(() => receiptScreen(visit, { field: 'receipt-text', say }))
+    session.frame.show(() => receiptScreen(session, { field: 'receipt-text', say }))
   if (text.trim() === '') return refuse((texts) => texts.giveReceipt)
-  const { step } = visit
+  const { step } = session
   try {
-    const voter = await visit.voter()
+    const voter = await session.voter()
     const receipts = voter.splitReceipts?.(text) ?? [text]
     if (receipts.length > 1) {
       const checked: CheckedPaper[] = []
@@ -97,43 +97,44 @@ async function checkReceipt(visit: VoterSession, text: string): Promise<void> {
         checked.push({ name, translations: allTranslations(), kind: receiptStateOf(standing) })
         setTranslations(shown)
       }
-      if (visit.step === step) visit.frame.show(() => answers(visit, checked))
+      if (session.step === step) session.frame.show(() => answers(session, checked))
       return
     }
     // A tracking number that was copied from paper may contain spaces.
     const tracker = text.replace(/\s/g, '')
     const standing = /^[A-Za-z0-9+/]{43}=?$/.test(tracker)
-      ? await searchVotes(visit, async (_, election) => {
+      ? await searchVotes(session, async (_, election) => {
           const found = await voter.find({ election, tracker })
           return found.isOnBoard ? found : undefined
         })
       : await voter.check(receipts[0]!)
-    if (visit.step === step) visit.frame.show(() => answer(visit, receiptStateOf(standing)))
+    if (session.step === step) session.frame.show(() => answer(session, receiptStateOf(standing)))
   } catch (error) {
-    if (visit.step === step) refuse(() => errorText(error, visit.common()))
+    if (session.step === step) refuse(() => errorText(error, session.common()))
   }
 }
 
-async function checkCode(visit: VoterSession, credential: string): Promise<void> {
-  const refuse = (say: TextPicker): void => visit.frame.show(() => receiptScreen(visit, { field: 'code', say }))
+async function checkCode(session: VoterSession, credential: string): Promise<void> {
+  const refuse = (say: TextPicker): void =>
+    session.frame.show(() => receiptScreen(session, { field: 'code', say }))
   const typo = typoIn(credential)
   if (typo !== undefined) return refuse((texts) => typoText(texts, typo))
   // The overview of a series shows the ballots of all its papers.
-  if (visit.guide !== undefined) return admit(visit, credential)
-  const { step } = visit
+  if (session.guide !== undefined) return admit(session, credential)
+  const { step } = session
   try {
-    const found = await searchVotes(visit, async (voter, election) => {
+    const found = await searchVotes(session, async (voter, election) => {
       const ballot = await voter.ballotOf({ election, credential })
       return ballot.isOnRoll || ballot.whyInvalid ? ballot : undefined
     })
-    if (visit.step !== step) return
+    if (session.step !== step) return
     if (found === undefined) return refuse((texts) => texts.notOnRoll)
     const { isStruckOff, tracker, whyInvalid } = found
     if (whyInvalid !== undefined) return refuse((texts) => texts.invalid[whyInvalid])
     const kind = isStruckOff ? 'struckOffBallot' : tracker === undefined ? 'noBallot' : 'codeCounts'
-    visit.frame.show(() => answer(visit, isVoid(found) ? 'cancelled' : found.isSealed ? 'sealed' : kind))
+    session.frame.show(() => answer(session, isVoid(found) ? 'cancelled' : found.isSealed ? 'sealed' : kind))
   } catch (error) {
-    if (visit.step === step) refuse(() => errorText(error, visit.common()))
+    if (session.step === step) refuse(() => errorText(error, session.common()))
   }
 }
 
@@ -164,8 +165,8 @@ interface CheckedPaper {
 }
 
 /** Shows a verdict for each receipt of a file. */
-function answers(visit: VoterSession, checked: readonly CheckedPaper[]): PageScreen {
-  const texts = visit.texts()
+function answers(session: VoterSession, checked: readonly CheckedPaper[]): PageScreen {
+  const texts = session.texts()
   const section = ({ name, translations, kind }: CheckedPaper): HTMLElement =>
     element(
       'section',
@@ -181,8 +182,8 @@ function answers(visit: VoterSession, checked: readonly CheckedPaper[]): PageScr
       ...checked.map(section),
       checked.every(({ kind }) => kind === 'counts') && paragraph(texts.countsHelp),
       actions(
-        button(texts.checkAnother, () => visit.replace({ name: 'receipt' }), { class: 'secondary' }),
-        button(texts.toStart, visit.restart, { class: 'plain' }),
+        button(texts.checkAnother, () => session.replace({ name: 'receipt' }), { class: 'secondary' }),
+        button(texts.toStart, session.restart, { class: 'plain' }),
       ),
     ],
   }
@@ -190,10 +191,10 @@ function answers(visit: VoterSession, checked: readonly CheckedPaper[]): PageScr
 
 type Answer = ReceiptState | 'noBallot' | 'codeCounts'
 
-function answer(visit: VoterSession, kind: Answer): PageScreen {
-  const texts = visit.texts()
-  const { election } = visit
-  const canReplace = !isOneBallot(visit) && (kind === 'replaced' || kind === 'codeCounts')
+function answer(session: VoterSession, kind: Answer): PageScreen {
+  const texts = session.texts()
+  const { election } = session
+  const canReplace = !isOneBallot(session) && (kind === 'replaced' || kind === 'codeCounts')
   const canVote =
     election !== undefined &&
     takesBallots(election) &&
@@ -204,9 +205,9 @@ function answer(visit: VoterSession, kind: Answer): PageScreen {
       lead(texts[`${kind}Help`]),
       kind === 'replaced' && paragraph(texts.replacedWrong),
       actions(
-        button(texts.checkAnother, () => visit.replace({ name: 'receipt' }), { class: 'secondary' }),
-        canVote && button(texts.voteAgain, () => visit.go({ name: 'code' }), { class: 'plain' }),
-        button(texts.toStart, visit.restart, { class: 'plain' }),
+        button(texts.checkAnother, () => session.replace({ name: 'receipt' }), { class: 'secondary' }),
+        canVote && button(texts.voteAgain, () => session.go({ name: 'code' }), { class: 'plain' }),
+        button(texts.toStart, session.restart, { class: 'plain' }),
       ),
     ],
   }

@@ -6,13 +6,20 @@ import { joinSentences } from '../../../../client/format/index.ts'
 import type { Election, ListedElection } from '../../../../client/pages.ts'
 import { statusOf, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { button, type ElementChild, element, userText } from '../../parts/element.ts'
+import { errorDetails, errorText } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
-import { errorDetails, errorText } from '../../parts/errors.ts'
 import { prose } from '../../parts/prose.ts'
 import { type OwnBallot, UNKNOWN_OWNER } from '../receipts.ts'
+import {
+  electionOf,
+  emptyMemory,
+  isOneBallot,
+  ownBallot,
+  promptOtherCode,
+  type VoterSession,
+} from '../session.ts'
 import { plainCode } from '../typing.ts'
-import { promptOtherCode, electionOf, emptyMemory, isOneBallot, ownBallot, type VoterSession } from '../session.ts'
 import { admit } from './code.ts'
 import { rulesAndSecurity } from './custody.ts'
 import { actions, lead, paragraph, reasonLine, resultsOf, strong } from './parts.ts'
@@ -25,12 +32,16 @@ export function openingScreen({ texts, enrolments }: VoterSession): PageScreen {
   const { title, needLetter, opening } = texts()
   return {
     title,
-    body: [enrolments?.hasDesks !== true && lead(needLetter), element('p', { class: 'waiting' }, opening)],
+    body: [enrolments?.hasServers !== true && lead(needLetter), element('p', { class: 'waiting' }, opening)],
   }
 }
 
 /** Shows an error that occurred before the voter could begin. */
-export function failureScreen({ texts, common, begin }: VoterSession, error: unknown, again: () => unknown): PageScreen {
+export function failureScreen(
+  { texts, common, begin }: VoterSession,
+  error: unknown,
+  again: () => unknown,
+): PageScreen {
   return {
     title: texts().failed,
     body: [
@@ -45,13 +56,13 @@ export function failureScreen({ texts, common, begin }: VoterSession, error: unk
 }
 
 /** Lets the voter choose among several elections, or says that there is none. */
-export function listScreen(visit: VoterSession): PageScreen {
-  const { elections, texts } = visit
+export function listScreen(session: VoterSession): PageScreen {
+  const { elections, texts } = session
   const open = (uuid: string): Promise<void> => {
     // Duplicate the history entry. The election's start screen replaces the copy, so that Back leads to the
     // list.
     history.pushState(history.state, '')
-    return visit.begin(uuid)
+    return session.begin(uuid)
   }
   const row = ({ uuid, name }: ListedElection): HTMLElement =>
     element(
@@ -62,25 +73,25 @@ export function listScreen(visit: VoterSession): PageScreen {
   return elections.length === 0
     ? {
         title: texts().noVote,
-        body: [lead(texts().noVoteHelp), otherLinks(visit)],
+        body: [lead(texts().noVoteHelp), otherLinks(session)],
       }
     : {
         title: texts().chooseVote,
-        body: [element('ul', { class: 'rows' }, ...elections.map(row)), otherLinks(visit)],
+        body: [element('ul', { class: 'rows' }, ...elections.map(row)), otherLinks(session)],
       }
 }
 
 /** Shows the start screen of one election, in any status. */
-export function startScreen(visit: VoterSession): PageScreen {
-  const election = electionOf(visit)
+export function startScreen(session: VoterSession): PageScreen {
+  const election = electionOf(session)
   const { name, description } = election
   const about = description !== '' && prose(description)
   const heading = element('h1', {}, userText(name))
-  const { enrolment, notices } = visit
-  const isEnrolling = !hasOtherLink(visit)
+  const { enrolment, notices } = session
+  const isEnrolling = !hasOtherLink(session)
   const state =
-    (isEnrolling ? enrolment?.start() : undefined) ?? notices?.waiting(election) ?? stateOf(visit, election)
-  const again = ownBallot(visit)?.arrived === undefined && notices?.voteAgain(election)
+    (isEnrolling ? enrolment?.start() : undefined) ?? notices?.waiting(election) ?? stateOf(session, election)
+  const again = ownBallot(session)?.arrived === undefined && notices?.voteAgain(election)
   return {
     title: name,
     // The description can have any length, so it follows the main button.
@@ -90,14 +101,14 @@ export function startScreen(visit: VoterSession): PageScreen {
       ...state,
       about,
       enrolment?.end(),
-      rulesAndSecurity(visit),
-      otherLinks(visit),
+      rulesAndSecurity(session),
+      otherLinks(session),
     ],
   }
 }
 
-function stateOf(visit: VoterSession, election: Election): readonly ElementChild[] {
-  const texts = visit.texts()
+function stateOf(session: VoterSession, election: Election): readonly ElementChild[] {
+  const texts = session.texts()
   const { uuid, opensAt, closesAt, cancelled } = election
   const more = (text: string): HTMLElement =>
     actions(element('a', { class: 'button', href: resultsOf(uuid) }, text))
@@ -106,25 +117,25 @@ function stateOf(visit: VoterSession, election: Election): readonly ElementChild
     case 'frozen':
       return [
         lead(texts.notOpenYet),
-        paragraph(texts.opensAt({ time: visit.time(opensAt) })),
+        paragraph(texts.opensAt({ time: session.time(opensAt) })),
         paragraph(texts.keepCode),
       ]
     case 'open':
-      return openState(visit, visit.time(closesAt))
+      return openState(session, session.time(closesAt))
     case 'abandoned':
-      return [lead(texts.abandoned), paragraph(texts.abandonedHelp), visit.count?.(election)]
+      return [lead(texts.abandoned), paragraph(texts.abandonedHelp), session.count?.(election)]
     case 'cancelled':
-      return [lead(texts.cancelled), paragraph(texts.cancelledHelp), reasonLine(visit, cancelled?.reason)]
+      return [lead(texts.cancelled), paragraph(texts.cancelledHelp), reasonLine(session, cancelled?.reason)]
     case 'failed':
-      return [lead(texts.ended), visit.count?.(election), paragraph(texts.cancelledHelp)]
+      return [lead(texts.ended), session.count?.(election), paragraph(texts.cancelledHelp)]
     case 'tallied':
     case 'declared':
       return [
         lead(texts.ended),
-        paragraph(texts.endedAt({ time: visit.time(closesAt) })),
-        visit.count?.(election),
+        paragraph(texts.endedAt({ time: session.time(closesAt) })),
+        session.count?.(election),
         more(texts.toResult),
-        otherVote(visit),
+        otherVote(session),
       ]
     case 'on-hold':
     case 'closed':
@@ -132,57 +143,57 @@ function stateOf(visit: VoterSession, election: Election): readonly ElementChild
     case 'decrypting':
       return [
         lead(texts.ended),
-        paragraph(texts.endedAt({ time: visit.time(closesAt) })),
-        visit.count?.(election) ?? paragraph(texts.resultLater),
+        paragraph(texts.endedAt({ time: session.time(closesAt) })),
+        session.count?.(election) ?? paragraph(texts.resultLater),
         more(texts.toTurnout),
       ]
   }
 }
 
 /** Leads to the current elections. A reload does not, because the tab keeps its election. */
-function otherVote(visit: VoterSession): HTMLElement {
+function otherVote(session: VoterSession): HTMLElement {
   const leave = (): Promise<void> => {
-    visit.memory = emptyMemory()
-    visit.owner = undefined
+    session.memory = emptyMemory()
+    session.owner = undefined
     history.pushState(history.state, '')
-    return visit.begin()
+    return session.begin()
   }
-  return paragraph(button(visit.texts().otherVote, leave, { class: 'plain' }))
+  return paragraph(button(session.texts().otherVote, leave, { class: 'plain' }))
 }
 
-function openState(visit: VoterSession, until: string): readonly ElementChild[] {
-  const texts = visit.texts()
-  const { need, code, more } = (hasOtherLink(visit) ? undefined : visit.enrolment?.voting()) ?? {}
+function openState(session: VoterSession, until: string): readonly ElementChild[] {
+  const texts = session.texts()
+  const { need, code, more } = (hasOtherLink(session) ? undefined : session.enrolment?.voting()) ?? {}
   // Show stored ballots as the voter's own only if the link from a letter identifies the voter. Otherwise
   // they may belong to someone who used the device earlier.
-  const own = visit.memory.isFromLink ? ownBallot(visit) : undefined
+  const own = session.memory.isFromLink ? ownBallot(session) : undefined
   const hasVoted = own?.arrived !== undefined
-  const begin = (): unknown => (code === undefined ? visit.go({ name: 'code' }) : admit(visit, code))
+  const begin = (): unknown => (code === undefined ? session.go({ name: 'code' }) : admit(session, code))
   return [
-    hasOtherLink(visit) && keyInstead(visit),
-    ...(own === undefined ? unclaimedPanels(visit) : ownPanels(visit, own)),
-    visit.memory.isInterrupted === true &&
-      ownBallot(visit)?.sent === undefined &&
+    hasOtherLink(session) && keyInstead(session),
+    ...(own === undefined ? unclaimedPanels(session) : ownPanels(session, own)),
+    session.memory.isInterrupted === true &&
+      ownBallot(session)?.sent === undefined &&
       notice(
         'act',
-        ownBallot(visit)?.arrived === undefined && strong(texts.notYet),
+        ownBallot(session)?.arrived === undefined && strong(texts.notYet),
         paragraph(texts.interrupted),
       ),
-    paragraph(joinSentences([texts.until({ time: until }), visit.notices?.deadline(electionOf(visit))])),
+    paragraph(joinSentences([texts.until({ time: until }), session.notices?.deadline(electionOf(session))])),
     need && paragraph(need),
     code !== undefined &&
       element('p', { id: 'progress', class: 'waiting', hidden: true }, texts.checkingCode),
     actions(
-      hasVoted && button(texts.showReceipt, () => visit.go({ name: 'done' })),
-      !(hasVoted && isOneBallot(visit)) &&
+      hasVoted && button(texts.showReceipt, () => session.go({ name: 'done' })),
+      !(hasVoted && isOneBallot(session)) &&
         button(hasVoted ? texts.change : texts.start, begin, {
           id: 'start',
           class: hasVoted && 'secondary',
         }),
       (hasVoted || code !== undefined) &&
-        button(texts.otherCode, () => promptOtherCode(visit), { class: 'plain' }),
+        button(texts.otherCode, () => promptOtherCode(session), { class: 'plain' }),
     ),
-    need === undefined && !hasOtherLink(visit) && !hasVoted && paragraph(texts.needLetter),
+    need === undefined && !hasOtherLink(session) && !hasVoted && paragraph(texts.needLetter),
     more,
   ]
 }
@@ -198,12 +209,12 @@ function hasOtherLink({ election, enrolment, memory }: VoterSession): boolean {
  * Offers to use the key on this device instead of the link's code. Anybody can make a link, so a link must
  * not hide the stored key.
  */
-function keyInstead(visit: VoterSession): HTMLElement {
-  const { otherLink, useKey } = visit.texts()
+function keyInstead(session: VoterSession): HTMLElement {
+  const { otherLink, useKey } = session.texts()
   const forgetLink = (): Promise<void> => {
-    visit.memory = emptyMemory()
-    visit.owner = undefined
-    return visit.begin(electionOf(visit).uuid)
+    session.memory = emptyMemory()
+    session.owner = undefined
+    return session.begin(electionOf(session).uuid)
   }
   return notice('act', paragraph(otherLink), paragraph(button(useKey, forgetLink, { id: 'own-key' })))
 }
@@ -219,14 +230,14 @@ function ownPanels({ texts, digits }: VoterSession, { sent, arrived }: OwnBallot
 }
 
 /** Shows the state of ballots on this device that may belong to another voter. */
-function unclaimedPanels(visit: VoterSession): readonly ElementChild[] {
-  const { notArrivedHere, somebodyVoted, thatWasMe } = visit.texts()
-  const { uuid } = electionOf(visit)
-  const { ownBallots, owner } = visit
+function unclaimedPanels(session: VoterSession): readonly ElementChild[] {
+  const { notArrivedHere, somebodyVoted, thatWasMe } = session.texts()
+  const { uuid } = electionOf(session)
+  const { ownBallots, owner } = session
   const stored = ownBallots.of(uuid, owner) ?? ownBallots.of(uuid, UNKNOWN_OWNER)
   const claim = (): void => {
-    visit.owner = stored?.owner ?? UNKNOWN_OWNER
-    visit.go({ name: 'done' })
+    session.owner = stored?.owner ?? UNKNOWN_OWNER
+    session.go({ name: 'done' })
   }
   return [
     stored?.sent !== undefined && notice('act', paragraph(notArrivedHere)),
@@ -235,15 +246,15 @@ function unclaimedPanels(visit: VoterSession): readonly ElementChild[] {
   ]
 }
 
-export function otherLinks(visit: VoterSession): HTMLElement {
-  const { texts } = visit
+export function otherLinks(session: VoterSession): HTMLElement {
+  const { texts } = session
   return element(
     'ul',
     { class: 'links' },
     element(
       'li',
       {},
-      button(texts().check, () => visit.go({ name: 'receipt' }), { class: 'plain' }),
+      button(texts().check, () => session.go({ name: 'receipt' }), { class: 'plain' }),
     ),
     element('li', {}, element('a', { href: resultsOf() }, texts().results)),
   )

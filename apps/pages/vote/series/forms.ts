@@ -11,37 +11,43 @@ import { firstUnfinished } from '../choices.ts'
 import { loadScripts } from '../reading.ts'
 import { fetchCustody } from '../screens/custody.ts'
 import { paragraph } from '../screens/parts.ts'
-import { emptyMemory, type VoteStep, type VoterSession } from '../session.ts'
+import { emptyMemory, type VoterSession, type VoteStep } from '../session.ts'
 import { PLAIN, translateAs } from './parts.ts'
-import type { PaperForm, VoterProgress, SeriesContext } from './state.ts'
+import type { PaperForm, SeriesContext, VoterProgress } from './state.ts'
 
 /** Shows the first question of the `wanted` papers. Asks for the voting code first if it is forgotten. */
-export async function fillIn(way: SeriesContext, turn: VoterProgress, wanted: (paper: OwnPaper) => boolean): Promise<void> {
-  const { visit } = way
-  const { step } = visit
-  const { code, papers = [] } = turn
+export async function fillIn(
+  context: SeriesContext,
+  progress: VoterProgress,
+  wanted: (paper: OwnPaper) => boolean,
+): Promise<void> {
+  const { session } = context
+  const { step } = session
+  const { code, papers = [] } = progress
   if (code === undefined) {
-    turn.wanted = wanted
-    return visit.go({ name: 'code' })
+    progress.wanted = wanted
+    return session.go({ name: 'code' })
   }
-  const forms = await Promise.all(papers.filter(wanted).map((paper) => openForm(way, turn, paper, code)))
-  if (visit.step !== step || turn.ending.signal.aborted) return
-  Object.assign(turn, { forms, isReviewed: false, trouble: undefined })
-  visit.memory = { ...emptyMemory(), typed: code, isAdmitted: true }
-  visit.go(questionOf(forms[0]!))
+  const forms = await Promise.all(
+    papers.filter(wanted).map((paper) => openForm(context, progress, paper, code)),
+  )
+  if (session.step !== step || progress.ending.signal.aborted) return
+  Object.assign(progress, { forms, isReviewed: false, trouble: undefined })
+  session.memory = { ...emptyMemory(), typed: code, isAdmitted: true }
+  session.go(questionOf(forms[0]!))
 }
 
 async function openForm(
-  way: SeriesContext,
-  turn: VoterProgress,
+  context: SeriesContext,
+  progress: VoterProgress,
   { election, status }: OwnPaper,
   typed: string,
 ): Promise<PaperForm> {
-  const { visit, voter } = way
+  const { session, voter } = context
   // These three parts draw the election of the visit for which they were loaded.
-  const { rules, notices, appearance, ...shared } = visit
+  const { rules, notices, appearance, ...shared } = session
   // The choices stay if the voter has only gone back to an earlier screen.
-  const { choices = [], orders } = formOf(turn, election.uuid)?.view.memory ?? {}
+  const { choices = [], orders } = formOf(progress, election.uuid)?.view.memory ?? {}
   const standing = status.tracker === undefined ? undefined : 'voted'
   const view: VoterSession = {
     ...shared,
@@ -55,11 +61,14 @@ async function openForm(
       standing,
       replaces: status.tracker,
     },
-    texts: () => ({ ...visit.usualTexts(), ...view.notices?.wording() }),
-    frame: { ...visit.frame, show: (draw) => visit.frame.show(() => onPaper(way, turn, form, draw)) },
+    texts: () => ({ ...session.usualTexts(), ...view.notices?.wording() }),
+    frame: {
+      ...session.frame,
+      show: (draw) => session.frame.show(() => onPaper(context, progress, form, draw)),
+    },
     go: (step) => {
       form.isSkipped = false
-      visit.go(step.name === 'question' ? { ...step, paper: election.uuid } : stepAfter(turn, form))
+      session.go(step.name === 'question' ? { ...step, paper: election.uuid } : stepAfter(progress, form))
     },
   }
   const form: PaperForm = { election, view, isSkipped: false }
@@ -73,8 +82,8 @@ export function remainingForms({ forms }: VoterProgress): readonly PaperForm[] {
   return forms.filter(({ outcome }) => outcome?.kind !== 'arrived')
 }
 
-export function formOf(turn: VoterProgress, uuid: string | undefined): PaperForm | undefined {
-  return remainingForms(turn).find(({ election }) => election.uuid === uuid)
+export function formOf(progress: VoterProgress, uuid: string | undefined): PaperForm | undefined {
+  return remainingForms(progress).find(({ election }) => election.uuid === uuid)
 }
 
 export function questionOf({ election }: PaperForm, index = 0): VoteStep {
@@ -87,11 +96,11 @@ function stepAfter({ forms, isReviewed }: VoterProgress, form: PaperForm): VoteS
 }
 
 /** Returns a question or the review if the page has the data for it, or else another step. */
-export function possibleStep({ visit, turn }: SeriesContext, step: VoteStep): VoteStep | undefined {
+export function possibleStep({ session, progress }: SeriesContext, step: VoteStep): VoteStep | undefined {
   if (step.name !== 'question' && step.name !== 'check') return undefined
-  if (turn === undefined || !visit.memory.isAdmitted) return { name: 'done' }
-  if (step.name === 'question' && formOf(turn, step.paper) !== undefined) return step
-  for (const form of remainingForms(turn).filter(({ isSkipped }) => !isSkipped)) {
+  if (progress === undefined || !session.memory.isAdmitted) return { name: 'done' }
+  if (step.name === 'question' && formOf(progress, step.paper) !== undefined) return step
+  for (const form of remainingForms(progress).filter(({ isSkipped }) => !isSkipped)) {
     const open = firstUnfinished(form.election.questions, form.view.memory.choices)
     if (open !== -1) return questionOf(form, open)
   }
@@ -99,9 +108,14 @@ export function possibleStep({ visit, turn }: SeriesContext, step: VoteStep): Vo
 }
 
 /** Draws an ordinary screen for a ballot paper. Adds the paper's name, and a way to skip it. */
-export function onPaper({ visit, texts }: SeriesContext, turn: VoterProgress, form: PaperForm, draw: DrawScreen): PageScreen {
-  const { step } = visit
-  const { forms } = turn
+export function onPaper(
+  { session, texts }: SeriesContext,
+  progress: VoterProgress,
+  form: PaperForm,
+  draw: DrawScreen,
+): PageScreen {
+  const { step } = session
+  const { forms } = progress
   const { election, view } = form
   const { name, description } = election
   translateAs([election])
@@ -112,7 +126,7 @@ export function onPaper({ visit, texts }: SeriesContext, turn: VoterProgress, fo
   const number = forms.length > 1 && texts().paper({ place: forms.indexOf(form) + 1, all: forms.length })
   const skip = (): void => {
     form.isSkipped = true
-    visit.go(stepAfter(turn, form))
+    session.go(stepAfter(progress, form))
   }
   return {
     ...screen,

@@ -1,41 +1,48 @@
 /** Makes the page follow a meeting: to each motion when it opens, and to the verdict when it is counted. */
 import type { OwnPaper } from '../../../../client/pages.ts'
 import { hasResult, takesBallots } from '../../../../core/ledger/record/status.ts'
-import { notice } from '../../parts/notices.ts'
 import { codeOf, errorText } from '../../parts/errors.ts'
+import { notice } from '../../parts/notices.ts'
 import { addCount } from '../reading.ts'
-import { nextMotion, type VoterProgress, type VerdictOf, type SeriesContext } from './state.ts'
+import { nextMotion, type SeriesContext, type VerdictOf, type VoterProgress } from './state.ts'
 import { enter, forgetCode, leave, refresh } from './steps.ts'
 
 /** Follows the meeting until it ends or the page forgets the voting code. */
-export async function follow(way: SeriesContext, turn: VoterProgress, credential: string): Promise<void> {
-  const { signal } = turn.ending
-  const verdicts = way.voter.verdicts(way.visit)
+export async function follow(
+  context: SeriesContext,
+  progress: VoterProgress,
+  credential: string,
+): Promise<void> {
+  const { signal } = progress.ending
+  const verdicts = context.voter.verdicts(context.session)
   verdicts.catch(() => undefined)
   const onTrouble = (error: unknown): void => {
-    const isNew = turn.trouble === undefined
-    turn.trouble = error
-    if (isNew) refresh(way, turn)
+    const isNew = progress.trouble === undefined
+    progress.trouble = error
+    if (isNew) refresh(context, progress)
   }
   const onChange = (motions: readonly OwnPaper[]): void => {
-    turn.papers = motions.map((motion) => withArrival(motion, turn))
-    turn.trouble = undefined
-    for (const motion of motions) void addVerdict(way, turn, motion, verdicts)
+    progress.papers = motions.map((motion) => withArrival(motion, progress))
+    progress.trouble = undefined
+    for (const motion of motions) void addVerdict(context, progress, motion, verdicts)
     const elections = motions.map(({ election }) => election)
-    const { count } = way.visit
-    addCount(way.visit, elections).then(() => count === way.visit.count || refresh(way, turn), onTrouble)
-    refresh(way, turn)
-    steer(way, turn)
+    const { count } = context.session
+    addCount(context.session, elections).then(
+      () => count === context.session.count || refresh(context, progress),
+      onTrouble,
+    )
+    refresh(context, progress)
+    steer(context, progress)
   }
   try {
-    await way.voter.followMeeting({ series: way.id, credential, signal, onChange, onTrouble })
-    turn.isOver = !signal.aborted
+    await context.voter.followMeeting({ series: context.id, credential, signal, onChange, onTrouble })
+    progress.isOver = !signal.aborted
   } catch (error) {
-    turn.trouble = error
+    progress.trouble = error
   }
   if (signal.aborted) return
-  forgetCode(way, turn)
-  refresh(way, turn)
+  forgetCode(context, progress)
+  refresh(context, progress)
 }
 
 /** Keeps the status of a ballot that has arrived since the client read the motion. */
@@ -45,32 +52,33 @@ function withArrival(motion: OwnPaper, { papers }: VoterProgress): OwnPaper {
 }
 
 /** Leaves a motion that has closed and goes to one that has opened, but never while a ballot is being sent. */
-export function steer(way: SeriesContext, turn: VoterProgress): void {
-  const { visit } = way
-  const { casting } = visit.memory
+export function steer(context: SeriesContext, progress: VoterProgress): void {
+  const { session } = context
+  const { casting } = session.memory
   if (casting?.kind === 'under-way') return
   // The overview would show the other ballot as if it were the one that the voter has just cast.
-  if (visit.step.name === 'casting' && codeOf(casting?.error) === 'other-ballot') return
-  const current = turn.papers?.find(({ election }) => election.uuid === visit.election?.uuid)
-  if (visit.memory.isAdmitted && current !== undefined && !takesBallots(current.election)) leave(way, turn)
-  const next = nextMotion(turn)
-  if (next !== undefined && visit.step.name === 'done') void enter(way, turn, next)
+  if (session.step.name === 'casting' && codeOf(casting?.error) === 'other-ballot') return
+  const current = progress.papers?.find(({ election }) => election.uuid === session.election?.uuid)
+  if (session.memory.isAdmitted && current !== undefined && !takesBallots(current.election))
+    leave(context, progress)
+  const next = nextMotion(progress)
+  if (next !== undefined && session.step.name === 'done') void enter(context, progress, next)
 }
 
 async function addVerdict(
-  way: SeriesContext,
-  turn: VoterProgress,
+  context: SeriesContext,
+  progress: VoterProgress,
   { election }: OwnPaper,
   verdicts: Promise<VerdictOf>,
 ): Promise<void> {
-  if (!hasResult(election) || turn.verdicts.has(election.uuid)) return
-  const { frame, common } = way.visit
-  turn.verdicts.set(election.uuid, () => [])
+  if (!hasResult(election) || progress.verdicts.has(election.uuid)) return
+  const { frame, common } = context.session
+  progress.verdicts.set(election.uuid, () => [])
   const draw = await verdicts
     .then((verdictOf) => verdictOf(election))
     .catch((error: unknown) => () => [notice('know', errorText(error, common()))])
-  turn.verdicts.set(election.uuid, draw)
-  refresh(way, turn)
+  progress.verdicts.set(election.uuid, draw)
+  refresh(context, progress)
   const shown = document.querySelector<HTMLElement>(`#paper-${election.uuid} .verdict`)
   if (shown !== null) frame.say(`${election.name}: ${shown.innerText}`)
 }

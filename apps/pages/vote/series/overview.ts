@@ -3,10 +3,10 @@ import { joinSentences } from '../../../../client/format/index.ts'
 import type { OwnPaper } from '../../../../client/pages.ts'
 import { hasResult, isUpcoming, isVoid, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { button, type ElementChild, element, userText } from '../../parts/element.ts'
+import { errorText } from '../../parts/errors.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
-import { errorText } from '../../parts/errors.ts'
 import { actions, folded, lead, paragraph, reasonLine, resultsOf, strong } from '../screens/parts.ts'
 import { removeReceipt } from '../session.ts'
 import { fillIn } from './forms.ts'
@@ -18,37 +18,37 @@ import {
   isPending,
   mayArrive,
   ownCounts,
+  type SeriesContext,
   storedBallot,
   type VoterProgress,
-  type SeriesContext,
 } from './state.ts'
 import { enter, forgetCode, refresh } from './steps.ts'
 
 /** Lists the ballot papers or motions. It is green only if a ballot from this device counts on each paper. */
-export function overviewScreen(way: SeriesContext, turn: VoterProgress): PageScreen {
-  const { visit, isMeeting } = way
-  const [common, texts] = [visit.texts(), way.texts()]
-  const { papers = [], code, unready, trouble } = turn
-  const allCount = !isMeeting && unready === 0 && papers.every((paper) => ownCounts(way, paper))
+export function overviewScreen(context: SeriesContext, progress: VoterProgress): PageScreen {
+  const { session, isMeeting } = context
+  const [common, texts] = [session.texts(), context.texts()]
+  const { papers = [], code, unready, trouble } = progress
+  const allCount = !isMeeting && unready === 0 && papers.every((paper) => ownCounts(context, paper))
   const cast = papers.filter(({ status }) => status.tracker !== undefined)
-  const reminder = visit.digits?.reminder(cast.map(({ election }) => election))
+  const reminder = session.digits?.reminder(cast.map(({ election }) => election))
   const isDone = allCount && !reminder
   const heading = isDone ? common.done : texts.yourPapers
   const finish = (): void => {
-    forgetCode(way, turn)
-    visit.replace({ name: 'done' })
+    forgetCode(context, progress)
+    session.replace({ name: 'done' })
   }
   const elections = papers.map(({ election }) => election)
   const changes = sharedFirst(
     elections,
-    elections.map((election) => visit.notices?.changes(election) ?? []),
+    elections.map((election) => session.notices?.changes(election) ?? []),
   )
-  const hasReceipts = elections.some((election) => storedBallot(way, election)?.arrived !== undefined)
+  const hasReceipts = elections.some((election) => storedBallot(context, election)?.arrived !== undefined)
   return {
-    title: isMeeting ? way.name : heading,
+    title: isMeeting ? context.name : heading,
     body: [
       isMeeting
-        ? element('h1', {}, userText(way.name))
+        ? element('h1', {}, userText(context.name))
         : element(
             'div',
             { class: isDone && 'done' },
@@ -56,12 +56,12 @@ export function overviewScreen(way: SeriesContext, turn: VoterProgress): PageScr
             allCount && paragraph(texts.allCount),
           ),
       trouble !== undefined &&
-        element('p', { class: 'mistakes', role: 'alert' }, errorText(trouble, visit.common())),
-      ...(isMeeting ? meetingState(way, turn) : papersState(way, turn)),
+        element('p', { class: 'mistakes', role: 'alert' }, errorText(trouble, session.common())),
+      ...(isMeeting ? meetingState(context, progress) : papersState(context, progress)),
       reminder,
-      allCount && receiptActions(way, turn, true),
-      ...(isMeeting ? motionList(way, turn) : paperList(way, turn, allCount)),
-      !allCount && hasReceipts && receiptActions(way, turn, false),
+      allCount && receiptActions(context, progress, true),
+      ...(isMeeting ? motionList(context, progress) : paperList(context, progress, allCount)),
+      !allCount && hasReceipts && receiptActions(context, progress, false),
       code === undefined
         ? paragraph(texts.forgotten)
         : actions(button(texts.finish, finish, { id: 'finish', class: 'secondary' })),
@@ -72,17 +72,21 @@ export function overviewScreen(way: SeriesContext, turn: VoterProgress): PageScr
           cast.some(canVote) && paragraph(common.againIsSeen),
         ),
       changes.length > 0 && folded(common.rules, ...changes),
-      sharedDevice(way, turn, hasReceipts),
-      code === undefined && paragraph(button(common.toStart, () => visit.begin(way.id), PLAIN)),
+      sharedDevice(context, progress, hasReceipts),
+      code === undefined && paragraph(button(common.toStart, () => session.begin(context.id), PLAIN)),
     ],
   }
 }
 
-function receiptActions(way: SeriesContext, { papers = [] }: VoterProgress, isMain: boolean): HTMLElement {
-  const { saveReceipt, receiptFile, print } = way.visit.texts()
-  const receipts = papers.flatMap(({ election }) => storedBallot(way, election)?.arrived?.receipt ?? [])
+function receiptActions(
+  context: SeriesContext,
+  { papers = [] }: VoterProgress,
+  isMain: boolean,
+): HTMLElement {
+  const { saveReceipt, receiptFile, print } = context.session.texts()
+  const receipts = papers.flatMap(({ election }) => storedBallot(context, election)?.arrived?.receipt ?? [])
   const save = (): void =>
-    saveFile(fileName(way.name, `-${receiptFile}.json`), way.voter.joinReceipts(receipts))
+    saveFile(fileName(context.name, `-${receiptFile}.json`), context.voter.joinReceipts(receipts))
   return actions(
     receipts.length > 0 && button(saveReceipt, save, { id: 'save', class: !isMain && 'secondary' }),
     button(print, () => window.print(), { id: 'print', class: 'secondary' }),
@@ -95,141 +99,156 @@ function meetingState({ texts }: SeriesContext, { code, isOver }: VoterProgress)
 }
 
 /** Says what is left to do, and offers to do it. */
-function papersState(way: SeriesContext, turn: VoterProgress): readonly ElementChild[] {
-  const texts = way.texts()
-  const { papers = [] } = turn
+function papersState(context: SeriesContext, progress: VoterProgress): readonly ElementChild[] {
+  const texts = context.texts()
+  const { papers = [] } = progress
   const count = papers.filter(isDue).length
-  const hasRest = papers.some((paper) => mayArrive(way, paper))
+  const hasRest = papers.some((paper) => mayArrive(context, paper))
   const buttons = [
-    hasRest && button(texts.sendRest, way.visit.restart, { id: 'send-rest' }),
+    hasRest && button(texts.sendRest, context.session.restart, { id: 'send-rest' }),
     count > 0 &&
-      button(texts.vote, () => vote(way, turn, isDue), { id: 'vote', class: hasRest && 'secondary' }),
+      button(texts.vote, () => vote(context, progress, isDue), { id: 'vote', class: hasRest && 'secondary' }),
   ]
   return [
-    count > 0 && !turn.isRestored && lead(texts.due({ count })),
-    turn.unready > 0 && notice('know', texts.unready),
+    count > 0 && !progress.isRestored && lead(texts.due({ count })),
+    progress.unready > 0 && notice('know', texts.unready),
     buttons.some(Boolean) && actions(...buttons),
   ]
 }
 
-function vote(way: SeriesContext, turn: VoterProgress, wanted: (paper: OwnPaper) => boolean): Promise<void> {
-  return fillIn(way, turn, wanted).catch((error: unknown) => {
-    turn.trouble = error
-    refresh(way, turn)
+function vote(
+  context: SeriesContext,
+  progress: VoterProgress,
+  wanted: (paper: OwnPaper) => boolean,
+): Promise<void> {
+  return fillIn(context, progress, wanted).catch((error: unknown) => {
+    progress.trouble = error
+    refresh(context, progress)
   })
 }
 
-function paperList(way: SeriesContext, turn: VoterProgress, allCount: boolean): readonly ElementChild[] {
-  const { papers = [] } = turn
-  const texts = way.visit.texts()
-  const { shared, own } = splitShared(papers.map((paper) => electionLines(way, paper)))
+function paperList(
+  context: SeriesContext,
+  progress: VoterProgress,
+  allCount: boolean,
+): readonly ElementChild[] {
+  const { papers = [] } = progress
+  const texts = context.session.texts()
+  const { shared, own } = splitShared(papers.map((paper) => electionLines(context, paper)))
   const sections = papers.map((paper, index) =>
     paperSection(
       paper.election,
-      ...(allCount ? [] : statusLines(way, turn, paper)),
+      ...(allCount ? [] : statusLines(context, progress, paper)),
       ...own[index]!,
-      trackerLine(way, paper),
+      trackerLine(context, paper),
     ),
   )
   return [
     element('div', { class: 'papers' }, ...sections),
     ...shared,
     papers.some(canChange) &&
-      paragraph(button(texts.change, () => vote(way, turn, canChange), { id: 'change', ...PLAIN })),
-    papers.some(({ election }) => hasResult(election)) && resultLink(way, way.id),
+      paragraph(button(texts.change, () => vote(context, progress, canChange), { id: 'change', ...PLAIN })),
+    papers.some(({ election }) => hasResult(election)) && resultLink(context, context.id),
   ]
 }
 
 /** Puts the motion that was opened last at the top, and those that were never opened at the end. */
-function motionList(way: SeriesContext, turn: VoterProgress): readonly ElementChild[] {
+function motionList(context: SeriesContext, progress: VoterProgress): readonly ElementChild[] {
   const opening = ({ election }: OwnPaper): number => (election.awaitsOpening ? 0 : election.opensAt)
-  const motions = [...(turn.papers ?? [])].sort((a, b) => opening(b) - opening(a))
+  const motions = [...(progress.papers ?? [])].sort((a, b) => opening(b) - opening(a))
   return motions.map((motion) => {
     const { election } = motion
-    const label = isDue(motion) ? way.texts().vote : way.visit.texts().change
+    const label = isDue(motion) ? context.texts().vote : context.session.texts().change
     return paperSection(
       election,
-      ...(turn.verdicts.get(election.uuid)?.() ?? []),
-      ...statusLines(way, turn, motion),
-      ...electionLines(way, motion),
-      trackerLine(way, motion),
-      canVote(motion) && paragraph(button(label, () => enter(way, turn, motion), ofPaper('vote', election))),
-      hasResult(election) && resultLink(way, election.uuid),
+      ...(progress.verdicts.get(election.uuid)?.() ?? []),
+      ...statusLines(context, progress, motion),
+      ...electionLines(context, motion),
+      trackerLine(context, motion),
+      canVote(motion) &&
+        paragraph(button(label, () => enter(context, progress, motion), ofPaper('vote', election))),
+      hasResult(election) && resultLink(context, election.uuid),
     )
   })
 }
 
 /** The result opens in another tab, because leaving this page would lose the voting code. */
-function resultLink({ visit }: SeriesContext, id: string): HTMLElement {
-  const link = element('a', { href: resultsOf(id), target: '_blank' }, visit.texts().toResult)
+function resultLink({ session }: SeriesContext, id: string): HTMLElement {
+  const link = element('a', { href: resultsOf(id), target: '_blank' }, session.texts().toResult)
   return element('ul', { class: 'links' }, element('li', {}, link))
 }
 
-function trackerLine(way: SeriesContext, { election }: OwnPaper): ElementChild {
-  const tracker = storedBallot(way, election)?.arrived?.tracker
+function trackerLine(context: SeriesContext, { election }: OwnPaper): ElementChild {
+  const tracker = storedBallot(context, election)?.arrived?.tracker
   const number = element('span', { class: 'exact', dir: 'ltr', translate: 'no' }, tracker)
-  return tracker && paragraph(element('span', { class: 'place' }, way.visit.texts().tracker), ' ', number)
+  return (
+    tracker && paragraph(element('span', { class: 'place' }, context.session.texts().tracker), ' ', number)
+  )
 }
 
-function statusLines(way: SeriesContext, turn: VoterProgress, paper: OwnPaper): readonly ElementChild[] {
-  const [common, texts] = [way.visit.texts(), way.texts()]
+function statusLines(
+  context: SeriesContext,
+  progress: VoterProgress,
+  paper: OwnPaper,
+): readonly ElementChild[] {
+  const [common, texts] = [context.session.texts(), context.texts()]
   const { election, status } = paper
   if (isVoid(election)) return []
   if (status.whyInvalid !== undefined) return [strong(common.invalid[status.whyInvalid])]
-  const again = way.visit.notices?.voteAgain(election)
+  const again = context.session.notices?.voteAgain(election)
   if (!status.isOnRoll) return [again && strong(again), strong(texts.notListed)]
   if (status.isStruckOff) return [strong(common.struckOff), paragraph(common.struckOffWrong)]
   if (status.isSealed) return [strong(common.sealed), paragraph(common.sealedHelp)]
-  if (ownCounts(way, paper)) return [strong(common.doneHelp)]
+  if (ownCounts(context, paper)) return [strong(common.doneHelp)]
   const pending =
-    isPending(way, paper) && strong(mayArrive(way, paper) ? texts.unconfirmed : common.notArrived)
-  const arrived = storedBallot(way, election)?.arrived
+    isPending(context, paper) && strong(mayArrive(context, paper) ? texts.unconfirmed : common.notArrived)
+  const arrived = storedBallot(context, election)?.arrived
   if (status.tracker === undefined) {
-    const none = turn.isRestored ? texts.noneFromHere : isDue(paper) ? common.notYet : common.noBallot
+    const none = progress.isRestored ? texts.noneFromHere : isDue(paper) ? common.notYet : common.noBallot
     return [again && strong(again), pending || (!isUpcoming(election) && strong(none))]
   }
   if (status.tracker === arrived?.tracker) return [pending, paragraph(texts.earlierCounts)]
   return [pending, strong(arrived ? common.replaced : common.codeCounts), paragraph(texts.notFromHere)]
 }
 
-function electionLines({ visit, isMeeting }: SeriesContext, paper: OwnPaper): readonly ElementChild[] {
-  const texts = visit.texts()
+function electionLines({ session, isMeeting }: SeriesContext, paper: OwnPaper): readonly ElementChild[] {
+  const texts = session.texts()
   const { election } = paper
   const { cancelled, opensAt, closesAt } = election
-  const time = (at: number): { readonly time: string } => ({ time: visit.time(at) })
-  if (election.status === 'failed') return [visit.count?.(election), paragraph(texts.cancelledHelp)]
+  const time = (at: number): { readonly time: string } => ({ time: session.time(at) })
+  if (election.status === 'failed') return [session.count?.(election), paragraph(texts.cancelledHelp)]
   if (isVoid(election))
     return [
       paragraph(element('strong', {}, cancelled ? texts.cancelled : texts.abandoned)),
       paragraph(cancelled ? texts.cancelledHelp : texts.abandonedHelp),
-      cancelled ? reasonLine(visit, cancelled.reason) : visit.count?.(election),
+      cancelled ? reasonLine(session, cancelled.reason) : session.count?.(election),
     ]
   if (election.awaitsOpening) return [paragraph(texts.notOpenYet)]
   if (isUpcoming(election)) return [paragraph(texts.opensAt(time(opensAt)))]
-  const until = joinSentences([texts.until(time(closesAt)), visit.notices?.deadline(election)])
+  const until = joinSentences([texts.until(time(closesAt)), session.notices?.deadline(election)])
   if (takesBallots(election)) return [!isMeeting && canVote(paper) && paragraph(until)]
   return (
-    visit.notices?.waiting(election) ?? [
+    session.notices?.waiting(election) ?? [
       !hasResult(election) && paragraph(joinSentences([texts.ended, texts.resultLater])),
-      visit.count?.(election),
+      session.count?.(election),
     ]
   )
 }
 
-function sharedDevice(way: SeriesContext, turn: VoterProgress, hasReceipts: boolean): HTMLElement {
-  const { visit } = way
-  const { shared, linkStays, sharedHelp } = visit.texts()
+function sharedDevice(context: SeriesContext, progress: VoterProgress, hasReceipts: boolean): HTMLElement {
+  const { session } = context
+  const { shared, linkStays, sharedHelp } = session.texts()
   const remove = (): Promise<void> => {
-    for (const { election } of turn.papers ?? [])
-      for (const uuid of [election.uuid, election.corrects ?? '']) removeReceipt(visit, uuid)
-    removeReceipt(visit, way.id)
-    forgetCode(way, turn)
-    return visit.begin(way.id)
+    for (const { election } of progress.papers ?? [])
+      for (const uuid of [election.uuid, election.corrects ?? '']) removeReceipt(session, uuid)
+    removeReceipt(session, context.id)
+    forgetCode(context, progress)
+    return session.begin(context.id)
   }
   return folded(
     shared,
     paragraph(linkStays),
     hasReceipts && paragraph(sharedHelp),
-    hasReceipts && paragraph(button(way.texts().remove, remove, { class: 'secondary' })),
+    hasReceipts && paragraph(button(context.texts().remove, remove, { class: 'secondary' })),
   )
 }

@@ -2,7 +2,7 @@
 import type { Translations } from '../../../../client/index.ts'
 import type { Election } from '../../../../client/pages.ts'
 import type { Companion } from '../../../../core/election/rules/index.ts'
-import { type ElementChild, element, userText, present } from '../../parts/element.ts'
+import { type ElementChild, element, present, userText } from '../../parts/element.ts'
 import { setTranslations } from '../../parts/original.ts'
 
 export const PLAIN = { class: 'plain' } as const

@@ -2,37 +2,40 @@
 import type { OwnPaper } from '../../../../client/pages.ts'
 import { addCount, addDigits, findSent } from '../reading.ts'
 import type { VoteStep } from '../session.ts'
-import { newProgress, storedBallot, type SeriesContext } from './state.ts'
+import { newProgress, type SeriesContext, storedBallot } from './state.ts'
 
 /** Resends the stored ballots of these papers. Returns whether there were any. */
-export async function sendStored({ visit, voter }: SeriesContext, uuids: readonly string[]): Promise<boolean> {
-  const pending = uuids.filter((uuid) => visit.ownBallots.of(uuid, visit.owner)?.sent !== undefined)
-  await Promise.all(pending.map((uuid) => findSent(visit, voter, uuid)))
+export async function sendStored(
+  { session, voter }: SeriesContext,
+  uuids: readonly string[],
+): Promise<boolean> {
+  const pending = uuids.filter((uuid) => session.ownBallots.of(uuid, session.owner)?.sent !== undefined)
+  await Promise.all(pending.map((uuid) => findSent(session, voter, uuid)))
   return pending.length > 0
 }
 
 /** See `Guide.resume`. It shows no overview unless the tab or a link says whose ballots these are. */
-export async function resume(way: SeriesContext, step: VoteStep): Promise<boolean> {
-  const { visit } = way
-  const { papers: uuids, unready = 0 } = visit.ownBallots.of(way.id, visit.owner) ?? {}
+export async function resume(context: SeriesContext, step: VoteStep): Promise<boolean> {
+  const { session } = context
+  const { papers: uuids, unready = 0 } = session.ownBallots.of(context.id, session.owner) ?? {}
   if (uuids === undefined) return false
-  const wasPending = await sendStored(way, uuids)
-  if (visit.owner === undefined || !(wasPending || step.name === 'done')) return false
-  const papers = await Promise.all(uuids.map((uuid) => storedPaper(way, uuid)))
+  const wasPending = await sendStored(context, uuids)
+  if (session.owner === undefined || !(wasPending || step.name === 'done')) return false
+  const papers = await Promise.all(uuids.map((uuid) => storedPaper(context, uuid)))
   const elections = papers.map(({ election }) => election)
-  await Promise.all([addCount(visit, elections), addDigits(visit, elections)])
-  way.turn = { ...newProgress(undefined), papers, unready, isRestored: true }
+  await Promise.all([addCount(session, elections), addDigits(session, elections)])
+  context.progress = { ...newProgress(undefined), papers, unready, isRestored: true }
   return true
 }
 
 /** Reads a paper or its corrected copy, and the certified status of this device's ballot in it. */
-async function storedPaper(way: SeriesContext, uuid: string): Promise<OwnPaper> {
-  const { voter } = way
+async function storedPaper(context: SeriesContext, uuid: string): Promise<OwnPaper> {
+  const { voter } = context
   const election = await voter.election(uuid)
   const { successor, phase, height, time } = election
-  if (successor !== undefined) return storedPaper(way, successor)
+  if (successor !== undefined) return storedPaper(context, successor)
   const status = { election: uuid, phase, height, time, isOnRoll: true, isStruckOff: false }
-  const arrived = storedBallot(way, election)?.arrived
+  const arrived = storedBallot(context, election)?.arrived
   if (arrived === undefined) return { election, status }
   const { tracker, counts, replacedBy, ...standing } = await (arrived.receipt === undefined
     ? voter.find({ election: uuid, tracker: arrived.tracker })

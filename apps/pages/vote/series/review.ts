@@ -8,14 +8,14 @@ import { actions, paragraph } from '../screens/parts.ts'
 import { questionOf, remainingForms } from './forms.ts'
 import { ofPaper, paperSection, sharedFirst, splitShared, translateAs } from './parts.ts'
 import { castForms } from './sending.ts'
-import { type PaperForm, storedBallot, type VoterProgress, type SeriesContext } from './state.ts'
+import { type PaperForm, type SeriesContext, storedBallot, type VoterProgress } from './state.ts'
 import { leave } from './steps.ts'
 
 /** Shows the choices on all papers. A sentence that is true of all of them stands once, above the button. */
-export function reviewScreen(way: SeriesContext, turn: VoterProgress): PageScreen {
-  const { visit } = way
-  const texts = way.texts()
-  const forms = remainingForms(turn)
+export function reviewScreen(context: SeriesContext, progress: VoterProgress): PageScreen {
+  const { session } = context
+  const texts = context.texts()
+  const forms = remainingForms(progress)
   const filled = forms.filter(({ isSkipped }) => !isSkipped)
   const views = filled.map(({ view }) => view)
   const notes = splitShared(views.map((view) => [endsSoon(view), ...secrecyLines(view)]))
@@ -24,7 +24,7 @@ export function reviewScreen(way: SeriesContext, turn: VoterProgress): PageScree
     const { election, view } = form
     const index = filled.indexOf(form)
     translateAs([election])
-    if (form.isSkipped) return paperSection(election, ...skippedLines(way, form))
+    if (form.isSkipped) return paperSection(election, ...skippedLines(context, form))
     const own = [...notes.own[index]!, ...effects.own[index]!]
     // The frame moves ranked notices, but these must stay under the name of their paper.
     for (const line of own) if (line instanceof HTMLElement) line.removeAttribute('data-rank')
@@ -32,9 +32,12 @@ export function reviewScreen(way: SeriesContext, turn: VoterProgress): PageScree
   })
   const list = element('div', { class: 'papers' }, ...sections)
   if (filled.length === 0)
-    return { title: texts.yourPapers, body: [list, actions(button(texts.overview, () => leave(way, turn)))] }
+    return {
+      title: texts.yourPapers,
+      body: [list, actions(button(texts.overview, () => leave(context, progress)))],
+    }
   const elections = filled.map(({ election }) => election)
-  const { checkChoices, cast } = filled.length === 1 ? visit.texts() : texts
+  const { checkChoices, cast } = filled.length === 1 ? session.texts() : texts
   translateAs(elections)
   return {
     title: checkChoices,
@@ -43,19 +46,19 @@ export function reviewScreen(way: SeriesContext, turn: VoterProgress): PageScree
       custodyWarning(views),
       ...notes.shared,
       ...effects.shared,
-      actions(button(cast, () => castForms(way, turn, filled), { id: 'cast' })),
-      deviceTest(visit, views),
-      rulesAndSecurity(visit, views, sharedFirst(elections, views.map(rulesOf))),
+      actions(button(cast, () => castForms(context, progress, filled), { id: 'cast' })),
+      deviceTest(session, views),
+      rulesAndSecurity(session, views, sharedFirst(elections, views.map(rulesOf))),
     ],
   }
 }
 
-function skippedLines(way: SeriesContext, form: PaperForm): readonly ElementChild[] {
+function skippedLines(context: SeriesContext, form: PaperForm): readonly ElementChild[] {
   const { election, view } = form
-  const texts = way.texts()
+  const texts = context.texts()
   return [
     paragraph(texts.skipped({ hasBallot: view.memory.standing === 'voted' })),
-    storedBallot(way, election)?.sent !== undefined && paragraph(texts.unconfirmed),
-    paragraph(button(texts.fillIn, () => way.visit.go(questionOf(form)), ofPaper('vote', election))),
+    storedBallot(context, election)?.sent !== undefined && paragraph(texts.unconfirmed),
+    paragraph(button(texts.fillIn, () => context.session.go(questionOf(form)), ofPaper('vote', election))),
   ]
 }

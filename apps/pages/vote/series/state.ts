@@ -12,12 +12,12 @@ export type VerdictOf = (election: Election) => Promise<() => readonly ElementCh
 /** The methods of the client that a series needs. */
 export type SeriesClient = VotersClient &
   Pick<Voter, 'papers' | 'followMeeting'> & {
-    verdicts(visit: VoterSession): Promise<VerdictOf>
+    verdicts(session: VoterSession): Promise<VerdictOf>
     joinReceipts(receipts: readonly string[]): string
   }
 
 export interface SeriesContext {
-  readonly visit: VoterSession
+  readonly session: VoterSession
   readonly voter: SeriesClient
   readonly texts: () => Texts
   readonly id: string
@@ -26,7 +26,7 @@ export interface SeriesContext {
   readonly first: Election
   readonly isMeeting: boolean
   /** Set once a voting code is accepted. */
-  turn?: VoterProgress | undefined
+  progress?: VoterProgress | undefined
 }
 
 /** A ballot paper that the voter is filling in. */
@@ -82,25 +82,25 @@ export function canChange(paper: OwnPaper): boolean {
 }
 
 /** Returns what this device has stored about the voter's ballots in an election. */
-export function storedBallot({ visit }: SeriesContext, { uuid }: Election): OwnBallot | undefined {
-  return visit.ownBallots.of(uuid, visit.owner)
+export function storedBallot({ session }: SeriesContext, { uuid }: Election): OwnBallot | undefined {
+  return session.ownBallots.of(uuid, session.owner)
 }
 
 /** Whether the last ballot that this device has sent for a paper is the one that counts. */
-export function ownCounts(way: SeriesContext, { election, status }: OwnPaper): boolean {
-  const own = storedBallot(way, election)
+export function ownCounts(context: SeriesContext, { election, status }: OwnPaper): boolean {
+  const own = storedBallot(context, election)
   return status.tracker !== undefined && status.tracker === (own?.sent ?? own?.arrived?.tracker)
 }
 
 /** Whether this device has sent a ballot for a paper, and that ballot has not arrived. */
-export function isPending(way: SeriesContext, paper: OwnPaper): boolean {
-  return storedBallot(way, paper.election)?.sent !== undefined && !ownCounts(way, paper)
+export function isPending(context: SeriesContext, paper: OwnPaper): boolean {
+  return storedBallot(context, paper.election)?.sent !== undefined && !ownCounts(context, paper)
 }
 
 /** Whether a ballot that this device has sent can still arrive. */
-export function mayArrive(way: SeriesContext, paper: OwnPaper): boolean {
-  const own = storedBallot(way, paper.election)
-  return isPending(way, paper) && canVote(paper) && own?.sent !== own?.lost
+export function mayArrive(context: SeriesContext, paper: OwnPaper): boolean {
+  const own = storedBallot(context, paper.election)
+  return isPending(context, paper) && canVote(paper) && own?.sent !== own?.lost
 }
 
 export function newProgress(code: string | undefined): VoterProgress {

@@ -4,14 +4,14 @@ import { recordBehind, recordFigures } from '../../../../client/index.ts'
 import type { Voter } from '../../../../client/pages.ts'
 import { decide, ENGLISH_VERDICTS, type QuestionView, resultView } from '../../../../client/verdict/index.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
-import { type ElementChild, element, userText, isolated } from '../../parts/element.ts'
+import { type ElementChild, element, isolated, userText } from '../../parts/element.ts'
 import { paragraph } from '../screens/parts.ts'
 import type { VoterSession } from '../session.ts'
 import type { VerdictOf } from './state.ts'
 
 /** Loads the texts of verdicts in the page's language. */
-export async function loadVerdicts(visit: VoterSession, voter: Pick<Voter, 'result'>): Promise<VerdictOf> {
-  const texts = await visit.addTexts(ENGLISH_VERDICTS, loadVerdictTexts)
+export async function loadVerdicts(session: VoterSession, voter: Pick<Voter, 'result'>): Promise<VerdictOf> {
+  const texts = await session.addTexts(ENGLISH_VERDICTS, loadVerdictTexts)
   return async (election) => {
     // Throws unless the certified result follows from the partial decryptions.
     await voter.result(election.uuid)
@@ -19,7 +19,7 @@ export async function loadVerdicts(visit: VoterSession, voter: Pick<Voter, 'resu
     return () => {
       const view = resultView(decision, {
         ...texts(),
-        format: createFormat(visit.language()),
+        format: createFormat(session.language()),
         name: isolated,
       })
       const lines = view.questions.flatMap((question) =>

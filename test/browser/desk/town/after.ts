@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import { verifyDeclaration } from '../../../../apps/office/output/report/declaration.ts'
 import { reloadUntil } from '../../../rehearsals/steps.ts'
-import { type TownScene, scan } from '../scene.ts'
+import { scan, type TownScene } from '../scene.ts'
 import { TELEPHONE } from '../screens.ts'
 import { choose, opened, resume } from './clicks.ts'
 import { COUNTED, LOTS, MISSPELT, VOTES } from './millbrook.ts'

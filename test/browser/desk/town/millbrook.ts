@@ -59,7 +59,12 @@ export function aRegister(): Uint8Array {
   return anXlsx([{ name: 'Register', rows: [['Electoral register'], [], headings.split(','), ...rows] }])
 }
 
-export type MillbrookChoices = readonly [voter: number, mayor: readonly string[], ward: string, referendum: string]
+export type MillbrookChoices = readonly [
+  voter: number,
+  mayor: readonly string[],
+  ward: string,
+  referendum: string,
+]
 
 /** The first voter has lost her letter. The second one also votes on paper, so this ballot must not count. */
 export const ONLINE: readonly MillbrookChoices[] = [

@@ -12,7 +12,7 @@ import type {
   Phase,
   PlanChange,
 } from '../../../../core/ledger/index.ts'
-import type { SimulatedContest, ElectionRunPlan } from '../types.ts'
+import type { ElectionRunPlan, SimulatedContest } from '../types.ts'
 import { WAITING_MS } from '../world/cast.ts'
 import { hex } from './chain.ts'
 

@@ -8,9 +8,9 @@ import type {
   RequestPart,
   Transaction,
 } from '../../../../core/ledger/index.ts'
-import type { CreateElectionChecker, Final, ElectionRunPlan, Truth } from '../types.ts'
+import type { CreateElectionChecker, ElectionRunPlan, Final, Truth } from '../types.ts'
 import { ballotIdIn, electionIn, hex } from './chain.ts'
-import { isChange, Minutes, type MinutedSignature, textOf } from './minutes.ts'
+import { isChange, type MinutedSignature, Minutes, textOf } from './minutes.ts'
 
 /** An act that enough registrars have signed in all elections that its request names. */
 export interface MinutedAct {

@@ -4,7 +4,7 @@
  * never changes.
  */
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
-import type { AnswerRows, HttpGet, SimulatedContest, CreateElectionChecker, Truth } from '../types.ts'
+import type { AnswerRows, CreateElectionChecker, HttpGet, SimulatedContest, Truth } from '../types.ts'
 import { Boards, electionIn, hex } from './chain.ts'
 import { MinutedProceedings } from './proceedings.ts'
 

@@ -126,9 +126,15 @@ export function aDraftWithdrawal({ world, contest: { draft } }: ActStage, name: 
 }
 
 /** Returns a strike of any credential that the holder of a code has had, and at times another. */
-export function aStrike(stage: ActStage, name: string, code: SimulatedPerson, isRetraction = false): ledger.Transaction {
+export function aStrike(
+  stage: ActStage,
+  name: string,
+  code: SimulatedPerson,
+  isRetraction = false,
+): ledger.Transaction {
   const { world, contest, dice } = stage
-  const firstOf = (one: SimulatedPerson): string => ledger.firstCredential(recordOn(stage), one.credential).join()
+  const firstOf = (one: SimulatedPerson): string =>
+    ledger.firstCredential(recordOn(stage), one.credential).join()
   const { credential } = dice.pick(codesOf(contest).filter((one) => firstOf(one) === firstOf(code)))
   const other = dice.chance(MISTAKE_CHANCE) ? dice.pick(codesOf(contest)).credential : credential
   const list = [...new Set([credential, other])]
@@ -136,7 +142,10 @@ export function aStrike(stage: ActStage, name: string, code: SimulatedPerson, is
 }
 
 /** Returns a new ballot with a code. Its answers depend only on its number, so that runs can share it. */
-export function aNewBallot({ world, contest: { draft } }: ActStage, code: SimulatedPerson): ledger.Transaction {
+export function aNewBallot(
+  { world, contest: { draft } }: ActStage,
+  code: SimulatedPerson,
+): ledger.Transaction {
   const number = [...world.ballots.values()].filter(({ person }) => person === code).length
   return aBallotOf(world, draft.uuid, code, answersTo(draft, createDice(`${code.name} ${number}`)), number)
 }

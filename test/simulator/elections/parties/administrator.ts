@@ -13,7 +13,7 @@ import {
 import { aDraft, keyOf } from '../../../support/ledger/ledger-builders.ts'
 import { heldBy } from '../../../support/trustees/material.ts'
 import type { Dice } from '../../types.ts'
-import type { SimulatedContest, PartyStep } from '../types.ts'
+import type { PartyStep, SimulatedContest } from '../types.ts'
 import { ADMINISTRATOR, CEREMONY_MS, TRUSTEES } from '../world/cast.ts'
 import { exchangesIn, withRules } from '../world/contests.ts'
 import type { ElectionWorld } from '../world/world.ts'

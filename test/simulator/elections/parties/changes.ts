@@ -148,7 +148,12 @@ function vote(stage: acts.ActStage, code: SimulatedPerson): void {
 }
 
 /** Sends a transaction once, usually after `leastBlocks`, so that acts overtake each other. */
-function sendSoon({ world, dice }: acts.ActStage, by: string, make: () => Transaction, leastBlocks = 0): void {
+function sendSoon(
+  { world, dice }: acts.ActStage,
+  by: string,
+  make: () => Transaction,
+  leastBlocks = 0,
+): void {
   const height = world.height + leastBlocks + dice.pick([0, 0, 0, 1, 2])
   world.start(async () => {
     await world.until(() => world.height >= height)

@@ -41,7 +41,10 @@ const PROVIDER = generateKeyPairSync('ec', { namedCurve: 'P-256' })
 export type Rolls = ReadonlyMap<string, RollFile>
 
 /** Returns the rolls that follow from the enrolment; undefined while the key of an exchange is missing. */
-export async function enrolledRolls(world: ElectionWorld, contest: SimulatedContest): Promise<Rolls | undefined> {
+export async function enrolledRolls(
+  world: ElectionWorld,
+  contest: SimulatedContest,
+): Promise<Rolls | undefined> {
   const { draft, people } = contest
   const exchanges = exchangesIn(contest).map(({ uuid }) => {
     const prepared = world.election(uuid)

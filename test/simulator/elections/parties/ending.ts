@@ -5,7 +5,7 @@
  */
 import * as ledger from '../../../../core/ledger/index.ts'
 import type { Dice } from '../../types.ts'
-import type { SimulatedContest, PartyStep } from '../types.ts'
+import type { PartyStep, SimulatedContest } from '../types.ts'
 import { totalsOf } from '../world/contests.ts'
 import type { ElectionWorld } from '../world/world.ts'
 import { heldContests } from './administrator.ts'

@@ -31,7 +31,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { keyOf, privateKeyOf } from '../../../support/basics/parties.ts'
 import type { Dice } from '../../types.ts'
-import type { SimulatedContest, PartyStep } from '../types.ts'
+import type { PartyStep, SimulatedContest } from '../types.ts'
 import { ABSTAINER, REGISTRARS, VOTERS } from '../world/cast.ts'
 import { atOffice, listOf } from '../world/office.ts'
 import { NODE } from '../world/site.ts'
@@ -118,7 +118,10 @@ export function rollOf(voters: readonly RollEntry[], spares: readonly RollEntry[
 }
 
 /** Computes the roll as `psephos roll exchange` does. */
-async function exchangedRoll(world: ElectionWorld, { draft, exchange }: SimulatedContest): Promise<Rolls | undefined> {
+async function exchangedRoll(
+  world: ElectionWorld,
+  { draft, exchange }: SimulatedContest,
+): Promise<Rolls | undefined> {
   if (world.record(exchange!.uuid)?.phase !== 'tallied' || world.record(draft.uuid)?.phase !== 'draft')
     return undefined
   return atOffice(world, async ({ network, prompter, path, write }) => {
@@ -219,7 +222,10 @@ async function handlePaper(
 /**
  * Returns the credentials in a faulty registrar's file of voters on paper, if the desk takes the file over.
  */
-function handedStrikes({ handedOver }: ElectionWorld, { draft, people }: SimulatedContest): readonly Uint8Array[] {
+function handedStrikes(
+  { handedOver }: ElectionWorld,
+  { draft, people }: SimulatedContest,
+): readonly Uint8Array[] {
   const register = people.map(({ name, credential }) => ({ name, about: '', credential: toHex(credential) }))
   const { voters, contradicting } = checkLines(TEXTS, draft.uuid, handedOver.strikes ?? [], register)
   return contradicting.length > 0 ? [] : voters.map(({ credential }) => fromHex(credential)!)

@@ -9,7 +9,11 @@ import type { ElectionWorld } from '../world/world.ts'
 const EXPIRES_AT = GENESIS_TIME + 86_400_000
 
 /** Returns the request that a registrar signs for these acts. */
-export function requestFor(world: ElectionWorld, name: string, parts: readonly ledger.RequestPart[]): ledger.Request {
+export function requestFor(
+  world: ElectionWorld,
+  name: string,
+  parts: readonly ledger.RequestPart[],
+): ledger.Request {
   const records = parts.map(({ uuid }) => world.record(uuid)!)
   const reason = parts.some(({ act }) => ledger.needsReason(act)) ? 'Too few voted online' : ''
   const wanted = { parts, reason, expiresAt: EXPIRES_AT }

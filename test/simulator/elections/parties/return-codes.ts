@@ -13,7 +13,7 @@ import { type SealJob, sealingWith } from '../../../../node/trustee/sealer.ts'
 import { seededRandom } from '../../../support/basics/parties.ts'
 import { RETURN_SECRET } from '../../../support/ledger/return-codes.ts'
 import { seedOf } from '../../../support/trustees/material.ts'
-import type { SimulatedCast, Glance, PartyStep } from '../types.ts'
+import type { Glance, PartyStep, SimulatedCast } from '../types.ts'
 import { PRINTER, TRUSTEE_SETS } from '../world/cast.ts'
 import { remembering } from '../world/memoized.ts'
 import type { ElectionWorld } from '../world/world.ts'
@@ -58,7 +58,10 @@ async function sendKey(world: ElectionWorld, uuid: string): Promise<void> {
 }
 
 /** Returns a function that asks a trustee about a ballot's credential. A refusal gives undefined. */
-function startAnswering(world: ElectionWorld, name: string): (ballot: Ballot) => Promise<Uint8Array | undefined> {
+function startAnswering(
+  world: ElectionWorld,
+  name: string,
+): (ballot: Ballot) => Promise<Uint8Array | undefined> {
   const { networkId, node, final } = world.site
   const honestly = sealingWith(seededRandom(`sealer of ${name}`))
   const seal = async (job: SealJob): Promise<Uint8Array> => {
@@ -85,7 +88,11 @@ function startAnswering(world: ElectionWorld, name: string): (ballot: Ballot) =>
     })
 }
 
-function glanceAt(world: ElectionWorld, cast: SimulatedCast, answers: ReadonlyMap<string, Uint8Array>): Glance {
+function glanceAt(
+  world: ElectionWorld,
+  cast: SimulatedCast,
+  answers: ReadonlyMap<string, Uint8Array>,
+): Glance {
   const { networkId } = world.site
   const ballot = cast.ballot as Ballot
   const id = toHex(ballotId(ballot))

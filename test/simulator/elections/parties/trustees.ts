@@ -9,9 +9,9 @@ import { CountReviewer } from '../../../../node/chain/count-reviewer.ts'
 import { memoryDecryptions } from '../../../../node/home/trustee-decryptions.ts'
 import { SILENT } from '../../../../node/index.ts'
 import { memoryScratch } from '../../../../node/system/files/scratch.ts'
-import type { TrusteeIdentity } from '../../../../node/trustee/transactions.ts'
 import { createChainBoard, type TrusteeBoard } from '../../../../node/trustee/board.ts'
 import { shuffleCheck } from '../../../../node/trustee/mixer.ts'
+import type { TrusteeIdentity } from '../../../../node/trustee/transactions.ts'
 import { Trustee } from '../../../../node/trustee/trustee.ts'
 import { privateKeyOf, seededRandom } from '../../../support/basics/parties.ts'
 import { createInlineMixer } from '../../../support/trustees/inline-mixer.ts'
@@ -43,7 +43,7 @@ function startReviewer(world: ElectionWorld, name: string): CountReviewer {
   return new CountReviewer(privateKeyOf(name), {
     clock: { ...world.clock, setTimer: () => ({ cancel: () => undefined }) },
     chain: node.chain,
-    pool: { add: (bytes) => world.send(name, unwrap(decodeTransaction(bytes))) },
+    mempool: { add: (bytes) => world.send(name, unwrap(decodeTransaction(bytes))) },
     ballots: { piece },
     scratch: memoryScratch,
     mixer: createInlineMixer(name),
@@ -93,12 +93,15 @@ function startTrustee(world: ElectionWorld, name: string, reviewer: CountReviewe
 }
 
 /** Returns the board of a trustee in the daemon of this node. */
-export function boardOf({ node: { chain, pool }, final }: SimulatedSite, reviewer?: CountReviewer): TrusteeBoard {
+export function boardOf(
+  { node: { chain, mempool }, final }: SimulatedSite,
+  reviewer?: CountReviewer,
+): TrusteeBoard {
   const ballots = {
     transaction: async (id: Uint8Array) => final.get(Buffer.from(id).toString('hex'))?.bytes,
     ballot: () => Promise.reject(new Error('a trustee loads no ballot')),
   }
-  return createChainBoard({ chain, pool, ballots, ...(reviewer && { reviewer }) })
+  return createChainBoard({ chain, mempool, ballots, ...(reviewer && { reviewer }) })
 }
 
 /** Returns what `node/trustee/transactions.ts` needs to act for a trustee on this node. */
@@ -120,7 +123,10 @@ function clientBoard(world: ElectionWorld, name: string): TrusteeBoard {
 }
 
 /** Returns the check of a trustee without a validator, which recounts the archive that a peer sends. */
-export function recountFrom({ site, client, clock }: ElectionWorld, answer: HttpResponder): TrusteeBoard['checkTally'] {
+export function recountFrom(
+  { site, client, clock }: ElectionWorld,
+  answer: HttpResponder,
+): TrusteeBoard['checkTally'] {
   return createRecount({
     networkId: site.networkId,
     transport: transportTo(answer),

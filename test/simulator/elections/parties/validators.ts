@@ -35,7 +35,11 @@ async function decide(world: ElectionWorld, measureFrom: (height: number) => Mea
 }
 
 /** The first of these validators makes a motion, and the others approve it. */
-async function move(world: ElectionWorld, measure: Measure, [mover, ...others]: readonly string[]): Promise<void> {
+async function move(
+  world: ElectionWorld,
+  measure: Measure,
+  [mover, ...others]: readonly string[],
+): Promise<void> {
   const { decisions } = governance(world.state)
   const until = world.height + LEAD_BLOCKS
   const isOpen = (): boolean => world.height < until && governance(world.state).decisions === decisions

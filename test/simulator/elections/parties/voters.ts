@@ -22,7 +22,12 @@ export function startVoters(world: ElectionWorld, dice: Dice): undefined {
       world.start(() => vote(world, contest, person, dice.fork(person.name)))
 }
 
-async function vote(world: ElectionWorld, { draft, exchange }: SimulatedContest, person: SimulatedPerson, dice: Dice): Promise<void> {
+async function vote(
+  world: ElectionWorld,
+  { draft, exchange }: SimulatedContest,
+  person: SimulatedPerson,
+  dice: Dice,
+): Promise<void> {
   const isOpen = (uuid: string): boolean => world.record(uuid)?.phase === 'open'
   if (exchange !== undefined) {
     await world.until(() => isOpen(exchange.uuid))
@@ -43,7 +48,10 @@ async function vote(world: ElectionWorld, { draft, exchange }: SimulatedContest,
 }
 
 /** Returns the ballot in which a person hands in the credential. */
-export function exchangeBallotOf(exchange: AnyElection, { name, ticket, credential }: SimulatedPerson): AnyBallot {
+export function exchangeBallotOf(
+  exchange: AnyElection,
+  { name, ticket, credential }: SimulatedPerson,
+): AnyBallot {
   return createExchangeBallot(exchange, ticket, credential, seededRandom(name))
 }
 

@@ -60,7 +60,7 @@ export const SIGNATURES: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/ledger/drafts/new-draft.ts',
-        find: 'faultOfNames(chosenTrustees(transaction, at), genesis) ??',
+        find: 'namesError(chosenTrustees(transaction, at), genesis) ??',
         replace: '',
       },
     ],

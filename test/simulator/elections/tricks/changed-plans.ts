@@ -8,7 +8,7 @@ import {
 import { waitingRequest } from '../../../../core/ledger/requests/waiting.ts'
 import * as acts from '../parties/acts.ts'
 import type { Play } from '../types.ts'
-import type { TrickScene, Trick } from './trick.ts'
+import type { Trick, TrickScene } from './trick.ts'
 
 /** The setting of an election whose plans change. */
 export const CHANGING: NonNullable<Trick['needs']> = {

@@ -41,7 +41,11 @@ export function changing(scene: TrickScene, replacements: Replacements): Play {
   }
 }
 
-function changed(scene: TrickScene, original: Transaction, replacements: Replacements): readonly Transaction[] {
+function changed(
+  scene: TrickScene,
+  original: Transaction,
+  replacements: Replacements,
+): readonly Transaction[] {
   const { dice, tried } = scene
   const places = placesIn(original, []).filter(
     ({ path, value }) => !KINDS.test(path.join('.')) && replacements(value).length > 0,

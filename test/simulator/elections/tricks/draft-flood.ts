@@ -1,7 +1,7 @@
 import { keyOf } from '../../../support/basics/parties.ts'
 import { aSideDraft, sideUuid, signedDraft } from '../parties/administrator.ts'
 import type { Play } from '../types.ts'
-import type { TrickScene, Trick } from './trick.ts'
+import type { Trick, TrickScene } from './trick.ts'
 
 const FIRST_NUMBER = 1000
 const DRAFTS_IN_BLOCK = 800

@@ -4,7 +4,7 @@ import { LOG_IN_S } from '../parties/desks.ts'
 import type { SimulatedEnrolment, SimulatedPerson } from '../types.ts'
 import { ABSTAINER, DESKS } from '../world/cast.ts'
 import { aPerson } from '../world/contests.ts'
-import type { TrickScene, Trick } from './trick.ts'
+import type { Trick, TrickScene } from './trick.ts'
 
 const WITH_LOG_IN = { hasLogIn: [true], upgrades: [false] }
 /**
@@ -13,7 +13,9 @@ const WITH_LOG_IN = { hasLogIn: [true], upgrades: [false] }
  */
 const WITHOUT_EXCHANGE = { ...WITH_LOG_IN, kind: ['plain'] } as const
 
-function enrolling(change: (enrolment: SimulatedEnrolment, scene: TrickScene) => void | Promise<void>): Trick['play'] {
+function enrolling(
+  change: (enrolment: SimulatedEnrolment, scene: TrickScene) => void | Promise<void>,
+): Trick['play'] {
   return (scene) => ({
     enrols: (enrolment) => {
       scene.tried()
@@ -22,7 +24,8 @@ function enrolling(change: (enrolment: SimulatedEnrolment, scene: TrickScene) =>
   })
 }
 
-const inventedIn = ({ world, party }: TrickScene): SimulatedPerson => aPerson(party, world.contests[0]!.draft.uuid)
+const inventedIn = ({ world, party }: TrickScene): SimulatedPerson =>
+  aPerson(party, world.contests[0]!.draft.uuid)
 
 const victimIn = ({ world, dice }: TrickScene): SimulatedPerson =>
   dice.pick(world.contests[0]!.people.filter(({ name }) => !world.isFaulty(name)))

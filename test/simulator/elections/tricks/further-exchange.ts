@@ -6,7 +6,7 @@ import { signedDraft } from '../parties/administrator.ts'
 import { rollOf } from '../parties/registrars.ts'
 import { exchangeBallotOf } from '../parties/voters.ts'
 import { aPerson } from '../world/contests.ts'
-import type { TrickScene, Trick } from './trick.ts'
+import type { Trick, TrickScene } from './trick.ts'
 
 export const furtherExchange: Trick = {
   describe: 'drafts one more exchange, in which one registrar alone invents a voter',

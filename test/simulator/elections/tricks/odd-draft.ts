@@ -3,7 +3,7 @@ import { keyOf } from '../../../support/basics/parties.ts'
 import { aSideDraft, signedDraft } from '../parties/administrator.ts'
 import type { Play } from '../types.ts'
 import { TRUSTEES } from '../world/cast.ts'
-import type { TrickScene, Trick } from './trick.ts'
+import type { Trick, TrickScene } from './trick.ts'
 
 export const farFuture: Trick = {
   describe: 'drafts an election at a time that no calendar has',
@@ -22,7 +22,11 @@ export const falseName: Trick = {
     }),
 }
 
-function drafting({ world, party, tried }: TrickScene, number: number, changes: Partial<ElectionDraft>): Play {
+function drafting(
+  { world, party, tried }: TrickScene,
+  number: number,
+  changes: Partial<ElectionDraft>,
+): Play {
   let isSent = false
   return {
     step: async () => {

@@ -1,5 +1,5 @@
 import { recountFrom } from '../parties/trustees.ts'
-import type { TrickScene, Trick } from './trick.ts'
+import type { Trick, TrickScene } from './trick.ts'
 
 export const oneVoter: Trick = {
   describe: 'lets only one ballot onto the board, and then tells the trustees that many have voted',

@@ -21,7 +21,7 @@ import { ballotIdIn } from '../checkers/chain.ts'
 import { recountFrom } from '../parties/trustees.ts'
 import { electionsIn } from '../world/site.ts'
 import type { ElectionWorld } from '../world/world.ts'
-import type { TrickScene, Trick } from './trick.ts'
+import type { Trick, TrickScene } from './trick.ts'
 
 export const ownShuffles: Trick = {
   describe: "shows a trustee its own keys in the others' seats, and shuffles in their names",

@@ -18,7 +18,9 @@ export const proposer: Trick = {
         const kept = candidates.filter(() => dice.chance(0.6))
         if (kept.length < candidates.length) world.stayAwake()
         const all = [...world.seen.values()]
-        const neverFinal = all.filter(({ id }) => !world.site.final.has(id) && !world.site.node.pool.get(id))
+        const neverFinal = all.filter(
+          ({ id }) => !world.site.final.has(id) && !world.site.node.mempool.get(id),
+        )
         const smuggled = [...neverFinal.slice(-MAX_SMUGGLED), ...choose(dice, all, MAX_SMUGGLED)]
         return [...kept, ...smuggled]
           .map((one) => ({ one, place: dice.between(0, 1000) }))

@@ -7,7 +7,7 @@ import { isKeyDue } from '../parties/return-codes.ts'
 import { aBallotOf } from '../parties/voters.ts'
 import type { AnswerRows, Play } from '../types.ts'
 import { CHANGING } from './changed-plans.ts'
-import type { TrickScene, Trick } from './trick.ts'
+import type { Trick, TrickScene } from './trick.ts'
 
 const needs: NonNullable<Trick['needs']> = {
   ...CHANGING,
@@ -22,7 +22,11 @@ const pointAt = (line: number): number => 66 + 128 * line + 32
 const swapped = (wanted: AnswerRows): AnswerRows => wanted.map((row) => row.toReversed())
 
 /** Returns a ballot with other answers than a voter's own one. Its device tries to show the wanted digits. */
-function falsified({ world }: TrickScene, own: Transaction, change: (wanted: AnswerRows) => AnswerRows): Transaction {
+function falsified(
+  { world }: TrickScene,
+  own: Transaction,
+  change: (wanted: AnswerRows) => AnswerRows,
+): Transaction {
   const { person, answers, ballot } = world.ballots.get(ballotIdIn(own))!
   const other = aBallotOf(world, ballot.uuid, person, change(answers), -1)
   world.falsified.set(ballotIdIn(other), answers)
@@ -30,7 +34,10 @@ function falsified({ world }: TrickScene, own: Transaction, change: (wanted: Ans
 }
 
 /** Returns the trick of a device that sends other transactions in place of its voter's ballot. */
-function ofDevice(describe: string, send: (scene: TrickScene, own: Transaction) => readonly Transaction[]): Trick {
+function ofDevice(
+  describe: string,
+  send: (scene: TrickScene, own: Transaction) => readonly Transaction[],
+): Trick {
   const play = (scene: TrickScene): Play => ({
     sends: (own) => {
       // Another trick may have changed the ballot beyond recognition.

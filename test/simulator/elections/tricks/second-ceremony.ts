@@ -3,14 +3,14 @@ import { unwrap } from '../../../../core/base/index.ts'
 import { modOrder } from '../../../../core/crypto/index.ts'
 import { decodeShare, openShare } from '../../../../core/election/index.ts'
 import { certificateOf, identified, polynomialOf } from '../../../../core/ledger/index.ts'
-import { performDuty } from '../../../../node/trustee/transactions.ts'
-import { dutyOf } from '../../../../node/trustee/duty.ts'
 import { attemptSecrets } from '../../../../node/trustee/dkg-secrets.ts'
+import { dutyOf } from '../../../../node/trustee/duty.ts'
+import { performDuty } from '../../../../node/trustee/transactions.ts'
 import { trusteeNamed } from '../../../support/trustees/material.ts'
 import { signedDraft } from '../parties/administrator.ts'
 import { actorOn, boardOf } from '../parties/trustees.ts'
 import { electionsIn, openSite, type SimulatedSite } from '../world/site.ts'
-import type { TrickScene, Trick } from './trick.ts'
+import type { Trick, TrickScene } from './trick.ts'
 
 /** Certificates, commitments and dealings. */
 const STEPS = 3
@@ -41,7 +41,7 @@ async function holdAgain({ world, party, tried }: TrickScene): Promise<void> {
     await world.nextBlock()
     const duty = dutyOf(shown(), own.publicKey)
     const parts = duty ? [identified(unwrap(await performDuty(actorOn(site, party), duty, shown())))] : []
-    await site.extend([...site.node.pool.entries(), ...parts], world.clock.now())
+    await site.extend([...site.node.mempool.entries(), ...parts], world.clock.now())
   }
   if (shown().ceremony.step === 'keys') world.loot.push(sumOfShares(site, party, shown()))
   await world.nextBlock()

@@ -3,7 +3,7 @@ import { type RollEntry, rollEntries } from '../../../../core/election/index.ts'
 import { splitRoll, type TransactionOf, type Unsigned, withStep } from '../../../../core/ledger/index.ts'
 import { keyOf } from '../../../support/basics/parties.ts'
 import { rollOf } from '../parties/registrars.ts'
-import type { TrickScene, Trick } from './trick.ts'
+import type { Trick, TrickScene } from './trick.ts'
 
 export const withdrawnRoll: Trick = {
   describe: 'publishes the true roll, and replaces it whenever another registrar is about to sign it',

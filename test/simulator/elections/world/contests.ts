@@ -22,7 +22,13 @@ import { aDraftWith } from '../../../support/ledger/companions.ts'
 import { aDraft, GENESIS_TIME, keyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 import { heldBy } from '../../../support/trustees/material.ts'
 import type { Dice } from '../../types.ts'
-import type { AnswerRows, SimulatedContest, SimulatedElectionKind, SimulatedPerson, ElectionRunPlan } from '../types.ts'
+import type {
+  AnswerRows,
+  ElectionRunPlan,
+  SimulatedContest,
+  SimulatedElectionKind,
+  SimulatedPerson,
+} from '../types.ts'
 import { ADMINISTRATOR, CEREMONY_MS, FAILURE_MS, SPARES, TRUSTEE_SETS, VOTERS } from './cast.ts'
 import { aCopyOf, changingElections, type Planned } from './provisions.ts'
 

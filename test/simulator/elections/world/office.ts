@@ -10,7 +10,7 @@ import { isFailure } from '../../../../apps/office/error.ts'
 import type { ConnectionOptions } from '../../../../apps/office/network/connection.ts'
 import { concatAll } from '../../../../core/base/index.ts'
 import { genesisFile } from '../../../../core/ledger/index.ts'
-import { RESPONSE_TYPE, responseBody, decodeForm, WEB_PROTOCOLS, webPath } from '../../../../network/index.ts'
+import { decodeForm, RESPONSE_TYPE, responseBody, WEB_PROTOCOLS, webPath } from '../../../../network/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import type { SimulatedSite } from './site.ts'
 import type { ElectionWorld } from './world.ts'
@@ -74,7 +74,11 @@ export function addressOf(name: string): string {
   return `${name.replace(' ', '')}@town.example`
 }
 
-async function respond({ networkId, answer }: SimulatedSite, url: string, body: Uint8Array): Promise<Response> {
+async function respond(
+  { networkId, answer }: SimulatedSite,
+  url: string,
+  body: Uint8Array,
+): Promise<Response> {
   const protocol = WEB_PROTOCOLS.find((one) => url === ADDRESS + webPath(networkId, one))
   if (protocol === undefined) return new Response(null, { status: 404 })
   const options = { signal: new AbortController().signal, onFailure: () => undefined }

@@ -5,7 +5,7 @@ import { type ElectionDraft, memberUuid, pollDrafts, seriesId } from '../../../.
 import { aDraftWith } from '../../../support/ledger/companions.ts'
 import { GENESIS_TIME, keyOf } from '../../../support/ledger/ledger-builders.ts'
 import type { Dice } from '../../types.ts'
-import type { SimulatedContest, ElectionRunPlan } from '../types.ts'
+import type { ElectionRunPlan, SimulatedContest } from '../types.ts'
 import { ADMINISTRATOR, CEREMONY_MS, FAILURE_MS, SPARES } from './cast.ts'
 
 /** An election without its voters. */

@@ -4,7 +4,7 @@
  */
 
 import { createReader } from '../../../../client/connection/connect.ts'
-import { wrapReader, type ElectionWithCeremony, type TrustRoot } from '../../../../client/index.ts'
+import { type ElectionWithCeremony, type TrustRoot, wrapReader } from '../../../../client/index.ts'
 import { fromUtf8, quorum, unwrap } from '../../../../core/base/index.ts'
 import {
   type Decoded,
@@ -20,15 +20,20 @@ import {
   type Release,
   type State,
 } from '../../../../core/ledger/index.ts'
-import { type HttpResponder, NetworkError, type Transport, withHttpResponder } from '../../../../network/index.ts'
-import { endpointsOf } from '../../../../node/operator-api/endpoints.ts'
+import {
+  type HttpResponder,
+  NetworkError,
+  type Transport,
+  withHttpResponder,
+} from '../../../../network/index.ts'
 import { type Clock, SILENT } from '../../../../node/index.ts'
 import { Instruments } from '../../../../node/metrics/instruments.ts'
 import { createReadings } from '../../../../node/metrics/readings.ts'
 import { type RunningNode, startNode } from '../../../../node/node.ts'
-import { type ApiResponse, createApi } from '../../../../node/web/api/routes.ts'
+import { endpointsOf } from '../../../../node/operator-api/endpoints.ts'
 import { ApiError, type ApiReader } from '../../../../node/web/api/chain-reader.ts'
-import { memoryWal, memoryLastSigned, openChainStore } from '../../../../storage/index.ts'
+import { type ApiResponse, createApi } from '../../../../node/web/api/routes.ts'
+import { memoryLastSigned, memoryWal, openChainStore } from '../../../../storage/index.ts'
 import { memoryDatabase } from '../../../../storage/memory-database.ts'
 import { seededRandom } from '../../../support/basics/parties.ts'
 import { aCertificate } from '../../../support/ledger/forged-blocks.ts'
@@ -63,7 +68,7 @@ export async function openSite(
     clock: { ...clock, setTimer: () => ({ cancel: () => undefined }) },
     transport,
     database: memoryDatabase(),
-    journal: memoryWal(),
+    wal: memoryWal(),
     lastSigned: memoryLastSigned(),
     random: seededRandom('node'),
     logger: SILENT,
@@ -75,7 +80,7 @@ export async function openSite(
   const reading = readingOf({ genesis, networkId }, answer)
   const extend: SimulatedSite['extend'] = async (candidates, time) => {
     const { block, rejected } = await node.chain.build(candidates, time)
-    node.pool.drop(rejected)
+    node.mempool.drop(rejected)
     const { validators } = genesisAt(node.chain.state(), block.header.height)
     const signers = Array.from({ length: quorum(validators.length) }, (_, index) => index)
     for (const one of block.transactions) final.set(one.id, one)

@@ -1,7 +1,7 @@
 /** What the parties of a run share: the time, the node, and the way from a party to the node's pool. */
 import { createHash } from 'node:crypto'
 import { createReader } from '../../../../client/connection/connect.ts'
-import { type Client, wrapReader, type ElectionWithCeremony } from '../../../../client/index.ts'
+import { type Client, type ElectionWithCeremony, wrapReader } from '../../../../client/index.ts'
 import {
   type Decoded,
   type ElectionRecord,
@@ -20,15 +20,15 @@ import { seededRandom } from '../../../support/basics/parties.ts'
 import type { WriteLine } from '../../world/trace.ts'
 import type {
   AnswerRows,
-  SimulatedCast,
-  SimulatedContest,
+  ElectionRunPlan,
+  ElectionViolation,
   Glance,
   HandedOver,
-  ElectionRunPlan,
   Play,
+  SimulatedCast,
+  SimulatedContest,
   TrusteeAct,
   Truth,
-  ElectionViolation,
 } from '../types.ts'
 import { signedBy } from './cast.ts'
 import { NODE, type SimulatedSite, transportTo } from './site.ts'
@@ -166,7 +166,7 @@ export class ElectionWorld implements Truth {
   async deliver(by: string, transaction: Transaction): Promise<SubmitOutcome> {
     const decoded = identified(transaction)
     this.#see(decoded)
-    const { code, detail } = await this.site.node.pool.add(decoded.bytes, by, true)
+    const { code, detail } = await this.site.node.mempool.add(decoded.bytes, by, true)
     this.note(`${by}: ${transaction.kind} ${decoded.id.slice(0, 8)}: ${code}`, detail)
     this.onAnswer(transaction, code)
     if (code === 'accepted' && !this.isFaulty(by)) this.stayAwake()

@@ -10,11 +10,11 @@ import { write } from '../../../simulator/adversaries/speech.ts'
 import { createDice } from '../../../simulator/dice.ts'
 import type { AdversaryKind, Gossiped, Sending } from '../../../simulator/types.ts'
 import {
+  type AdversaryStage,
   aStage,
   preparedRoundChange,
   proposalOf,
   roundChangeOf,
-  type AdversaryStage,
   seatOf,
   voteOf,
 } from './stage.ts'

@@ -5,7 +5,7 @@ import { flooder } from '../../../simulator/adversaries/flooder.ts'
 import { read, write } from '../../../simulator/adversaries/speech.ts'
 import { createDice } from '../../../simulator/dice.ts'
 import type { Sending } from '../../../simulator/types.ts'
-import { aStage, proposalOf, type AdversaryStage, seatOf, toldTo } from './stage.ts'
+import { type AdversaryStage, aStage, proposalOf, seatOf, toldTo } from './stage.ts'
 
 async function bursts(stage: AdversaryStage, seed: string): Promise<readonly (readonly Sending[])[]> {
   const { hands } = stage.hands(3, seed)

@@ -8,10 +8,12 @@ import { firstRoundOf, mutated } from '../../../simulator/adversaries/forgeries.
 import { read, write } from '../../../simulator/adversaries/speech.ts'
 import { createDice } from '../../../simulator/dice.ts'
 import type { Gossiped, Sending } from '../../../simulator/types.ts'
-import { aStage, N, proposalOf, type AdversaryStage, saying, seatOf, voteOf } from './stage.ts'
+import { type AdversaryStage, aStage, N, proposalOf, saying, seatOf, voteOf } from './stage.ts'
 
 /** Everything forged in many ticks by one that has heard a round. */
-async function forgeries(stage: AdversaryStage): Promise<{ heard: readonly Gossiped[]; forged: readonly Sending[] }> {
+async function forgeries(
+  stage: AdversaryStage,
+): Promise<{ heard: readonly Gossiped[]; forged: readonly Sending[] }> {
   const { hands } = stage.hands(3)
   const adversary = forger.conspire(createDice('run'))()
   const block = stage.block([0])

@@ -6,13 +6,13 @@ import { roundChangeLiar } from '../../../simulator/adversaries/round-change-lia
 import { write } from '../../../simulator/adversaries/speech.ts'
 import { createDice } from '../../../simulator/dice.ts'
 import {
+  type AdversaryStage,
   aStage,
   blocksOf,
   N,
   preparedRoundChange,
   proposalOf,
   roundChangeOf,
-  type AdversaryStage,
   saying,
   seatOf,
   signedBy,

@@ -24,9 +24,15 @@ import {
   encodeTransaction,
   executeBlock,
 } from '../../../../core/ledger/index.ts'
-import { read, type MessageWithBlock, write } from '../../../simulator/adversaries/speech.ts'
+import { type MessageWithBlock, read, write } from '../../../simulator/adversaries/speech.ts'
 import { createDice } from '../../../simulator/dice.ts'
-import type { SimulatedAdversary, Gossiped, Hands, SimulatedBallot, Sending } from '../../../simulator/types.ts'
+import type {
+  Gossiped,
+  Hands,
+  Sending,
+  SimulatedAdversary,
+  SimulatedBallot,
+} from '../../../simulator/types.ts'
 import { signerOf } from '../../../simulator/world/keys.ts'
 import {
   aBallot,
@@ -163,7 +169,12 @@ export function signedBy<K extends StatementKind>(
 }
 
 /** The proposal of a block. */
-export function proposalOf(stage: AdversaryStage, validator: number, block: Block, round = 0): MessageWithBlock {
+export function proposalOf(
+  stage: AdversaryStage,
+  validator: number,
+  block: Block,
+  round = 0,
+): MessageWithBlock {
   const id = toHex(blockId(block.header))
   const signed = signedBy<'proposal'>(stage, validator, {
     kind: 'proposal',
@@ -203,7 +214,11 @@ export function roundChangeOf(
 }
 
 /** A round change to round 1 with a block that a quorum prepared in round 0. */
-export function preparedRoundChange(stage: AdversaryStage, validator: number, block: Block): MessageWithBlock {
+export function preparedRoundChange(
+  stage: AdversaryStage,
+  validator: number,
+  block: Block,
+): MessageWithBlock {
   const id = toHex(blockId(block.header))
   const { height } = block.header
   const statement = { kind: 'roundChange' as const, height, round: 1, prepared: { round: 0, blockId: id } }
@@ -233,7 +248,11 @@ export async function saying(
 }
 
 /** Messages of agreement that a seat is told, all of whose signatures are good. */
-export function toldTo(stage: AdversaryStage, name: string, sendings: readonly Sending[]): readonly Message[] {
+export function toldTo(
+  stage: AdversaryStage,
+  name: string,
+  sendings: readonly Sending[],
+): readonly Message[] {
   const keys = Array.from({ length: N }, (_, validator) => keyOf(seatOf(validator)))
   return sendings
     .filter(({ to }) => to.includes(name))

@@ -45,7 +45,10 @@ export function convicts(checker: string, run: readonly Happening[], what: RegEx
 }
 
 /** The honest run with the first commit of the block at that place changed. */
-export function committing(place: number, change: (committed: CommitHappening) => CommitHappening): readonly Happening[] {
+export function committing(
+  place: number,
+  change: (committed: CommitHappening) => CommitHappening,
+): readonly Happening[] {
   return changed(
     'committed',
     (committed) => [change(committed)],

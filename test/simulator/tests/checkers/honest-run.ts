@@ -21,7 +21,7 @@ import { ballotId } from '../../../../core/election/index.ts'
 import { blockId, encodeBlock, encodeTransaction } from '../../../../core/ledger/index.ts'
 import { encodeEnvelope } from '../../../../network/index.ts'
 import { CHECKERS } from '../../../simulator/checkers/index.ts'
-import type { SimulationFacts, Happening, SimulatedBallot, Seat } from '../../../simulator/types.ts'
+import type { Happening, Seat, SimulatedBallot, SimulationFacts } from '../../../simulator/types.ts'
 import {
   aBallot,
   aChain,

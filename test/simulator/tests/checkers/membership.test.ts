@@ -11,7 +11,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { CHECKERS } from '../../../simulator/checkers/index.ts'
 import { Sets } from '../../../simulator/checkers/sets.ts'
-import type { SimulationFacts, Happening } from '../../../simulator/types.ts'
+import type { Happening, SimulationFacts } from '../../../simulator/types.ts'
 import { aChange, aMotionFor, anAcceptance, anApproval } from '../../../support/ledger/governance-builders.ts'
 import { aChain, aGenesis, extend, keyOf, type TestChain } from '../../../support/ledger/ledger-builders.ts'
 import { facts } from './honest-run.ts'

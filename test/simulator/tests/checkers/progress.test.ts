@@ -106,7 +106,11 @@ describe('bounds', () => {
   })
 
   it('convicts more bytes in all queues together than a small machine has', () => {
-    const queue = (name: string): ObservedQueueFill => ({ queue: `${name} bytes`, length: 2 ** 28, limit: 2 ** 29 })
+    const queue = (name: string): ObservedQueueFill => ({
+      queue: `${name} bytes`,
+      length: 2 ** 28,
+      limit: 2 ** 29,
+    })
     convicts('bounds', filling(queue('a'), queue('b'), queue('c')), /bytes in its queues/)
   })
 })

@@ -26,9 +26,9 @@ import {
   readEnvelope,
   readEvidence,
   readSigned,
-  type WireStatement,
   signedBytes,
   voteVerifier,
+  type WireStatement,
 } from '../../../simulator/checkers/wire.ts'
 import {
   BALLOTS,

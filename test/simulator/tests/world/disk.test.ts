@@ -10,7 +10,9 @@ const PATH = '/home/file'
 const MAX_BYTES = 1 << 20
 const bytes = (length: number, value: number): Uint8Array => new Uint8Array(length).fill(value)
 
-async function aFile(content: Uint8Array): Promise<{ readonly disk: SimulatedFiles; readonly files: DurableFiles }> {
+async function aFile(
+  content: Uint8Array,
+): Promise<{ readonly disk: SimulatedFiles; readonly files: DurableFiles }> {
   const disk = new SimulatedFiles()
   const files = disk.opened(new ProcessLife())
   await files.replace(PATH, content)
@@ -112,11 +114,11 @@ describe('a process on a simulated disk', () => {
   it('has a journal whose records count as undurable until the disk has them', async () => {
     const disk = await SimulatedDisk.with([], 0)
     const open = await disk.open({ moments: new ProcessLife(), onSign: (message) => message })
-    await open.journal.reset(5)
-    await open.journal.append(bytes(4, 1))
-    await open.journal.append(bytes(4, 2))
+    await open.wal.reset(5)
+    await open.wal.append(bytes(4, 1))
+    await open.wal.append(bytes(4, 2))
     assert.equal(open.undurable(), 2)
-    await open.journal.sync()
+    await open.wal.sync()
     assert.equal(open.undurable(), 0)
   })
 

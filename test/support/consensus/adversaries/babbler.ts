@@ -4,7 +4,7 @@
  * message to a random part of the network.
  */
 import { MAX_ROUND, type Message, type Signed } from '../../../../consensus/index.ts'
-import type { ConsensusAdversary, AdversaryView } from '../consensus-network.ts'
+import type { AdversaryView, ConsensusAdversary } from '../consensus-network.ts'
 
 const REMEMBERED = 400
 

@@ -4,7 +4,7 @@
  * memory cooperate: all of them tell each half only about its own block.
  */
 import { type Message, proposerOf, quorum, type Signed } from '../../../../consensus/index.ts'
-import type { ConsensusAdversary, AdversaryView } from '../consensus-network.ts'
+import type { AdversaryView, ConsensusAdversary } from '../consensus-network.ts'
 
 /** Shared by equivocators that cooperate: the half of the network that was shown each block. */
 export type SharedMemory = Map<string, readonly number[]>

@@ -4,7 +4,7 @@
  * block, or with its own claim that the new block was prepared in a higher round.
  */
 import { type Message, proposerOf, quorum, type Signed } from '../../../../consensus/index.ts'
-import type { ConsensusAdversary, AdversaryView } from '../consensus-network.ts'
+import type { AdversaryView, ConsensusAdversary } from '../consensus-network.ts'
 
 export function usurper(): ConsensusAdversary {
   const done = new Set<string>()

@@ -9,7 +9,7 @@ import { ceremonyPolynomial } from '../../../../node/keys/trustee-secrets.ts'
 import { dealingKeyContext } from '../../../../node/trustee/dkg-secrets.ts'
 import { seededRandom } from '../../basics/parties.ts'
 import { seedOf } from '../material.ts'
-import { type TrusteeAdversary, resigned, electionSeenBy, stolenKeys, tampering } from '../tampering.ts'
+import { electionSeenBy, resigned, stolenKeys, type TrusteeAdversary, tampering } from '../tampering.ts'
 
 /** Creates the adversary. `victim` is the index of the cheated member, from 0. */
 export function badDealer(victim: number): TrusteeAdversary {

@@ -20,7 +20,14 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { seededRandom } from '../../basics/parties.ts'
 import { seedOf } from '../material.ts'
-import { type TrusteeAdversary, type CorruptedTrustee, resigned, electionSeenBy, stolenKeys, tampering } from '../tampering.ts'
+import {
+  type CorruptedTrustee,
+  electionSeenBy,
+  resigned,
+  stolenKeys,
+  type TrusteeAdversary,
+  tampering,
+} from '../tampering.ts'
 
 export const brokenCommitment: TrusteeAdversary = (corrupted) =>
   tampering(corrupted, async (transaction) =>

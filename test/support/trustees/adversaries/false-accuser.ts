@@ -3,7 +3,7 @@ import { assert, unwrap } from '../../../../core/base/index.ts'
 import { createComplaint, decodeShare, encodeComplaint } from '../../../../core/election/index.ts'
 import { memberNumber, proveShare, trusteePlace } from '../../../../core/ledger/index.ts'
 import { seededRandom } from '../../basics/parties.ts'
-import { type TrusteeAdversary, resigned, electionSeenBy, stolenKeys, tampering } from '../tampering.ts'
+import { electionSeenBy, resigned, stolenKeys, type TrusteeAdversary, tampering } from '../tampering.ts'
 
 /** Creates the adversary. `accused` is the index of the accused member, from 0. */
 export function falseAccuser(accused: number): TrusteeAdversary {

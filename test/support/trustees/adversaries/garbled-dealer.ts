@@ -1,6 +1,6 @@
 /** Deals a share to one member that this member cannot decrypt. */
 import { assert } from '../../../../core/base/index.ts'
-import { type TrusteeAdversary, resigned, tampering } from '../tampering.ts'
+import { resigned, type TrusteeAdversary, tampering } from '../tampering.ts'
 
 /** Creates the adversary. `victim` is the index of the cheated member, from 0. */
 export function garbledDealer(victim: number): TrusteeAdversary {

@@ -20,11 +20,11 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { seededRandom } from '../../basics/parties.ts'
 import {
-  type TrusteeAdversary,
   type CorruptedTrustee,
-  resigned,
   electionSeenBy,
+  resigned,
   stolenKeys,
+  type TrusteeAdversary,
   tampering,
   WITHHELD,
 } from '../tampering.ts'

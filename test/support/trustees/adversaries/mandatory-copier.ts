@@ -4,7 +4,7 @@ import { unwrap } from '../../../../core/base/index.ts'
 import { decodeTransaction } from '../../../../core/ledger/index.ts'
 import type { SubmitOutcome } from '../../../../network/index.ts'
 import type { TrusteeBoard } from '../../../../node/trustee/board.ts'
-import { type TrusteeAdversary, hidingMandatory, resigned, electionSeenBy, tampering } from '../tampering.ts'
+import { electionSeenBy, hidingMandatory, resigned, type TrusteeAdversary, tampering } from '../tampering.ts'
 
 /**
  * Copies the key of the mandatory trustee at the place `victim`, with or without its commitment. `told`

@@ -17,7 +17,7 @@ import {
 import type { SubmitOutcome } from '../../../../network/index.ts'
 import { seededRandom } from '../../basics/parties.ts'
 import { seedOf } from '../material.ts'
-import { type TrusteeAdversary, type CorruptedTrustee, resigned, electionSeenBy } from '../tampering.ts'
+import { type CorruptedTrustee, electionSeenBy, resigned, type TrusteeAdversary } from '../tampering.ts'
 
 /** Creates the adversary. `told` collects the answers to the submitted decryptions. */
 export function wrongDecryptor(told: SubmitOutcome[] = []): TrusteeAdversary {

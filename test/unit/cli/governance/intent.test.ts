@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
 import {
-  type MeasureIntent,
   joiningOf,
   leavingOf,
+  type MeasureIntent,
   parameterOf,
   scheduled,
 } from '../../../../apps/cli/governance/intent.ts'

@@ -2,7 +2,11 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { BALLOTS_PER_ORDER, MAX_PREPARED_BALLOTS } from '../../../../apps/cli/limits.ts'
-import { decodeBallotFile, encodeBallotFile, type BallotTarget } from '../../../../apps/cli/load/ballot-file.ts'
+import {
+  type BallotTarget,
+  decodeBallotFile,
+  encodeBallotFile,
+} from '../../../../apps/cli/load/ballot-file.ts'
 import { makeBallots, purposeOf } from '../../../../apps/cli/load/prepare.ts'
 import { writeNewFileOf } from '../../../../apps/office/files/read-write.ts'
 import { randomChoice } from '../../../../apps/office/random-choice.ts'

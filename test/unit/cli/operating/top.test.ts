@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { layOut } from '../../../../apps/cli/layout/layout.ts'
-import { type StatusReport, readReport } from '../../../../apps/cli/operating/report.ts'
+import { readReport, type StatusReport } from '../../../../apps/cli/operating/report.ts'
 import { reportView } from '../../../../apps/cli/operating/report-view.ts'
 import { createScreen } from '../../../../apps/cli/operating/screen.ts'
 import { frameOf, pipeText } from '../../../../apps/cli/operating/top-frame.ts'

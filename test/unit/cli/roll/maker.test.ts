@@ -9,7 +9,7 @@ import { aChange, changeOffices } from '../../../support/ledger/governance-build
 import * as b from '../../../support/ledger/ledger-builders.ts'
 import { aMakersElection } from '../../../support/ledger/maker.ts'
 import { rollChunksBy } from '../../../support/ledger/roll-builders.ts'
-import { inTown, says, type OfficeTown } from '../../../support/office/town.ts'
+import { inTown, type OfficeTown, says } from '../../../support/office/town.ts'
 import { type CommandRun, runCommand } from '../command-line.ts'
 
 const LIST = 'Name,Number\nAda,11\nBen,12\nCy,13\n'

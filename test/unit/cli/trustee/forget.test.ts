@@ -26,21 +26,26 @@ import {
   openOn,
   PROTECTION,
   reachMonth,
-  type TrusteeHomesScene,
   startWithMonthKeys,
   succeeds,
+  type TrusteeHomesScene,
   withHomes,
 } from '../../../support/trustees/forgetting.ts'
 import { heldBy, trusteeNamed } from '../../../support/trustees/material.ts'
 import { recoverKey } from '../../../support/trustees/old-keys.ts'
-import { aDraftOn, passTo, recordOn, electionWithCeremonyOn } from '../../../support/trustees/on-chain.ts'
+import { aDraftOn, electionWithCeremonyOn, passTo, recordOn } from '../../../support/trustees/on-chain.ts'
 import { aPerson, type CommandRun, runCommand } from '../command-line.ts'
 
 const FOUR = ['A', 'B', 'C', 'D']
 const ALONE = heldBy(1, ['A'])
 const named = (name: string): Partial<ElectionDraft> => ({ name, uuid: createUuid(seededRandom(name)) })
 
-function forget(scene: TrusteeHomesScene, home: string, before: string, ...more: readonly string[]): Promise<CommandRun> {
+function forget(
+  scene: TrusteeHomesScene,
+  home: string,
+  before: string,
+  ...more: readonly string[]
+): Promise<CommandRun> {
   return scene.run(
     'forget',
     home,

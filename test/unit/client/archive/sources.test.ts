@@ -102,7 +102,11 @@ describe('the check of an export: one peer, in an election with paper voters', (
       const transaction = encodeTransaction(cast(aBallot(election, voter, [[0, 1]], 'invented')))
       return (all) => all.map((one) => ({ ...one, transaction }))
     }
-    for (const leftOut of [invented(1), invented(0), (all) => all.slice(-1)] satisfies PeerLies['leftOut'][]) {
+    for (const leftOut of [
+      invented(1),
+      invented(0),
+      (all) => all.slice(-1),
+    ] satisfies PeerLies['leftOut'][]) {
       const client = await clientWith({ leftOut }, {})
       const urn = await client.urn(await client.export(uuid))
       assert.deepEqual(urn, { ballots: 6, leftOut: 4, struck: 1 })
@@ -268,7 +272,9 @@ describe('an oversized ballot in an archive', () => {
     const closed = recordOf(chain, uuid)
     const record = { ...closed, ballots: 2, board: { ...closed.board!, height: 5 } }
     const clock = { pause: async () => {} }
-    const count = new BoardCounter({ record, ceremony: electionCeremony(chain.state, uuid)! }, { clock } as never)
+    const count = new BoardCounter({ record, ceremony: electionCeremony(chain.state, uuid)! }, {
+      clock,
+    } as never)
     const take = (kind: 'data' | 'event', json: string): Promise<boolean> =>
       count.take({ kind, hash: toHex(sha256(utf8(json))), content: utf8(json) } as ArchivePart)
 

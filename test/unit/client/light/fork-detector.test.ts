@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { type LightStore, memoryLightStore } from '../../../../client/light/trusted-store.ts'
 import { createForkDetector, type ForkDetector } from '../../../../client/light/fork-detector.ts'
+import { type LightStore, memoryLightStore } from '../../../../client/light/trusted-store.ts'
 import { createPeerSet } from '../../../../client/rpc/peer-set.ts'
 import { ok } from '../../../../core/base/index.ts'
 import { aLightChain, validatorNames } from '../../../support/light/chain.ts'

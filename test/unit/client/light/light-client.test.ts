@@ -2,9 +2,9 @@ import { strict as assert } from 'node:assert'
 import type { ClientErrorCode } from '../../../../client/error.ts'
 import { sentHeader } from '../../../../client/light/light-block.ts'
 import { HeaderClient } from '../../../../client/light/light-client.ts'
-import { type LightStore, memoryLightStore, openLightStore } from '../../../../client/light/trusted-store.ts'
 import type { LightSyncResult } from '../../../../client/light/sync.ts'
-import { LIGHT_RESPONSE_BYTES_MAX, LIGHT_REQUESTS_MAX } from '../../../../client/limits.ts'
+import { type LightStore, memoryLightStore, openLightStore } from '../../../../client/light/trusted-store.ts'
+import { LIGHT_REQUESTS_MAX, LIGHT_RESPONSE_BYTES_MAX } from '../../../../client/limits.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { memoryDatabase } from '../../../../storage/memory-database.ts'
 import { babbler } from '../../../support/light/adversaries/babbler.ts'
@@ -22,11 +22,11 @@ import { usurper } from '../../../support/light/adversaries/usurper.ts'
 import { withholder } from '../../../support/light/adversaries/withholder.ts'
 import { aLightChain, aSignedHeader, type LightChain, validatorNames } from '../../../support/light/chain.ts'
 import {
-  type RecordedLightRequest,
   aLightTransport,
   honest,
   honestResponse,
   type LightPeer,
+  type RecordedLightRequest,
   sending,
 } from '../../../support/light/peers.ts'
 

@@ -1,11 +1,11 @@
 /** A network began alone and has four validators. Its founder signs a second chain with invented validators. */
 import { strict as assert } from 'node:assert'
 import { orThrow } from '../../../../client/error.ts'
+import { forkFile, verifyForkFile } from '../../../../client/light/fork-file.ts'
 import { certifiedHead } from '../../../../client/light/light-block.ts'
 import { HeaderClient } from '../../../../client/light/light-client.ts'
-import { lightBlockQuery } from '../../../../client/light/verify-skipping.ts'
-import { forkFile, verifyForkFile } from '../../../../client/light/fork-file.ts'
 import { type LightStore, memoryLightStore, openLightStore } from '../../../../client/light/trusted-store.ts'
+import { lightBlockQuery } from '../../../../client/light/verify-skipping.ts'
 import { createPeerSet, type PeerQuery } from '../../../../client/rpc/peer-set.ts'
 import { memoryDatabase } from '../../../../storage/memory-database.ts'
 import { aLightChain, type LightChain, validatorNames } from '../../../support/light/chain.ts'
@@ -38,7 +38,9 @@ const HONEST: Source = { chain }
 function aRead(sources: readonly Source[], store: LightStore, wanted = 2): () => Promise<string> {
   const byName = Object.fromEntries(sources.map((one, i) => [i, one.peer ?? honest(one.chain)]))
   const { transport } = aLightTransport(byName)
-  const peers = createPeerSet(Object.keys(byName), transport, undefined, { setTimer: () => ({ cancel() {} }) })
+  const peers = createPeerSet(Object.keys(byName), transport, undefined, {
+    setTimer: () => ({ cancel() {} }),
+  })
   const light = new HeaderClient({ trust: chain.trust, peers: [] }, { transport, store }, peers)
   return async () => {
     let turn: Promise<unknown> = Promise.resolve()

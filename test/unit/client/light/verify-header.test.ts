@@ -1,6 +1,15 @@
 import { strict as assert } from 'node:assert'
-import { trustedGenesis, lightBlockOf, sentLightBlock, trustedFrom } from '../../../../client/light/light-block.ts'
-import { type LightRejection, type TrustTiming, verifyHeader } from '../../../../client/light/verify-header.ts'
+import {
+  lightBlockOf,
+  sentLightBlock,
+  trustedFrom,
+  trustedGenesis,
+} from '../../../../client/light/light-block.ts'
+import {
+  type LightRejection,
+  type TrustTiming,
+  verifyHeader,
+} from '../../../../client/light/verify-header.ts'
 import { MAX_DRIFT_MS } from '../../../../client/limits.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { validatorsRoot } from '../../../../core/ledger/index.ts'

@@ -1,8 +1,13 @@
 import { strict as assert } from 'node:assert'
-import { type LightBlock, sentHeader } from '../../../../client/light/light-block.ts'
 import { fetchHeaderProof } from '../../../../client/light/fetch-header-proof.ts'
+import { type LightBlock, sentHeader } from '../../../../client/light/light-block.ts'
 import { memoryLightStore } from '../../../../client/light/trusted-store.ts'
-import { verifySequential, type HeaderProof, storedHeaderProof, trimToQuorum } from '../../../../client/light/verify-sequential.ts'
+import {
+  type HeaderProof,
+  storedHeaderProof,
+  trimToQuorum,
+  verifySequential,
+} from '../../../../client/light/verify-sequential.ts'
 import type { PeerSet } from '../../../../client/rpc/peer-set.ts'
 import { decodeCertificate, quorum } from '../../../../consensus/index.ts'
 import { unwrap } from '../../../../core/base/index.ts'
@@ -41,7 +46,7 @@ describe('the way from a genesis to a head', () => {
 
   it('is refused as a lie, not as silence, if a peer answers with something else than blocks', async () => {
     const verdicts: boolean[] = []
-    const peers: Pick<PeerSet, 'ask'> = {
+    const peers: Pick<PeerSet, 'query'> = {
       query: async (question) => {
         assert.ok('check' in question)
         verdicts.push((await question.check([Uint8Array.of(1)], 'liar')).ok)

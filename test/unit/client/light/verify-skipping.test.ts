@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { trustedGenesis, sentLightBlock } from '../../../../client/light/light-block.ts'
-import { verifySkipping, lightBlocksOf } from '../../../../client/light/verify-skipping.ts'
+import { sentLightBlock, trustedGenesis } from '../../../../client/light/light-block.ts'
+import { lightBlocksOf, verifySkipping } from '../../../../client/light/verify-skipping.ts'
 import { LIGHT_BLOCKS_MAX, LIGHT_REQUESTS_MAX } from '../../../../client/limits.ts'
 import { encodeLightBlock, type LightRequest } from '../../../../network/index.ts'
 import { aLightChain, type LightChain, validatorNames } from '../../../support/light/chain.ts'

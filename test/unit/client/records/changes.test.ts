@@ -15,10 +15,10 @@ import {
   aVote,
   credentialOf,
   frozenWith,
-  rollIndexesOf,
   published,
   RANGE,
   replacing,
+  rollIndexesOf,
 } from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
 import {

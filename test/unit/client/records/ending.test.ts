@@ -11,9 +11,9 @@ import {
   aVotedElection,
   declare,
   decrypt,
+  type EndingScene,
   release,
   removeRegistrar,
-  type EndingScene,
   strike,
   yesOnPaper,
 } from '../../../support/client/ending-scenes.ts'

@@ -42,7 +42,8 @@ describe('the figures of elections', () => {
     const once = withPaper(record, 1n)
     const totals = once.paper!.totals.map((stated) => ({ ...stated, number: 2 }))
     const again = recordFigures({ ...once, paper: { ...once.paper!, totals } })
-    const said = (figures: ElectionFigures): string => decisionJson(decide(figures)).turnout.sentences.join(' ')
+    const said = (figures: ElectionFigures): string =>
+      decisionJson(decide(figures)).turnout.sentences.join(' ')
     assert.doesNotMatch(said(recordFigures(once)), /more than once/)
     assert.match(said(again), /more than once/)
     assert.match(said(addFigures([recordFigures(once), again])!), /more than once/)

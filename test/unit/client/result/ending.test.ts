@@ -25,9 +25,9 @@ import {
   aVotedElection,
   declare,
   decrypt,
+  type EndingScene,
   MOTION,
   release,
-  type EndingScene,
   strike,
   yesOnPaper,
 } from '../../../support/client/ending-scenes.ts'

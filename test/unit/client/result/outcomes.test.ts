@@ -11,10 +11,10 @@ import {
 import type { QuestionDecision } from '../../../../client/verdict/json-types.ts'
 import type {
   BudgetRule,
+  ElectionRules,
   ListsRule,
   Majority,
   QuestionRule,
-  ElectionRules,
 } from '../../../../core/election/rules/index.ts'
 import { ruledFigures } from '../../../support/client/ruled-figures.ts'
 
@@ -39,7 +39,11 @@ const OPEN = 'The count does not decide this tie.'
 const NOT_BOTH = 'A and B are tied, and the money does not cover them together.'
 
 /** Ten of twenty voters have voted. */
-function voted(rule: QuestionRule, votes: readonly number[], more: Partial<ElectionFigures> = {}): ElectionFigures {
+function voted(
+  rule: QuestionRule,
+  votes: readonly number[],
+  more: Partial<ElectionFigures> = {},
+): ElectionFigures {
   return {
     uuid: 'u',
     name: 'Club',
@@ -321,7 +325,8 @@ describe('the result of a question', () => {
     it(`has the notes for ${what}`, () => assert.deepEqual(viewOf(figures).table!.notes, notes))
 
   it('names the condition of an archive once, and only for a verdict', () => {
-    const sentencesOf = (figures: ElectionFigures) => decisionJson(decide(figures, 'archive')).questions[0]!.sentences
+    const sentencesOf = (figures: ElectionFigures) =>
+      decisionJson(decide(figures, 'archive')).questions[0]!.sentences
     assert.deepEqual(sentencesOf(voted(LISTS, [3, 7, 0])), [
       'By the electronic ballots alone: B wins 2 seats.',
       'A wins 1 seat.',
@@ -334,7 +339,9 @@ describe('the result of a question', () => {
 
 describe('the turnout of a result', () => {
   const decided = (more: Partial<ElectionFigures>) => decide(voted(SEAT, [5, 3, 2], more))
-  const ruled = (rules: Partial<ElectionRules>): Partial<ElectionFigures> => ({ rules: { questions: [SEAT], ...rules } })
+  const ruled = (rules: Partial<ElectionRules>): Partial<ElectionFigures> => ({
+    rules: { questions: [SEAT], ...rules },
+  })
   const { verdict: t } = ENGLISH_VERDICTS
   const eleven = ['Turnout: 11 of 20 on the roll (55.0%).', 'Of these, 1 voted on paper.']
   const offRoll = { paper: { ...paperOf(2, 2), offRoll: 1 } }

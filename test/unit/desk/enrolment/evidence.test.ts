@@ -12,8 +12,8 @@ import { electionCeremony, preparedElection } from '../../../../core/ledger/inde
 import { atADesk, type DeskBrowser } from '../../../support/desk/desk.ts'
 import { type EnrolmentClerk, withEnrolmentClerk } from '../../../support/desk/enrolment-clerk.ts'
 import { bringList } from '../../../support/desk/registrar.ts'
-import { someEvidence } from '../../../support/enrolment/server-evidence.ts'
 import { CLOSES_AT, FINAL, fileOf, partOf, THREE_VOTERS } from '../../../support/enrolment/evidence-files.ts'
+import { someEvidence } from '../../../support/enrolment/server-evidence.ts'
 import {
   aDraft,
   aPreparation,

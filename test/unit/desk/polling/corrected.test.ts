@@ -19,7 +19,11 @@ import {
   WARD_LIST,
   withPapers,
 } from '../../../support/desk/ballot-papers.ts'
-import { type DeskBrowser, PASSPHRASE as passphrase, type DeskSceneOptions } from '../../../support/desk/desk.ts'
+import {
+  type DeskBrowser,
+  type DeskSceneOptions,
+  PASSPHRASE as passphrase,
+} from '../../../support/desk/desk.ts'
 import { formFields } from '../../../support/desk/desk-drafts.ts'
 import { plainCodes } from '../../../support/desk/plain-codes.ts'
 import { bringList, strike } from '../../../support/desk/registrar.ts'
@@ -570,8 +574,8 @@ describe('a corrected copy', () => {
       await browser.send('paper', { election: copy, does: 'drop', unclear: 'Zed' })
       const tasks = async (): Promise<string> => (await browser.open(`election?election=${copy}`)).text
       assert.match(await tasks(), /counted twice.*Give spare letter 1 to .*Ada/s)
-      const { journal } = new ElectionFolder({ path: folder } as never, copy)
-      await journal.change((before) => ({ ...before, needsLetters: true }))
+      const { progress } = new ElectionFolder({ path: folder } as never, copy)
+      await progress.change((before) => ({ ...before, needsLetters: true }))
       assert.doesNotMatch(await tasks(), /Give spare letter/)
     }))
 

@@ -10,7 +10,7 @@ import {
   WARD_LIST,
   withPapers,
 } from '../../../support/desk/ballot-papers.ts'
-import { atADesk, PASSPHRASE as passphrase, type DeskReply } from '../../../support/desk/desk.ts'
+import { atADesk, type DeskReply, PASSPHRASE as passphrase } from '../../../support/desk/desk.ts'
 import { agreeOnTotals, paperTotals, soon, voted } from '../../../support/desk/ending.ts'
 import { plainCodes } from '../../../support/desk/plain-codes.ts'
 import { bringList, strike } from '../../../support/desk/registrar.ts'

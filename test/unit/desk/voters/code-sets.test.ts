@@ -7,8 +7,8 @@ import { acceptedCodes, settleCodes } from '../../../../apps/desk/model/voters/c
 import { storeList } from '../../../../apps/desk/model/voters/list.ts'
 import { inheritAddresses } from '../../../../apps/desk/model/voters/newer-addresses.ts'
 import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
-import { versionOf } from '../../../../apps/desk/store/json-file.ts'
 import { FILE_GROUPS } from '../../../../apps/desk/store/file-groups.ts'
+import { versionOf } from '../../../../apps/desk/store/json-file.ts'
 import { readLetters } from '../../../../apps/office/output/letters/letters.ts'
 import { readRecipients } from '../../../../apps/office/output/mail/recipients.ts'
 import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
@@ -211,11 +211,11 @@ describe('a corrected list: a registrar that signs a roll so that its author can
         extend(chain, [rollSignatureBy(chain, uuid, 'registrar 1', 2)])
         signRollAs(chain, uuid, hash, CHEAT)
       })
-      const journal = JSON.parse(await readFile(join(folder, 'elections', uuid, 'journal.json'), 'utf8'))
-      assert.equal(journal.voters.voters, 4)
+      const progress = JSON.parse(await readFile(join(folder, 'elections', uuid, 'journal.json'), 'utf8'))
+      assert.equal(progress.voters.voters, 4)
       await browser.send('codes', { election: uuid, passphrase: PASSPHRASE })
       assert.equal(recordOf(chain, uuid).roll, undefined, 'the desk has signed the codes of the old list')
-      assert.equal(journal.codeSets[toHex(recordOf(chain, uuid).rolls[0]!.hash)].voters, 3)
+      assert.equal(progress.codeSets[toHex(recordOf(chain, uuid).rolls[0]!.hash)].voters, 3)
     })
   })
 })
@@ -483,7 +483,7 @@ describe('corrected addresses: a registrar that has the roll of an outdated list
           await stored(OLD),
           await stored(OLD.replace('b@old.org,Old B', 'b@new.org,New B')),
         ]
-        await copy.journal.change((journal) => ({ ...journal, voters, newerVoters }))
+        await copy.progress.change((progress) => ({ ...progress, voters, newerVoters }))
         const next = new ElectionFolder({ path: folder } as never, 'D'.repeat(14))
         const holders = tableOf(
           unwrap(readVoterList(utf8(OLD.replace('3,c@old.org,Old C', '9,c@own.org,Own C')))),

@@ -9,7 +9,7 @@ import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { DeskFolder } from '../../../../apps/desk/store/folder.ts'
 import { membershipOf } from '../../../../core/ledger/index.ts'
 import { withPapers } from '../../../support/desk/ballot-papers.ts'
-import { atADesk, type DeskScene, PASSPHRASE, type DeskReply } from '../../../support/desk/desk.ts'
+import { atADesk, type DeskReply, type DeskScene, PASSPHRASE } from '../../../support/desk/desk.ts'
 import { beginDraft } from '../../../support/desk/desk-drafts.ts'
 import { pressButton } from '../../../support/desk/lists.ts'
 import { aDeskDraft, cosign } from '../../../support/desk/registrar.ts'
@@ -40,7 +40,7 @@ async function clerkAt({ browser, folder: path }: DeskScene, election: string) {
     answer: (columns = {}, votes: object = NO) => press('columns', columns).then(() => press('votes', votes)),
     take: async () => {
       await press('take')
-      const { voters } = await votersOf(folder, (await folder.journal.read()).voters!)
+      const { voters } = await votersOf(folder, (await folder.progress.read()).voters!)
       return voters.map(({ name, weight }) => `${name} ${weight}`)
     },
   }
@@ -88,7 +88,7 @@ describe('the mapping of a list at the desk', () => {
       assert.doesNotMatch(question, / checked/)
       const seen = /name="shown" value="(\w+)"/.exec(question)![1]!
       await browser.send('voters', { election: folder.uuid, does: 'take', seen })
-      assert.equal((await folder.journal.read()).voters, undefined)
+      assert.equal((await folder.progress.read()).voters, undefined)
       assert.match(await press('votes'), /Choose an answer/)
       await upload('Name,weight\nRae,60\nSam,30\n')
       await pressButton(browser, first, 'columns', { 'skip-2': 'yes' })
@@ -118,7 +118,7 @@ describe('the mapping of a list at the desk', () => {
       await upload('Name;Xb;Xc\nPia;10;a\nQuin;20;b\nRae;40;c\nAll holders;70;d\n')
       const seen = /name="shown" value="(\w+)"/.exec(await answer({}, { ...YES, weight: '1' }))![1]!
       await browser.send('voters', { election: folder.uuid, does: 'take', seen })
-      assert.equal((await folder.journal.read()).voters, undefined)
+      assert.equal((await folder.progress.read()).voters, undefined)
       assert.match(await press('lines'), /Say whether line 5 is a voter/)
       await press('lines', { 'line-5': 'skip' })
       assert.deepEqual(await take(), ['Pia 10', 'Quin 20', 'Rae 40'])
@@ -145,7 +145,7 @@ describe('the mapping of a list at the desk', () => {
       )
       const seen = /name="shown" value="(\w+)"/.exec(refusal)![1]!
       await browser.send('voters', { election: folder.uuid, does: 'take', seen })
-      assert.equal((await folder.journal.read()).voters, undefined)
+      assert.equal((await folder.progress.read()).voters, undefined)
     }))
 
   it('asks for a newer list on a screen with one way to continue', () =>
@@ -300,7 +300,7 @@ describe('the mapping of a list at the desk', () => {
         '',
         Buffer.from('Nombre;Primer apellido;Xc\nPía;Roca;a\nQuino;Sala;b\n'),
       )
-      await folder.journal.change((journal) => ({ ...journal, voters: { file, options: {}, voters: 2 } }))
+      await folder.progress.change((progress) => ({ ...progress, voters: { file, options: {}, voters: 2 } }))
       const { upload } = await openPolling(scene, folder.uuid)
       assert.match(
         await upload('Nombre;Primer apellido\nPía;Roca\n', 'paper'),
@@ -317,7 +317,7 @@ describe('the mapping of a list at the desk', () => {
         await take()
         const parts = []
         for (const record of scene.records().slice(1)) {
-          const part = await inheritedVoters(folder, await folder.journal.read(), membershipOf(record))
+          const part = await inheritedVoters(folder, await folder.progress.read(), membershipOf(record))
           const { voters, address } = await votersOf(folder, part!.voters)
           assert.deepEqual(address, { line: ['Xc'] })
           parts.push(...voters.map(({ id, weight, typedWeight }) => [id, weight, typedWeight]))

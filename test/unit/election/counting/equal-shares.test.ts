@@ -7,11 +7,15 @@ import {
 } from '../../../../core/election/counting/index.ts'
 import { drawing, shuffled } from '../../../support/counting/random-ballots.ts'
 
-function count(ballots: readonly ApprovalBallot[], settings: Omit<SharesSettings, 'stepsMax'>): SharesOutcome {
+function count(
+  ballots: readonly ApprovalBallot[],
+  settings: Omit<SharesSettings, 'stepsMax'>,
+): SharesOutcome {
   return countEqualShares(ballots, { ...settings, stepsMax: 1e7 }) ?? assert.fail('too many steps')
 }
 
-const times = (number: number, ...ballot: ApprovalBallot): readonly ApprovalBallot[] => Array(number).fill(ballot)
+const times = (number: number, ...ballot: ApprovalBallot): readonly ApprovalBallot[] =>
+  Array(number).fill(ballot)
 
 describe('the Method of Equal Shares', () => {
   it('gives a minority its part of the money, and blank ballots none', () => {

@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert'
 import {
-  type NumbersBallot,
   countScottishStv,
   countStv,
   decimalText,
+  type NumbersBallot,
   type RoundsOutcome,
 } from '../../../../core/election/counting/index.ts'
 

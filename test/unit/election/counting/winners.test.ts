@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert'
 import {
-  type NumbersBallot,
+  type CountingMethod,
   countBallots,
   METHODS,
-  type CountingMethod,
   MISTAKES,
+  type NumbersBallot,
   preferencesOf,
 } from '../../../../core/election/counting/index.ts'
 import { drawing, randomGrades, randomRankings, shuffled } from '../../../support/counting/random-ballots.ts'

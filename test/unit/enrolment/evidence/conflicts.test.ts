@@ -4,16 +4,20 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { IndexedVoter } from '../../../../apps/enrolment/entries/people.ts'
+import { resolveConflicts, type VerifiedEntry } from '../../../../apps/enrolment/evidence/conflicts.ts'
 import { readEntries, writeEvidence } from '../../../../apps/enrolment/evidence/file.ts'
 import type { MergedEvidence } from '../../../../apps/enrolment/evidence/merge.ts'
-import { type VerifiedEntry, resolveConflicts } from '../../../../apps/enrolment/evidence/conflicts.ts'
 import { withFewKeyNotes } from '../../../../apps/enrolment/rolls/roll.ts'
 import { readVoterList } from '../../../../apps/office/index.ts'
 import type { Entry, HandedTicket } from '../../../../client/index.ts'
 import { fromHex, toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
 import { logInNonce } from '../../../../core/election/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
-import { anEnrolmentSigner, anEnrolmentServer, type TestEnrolmentServer } from '../../../support/enrolment/enrolment-server.ts'
+import {
+  anEnrolmentServer,
+  anEnrolmentSigner,
+  type TestEnrolmentServer,
+} from '../../../support/enrolment/enrolment-server.ts'
 import { sharedEnrolment } from '../../../support/enrolment/evidence-files.ts'
 import { anIdentityProvider, type IdentityProvider } from '../../../support/enrolment/identity-provider.ts'
 import { mergeEvidence } from '../../../support/enrolment/merge.ts'
@@ -91,7 +95,12 @@ const ADA = { name: 'Ada', place: 0, weight: 1n } as IndexedVoter
 const MAX = { name: 'Max', place: 1, weight: 5n } as IndexedVoter
 const UNUSABLE = { problem: 'no ballot', tickets: [], isProven: false }
 
-function entry(person: IndexedVoter, at: number, files: number[], more: Partial<VerifiedEntry> = {}): VerifiedEntry {
+function entry(
+  person: IndexedVoter,
+  at: number,
+  files: number[],
+  more: Partial<VerifiedEntry> = {},
+): VerifiedEntry {
   return {
     person,
     nonce: 'nonce',

@@ -15,7 +15,6 @@ import type { Entry } from '../../../../client/index.ts'
 import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
 import { systemRandom } from '../../../../node/system/random.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
-import { someEvidence } from '../../../support/enrolment/server-evidence.ts'
 import {
   CLOSES_AT,
   FINAL,
@@ -27,6 +26,7 @@ import {
 } from '../../../support/enrolment/evidence-files.ts'
 import { mergeEvidence } from '../../../support/enrolment/merge.ts'
 import { SERVERS, type TestEnrolment } from '../../../support/enrolment/merged-servers.ts'
+import { someEvidence } from '../../../support/enrolment/server-evidence.ts'
 
 const VOTERS = unwrap(readVoterList(utf8('name,email\nAda,ada@x.example\nEve,eve@x.example\n')))
 

@@ -12,9 +12,9 @@ import { readVoterList } from '../../../../apps/office/index.ts'
 import type { Entry } from '../../../../client/index.ts'
 import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
 import {
-  linearCombination,
   GENERATOR,
   hashToScalar,
+  linearCombination,
   pointToHex,
   precompute,
 } from '../../../../core/crypto/index.ts'
@@ -27,10 +27,10 @@ import { systemRandom } from '../../../../node/system/random.ts'
 import { memoryDatabase } from '../../../../storage/memory-database.ts'
 import { privateKeyOf } from '../../../support/basics/parties.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
-import { aServerKey } from '../../../support/enrolment/scripted-server.ts'
 import { mergeServers, sharedEnrolment, THREE_VOTERS } from '../../../support/enrolment/evidence-files.ts'
 import { mergeEvidence } from '../../../support/enrolment/merge.ts'
 import { SERVERS, type TestEnrolment, type TestTicket } from '../../../support/enrolment/merged-servers.ts'
+import { aServerKey } from '../../../support/enrolment/scripted-server.ts'
 import { keyOf } from '../../../support/ledger/ledger-builders.ts'
 
 const LIST =
@@ -215,7 +215,9 @@ describe('the notes of a merge: the entries of the servers', () => {
   it('name a person whose entry one server still holds, while most servers hold a later one', async () => {
     const own = await town.entry('ada', [town.ticket(0)])
     const taken = await town.entry('ada', [town.ticket(0)], { auth_time: 2020, iat: 2020 })
-    const { faults } = await mergeServers(WEIGHTED, (desk) => ({ entries: [desk === 'Athens' ? own : taken] }))
+    const { faults } = await mergeServers(WEIGHTED, (desk) => ({
+      entries: [desk === 'Athens' ? own : taken],
+    }))
     assert.deepEqual(faults.find(({ code }) => code === 'entries-replaced')?.people, ['Ada'])
   })
 

@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { REFERENCE_MS, REFERENCES_MAX } from '../../../../apps/enrolment/limits.ts'
 import { TokenReferences } from '../../../../apps/enrolment/log-in/references.ts'
-import { logInAddress, fetchToken } from '../../../../client/index.ts'
+import { fetchToken, logInAddress } from '../../../../client/index.ts'
 import { anEnrolmentServer } from '../../../support/enrolment/enrolment-server.ts'
 import { anIdentityProvider, logInByForm } from '../../../support/enrolment/identity-provider.ts'
 import { anOpenEntry } from '../../../support/enrolment/log-in-entries.ts'

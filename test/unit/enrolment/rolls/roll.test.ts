@@ -5,8 +5,8 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { decodeJwt } from 'jose'
 import { EntryStore } from '../../../../apps/enrolment/entries/entry-store.ts'
-import { capGroups } from '../../../../apps/enrolment/evidence/overfull.ts'
 import type { VerifiedEntry } from '../../../../apps/enrolment/evidence/conflicts.ts'
+import { capGroups } from '../../../../apps/enrolment/evidence/overfull.ts'
 import { type MadeRolls, type MakeRollOptions, makeRolls } from '../../../../apps/enrolment/rolls/roll.ts'
 import { BallotSubmitter } from '../../../../apps/enrolment/serving/ballot-submitter.ts'
 import { readVoters } from '../../../../apps/office/reading/voters/voters-file.ts'
@@ -17,7 +17,11 @@ import { MAX_MIXED } from '../../../../core/ledger/index.ts'
 import { memoryDatabase } from '../../../../storage/memory-database.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { sharedEnrolment } from '../../../support/enrolment/evidence-files.ts'
-import { SERVERS, type ServerContents, type TestEnrolment } from '../../../support/enrolment/merged-servers.ts'
+import {
+  SERVERS,
+  type ServerContents,
+  type TestEnrolment,
+} from '../../../support/enrolment/merged-servers.ts'
 import { aPrompter } from '../../../support/office/prompter.ts'
 
 /** Makes the rolls from the entries of each server. Each of these people has five votes. */

@@ -14,9 +14,9 @@ import {
   aSignature,
   atSecond,
   credentialOf,
-  rollIndexesOf,
   RANGE,
   ROLL_SIZE,
+  rollIndexesOf,
 } from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
 import * as end from '../../../support/ledger/endings.ts'

@@ -89,7 +89,13 @@ describe('a result that is not declared', () => {
     )
     changeOffices(chain, ...changes)
     for (const name of end.TWO_REGISTRARS)
-      assertRefused(chain, end.requestedBy(chain, name, UUID, totals(7)), 'unknown-registrar', 'check', /removed/)
+      assertRefused(
+        chain,
+        end.requestedBy(chain, name, UUID, totals(7)),
+        'unknown-registrar',
+        'check',
+        /removed/,
+      )
   })
 
   it('takes paper totals for 180 days, and a declaration for ever', () => {

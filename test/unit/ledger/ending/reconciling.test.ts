@@ -48,7 +48,10 @@ function counted(paperBallots: number): TestChain {
 }
 
 function assertNeedsReason(chain: TestChain, act: end.RequestedAct): void {
-  const silent = aRequestSignature(chain, 'registrar 1', { ...end.requestOfAct(chain, UUID, act), reason: '' })
+  const silent = aRequestSignature(chain, 'registrar 1', {
+    ...end.requestOfAct(chain, UUID, act),
+    reason: '',
+  })
   assertRefused(chain, silent, 'change-invalid', 'check', /reason/)
 }
 

@@ -3,9 +3,9 @@ import { strict as assert } from 'node:assert'
 import {
   type AccompaniedDraft,
   type Act,
+  actError,
   draftBody,
   type ElectionDraft,
-  actError,
   registrarsOf,
   type Transaction,
 } from '../../../../core/ledger/index.ts'
@@ -85,7 +85,12 @@ describe("a registrar's successor", () => {
     const chain = opened()
     assertImpossible(chain, UUID, THIRD_TO_FOURTH, /have not removed/)
     replaceThird(chain)
-    assertRefused(chain, end.requestedBy(chain, 'registrar 4', UUID, end.CANCEL), 'unknown-registrar', 'check')
+    assertRefused(
+      chain,
+      end.requestedBy(chain, 'registrar 4', UUID, end.CANCEL),
+      'unknown-registrar',
+      'check',
+    )
     for (const [leaving, joining, detail] of [
       [3, 5, /have not admitted/],
       [3, 2, /has or had a seat/],

@@ -219,7 +219,9 @@ describe('a release', () => {
     extend(chain, [end.requestedBy(chain, 'registrar 1', UUID, end.RELEASE)])
     end.agreeOn(chain, UUID, { kind: 'totals', totals: { ballots: 0, counts: [[0n, 0n]] } })
     extend(chain, [end.requestedBy(chain, 'registrar 3', UUID, end.CANCEL)])
-    const [second, third] = [2, 3].map((seat) => end.requestedBy(chain, `registrar ${seat}`, UUID, end.RELEASE))
+    const [second, third] = [2, 3].map((seat) =>
+      end.requestedBy(chain, `registrar ${seat}`, UUID, end.RELEASE),
+    )
     assertLastRefused(chain, [second!, third!], 'change-invalid', /released already/)
     extend(chain, [second!])
     extend(chain, [])

@@ -10,8 +10,8 @@ import {
   encodeEnvelope,
   encodeStatus,
 } from '../../../../network/index.ts'
-import { SILENT, sleep } from '../../../../node/index.ts'
 import { BLOCKS_TIMEOUT_MS, START_WAIT_MS } from '../../../../node/block-sync/limits.ts'
+import { SILENT, sleep } from '../../../../node/index.ts'
 import { aDraft, aPreparation, aRoll } from '../../../support/ledger/ledger-builders.ts'
 import type { MemoryTransport } from '../../../support/network/memory-transport.ts'
 import { aNodeNetwork, minHeight, type NodeNetwork, nameOf } from '../../../support/node/node-network.ts'
@@ -172,9 +172,9 @@ describe('T30 a faulty validator that serves old blocks and claims more', () => 
       await network.submit(0, aPreparation(networkId, draft, aRoll(3)).draft)
     }, 6000)
     await startKeepingAll(2)
-    const { pool } = network.running.get(2)!.node
+    const { mempool } = network.running.get(2)!.node
     const hasAnswered = (): boolean =>
-      pool.candidates(10, FAR).some(({ transaction }) => transaction.kind === 'ceremonyCertificate')
+      mempool.candidates(10, FAR).some(({ transaction }) => transaction.kind === 'ceremonyCertificate')
     await network.runUntil(hasAnswered, 2 * BLOCKS_TIMEOUT_MS, 'its certificate')
   })
 })

@@ -1,56 +1,56 @@
 import { strict as assert } from 'node:assert'
-import { meteredTransport } from '../../../../node/metrics/events.ts'
-import { Instruments } from '../../../../node/metrics/instruments.ts'
 import { STATUS_SILENCE_MS } from '../../../../node/block-sync/limits.ts'
 import { PeerHeights } from '../../../../node/block-sync/peer-heights.ts'
+import { meteredTransport } from '../../../../node/metrics/events.ts'
+import { Instruments } from '../../../../node/metrics/instruments.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import { createMemoryHub } from '../../../support/network/memory-hub.ts'
 
 describe('since when a peer answers', () => {
   const scene = () => {
     const clock = createManualClock(0)
-    const standings = new PeerHeights({ clock, transport: createMemoryHub().transport('one') })
-    const answer = (): void => standings.answered('peer', { height: 7, time: 0 }, 0)
-    return { clock, standings, answer }
+    const peerHeights = new PeerHeights({ clock, transport: createMemoryHub().transport('one') })
+    const answer = (): void => peerHeights.answered('peer', { height: 7, time: 0 }, 0)
+    return { clock, peerHeights, answer }
   }
 
   it('is its first answer, as long as it gives each', async () => {
-    const { clock, standings, answer } = scene()
-    assert.equal(standings.answersSince('peer'), undefined)
+    const { clock, peerHeights, answer } = scene()
+    assert.equal(peerHeights.answersSince('peer'), undefined)
     await clock.advance(1000)
     answer()
     await clock.advance(STATUS_SILENCE_MS)
     answer()
-    assert.equal(standings.answersSince('peer'), 1000)
+    assert.equal(peerHeights.answersSince('peer'), 1000)
   })
 
   it('begins anew after a question without an answer, and after a long time without questions', async () => {
-    const { clock, standings, answer } = scene()
+    const { clock, peerHeights, answer } = scene()
     answer()
-    standings.silent('peer')
-    assert.equal(standings.answersSince('peer'), undefined)
+    peerHeights.silent('peer')
+    assert.equal(peerHeights.answersSince('peer'), undefined)
     await clock.advance(2000)
     answer()
-    assert.equal(standings.answersSince('peer'), 2000)
+    assert.equal(peerHeights.answersSince('peer'), 2000)
     await clock.advance(STATUS_SILENCE_MS + 1)
     answer()
-    assert.equal(standings.answersSince('peer'), 2000 + STATUS_SILENCE_MS + 1)
+    assert.equal(peerHeights.answersSince('peer'), 2000 + STATUS_SILENCE_MS + 1)
   })
 })
 
 describe('T32 the peers that are asked for final blocks', () => {
   it('begin with the validators, also with metrics on', async () => {
     const [clock, hub] = [createManualClock(0), createMemoryHub()]
-    const isKept = (peer: string): boolean => peer.endsWith('validator')
-    const transport = Object.assign(hub.transport('us'), { isKept })
+    const isPersistent = (peer: string): boolean => peer.endsWith('validator')
+    const transport = Object.assign(hub.transport('us'), { isPersistent })
     await transport.start()
     for (const name of ['a stranger', 'another stranger', 'faulty validator', 'honest validator'])
       await hub.transport(name).start()
-    const standings = new PeerHeights({ clock, transport: meteredTransport(transport, new Instruments()) })
-    standings.claimForAll(1)
-    const first = standings.above(0).slice(0, 2)
+    const peerHeights = new PeerHeights({ clock, transport: meteredTransport(transport, new Instruments()) })
+    peerHeights.claimForAll(1)
+    const first = peerHeights.above(0).slice(0, 2)
     assert.deepEqual(
-      first.map(({ peer }) => isKept(peer)),
+      first.map(({ peer }) => isPersistent(peer)),
       [true, true],
     )
   })

@@ -8,10 +8,10 @@ import { Chain } from '../../../../node/chain/chain.ts'
 import * as limits from '../../../../node/chain/limits.ts'
 import { ListCache } from '../../../../node/chain/list-cache.ts'
 import type { ListDamage } from '../../../../node/chain/list-loader.ts'
-import { NO_METER } from '../../../../node/metrics/meter.ts'
-import { registerRpcHandlers, type RpcDependencies } from '../../../../node/rpc/handlers.ts'
 import { Mempool } from '../../../../node/mempool/mempool.ts'
+import { NO_METER } from '../../../../node/metrics/meter.ts'
 import { checkChain } from '../../../../node/repair/check-chain.ts'
+import { type RpcDependencies, registerRpcHandlers } from '../../../../node/rpc/handlers.ts'
 import type { ChainStore } from '../../../../storage/index.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import { keyOf } from '../../../support/basics/parties.ts'
@@ -20,9 +20,9 @@ import { aDecryption, anAct, type TestChain } from '../../../support/ledger/ledg
 import {
   aNodeChain,
   ballotOn,
+  chainViewOf,
   type NodeChain,
   openElectionsOn,
-  chainViewOf,
 } from '../../../support/node/node-chain.ts'
 
 /** A chain with tallied elections. In each, the first two of three voters have voted. */
@@ -66,7 +66,7 @@ async function restarted(on: NodeChain, flipped?: Uint8Array) {
     update: async () => undefined,
   }
   const chain = await Chain.open(on, { ...on, store, startCache, onDamage: (damage) => damages.push(damage) })
-  const pool = new Mempool({}, { ...on, chain, meter: NO_METER })
+  const mempool = new Mempool({}, { ...on, chain, meter: NO_METER })
   /** Stalls the disk until the returned function is called. */
   const stall = (): (() => void) => {
     let resume = (): void => undefined
@@ -75,14 +75,14 @@ async function restarted(on: NodeChain, flipped?: Uint8Array) {
     })
     return resume
   }
-  return { chain, store, loads, damages, stall, request: requester({ ...on, chain, pool }) }
+  return { chain, store, loads, damages, stall, request: requester({ ...on, chain, mempool }) }
 }
 
 function requester(on: NodeChain): (protocol: network.Protocol, body: Uint8Array) => Promise<Uint8Array[]> {
   const handlers = new Map<string, network.RequestHandler>()
   registerRpcHandlers({
     ...on,
-    agreement: { slackMs: () => 0 },
+    consensus: { slackMs: () => 0 },
     transport: { handle: handlers.set.bind(handlers) },
   } as unknown as RpcDependencies)
   return async (protocol, body) => {

@@ -15,11 +15,11 @@ import {
   type Topic,
   type ValidationResult,
 } from '../../../../network/index.ts'
+import { START_WAIT_MS } from '../../../../node/block-sync/limits.ts'
 import { REPEAT_INTERVAL_MS } from '../../../../node/consensus/limits.ts'
 import { SILENT } from '../../../../node/index.ts'
-import { START_WAIT_MS } from '../../../../node/block-sync/limits.ts'
-import { aForgedBlock, aProposal } from '../../../support/ledger/forged-blocks.ts'
 import { aBlockOfBallots } from '../../../support/ledger/compact-blocks.ts'
+import { aForgedBlock, aProposal } from '../../../support/ledger/forged-blocks.ts'
 import { aNodeNetwork, minHeight, nameOf } from '../../../support/node/node-network.ts'
 import { messageOf, signedBy } from '../../../support/node/statements.ts'
 
@@ -41,7 +41,11 @@ async function aStage() {
     time: network.clock.now(),
     transactionsRoot: transactionsRoot(transactions),
   })
-  const propose = (header: BlockHeader, transactions: Uint8Array[], repeat = 1): Promise<ValidationResult> => {
+  const propose = (
+    header: BlockHeader,
+    transactions: Uint8Array[],
+    repeat = 1,
+  ): Promise<ValidationResult> => {
     const statement = { kind: 'proposal', height: 1, round: 0, blockId: toHex(blockId(header)) } as const
     const message = messageOf(signedBy(networkId, 1, statement))
     const block = encodeBlock({ header, transactions })

@@ -13,8 +13,8 @@ import {
 import { SILENT } from '../../../../node/index.ts'
 import { offeredResponse } from '../../../../node/rpc/offered.ts'
 import { createManualClock, type ManualClock } from '../../../support/basics/manual-clock.ts'
-import { aDraft, aPreparation, aRoll } from '../../../support/ledger/ledger-builders.ts'
 import { aBlockOfBallots } from '../../../support/ledger/compact-blocks.ts'
+import { aDraft, aPreparation, aRoll } from '../../../support/ledger/ledger-builders.ts'
 import { createMemoryHub } from '../../../support/network/memory-hub.ts'
 
 type Answer = (ids: readonly string[]) => AsyncGenerator<Uint8Array>
@@ -39,7 +39,7 @@ async function aStage(
     setTimer: (afterMs, callback) => clock.setTimer(afterMs, callback),
   })
   const transport = Object.assign(hub.transport('us'), {
-    isKept: (peer: string) => peer.endsWith(' validator'),
+    isPersistent: (peer: string) => peer.endsWith(' validator'),
   })
   await transport.start()
   const failures: unknown[] = []

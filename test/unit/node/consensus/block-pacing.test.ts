@@ -1,5 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { elections, MAX_BLOCK_BYTES } from '../../../../core/ledger/index.ts'
+import type { ExecutedBlock } from '../../../../node/chain/chain.ts'
+import { BlockPacer, dueAt, intervalAfter } from '../../../../node/consensus/block-pacing.ts'
 import {
   BATCH_LEAD_MS,
   BLOCK_INTERVAL_CLOSING_MS,
@@ -9,8 +11,6 @@ import {
   FULL_BLOCK_SHARE,
   RECENT_BALLOTS_MS,
 } from '../../../../node/consensus/limits.ts'
-import { dueAt, intervalAfter, BlockPacer } from '../../../../node/consensus/block-pacing.ts'
-import type { ExecutedBlock } from '../../../../node/chain/chain.ts'
 import { aDraft, aPreparation, aRoll } from '../../../support/ledger/ledger-builders.ts'
 import { aNodeChain, type NodeChain } from '../../../support/node/node-chain.ts'
 

@@ -38,7 +38,7 @@ function aSubmitter(
   )
   const submitter = new EvidenceSubmitter(
     { networkId: on.networkId, validatorSets },
-    { chain: on.chain, pool: on.pool, logger, onFailure: (error) => failures.push(error) },
+    { chain: on.chain, mempool: on.mempool, logger, onFailure: (error) => failures.push(error) },
   )
   on.chain.onCommit((committed) => submitter.afterCommit(committed))
   return { submitter, failures }
@@ -46,7 +46,7 @@ function aSubmitter(
 
 /** What waits in the pool, encoded. */
 function waiting(on: NodeChain): readonly Uint8Array[] {
-  return [...on.pool.entries()].map(({ bytes }) => bytes)
+  return [...on.mempool.entries()].map(({ bytes }) => bytes)
 }
 
 describe('a node that saw a validator contradict itself', () => {
@@ -61,7 +61,7 @@ describe('a node that saw a validator contradict itself', () => {
       encodeTransaction(evidenceAgainst(on.networkId, 'validator 1', PROPOSALS)),
       encodeTransaction(evidenceAgainst(on.networkId, 'validator 2', PREPARES)),
     ])
-    assert.ok([...on.pool.entries()].every(({ isOurs }) => isOurs))
+    assert.ok([...on.mempool.entries()].every(({ isOurs }) => isOurs))
     assert.deepEqual(failures, [])
   })
 
@@ -77,9 +77,9 @@ describe('a node that saw a validator contradict itself', () => {
   })
 
   it('offers again after a block what the pool had no room for', async () => {
-    const on = await aNodeChain({ pool: { maxTransactions: 1 } })
+    const on = await aNodeChain({ mempool: { maxTransactions: 1 } })
     const { draft } = aPreparation(on.networkId, aDraft(), aRoll(1))
-    assert.equal((await on.pool.add(encodeTransaction(draft), 'a', false)).code, 'accepted')
+    assert.equal((await on.mempool.add(encodeTransaction(draft), 'a', false)).code, 'accepted')
     const { submitter } = aSubmitter(on)
     submitter.submit(evidenceOf(on, 0, PROPOSALS))
     await on.clock.settle()

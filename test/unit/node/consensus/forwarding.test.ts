@@ -3,10 +3,10 @@ import { strict as assert } from 'node:assert'
 import type { Statement } from '../../../../consensus/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { decodeEnvelope, encodeEnvelope, peerNameOf } from '../../../../network/index.ts'
+import { START_WAIT_MS } from '../../../../node/block-sync/limits.ts'
 import { PEER_MESSAGES_BURST, REPEAT_INTERVAL_MS } from '../../../../node/consensus/limits.ts'
 import { PeerRateLimits } from '../../../../node/consensus/peer-rate-limits.ts'
 import { SILENT } from '../../../../node/index.ts'
-import { START_WAIT_MS } from '../../../../node/block-sync/limits.ts'
 import { aGenesis } from '../../../support/ledger/ledger-builders.ts'
 import { aNodeNetwork, type NodeNetwork, nameOf } from '../../../support/node/node-network.ts'
 import { messageOf, signedBy } from '../../../support/node/statements.ts'
@@ -46,11 +46,11 @@ describe('a node that gets many authentic messages of one validator', () => {
   afterEach(() => network.stopAll())
 
   it('forwards and journals few round changes for rising far rounds', async () => {
-    const { journal } = network.disks[0]!
-    const before = journal.records().length
+    const { wal } = network.disks[0]!
+    const before = wal.records().length
     for (let index = 0; index < SENT; index++) await send(change(1000 + index))
     assert.ok(forwarded > 0 && forwarded <= FEW, `${forwarded} forwarded`)
-    assert.ok(journal.records().length - before <= FEW)
+    assert.ok(wal.records().length - before <= FEW)
   })
 
   it('forwards only the first of falling far rounds', async () => {

@@ -13,7 +13,7 @@ describe('a proposer', () => {
     const { uuid } = await openElectionOn(on, voters)
     const all = Array.from({ length: voters }, (_, voter) => ballotOn(on, uuid, voter))
     for (const { id } of all) on.chain.rememberVerified(id)
-    await on.pool.addMany(
+    await on.mempool.addMany(
       all.map(({ bytes }) => ({ bytes })),
       undefined,
       true,
@@ -51,7 +51,7 @@ describe('a proposer', () => {
     const { uuid } = await openElectionOn(on, voters)
     const all = Array.from({ length: voters }, (_, voter) => ballotOn(on, uuid, voter))
     for (const { id } of all) on.chain.rememberVerified(id)
-    await on.pool.addMany(
+    await on.mempool.addMany(
       all.map(({ bytes }) => ({ bytes })),
       undefined,
       true,

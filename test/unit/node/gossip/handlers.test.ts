@@ -5,8 +5,8 @@ import { acceleratorBytes, createUuid } from '../../../../core/election/index.ts
 import { encodeTransaction, identified, type Transaction } from '../../../../core/ledger/index.ts'
 import { decodeTransactionBatch, encodeTransactionBatch, peerNameOf } from '../../../../network/index.ts'
 import { receiveGossip } from '../../../../node/gossip/handlers.ts'
-import { MAX_ACCELERATOR_RATIO } from '../../../../node/rpc/limits.ts'
 import { type HeldTransaction, outcomesOf } from '../../../../node/mempool/held-transaction.ts'
+import { MAX_ACCELERATOR_RATIO } from '../../../../node/rpc/limits.ts'
 import { aBallot, anElection, aQuestion } from '../../../support/election/builders.ts'
 import {
   aDraft,
@@ -23,7 +23,7 @@ const SECOND_ID = peerNameOf(privateKeyOf('second id'))
 type Hear = (from: string, payload: Uint8Array) => Promise<string>
 
 /** Returns the function with which a node judges a gossiped batch of transactions. */
-function judgeOf({ pool }: NodeChain): Hear {
+function judgeOf({ mempool }: NodeChain): Hear {
   const validatorSets = {
     genesis: () => ({
       validators: [{ addresses: [VALIDATOR, SECOND_ID].map((id) => `/dns/a.example/tcp/1/p2p/${id}`) }],
@@ -32,7 +32,7 @@ function judgeOf({ pool }: NodeChain): Hear {
   const topics = new Map<string, Hear>()
   receiveGossip(
     { validatorSets } as never,
-    { pool, transport: { subscribe: topics.set.bind(topics) } } as never,
+    { mempool, transport: { subscribe: topics.set.bind(topics) } } as never,
   )
   return topics.get('transactions')!
 }
@@ -53,14 +53,14 @@ describe('a batch with a good ballot and a forged draft', () => {
       ...aPreparation(first.networkId, draft, aRoll(1)).draft,
       signature,
     } as Transaction)
-    assert.equal((await second.pool.add(bytes, 'stranger', true)).code, 'bad-signature')
+    assert.equal((await second.mempool.add(bytes, 'stranger', true)).code, 'bad-signature')
     for (const { clock } of [first, second]) await clock.advance(1500)
     const batch = encodeTransactionBatch([{ bytes: ballotOn(first, uuid, 0).bytes }, { bytes }])
     assert.equal(await judgeOf(first)('stranger', batch), 'accept')
     assert.equal(await judgeOf(second)('first', batch), 'ignore')
     // The stranger can also bring the ballot to the second node first, so a known one must count as a good
     // one.
-    assert.equal((await second.pool.add(ballotOn(first, uuid, 0).bytes, 'stranger', false)).code, 'known')
+    assert.equal((await second.mempool.add(ballotOn(first, uuid, 0).bytes, 'stranger', false)).code, 'known')
     assert.equal(await judgeOf(second)('first', batch), 'ignore')
     assert.equal(await judgeOf(second)('stranger', encodeTransactionBatch([{ bytes }])), 'reject')
   })
@@ -73,14 +73,17 @@ describe('a valid transaction with padding in the place of an accelerator', () =
     const draft = aDraft({ opensAt: now + 60_000, closesAt: now + 120_000 })
     const { bytes, id } = identified(aPreparation(on.networkId, draft, aRoll(1)).draft)
     const batch = encodeTransactionBatch([{ bytes, accelerator: new Uint8Array(100_000) }])
-    const kept = (): unknown[] => [on.pool.find(id)?.bytes.buffer.byteLength, on.pool.find(id)?.accelerator]
-    const adding = on.pool.addMany(unwrap(decodeTransactionBatch(batch)), 'stranger', false)
+    const kept = (): unknown[] => [
+      on.mempool.find(id)?.bytes.buffer.byteLength,
+      on.mempool.find(id)?.accelerator,
+    ]
+    const adding = on.mempool.addMany(unwrap(decodeTransactionBatch(batch)), 'stranger', false)
     assert.deepEqual(kept(), [bytes.length, undefined], 'while it is verified')
     assert.equal((await adding)[0]?.code, 'accepted')
     assert.deepEqual(kept(), [bytes.length, undefined])
     const other = await aNodeChain()
     assert.equal(await judgeOf(other)('stranger', batch), 'ignore')
-    assert.equal(other.pool.size, 1)
+    assert.equal(other.mempool.size, 1)
   })
 
   it('differs from every honest ballot by its proportion', () => {

@@ -1,6 +1,8 @@
 import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../../core/base/index.ts'
 import { decodeTransactionBatch, type OfferedTransaction } from '../../../../network/index.ts'
+import { OwnTransactions } from '../../../../node/gossip/own-transactions.ts'
+import type { MempoolEntry } from '../../../../node/mempool/entry.ts'
 import {
   GOSSIP_BATCH_INTERVAL_MS,
   GOSSIP_BATCH_TRANSACTION_MS,
@@ -12,8 +14,6 @@ import {
   REPUBLISH_PAUSE_MAX_MS,
   SETTLED_PER_REPUBLISHED,
 } from '../../../../node/rpc/limits.ts'
-import { OwnTransactions } from '../../../../node/gossip/own-transactions.ts'
-import type { MempoolEntry } from '../../../../node/mempool/entry.ts'
 import { createManualClock, type ManualClock } from '../../../support/basics/manual-clock.ts'
 import { aNodeChain, ballotOn, openElectionOn } from '../../../support/node/node-chain.ts'
 
@@ -32,7 +32,7 @@ function anOutlet(): Outlet {
   const waiting = new Map<string, MempoolEntry>()
   const sent: (readonly OfferedTransaction[])[] = []
   let add: Outlet['add'] = () => {}
-  const pool: ConstructorParameters<typeof OwnTransactions>[0]['pool'] = {
+  const mempool: ConstructorParameters<typeof OwnTransactions>[0]['mempool'] = {
     get: (id) => waiting.get(id),
     onAdded: (listener) => {
       add = listener
@@ -41,7 +41,7 @@ function anOutlet(): Outlet {
   }
   const ours = new OwnTransactions({
     clock,
-    pool,
+    mempool,
     publish: (_topic, batch) => void sent.push(unwrap(decodeTransactionBatch(batch))),
   })
   ours.start()
@@ -196,13 +196,13 @@ describe('a ballot that was gossiped to one node only', () => {
   for (const state of ['waits', 'is being verified'])
     it(`is passed on if its voter submits it while it ${state}`, async () => {
       const { on, sent, bytes } = await aScene()
-      const parked = on.pool.addMany([{ bytes }, { bytes: Uint8Array.of(0) }], 'stranger', false)
+      const parked = on.mempool.addMany([{ bytes }, { bytes: Uint8Array.of(0) }], 'stranger', false)
       if (state === 'waits') await parked
-      assert.equal((await on.pool.add(bytes, 'voter', true)).code, 'known')
+      assert.equal((await on.mempool.add(bytes, 'voter', true)).code, 'known')
       await on.clock.advance(REPUBLISH_AFTER_MS - 1)
       assert.equal(sent.length, 0)
       // The voter's next attempt does not postpone it.
-      await on.pool.add(bytes, 'voter', true)
+      await on.mempool.add(bytes, 'voter', true)
       await on.clock.advance(2)
       assert.equal(sent.length, 1)
     })
@@ -210,8 +210,8 @@ describe('a ballot that was gossiped to one node only', () => {
   it('causes no gossip if it is final soon, or if no client submits it', async () => {
     for (const isSubmitted of [true, false]) {
       const { on, sent, bytes, transaction } = await aScene()
-      await on.pool.add(bytes, 'node', false)
-      await on.pool.add(bytes, 'other', isSubmitted)
+      await on.mempool.add(bytes, 'node', false)
+      await on.mempool.add(bytes, 'other', isSubmitted)
       if (isSubmitted) await on.extend([transaction])
       await on.clock.advance(3 * REPUBLISH_AFTER_MS)
       assert.equal(sent.length, 0)

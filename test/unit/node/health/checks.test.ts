@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { MAX_CLOCK_LEAD_MS } from '../../../../node/consensus/limits.ts'
-import { type HealthCheck, type HealthCheckName, checksOf, isReady } from '../../../../node/health/checks.ts'
+import { checksOf, type HealthCheck, type HealthCheckName, isReady } from '../../../../node/health/checks.ts'
 import {
   HIGH_CLOCK_OFFSET_MS,
   HIGH_LAG_MS,
@@ -11,7 +11,7 @@ import {
 } from '../../../../node/health/limits.ts'
 import { honestHeight } from '../../../../node/health/vitals.ts'
 import { MAX_SUBMITTED_JOBS } from '../../../../node/verifier/limits.ts'
-import { type VitalsOverrides, someVitals } from '../../../support/node/vitals.ts'
+import { someVitals, type VitalsOverrides } from '../../../support/node/vitals.ts'
 
 const stateOf = (name: HealthCheckName, vitals: VitalsOverrides): HealthCheck['state'] | undefined =>
   checksOf(someVitals(vitals)).find((check) => check.name === name)?.state

@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert'
 import type { HeightReport } from '../../../../consensus/index.ts'
+import { type ConditionInputs, conditionsOf, type NodeCondition } from '../../../../node/health/conditions.ts'
 import { lateIn } from '../../../../node/health/heights.ts'
 import { SLOW_HEIGHT_MEMORY_MS } from '../../../../node/health/limits.ts'
-import { type ConditionInputs, type NodeCondition, conditionsOf } from '../../../../node/health/conditions.ts'
-import { type VitalsOverrides, someVitals } from '../../../support/node/vitals.ts'
+import { someVitals, type VitalsOverrides } from '../../../support/node/vitals.ts'
 
 const TIMING = {
   heartbeatMs: 1000,
@@ -17,7 +17,10 @@ function aReport(changes: Partial<HeightReport> = {}): HeightReport {
   return { height: 101, round: 0, proposer: 1, phase: 'waiting-for-work', rounds: [], ...changes }
 }
 
-function situations(ailments: VitalsOverrides, scene: Partial<ConditionInputs> = {}): readonly NodeCondition[] {
+function situations(
+  ailments: VitalsOverrides,
+  scene: Partial<ConditionInputs> = {},
+): readonly NodeCondition[] {
   return conditionsOf({ timing: TIMING, vitals: someVitals(ailments), report: aReport(), ...scene })
 }
 

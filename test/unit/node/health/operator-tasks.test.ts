@@ -8,7 +8,12 @@ import {
   NIGHTLY_BACKUP_AGE_MS,
   URGENT_UPGRADE_MS,
 } from '../../../../node/health/limits.ts'
-import { type HomeFacts, type NodeFacts, type OperatorTask, tasksOf } from '../../../../node/health/operator-tasks.ts'
+import {
+  type HomeFacts,
+  type NodeFacts,
+  type OperatorTask,
+  tasksOf,
+} from '../../../../node/health/operator-tasks.ts'
 import { aPresence } from '../../../support/node/vitals.ts'
 
 const DAY_MS = 86_400_000

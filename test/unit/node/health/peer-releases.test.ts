@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert'
 import { stoppedLines } from '../../../../apps/cli/governance/releases.ts'
 import { utf8 } from '../../../../core/base/index.ts'
+import { STATUS_INTERVAL_MS } from '../../../../node/block-sync/limits.ts'
 import { RELEASE_RETRY_MS } from '../../../../node/health/limits.ts'
 import { PeerReleases } from '../../../../node/health/peer-releases.ts'
 import { SILENT } from '../../../../node/index.ts'
-import { STATUS_INTERVAL_MS } from '../../../../node/block-sync/limits.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import { createMemoryHub } from '../../../support/network/memory-hub.ts'
 import { aNodeNetwork, nameOf } from '../../../support/node/node-network.ts'
@@ -35,7 +35,7 @@ async function aScene(reports: Readonly<Record<string, unknown>>): Promise<Scene
   const transport = {
     peers: () => own.peers(),
     request: own.request.bind(own),
-    isKept: (peer: string) => peer !== 'client',
+    isPersistent: (peer: string) => peer !== 'client',
   }
   const releases = new PeerReleases({ transport, clock })
   const lookAfter = async (ms: number): Promise<void> => {
@@ -83,7 +83,7 @@ describe('the releases of peers', () => {
       clock: network.clock,
       transport: {
         peers: () => own.peers().map((peer) => ({ ...peer, connectedAt })),
-        isKept: () => true,
+        isPersistent: () => true,
         request: (peer, ...request) => {
           knownAtRequests.push(releases.of(peer)?.release)
           return own.request(peer, ...request)

@@ -3,7 +3,7 @@ import { watchReadiness } from '../../../../node/health/checks.ts'
 import { HEALTH_INTERVAL_MS, RESTING_HEALTH_INTERVAL_MS } from '../../../../node/health/limits.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import { aCollectedLog } from '../../../support/node/collected-log.ts'
-import { type VitalsOverrides, someVitals } from '../../../support/node/vitals.ts'
+import { someVitals, type VitalsOverrides } from '../../../support/node/vitals.ts'
 
 describe('the watch over readiness', () => {
   it('writes a line when it begins and when it changes, and none in between', async () => {

@@ -2,9 +2,9 @@ import { strict as assert } from 'node:assert'
 import { fromJson, utf8 } from '../../../../core/base/index.ts'
 import {
   DECRYPTED_PATH,
-  type RecordedDecryption,
   memoryDecryptions,
   openDecryptions,
+  type RecordedDecryption,
   type WaitingDecryption,
 } from '../../../../node/home/trustee-decryptions.ts'
 import { type DurableFiles, memoryFiles } from '../../../../storage/index.ts'

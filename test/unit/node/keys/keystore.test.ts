@@ -4,10 +4,10 @@ import {
   decodeKeystore,
   decryptKey,
   encryptKey,
-  passphraseError,
   isKeystore,
   type Keystore,
   normalisePassphrase,
+  passphraseError,
 } from '../../../../node/keys/keystore.ts'
 import {
   MAX_KEY_FILE_BYTES,

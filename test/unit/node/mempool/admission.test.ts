@@ -10,10 +10,10 @@ import {
   GENESIS_TIME,
   thresholdTrustees,
 } from '../../../support/ledger/ledger-builders.ts'
+import { offer } from '../../../support/node/mempools.ts'
 import { aNodeChain, ballotOn, openElectionOn } from '../../../support/node/node-chain.ts'
 import { aNodeNetwork, type NodeNetwork } from '../../../support/node/node-network.ts'
 import { throughOlderNode } from '../../../support/node/older-node.ts'
-import { offer } from '../../../support/node/mempools.ts'
 
 /**
  * Returns a network of version 3 in which a registrar has replaced a roll, and a chunk of the replaced one.
@@ -72,7 +72,7 @@ describe('a batch that is offered to the pool', () => {
     for (const step of [run.certificates, run.commitments, run.dealings]) await on.extend(step)
     await on.clock.advance(1000)
     const keys = Array.from({ length: 100 }, (_, i) => keyBy(attempt, 'trustee 4', BigInt(i + 1)))
-    const offered = on.pool.addMany(
+    const offered = on.mempool.addMany(
       keys.map((key) => ({ bytes: encodeTransaction(key) })),
       'peer',
       false,
@@ -89,8 +89,8 @@ describe('a batch that is offered to the pool', () => {
         throw new Error('a fault')
       },
     }
-    await assert.rejects(async () => on.pool.addMany([{ bytes }, failing], 'stranger', false), /a fault/)
-    assert.deepEqual([on.pool.verifying, on.pool.find(id)], [0, undefined])
-    assert.equal((await on.pool.add(bytes, 'voter', true)).code, 'accepted')
+    await assert.rejects(async () => on.mempool.addMany([{ bytes }, failing], 'stranger', false), /a fault/)
+    assert.deepEqual([on.mempool.verifying, on.mempool.find(id)], [0, undefined])
+    assert.equal((await on.mempool.add(bytes, 'voter', true)).code, 'accepted')
   })
 })

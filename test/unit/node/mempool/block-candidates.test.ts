@@ -29,8 +29,8 @@ import {
   thresholdTrustees,
 } from '../../../support/ledger/ledger-builders.ts'
 import { unverifiableChunks } from '../../../support/ledger/roll-builders.ts'
-import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../../support/node/node-chain.ts'
 import { accept, offer, proposeOn } from '../../../support/node/mempools.ts'
+import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../../support/node/node-chain.ts'
 
 const VOTERS = 12
 const LATER = { opensAt: GENESIS_TIME + 3_600_000, closesAt: GENESIS_TIME + 7_200_000 }
@@ -116,7 +116,7 @@ describe("a block's bytes", () => {
     const kinds = async () => (await nextBlock(on, maxBytes)).map(({ transaction }) => transaction.kind)
     const [first, second] = [await kinds(), await kinds()]
     assert.ok([...first, ...second].includes('draft'))
-    assert.ok(on.pool.ballots > 0)
+    assert.ok(on.mempool.ballots > 0)
   })
 
   it('go to smaller transactions after one that does not fit', async () => {
@@ -139,7 +139,7 @@ describe("a block's bytes", () => {
     }
     for (let voter = 0; voter < 8; voter++) await accept(on, ballotOn(on, uuid, voter).transaction)
     // Eight chunks use all points of a block. The bytes are enough for nine.
-    const candidates = on.pool.candidates(100, 9 * encodeTransaction(chunks[0]!).length)
+    const candidates = on.mempool.candidates(100, 9 * encodeTransaction(chunks[0]!).length)
     assert.equal(candidates.filter(({ transaction }) => transaction.kind === 'ballot').length, 8)
   })
 })
@@ -168,7 +168,7 @@ describe("a registrar's turn in blocks", () => {
       const older = aChunk(on.networkId, 'registrar 1', second.uuid)
       for (const one of [older, honest, ...(isHeld ? [final] : [])]) await accept(on, one)
       await on.extend([final])
-      const ids = on.pool.candidates(10, MAX_BLOCK_BYTES).map(({ id }) => id)
+      const ids = on.mempool.candidates(10, MAX_BLOCK_BYTES).map(({ id }) => id)
       assert.deepEqual(ids, [identified(honest).id, identified(older).id])
     })
 

@@ -14,8 +14,8 @@ import {
   secretOf,
   seededRandom,
 } from '../../../support/ledger/ledger-builders.ts'
-import { aNodeChain, type NodeChain } from '../../../support/node/node-chain.ts'
 import { proposeOn } from '../../../support/node/mempools.ts'
+import { aNodeChain, type NodeChain } from '../../../support/node/node-chain.ts'
 
 const MINUTE_MS = 60_000
 const BALLOTS_PER_MINUTE = 6
@@ -40,10 +40,10 @@ interface Voting {
 async function aVoting(
   minutes: number,
   final: number,
-  pool: MempoolOptions = {},
+  mempool: MempoolOptions = {},
   protocolVersion = 4,
 ): Promise<Voting> {
-  const on = await aNodeChain({ genesis: aGenesis({ protocolVersion }), pool })
+  const on = await aNodeChain({ genesis: aGenesis({ protocolVersion }), mempool })
   const opensAt = (Math.floor(GENESIS_TIME / MINUTE_MS) + 2) * MINUTE_MS
   const questions = [{ question: 'Which?', answers: ['a'], min: 0, max: 1, blank: false }]
   const draft = aDraft({ opensAt, closesAt: opensAt + minutes * MINUTE_MS, questions })
@@ -62,7 +62,7 @@ async function aVoting(
   }
   for (let i = 0; i < final; i++) await on.extend(CROWD.map((voter) => ballot(voter).transaction))
   const offer: Voting['offer'] = async (ballots) =>
-    (await on.pool.addMany(ballots, undefined, false)).map(({ code }) => code)
+    (await on.mempool.addMany(ballots, undefined, false)).map(({ code }) => code)
   const block: Voting['block'] = async (ballots) => idsOf((await proposeOn(on, ballots)).candidates)
   return { on, uuid: draft.uuid, ballot, offer, block }
 }
@@ -70,8 +70,8 @@ async function aVoting(
 /** Three new ballots of each voter of the crowd. */
 const threeEach = ({ ballot }: Voting): readonly Decoded[] => [...CROWD, ...CROWD, ...CROWD].map(ballot)
 const idsOf = (ballots: Iterable<Decoded>): readonly string[] => [...ballots].map(({ id }) => id)
-const placesFor = ({ pool }: NodeChain, { bytes }: Decoded, most: number): number =>
-  pool.placesOf(pool.claimOf(bytes)!, most)
+const placesFor = ({ mempool }: NodeChain, { bytes }: Decoded, most: number): number =>
+  mempool.placesOf(mempool.claimOf(bytes)!, most)
 
 describe('a ballot beyond the limit of a minute', () => {
   for (const version of [3, 4])
@@ -83,7 +83,7 @@ describe('a ballot beyond the limit of a minute', () => {
       assert.deepEqual(await offer([third]), ['busy'], 'only a few wait so long')
       assert.deepEqual(await block(99), [other.id])
       // A block with an earlier time refuses it.
-      on.pool.drop(new Map([[first.id, { code: 'too-often', detail: '' }]]))
+      on.mempool.drop(new Map([[first.id, { code: 'too-often', detail: '' }]]))
       await on.clock.advance(MINUTE_MS)
       assert.deepEqual(await offer([third]), ['accepted'])
       for (const { id } of [first, second, third]) assert.deepEqual(await block(99), [id])
@@ -92,7 +92,7 @@ describe('a ballot beyond the limit of a minute', () => {
 
   it('is answered with busy, and not held against its peer, if the election closes in this minute', async () => {
     const { on, ballot } = await aVoting(1, BALLOTS_PER_MINUTE)
-    const { code, detail } = await on.pool.add(ballot(0).bytes, 'peer', false)
+    const { code, detail } = await on.mempool.add(ballot(0).bytes, 'peer', false)
     assert.equal(code, 'busy')
     assert.match(detail, /too many ballots in the last minute of the election/)
   })
@@ -118,7 +118,7 @@ describe('waiting ballots whose voter reaches the limit of a minute', () => {
     const voting = await aVoting(1, 5)
     await voting.offer(threeEach(voting))
     await voting.block(6)
-    assert.equal(voting.on.pool.size, 0)
+    assert.equal(voting.on.mempool.size, 0)
   })
 
   it("leave the pool, a voter's newest first, if too many wait, also after another node's ballot", async () => {
@@ -126,7 +126,7 @@ describe('waiting ballots whose voter reaches the limit of a minute', () => {
     const ballots = [0, 0, 0].map(ballot)
     await offer(ballots)
     await on.extend([ballot(0).transaction])
-    assert.deepEqual(idsOf(on.pool.entries()), idsOf(ballots.slice(0, 2)))
+    assert.deepEqual(idsOf(on.mempool.entries()), idsOf(ballots.slice(0, 2)))
   })
 })
 

@@ -5,13 +5,13 @@ import {
   encodeTransaction,
   type Transaction,
 } from '../../../../core/ledger/index.ts'
-import { NO_METER } from '../../../../node/metrics/meter.ts'
 import { isNeverValid } from '../../../../node/mempool/entry.ts'
 import {
   MAX_MEMPOOL_PER_SLOT,
   PEER_TRANSACTIONS_BURST,
   WRONG_ACCELERATOR_TRANSACTIONS,
 } from '../../../../node/mempool/limits.ts'
+import { NO_METER } from '../../../../node/metrics/meter.ts'
 import {
   aCeremonyRun,
   anAttempt,
@@ -37,13 +37,13 @@ describe('the pool', () => {
     const { uuid } = await openElectionOn(on, 2)
     const { bytes, id } = ballotOn(on, uuid, 0)
     const [first, second] = await Promise.all([
-      on.pool.add(bytes, 'a', false),
-      on.pool.add(bytes, 'b', false),
+      on.mempool.add(bytes, 'a', false),
+      on.mempool.add(bytes, 'b', false),
     ])
     assert.deepEqual([first.code, second.code], ['accepted', 'known'])
-    assert.equal((await on.pool.add(bytes, 'a', false)).code, 'known')
-    assert.equal(on.pool.size, 1)
-    assert.equal(on.pool.bytes, bytes.length)
+    assert.equal((await on.mempool.add(bytes, 'a', false)).code, 'known')
+    assert.equal(on.mempool.size, 1)
+    assert.equal(on.mempool.bytes, bytes.length)
     assert.ok(on.chain.isVerified(id), 'no execution verifies it again')
   })
 
@@ -53,9 +53,9 @@ describe('the pool', () => {
     const { bytes, id } = ballotOn(on, uuid, 0)
     const message = new Uint8Array(100 * bytes.length)
     message.set(bytes, 7)
-    assert.equal((await on.pool.add(message.subarray(7, 7 + bytes.length), 'a', false)).code, 'accepted')
+    assert.equal((await on.mempool.add(message.subarray(7, 7 + bytes.length), 'a', false)).code, 'accepted')
     message.fill(0)
-    const kept = on.pool.get(id)!
+    const kept = on.mempool.get(id)!
     assert.equal(kept.bytes.buffer.byteLength, bytes.length)
     assert.deepEqual([kept.bytes, encodeTransaction(kept.transaction)], [bytes, bytes])
   })
@@ -64,11 +64,11 @@ describe('the pool', () => {
     const on = await aNodeChain()
     const { uuid } = await openElectionOn(on, 2)
     const { bytes, transaction } = ballotOn(on, uuid, 0)
-    await on.pool.add(bytes, 'a', false)
+    await on.mempool.add(bytes, 'a', false)
     await on.extend([transaction])
-    assert.equal(on.pool.size, 0)
-    assert.equal(on.pool.bytes, 0)
-    assert.equal((await on.pool.add(bytes, 'a', false)).code, 'known')
+    assert.equal(on.mempool.size, 0)
+    assert.equal(on.mempool.bytes, 0)
+    assert.equal((await on.mempool.add(bytes, 'a', false)).code, 'known')
   })
 
   it('T14 does not take an older ballot again after a newer one', async () => {
@@ -77,8 +77,8 @@ describe('the pool', () => {
     const older = ballotOn(on, uuid, 0, 'older')
     await on.extend([older.transaction])
     await on.extend([ballotOn(on, uuid, 0, 'newer').transaction])
-    assert.equal((await on.pool.add(older.bytes, 'a', false)).code, 'known')
-    assert.equal(on.pool.size, 0)
+    assert.equal((await on.mempool.add(older.bytes, 'a', false)).code, 'known')
+    assert.equal(on.mempool.size, 0)
   })
 
   it('drops waiting ballots when the election closes, and takes no more', async () => {
@@ -86,65 +86,65 @@ describe('the pool', () => {
     const { uuid, closesAt } = await openElectionOn(on, 2)
     const { bytes } = ballotOn(on, uuid, 0)
     const late = ballotOn(on, uuid, 1)
-    await on.pool.add(bytes, 'a', false)
+    await on.mempool.add(bytes, 'a', false)
     await on.extend([], closesAt)
-    assert.equal(on.pool.size, 0)
-    assert.equal((await on.pool.add(late.bytes, 'a', false)).code, 'not-open')
+    assert.equal(on.mempool.size, 0)
+    assert.equal((await on.mempool.add(late.bytes, 'a', false)).code, 'not-open')
   })
 
   it('drops other transactions that a block made invalid', async () => {
     const on = await aNodeChain()
     const { draft, keys } = aPreparation(on.networkId, aDraft(), aRoll(2))
     await on.extend([draft])
-    assert.equal((await on.pool.add(encodeTransaction(keys[0]!), 'a', false)).code, 'accepted')
+    assert.equal((await on.mempool.add(encodeTransaction(keys[0]!), 'a', false)).code, 'accepted')
     await on.extend([keys[0]!, keys[1]!])
-    assert.equal(on.pool.size, 0)
+    assert.equal(on.mempool.size, 0)
   })
 
   it('refuses what is malformed or forged, and remembers a forged ballot without verifying it again', async () => {
     const on = await aNodeChain()
     const { uuid } = await openElectionOn(on, 2)
     const bad = forged(ballotOn(on, uuid, 0).bytes)
-    assert.equal((await on.pool.add(Uint8Array.of(1, 2, 3), 'a', false)).code, 'malformed')
-    const first = await on.pool.add(bad, 'a', false)
+    assert.equal((await on.mempool.add(Uint8Array.of(1, 2, 3), 'a', false)).code, 'malformed')
+    const first = await on.mempool.add(bad, 'a', false)
     assert.equal(first.code, 'ballot-invalid')
     assert.match(first.detail, /bad-signature/)
     const before = on.verifier.pending()
-    const again = on.pool.add(bad, 'a', false)
+    const again = on.mempool.add(bad, 'a', false)
     assert.equal(on.verifier.pending(), before, 'nothing is verified')
     assert.deepEqual(await again, first)
-    assert.equal(on.pool.size, 0)
+    assert.equal(on.mempool.size, 0)
   })
 
   it('T10 asks the cheap questions first: an unknown credential costs no verification', async () => {
     const on = await aNodeChain()
     const { uuid } = await openElectionOn(on, 2)
     const stranger = ballotOn(on, uuid, 7)
-    const outcome = on.pool.add(stranger.bytes, 'a', false)
+    const outcome = on.mempool.add(stranger.bytes, 'a', false)
     assert.equal(on.verifier.pending(), 0)
     assert.equal((await outcome).code, 'unknown-credential')
   })
 
   it('T10 is busy at its limit of transactions, and has room again after a block', async () => {
-    const on = await aNodeChain({ pool: { maxTransactions: 2 } })
+    const on = await aNodeChain({ mempool: { maxTransactions: 2 } })
     const { uuid } = await openElectionOn(on, 3)
     const ballots = [0, 1, 2].map((voter) => ballotOn(on, uuid, voter))
     const codes = await Promise.all(
-      ballots.map(async ({ bytes }) => (await on.pool.add(bytes, 'a', false)).code),
+      ballots.map(async ({ bytes }) => (await on.mempool.add(bytes, 'a', false)).code),
     )
     assert.deepEqual(codes, ['accepted', 'accepted', 'busy'])
     await on.extend([ballots[0]!.transaction])
-    assert.equal((await on.pool.add(ballots[2]!.bytes, 'a', false)).code, 'accepted')
+    assert.equal((await on.mempool.add(ballots[2]!.bytes, 'a', false)).code, 'accepted')
   })
 
   it('T10 is busy at its limit of bytes', async () => {
     const on = await aNodeChain()
     const { uuid } = await openElectionOn(on, 2)
     const [first, second] = [ballotOn(on, uuid, 0), ballotOn(on, uuid, 1)]
-    const small = await aNodeChain({ pool: { maxBytes: first.bytes.length + second.bytes.length - 1 } })
+    const small = await aNodeChain({ mempool: { maxBytes: first.bytes.length + second.bytes.length - 1 } })
     await openElectionOn(small, 2)
-    assert.equal((await small.pool.add(first.bytes, 'a', false)).code, 'accepted')
-    assert.equal((await small.pool.add(second.bytes, 'a', false)).code, 'busy')
+    assert.equal((await small.mempool.add(first.bytes, 'a', false)).code, 'accepted')
+    assert.equal((await small.mempool.add(second.bytes, 'a', false)).code, 'busy')
   })
 
   it('gives every election its turn, however much of a busy one waits', async () => {
@@ -152,13 +152,13 @@ describe('the pool', () => {
     const [busy, small, smallest] = (await openElectionsOn(on, [12, 3, 1])).map(({ uuid }) => uuid)
     const offer = async (uuid: string, voters: number): Promise<void> => {
       for (let voter = 0; voter < voters; voter++)
-        await on.pool.add(ballotOn(on, uuid, voter).bytes, 'a', false)
+        await on.mempool.add(ballotOn(on, uuid, voter).bytes, 'a', false)
     }
     await offer(busy!, 12)
     await offer(small!, 3)
     await offer(smallest!, 1)
     const uuidOf = (one: Decoded['transaction']): string => (one.kind === 'ballot' ? one.ballot.uuid : '')
-    const next = (count: number) => on.pool.candidates(count, Number.MAX_SAFE_INTEGER)
+    const next = (count: number) => on.mempool.candidates(count, Number.MAX_SAFE_INTEGER)
     const sizes = (count: number): readonly number[] => {
       const uuids = next(count).map(({ transaction }) => uuidOf(transaction))
       return [busy, small, smallest].map((uuid) => uuids.filter((one) => one === uuid).length)
@@ -176,14 +176,14 @@ describe('the pool', () => {
   })
 
   it('T10 is never full of one election: there is room for another', async () => {
-    const on = await aNodeChain({ pool: { maxTransactions: 18 } })
+    const on = await aNodeChain({ mempool: { maxTransactions: 18 } })
     const [busy, other] = (await openElectionsOn(on, [20, 2])).map(({ uuid }) => uuid)
     const codes: string[] = []
     for (let voter = 0; voter < 20; voter++)
-      codes.push((await on.pool.add(ballotOn(on, busy!, voter).bytes, 'a', false)).code)
+      codes.push((await on.mempool.add(ballotOn(on, busy!, voter).bytes, 'a', false)).code)
     assert.equal(codes.indexOf('busy'), 16, 'eight ninths')
-    assert.equal((await on.pool.add(ballotOn(on, other!, 0).bytes, 'a', false)).code, 'accepted')
-    assert.equal((await on.pool.add(ballotOn(on, other!, 1).bytes, 'a', false)).code, 'accepted')
+    assert.equal((await on.mempool.add(ballotOn(on, other!, 0).bytes, 'a', false)).code, 'accepted')
+    assert.equal((await on.mempool.add(ballotOn(on, other!, 1).bytes, 'a', false)).code, 'accepted')
   })
 
   it('T10 holds only a few ballots of one credential at once', async () => {
@@ -191,11 +191,11 @@ describe('the pool', () => {
     const { uuid } = await openElectionOn(on, 2)
     const codes: string[] = []
     for (let i = 0; i <= MAX_MEMPOOL_PER_SLOT; i++) {
-      codes.push((await on.pool.add(ballotOn(on, uuid, 0, `ballot ${i}`).bytes, 'a', false)).code)
+      codes.push((await on.mempool.add(ballotOn(on, uuid, 0, `ballot ${i}`).bytes, 'a', false)).code)
     }
     assert.equal(codes.filter((code) => code === 'accepted').length, MAX_MEMPOOL_PER_SLOT)
     assert.equal(codes.at(-1), 'busy')
-    assert.equal((await on.pool.add(ballotOn(on, uuid, 1).bytes, 'a', false)).code, 'accepted')
+    assert.equal((await on.mempool.add(ballotOn(on, uuid, 1).bytes, 'a', false)).code, 'accepted')
   })
 
   it('T10 holds only a few attempts of a trustee at one step of a ceremony', async () => {
@@ -207,11 +207,11 @@ describe('the pool', () => {
     for (let i = 0; i <= MAX_MEMPOOL_PER_SLOT; i++) {
       // Made anew, a certificate has other random numbers in its signature.
       const bytes = encodeTransaction(certificateBy(at, 'trustee 1', `attempt ${i}`))
-      codes.push((await on.pool.add(bytes, 'a', false)).code)
+      codes.push((await on.mempool.add(bytes, 'a', false)).code)
     }
     assert.deepEqual(codes, ['accepted', 'accepted', 'accepted', 'busy'])
     assert.equal(
-      (await on.pool.add(encodeTransaction(certificateBy(at, 'trustee 2')), 'a', false)).code,
+      (await on.mempool.add(encodeTransaction(certificateBy(at, 'trustee 2')), 'a', false)).code,
       'accepted',
     )
   })
@@ -219,7 +219,7 @@ describe('the pool', () => {
   it('T10 holds only a few motions of a validator, and approvals of what is open', async () => {
     const on = await aNodeChain()
     const offer = async (transaction: Transaction): Promise<string> =>
-      (await on.pool.add(encodeTransaction(transaction), 'a', false)).code
+      (await on.mempool.add(encodeTransaction(transaction), 'a', false)).code
     const place = { networkId: on.networkId, state: on.chain.state() }
     const codes: string[] = []
     for (let i = 0; i <= MAX_MEMPOOL_PER_SLOT; i++)
@@ -238,25 +238,25 @@ describe('the pool', () => {
     const [first, second] = CONTRADICTIONS.map((two) => evidenceAgainst(on.networkId, 'validator 1', two))
     const other = evidenceAgainst(on.networkId, 'validator 2')
     const offer = async (evidence: Transaction): Promise<string> =>
-      (await on.pool.add(encodeTransaction(evidence), 'a', false)).code
+      (await on.mempool.add(encodeTransaction(evidence), 'a', false)).code
     assert.deepEqual(await Promise.all([first!, second!, first!].map(offer)), ['accepted', 'busy', 'known'])
     assert.equal(await offer(other), 'accepted')
     // By the proposer's choice another one than ours convicts.
     await on.extend([second!])
-    assert.equal(on.pool.size, 1)
+    assert.equal(on.mempool.size, 1)
     assert.equal(await offer(first!), 'already-convicted')
     await on.extend([other])
-    assert.equal(on.pool.size, 0)
+    assert.equal(on.mempool.size, 0)
   })
 
   it('T10 T30 refuses forged evidence at the cost of its bearer, and keeps the place for good evidence', async () => {
     const on = await aNodeChain()
     const good = evidenceAgainst(on.networkId, 'validator 1')
     const forged = { ...good, second: { ...good.second, signature: good.first.signature } }
-    const { code } = await on.pool.add(encodeTransaction(forged), 'a', false)
+    const { code } = await on.mempool.add(encodeTransaction(forged), 'a', false)
     assert.equal(code, 'bad-signature')
     assert.ok(isNeverValid(code))
-    assert.equal((await on.pool.add(encodeTransaction(good), 'b', false)).code, 'accepted')
+    assert.equal((await on.mempool.add(encodeTransaction(good), 'b', false)).code, 'accepted')
   })
 
   it('T10 refuses a bad dealing, and remembers it without verifying it again', async () => {
@@ -267,30 +267,30 @@ describe('the pool', () => {
     await on.extend([aPreparation(on.networkId, draft, aRoll(2)).draft])
     await on.extend([...certificates, ...commitments])
     const bad = encodeTransaction(dealingBy(at, 'trustee 1', { polynomial: [5n, 6n] }))
-    const first = await on.pool.add(bad, 'a', false)
+    const first = await on.mempool.add(bad, 'a', false)
     assert.equal(first.code, 'ceremony-invalid')
     assert.match(first.detail, /trustee 1.*not those it committed to/)
-    assert.equal(await on.pool.add(bad, 'a', false), first)
+    assert.equal(await on.mempool.add(bad, 'a', false), first)
     assert.ok(isNeverValid(first.code), 'whoever passes it on did not check it')
-    assert.equal(on.pool.size, 0)
+    assert.equal(on.mempool.size, 0)
   })
 
   it('T10 lets one peer offer no more than its budget, while others are served', async () => {
     const on = await aNodeChain()
     const garbage = Uint8Array.of(0)
     const codes = await Promise.all(
-      Array.from({ length: PEER_TRANSACTIONS_BURST + 1 }, () => on.pool.add(garbage, 'a', false)),
+      Array.from({ length: PEER_TRANSACTIONS_BURST + 1 }, () => on.mempool.add(garbage, 'a', false)),
     )
     assert.equal(codes.filter(({ code }) => code === 'malformed').length, PEER_TRANSACTIONS_BURST)
     assert.equal(codes.at(-1)?.code, 'busy')
-    assert.equal((await on.pool.add(garbage, 'b', false)).code, 'malformed')
+    assert.equal((await on.mempool.add(garbage, 'b', false)).code, 'malformed')
     await on.clock.advance(1000)
-    assert.equal((await on.pool.add(garbage, 'a', false)).code, 'malformed')
+    assert.equal((await on.mempool.add(garbage, 'a', false)).code, 'malformed')
   })
 
   it('T10 stops reading a batch after a few malformed transactions, and does not judge the rest', async () => {
     const on = await aNodeChain()
-    const outcomes = await on.pool.addMany(Array(64).fill({ bytes: Uint8Array.of(1) }), 'a', false)
+    const outcomes = await on.mempool.addMany(Array(64).fill({ bytes: Uint8Array.of(1) }), 'a', false)
     const codes = outcomes.map(({ code }) => code)
     assert.deepEqual(codes, [...Array(16).fill('malformed'), ...Array(48).fill('busy')])
   })
@@ -299,7 +299,9 @@ describe('the pool', () => {
     const on = await aNodeChain({ maxJobs: 1 })
     const { uuid } = await openElectionOn(on, 3)
     const codes = await Promise.all(
-      [0, 1, 2].map(async (voter) => (await on.pool.add(ballotOn(on, uuid, voter).bytes, 'a', false)).code),
+      [0, 1, 2].map(
+        async (voter) => (await on.mempool.add(ballotOn(on, uuid, voter).bytes, 'a', false)).code,
+      ),
     )
     assert.deepEqual(codes, ['accepted', 'accepted', 'busy'])
   })
@@ -313,10 +315,10 @@ describe('the pool', () => {
       },
     }
     // So small a pool gives groups no minimum.
-    const on = await aNodeChain({ pool: { maxTransactions: 64, maxSubmitted: 2 }, meter })
+    const on = await aNodeChain({ mempool: { maxTransactions: 64, maxSubmitted: 2 }, meter })
     const { uuid } = await openElectionOn(on, 5)
     const add = async (voter: number, from: string | undefined, isOurs: boolean): Promise<string> =>
-      (await on.pool.add(ballotOn(on, uuid, voter).bytes, from, isOurs)).code
+      (await on.mempool.add(ballotOn(on, uuid, voter).bytes, from, isOurs)).code
     const codes = await Promise.all([
       add(0, 'client', true),
       add(1, 'client', true),
@@ -340,7 +342,7 @@ describe('the pool', () => {
       sizes.push(jobs.length)
       return verify(jobs, urgency)
     }
-    const outcomes = await on.pool.addMany(
+    const outcomes = await on.mempool.addMany(
       [a!, Uint8Array.of(0), b!, a!, broken].map((bytes) => ({ bytes })),
       'a',
       false,
@@ -350,8 +352,8 @@ describe('the pool', () => {
       ['accepted', 'malformed', 'accepted', 'known', 'ballot-invalid'],
     )
     assert.deepEqual(sizes, [3])
-    assert.equal(on.pool.size, 2)
-    assert.equal(on.pool.verifying, 0)
+    assert.equal(on.mempool.size, 2)
+    assert.equal(on.mempool.verifying, 0)
   })
 
   it('has accelerators made for ballots of its own clients that come without, and passes them on with these', async () => {
@@ -363,10 +365,10 @@ describe('the pool', () => {
         const made = wantsAccelerator === true ? { made: Uint8Array.of(7) } : {}
         return { verdict: { ok: true, value: undefined }, accelerator: 'none', ...made }
       })
-    await on.pool.addMany([ours], undefined, true)
-    await on.pool.addMany([heard], 'a', false)
+    await on.mempool.addMany([ours], undefined, true)
+    await on.mempool.addMany([heard], 'a', false)
     assert.deepEqual(
-      [ours, heard].map(({ id }) => on.pool.get(id)?.accelerator),
+      [ours, heard].map(({ id }) => on.mempool.get(id)?.accelerator),
       [Uint8Array.of(7), undefined],
     )
   })
@@ -381,7 +383,7 @@ describe('the pool', () => {
         return { verdict: { ok: true, value: undefined }, accelerator: found[accelerator![0]!]! }
       })
     const offered = ballots.map(({ bytes }, index) => ({ bytes, accelerator: Uint8Array.of(index) }))
-    const outcomes = await on.pool.addMany(offered, 'a', false)
+    const outcomes = await on.mempool.addMany(offered, 'a', false)
     assert.deepEqual(
       outcomes.map(({ code, hasWrongAccelerator }) => [code, hasWrongAccelerator]),
       [
@@ -391,14 +393,14 @@ describe('the pool', () => {
       ],
     )
     assert.deepEqual(
-      ballots.map(({ id }) => on.pool.get(id)?.accelerator),
+      ballots.map(({ id }) => on.mempool.get(id)?.accelerator),
       [Uint8Array.of(0), undefined, undefined],
     )
     // Three transactions and what the wrong accelerator cost are gone.
     const left = PEER_TRANSACTIONS_BURST - 3 - WRONG_ACCELERATOR_TRANSACTIONS
     const garbage = { bytes: Uint8Array.of(1) }
     const codes = async (count: number): Promise<string | undefined> =>
-      (await on.pool.addMany(Array(count).fill(garbage), 'a', false))[0]?.code
+      (await on.mempool.addMany(Array(count).fill(garbage), 'a', false))[0]?.code
     assert.equal(await codes(left + 1), 'busy')
     assert.equal(await codes(left), 'malformed')
   })
@@ -409,7 +411,7 @@ describe('the pool', () => {
     const many = Array.from({ length: MAX_MEMPOOL_PER_SLOT + 2 }, (_, seed) => ({
       bytes: ballotOn(on, uuid, 0, `seed ${seed}`).bytes,
     }))
-    const outcomes = await on.pool.addMany(many, 'a', false)
+    const outcomes = await on.mempool.addMany(many, 'a', false)
     assert.equal(outcomes.filter(({ code }) => code === 'accepted').length, MAX_MEMPOOL_PER_SLOT)
     assert.equal(outcomes.filter(({ code }) => code === 'busy').length, 2)
   })
@@ -418,43 +420,47 @@ describe('the pool', () => {
     const on = await aNodeChain()
     const { uuid } = await openElectionOn(on, 1)
     const { bytes, id } = ballotOn(on, uuid, 0)
-    assert.equal(on.pool.find(id), undefined)
-    const adding = on.pool.add(bytes, 'a', false)
-    assert.equal(on.pool.get(id), undefined)
-    assert.deepEqual(on.pool.find(id)?.bytes, bytes)
-    assert.equal(on.pool.find(id), on.pool.find(id), 'a block that names it again causes no further copy')
+    assert.equal(on.mempool.find(id), undefined)
+    const adding = on.mempool.add(bytes, 'a', false)
+    assert.equal(on.mempool.get(id), undefined)
+    assert.deepEqual(on.mempool.find(id)?.bytes, bytes)
+    assert.equal(
+      on.mempool.find(id),
+      on.mempool.find(id),
+      'a block that names it again causes no further copy',
+    )
     await adding
-    assert.deepEqual(on.pool.find(id)?.bytes, bytes)
+    assert.deepEqual(on.mempool.find(id)?.bytes, bytes)
   })
 
   it('offers candidates in order of arrival, within a count and a number of bytes', async () => {
     const on = await aNodeChain()
     const { uuid } = await openElectionOn(on, 3)
     const all = [0, 1, 2].map((voter) => ballotOn(on, uuid, voter))
-    for (const { bytes } of all) await on.pool.add(bytes, 'a', false)
+    for (const { bytes } of all) await on.mempool.add(bytes, 'a', false)
     const encoded = (list: readonly Decoded[]): readonly Uint8Array[] => list.map(({ bytes }) => bytes)
     const bytes = all.map((one) => one.bytes)
     const size = bytes[0]!.length + bytes[1]!.length
-    assert.deepEqual(encoded(on.pool.candidates(10, 1e9)), bytes)
-    assert.deepEqual(encoded(on.pool.candidates(2, 1e9)), bytes.slice(0, 2))
-    assert.deepEqual(encoded(on.pool.candidates(10, size)), bytes.slice(0, 2))
-    assert.deepEqual(encoded(on.pool.candidates(10, size - 1)), bytes.slice(0, 1))
+    assert.deepEqual(encoded(on.mempool.candidates(10, 1e9)), bytes)
+    assert.deepEqual(encoded(on.mempool.candidates(2, 1e9)), bytes.slice(0, 2))
+    assert.deepEqual(encoded(on.mempool.candidates(10, size)), bytes.slice(0, 2))
+    assert.deepEqual(encoded(on.mempool.candidates(10, size - 1)), bytes.slice(0, 1))
   })
 
   it('keeps what a proposer could not take yet, and drops what it never can', async () => {
     const on = await aNodeChain()
     const { uuid } = await openElectionOn(on, 2)
     const [early, wrong] = [ballotOn(on, uuid, 0), ballotOn(on, uuid, 1)]
-    await on.pool.add(early.bytes, 'a', false)
-    await on.pool.add(wrong.bytes, 'a', false)
-    on.pool.drop(
+    await on.mempool.add(early.bytes, 'a', false)
+    await on.mempool.add(wrong.bytes, 'a', false)
+    on.mempool.drop(
       new Map([
         [early.id, { code: 'not-open', detail: '' }],
         [wrong.id, { code: 'ballot-exists', detail: '' }],
       ]),
     )
     assert.deepEqual(
-      [...on.pool.entries()].map(({ id }) => id),
+      [...on.mempool.entries()].map(({ id }) => id),
       [early.id],
     )
   })

@@ -11,7 +11,6 @@ import {
   MAX_BLOCK_BYTES,
   type Transaction,
 } from '../../../../core/ledger/index.ts'
-import { NO_METER } from '../../../../node/metrics/meter.ts'
 import {
   MIN_WAITING_TRANSACTIONS,
   PEER_TRANSACTIONS_BURST,
@@ -19,6 +18,7 @@ import {
 } from '../../../../node/mempool/limits.ts'
 import { Mempool, type MempoolOptions } from '../../../../node/mempool/mempool.ts'
 import { SubmissionQueue } from '../../../../node/mempool/submission-queue.ts'
+import { NO_METER } from '../../../../node/metrics/meter.ts'
 import { MAX_SUBMITTED_JOBS } from '../../../../node/verifier/limits.ts'
 import type { BallotVerifier } from '../../../../node/verifier/verifier.ts'
 import { quickBallots } from '../../../support/election/quick-ballots.ts'
@@ -112,10 +112,10 @@ function aNode({ chain, clock }: NodeChain, options: MempoolOptions = {}, maxJob
     ...inline,
     verify: (jobs, urgency) => inline.verify(jobs, urgency).then((all) => released.then(() => all)),
   }
-  const pool = new Mempool(options, { chain, clock, verifier, meter: NO_METER })
-  const line = new SubmissionQueue({ clock, chain, pool })
+  const mempool = new Mempool(options, { chain, clock, verifier, meter: NO_METER })
+  const line = new SubmissionQueue({ clock, chain, mempool })
   return {
-    pool,
+    mempool,
     hold: (): (() => void) => {
       let release = (): void => {}
       released = new Promise((resolve) => {
@@ -124,7 +124,7 @@ function aNode({ chain, clock }: NodeChain, options: MempoolOptions = {}, maxJob
       return release
     },
     gossip: async (all: readonly Transaction[], from = 'relay'): Promise<readonly string[]> =>
-      (await pool.addMany(offered(all), from, false)).map(({ code }) => code),
+      (await mempool.addMany(offered(all), from, false)).map(({ code }) => code),
     /** Returns the answer to a client that does not wait for a place in the line. */
     submit: async (transaction: Transaction, from = 'client'): Promise<string> => {
       const leaving = new AbortController()
@@ -145,9 +145,9 @@ describe('an election or office holder with little waiting', () => {
 
   it("passes the clients' line, which stays closed for the election that fills it by gossip", async () => {
     const { on, honest, hostile } = world
-    const { pool, gossip, submit } = aNode(on)
+    const { mempool, gossip, submit } = aNode(on)
     await gossip(hostile.ballots.slice(0, -1))
-    assert.ok(pool.ballots > MIN_WAITING_TRANSACTIONS)
+    assert.ok(mempool.ballots > MIN_WAITING_TRANSACTIONS)
     for (const one of Object.values(honest)) assert.equal(await submit(one), 'accepted', one.kind)
     assert.equal(await submit(hostile.ballots.at(-1)!), 'busy')
   })
@@ -162,32 +162,36 @@ describe('an election or office holder with little waiting', () => {
 
   it("is verified although another election's ballots fill the verifier's queue", async () => {
     const { on, honest, hostile } = world
-    const { gossip, submit, pool } = aNode(on, {}, MAX_SUBMITTED_JOBS)
+    const { gossip, submit, mempool } = aNode(on, {}, MAX_SUBMITTED_JOBS)
     // The verifier begins with the first ballot at once.
     const ballots = hostile.ballots.filter((_, i) => i % VOTERS > 0).slice(0, MAX_SUBMITTED_JOBS + 1)
     const flood = gossip(ballots)
-    assert.equal(pool.verifying, ballots.length)
+    assert.equal(mempool.verifying, ballots.length)
     assert.equal(await submit(honest.ballot), 'accepted')
     await flood
   })
 
   it("is verified although a stranger's forgeries in its name use up its minimum", async () => {
     const { on, honest, hostile } = world
-    const { gossip, submit, pool } = aNode(on)
+    const { gossip, submit, mempool } = aNode(on)
     const forgeries = Array.from({ length: 100 }, (_, i) => ({
       ...honest.draft,
       signature: new Uint8Array(64).fill(i),
     }))
-    const floods = [gossip(hostile.ballots), pool.addMany(offered(forgeries), 'stranger', true)]
+    const floods = [gossip(hostile.ballots), mempool.addMany(offered(forgeries), 'stranger', true)]
     assert.equal(await submit(honest.draft), 'accepted')
     await Promise.all(floods)
   })
 
   it('comes through a peer whose budget others have used up', async () => {
     const { on, honest, hostile } = world
-    const { pool, gossip } = aNode(on)
+    const { mempool, gossip } = aNode(on)
     await gossip(hostile.ballots.slice(1, 100))
-    await pool.addMany(Array(PEER_TRANSACTIONS_BURST - 99).fill({ bytes: Uint8Array.of(0) }), 'relay', false)
+    await mempool.addMany(
+      Array(PEER_TRANSACTIONS_BURST - 99).fill({ bytes: Uint8Array.of(0) }),
+      'relay',
+      false,
+    )
     assert.deepEqual(await gossip([hostile.ballots[100]!, honest.ballot]), ['busy', 'accepted'])
   })
 
@@ -213,7 +217,7 @@ describe('an election or office holder with little waiting', () => {
       from: fc.constantFrom('client', 'peer 0'),
     })
     const holds = fc.asyncProperty(situation, async ({ waiting, verifying, next, from, ...limits }) => {
-      const { pool, gossip, submit, hold } = aNode(on, limits)
+      const { mempool, gossip, submit, hold } = aNode(on, limits)
       const send = ({ kind, count, senders }: (typeof waiting)[number]): Promise<unknown>[] =>
         Array.from({ length: senders }, (_, sender) => {
           const own = hostile[kind].slice(0, count).filter((_, i) => i % senders === sender)
@@ -227,7 +231,7 @@ describe('an election or office holder with little waiting', () => {
       assert.equal(await answer, 'accepted')
       await Promise.all(pending)
       const { id } = identified(honest[next])
-      assert.ok(pool.candidates(64, MAX_BLOCK_BYTES).some((one) => one.id === id))
+      assert.ok(mempool.candidates(64, MAX_BLOCK_BYTES).some((one) => one.id === id))
     })
     await fc.assert(holds, { seed: 1, numRuns: 25, endOnFailure: true })
   })

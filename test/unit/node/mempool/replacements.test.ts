@@ -11,7 +11,7 @@ async function aScene() {
   await on.extend([ballotOn(on, uuid, 0).transaction])
   const second = ballotOn(on, uuid, 0, 'second').transaction as Required<TransactionOf<'ballot'>>
   const offer = async (one: TransactionOf<'ballot'>): Promise<string> =>
-    (await on.pool.add(encodeTransaction(one), 'a peer', false)).code
+    (await on.mempool.add(encodeTransaction(one), 'a peer', false)).code
   return { on, second, offer, bare: { kind: 'ballot', ballot: second.ballot } as const }
 }
 
@@ -30,7 +30,7 @@ describe('a node with a ballot that replaces another one', () => {
     const { on, second, offer } = await aScene()
     assert.equal(await offer(second), 'accepted')
     await on.extend([ballotOn(on, second.ballot.uuid, 0, 'rival').transaction])
-    assert.deepEqual([on.pool.size, await offer(second)], [0, 'other-ballot'])
+    assert.deepEqual([on.mempool.size, await offer(second)], [0, 'other-ballot'])
   })
 
   it("finds it by the transaction's id and by the ballot's id, and calls it known", async () => {

@@ -15,8 +15,8 @@ async function keepsMessage(
     end += bytes.length
     return { bytes: message.subarray(end - bytes.length, end) }
   })
-  await on.pool.addMany(views, 'a', false)
-  return ballots.map(({ id }) => on.pool.get(id)!.bytes.buffer === message.buffer)
+  await on.mempool.addMany(views, 'a', false)
+  return ballots.map(({ id }) => on.mempool.get(id)!.bytes.buffer === message.buffer)
 }
 
 describe('the pool keeps the message of its ballots', () => {

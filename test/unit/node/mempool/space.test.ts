@@ -13,6 +13,7 @@ import {
   seededRandom,
   thresholdTrustees,
 } from '../../../support/ledger/ledger-builders.ts'
+import { offer } from '../../../support/node/mempools.ts'
 import {
   aNodeChain,
   ballotOn,
@@ -20,7 +21,6 @@ import {
   openElectionOn,
   openElectionsOn,
 } from '../../../support/node/node-chain.ts'
-import { offer } from '../../../support/node/mempools.ts'
 
 /** Returns a transaction with the same names and a signature that a stranger made up. */
 function forged(transaction: Transaction, number: number): Transaction {
@@ -77,7 +77,7 @@ describe('unverified transactions in the pool', () => {
     })
 
   it('do not use up the share of the election that they name', async () => {
-    const on = await aNodeChain({ pool: { maxTransactions: 18 } })
+    const on = await aNodeChain({ mempool: { maxTransactions: 18 } })
     const { uuid } = await openElectionOn(on, 7)
     const [honest, ...others] = Array.from({ length: 7 }, (_, voter) => ballotOn(on, uuid, voter).transaction)
     const forgeries = others.flatMap((one) => [0, 1, 2].map((number) => forged(one, number)))
@@ -87,25 +87,25 @@ describe('unverified transactions in the pool', () => {
 
 describe("one party's valid transactions", () => {
   it("leave a validator's motion space in the pool and in the next block, if they are drafts", async () => {
-    const on = await aNodeChain({ pool: { maxTransactions: 18 } })
+    const on = await aNodeChain({ mempool: { maxTransactions: 18 } })
     for (let number = 0; number < 18; number++) await offer(on, aNumberedDraft(on, number))
     assert.equal(await offer(on, aMotionOn(on)), 'accepted')
-    const kinds = on.pool.candidates(2, 1e9).map(({ transaction }) => transaction.kind)
+    const kinds = on.mempool.candidates(2, 1e9).map(({ transaction }) => transaction.kind)
     assert.deepEqual(kinds, ['draft', 'motion'])
   })
 
   it("leave an election's trustees space in the pool and in the next block, if they are rolls", async () => {
-    const on = await aNodeChain({ pool: { maxTransactions: 18 } })
+    const on = await aNodeChain({ mempool: { maxTransactions: 18 } })
     const rolls = Array.from({ length: 18 }, (_, i) => aPreparation(on.networkId, aDraft(), aRoll(i + 1)))
     await on.extend([rolls[0]!.draft])
     for (const { chunks } of rolls) await offer(on, chunks[0]!)
     assert.equal(await offer(on, rolls[0]!.keys[0]!), 'accepted')
-    const kinds = on.pool.candidates(2, 1e9).map(({ transaction }) => transaction.kind)
+    const kinds = on.mempool.candidates(2, 1e9).map(({ transaction }) => transaction.kind)
     assert.deepEqual(kinds, ['rollChunk', rolls[0]!.keys[0]!.kind])
   })
 
   it("leave a validator's motion space in the pool, if they are the ballots of several elections", async () => {
-    const on = await aNodeChain({ pool: { maxTransactions: 64 } })
+    const on = await aNodeChain({ mempool: { maxTransactions: 64 } })
     const voters = [57, 7, 1]
     for (const [i, { uuid }] of (await openElectionsOn(on, voters)).entries())
       for (let voter = 0; voter < voters[i]!; voter++) await offer(on, ballotOn(on, uuid, voter).transaction)

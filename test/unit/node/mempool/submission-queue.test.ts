@@ -19,15 +19,15 @@ const TAKEN: MempoolOutcome = { code: 'accepted', detail: '' }
 function aLine() {
   const clock = createManualClock(1_735_689_600_000)
   const taken: { readonly from: string | undefined; readonly count: number }[] = []
-  const pool = {
+  const mempool = {
     ballots: 0,
     verifying: 0,
     // All transactions are ballots of one election.
     claimOf: () => ({ group: 'group', share: 'election' }),
-    placesOf: (_: unknown, most: number): number => most - pool.ballots,
+    placesOf: (_: unknown, most: number): number => most - mempool.ballots,
     hasMinimum: () => false,
     addMany: async (all: readonly OfferedTransaction[], from: string | undefined) => {
-      pool.ballots += all.length
+      mempool.ballots += all.length
       taken.push({ from, count: all.length })
       return all.map(() => TAKEN)
     },
@@ -38,13 +38,13 @@ function aLine() {
       commit = listener
     },
   }
-  const submissions = new SubmissionQueue({ clock, chain, pool })
+  const submissions = new SubmissionQueue({ clock, chain, mempool })
   /** A block takes this many transactions out of the pool. */
   const block = (count: number): void => {
-    pool.ballots -= count
+    mempool.ballots -= count
     commit({ block: { transactions: Array(count).fill({}) } } as unknown as CommittedBlock)
   }
-  return { clock, pool, taken, submissions, block }
+  return { clock, mempool, taken, submissions, block }
 }
 
 const batch = (count: number): readonly OfferedTransaction[] =>
@@ -63,8 +63,8 @@ describe('the line of clients', () => {
   })
 
   it('lets a client wait for the next block instead of refusing it', async () => {
-    const { submissions, pool, clock, block } = aLine()
-    pool.ballots = MIN_WAITING_TRANSACTIONS
+    const { submissions, mempool, clock, block } = aLine()
+    mempool.ballots = MIN_WAITING_TRANSACTIONS
     let outcomes: readonly MempoolOutcome[] | undefined
     void submissions.take(batch(5), 'a').then((all) => {
       outcomes = all
@@ -77,8 +77,8 @@ describe('the line of clients', () => {
   })
 
   it('answers busy after a while for those that found no place', async () => {
-    const { submissions, pool, clock } = aLine()
-    pool.ballots = MIN_WAITING_TRANSACTIONS - 2
+    const { submissions, mempool, clock } = aLine()
+    mempool.ballots = MIN_WAITING_TRANSACTIONS - 2
     const answer = submissions.take(batch(4), 'a')
     await clock.advance(SUBMISSION_PATIENCE_MS)
     assert.deepEqual(
@@ -89,8 +89,8 @@ describe('the line of clients', () => {
   })
 
   it('serves a voter before the rest of a large request', async () => {
-    const { submissions, pool, taken, clock, block } = aLine()
-    pool.ballots = MIN_WAITING_TRANSACTIONS
+    const { submissions, mempool, taken, clock, block } = aLine()
+    mempool.ballots = MIN_WAITING_TRANSACTIONS
     void submissions.take(batch(10 * SUBMISSION_QUANTUM), 'many')
     void submissions.take(batch(1), 'voter')
     block(SUBMISSION_QUANTUM + 1)
@@ -102,10 +102,10 @@ describe('the line of clients', () => {
   })
 
   it('accepts more when blocks are large, and less again after small ones', async () => {
-    const { submissions, pool, taken, clock, block } = aLine()
-    pool.ballots = MIN_WAITING_TRANSACTIONS
+    const { submissions, mempool, taken, clock, block } = aLine()
+    mempool.ballots = MIN_WAITING_TRANSACTIONS
     block(MIN_WAITING_TRANSACTIONS)
-    pool.ballots = WAITING_BLOCKS * MIN_WAITING_TRANSACTIONS - 1
+    mempool.ballots = WAITING_BLOCKS * MIN_WAITING_TRANSACTIONS - 1
     void submissions.take(batch(2), 'a')
     assert.deepEqual(taken, [{ from: 'a', count: 1 }])
     for (let blocks = 0; blocks < WAITING_BLOCKS_MEMORY; blocks++) block(1)
@@ -114,8 +114,8 @@ describe('the line of clients', () => {
   })
 
   it('forgets a client that has left', async () => {
-    const { submissions, pool, taken, clock, block } = aLine()
-    pool.ballots = MIN_WAITING_TRANSACTIONS
+    const { submissions, mempool, taken, clock, block } = aLine()
+    mempool.ballots = MIN_WAITING_TRANSACTIONS
     const leaving = new AbortController()
     const answer = submissions.take(batch(1), 'a', leaving.signal)
     leaving.abort()

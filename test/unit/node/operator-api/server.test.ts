@@ -2,10 +2,15 @@ import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { get } from 'node:http'
 import { join } from 'node:path'
-import { MAX_HTTP_TOKEN_LENGTH } from '../../../../node/operator-api/limits.ts'
-import { type OperatorEndpoint, type HttpServer, jsonResponse, startHttpServer } from '../../../../node/operator-api/server.ts'
 import { readHttpToken } from '../../../../node/keys/keys.ts'
 import { MIN_PASSPHRASE_LENGTH } from '../../../../node/keys/limits.ts'
+import { MAX_HTTP_TOKEN_LENGTH } from '../../../../node/operator-api/limits.ts'
+import {
+  type HttpServer,
+  jsonResponse,
+  type OperatorEndpoint,
+  startHttpServer,
+} from '../../../../node/operator-api/server.ts'
 import { failsWith } from '../../../support/basics/failures.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 

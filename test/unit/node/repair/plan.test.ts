@@ -4,16 +4,16 @@ import { MAX_ROUND } from '../../../../consensus/index.ts'
 import type {
   DatabaseCondition,
   GuardConditions,
-  WalCondition,
   LastSignedCondition,
+  WalCondition,
 } from '../../../../node/repair/check-data.ts'
 import type { OtherNode } from '../../../../node/repair/peer-heads.ts'
 import {
+  type HomeState,
+  planRepair,
   type RepairChoices,
   type RepairPlan,
-  planRepair,
   type RepairStep,
-  type HomeState,
 } from '../../../../node/repair/plan.ts'
 import { barrierAt } from '../../../../node/repair/signed-slots.ts'
 import { compareSlots, type SignedSlot } from '../../../../storage/index.ts'

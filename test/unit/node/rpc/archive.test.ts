@@ -4,8 +4,8 @@ import { type ArchiveEntry, writeArchive } from '../../../../core/election/index
 import { archiveTimestamp, boardEntries, electionRecord } from '../../../../core/ledger/index.ts'
 import { decodeCertifiedResponse, encodeUuid, type RequestHandler } from '../../../../network/index.ts'
 import { createBallotArchive } from '../../../../node/chain/ballot-archive.ts'
+import { type RpcDependencies, registerRpcHandlers } from '../../../../node/rpc/handlers.ts'
 import { ARCHIVE_PATIENCE_MS, MAX_ARCHIVES_AT_ONCE } from '../../../../node/rpc/limits.ts'
-import { registerRpcHandlers, type RpcDependencies } from '../../../../node/rpc/handlers.ts'
 import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../../support/node/node-chain.ts'
 
 const BLOCKS = 4

@@ -4,7 +4,6 @@ import { unwrap } from '../../../../core/base/index.ts'
 import { base58Digits } from '../../../../core/election/index.ts'
 import { memberUuid } from '../../../../core/ledger/index.ts'
 import {
-  type WatchResponse,
   decodeChanges,
   encodeWatchRequest,
   MAX_WATCHED_CHANGES,
@@ -12,6 +11,7 @@ import {
   type VoterRequest,
   WATCH_MS,
   type WatchRequest,
+  type WatchResponse,
 } from '../../../../network/index.ts'
 import { HALL_LEAD_MS, MAX_RECENT_CHANGES, PROOFS_AT_ONCE } from '../../../../node/rpc/limits.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'

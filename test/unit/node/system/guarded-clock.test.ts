@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
-import { guardClock } from '../../../../node/system/time/guarded-clock.ts'
 import { watchIncidents } from '../../../../node/health/incidents.ts'
 import { INCIDENT_MEMORY_MS, MIN_JUMP_DURATION_MS } from '../../../../node/health/limits.ts'
 import { CLOCK_HOLD_MS, MAX_CLOCK_STEP_MS } from '../../../../node/limits.ts'
+import { guardClock } from '../../../../node/system/time/guarded-clock.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 
 const HOUR_MS = 3_600_000

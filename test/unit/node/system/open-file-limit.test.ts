@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
 import { MAX_WEBSOCKET_SOCKETS } from '../../../../network/index.ts'
 import type { NodeSettings } from '../../../../node/home/settings.ts'
-import { MAX_HTTP_CONNECTIONS } from '../../../../node/operator-api/limits.ts'
 import { RESERVED_FILES } from '../../../../node/limits.ts'
+import { MAX_HTTP_CONNECTIONS } from '../../../../node/operator-api/limits.ts'
 import { socketShares } from '../../../../node/system/process/open-file-limit.ts'
 import { MAX_CHALLENGE_CONNECTIONS, MAX_CONNECTIONS } from '../../../../node/web/limits.ts'
 

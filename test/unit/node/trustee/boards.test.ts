@@ -32,10 +32,10 @@ import {
   waitingParts,
 } from '../../../support/trustees/on-chain.ts'
 import {
-  type TrusteeAdversary,
+  electionSeenBy,
   hidingMandatory,
   resigned,
-  electionSeenBy,
+  type TrusteeAdversary,
   tampering,
 } from '../../../support/trustees/tampering.ts'
 

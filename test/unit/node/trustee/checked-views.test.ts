@@ -13,10 +13,10 @@ import { aNodeChain, type NodeChain } from '../../../support/node/node-chain.ts'
 import { heldBy } from '../../../support/trustees/material.ts'
 import {
   aDraftOn,
+  electionWithCeremonyOn,
   finaliseWaiting,
   passTo,
   recordOn,
-  electionWithCeremonyOn,
   startTrusteeOn,
 } from '../../../support/trustees/on-chain.ts'
 import { responsesTo } from '../../../support/trustees/shown.ts'
@@ -93,7 +93,9 @@ describe('a trustee without a validator', () => {
     const { on, view } = await aClosedElection(false)
     const impossible = { ...view, record: { ...view.record, electionHash: new Uint8Array(32) } }
     const failures: unknown[] = []
-    const sent = await responsesTo(on, 'A', [impossible, view], { onFailure: (error) => failures.push(error) })
+    const sent = await responsesTo(on, 'A', [impossible, view], {
+      onFailure: (error) => failures.push(error),
+    })
     assert.deepEqual([failures, sent.length], [[], 1])
   })
 })

@@ -145,14 +145,14 @@ describe("a trustee's duty", () => {
         keyOf('validator 2'),
       )
     assert.deepEqual(duties(chain), { 'validator 1': 'commitment' })
-    assert.deepEqual(second(), { kind: 'commitment', place: 1 })
+    assert.deepEqual(second(), { kind: 'commitment', index: 1 })
     const names = ['validator 1', 'validator 2']
     extend(
       chain,
       names.map((name) => mandatoryCommitmentBy(chain.networkId, draft, name)),
     )
     assert.deepEqual(duties(chain), { 'validator 1': 'key' })
-    assert.deepEqual(second(), { kind: 'key', place: 1 })
+    assert.deepEqual(second(), { kind: 'key', index: 1 })
     extend(
       chain,
       names.map((name) => mandatoryKeyBy(chain.networkId, draft, name)),

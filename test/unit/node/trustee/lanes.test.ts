@@ -26,9 +26,9 @@ import { aNodeChain, type NodeChain } from '../../../support/node/node-chain.ts'
 import { heldBy, trusteeNamed } from '../../../support/trustees/material.ts'
 import {
   aDraftOn,
+  electionWithCeremonyOn,
   finaliseWaiting,
   passTo,
-  electionWithCeremonyOn,
   startTrusteeOn,
   waitingOn,
 } from '../../../support/trustees/on-chain.ts'

@@ -11,8 +11,8 @@ import {
   monthText,
   type TrusteeKeys,
 } from '../../../../node/keys/trustee-months.ts'
-import { EnvelopeHandler } from '../../../../node/trustee/envelopes.ts'
 import { attemptSecrets } from '../../../../node/trustee/dkg-secrets.ts'
+import { EnvelopeHandler } from '../../../../node/trustee/envelopes.ts'
 import { GENESIS_TIME, privateKeyOf, seededRandom, signed } from '../../../support/ledger/ledger-builders.ts'
 import { aDraftWithReturnCodes, RETURN_SECRET } from '../../../support/ledger/return-codes.ts'
 import { aCollectedLog } from '../../../support/node/collected-log.ts'
@@ -23,11 +23,11 @@ import { heldBy, seedOf } from '../../../support/trustees/material.ts'
 import {
   aDraftOn,
   ceremonyOn,
+  electionWithCeremonyOn,
   finaliseWaiting,
   forgetWaiting,
   passTo,
   recordOn,
-  electionWithCeremonyOn,
   startTrusteeOn,
   waitingOn,
 } from '../../../support/trustees/on-chain.ts'
@@ -43,7 +43,11 @@ function keysOf(name: string, forgotten = 0, isBackedUp = true): TrusteeKeys {
 
 /** Returns the source of a trustee's secrets, or the code of the refusal. */
 function sourceOf(on: NodeChain, { uuid }: ElectionDraft, place: number, keys: TrusteeKeys): string {
-  const secrets = attemptSecrets({ networkId: on.networkId, ...keys }, place, electionWithCeremonyOn(on, uuid))
+  const secrets = attemptSecrets(
+    { networkId: on.networkId, ...keys },
+    place,
+    electionWithCeremonyOn(on, uuid),
+  )
   return secrets.ok ? secrets.value.source : secrets.error.code
 }
 
@@ -138,7 +142,12 @@ describe('a trustee with month keys', () => {
       aDraftWithReturnCodes({ ...heldBy(2, ['A', 'B']), ...times }),
     )
     await letTrusteesWork(on, registrars)
-    const key = returnKeyBody(networkId, electionWithCeremonyOn(on, draft.uuid), RETURN_SECRET, seededRandom('key'))
+    const key = returnKeyBody(
+      networkId,
+      electionWithCeremonyOn(on, draft.uuid),
+      RETURN_SECRET,
+      seededRandom('key'),
+    )
     await on.extend([signed(networkId, key, 'registrar 1')])
     const { logger, lines } = aCollectedLog()
     const ask = (keys: TrusteeKeys): Promise<Uint8Array> =>

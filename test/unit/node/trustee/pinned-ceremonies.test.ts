@@ -41,10 +41,10 @@ import { heldBy, seedOf } from '../../../support/trustees/material.ts'
 import {
   aDraftOn,
   ceremonyOn,
+  electionWithCeremonyOn,
   finaliseWaiting,
   passTo,
   recordOn,
-  electionWithCeremonyOn,
   startTrusteeOn,
 } from '../../../support/trustees/on-chain.ts'
 import { responsesTo } from '../../../support/trustees/shown.ts'
@@ -69,7 +69,9 @@ async function aCeremony(steps: number, changes: Partial<ElectionDraft> = {}, ea
     const parts: Transaction[] = []
     for (const name of names)
       parts.push(
-        ...(step < earlier ? earlierPart(on, draft.uuid, name) : await responsesTo(on, name, views.slice(-1))),
+        ...(step < earlier
+          ? earlierPart(on, draft.uuid, name)
+          : await responsesTo(on, name, views.slice(-1))),
       )
     await on.extend(parts)
     views.push(electionWithCeremonyOn(on, draft.uuid))
@@ -147,7 +149,10 @@ describe('a trustee that has lost its record', () => {
     const { on, views } = await aCeremony(2)
     const { certificate } = (await aCeremony(1, heldBy(2, ['A', 'quorum', 'C']))).views[1]!.ceremony
       .members[1]!
-    assert.deepEqual(await responsesTo(on, 'A', [withMember(views[2]!, 1, { certificate: certificate! })]), [])
+    assert.deepEqual(
+      await responsesTo(on, 'A', [withMember(views[2]!, 1, { certificate: certificate! })]),
+      [],
+    )
   })
 
   it('does not complain about a share that its dealer has not signed', async () => {

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { TRUSTEE_RETRY_MS } from '../../../../node/trustee/limits.ts'
 import { aMotionFor, anApproval } from '../../../support/ledger/governance-builders.ts'
 import { aGenesis } from '../../../support/ledger/ledger-builders.ts'
-import { aNodeChain, type NodeChain, chainViewOf } from '../../../support/node/node-chain.ts'
+import { aNodeChain, chainViewOf, type NodeChain } from '../../../support/node/node-chain.ts'
 import { heldBy, trusteeNamed } from '../../../support/trustees/material.ts'
 import { aDraftOn, startTrusteeOn } from '../../../support/trustees/on-chain.ts'
 

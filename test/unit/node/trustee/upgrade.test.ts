@@ -13,9 +13,9 @@ const NAMES = ['A', 'B']
 /** Finalises the transactions in the pool that the ledger takes, and lets the trustees react. */
 async function finaliseValid(on: NodeChain): Promise<void> {
   await on.clock.settle()
-  const entries = [...on.pool.entries()]
+  const entries = [...on.mempool.entries()]
   const { rejected } = await on.chain.build(entries, on.chain.state().head.time + 1000)
-  on.pool.drop(rejected)
+  on.mempool.drop(rejected)
   await on.extend(entries.filter(({ id }) => !rejected.has(id)).map(({ transaction }) => transaction))
   await on.clock.settle()
 }

@@ -1,8 +1,8 @@
 /** Bases, answers that cannot win and cents, from a draft file to its verdict. */
 import { strict as assert } from 'node:assert'
 import { draftPreview } from '../../../../apps/office/plans/drafts/preview.ts'
-import { readDraft } from '../../../../apps/office/reading/drafts/draft-file.ts'
 import { collectProblems } from '../../../../apps/office/reading/drafts/draft-field.ts'
+import { readDraft } from '../../../../apps/office/reading/drafts/draft-file.ts'
 import { ruledIn } from '../../../../apps/office/reading/drafts/rules.ts'
 import { decide, ENGLISH_VERDICTS, resultView } from '../../../../client/verdict/index.ts'
 import { unwrap } from '../../../../core/base/index.ts'

@@ -1,10 +1,10 @@
 /** The plan of a publication, and the differences of a corrected copy. */
 import { strict as assert } from 'node:assert'
-import { hashOfPlan } from '../../../../apps/office/signing/plan.ts'
+import { problemLine } from '../../../../apps/office/diagnostics/problem.ts'
 import type { PublicationPlan } from '../../../../apps/office/plans/drafts/plan.ts'
 import { planPublication } from '../../../../apps/office/plans/drafts/plan.ts'
-import { problemLine } from '../../../../apps/office/diagnostics/problem.ts'
 import { differencesOf } from '../../../../apps/office/reading/drafts/differences.ts'
+import { hashOfPlan } from '../../../../apps/office/signing/plan.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { draftBody } from '../../../../core/ledger/index.ts'

@@ -26,9 +26,11 @@ const fileOf = (question: string, more = ''): unknown =>
   )
 const read = (question: string, more = ''): ReturnType<typeof readDraft> =>
   readDraft(fileOf(question, more), AROUND)
-const rulesOf = (question: string, more = ''): ElectionRules | undefined => rulesIn(unwrap(read(question, more)))
+const rulesOf = (question: string, more = ''): ElectionRules | undefined =>
+  rulesIn(unwrap(read(question, more)))
 const ruleOf = (question: string): unknown => rulesOf(question)?.questions[0]
-const faultOf = (result: Result<unknown, CodedError>): string => (result.ok ? 'accepted' : result.error.detail)
+const faultOf = (result: Result<unknown, CodedError>): string =>
+  result.ok ? 'accepted' : result.error.detail
 const atLeast = (numerator: number, denominator: number): object => ({
   comparison: 'at-least',
   numerator,

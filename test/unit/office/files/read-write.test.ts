@@ -3,7 +3,13 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readSecret } from '../../../../apps/cli/passphrase.ts'
 import { OfficeError } from '../../../../apps/office/error.ts'
-import { readInput, readText, replaceFile, replaceFileBy, writeNewFile } from '../../../../apps/office/files/read-write.ts'
+import {
+  readInput,
+  readText,
+  replaceFile,
+  replaceFileBy,
+  writeNewFile,
+} from '../../../../apps/office/files/read-write.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
 const codeOf = async (work: Promise<unknown>): Promise<string> => {

@@ -58,7 +58,11 @@ describe('commands, desk and letters', () => {
     assert.deepEqual(
       files.flatMap(({ path, text }) => (byOldData.test(text) ? [path] : [])),
       // An audit uses the client's words only for an archive, which has no times.
-      ['apps/office/format/english.ts', 'apps/office/format/local-time.ts', 'apps/office/reading/archives/results.ts'],
+      [
+        'apps/office/format/english.ts',
+        'apps/office/format/local-time.ts',
+        'apps/office/reading/archives/results.ts',
+      ],
     )
   })
 })

@@ -2,6 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { toJson } from '../../../../apps/office/format/text.ts'
 import { loadElection } from '../../../../apps/office/output/letters/election-file.ts'
 import { loadBack, sheetsField } from '../../../../apps/office/output/letters/sheets.ts'
 import {
@@ -9,7 +10,6 @@ import {
   secretOf,
   writeReturnSecret,
 } from '../../../../apps/office/register/codes/return-secret.ts'
-import { toJson } from '../../../../apps/office/format/text.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { digitsOf } from '../../../../core/election/return-codes/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { inspect } from 'node:util'
 import { grantOf, isTenant } from '../../../../apps/office/output/mail/grants.ts'
-import { TOKEN_RESPONSE_BYTES_MAX, TOKEN_MARGIN_MS } from '../../../../apps/office/output/mail/limits.ts'
+import { TOKEN_MARGIN_MS, TOKEN_RESPONSE_BYTES_MAX } from '../../../../apps/office/output/mail/limits.ts'
 import { MailConnection, type MailServer } from '../../../../apps/office/output/mail/server.ts'
 import { AccessToken } from '../../../../apps/office/output/mail/token.ts'
 import { aMailServer, smtpRejection, type TestMailServer } from '../../../support/office/mail-server.ts'
@@ -122,7 +122,8 @@ describe('signing in to a mail server by OAuth', () => {
       'client secret',
       (send) => assert.rejects(send(), { code: 'mail-sign-in-off', message: /"security defaults"/ }),
       {
-        onAuth: (_auth, _session, done) => done(smtpRejection(535, '5.7.139 SmtpClientAuthentication is disabled')),
+        onAuth: (_auth, _session, done) =>
+          done(smtpRejection(535, '5.7.139 SmtpClientAuthentication is disabled')),
       },
     ))
 

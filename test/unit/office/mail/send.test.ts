@@ -12,7 +12,7 @@ import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { MailLog } from '../../../../apps/office/output/mail/mail-log.ts'
 import type { MailRecipient } from '../../../../apps/office/output/mail/recipients.ts'
-import { type StopSignals, type MailingJob, sendMailing } from '../../../../apps/office/output/mail/send.ts'
+import { type MailingJob, type StopSignals, sendMailing } from '../../../../apps/office/output/mail/send.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aMailServer, smtpRejection, type TestMailServer } from '../../../support/office/mail-server.ts'
 import { WITH_LOADER } from '../../../support/source/loader.ts'
@@ -249,10 +249,13 @@ describe('a mailing', () => {
     ['5.2.2 mailbox full', { refused: 2 }],
   ] as const)
     it(`blames an address after the message only if the answer names it: ${answer}`, () =>
-      withServer({ reacts: () => Promise.reject(smtpRejection(550, answer)) }, async (_server, jobFor, path) => {
-        await sendMailing(jobFor(voters(2)), ENDS)
-        assert.deepEqual(await countsOf(path, voters(2)), counts)
-      }))
+      withServer(
+        { reacts: () => Promise.reject(smtpRejection(550, answer)) },
+        async (_server, jobFor, path) => {
+          await sendMailing(jobFor(voters(2)), ENDS)
+          assert.deepEqual(await countsOf(path, voters(2)), counts)
+        },
+      ))
 
   it('blames no address if the server refuses the sender when it hears of the recipient', () => {
     const answers = [
@@ -265,15 +268,20 @@ describe('a mailing', () => {
       '5.3.4 Message size exceeds fixed limit',
     ]
     const list = voters(answers.length)
-    return withServer({ refuses: () => smtpRejection(550, answers.pop()!) }, async (_server, jobFor, path) => {
-      await sendMailing(jobFor(list), ENDS)
-      assert.deepEqual(await countsOf(path, list), { waiting: list.length })
-    })
+    return withServer(
+      { refuses: () => smtpRejection(550, answers.pop()!) },
+      async (_server, jobFor, path) => {
+        await sendMailing(jobFor(list), ENDS)
+        assert.deepEqual(await countsOf(path, list), { waiting: list.length })
+      },
+    )
   })
 
   it('reaches the other voters although the server puts off the first ten in every pass', () =>
     withServer(
-      { refuses: (address) => (/^v(\d|10)@/.test(address) ? smtpRejection(450, 'no such domain') : undefined) },
+      {
+        refuses: (address) => (/^v(\d|10)@/.test(address) ? smtpRejection(450, 'no such domain') : undefined),
+      },
       async (_server, jobFor, path) => {
         const list = voters(13)
         for (const _ of [1, 2])

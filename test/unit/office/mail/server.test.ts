@@ -78,7 +78,9 @@ describe('the mail server of an office', () => {
       _session: unknown,
       done: (error: Error | null, response?: { user: string }) => void,
     ): void =>
-      username === 'ada' && password === 'secret' ? done(null, { user: 'ada' }) : done(smtpRejection(535, 'wrong'))
+      username === 'ada' && password === 'secret'
+        ? done(null, { user: 'ada' })
+        : done(smtpRejection(535, 'wrong'))
     return withServer({ authOptional: false, allowInsecureAuth: true, onAuth }, async ({ settings }) => {
       assert.equal(await send({ ...settings, user: 'ada' }, 'secret'), 'handed')
       await assert.rejects(send({ ...settings, user: 'ada' }, 'Secret'), { code: 'mail-login-refused' })

@@ -34,7 +34,10 @@ describe('the text of an e-mail', () => {
 
   it('names ballot papers only if it says that a ballot counts', () => {
     const text = { subject: 'Vote', text: '{papers}' }
-    assert.deepEqual([mailTextErrors('cast', text), mailTextErrors('notice', text)], [{}, { text: 'unknown-field' }])
+    assert.deepEqual(
+      [mailTextErrors('cast', text), mailTextErrors('notice', text)],
+      [{}, { text: 'unknown-field' }],
+    )
     assert.deepEqual(mailTextErrors('cast', { ...text, text: '{code}' }), { text: 'code-outside' })
   })
 })
@@ -104,6 +107,10 @@ describe('the name of an election', () => {
 
   it('does not make the desk refuse the text with the codes', () => {
     for (const name of ['code', 'o', '{code}', '{', 'e}', 'a } b {'])
-      assert.deepEqual(mailTextErrors('codes', { subject: 'Vote', text: '{voter} {code} {link}' }, name), {}, name)
+      assert.deepEqual(
+        mailTextErrors('codes', { subject: 'Vote', text: '{voter} {code} {link}' }, name),
+        {},
+        name,
+      )
   })
 })

@@ -13,24 +13,25 @@ import { VoterIndex } from '../../../../apps/enrolment/entries/people.ts'
 import { readPeople } from '../../../../apps/enrolment/open.ts'
 import { makeRolls } from '../../../../apps/enrolment/rolls/roll.ts'
 import { loadFacts, refusesMisread, saveFacts } from '../../../../apps/enrolment/serving/facts.ts'
+import { workbook } from '../../../../apps/office/files/spreadsheet.ts'
 import { readRankings } from '../../../../apps/office/reading/ballots/read.ts'
 import { PersonDirectory } from '../../../../apps/office/reading/voters/directory.ts'
 import { readVoterList, type VoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
 import { comparePeople } from '../../../../apps/office/register/codes/compare.ts'
 import { readHolders } from '../../../../apps/office/register/codes/credentials-file.ts'
 import { electorateOf, matchPaperList } from '../../../../apps/office/register/turnout/paper-list.ts'
-import { workbook } from '../../../../apps/office/files/spreadsheet.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { anEnrolment, SERVERS } from '../../../support/enrolment/merged-servers.ts'
-import { anOds, anXlsx, type TestCell, edited, FORMULA } from '../../../support/office/workbooks.ts'
+import { anOds, anXlsx, edited, FORMULA, type TestCell } from '../../../support/office/workbooks.ts'
 
 const FORMATS = ['"M"00000', '0', '#,##0" votes"', '"1"00', '"F"00000']
 const [MEMBER, WHOLE, VOTES, AFTER_ONE, FRIEND] = [1, 2, 3, 4, 5]
 const n = (value: number, style = MEMBER): TestCell => ({ value, style })
 const bookOf = (...rows: TestCell[][]): Uint8Array => anXlsx([{ name: 'A', rows }], FORMATS)
 const inUse = (book: Uint8Array): VoterList => unwrap(readVoterList(book, { isInUse: true }))
-const numbered = (ada: TestCell, ben: TestCell): Uint8Array => bookOf(['name', 'number'], ['Ada', ada], ['Ben', ben])
+const numbered = (ada: TestCell, ben: TestCell): Uint8Array =>
+  bookOf(['name', 'number'], ['Ada', ada], ['Ben', ben])
 
 function refusalOf(book: Uint8Array): string {
   const read = readVoterList(book)
@@ -162,7 +163,10 @@ describe('an election for which release 0.5 read 00042 instead of M00042', () =>
 
   it('keeps its enrolment server, at which both numbers mean one voter', () =>
     withList(async (file) => {
-      const people = new VoterIndex(await readPeople({ voters: { file }, person, confirmation: 'post' }), person)
+      const people = new VoterIndex(
+        await readPeople({ voters: { file }, person, confirmation: 'post' }),
+        person,
+      )
       assert.deepEqual(
         ['00042', 'M00042', '42'].map((sub) => people.find({ sub })),
         [people.all[0], people.all[0], undefined],
@@ -176,7 +180,9 @@ describe('an election for which release 0.5 read 00042 instead of M00042', () =>
         ['00042', 'M00043'].map((sub) => town.entry(sub, [town.ticket(0)], { sub })),
       )
       const head = { terms: { ...town.terms, person } }
-      const files = await Promise.all(SERVERS.map((desk) => town.evidence(directory, desk, { entries, head })))
+      const files = await Promise.all(
+        SERVERS.map((desk) => town.evidence(directory, desk, { entries, head })),
+      )
       const warnings: string[] = []
       const prompter = {
         warn: (text: string) => warnings.push(text),

@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert'
 import { personOf } from '../../../../apps/enrolment/entries/entry.ts'
 import { VoterIndex } from '../../../../apps/enrolment/entries/people.ts'
-import { readVoterList, type ListedVoter } from '../../../../apps/office/reading/voters/voter-list.ts'
+import { type ListedVoter, readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
 import { electorateOf, matchPaperList } from '../../../../apps/office/register/turnout/paper-list.ts'
 import { unwrap, utf8 } from '../../../../core/base/index.ts'
-import { anOds, anXlsx, type TestCell, edited } from '../../../support/office/workbooks.ts'
+import { anOds, anXlsx, edited, type TestCell } from '../../../support/office/workbooks.ts'
 
 const n = (value: number): TestCell => ({ value, style: 1 })
 const listOf = (format: string, ...rows: TestCell[][]): readonly ListedVoter[] =>

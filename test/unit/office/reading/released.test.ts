@@ -9,9 +9,21 @@ import { readList } from '../../../../apps/office/reading/tables/read.ts'
 import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
 import { readHolders } from '../../../../apps/office/register/codes/credentials-file.ts'
 import { readEnrolments } from '../../../../apps/office/register/codes/enrolments-file.ts'
-import { outcomeOf, type ReleaseReaders, type RecordedReading, readingsFile } from '../../../promises/readings.ts'
+import {
+  outcomeOf,
+  type RecordedReading,
+  type ReleaseReaders,
+  readingsFile,
+} from '../../../promises/readings.ts'
 
-const READERS: ReleaseReaders = { readVoterList, readRankings, readPabulib, readHolders, readEnrolments, readList }
+const READERS: ReleaseReaders = {
+  readVoterList,
+  readRankings,
+  readPabulib,
+  readHolders,
+  readEnrolments,
+  readList,
+}
 
 function loadReadings(release: string): readonly RecordedReading[] {
   return JSON.parse(brotliDecompressSync(readFileSync(readingsFile(release))).toString())

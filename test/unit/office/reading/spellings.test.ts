@@ -4,13 +4,13 @@ import { orFail } from '../../../../apps/office/error.ts'
 import { readPaperCount } from '../../../../apps/office/reading/ballots/paper-files.ts'
 import { readRankings } from '../../../../apps/office/reading/ballots/read.ts'
 import { readRuled } from '../../../../apps/office/reading/drafts/rules.ts'
-import { readStructured } from '../../../../apps/office/reading/tables/yaml-or-json.ts'
 import { readTime } from '../../../../apps/office/reading/tables/times.ts'
+import { readStructured } from '../../../../apps/office/reading/tables/yaml-or-json.ts'
 import { addressLines } from '../../../../apps/office/reading/voters/addresses/address.ts'
 import { proposeAddress } from '../../../../apps/office/reading/voters/addresses/address-roles.ts'
 import { addressesIn } from '../../../../apps/office/reading/voters/addresses/mail-addresses.ts'
-import { listWarnings, postalWarnings } from '../../../../apps/office/reading/voters/warnings.ts'
 import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
+import { listWarnings, postalWarnings } from '../../../../apps/office/reading/voters/warnings.ts'
 import { utf8 } from '../../../../core/base/index.ts'
 
 describe('everyday spellings', () => {
@@ -109,7 +109,8 @@ describe('everyday spellings', () => {
       orFail(readRankings(utf8(`id,Ann,Bob\n${first},1,2\n#2,2,1`))).warnings
     assert.match(warnings('1')!.join(), /counted despite # or \/\/: line 3/)
     assert.deepEqual(warnings('#1'), [])
-    const doubts = (first: string) => listWarnings(orFail(readVoterList(utf8(`id,name\n${first},Pia\n#2,Bo`))))
+    const doubts = (first: string) =>
+      listWarnings(orFail(readVoterList(utf8(`id,name\n${first},Pia\n#2,Bo`))))
     assert.deepEqual([doubts('1').length, doubts('#1').length], [1, 0])
   })
 

@@ -2,9 +2,9 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import {
-  totalsWarnings,
-  totalsStatus,
   revealsVotes,
+  totalsStatus,
+  totalsWarnings,
 } from '../../../../apps/office/reading/chain/totals-status.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
 import { checkTransaction } from '../../../../core/ledger/index.ts'

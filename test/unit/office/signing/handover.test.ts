@@ -1,5 +1,10 @@
 import assert from 'node:assert/strict'
-import { type HandoverStep, isHandover, openHandover, sealHandover } from '../../../../apps/office/signing/handover.ts'
+import {
+  type HandoverStep,
+  isHandover,
+  openHandover,
+  sealHandover,
+} from '../../../../apps/office/signing/handover.ts'
 import type { SigningKey } from '../../../../apps/office/signing/session.ts'
 import { concat, toHex, utf8 } from '../../../../core/base/index.ts'
 import { SIGNATURE_BYTES, sha256, sign } from '../../../../core/crypto/index.ts'

@@ -23,10 +23,10 @@ import {
   aSleepClock,
   certify,
   flipped,
-  type PeerLies,
   listResponse,
-  type TestPeer,
+  type PeerLies,
   type PeerView,
+  type TestPeer,
   viewOf,
 } from '../../../support/client/certified-peers.ts'
 import { createClient } from '../../../support/client/client.ts'

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { listSummary, layoutLines } from '../../../../apps/office/reading/voters/list-summary.ts'
+import { layoutLines, listSummary } from '../../../../apps/office/reading/voters/list-summary.ts'
 import { readVoterList, type VoterOptions } from '../../../../apps/office/reading/voters/voter-list.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { anXlsx } from '../../../support/office/workbooks.ts'

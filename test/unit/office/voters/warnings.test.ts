@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert'
-import { NAMED_IN_WARNING_MAX } from '../../../../apps/office/limits.ts'
 import { textOf } from '../../../../apps/office/diagnostics/message.ts'
+import { NAMED_IN_WARNING_MAX } from '../../../../apps/office/limits.ts'
 import { addressesIn } from '../../../../apps/office/reading/voters/addresses/mail-addresses.ts'
-import { listWarnings, postalWarnings } from '../../../../apps/office/reading/voters/warnings.ts'
 import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
+import { listWarnings, postalWarnings } from '../../../../apps/office/reading/voters/warnings.ts'
 import { unwrap, utf8 } from '../../../../core/base/index.ts'
 
 function warningsOf(text: string): string {

@@ -1,6 +1,6 @@
 /** The keys of voters who log in: what the browser keeps, and which key a log-in belongs to. */
 import assert from 'node:assert/strict'
-import { type VoterKey, openKeys } from '../../../../apps/pages/vote/enrolment/keys.ts'
+import { openKeys, type VoterKey } from '../../../../apps/pages/vote/enrolment/keys.ts'
 import { readArrival } from '../../../../apps/pages/vote/enrolment/log-in.ts'
 
 const aKey = (election: string, more: Partial<VoterKey> = {}): VoterKey => ({

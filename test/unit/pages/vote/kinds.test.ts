@@ -1,11 +1,11 @@
 /** Rankings, grades, points and lists, as the page checks them and as a ballot has them. */
 import assert from 'node:assert/strict'
-import { type VoterChoice, excessOf, NO_CHOICE } from '../../../../apps/pages/vote/choices.ts'
+import { excessOf, NO_CHOICE, type VoterChoice } from '../../../../apps/pages/vote/choices.ts'
 import type { QuestionRenderers } from '../../../../apps/pages/vote/kinds/kind.ts'
 import { openKinds } from '../../../../apps/pages/vote/kinds/kinds.ts'
 import { methodOf } from '../../../../client/index.ts'
 import type { Question } from '../../../../client/pages.ts'
-import { countBallots, type CountingMethod } from '../../../../core/election/counting/index.ts'
+import { type CountingMethod, countBallots } from '../../../../core/election/counting/index.ts'
 
 const ANSWERS = ['Green', 'Blue', 'Red']
 

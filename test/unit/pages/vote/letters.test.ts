@@ -72,7 +72,7 @@ describe('letters of an exchange on the page', () => {
       setItem: (name: string, value: string) => void values.set(name, value),
     } as Storage
     const keys = openKeys(() => storage)
-    const visit = {
+    const session = {
       voter: async () => ({
         ballotOf: async ({ credential }: { readonly credential: string }): Promise<VoterStatus> => ({
           election: 'the election',
@@ -85,7 +85,7 @@ describe('letters of an exchange on the page', () => {
         }),
       }),
     }
-    const state = { keys, visit, election: { uuid: 'the election' } } as unknown as EnrolmentState
+    const state = { keys, session, election: { uuid: 'the election' } } as unknown as EnrolmentState
     const prepared = (credential: string, cast: PreparedExchange['cast']): PreparedExchange => ({
       exchange: 'first',
       election: 'the election',

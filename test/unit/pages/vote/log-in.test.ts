@@ -3,22 +3,36 @@
 import { strict as assert } from 'node:assert'
 import { findUnconfirmed } from '../../../../apps/pages/vote/enrolment/enrolment.ts'
 import type { VoterKey } from '../../../../apps/pages/vote/enrolment/keys.ts'
-import { queryServers, chooseServer, handIn, leaveForLogIn } from '../../../../apps/pages/vote/enrolment/log-in.ts'
-import { isEnrolled, keyOf, type EnrolmentState, usableKey } from '../../../../apps/pages/vote/enrolment/state.ts'
+import {
+  chooseServer,
+  handIn,
+  leaveForLogIn,
+  queryServers,
+} from '../../../../apps/pages/vote/enrolment/log-in.ts'
+import {
+  type EnrolmentState,
+  isEnrolled,
+  keyOf,
+  usableKey,
+} from '../../../../apps/pages/vote/enrolment/state.ts'
 import { handInAt } from '../../../../client/enrolment/requests.ts'
 import type { DeskNotice, HandedIn, LoggedIn } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { privateKeyOf, keyOf as registrarKeyOf } from '../../../support/basics/parties.ts'
 import {
-  type ScriptedServer,
-  aServerKey,
-  aReceipt,
-  startScriptedServer,
-} from '../../../support/enrolment/scripted-server.ts'
-import { anEnrolmentServer, SERVER_ELECTION, type TestEnrolmentServer } from '../../../support/enrolment/enrolment-server.ts'
+  anEnrolmentServer,
+  SERVER_ELECTION,
+  type TestEnrolmentServer,
+} from '../../../support/enrolment/enrolment-server.ts'
 import { anIdentityProvider, type IdentityProvider } from '../../../support/enrolment/identity-provider.ts'
 import { anOpenEntry, type OpenEntry } from '../../../support/enrolment/log-in-entries.ts'
 import { SERVERS } from '../../../support/enrolment/merged-servers.ts'
+import {
+  aReceipt,
+  aServerKey,
+  type ScriptedServer,
+  startScriptedServer,
+} from '../../../support/enrolment/scripted-server.ts'
 import { addressOf, aState } from '../../../support/pages/enrolment-state.ts'
 import { memoryKeys } from '../../../support/pages/page-parts.ts'
 
@@ -161,7 +175,7 @@ describe("the nonce of a log-in: the voters' page, on its way to a server", () =
       keys: memoryKeys(),
       election: { uuid: election },
       addresses: ['cheating', 'honest'],
-      visit: { replace: () => {}, voter: async () => client },
+      session: { replace: () => {}, voter: async () => client },
       pause: async (ms: number) => void events.push(ms > 1000 ? 'waited' : 'hurried'),
     } as never
     Object.assign(globalThis, { location: { origin: '', assign: (to: string) => events.push(to) } })
@@ -269,7 +283,7 @@ describe("the receipts of an entry: the voters' page, with two honest servers an
       keys,
       pause: async () => {},
       election: { uuid: place.election },
-      visit: { replace: () => {}, voter: async () => client },
+      session: { replace: () => {}, voter: async () => client },
     } as never
   })
   afterEach(async () => {
@@ -334,7 +348,7 @@ describe("the receipts of an entry: the voters' page, with two honest servers an
         throw new Error('no network')
       },
     }
-    state = { ...state, visit: { replace: () => {}, voter: async () => client } as never }
+    state = { ...state, session: { replace: () => {}, voter: async () => client } as never }
     const otherTab = { ...state }
     await enrol(2, open, 'first')
     await handIn(otherTab, { token: 'second' })
@@ -380,7 +394,7 @@ describe("the receipts of an entry: the voters' page, with two honest servers an
     const ballotOf = async ({ credential }: { credential: string }) => ({
       isOnRoll: credential === first.nonce,
     })
-    const later: EnrolmentState = { ...state, visit: { voter: async () => ({ ballotOf }) } as never }
+    const later: EnrolmentState = { ...state, session: { voter: async () => ({ ballotOf }) } as never }
     const latest = state.keys.of(place.election)
     await findUnconfirmed(later)
     assert.equal(later.earlierKey?.code, first.nonce)
@@ -420,8 +434,8 @@ describe('a device whose entry a server has refused', () => {
       prepareLogIn: async (voter: unknown) => asked.push(voter),
     }
     const keys = { of: () => ({ entry: 'last' }) }
-    const visit = { voter: async () => client }
-    await queryServers({ keys, visit, election: { uuid: 'E' }, addresses: ['desk'] } as never)
+    const session = { voter: async () => client }
+    await queryServers({ keys, session, election: { uuid: 'E' }, addresses: ['desk'] } as never)
     assert.deepEqual(asked, [{ election: 'E', earlierEntry: 'last' }])
   })
 })

@@ -5,10 +5,10 @@ import { openingScreen, startScreen } from '../../../../apps/pages/vote/screens/
 import type { VoterSession } from '../../../../apps/pages/vote/session.ts'
 
 /** The voter has opened the link in a key file. The device has the key `stored`, if any. */
-function aVisit(phase: string, stored?: string, hasDesks = true): VoterSession {
+function aVisit(phase: string, stored?: string, hasServers = true): VoterSession {
   return {
     election: { uuid: 'E', name: 'N', description: '', phase, opensAt: 0, closesAt: 1 },
-    enrolments: { hasDesks },
+    enrolments: { hasServers },
     enrolment: { start: () => undefined, end: () => undefined, voting: () => ({ code: stored }) },
     memory: { typed: 'from the file', isFromLink: true },
     ownBallots: { of: () => undefined },

@@ -9,11 +9,11 @@ import { emptyMemory, type VoterSession } from '../../../../apps/pages/vote/sess
 describe("the voters' page, when the next voter starts with another code", () => {
   it('forgets the choices and the ballot of the voter before', async () => {
     const earlier = { ...emptyMemory(), typed: 'first', choices: [{}], prepared: Promise.resolve({}) }
-    const visit = { memory: earlier, frame: { show: () => undefined } } as unknown as VoterSession
-    await admit(visit, 'first')
-    assert.equal(visit.memory, earlier)
-    await admit(visit, 'second')
-    assert.deepEqual(visit.memory, { ...emptyMemory(), typed: 'second' })
+    const session = { memory: earlier, frame: { show: () => undefined } } as unknown as VoterSession
+    await admit(session, 'first')
+    assert.equal(session.memory, earlier)
+    await admit(session, 'second')
+    assert.deepEqual(session.memory, { ...emptyMemory(), typed: 'second' })
   })
 })
 

@@ -9,13 +9,13 @@ const HOUR_MS = 3_600_000
 async function offered(
   ...listed: readonly Omit<ListedElection, 'name' | 'phase'>[]
 ): Promise<readonly string[]> {
-  const visit = {} as VoterSession
+  const session = {} as VoterSession
   const voter = {
     currentElections: async () => listed.map((one) => ({ ...one, name: one.uuid })),
     election: async (name: string) => ({ series: { name } }),
   }
-  await onlyElection(visit, voter as unknown as VotersClient)
-  return visit.elections.map(({ uuid }) => uuid)
+  await onlyElection(session, voter as unknown as VotersClient)
+  return session.elections.map(({ uuid }) => uuid)
 }
 
 describe("the list on the voters' page", () => {

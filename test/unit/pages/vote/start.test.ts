@@ -7,8 +7,8 @@ import { codeOf, PageError } from '../../../../apps/pages/parts/errors.ts'
 import { writeTime } from '../../../../apps/pages/parts/times.ts'
 import type { VoterKey } from '../../../../apps/pages/vote/enrolment/keys.ts'
 import {
-  refreshLetters,
   prepareLetter,
+  refreshLetters,
   reserveOpening,
 } from '../../../../apps/pages/vote/enrolment/letters.ts'
 import { queryServers } from '../../../../apps/pages/vote/enrolment/log-in.ts'
@@ -41,7 +41,8 @@ const OPEN = { election, opensAt: 0, closesAt: Date.UTC(9000), provider: 'P' }
 describe('the start of an election, for a voter with a letter', () => {
   withDocument()
 
-  const shows = (state: EnrolmentState, text: string): boolean => JSON.stringify(startOf(state)).includes(`"${text}"`)
+  const shows = (state: EnrolmentState, text: string): boolean =>
+    JSON.stringify(startOf(state)).includes(`"${text}"`)
 
   function duringExchange(notice?: Partial<DeskNotice>): EnrolmentState {
     const state = aState(['c'], {
@@ -116,13 +117,13 @@ function aRefusingState(names: readonly string[], exchanges: readonly Exchange[]
     prepareExchange: ({ election }: { readonly election: PageError['code'] }) =>
       Promise.reject(new PageError(election, 'refused')),
   }
-  const visit = {
+  const session = {
     voter: async () => client,
     texts: () => TEXTS,
     language: () => 'en',
     time: (at: number) => writeTime('en', at),
   }
-  return { visit, election: { uuid: 'E' }, letters: { kind: 'open', exchanges: names } } as never
+  return { session, election: { uuid: 'E' }, letters: { kind: 'open', exchanges: names } } as never
 }
 
 describe("the code in a link: a stranger's link to the voters' page", () => {
@@ -130,7 +131,7 @@ describe("the code in a link: a stranger's link to the voters' page", () => {
 
   it('does not hide the key on the device behind its own code', () => {
     const offersKey = (typed: string): boolean => {
-      const visit = {
+      const session = {
         election: { uuid: 'E', name: 'N', description: '', phase: 'open', opensAt: 0, closesAt: 1 },
         enrolment: { start: () => undefined, end: () => undefined, voting: () => ({ code: 'own' }) },
         memory: { typed, isFromLink: true },
@@ -139,7 +140,7 @@ describe("the code in a link: a stranger's link to the voters' page", () => {
         language: () => 'en',
         time: (at: number) => writeTime('en', at),
       }
-      return JSON.stringify(startScreen(visit as unknown as VoterSession)).includes('"own-key"')
+      return JSON.stringify(startScreen(session as unknown as VoterSession)).includes('"own-key"')
     }
     assert.deepEqual(['other', 'own'].map(offersKey), [true, false])
   })
@@ -166,7 +167,10 @@ describe("the code in a link: a stranger's link to the voters' page", () => {
   it('leaves the date of the reserve to a voter who has compared the code with the letter', async () => {
     const exchanges = [anExchange('abandoned'), anExchange('open'), anExchange('frozen', LATER)]
     const state = aRefusingState(['not-open', 'unknown-credential'], exchanges)
-    const said = await letterErrorOf(state, await prepareLetter(state, 'code').catch((error: unknown) => error))
+    const said = await letterErrorOf(
+      state,
+      await prepareLetter(state, 'code').catch((error: unknown) => error),
+    )
     assert.equal(said(), `${TEXTS.notExchangeable} ${TEXTS.ifSameLater({ time: writeTime('en', LATER) })}`)
   })
 
@@ -189,7 +193,7 @@ async function seenByPage(chain: TestChain, uuid: string) {
   const voter = await aVoterOf(chain)
   try {
     const election = await voter.election(uuid)
-    const state = { election, visit: { voter: async () => voter } } as unknown as EnrolmentState
+    const state = { election, session: { voter: async () => voter } } as unknown as EnrolmentState
     await refreshLetters(state)
     const marked = (await voter.elections()).filter(({ exchangeFor }) => exchangeFor !== undefined)
     return {

@@ -14,9 +14,9 @@ import type { SubmittedForm } from '../../forms.ts'
 import {
   actions,
   attributesOf,
-  type PageContent,
-  type LabelledValue,
   facts,
+  type LabelledValue,
+  type PageContent,
   panelOf,
   quiet,
   remark,
@@ -25,8 +25,8 @@ import {
 } from '../../frame/components.ts'
 import { button, errorAt, field, select, selectField } from '../../frame/fields.ts'
 import type { FieldErrors } from '../../page.ts'
-import { linesToConfirm, warningTexts, isHeadingOpen, lineFields, linesFrom } from './warnings.ts'
 import { clashIn, meaningOptions, meaningsOf, rolesOf } from './meanings.ts'
+import { isHeadingOpen, lineFields, linesFrom, linesToConfirm, warningTexts } from './warnings.ts'
 
 /** Cuts a long cell off. */
 export function shortened(text: string): string {
@@ -35,7 +35,10 @@ export function shortened(text: string): string {
 }
 
 /** Returns the meanings of each column: those of the submitted form, or else those of the layout. */
-function meaningsIn({ headings, roles }: VoterListLayout, form?: SubmittedForm): readonly (readonly string[])[] {
+function meaningsIn(
+  { headings, roles }: VoterListLayout,
+  form?: SubmittedForm,
+): readonly (readonly string[])[] {
   return headings.map((_, column) =>
     form === undefined
       ? meaningsOf(roles, column)

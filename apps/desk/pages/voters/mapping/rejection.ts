@@ -40,7 +40,11 @@ export function namesakeAddresses(
     .find(({ cells }) => new Set(cells.map(nameKey).filter(Boolean)).size === rows.length)
 }
 
-export function listRejectionHtml(texts: Texts, error: VoterListRejection, layout: VoterListLayout | undefined): Html | undefined {
+export function listRejectionHtml(
+  texts: Texts,
+  error: VoterListRejection,
+  layout: VoterListLayout | undefined,
+): Html | undefined {
   // The office's text ends with advice for the command line, which a clerk cannot follow.
   const [statement] = error.detail.split(/[.;] (?=[^.;]* --[a-z])/)
   const exact = paragraph(`${statement}.`, { lang: 'en', dir: 'ltr' })

@@ -1,10 +1,14 @@
 /** The question which lines of a list are meant, if a column such as "Voted on paper" may say so. */
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { userText } from '../../../../office/format/html.ts'
 import { textOf } from '../../../../office/diagnostics/message.ts'
+import { userText } from '../../../../office/format/html.ts'
 import type { VoterListLayout } from '../../../../office/reading/voters/layout.ts'
 import type { MappingOptions } from '../../../../office/reading/voters/mapping.ts'
-import { openColumnWarning, openColumns, valueColumns } from '../../../../office/reading/voters/open-columns.ts'
+import {
+  openColumns,
+  openColumnWarning,
+  valueColumns,
+} from '../../../../office/reading/voters/open-columns.ts'
 import { columnsText } from '../../../../office/reading/voters/proposal/mapping-warning.ts'
 import { selectionMessage } from '../../../../office/reading/voters/selection.ts'
 import { valueKey } from '../../../../office/reading/voters/values.ts'
@@ -49,7 +53,11 @@ export function rowsFrom(form: SubmittedForm, layout: VoterListLayout): MappingO
 }
 
 /** Says which lines are taken, and names the open columns, apart from those with the headings `used`. */
-export function rowsTexts(texts: Texts, layout: VoterListLayout, used: readonly string[] = []): readonly string[] {
+export function rowsTexts(
+  texts: Texts,
+  layout: VoterListLayout,
+  used: readonly string[] = [],
+): readonly string[] {
   const { selection, headings } = layout
   return [
     ...(selection ? [selectionMessage(selection, headings)] : []),

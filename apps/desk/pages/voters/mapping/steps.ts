@@ -17,15 +17,15 @@ import { proposedList, withRoles, withRows } from '../../../model/voters/mapping
 import type { OfferedList } from '../../../store/election.ts'
 import type { ListKind } from '../../../store/known-columns.ts'
 import type { SubmittedForm } from '../../forms.ts'
-import { actions, type PageContent, details, paragraph } from '../../frame/components.ts'
+import { actions, details, type PageContent, paragraph } from '../../frame/components.ts'
 import { button, choices, electionForm, field, hidden } from '../../frame/fields.ts'
-import type { FieldErrors, DeskPageRequest, DeskScreen } from '../../page.ts'
+import type { DeskPageRequest, DeskScreen, FieldErrors } from '../../page.ts'
 import { columnFields, columnsFrom } from './columns.ts'
-import { linesToConfirm, lineFields, linesFrom } from './warnings.ts'
-import { fileOptionsFrom, fileFields } from './file.ts'
-import { lineErrorOf, linesToSkip, namesakeAddresses, listRejectionHtml } from './rejection.ts'
+import { fileFields, fileOptionsFrom } from './file.ts'
+import { lineErrorOf, linesToSkip, listRejectionHtml, namesakeAddresses } from './rejection.ts'
 import { rowsFields, rowsFrom } from './rows.ts'
 import { decimalFields, mayHaveVotes, votesFields, votesFrom } from './votes.ts'
+import { lineFields, linesFrom, linesToConfirm } from './warnings.ts'
 
 /** An uploaded list, as the desk reads it now. */
 export interface ListImport {
@@ -89,7 +89,7 @@ export function listFields({ voters: t }: Texts, errors: FieldErrors): PageConte
 /** Stores the list of {@link listFields}; undefined if the form has none. */
 export async function uploadedList(
   request: DeskPageRequest,
-  election: Pick<DeskElection, 'folder' | 'journal'>,
+  election: Pick<DeskElection, 'folder' | 'progress'>,
   kind: ListKind,
   form: SubmittedForm,
 ): Promise<OfferedList | undefined> {
@@ -143,12 +143,7 @@ export async function mappingScreen(
   const open = list.ok ? undefined : optionOf(list.error)
   const refusal = !list.ok && listRejectionHtml(texts, list.error, layout)
   if (layout === undefined || step === 'columns') {
-    const questions = fileFields(
-      texts,
-      view,
-      await fileChoicesOf(election.folder, offered),
-      offered.options,
-    )
+    const questions = fileFields(texts, view, await fileChoicesOf(election.folder, offered), offered.options)
     const again = [questions.map((one) => choices(one)), actions(button(t.read, 'read', 'secondary'))]
     const folded = questions.length > 0 && details(t.isMisread, formOf(current, again))
     const named = [...(offered.options.keepRows ?? []), ...(lineErrorOf(view)?.lines ?? [])]

@@ -79,7 +79,11 @@ export function votesFrom(
 }
 
 /** Asks for the decimal sign by an example from the list, such as 1.250. */
-export function decimalFields(texts: Texts, { rows, columns }: VoterListLayout, errors: FieldErrors): PageContent {
+export function decimalFields(
+  texts: Texts,
+  { rows, columns }: VoterListLayout,
+  errors: FieldErrors,
+): PageContent {
   const t = texts.columns.votes
   const cells = rows.map((row) => (row.cells[columns.weight!] ?? '').normalize('NFKC'))
   const number = cells.find((cell) => /[.,]/.test(cell)) ?? cells[0]!

@@ -1,7 +1,7 @@
 /** The doubts about a list. A doubt about who is a voter becomes a question without a preselected answer. */
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { userText } from '../../../../office/format/html.ts'
 import { textOf } from '../../../../office/diagnostics/message.ts'
+import { userText } from '../../../../office/format/html.ts'
 import { nameIn } from '../../../../office/reading/voters/columns.ts'
 import type { VoterListLayout } from '../../../../office/reading/voters/layout.ts'
 import type { MappingWarning } from '../../../../office/reading/voters/proposal/mapping-warning.ts'
@@ -35,7 +35,12 @@ export function linesToConfirm({ doubts }: VoterListLayout): readonly number[] {
   return doubts.flatMap(({ lines = [] }) => lines).slice(0, TABLE_ROWS_MAX)
 }
 
-export function lineFields(texts: Texts, layout: VoterListLayout, errors: FieldErrors, form?: SubmittedForm): PageContent {
+export function lineFields(
+  texts: Texts,
+  layout: VoterListLayout,
+  errors: FieldErrors,
+  form?: SubmittedForm,
+): PageContent {
   const t = texts.columns.doubtful
   // A doubt quotes only the start of a line, which may lack the name.
   const nameOn = (line: number): string =>

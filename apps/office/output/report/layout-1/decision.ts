@@ -1,16 +1,16 @@
 /** Draws the questions of a decision in layout 1, and writes its turnout and its time. */
 import {
+  type DecidedElection,
   type DecidedNumbers,
   type DecidedQuestion,
-  type DecidedElection,
   withdrawnNames,
 } from '../../../../../client/verdict/index.ts'
 import { exchangeIn } from '../../../../../core/election/internal.ts'
-import { type Layout1Html, html, linesHtml, userText } from './markup.ts'
+import type { Layout1Locale } from './locale.ts'
+import { html, type Layout1Html, linesHtml, userText } from './markup.ts'
 import { quorumLines, ruleLines } from './rules.ts'
 import { countSentences, type Layout1Sentences, verdictSentences } from './sentences.ts'
 import { tableHtml, tableNotes } from './table.ts'
-import type { Layout1Locale } from './locale.ts'
 
 /** Returns the section of a question, and the reasons that it gives. `lot` is the sentence about its lot. */
 export function drawQuestion(
@@ -37,19 +37,30 @@ ${one.kind === 'votes' ? tableHtml(one, decision, locale) : ''}${figures}
 }
 
 /** Writes the verdict on a question. */
-export function questionSentences(one: DecidedQuestion, decision: DecidedElection, locale: Layout1Locale): Layout1Sentences {
+export function questionSentences(
+  one: DecidedQuestion,
+  decision: DecidedElection,
+  locale: Layout1Locale,
+): Layout1Sentences {
   return one.kind === 'votes'
     ? verdictSentences(one.question, one.rule, one.verdict, locale)
     : numbersSentences(one, decision, locale)
 }
 
 /** Says how many paper ballots a count of rankings or grades includes. */
-export function sourceLines({ turnout }: DecidedElection, { verdict: t, format }: Layout1Locale): readonly string[] {
+export function sourceLines(
+  { turnout }: DecidedElection,
+  { verdict: t, format }: Layout1Locale,
+): readonly string[] {
   const { paper = 0n } = turnout.ballots
   return paper > 0n ? [t.withPaper({ ballots: format.number(paper) })] : []
 }
 
-function numbersSentences(one: DecidedNumbers, decision: DecidedElection, locale: Layout1Locale): Layout1Sentences {
+function numbersSentences(
+  one: DecidedNumbers,
+  decision: DecidedElection,
+  locale: Layout1Locale,
+): Layout1Sentences {
   const { question, rule, verdict, ballots } = one
   const { counting, format } = locale
   if (verdict.kind === 'withheld' || verdict.kind === 'no-quorum')
@@ -98,7 +109,10 @@ export function turnoutLines(decision: DecidedElection, locale: Layout1Locale): 
   return [...lines, ...paperDoubts(decision, locale), ...quorum]
 }
 
-function quorumFigureLines({ quorum, rules }: DecidedElection, { verdict: t, format }: Layout1Locale): readonly string[] {
+function quorumFigureLines(
+  { quorum, rules }: DecidedElection,
+  { verdict: t, format }: Layout1Locale,
+): readonly string[] {
   if (quorum === undefined) return []
   const text = (number: bigint): string =>
     format.votes(number, quorum.counts === 'weights' ? rules?.weightScale : 1)

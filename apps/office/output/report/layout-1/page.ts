@@ -14,7 +14,7 @@ import {
   type TrustRoot,
 } from '../../../../../client/index.ts'
 import { answerNames } from '../../../../../client/rules/index.ts'
-import { type DecidedQuestion, type DecidedElection, decide } from '../../../../../client/verdict/index.ts'
+import { type DecidedElection, type DecidedQuestion, decide } from '../../../../../client/verdict/index.ts'
 import { toBase64, toHex } from '../../../../../core/base/index.ts'
 import { sha256 } from '../../../../../core/crypto/index.ts'
 import {
@@ -24,12 +24,17 @@ import {
   openingOf,
   registrarsOf,
 } from '../../../../../core/ledger/index.ts'
-import { type DeclaredResult, declaredFigures, type DeclarationLayout, type DeclaringNetwork } from '../declaration-layout.ts'
+import {
+  type DeclarationLayout,
+  type DeclaredResult,
+  type DeclaringNetwork,
+  declaredFigures,
+} from '../declaration-layout.ts'
 import { drawQuestion, finalityLines, questionSentences, turnoutLines } from './decision.ts'
 import type { Layout1Language } from './format.ts'
-import { type Layout1Html, html, isolated, lineHtml, linesHtml, listed, userText } from './markup.ts'
-import { STYLE } from './style.ts'
 import { hasLanguage, type Layout1Locale, layoutLocale } from './locale.ts'
+import { html, isolated, type Layout1Html, lineHtml, linesHtml, listed, userText } from './markup.ts'
+import { STYLE } from './style.ts'
 
 export const LAYOUT_1: DeclarationLayout = {
   hasLanguage,
@@ -121,7 +126,11 @@ ${linesHtml(turnout)}${reconciliationHtml(result, locale)}</section>
 `
 }
 
-function lotLine({ lots, questions }: ElectionFigures, question: number, { page, format }: Layout1Locale): readonly string[] {
+function lotLine(
+  { lots, questions }: ElectionFigures,
+  question: number,
+  { page, format }: Layout1Locale,
+): readonly string[] {
   const order = lots?.find((lot) => lot.question === question)?.order
   const names = order?.map((answer) => isolated(answerNames(questions[question]!)[answer]!))
   return names === undefined ? [] : [page.lot({ names: format.names(names) })]
@@ -141,7 +150,10 @@ function reconciliationHtml({ parts }: DeclaredResult, locale: Layout1Locale): L
   return html`<dl>${sumsHtml(all, locale)}</dl>${linesHtml(doubts)}`
 }
 
-function sumsHtml(all: readonly ReconciliationFigures[], { reconciliation: t, format }: Layout1Locale): Layout1Html {
+function sumsHtml(
+  all: readonly ReconciliationFigures[],
+  { reconciliation: t, format }: Layout1Locale,
+): Layout1Html {
   const sum = (key: keyof typeof t.rows | 'cutOffStrikes'): number | undefined =>
     all.some((one) => one[key] !== undefined)
       ? all.reduce((total, one) => total + (one[key] ?? 0), 0)
@@ -189,7 +201,11 @@ function signersOf(records: readonly ElectionRecord[], genesis: CertifiedGenesis
   ]
 }
 
-function evidenceHtml({ id, parts }: DeclaredResult, trust: TrustRoot, { page: t }: Layout1Locale): Layout1Html {
+function evidenceHtml(
+  { id, parts }: DeclaredResult,
+  trust: TrustRoot,
+  { page: t }: Layout1Locale,
+): Layout1Html {
   const pair = (name: string, value: Layout1Html): Layout1Html =>
     html`<tr><th scope="row">${name}</th><td>${value}</td></tr>`
   const code = (text: string): Layout1Html => html`<code>${text}</code>`

@@ -1,25 +1,29 @@
 /** Writes an election's rules as the sentences of layout 1. */
 import {
-  type QuestionAnswers,
   answerNames,
   dependsOnEligible,
   type NamedBase,
   namedBase,
+  type QuestionAnswers,
 } from '../../../../../client/rules/index.ts'
 import {
   type BasePart,
   type ContestRule,
+  type ElectionRules,
   type ListsRule,
   type Majority,
   majoritiesOf,
   type QuestionRule,
-  type ElectionRules,
   type RequiredShare,
 } from '../../../../../core/election/rules/index.ts'
 import { amountText, type Layout1Locale, weightText } from './locale.ts'
 
 /** Returns the sentences that state a question's rule, the most important first. */
-export function ruleLines(question: QuestionAnswers, rule: QuestionRule, locale: Layout1Locale): readonly string[] {
+export function ruleLines(
+  question: QuestionAnswers,
+  rule: QuestionRule,
+  locale: Layout1Locale,
+): readonly string[] {
   const { rules: t } = locale
   const names = answerNames(question).map(locale.name)
   const portion = (majority: Majority): string => majorityText(majority, rule.kind, locale)

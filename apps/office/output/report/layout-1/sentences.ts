@@ -1,6 +1,6 @@
 /** Writes the verdict on a question as the sentences of layout 1. */
 import type { CountedNumbers } from '../../../../../client/counting/index.ts'
-import { type QuestionAnswers, answerNames } from '../../../../../client/rules/index.ts'
+import { answerNames, type QuestionAnswers } from '../../../../../client/rules/index.ts'
 import { candidateNames, type DecidedVotes } from '../../../../../client/verdict/index.ts'
 import { assert } from '../../../../../core/base/index.ts'
 import type { BudgetRule, MotionRule, QuestionRule } from '../../../../../core/election/rules/index.ts'
@@ -11,8 +11,8 @@ import type {
   SeatsVerdict,
   SeatTie,
 } from '../../../../../core/election/verdict/index.ts'
-import { majorityText } from './rules.ts'
 import { amountText, type Layout1Locale, weightText } from './locale.ts'
+import { majorityText } from './rules.ts'
 
 export interface Layout1Sentences {
   readonly headline: readonly string[]
@@ -64,7 +64,12 @@ function namesAmong(all: readonly string[], { format, name }: Layout1Locale): Na
   return (numbers) => format.all(numbers.map((number) => name(all[number]!)))
 }
 
-function motionSentences(rule: MotionRule, verdict: MotionVerdict, names: Names, locale: Layout1Locale): Layout1Sentences {
+function motionSentences(
+  rule: MotionRule,
+  verdict: MotionVerdict,
+  names: Names,
+  locale: Layout1Locale,
+): Layout1Sentences {
   const { verdict: t } = locale
   const { yes, no, status } = verdict
   const reasons = [
@@ -100,7 +105,12 @@ function seatSentences(
   return { headline, reasons: [...reasons, ...hurdleLines(verdict, locale)] }
 }
 
-function listSentences(question: QuestionAnswers, verdict: ListsVerdict, names: Names, locale: Layout1Locale): Layout1Sentences {
+function listSentences(
+  question: QuestionAnswers,
+  verdict: ListsVerdict,
+  names: Names,
+  locale: Layout1Locale,
+): Layout1Sentences {
   const { verdict: t } = locale
   const winners = [...verdict.lists.entries()].filter(([, { seats }]) => seats > 0)
   winners.sort(([, one], [, other]) => other.seats - one.seats)
@@ -117,7 +127,11 @@ function listSentences(question: QuestionAnswers, verdict: ListsVerdict, names: 
   return { headline, reasons: [...reasons, ...people] }
 }
 
-function brokenTieLines(tie: SeatTie | undefined, names: Names, { verdict: t }: Layout1Locale): readonly string[] {
+function brokenTieLines(
+  tie: SeatTie | undefined,
+  names: Names,
+  { verdict: t }: Layout1Locale,
+): readonly string[] {
   if (tie?.chosen === undefined) return []
   const decided = tie.isByLot ? t.lotDecided : t.tieDecided
   return [t.tied({ names: names(tie.answers), count: tie.seats }), decided({ names: names(tie.chosen) })]
@@ -137,7 +151,12 @@ function hurdleLines(
   )
 }
 
-function budgetSentences(rule: BudgetRule, verdict: BudgetVerdict, names: Names, locale: Layout1Locale): Layout1Sentences {
+function budgetSentences(
+  rule: BudgetRule,
+  verdict: BudgetVerdict,
+  names: Names,
+  locale: Layout1Locale,
+): Layout1Sentences {
   const { verdict: t } = locale
   const { status, funded, spent, left, ties } = verdict
   const money = (amount: number): string => amountText(amount, rule, locale)
@@ -160,7 +179,10 @@ function budgetSentences(rule: BudgetRule, verdict: BudgetVerdict, names: Names,
 }
 
 /** Names the winners of a ranked or graded question, and says what decided each tie. */
-export function countSentences({ answers, method, settings, outcome }: CountedNumbers, locale: Layout1Locale): Layout1Sentences {
+export function countSentences(
+  { answers, method, settings, outcome }: CountedNumbers,
+  locale: Layout1Locale,
+): Layout1Sentences {
   const { counting: t, format, name } = locale
   const { winners, seats, ties } = outcome
   const names = namesAmong(answers, locale)

@@ -1,10 +1,10 @@
 /** Draws the table of a question's votes in layout 1. */
-import { type VoteAmounts, amountsOf, type ResultRow, rowCells } from '../../../../../client/result/index.ts'
+import { amountsOf, type ResultRow, rowCells, type VoteAmounts } from '../../../../../client/result/index.ts'
 import {
   answerRows,
   candidateRows,
-  type DecidedVotes,
   type DecidedElection,
+  type DecidedVotes,
   openTieOf,
   withdrawnAnswers,
   withdrawnCandidates,
@@ -12,9 +12,9 @@ import {
 import { abstentionsOf } from '../../../../../core/election/rules/index.ts'
 import { compareVotes } from '../../../../../core/election/verdict/index.ts'
 import { sideOf } from './format.ts'
-import { type Layout1Html, html, userText } from './markup.ts'
-import { baseText } from './rules.ts'
 import { amountText, type Layout1Locale, weightText } from './locale.ts'
+import { html, type Layout1Html, userText } from './markup.ts'
+import { baseText } from './rules.ts'
 
 interface Mark {
   readonly mark?: string
@@ -38,7 +38,11 @@ interface Column {
 
 const UNMARKED: Mark = { isWinner: false }
 
-export function tableHtml(question: DecidedVotes, decision: DecidedElection, locale: Layout1Locale): Layout1Html {
+export function tableHtml(
+  question: DecidedVotes,
+  decision: DecidedElection,
+  locale: Layout1Locale,
+): Layout1Html {
   const columns = columnsOf(question, decision, locale)
   const headings = columns.map(({ heading }) => html`<th scope="col" class="number">${heading}</th>`)
   const head = html`<thead><tr><th scope="col">${locale.verdict.columns.answer}</th>${headings}</tr></thead>`
@@ -142,7 +146,11 @@ function candidateMark(
     : { mark: marks.substitute({ number: format.number(place + 1) }), isWinner: false }
 }
 
-function columnsOf(question: DecidedVotes, decision: DecidedElection, locale: Layout1Locale): readonly Column[] {
+function columnsOf(
+  question: DecidedVotes,
+  decision: DecidedElection,
+  locale: Layout1Locale,
+): readonly Column[] {
   const { verdict: t, format } = locale
   const { rule, verdict, base } = question
   const columns = decision.columns.map(

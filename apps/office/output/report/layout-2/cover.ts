@@ -1,10 +1,14 @@
 /** Draws the first sheet of a declaration with several results: the table of the vote, in layout 2. */
-import { answerRows, type DecidedQuestion, type DecidedElection } from '../../../../../client/verdict/index.ts'
+import {
+  answerRows,
+  type DecidedElection,
+  type DecidedQuestion,
+} from '../../../../../client/verdict/index.ts'
 import { companionOf } from '../../../../../core/ledger/index.ts'
 import type { DeclaredResult, DeclaringNetwork } from '../declaration-layout.ts'
 import { turnoutLines } from '../layout-1/decision.ts'
-import { type Layout1Html, html, lineHtml, linesHtml, userText } from '../layout-1/markup.ts'
 import { type Layout1Locale, weightText } from '../layout-1/locale.ts'
+import { html, type Layout1Html, lineHtml, linesHtml, userText } from '../layout-1/markup.ts'
 import { countTable } from './figures.ts'
 import { LABELS } from './labels.ts'
 import { sentencesOf } from './sentences.ts'

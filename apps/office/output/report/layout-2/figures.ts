@@ -2,8 +2,8 @@
 import type { CountedNumbers } from '../../../../../client/counting/index.ts'
 import type { DecidedQuestion } from '../../../../../client/verdict/index.ts'
 import { addFractions, type Fraction, remainingAnswers } from '../../../../../core/election/counting/index.ts'
-import { type Layout1Html, html, lineHtml } from '../layout-1/markup.ts'
 import type { Layout1Locale } from '../layout-1/locale.ts'
+import { html, type Layout1Html, lineHtml } from '../layout-1/markup.ts'
 import { LABELS } from './labels.ts'
 
 /** Maximum number of columns of figures on a sheet. A wider table is divided. */
@@ -38,7 +38,10 @@ export function figuresOf(one: DecidedQuestion, locale: Layout1Locale): Layout1H
 }
 
 /** Returns the figures of all answers that have not withdrawn, the winners first. */
-export function countTable({ answers, outcome, grades, settings }: CountedNumbers, locale: Layout1Locale): CountTable {
+export function countTable(
+  { answers, outcome, grades, settings }: CountedNumbers,
+  locale: Layout1Locale,
+): CountTable {
   const { format, name } = locale
   const t = LABELS[locale.language]
   const ranked = 'ranking' in outcome ? outcome.ranking.flat() : []
@@ -87,7 +90,10 @@ export function countTable({ answers, outcome, grades, settings }: CountedNumber
   }
 }
 
-function tablesHtml({ caption, columns, rows }: CountTable, { verdict: t }: Layout1Locale): readonly Layout1Html[] {
+function tablesHtml(
+  { caption, columns, rows }: CountTable,
+  { verdict: t }: Layout1Locale,
+): readonly Layout1Html[] {
   return Array.from({ length: Math.ceil(columns.length / MAX_COLUMNS) }, (_, i) => {
     const part = (all: readonly string[]): readonly Layout1Html[] =>
       all.slice(i * MAX_COLUMNS, (i + 1) * MAX_COLUMNS).map(lineHtml)

@@ -7,12 +7,17 @@
 import { decide } from '../../../../../client/verdict/index.ts'
 import { toHex } from '../../../../../core/base/index.ts'
 import { registrarsOf } from '../../../../../core/ledger/index.ts'
-import { type DeclaredResult, declaredFigures, type DeclarationLayout, type DeclaringNetwork } from '../declaration-layout.ts'
+import {
+  type DeclarationLayout,
+  type DeclaredResult,
+  type DeclaringNetwork,
+  declaredFigures,
+} from '../declaration-layout.ts'
 import type { Layout1Language } from '../layout-1/format.ts'
-import { type Layout1Html, html, userText } from '../layout-1/markup.ts'
+import { hasLanguage, type Layout1Locale, layoutLocale } from '../layout-1/locale.ts'
+import { html, type Layout1Html, userText } from '../layout-1/markup.ts'
 import { pagesHtml, sheetHtml } from '../layout-1/page.ts'
 import { STYLE } from '../layout-1/style.ts'
-import { hasLanguage, type Layout1Locale, layoutLocale } from '../layout-1/locale.ts'
 import { coverHtml } from './cover.ts'
 import { figuresOf } from './figures.ts'
 import { LABELS } from './labels.ts'
@@ -51,7 +56,11 @@ export const LAYOUT_2: DeclarationLayout = {
 }
 
 /** Draws a line for the place and date, and a named line for each registrar. */
-function signaturesHtml(results: readonly DeclaredResult[], { genesis }: DeclaringNetwork, locale: Layout1Locale): Layout1Html {
+function signaturesHtml(
+  results: readonly DeclaredResult[],
+  { genesis }: DeclaringNetwork,
+  locale: Layout1Locale,
+): Layout1Html {
   const t = LABELS[locale.language]
   const keys = results.flatMap(({ parts }) => parts.flatMap(({ record }) => registrarsOf(record)))
   const names = new Map(keys.map((key) => [toHex(key), genesis.nameOf('registrar', key)]))

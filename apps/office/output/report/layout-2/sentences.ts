@@ -1,17 +1,25 @@
 /** Adds sentences about uncertain ballots, and about lots in rankings and grades, to those of layout 1. */
 import { type CountedNumbers, isByLot } from '../../../../../client/counting/index.ts'
-import type { DecidedQuestion, DecidedElection } from '../../../../../client/verdict/index.ts'
+import type { DecidedElection, DecidedQuestion } from '../../../../../client/verdict/index.ts'
 import { questionSentences, sourceLines } from '../layout-1/decision.ts'
-import { countSentences, type Layout1Sentences } from '../layout-1/sentences.ts'
 import type { Layout1Locale } from '../layout-1/locale.ts'
+import { countSentences, type Layout1Sentences } from '../layout-1/sentences.ts'
 import { MESSAGES } from './messages.ts'
 
-export function sentencesOf(one: DecidedQuestion, decision: DecidedElection, locale: Layout1Locale): Layout1Sentences {
+export function sentencesOf(
+  one: DecidedQuestion,
+  decision: DecidedElection,
+  locale: Layout1Locale,
+): Layout1Sentences {
   const { headline, reasons } = verdictSentences(one, decision, locale)
   return { headline, reasons: [...reasons, ...uncertainLines(one, decision, locale)] }
 }
 
-function verdictSentences(one: DecidedQuestion, decision: DecidedElection, locale: Layout1Locale): Layout1Sentences {
+function verdictSentences(
+  one: DecidedQuestion,
+  decision: DecidedElection,
+  locale: Layout1Locale,
+): Layout1Sentences {
   const { verdict } = one
   if (verdict.kind === 'withheld' && verdict.gap === 'uncertain')
     return { headline: [MESSAGES[locale.language].withheld], reasons: [] }

@@ -18,15 +18,15 @@ import {
   isInvalidWord,
   isStamp,
   isWholeNumber,
+  memoizeCells,
   numberedHeading,
   placeIn,
-  memoizeCells,
   wordKey,
 } from '../cells.ts'
 import { isLabel, subjectOf } from '../headings.ts'
 import { isStrictRanking, KINDS } from '../kinds.ts'
-import { type BallotColumn, columnNamed, columnText, type BallotTable } from '../layout.ts'
-import { rejectFile, LISTED_MAX, neededKind, numbered, quote, type RankingOptions } from '../rankings.ts'
+import { type BallotColumn, type BallotTable, columnNamed, columnText } from '../layout.ts'
+import { LISTED_MAX, neededKind, numbered, quote, type RankingOptions, rejectFile } from '../rankings.ts'
 import { isCounts } from './copies.ts'
 import { canBePlaces, hasNames, numbersRows, rolesOf } from './roles.ts'
 
@@ -136,7 +136,11 @@ function namedPlaces(places: readonly string[], table: BallotTable): readonly Ba
 }
 
 /** Uses the columns that known answers head. If an answer has none, another column can be a misspelling. */
-function knownAnswers(used: readonly BallotColumn[], table: BallotTable, options: RankingOptions): ChosenColumns {
+function knownAnswers(
+  used: readonly BallotColumn[],
+  table: BallotTable,
+  options: RankingOptions,
+): ChosenColumns {
   const { answers: all = [] } = options
   const answers = used.map((column) => answerOf(column, all))
   if (new Set(answers.map(wordKey)).size < used.length) refuseQuestions(used)
@@ -150,7 +154,8 @@ function knownAnswers(used: readonly BallotColumn[], table: BallotTable, options
       !(isComplete && (subjectOf(one.heading) || hasNames(one, table))),
   )
   const reason = `is none of the answers ${listText(all)}`
-  if (used.length === 0) rejectFile(`${columnText(strays[0]!)} ${reason}; correct the name. ${asPlaces(strays)}`)
+  if (used.length === 0)
+    rejectFile(`${columnText(strays[0]!)} ${reason}; correct the name. ${asPlaces(strays)}`)
   refuseStrays(strays, reason, 'If it is one of them, correct the name.')
   return { used, answers }
 }
@@ -185,7 +190,11 @@ function inferredAnswers(
 }
 
 /** Uses the columns of numbers in a sheet without a heading. */
-function unnamedAnswers(used: readonly BallotColumn[], table: BallotTable, options: RankingOptions): ChosenColumns {
+function unnamedAnswers(
+  used: readonly BallotColumn[],
+  table: BallotTable,
+  options: RankingOptions,
+): ChosenColumns {
   const { answers } = options
   const top = used.map(({ cells }) => cells[0]!).filter(Boolean)
   if (
@@ -233,7 +242,11 @@ function needsHeading({ columns, number }: BallotTable, { method = 'stv' }: Rank
 const TURNED = 'it seems to have a column for each ballot; transpose the list so that each ballot is a row'
 
 /** Refuses a sheet whose rows seem to be answers, or whose columns seem to be ballots. */
-function refuseTurned(words: readonly BallotColumn[], { columns }: BallotTable, { answers }: RankingOptions): void {
+function refuseTurned(
+  words: readonly BallotColumn[],
+  { columns }: BallotTable,
+  { answers }: RankingOptions,
+): void {
   const numbers = columns.filter((column) => !words.includes(column))
   const ballots = columns.filter(({ heading }) => subjectOf(heading) === 'id' && /\d/.test(heading))
   if (ballots.length > 1)
@@ -276,7 +289,11 @@ function refuseQuestions(columns: readonly BallotColumn[]): void {
 }
 
 /** Sorts columns with headings such as "2nd choice". No other column may look like one more place. */
-function headedPlaces(headed: readonly BallotColumn[], table: BallotTable, options: RankingOptions): readonly BallotColumn[] {
+function headedPlaces(
+  headed: readonly BallotColumn[],
+  table: BallotTable,
+  options: RankingOptions,
+): readonly BallotColumn[] {
   if (options.grades !== undefined)
     rejectFile(`its headings are places, not answers with grades. ${asAnswers(headed)}`)
   const others = table.columns.filter((one) => !headed.includes(one) && !isLabel(one.heading))
@@ -407,7 +424,9 @@ const AS_VOTES = 'If the headings are answers, write marks as x, and numbers wit
 
 /** Refuses columns that can be read in both layouts. */
 function refusePlacesOrAnswers(columns: readonly BallotColumn[]): never {
-  rejectFile(`${columnText(columns[0]!)} can be a place or an answer. ${asAnswers(columns)} ${asPlaces(columns)}`)
+  rejectFile(
+    `${columnText(columns[0]!)} can be a place or an answer. ${asAnswers(columns)} ${asPlaces(columns)}`,
+  )
 }
 
 /** Refuses to leave out columns unasked. `otherwise` says how to count them. */

@@ -1,7 +1,7 @@
 /** Finds the column that says how many equal ballots each row stands for. */
 
 import { headingKey } from '../../tables/headings.ts'
-import { isAmong, isEmptyPlace, isStamp, isWholeNumber, numberIn, memoizeCells } from '../cells.ts'
+import { isAmong, isEmptyPlace, isStamp, isWholeNumber, memoizeCells, numberIn } from '../cells.ts'
 import { isCopiesHeading, isLabel } from '../headings.ts'
 import type { BallotColumn, BallotTable } from '../layout.ts'
 import type { RankingOptions } from '../rankings.ts'
@@ -23,7 +23,11 @@ export function canBeIds(column: BallotColumn): boolean {
 }
 
 /** Whether a column that seems to count equal ballots has the number of marks in each row instead. */
-export function countsMarks({ heading, cells }: BallotColumn, used: readonly BallotColumn[], { number }: BallotTable): boolean {
+export function countsMarks(
+  { heading, cells }: BallotColumn,
+  used: readonly BallotColumn[],
+  { number }: BallotTable,
+): boolean {
   const marksIn = (row: number): number => used.filter((one) => number(one.cells[row]!) !== 0).length
   const isMarks = cells.every((cell, row) => number(cell) === marksIn(row))
   return isMarks && !/ballots|papers|voters|weight/i.test(heading) && cells.some((cell) => number(cell) !== 1)

@@ -11,21 +11,21 @@ import { isEmptyPlace, placeIn } from '../cells.ts'
 import { isCopiesHeading, isLabel, isRankingHeading } from '../headings.ts'
 import {
   type BallotColumn,
+  type BallotTable,
+  type CountColumns,
   columnNamed,
   columnText,
   findColumn,
-  type CountColumns,
   partsOf,
   rolesIn,
-  type BallotTable,
 } from '../layout.ts'
 import type { BallotMapping } from '../mapping.ts'
-import { rejectFile, neededKind, numbered, quote, type RankingOptions, catchRejection } from '../rankings.ts'
+import { catchRejection, neededKind, numbered, quote, type RankingOptions, rejectFile } from '../rankings.ts'
 import { OWN_HEADING } from '../write.ts'
 import { asCopies, chooseColumns, isSettled } from './columns.ts'
 import { canBeCopies, canBeIds, countsMarks, hasAmounts, isHeadedAsCopies } from './copies.ts'
-import { labelledRows, refuseSums, rowWarnings } from './row-warnings.ts'
 import { fitOf } from './roles.ts'
+import { labelledRows, refuseSums, rowWarnings } from './row-warnings.ts'
 
 export interface BallotMappingProposal {
   readonly mapping: BallotMapping
@@ -34,7 +34,11 @@ export interface BallotMappingProposal {
 }
 
 /** Completes what the options and their mapping state. A fault names the option that settles the sheet. */
-export function proposeColumns(whole: BallotTable, given: RankingOptions, isOtherFile: boolean): BallotMappingProposal {
+export function proposeColumns(
+  whole: BallotTable,
+  given: RankingOptions,
+  isOtherFile: boolean,
+): BallotMappingProposal {
   const { mapping } = given
   const isOwn = mapping === undefined && whole.columns[0]?.heading === OWN_HEADING
   const unwanted = optionColumns(whole, given.leaveOut, given)
@@ -120,7 +124,9 @@ function guessedParts(table: BallotTable, options: RankingOptions): Chosen {
   const places = (options.places ?? []).map((name) => columnNamed(table, name))
   const twice = places.find((one, i) => places.indexOf(one) < i)
   if (twice !== undefined)
-    rejectFile(`--places names ${columnText(twice)} twice; name each column once, by its heading or its number`)
+    rejectFile(
+      `--places names ${columnText(twice)} twice; name each column once, by its heading or its number`,
+    )
   const headed = table.columns.filter((one) => !places.includes(one) && isHeadedAsCopies(one, options))
   const rest = table.columns.filter((one) => one !== named && !headed.includes(one))
   if (rest.length === 0)

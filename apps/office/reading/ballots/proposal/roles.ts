@@ -9,8 +9,8 @@ import {
   isEmptyPlace,
   isMark,
   isStamp,
-  numberedHeading,
   memoizeCells,
+  numberedHeading,
   wordKey,
 } from '../cells.ts'
 import { isLabel, isOnlyId, subjectOf } from '../headings.ts'
@@ -81,7 +81,11 @@ export function fitOf(column: BallotColumn, votes: readonly BallotColumn[], tabl
   return 'open'
 }
 
-function rankedShare(rows: BallotTable['rows'], columns: readonly BallotColumn[], { number }: BallotTable): number {
+function rankedShare(
+  rows: BallotTable['rows'],
+  columns: readonly BallotColumn[],
+  { number }: BallotTable,
+): number {
   const ballots = rows.map(({ cells }) => columns.map(({ at }) => number(cells[at] ?? '') ?? 0))
   const cast = ballots.filter((ballot) => ballot.some((place) => place > 0))
   return cast.filter(isStrictRanking).length / Math.max(1, rows.length)
@@ -124,7 +128,12 @@ function isSum({ cells }: BallotColumn, votes: readonly BallotColumn[], { number
 }
 
 /** Whether a column has texts, rather than votes that are mistyped or written in words. */
-function isText(column: BallotColumn, fit: Fit, { number }: BallotTable, { grades }: RankingOptions): boolean {
+function isText(
+  column: BallotColumn,
+  fit: Fit,
+  { number }: BallotTable,
+  { grades }: RankingOptions,
+): boolean {
   const { at, heading, cells, texts } = column
   const isLikeVote = memoizeCells(
     (text: string) => !CODE.test(text) && !isStamp(text) && (number(text) ?? Number(SHORT.test(text))) > 0,

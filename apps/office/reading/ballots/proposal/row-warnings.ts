@@ -5,8 +5,8 @@ import type { TableRow } from '../../tables/table.ts'
 import { columnsOption, optionText } from '../advice.ts'
 import { isAmong, isInvalidWord } from '../cells.ts'
 import { isStrictRanking } from '../kinds.ts'
-import { type BallotColumn, columnText, type CountColumns, rowText, type BallotTable } from '../layout.ts'
-import { rejectFile, neededKind, quote, type RankingOptions, someOf } from '../rankings.ts'
+import { type BallotColumn, type BallotTable, type CountColumns, columnText, rowText } from '../layout.ts'
+import { neededKind, quote, type RankingOptions, rejectFile, someOf } from '../rankings.ts'
 
 /** Refuses or warns of invalid ballots, and of a last row that has the sums for `answers`. */
 export function rowWarnings(

@@ -3,18 +3,22 @@
 import { COLUMNS_MAX } from '../../../limits.ts'
 import type { TableRow } from '../../tables/table.ts'
 import { optionText } from '../advice.ts'
-import { areSameNames, isAmong, isEmptyPlace, isStamp, placeIn, memoizeCells, wordKey } from '../cells.ts'
+import { areSameNames, isAmong, isEmptyPlace, isStamp, memoizeCells, placeIn, wordKey } from '../cells.ts'
 import { isBallotHeading, isLabel } from '../headings.ts'
-import { filled, isLetter, numbersOf, type RowMapping, rowText, type BallotTable } from '../layout.ts'
+import { type BallotTable, filled, isLetter, numbersOf, type RowMapping, rowText } from '../layout.ts'
 import type { BallotMapping } from '../mapping.ts'
-import { rejectFile, quote, type RankingOptions, someOf } from '../rankings.ts'
+import { quote, type RankingOptions, rejectFile, someOf } from '../rankings.ts'
 import { OWN_HEADING } from '../write.ts'
 
 /** Maximum number of rows of a title. */
 const TITLE_ROWS_MAX = 20
 
 /** Returns which rows are ballots. The numbers of rows in a mapping never apply to another file. */
-export function proposeRows(all: readonly TableRow[], options: RankingOptions, isOtherFile: boolean): RowMapping {
+export function proposeRows(
+  all: readonly TableRow[],
+  options: RankingOptions,
+  isOtherFile: boolean,
+): RowMapping {
   const { mapping, skipRows = [] } = options
   const stated = isOtherFile ? undefined : mapping
   const skipped = new Set([...(stated?.skippedRows ?? []), ...skipRows])
@@ -27,10 +31,13 @@ export function proposeRows(all: readonly TableRow[], options: RankingOptions, i
     (mapping ? rowWithHeadings(rows, mapping) : (rows[headingIndex(rows, number, options)]?.number ?? 0))
   const heading = rows.find((row) => row.number === headingRow)?.cells ?? []
   if (headingRow > 0 && heading.length === 0)
-    rejectFile(`line ${headingRow} is empty or left out, so it is no heading; give another with --heading-row`)
+    rejectFile(
+      `line ${headingRow} is empty or left out, so it is no heading; give another with --heading-row`,
+    )
   const last = all.at(-1)!.number
   const beyond = [...skipped].find((row) => row > last)
-  if (beyond !== undefined) rejectFile(`line ${beyond} cannot be left out, because the last row is line ${last}`)
+  if (beyond !== undefined)
+    rejectFile(`line ${beyond} cannot be left out, because the last row is line ${last}`)
   const isRepeated = ({ cells }: TableRow): boolean =>
     stated?.skippedRows === undefined &&
     cells.length === heading.length &&
@@ -53,7 +60,9 @@ function rowWithHeadings(rows: readonly TableRow[], { columns, headingRow }: Bal
     .flat()
     .filter((name) => typeof name === 'string')
   if (names.length === 0)
-    rejectFile('the mapping does not show which row of this file is the heading; give --heading-row N or none')
+    rejectFile(
+      'the mapping does not show which row of this file is the heading; give --heading-row N or none',
+    )
   const start = rows.slice(0, (headingRow ?? 1) + TITLE_ROWS_MAX)
   const missing = start.map(({ cells }) => names.filter((name) => !isAmong(name, cells)))
   const fewest = missing.reduce((best, one) => (one.length < best.length ? one : best))
@@ -63,7 +72,11 @@ function rowWithHeadings(rows: readonly TableRow[], { columns, headingRow }: Bal
 }
 
 /** Returns the index of the heading row, or -1 if the list begins with a ballot. */
-function headingIndex(rows: readonly TableRow[], number: BallotTable['number'], options: RankingOptions): number {
+function headingIndex(
+  rows: readonly TableRow[],
+  number: BallotTable['number'],
+  options: RankingOptions,
+): number {
   const start = rows.slice(0, TITLE_ROWS_MAX + 1)
   const wide = start.findIndex(({ cells }) => filled(cells).length > 1)
   const [first, ...below] = rows as readonly [TableRow, ...TableRow[]]
@@ -146,7 +159,11 @@ function isHeading(
 }
 
 /** Whether all words of a row recur in other columns, one of them below another. Headings do not move. */
-function isBallotOfNames({ cells }: TableRow, below: readonly TableRow[], number: BallotTable['number']): boolean {
+function isBallotOfNames(
+  { cells }: TableRow,
+  below: readonly TableRow[],
+  number: BallotTable['number'],
+): boolean {
   const words = new Set(cells.filter((cell) => /\p{L}/u.test(cell) && number(cell) === undefined))
   const later = new Set(
     below.flatMap((row) => row.cells.filter((cell, at) => cell !== cells[at] && words.has(cell))),

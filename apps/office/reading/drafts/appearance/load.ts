@@ -1,8 +1,8 @@
 /** Loads and prepares the files that a draft file names. */
 import { resolve } from 'node:path'
+import { type Reporter, slowProgress } from '../../../diagnostics/reporter.ts'
 import { ofFile } from '../../../error.ts'
 import { readInput } from '../../../files/read-write.ts'
-import { type Reporter, slowProgress } from '../../../diagnostics/reporter.ts'
 import { PICTURE_FILE_BYTES_MAX } from './limits.ts'
 import { type FileRole, fitsFrame, prepareFile } from './prepare.ts'
 

@@ -1,6 +1,6 @@
 /** The thread that converts one picture. It ends afterwards, because WebAssembly never returns memory. */
 import { parentPort, workerData } from 'node:worker_threads'
-import { type PictureConversion, convert } from './convert.ts'
+import { convert, type PictureConversion } from './convert.ts'
 
 try {
   parentPort?.postMessage(convert(workerData as PictureConversion))

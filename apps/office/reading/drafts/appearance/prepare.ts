@@ -1,7 +1,7 @@
 /** Turns a clerk's file into one that an election may carry, or says why it cannot. */
 import { once } from 'node:events'
 import { type ImageMeta, imageMeta } from 'image-meta'
-import { ok, type CodedError, type Result, refuse } from '../../../../../core/base/index.ts'
+import { type CodedError, ok, type Result, refuse } from '../../../../../core/base/index.ts'
 import { decodePicture, isPdf, type Picture } from '../../../../../core/election/files/index.ts'
 import { MAX_DOCUMENT_BYTES } from '../../../../../core/election/rules/index.ts'
 import { startThread } from '../../../../../node/system/threads/start-thread.ts'

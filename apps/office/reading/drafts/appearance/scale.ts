@@ -22,7 +22,12 @@ export function shrunk(from: Pixels, frame: PictureSize): Pixels {
   return painted({ width, height }, (x, y) => meanOf(from, x * area.width, y * area.height, area))
 }
 
-function meanOf({ data, width, height }: Pixels, left: number, top: number, area: PictureSize): readonly number[] {
+function meanOf(
+  { data, width, height }: Pixels,
+  left: number,
+  top: number,
+  area: PictureSize,
+): readonly number[] {
   const right = Math.min(width, left + area.width)
   const bottom = Math.min(height, top + area.height)
   const sum = { red: 0, green: 0, blue: 0, opacity: 0 }

@@ -1,7 +1,7 @@
 /** Separates the appearance from the rest of a draft file, and makes the booklet. */
 import { win32 } from 'node:path'
-import { present, type CodedError, type Result } from '../../../../../core/base/index.ts'
-import { checkedJson, throwJsonError, object, text } from '../../../../../core/base/json/index.ts'
+import { type CodedError, present, type Result } from '../../../../../core/base/index.ts'
+import { checkedJson, object, text, throwJsonError } from '../../../../../core/base/json/index.ts'
 import {
   decodePicture,
   encodeBooklet,
@@ -11,9 +11,9 @@ import {
 } from '../../../../../core/election/files/index.ts'
 import {
   type Appearance,
+  type ElectionOrganiser,
   type FileReference,
   MAX_BOOKLET_BYTES,
-  type ElectionOrganiser,
   type QuestionAppearance,
   type Translations,
 } from '../../../../../core/election/rules/index.ts'
@@ -147,7 +147,8 @@ function splitQuestion(
 }
 
 function profileOf(json: object, where: string, files: Files): Profile {
-  if (!('name' in json)) throwJsonError(where, 'must be a text, in quotes if it has a colon, or have a "name"')
+  if (!('name' in json))
+    throwJsonError(where, 'must be a text, in quotes if it has a colon, or have a "name"')
   const { statement = '', picture: path } = object(json, where, ['name'], [
     'statement',
     'picture',

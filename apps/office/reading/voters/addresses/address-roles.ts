@@ -97,7 +97,10 @@ const NUMBER_IN_NAME = new RegExp(
  * Finds a column such as "No." that has house numbers, not voter numbers. It must directly follow the street,
  * and most streets must lack a number of their own.
  */
-export function houseNumberColumn(headings: readonly string[], rows: readonly TableRow[]): number | undefined {
+export function houseNumberColumn(
+  headings: readonly string[],
+  rows: readonly TableRow[],
+): number | undefined {
   if (headings.some((heading) => roleOf(heading) === 'number')) return undefined
   const preferred = preferredHeadings(headings)
   const column = headings.findIndex(

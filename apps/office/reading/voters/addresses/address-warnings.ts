@@ -1,5 +1,5 @@
 /** Names the columns that letters leave out, and the voters whose letters may not arrive. */
-import { type TranslatableMessage, someOf } from '../../../diagnostics/message.ts'
+import { someOf, type TranslatableMessage } from '../../../diagnostics/message.ts'
 import { HOUSE_NUMBER_MARK, kindOf } from '../../tables/headings.ts'
 import { isDitto } from '../../tables/table.ts'
 import { type CellsByHeading, columnsFor, headingsOf, isDeliverable, textUnder } from './address.ts'

@@ -3,9 +3,9 @@ import { headingKey } from '../../tables/headings.ts'
 import { optionValue, type RoleColumns } from '../../tables/mapping.ts'
 import type { VoterRole } from '../mapping.ts'
 import { type ColumnProposal, freeColumns, isUnique, nameLike, type ProfiledTable } from './columns.ts'
+import { compoundKindOf } from './compound-headings.ts'
 import { columnsText, type MappingWarning } from './mapping-warning.ts'
 import type { CellShape } from './shapes.ts'
-import { compoundKindOf } from './compound-headings.ts'
 
 /** The message and the option of each doubt. */
 const DOUBTS = {

@@ -7,10 +7,10 @@ import { isAddressHeading } from '../addresses/address-roles.ts'
 import type { VoterRole } from '../mapping.ts'
 import { nameKey } from '../names.ts'
 import { groupValues } from '../values.ts'
+import { compoundKindOf, mentions } from './compound-headings.ts'
 import { areMarks } from './marks.ts'
 import { isTotal } from './notes.ts'
 import type { ColumnProfile } from './shapes.ts'
-import { compoundKindOf, mentions } from './compound-headings.ts'
 
 export interface ProfiledTable {
   readonly headings: readonly string[]

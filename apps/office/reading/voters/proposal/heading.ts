@@ -3,9 +3,9 @@
 import { shell } from '../../../../../core/base/index.ts'
 import { headingKey, isHeading, kindOf } from '../../tables/headings.ts'
 import { columnLetter, type TableRow } from '../../tables/table.ts'
+import { compoundKindOf } from './compound-headings.ts'
 import { type MappingWarning, rowMessage } from './mapping-warning.ts'
 import { filledIn, profileOf, sampleOf, shapeOf, usualFilling } from './shapes.ts'
-import { compoundKindOf } from './compound-headings.ts'
 
 /** Maximum number of rows that are searched for known headings. Rows above the heading are titles. */
 const TITLE_ROWS_MAX = 10
@@ -85,7 +85,11 @@ function isVoterLike(row: TableRow, first: TableRow, rows: readonly TableRow[]):
 }
 
 /** Finds a title that is probably a voter. The supposed heading is then a voter with an odd name. */
-function voterAmong(titles: readonly TableRow[], heading: TableRow, rows: readonly TableRow[]): TableRow | undefined {
+function voterAmong(
+  titles: readonly TableRow[],
+  heading: TableRow,
+  rows: readonly TableRow[],
+): TableRow | undefined {
   const email = heading.cells.findIndex((cell) => kindOf(cell) === 'email')
   // One e-mail address above the heading is allowed, because a title can contain the office's address.
   const addressed = titles.filter(({ cells }) => /^\S[^\s@]*@\S+$/.test(cells[email] ?? ''))

@@ -4,9 +4,9 @@
  * the first step alone (`isByWords`), so its outcome for an accepted list must never change.
  */
 
-import type { ReadingOption } from '../../../encodings/ambiguous-list.ts'
 import type { TranslatableMessage } from '../../../diagnostics/message.ts'
 import type { Problem } from '../../../diagnostics/problem.ts'
+import type { ReadingOption } from '../../../encodings/ambiguous-list.ts'
 import { columnLetter, type TableRow } from '../../tables/table.ts'
 
 /** A reason to check a proposal. Its advice is the option that settles it. */
@@ -32,7 +32,10 @@ export function rowText({ cells }: TableRow): string {
 /** Maximum number of characters that a message quotes of a row. */
 const QUOTE_LENGTH_MAX = 60
 
-export function rowMessage(key: 'maybeHeading' | 'maybeVoter' | 'maybeSum' | 'maybeNote', row: TableRow): TranslatableMessage {
+export function rowMessage(
+  key: 'maybeHeading' | 'maybeVoter' | 'maybeSum' | 'maybeNote',
+  row: TableRow,
+): TranslatableMessage {
   const values = { line: row.number, text: rowText(row).slice(0, QUOTE_LENGTH_MAX) }
   return (t) => t.mapping[key](values)
 }

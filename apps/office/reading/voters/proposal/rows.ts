@@ -2,7 +2,7 @@
 
 import { shell } from '../../../../../core/base/index.ts'
 import type { TableRow } from '../../tables/table.ts'
-import { type VoterColumns, nameIn } from '../columns.ts'
+import { nameIn, type VoterColumns } from '../columns.ts'
 import { isWeight } from '../weights.ts'
 import type { ProfiledTable } from './columns.ts'
 import { type MappingWarning, rowMessage } from './mapping-warning.ts'
@@ -90,7 +90,11 @@ function oddRows(rows: readonly TableRow[], columns: VoterColumns): readonly Tab
   ]
 }
 
-function sumsAmong(rows: readonly TableRow[], { profiles }: ProfiledTable, columns: VoterColumns): readonly TableRow[] {
+function sumsAmong(
+  rows: readonly TableRow[],
+  { profiles }: ProfiledTable,
+  columns: VoterColumns,
+): readonly TableRow[] {
   const usual = usualFilling(rows)
   const hasLabel = (row: TableRow): boolean => isLabelled(row, columns)
   // Outside the weights, only an unusual row at an end is worth adding up a column.
@@ -120,7 +124,11 @@ function hasEmail({ cells }: TableRow): boolean {
 }
 
 /** Finds a first row that reads like a title, or one of the last rows that alone has a date. */
-function titleOrFooter(voters: readonly TableRow[], hasHeading: boolean, isWide: boolean): TableRow | undefined {
+function titleOrFooter(
+  voters: readonly TableRow[],
+  hasHeading: boolean,
+  isWide: boolean,
+): TableRow | undefined {
   const [first, second] = voters
   if (!hasHeading && first && isTitle(labelOf(first)) && !(second && isTitle(labelOf(second)))) return first
   const [dated, another] = isWide ? [] : voters.filter((row) => isDated(labelOf(row)))

@@ -46,7 +46,9 @@ export function tagOf([spare]: readonly SpareLine[], { name, id = '' }: ListedPe
 }
 
 /** Returns a search for an added voter among `people`: by number, or by name if a number is missing. */
-export function lookalikesIn(people: readonly ListedPerson[]): (added: ListedPerson) => ListedPerson | undefined {
+export function lookalikesIn(
+  people: readonly ListedPerson[],
+): (added: ListedPerson) => ListedPerson | undefined {
   const all = people.map(({ name, id = '', email = '' }) => [name, id, email].map(numberKey))
   return (added) => {
     const [name, id] = [numberKey(added.name), numberKey(added.id ?? '')]
@@ -85,7 +87,10 @@ export async function notedPeople(
   return new Map([...ofSeries, ...(await notesIn(directory))].map((one) => [toHex(tagOf(spares, one)), one]))
 }
 
-export async function notePerson({ all, origin = all }: SharedRegisters, { name, id = '' }: ListedPerson): Promise<void> {
+export async function notePerson(
+  { all, origin = all }: SharedRegisters,
+  { name, id = '' }: ListedPerson,
+): Promise<void> {
   const others = (await notesIn(dirname(origin))).filter((one) => personKey(one) !== personKey({ name, id }))
   await replaceFile(join(dirname(origin), ADDED_FILE), JSON.stringify([...others, { name, id }]), 0o600)
 }
@@ -113,7 +118,10 @@ export function hasAdditions(record: ElectionRecord): boolean {
  * Returns the added voters, including those who were removed later. With `only`, returns those of one paper,
  * with their credentials there.
  */
-export async function addedVoters(registers: SharedRegisters, only?: PaperRegister): Promise<readonly AddedVoter[]> {
+export async function addedVoters(
+  registers: SharedRegisters,
+  only?: PaperRegister,
+): Promise<readonly AddedVoter[]> {
   const asked = only ? [only] : [...(registers.cancelled ?? []), ...registers.papers]
   const papers = asked.filter(({ read }) => hasAdditions(read.record))
   if (papers.length === 0) return []

@@ -14,13 +14,13 @@ import {
   membershipOf,
   provisionsOf,
 } from '../../../../../core/ledger/index.ts'
-import { OfficeError, usageError } from '../../../error.ts'
 import { warn } from '../../../diagnostics/message.ts'
+import type { Reporter } from '../../../diagnostics/reporter.ts'
+import { OfficeError, usageError } from '../../../error.ts'
 import { type ListedPerson, personKey } from '../../../reading/voters/directory.ts'
 import { atScale, requiredScale, scaleOf } from '../../../reading/voters/scale.ts'
 import type { ListedVoter } from '../../../reading/voters/voter-list.ts'
 import type { VotersFile } from '../../../reading/voters/voters-file.ts'
-import type { Reporter } from '../../../diagnostics/reporter.ts'
 import { finderOf, labelOf } from '../compare.ts'
 import {
   type CredentialsOptions,
@@ -79,7 +79,10 @@ export async function ownRegister(
 }
 
 /** Finds who each voter of a list was before. Among namesakes, an equal line wins, and then a valid code. */
-function formerPeople(list: readonly ListedVoter[], former: VoterRegister): ReadonlyMap<ListedVoter, ListedPerson> {
+function formerPeople(
+  list: readonly ListedVoter[],
+  former: VoterRegister,
+): ReadonlyMap<ListedVoter, ListedPerson> {
   const find = finderOf(list)
   const people = new Map<ListedVoter, ListedPerson>()
   for (const person of former.people) {
@@ -194,7 +197,8 @@ export async function copyCodes(
     ),
     ...unused.map((spare) => [spare, spare.credentialOf()] as const),
   ])
-  const codeOf = (line: ListedVoter): string | undefined => codes.get(toHex(current.get(line) ?? new Uint8Array()))
+  const codeOf = (line: ListedVoter): string | undefined =>
+    codes.get(toHex(current.get(line) ?? new Uint8Array()))
   const lines = [...voters, ...(keepsSpares ? unused : newSpares(voters, most))]
   const fresh = [
     ...(

@@ -19,9 +19,9 @@ import {
   type Replacement,
 } from '../../../../../core/ledger/index.ts'
 import { OfficeError } from '../../../error.ts'
+import { oneLine } from '../../../format/text.ts'
 import { paperOf } from '../../../reading/chain/papers.ts'
 import { type ListedPerson, personKey } from '../../../reading/voters/directory.ts'
-import { oneLine } from '../../../format/text.ts'
 import { registersIn } from '../forget.ts'
 import { readRegisterFile } from '../register.ts'
 import { isUnusedOn, loadVoterRegister, numberOn, type VoterRegister } from '../voter-register.ts'

@@ -17,12 +17,12 @@ import {
   isVoid,
   provisionsOf,
 } from '../../../../../core/ledger/index.ts'
-import { OfficeError } from '../../../error.ts'
-import { EXCHANGE_FAIR_MS, EXCHANGE_VOTERS_MIN } from '../../../limits.ts'
-import { localTime } from '../../../format/local-time.ts'
 import { warn } from '../../../diagnostics/message.ts'
 import type { Reporter } from '../../../diagnostics/reporter.ts'
+import { OfficeError } from '../../../error.ts'
+import { localTime } from '../../../format/local-time.ts'
 import { count } from '../../../format/text.ts'
+import { EXCHANGE_FAIR_MS, EXCHANGE_VOTERS_MIN } from '../../../limits.ts'
 import { heldExchanges } from '../../codes/fixed-registers.ts'
 import type { ProblemCollector } from '../problem-collector.ts'
 import { type ExchangedRoll, exchangedRoll, type ListedExchangeOptions, rollHash } from './credentials.ts'
@@ -97,7 +97,11 @@ export function isShortExchange({ draft, roll, voted }: ElectionRecord): boolean
 }
 
 /** Notes each exchange that was open so briefly that voters might be missing from the roll. */
-export async function noteShortExchanges(client: Client, uuid: string, collector: ProblemCollector): Promise<void> {
+export async function noteShortExchanges(
+  client: Client,
+  uuid: string,
+  collector: ProblemCollector,
+): Promise<void> {
   const election = await client.election(uuid)
   if (election.record.roll !== undefined) return
   for (const { draft, roll, voted } of heldExchanges(await client.exchanges(election)).filter(

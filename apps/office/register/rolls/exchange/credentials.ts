@@ -14,12 +14,12 @@ import {
 } from '../../../../../core/election/index.ts'
 import { isReserveOf } from '../../../../../core/election/internal.ts'
 import { hasResult, isVoid } from '../../../../../core/ledger/index.ts'
+import { type TranslatableMessage, textOf, warn } from '../../../diagnostics/message.ts'
+import type { Reporter } from '../../../diagnostics/reporter.ts'
 import { OfficeError } from '../../../error.ts'
 import { localTime } from '../../../format/local-time.ts'
-import { type TranslatableMessage, textOf, warn } from '../../../diagnostics/message.ts'
-import { auditFailure, type VerifyOptions, verifyElection } from '../../../reading/archives/verify.ts'
-import type { Reporter } from '../../../diagnostics/reporter.ts'
 import { count, toInteger } from '../../../format/text.ts'
+import { auditFailure, type VerifyOptions, verifyElection } from '../../../reading/archives/verify.ts'
 import { abandonedMessages, type ListedPeople, uncountedMessages } from './lost.ts'
 import { type ExchangeView, exchangeView } from './view.ts'
 
@@ -121,7 +121,11 @@ function entriesOf(claims: readonly Claim[]): readonly RollEntry[] {
 }
 
 /** Fails if an exchange has tickets but no ballots, because none of its voters would get onto the roll. */
-function requireBallots(held: readonly HeldExchange[], options: ExchangedRollOptions, reporter: Reporter): void {
+function requireBallots(
+  held: readonly HeldExchange[],
+  options: ExchangedRollOptions,
+  reporter: Reporter,
+): void {
   const messages = held
     .filter(({ tickets, ballots }) => tickets > 0 && ballots === 0)
     .map(

@@ -18,17 +18,22 @@ import { join } from 'node:path'
 import type { CertifiedExchange, Client } from '../../../../../client/index.ts'
 import { equalBytes, toHex } from '../../../../../core/base/index.ts'
 import { compareCredentials, type RollEntry } from '../../../../../core/election/index.ts'
-import { type ExchangeTerms, exchangeIn, groupOf, isReserveOf } from '../../../../../core/election/internal.ts'
+import {
+  type ExchangeTerms,
+  exchangeIn,
+  groupOf,
+  isReserveOf,
+} from '../../../../../core/election/internal.ts'
 import { type ElectionRecord, hasResult, isVoid } from '../../../../../core/ledger/index.ts'
 import { exists } from '../../../../../node/home/home.ts'
+import { warn } from '../../../diagnostics/message.ts'
+import type { Reporter } from '../../../diagnostics/reporter.ts'
 import { OfficeError } from '../../../error.ts'
 import { makePrivateDirectory, readText, replaceFile } from '../../../files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../../limits.ts'
-import { warn } from '../../../diagnostics/message.ts'
-import type { SigningKey } from '../../../signing/session.ts'
 import { byReadings, type ListedPerson, personKey } from '../../../reading/voters/directory.ts'
 import type { ListedVoter } from '../../../reading/voters/voter-list.ts'
-import type { Reporter } from '../../../diagnostics/reporter.ts'
+import type { SigningKey } from '../../../signing/session.ts'
 import { comparePeople, finderOf, labelOf, quotedNames } from '../../codes/compare.ts'
 import { canNote } from '../../codes/fixed-registers.ts'
 import type { RegisterEntry } from '../../codes/register.ts'
@@ -83,7 +88,11 @@ export function rollOfRegister(register: Register): { entries: readonly RollEntr
 }
 
 /** Whether the exchange has an accepted roll, or this registrar has signed the roll with this `hash`. */
-function isVouched({ roll, rolls }: ElectionRecord, hash: Uint8Array, signer: RollSigner | undefined): boolean {
+function isVouched(
+  { roll, rolls }: ElectionRecord,
+  hash: Uint8Array,
+  signer: RollSigner | undefined,
+): boolean {
   const isOwn = (key: Uint8Array): boolean =>
     signer !== undefined && equalBytes(key, signer.signingKey.publicKey)
   return roll !== undefined || rolls.some((one) => equalBytes(one.hash, hash) && one.signers.some(isOwn))
@@ -114,7 +123,8 @@ export function splitRegisters(
     const tickets = entries.map(({ credential }) => credential)
     const owners = others.filter(({ read }) => hashesOf(read.record).some((one) => equalBytes(one, hash)))
     if (owners.length === 0 || equalBytes(hash, ownHash)) own.push(register)
-    const hasWeight = ({ weight }: ExchangeTerms): boolean => register.every((one) => find(one)?.weight === weight)
+    const hasWeight = ({ weight }: ExchangeTerms): boolean =>
+      register.every((one) => find(one)?.weight === weight)
     const isCopy = (exchange: ExchangeTerms): boolean =>
       equalBytes(hash, ownHash) ||
       tickets.some((ticket) => groupOf(ticket, exchange.groups) !== exchange.group) ||

@@ -15,7 +15,10 @@ import { groupsWithoutExchange, weightsWithoutExchange } from './weights.ts'
 export type ListedPeople = readonly { readonly weight: bigint }[]
 
 /** Describes each group whose exchange and reserve were both abandoned. */
-export function abandonedMessages(all: readonly CertifiedExchange[], listed?: ListedPeople): readonly TranslatableMessage[] {
+export function abandonedMessages(
+  all: readonly CertifiedExchange[],
+  listed?: ListedPeople,
+): readonly TranslatableMessage[] {
   return all.flatMap((first): TranslatableMessage | [] => {
     if (first.isReserve) return []
     const reserve = all.find((other) => isReserveOf(other, first))?.read.record
@@ -41,7 +44,10 @@ export function abandonedMessages(all: readonly CertifiedExchange[], listed?: Li
 }
 
 /** Describes the voters whose weight or group has no valid exchange. */
-export function uncountedMessages(all: readonly CertifiedExchange[], listed?: ListedPeople): readonly TranslatableMessage[] {
+export function uncountedMessages(
+  all: readonly CertifiedExchange[],
+  listed?: ListedPeople,
+): readonly TranslatableMessage[] {
   const values = (weight: bigint, t: Parameters<TranslatableMessage>[0]) => ({
     weight: String(weight),
     listed: peopleOf(weight, listed)(t),

@@ -4,12 +4,12 @@
  * A voter has one value in each column, so a list cannot put a voter in two wards.
  */
 import type { PaperAudience, PaperSeries } from '../../../../../core/election/rules/index.ts'
+import { someOf, type TranslatableMessage, textOf } from '../../../diagnostics/message.ts'
 import { OfficeError } from '../../../error.ts'
-import { type TranslatableMessage, someOf, textOf } from '../../../diagnostics/message.ts'
+import { oneLine } from '../../../format/text.ts'
 import { nameKey } from '../../../reading/voters/names.ts'
 import { groupValues, valueKey, valuesMessage } from '../../../reading/voters/values.ts'
 import type { ListedVoter, VoterList } from '../../../reading/voters/voter-list.ts'
-import { oneLine } from '../../../format/text.ts'
 import { labelOf } from '../../codes/compare.ts'
 
 type List = Pick<VoterList, 'voters' | 'otherColumns'> & Partial<Pick<VoterList, 'paperColumns'>>
@@ -70,7 +70,8 @@ export function allot(series: PaperSeries, { voters, otherColumns, paperColumns 
   ]
   const keyOf = (key: string): string =>
     open.length === 1 && spare.length === 1 && key === open[0] ? spare[0]! : key
-  const columnOf = ({ column }: PaperAudience): number => otherColumns.map(nameKey).indexOf(keyOf(nameKey(column)))
+  const columnOf = ({ column }: PaperAudience): number =>
+    otherColumns.map(nameKey).indexOf(keyOf(nameKey(column)))
   const lacking = limited.find((one) => columnOf(one) < 0)
   if (lacking !== undefined)
     return { places: [], faults: [(t) => t.papers.noColumn({ column: lacking.column })], doubts: [] }

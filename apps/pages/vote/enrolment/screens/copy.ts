@@ -3,16 +3,16 @@
  * Browsers do not tell a page whether a file was saved or printed, so a pressed button proves nothing.
  */
 import { button, element, form } from '../../../parts/element.ts'
-import type { PageScreen } from '../../../parts/frame.ts'
 import type { FieldError } from '../../../parts/errors.ts'
+import type { PageScreen } from '../../../parts/frame.ts'
 import { codeField } from '../../screens/code.ts'
 import { rulesAndSecurity } from '../../screens/custody.ts'
 import { actions, folded, formActions, formScreen, paragraph } from '../../screens/parts.ts'
-import { plainCode } from '../../typing.ts'
 import { emptyMemory } from '../../session.ts'
+import { plainCode } from '../../typing.ts'
 import { keyInFile } from '../key-file.ts'
 import type { VoterKey } from '../keys.ts'
-import { keyOf, type EnrolmentState } from '../state.ts'
+import { type EnrolmentState, keyOf } from '../state.ts'
 import { copyControls, enrolledAs, usedLetter } from './key.ts'
 
 const FILE = 'key-file'
@@ -20,11 +20,11 @@ const CODE = 'code'
 
 /** Offers three ways to copy the key. Writing it down also works in apps that can neither save nor print. */
 export function saveScreen(state: EnrolmentState, key: VoterKey): PageScreen {
-  const { visit } = state
+  const { session } = state
   const texts = state.texts()
   const next = (): void => {
-    visit.memory = emptyMemory()
-    visit.go({ name: 'enrolment', view: 'check' })
+    session.memory = emptyMemory()
+    session.go({ name: 'enrolment', view: 'check' })
   }
   return {
     title: texts.saveStep,
@@ -42,50 +42,54 @@ export function saveScreen(state: EnrolmentState, key: VoterKey): PageScreen {
       // Show the name now, because a telephone may reload the page while the voter looks for the file.
       enrolledAs(state, key, texts.keyOf),
       ...usedLetter(state, key),
-      actions(button(visit.texts().next, next, { id: 'to-check' })),
-      key.letter && rulesAndSecurity(visit),
-      folded(visit.texts().shared, paragraph(texts.saveHelp), !key.letter && paragraph(texts.logOut)),
+      actions(button(session.texts().next, next, { id: 'to-check' })),
+      key.letter && rulesAndSecurity(session),
+      folded(session.texts().shared, paragraph(texts.saveHelp), !key.letter && paragraph(texts.logOut)),
     ],
   }
 }
 
 /** Asks for the saved file or for the code on the paper. The screen does not show the key. */
-export function checkCopyScreen(state: EnrolmentState, key: VoterKey, mistake?: () => FieldError): PageScreen {
-  const { visit } = state
+export function checkCopyScreen(
+  state: EnrolmentState,
+  key: VoterKey,
+  mistake?: () => FieldError,
+): PageScreen {
+  const { session } = state
   const texts = state.texts()
   const wrong = mistake?.()
   const take = async (): Promise<void> => compare(state, FILE, await keyInFile(file.files?.[0], key.election))
   const file = element('input', { id: FILE, type: 'file', onchange: () => void take() })
-  return formScreen(visit, texts.checkCopy, wrong, [
+  return formScreen(session, texts.checkCopy, wrong, [
     element('h1', {}, texts.checkCopy),
     element('label', { for: FILE, class: 'field' }, texts.chooseCopy),
     wrong?.field === FILE && element('p', { class: 'mistake' }, wrong.text),
     paragraph(file),
     form(
-      () => compare(state, CODE, visit.memory.typed),
+      () => compare(state, CODE, session.memory.typed),
       ...codeField(
-        visit,
+        session,
         element('label', { for: CODE, class: 'field' }, texts.typeCopy),
         texts.typeCopyHint,
         wrong?.field === CODE ? wrong.text : undefined,
       ),
-      formActions(visit),
+      formActions(session),
     ),
   ])
 }
 
 /** Finishes the step if the copy has the stored key. Otherwise says what is wrong with the copy. */
 function compare(state: EnrolmentState, field: string, copied: string | undefined): void {
-  const { visit, keys, texts } = state
+  const { session, keys, texts } = state
   // Read the key again, because another tab may have replaced it.
   const key = keyOf(state)
-  if (key === undefined) visit.replace({ name: 'start' })
+  if (key === undefined) session.replace({ name: 'start' })
   else if (plainCode(copied ?? '') === plainCode(key.code)) {
     keys.keep({ ...key, isCopied: true })
-    visit.memory = emptyMemory()
-    visit.replace({ name: 'enrolment', view: 'key' })
+    session.memory = emptyMemory()
+    session.replace({ name: 'enrolment', view: 'key' })
   } else {
     const text = (): string => (field === FILE ? texts().wrongFile : texts().wrongCode)
-    visit.frame.show(() => checkCopyScreen(state, key, () => ({ field, text: text() })))
+    session.frame.show(() => checkCopyScreen(state, key, () => ({ field, text: text() })))
   }
 }

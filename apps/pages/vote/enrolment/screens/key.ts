@@ -23,7 +23,7 @@ import { privacyNotes } from './privacy.ts'
  * the device later.
  */
 export function keyScreen(state: EnrolmentState, key: VoterKey): PageScreen {
-  const { visit, election } = state
+  const { session, election } = state
   const texts = state.texts()
   const { opensAt } = election
   const isBefore = isUpcoming(election)
@@ -31,7 +31,7 @@ export function keyScreen(state: EnrolmentState, key: VoterKey): PageScreen {
   const title = isFinished ? texts.enrolled : texts.deviceKey
   const lines =
     isFinished && isBefore
-      ? [texts.enrolledHelp({ time: visit.time(opensAt) }), texts.lookLater]
+      ? [texts.enrolledHelp({ time: session.time(opensAt) }), texts.lookLater]
       : [texts.keyHere, key.isCopied === true && texts.copyChecked]
   const [buttons, printout] = copyControls(state, key)
   return {
@@ -51,10 +51,10 @@ export function keyScreen(state: EnrolmentState, key: VoterKey): PageScreen {
         code(key),
         isFinished && buttons,
       ),
-      folded(visit.texts().shared, paragraph(texts.removeHelp), paragraph(removeButton(state))),
+      folded(session.texts().shared, paragraph(texts.removeHelp), paragraph(removeButton(state))),
       privacyNotes(state, { hides: key.hidesWhoVotes, logIn: key.letter === undefined }),
-      rulesAndSecurity(visit),
-      paragraph(button(visit.texts().toStart, () => visit.go({ name: 'start' }), { class: 'plain' })),
+      rulesAndSecurity(session),
+      paragraph(button(session.texts().toStart, () => session.go({ name: 'start' }), { class: 'plain' })),
     ],
   }
 }
@@ -81,12 +81,15 @@ export function enrolledAs(state: EnrolmentState, { nonce }: VoterKey, nameLabel
 }
 
 /** Returns the notices to show to a voter who has exchanged a letter for the key. */
-export function usedLetter({ visit, texts }: EnrolmentState, { letter }: VoterKey): readonly ElementChild[] {
+export function usedLetter(
+  { session, texts }: EnrolmentState,
+  { letter }: VoterKey,
+): readonly ElementChild[] {
   if (letter === undefined) return []
   const { closesAt, wasExchanged, earlier } = letter
   return [
     wasExchanged && earlier.length === 0 && notice('act', texts().letterBefore),
-    networkTime(visit) < closesAt && background(texts().letterDone({ time: visit.time(closesAt) })),
+    networkTime(session) < closesAt && background(texts().letterDone({ time: session.time(closesAt) })),
   ]
 }
 
@@ -103,21 +106,21 @@ export function copyControls(state: EnrolmentState, key: VoterKey): readonly Ele
 }
 
 /** Leads to the last step of enrolling, unless the voter has finished it. */
-export function copyReminder({ visit, texts }: EnrolmentState, { isCopied }: VoterKey): ElementChild {
+export function copyReminder({ session, texts }: EnrolmentState, { isCopied }: VoterKey): ElementChild {
   if (isCopied === true) return false
-  const go = (): void => visit.go({ name: 'enrolment', view: 'save' })
+  const go = (): void => session.go({ name: 'enrolment', view: 'save' })
   const make = button(texts().makeCopy, go, { id: 'make-copy' })
   return element('div', { class: 'unprinted' }, notice('act', paragraph(texts().noCopy), make))
 }
 
 /** Returns the section that appears only in print. */
-function printed({ visit, election, texts }: EnrolmentState, key: VoterKey): HTMLElement {
+function printed({ session, election, texts }: EnrolmentState, key: VoterKey): HTMLElement {
   const { paperHelp, address } = texts()
   return element(
     'div',
     { class: 'printed' },
     element('p', { class: 'lead' }, userText(election.name)),
-    paragraph(visit.texts().opensAt({ time: visit.time(election.opensAt) })),
+    paragraph(session.texts().opensAt({ time: session.time(election.opensAt) })),
     paragraph(paperHelp),
     qrCode(linkOf(key), texts().key),
     paragraph(address, ': ', element('span', { dir: 'ltr' }, location.origin + location.pathname)),
@@ -133,19 +136,19 @@ function code(key: VoterKey): HTMLElement {
 export function showKey(state: EnrolmentState): HTMLElement {
   const show = (): void => {
     state.hasJustEnrolled = false
-    state.visit.go({ name: 'enrolment', view: 'key' })
+    state.session.go({ name: 'enrolment', view: 'key' })
   }
   return actions(button(state.texts().showKey, show, { class: 'secondary' }))
 }
 
 /** Returns the button that removes the key. */
-export function removeButton({ visit, election, keys, texts }: EnrolmentState): HTMLElement {
+export function removeButton({ session, election, keys, texts }: EnrolmentState): HTMLElement {
   const remove = async (): Promise<void> => {
     keys.remove(election.uuid)
     // The tab has a copy of the key if the voter has pressed Start.
-    visit.memory = emptyMemory()
-    await visit.begin(election.uuid)
-    visit.frame.say(texts().removed)
+    session.memory = emptyMemory()
+    await session.begin(election.uuid)
+    session.frame.say(texts().removed)
   }
   return button(texts().remove, remove, { class: 'secondary' })
 }

@@ -6,21 +6,21 @@
 import { joinSentences } from '../../../../../client/format/index.ts'
 import type { PsephosError } from '../../../../../client/pages.ts'
 import { button, type ElementChild, element, form } from '../../../parts/element.ts'
-import type { PageScreen } from '../../../parts/frame.ts'
 import { codeOf, errorDetails, errorText } from '../../../parts/errors.ts'
+import type { PageScreen } from '../../../parts/frame.ts'
 import { codeField, codeLabel } from '../../screens/code.ts'
 import { custodyWarning, rulesAndSecurity } from '../../screens/custody.ts'
 import { actions, background, formActions, formScreen, lead, paragraph } from '../../screens/parts.ts'
-import { typoIn, typoText } from '../../typing.ts'
 import { emptyMemory } from '../../session.ts'
-import { exchangeLetter, refreshLetters, prepareLetter, reserveOpening } from '../letters.ts'
-import { clientOf, redrawStart, type EnrolmentState } from '../state.ts'
+import { typoIn, typoText } from '../../typing.ts'
+import { exchangeLetter, prepareLetter, refreshLetters, reserveOpening } from '../letters.ts'
+import { clientOf, type EnrolmentState, redrawStart } from '../state.ts'
 
 const FIELD = 'code'
 
 /** Returns the content of the start screen for voters with letters. */
 export function lettersOf(state: EnrolmentState): readonly ElementChild[] {
-  const { visit, letters } = state
+  const { session, letters } = state
   const texts = state.texts()
   switch (letters?.kind) {
     case undefined:
@@ -29,26 +29,26 @@ export function lettersOf(state: EnrolmentState): readonly ElementChild[] {
       return [element('p', { class: 'waiting' }, texts.asking)]
     case 'unknown':
       return [
-        lead(errorText(letters.error, visit.common())),
-        actions(button(visit.common().tryAgain, () => refreshLetters(state), { id: 'ask' })),
-        errorDetails(letters.error, visit.common()),
+        lead(errorText(letters.error, session.common())),
+        actions(button(session.common().tryAgain, () => refreshLetters(state), { id: 'ask' })),
+        errorDetails(letters.error, session.common()),
       ]
     case 'void':
       return [lead(texts.letterVoid)]
     case 'early':
       return [
-        lead(texts.letterFrom({ time: visit.time(letters.opensAt) })),
-        paragraph(visit.texts().keepCode),
+        lead(texts.letterFrom({ time: session.time(letters.opensAt) })),
+        paragraph(session.texts().keepCode),
         paragraph(texts.letterWhy),
       ]
     case 'open':
       return [
-        lead(texts.letterUntil({ time: visit.time(letters.closesAt) })),
+        lead(texts.letterUntil({ time: session.time(letters.closesAt) })),
         paragraph(texts.letterWhy),
         paragraph(texts.usualBrowser),
         background(texts.whichBrowser, texts.hidden),
         actions(
-          button(texts.exchange, () => visit.go({ name: 'enrolment', view: 'letter' }), { id: 'exchange' }),
+          button(texts.exchange, () => session.go({ name: 'enrolment', view: 'letter' }), { id: 'exchange' }),
         ),
       ]
     case 'over':
@@ -61,31 +61,31 @@ export function lettersOf(state: EnrolmentState): readonly ElementChild[] {
  * letter.
  */
 export function letterScreen(state: EnrolmentState, mistake?: () => string): PageScreen {
-  const { visit } = state
-  const { code, codeHint, codeFromLink } = visit.texts()
+  const { session } = state
+  const { code, codeHint, codeFromLink } = session.texts()
   const wrong = mistake?.()
-  return formScreen(visit, code, mistake && { text: mistake(), field: FIELD }, [
+  return formScreen(session, code, mistake && { text: mistake(), field: FIELD }, [
     form(
       () => exchange(state),
       ...codeField(
-        visit,
-        element('h1', {}, codeLabel(visit)),
-        visit.memory.isFromLink ? codeFromLink : codeHint,
+        session,
+        element('h1', {}, codeLabel(session)),
+        session.memory.isFromLink ? codeFromLink : codeHint,
         wrong,
       ),
-      custodyWarning([visit]),
-      formActions(visit, state.texts().exchange),
+      custodyWarning([session]),
+      formActions(session, state.texts().exchange),
     ),
-    rulesAndSecurity(visit),
+    rulesAndSecurity(session),
   ])
 }
 
 async function exchange(state: EnrolmentState): Promise<void> {
-  const { visit } = state
-  const { frame, memory, step } = visit
+  const { session } = state
+  const { frame, memory, step } = session
   const refuse = (mistake: () => string): void => frame.show(() => letterScreen(state, mistake))
   const typo = typoIn(memory.typed)
-  if (typo !== undefined) return refuse(() => typoText(visit.texts(), typo))
+  if (typo !== undefined) return refuse(() => typoText(session.texts(), typo))
   frame.show(() => underWay(state))
   try {
     const prepared = await prepareLetter(state, memory.typed)
@@ -94,20 +94,20 @@ async function exchange(state: EnrolmentState): Promise<void> {
       frame.show(() => underWay(state))
       try {
         await exchangeLetter(state, prepared, replaces)
-        visit.memory = emptyMemory()
+        session.memory = emptyMemory()
         state.hasJustEnrolled = true
-        if (visit.step === step) visit.replace({ name: 'enrolment', view: 'save' })
+        if (session.step === step) session.replace({ name: 'enrolment', view: 'save' })
         else redrawStart(state)
       } catch (error) {
         // The next screen tells the voter about the other exchange, and does not go on by itself.
         if (codeOf(error) === 'other-ballot') replaces = (error as PsephosError).tracker
-        if (visit.step === step) frame.show(() => failed(state, error, finish))
+        if (session.step === step) frame.show(() => failed(state, error, finish))
       }
     }
     await finish()
   } catch (error) {
     const mistake = await letterErrorOf(state, error).catch((next: unknown) => letterErrorOf(state, next))
-    if (visit.step === step) refuse(mistake)
+    if (session.step === step) refuse(mistake)
   }
 }
 
@@ -119,13 +119,16 @@ async function exchange(state: EnrolmentState): Promise<void> {
  * again at a later date is therefore worded as a condition: it applies only if the code matches the one in
  * the voter's own letter.
  */
-export async function letterErrorOf({ visit, election }: EnrolmentState, error: unknown): Promise<() => string> {
-  if (codeOf(error) === 'unknown-credential') return () => visit.texts().notOnRoll
-  if (codeOf(error) !== 'not-open') return () => errorText(error, visit.common())
-  const later = reserveOpening(await (await clientOf(visit)).exchanges(election.uuid))
+export async function letterErrorOf(
+  { session, election }: EnrolmentState,
+  error: unknown,
+): Promise<() => string> {
+  if (codeOf(error) === 'unknown-credential') return () => session.texts().notOnRoll
+  if (codeOf(error) !== 'not-open') return () => errorText(error, session.common())
+  const later = reserveOpening(await (await clientOf(session)).exchanges(election.uuid))
   return () => {
-    const { notExchangeable, ifSameCall, ifSameLater } = visit.texts()
-    const advice = later === undefined ? ifSameCall : ifSameLater({ time: visit.time(later) })
+    const { notExchangeable, ifSameCall, ifSameLater } = session.texts()
+    const advice = later === undefined ? ifSameCall : ifSameLater({ time: session.time(later) })
     return joinSentences([notExchangeable, advice])
   }
 }
@@ -138,13 +141,13 @@ function underWay({ texts }: EnrolmentState): PageScreen {
 }
 
 /** Returns the screen for a failed attempt. The exchange might have received the key despite the error. */
-function failed({ visit, texts }: EnrolmentState, error: unknown, again: () => Promise<void>): PageScreen {
+function failed({ session, texts }: EnrolmentState, error: unknown, again: () => Promise<void>): PageScreen {
   return {
     title: texts().notExchanged,
     body: [
-      lead(errorText(error, visit.common())),
-      actions(button(visit.common().tryAgain, again)),
-      errorDetails(error, visit.common()),
+      lead(errorText(error, session.common())),
+      actions(button(session.common().tryAgain, again)),
+      errorDetails(error, session.common()),
     ],
   }
 }

@@ -1,14 +1,14 @@
 /** Draws the screens that follow a log-in. They say that the entry is being sent, or that it was refused. */
 import { button, element, userText } from '../../../parts/element.ts'
-import type { PageScreen } from '../../../parts/frame.ts'
 import { errorDetails } from '../../../parts/errors.ts'
+import type { PageScreen } from '../../../parts/frame.ts'
 import { actions, lead, paragraph } from '../../screens/parts.ts'
 import { handIn } from '../log-in.ts'
-import { type LogInReturn, keyOf, type EnrolmentState } from '../state.ts'
+import { type EnrolmentState, keyOf, type LogInReturn } from '../state.ts'
 
 /** Shows that the entry is being sent, or why it was refused. */
 export function logInScreen(state: EnrolmentState, arrival: LogInReturn): PageScreen {
-  const { visit } = state
+  const { session } = state
   const texts = state.texts()
   if (arrival.kind === 'under-way')
     return {
@@ -28,12 +28,12 @@ export function logInScreen(state: EnrolmentState, arrival: LogInReturn): PageSc
       lead(texts.refusals[isKnown ? code : 'malformed']),
       contact !== undefined && paragraph(texts.contact, ': ', userText(contact)),
       actions(
-        token !== undefined && button(visit.common().tryAgain, () => handIn(state, { token })),
-        button(visit.texts().toStart, () => visit.begin(state.election.uuid), {
+        token !== undefined && button(session.common().tryAgain, () => handIn(state, { token })),
+        button(session.texts().toStart, () => session.begin(state.election.uuid), {
           class: token === undefined ? false : 'plain',
         }),
       ),
-      errorDetails(new Error(`${name}: ${message}`), visit.common()),
+      errorDetails(new Error(`${name}: ${message}`), session.common()),
     ],
   }
 }

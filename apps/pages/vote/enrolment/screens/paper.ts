@@ -3,8 +3,8 @@
  * order to strike off the voter's key.
  */
 import { button, element, form } from '../../../parts/element.ts'
-import type { PageScreen } from '../../../parts/frame.ts'
 import { errorText } from '../../../parts/errors.ts'
+import type { PageScreen } from '../../../parts/frame.ts'
 import { formActions, formScreen, lead, paragraph } from '../../screens/parts.ts'
 import type { VoterKey } from '../keys.ts'
 import { qrCode } from '../qr.ts'
@@ -13,14 +13,14 @@ import { clientOf, type EnrolmentState } from '../state.ts'
 const FIELD = 'station'
 
 /** Returns the button that opens the screen for voting on paper. */
-export function paperInstead({ visit, texts }: EnrolmentState): HTMLElement {
-  const go = (): void => visit.go({ name: 'enrolment', view: 'paper' })
+export function paperInstead({ session, texts }: EnrolmentState): HTMLElement {
+  const go = (): void => session.go({ name: 'enrolment', view: 'paper' })
   return paragraph(button(texts().paper, go, { class: 'plain' }))
 }
 
 /** Asks which polling station the voter is at, and shows a code that is valid only for that station. */
 export function paperScreen(state: EnrolmentState, key: VoterKey, mistake?: () => string): PageScreen {
-  const { visit } = state
+  const { session } = state
   const texts = state.texts()
   const wrong = mistake?.()
   const station = element('input', {
@@ -36,17 +36,17 @@ export function paperScreen(state: EnrolmentState, key: VoterKey, mistake?: () =
   station.value = state.station ?? ''
   const show = async (): Promise<void> => {
     const name = station.value.trim()
-    const refuse = (why: () => string): void => visit.frame.show(() => paperScreen(state, key, why))
+    const refuse = (why: () => string): void => session.frame.show(() => paperScreen(state, key, why))
     if (name === '') return refuse(() => state.texts().giveStation)
     try {
       const { election, code: credential } = key
-      const code = await (await clientOf(visit)).paperCode({ election, credential, station: name })
-      visit.frame.show(() => codeScreen(state, name, code))
+      const code = await (await clientOf(session)).paperCode({ election, credential, station: name })
+      session.frame.show(() => codeScreen(state, name, code))
     } catch (error) {
-      refuse(() => errorText(error, visit.common()))
+      refuse(() => errorText(error, session.common()))
     }
   }
-  return formScreen(visit, texts.paper, mistake && { text: mistake(), field: FIELD }, [
+  return formScreen(session, texts.paper, mistake && { text: mistake(), field: FIELD }, [
     element('h1', {}, texts.paper),
     paragraph(texts.paperWhy),
     form(
@@ -55,13 +55,13 @@ export function paperScreen(state: EnrolmentState, key: VoterKey, mistake?: () =
       element('p', { id: 'station-hint', class: 'hint' }, texts.stationHint),
       wrong !== undefined && element('p', { id: 'station-mistake', class: 'mistake' }, wrong),
       station,
-      formActions(visit, texts.makeCode),
+      formActions(session, texts.makeCode),
     ),
   ])
 }
 
 function codeScreen(state: EnrolmentState, station: string, code: string): PageScreen {
-  const { visit } = state
+  const { session } = state
   const texts = state.texts()
   return {
     title: texts.paperCode,
@@ -71,7 +71,9 @@ function codeScreen(state: EnrolmentState, station: string, code: string): PageS
       qrCode(code, texts.paperCode),
       element('p', { class: 'exact', dir: 'ltr', translate: 'no' }, code),
       paragraph(texts.paperCodeNot),
-      paragraph(button(visit.texts().toStart, () => visit.begin(state.election.uuid), { class: 'plain' })),
+      paragraph(
+        button(session.texts().toStart, () => session.begin(state.election.uuid), { class: 'plain' }),
+      ),
     ],
   }
 }

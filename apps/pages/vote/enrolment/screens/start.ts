@@ -12,15 +12,15 @@ import {
   takesBallots,
 } from '../../../../../core/ledger/record/status.ts'
 import { button, type ElementChild, element, userText } from '../../../parts/element.ts'
+import { codeOf, errorDetails, errorText } from '../../../parts/errors.ts'
 import { fileName, saveFile } from '../../../parts/files.ts'
 import { notice } from '../../../parts/notices.ts'
-import { codeOf, errorDetails, errorText } from '../../../parts/errors.ts'
 import { custodyWarning } from '../../screens/custody.ts'
 import { actions, background, folded, lead, paragraph } from '../../screens/parts.ts'
 import { promptOtherCode } from '../../session.ts'
 import type { VoterKey } from '../keys.ts'
-import { queryServers, isOpen, leaveForLogIn, opensLater } from '../log-in.ts'
-import { type ServersState, isEnrolled, keyOf, type EnrolmentState, usableKey } from '../state.ts'
+import { isOpen, leaveForLogIn, opensLater, queryServers } from '../log-in.ts'
+import { type EnrolmentState, isEnrolled, keyOf, type ServersState, usableKey } from '../state.ts'
 import { copyReminder, removeButton, showKey, usedLetter } from './key.ts'
 import { lettersOf } from './letter.ts'
 import { paperInstead } from './paper.ts'
@@ -59,8 +59,12 @@ export function startOf(state: EnrolmentState): readonly ElementChild[] | undefi
 }
 
 /** Adds a note for a voter who tries the link in a key's copy, and would otherwise only be asked to enrol. */
-function withLinkNote(state: EnrolmentState, content: readonly ElementChild[] | undefined): readonly ElementChild[] | undefined {
-  if (content === undefined || !state.visit.memory.isFromLink || state.exchange !== undefined) return content
+function withLinkNote(
+  state: EnrolmentState,
+  content: readonly ElementChild[] | undefined,
+): readonly ElementChild[] | undefined {
+  if (content === undefined || !state.session.memory.isFromLink || state.exchange !== undefined)
+    return content
   return [notice('know', paragraph(state.texts().earlyLink)), ...content]
 }
 
@@ -78,11 +82,14 @@ function mayLogIn({ desks, prepared, failure }: EnrolmentState): boolean {
  * Offers a key that this browser sent earlier. The voter must decide, because the page cannot know whose key
  * it is.
  */
-function earlierOffer({ visit, election, keys, texts }: EnrolmentState, earlier: VoterKey): readonly ElementChild[] {
+function earlierOffer(
+  { session, election, keys, texts }: EnrolmentState,
+  earlier: VoterKey,
+): readonly ElementChild[] {
   const { earlierKey, earlierKeyHelp, useEarlierKey } = texts()
   const use = async (): Promise<void> => {
     keys.keep(earlier)
-    await visit.begin(election.uuid)
+    await session.begin(election.uuid)
   }
   return [
     notice('know', element('h2', {}, earlierKey), paragraph(earlierKeyHelp)),
@@ -104,9 +111,12 @@ const isAdmitted = ({ isOnRoll, isStruckOff }: NonNullable<EnrolmentState['statu
  * Returns the button for typing a voting code instead of using the stored key. The stored key might not be
  * valid for voting, and in that case it must not block a voter who has a letter.
  */
-function otherCode({ visit }: EnrolmentState): HTMLElement {
+function otherCode({ session }: EnrolmentState): HTMLElement {
   return actions(
-    button(visit.texts().otherCode, () => promptOtherCode(visit), { id: 'other-code', class: 'secondary' }),
+    button(session.texts().otherCode, () => promptOtherCode(session), {
+      id: 'other-code',
+      class: 'secondary',
+    }),
   )
 }
 
@@ -121,30 +131,30 @@ function enrolling(state: EnrolmentState): readonly ElementChild[] | undefined {
 }
 
 function serverContent(state: EnrolmentState): readonly ElementChild[] | undefined {
-  const { desks, visit } = state
+  const { desks, session } = state
   const texts = state.texts()
-  const common = visit.texts()
+  const common = session.texts()
   switch (desks.kind) {
     case 'none':
       return undefined
     case 'asking':
       return [
         lead(common.notOpenYet),
-        paragraph(common.opensAt({ time: visit.time(state.election.opensAt) })),
+        paragraph(common.opensAt({ time: session.time(state.election.opensAt) })),
         element('p', { class: 'waiting' }, texts.asking),
       ]
     case 'away':
       return [
         lead(texts.away),
         paragraph(texts.awayHelp),
-        actions(button(visit.common().tryAgain, () => queryServers(state), { id: 'ask' })),
+        actions(button(session.common().tryAgain, () => queryServers(state), { id: 'ask' })),
       ]
     case 'there': {
       const { opensAt, closesAt } = desks.notice
       if (opensLater(desks.notice))
-        return [lead(texts.opensAt({ time: visit.time(opensAt) })), paragraph(texts.why)]
+        return [lead(texts.opensAt({ time: session.time(opensAt) })), paragraph(texts.why)]
       return isOpen(desks.notice)
-        ? logIn(state, desks, visit.time(closesAt))
+        ? logIn(state, desks, session.time(closesAt))
         : [lead(texts.over), ...over(state)]
     }
   }
@@ -156,18 +166,18 @@ function logIn(
   { notice: { provider, contact } }: Extract<ServersState, { readonly kind: 'there' }>,
   until: string,
 ): readonly ElementChild[] {
-  const { visit, prepared, failure } = state
+  const { session, prepared, failure } = state
   const texts = state.texts()
   if (prepared === undefined) {
-    const again = actions(button(visit.common().tryAgain, () => queryServers(state), { id: 'ask' }))
+    const again = actions(button(session.common().tryAgain, () => queryServers(state), { id: 'ask' }))
     return failure === undefined
       ? [element('p', { class: 'waiting' }, texts.asking)]
-      : [lead(errorText(failure, visit.common())), again, errorDetails(failure, visit.common())]
+      : [lead(errorText(failure, session.common())), again, errorDetails(failure, session.common())]
   }
   const go = async (): Promise<void> => {
     if (await leaveForLogIn(state)) return
     document.getElementById('not-stored')?.removeAttribute('hidden')
-    visit.frame.say(texts.notStored)
+    session.frame.say(texts.notStored)
   }
   const hides = prepared.hidesWhoVotes
   return [
@@ -176,7 +186,7 @@ function logIn(
     lead(texts.until({ time: until })),
     paragraph(joinSentences([texts.why, texts.usualBrowser])),
     background(texts.whichBrowser, texts.logOut),
-    custodyWarning([visit]),
+    custodyWarning([session]),
     paragraph(texts.provider, ': ', userText(provider)),
     element('p', { id: 'not-stored', class: 'mistake', hidden: true }, texts.notStored),
     actions(button(texts.logIn, go, { id: 'log-in' })),
@@ -187,7 +197,10 @@ function logIn(
 }
 
 /** Returns a collapsed section for the few voters who have a letter instead of a log-in. */
-function letterInstead({ letters, texts }: EnrolmentState, content: () => readonly ElementChild[]): ElementChild {
+function letterInstead(
+  { letters, texts }: EnrolmentState,
+  content: () => readonly ElementChild[],
+): ElementChild {
   if (letters === undefined || !['early', 'open', 'unknown'].includes(letters.kind)) return undefined
   return folded(texts().haveLetter, ...content())
 }
@@ -199,13 +212,13 @@ function over(state: EnrolmentState): readonly ElementChild[] {
 }
 
 function withoutKey(state: EnrolmentState): readonly ElementChild[] | undefined {
-  const { visit, election, desks, hasExchange, exchange } = state
+  const { session, election, desks, hasExchange, exchange } = state
   if (desks.kind !== 'there' && !hasExchange) return undefined
   // Assume that voters log in even if the enrolment servers do not answer, because the servers might have
   // been shut down after enrolment.
   const isForLogIns = desks.kind !== 'none' && exchange === undefined
   const { letterOver, letterOverHelp } = state.texts()
-  const opening = visit.texts().opensAt({ time: visit.time(election.opensAt) })
+  const opening = session.texts().opensAt({ time: session.time(election.opensAt) })
   return isForLogIns
     ? [lead(opening), ...over(state)]
     : [lead(letterOver), paragraph(letterOverHelp), paragraph(opening)]
@@ -216,7 +229,7 @@ function withoutKey(state: EnrolmentState): readonly ElementChild[] | undefined 
  * "somebody", because the reader may be a different person.
  */
 function enrolled(state: EnrolmentState, key: VoterKey): readonly ElementChild[] {
-  const { visit, election, isVoid, exchange } = state
+  const { session, election, isVoid, exchange } = state
   const texts = state.texts()
   const warning = (heading: string, help: string): HTMLElement =>
     notice('act', element('h2', {}, heading), paragraph(help))
@@ -237,7 +250,7 @@ function enrolled(state: EnrolmentState, key: VoterKey): readonly ElementChild[]
   return [
     lead(texts.somebodyEnrolled),
     copyReminder(state, key),
-    paragraph(texts.ifYou({ time: visit.time(election.opensAt) })),
+    paragraph(texts.ifYou({ time: session.time(election.opensAt) })),
     paragraph(texts.lookLater),
     privacyNotes(state, { hides: key.hidesWhoVotes, logIn: letter === undefined }),
     ...usedLetter(state, key),
@@ -246,7 +259,7 @@ function enrolled(state: EnrolmentState, key: VoterKey): readonly ElementChild[]
       'details',
       // Open the section if a letter was just scanned, because that letter probably belongs to the next
       // person.
-      { open: exchange !== undefined && visit.memory.isFromLink },
+      { open: exchange !== undefined && session.memory.isFromLink },
       element('summary', {}, texts.notYou),
       paragraph(texts.notYouHelp),
       ...removeKeyOffer(),
@@ -257,13 +270,13 @@ function enrolled(state: EnrolmentState, key: VoterKey): readonly ElementChild[]
 
 /** Says whether the key is on the roll, and what to do if it is not. */
 function onRoll(state: EnrolmentState, key: VoterKey): readonly ElementChild[] {
-  const { visit, election, status, failure } = state
+  const { session, election, status, failure } = state
   const texts = state.texts()
-  const opening = paragraph(visit.texts().opensAt({ time: visit.time(election.opensAt) }))
+  const opening = paragraph(session.texts().opensAt({ time: session.time(election.opensAt) }))
   if (status === undefined)
     return failure === undefined
       ? [opening, element('p', { class: 'waiting' }, texts.lookingUp)]
-      : [opening, lead(errorText(failure, visit.common())), errorDetails(failure, visit.common())]
+      : [opening, lead(errorText(failure, session.common())), errorDetails(failure, session.common())]
   if (status.isStruckOff) return [lead(texts.struckOff)]
   if (status.isOnRoll)
     return [
@@ -283,7 +296,7 @@ function onRoll(state: EnrolmentState, key: VoterKey): readonly ElementChild[] {
   const save = (): void => saveFile(fileName(election.name, `-${texts.receiptFile}.json`), receipt)
   return [
     notice('know', element('h2', {}, texts.notOnRoll), paragraph(texts.complain)),
-    actions(button(visit.texts().saveReceipt, save)),
+    actions(button(session.texts().saveReceipt, save)),
     contact !== undefined && paragraph(texts.contact, ': ', userText(contact)),
     paragraph(letter === undefined ? texts.notOnRollOther : texts.letterOther),
   ]

@@ -9,7 +9,7 @@ import { emptyMemory } from '../../session.ts'
 import { keyInFile } from '../key-file.ts'
 import type { VoterKey } from '../keys.ts'
 import type { EnrolledStart } from '../part.ts'
-import { isEnrolled, keyOf, type EnrolmentState } from '../state.ts'
+import { type EnrolmentState, isEnrolled, keyOf } from '../state.ts'
 import { showKey } from './key.ts'
 import { paperInstead } from './paper.ts'
 
@@ -18,7 +18,11 @@ import { paperInstead } from './paper.ts'
  * few receipts, returns a warning instead: an enrolment server may have enrolled the key with another
  * person's log-in.
  */
-export function readyText({ texts }: EnrolmentState, { isFound, letter }: VoterKey, usual: string = texts().ready): string {
+export function readyText(
+  { texts }: EnrolmentState,
+  { isFound, letter }: VoterKey,
+  usual: string = texts().ready,
+): string {
   return isFound === true && letter === undefined ? texts().foundKey : usual
 }
 
@@ -27,7 +31,7 @@ export function readyText({ texts }: EnrolmentState, { isFound, letter }: VoterK
  * file.
  */
 export function votingOf(state: EnrolmentState): EnrolledStart {
-  const { visit, election } = state
+  const { session, election } = state
   const texts = state.texts()
   const key = keyOf(state)
   if (isEnrolled(key))
@@ -41,12 +45,12 @@ export function votingOf(state: EnrolmentState): EnrolledStart {
     const code = await keyInFile(file.files?.[0], election.uuid)
     if (code === undefined) {
       document.getElementById('no-key')?.removeAttribute('hidden')
-      visit.frame.say(texts.noKey)
+      session.frame.say(texts.noKey)
       return
     }
-    visit.memory = { ...emptyMemory(), typed: code }
-    visit.owner = undefined
-    visit.go({ name: 'code' })
+    session.memory = { ...emptyMemory(), typed: code }
+    session.owner = undefined
+    session.go({ name: 'code' })
   }
   const file = element('input', { id: 'key-file', type: 'file', onchange: () => void take() })
   const more = folded(

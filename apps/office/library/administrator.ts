@@ -6,7 +6,7 @@ import { OfficeError, ofFile } from '../error.ts'
 import { machineTimeZone } from '../format/local-time.ts'
 import { planLines, planWarnings } from '../output/text/publication.ts'
 import { electionName } from '../plans/changes/requests.ts'
-import { earlierPlan, publishedRecords, repeatableUuid } from '../plans/drafts/earlier-run.ts'
+import { earlierPlan, publishedRecords } from '../plans/drafts/earlier-run.ts'
 import { type PlanContext, type PublicationPlan, planPublication } from '../plans/drafts/plan.ts'
 import {
   planContextOf,
@@ -41,8 +41,7 @@ export async function openAdministrator(options: OfficeOptions): Promise<Adminis
       const files = await officer.run(() => loadDraftFiles(json, directory))
       const contextOf = async (session: SigningSession): Promise<PlanContext> => {
         const listed = list?.voters.map(({ weight }) => weight)
-        const context = { ...(await planContextOf(session)), files, listed, listedScale: list?.weightScale }
-        return { ...context, uuidFor: (one) => repeatableUuid(one, context) }
+        return { ...(await planContextOf(session)), files, listed, listedScale: list?.weightScale }
       }
       const keep = async (plan: PublicationPlan, { reporter }: SigningSession): Promise<void> => {
         for (const path of await storeTranslations(plan, directory))
@@ -69,6 +68,12 @@ export async function openAdministrator(options: OfficeOptions): Promise<Adminis
         earlier: async (plan, session) => {
           const records = await recordsOf(plan, await contextOf(session), session)
           if (records === undefined) return undefined
+          if (records.every(isVoid))
+            throw new OfficeError(
+              'election-exists',
+              `${electionName(records[0]!)} was published before, and is ${statusOf(records[0]!)}. ` +
+                'For a new election, give another "uuid", or another name if the draft has none',
+            )
           for (const record of records.filter(isVoid))
             session.reporter.warn(`${electionName(record)} was published before, and is ${statusOf(record)}`)
           return { outcome: await keep(plan, session) }

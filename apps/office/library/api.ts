@@ -56,7 +56,8 @@ export interface Plan<Outcome = void> {
    * differs.
    *
    * If the chain already has this very act, `sign` sends nothing and returns its outcome. If it has a part,
-   * `sign` sends the rest. So after a crash or `not-final-in-time`, plan and sign again.
+   * `sign` sends the rest. So after a crash or `not-final-in-time`, plan and sign again. A draft or a
+   * roll of an election that has ended without a result is an error.
    */
   sign(options?: { readonly accept?: readonly string[] }): Promise<Outcome>
 }
@@ -132,7 +133,7 @@ export interface Registrar {
    * The directory `out` gets the command's files, so letters, e-mails and strikes by command work with it.
    * Its `credentials.csv` has all codes until you run `psephos credentials forget`, and is never overwritten.
    * If it has the codes of this election and these voters, in any order, they are returned as they were made.
-   * Other codes there fail with `file-exists`.
+   * Other codes there fail with `file-exists`. Once a code is replaced or removed, it fails with `usage`.
    *
    * Codes for corrected copies, and for elections with exchanges or return codes, need the commands.
    */
@@ -167,13 +168,13 @@ export interface Registrar {
   ): Promise<Plan<{ readonly isAccepted: boolean }>>
   /**
    * Plans a change of plans, like `psephos change`. A new request needs a reason. If all voting has ended,
-   * `close` plans a release, unless it repeats your own closing. After the count, `cancel` voids a result that
-   * depends on uncertain ballots.
+   * `close` plans a release, unless `mayRelease` is false. Set that in a program that can repeat its closing.
+   * After the count, `cancel` voids a result that depends on uncertain ballots.
    */
   planChange(
     id: string,
     change: Change | { readonly kind: 'move'; readonly to: number },
-    options?: { readonly reason?: string },
+    options?: { readonly reason?: string; readonly mayRelease?: boolean },
   ): Promise<RequestPlan>
   /** Plans to let the count of a closed election begin, like `psephos election release`. */
   planRelease(id: string, options?: { readonly reason?: string }): Promise<RequestPlan>

@@ -2,14 +2,22 @@
 import { mkdtemp, readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
-import { type ElectionRecord, isCopy, isVoid, provisionsOf } from '../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  isCopy,
+  isVoid,
+  madeChanges,
+  provisionsOf,
+  revocationOf,
+} from '../../../core/ledger/index.ts'
 import { exists } from '../../../node/home/home.ts'
 import { moveDurably } from '../../../node/system/files/durable-writes.ts'
 import type { Reporter } from '../diagnostics/reporter.ts'
-import { isFailure, OfficeError } from '../error.ts'
+import { isFailure, OfficeError, usageError } from '../error.ts'
 import { makePrivateDirectory, requireFree, unwritable } from '../files/read-write.ts'
 import { compareWithList } from '../plans/rolls/roll-list.ts'
 import type { VotersFile } from '../reading/voters/voters-file.ts'
+import { labelOf, quotedNames } from '../register/codes/compare.ts'
 import { pointAt } from '../register/codes/credentials.ts'
 import { allCodesIn } from '../register/codes/credentials-file.ts'
 import { pointsFor } from '../register/codes/issue.ts'
@@ -77,6 +85,24 @@ export async function earlierCodes(
     throw isFailure(error) ? taken(error.message, error) : error
   }
   throw taken(`it does not have these voters' codes for ${id}`)
+}
+
+/** Fails if an election has replaced or removed one of these codes, which are in the order of the list. */
+export function requireUnrevoked(
+  codes: readonly string[],
+  { voters }: VotersFile,
+  records: readonly ElectionRecord[],
+): void {
+  for (const record of records) {
+    if (!madeChanges(record).some(({ request }) => 'credential' in request.change)) continue
+    const { points } = pointsFor(record.draft.uuid, codes)
+    const revoked = voters.filter((_, i) => revocationOf(record, pointAt(points, i)) !== undefined)
+    if (revoked.length > 0)
+      throw usageError(
+        `no codes were returned, because those of ${quotedNames(revoked.map(labelOf))} are replaced or ` +
+          'removed. The roll is accepted, so go on without makeCodes',
+      )
+  }
 }
 
 /** Whether an election has accepted another roll than that in `out`. The copy of a paper has its own folder. */

@@ -24,9 +24,9 @@ export interface Administrator {
    * their weights and ballot papers. Paths of pictures count from `directory`, by default the working
    * directory.
    *
-   * The same draft has the same `id`. Without a `uuid`, the id follows from the content, with its times and
-   * officers. With a `uuid`, times such as `+1h` count from the call that first published it, and other
-   * content fails with `election-exists`.
+   * An election without a `uuid` gets a random `id`, so state a `uuid` if you may plan again after a crash.
+   * Times such as `+1h` then count from the call that first published it, and other content fails with
+   * `election-exists`. The id of a poll or of ballot papers follows from their content and times.
    */
   planDraft(
     draft: DraftFields | object,

@@ -16,7 +16,7 @@ import {
   planNamedSignature,
 } from '../plans/requests/by-name.ts'
 import type { CosigningPlan } from '../plans/requests/cosign.ts'
-import { earlierClosing, earlierOutcomes, historyOf } from '../plans/requests/earlier-run.ts'
+import { earlierOutcomes, historyOf } from '../plans/requests/earlier-run.ts'
 import { type AnyStatus, outcomeOf, waitingActs } from '../reading/chain/request-status.ts'
 import type { SigningSession } from '../signing/session.ts'
 import type { OfficeOptions, Registrar, RequestPlan } from './api.ts'
@@ -26,6 +26,7 @@ import { codeMaker, rollPlanner } from './rolls.ts'
 
 const ID = z.string()
 const REASON = z.strictObject({ reason: z.string().optional() })
+const CHANGING = REASON.extend({ mayRelease: z.boolean().optional() })
 const DECLARING = REASON.extend({
   lot: z.array(z.string()).optional(),
   leaveTie: z.boolean().optional(),
@@ -49,13 +50,12 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
     planRoll: rollPlanner(officer, true),
     planRollSignature: rollPlanner(officer, false),
     planChange: async (id, change, more = {}) => {
-      const { reason } = checkArgument('options', REASON, more)
+      const { reason, mayRelease } = checkArgument('options', CHANGING, more)
       // A time such as +1h must stay the same when the plan is made again.
       const named = { ...checkArgument('change', CHANGE, change), now: Date.now() }
-      return offerRequest(officer, checkArgument('id', ID, id), async (session) => {
-        const closing = named.kind === 'close' ? await earlierClosing(session, id, reason) : undefined
-        return closing ?? planNamedChange(session, id, named, reason)
-      })
+      return offerRequest(officer, checkArgument('id', ID, id), (session) =>
+        planNamedChange(session, id, named, reason, mayRelease),
+      )
     },
     planRelease: async (id, more = {}) =>
       ask(planNamedRelease, id, checkArgument('options', REASON, more).reason),

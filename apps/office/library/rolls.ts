@@ -30,7 +30,7 @@ import { generatePapers } from '../register/rolls/series/codes.ts'
 import { REGISTERS_FILE } from '../register/rolls/series/registers.ts'
 import type { Registrar } from './api.ts'
 import { checkArgument } from './arguments.ts'
-import { earlierCodes, fillAtomically, finishFilling } from './codes.ts'
+import { earlierCodes, fillAtomically, finishFilling, requireUnrevoked } from './codes.ts'
 import { type Officer, toPublicPlan } from './officer.ts'
 import { listOf } from './voters.ts'
 
@@ -59,7 +59,10 @@ export function codeMaker(officer: Officer): Registrar['makeCodes'] {
         : { roll: join(out, 'roll.json'), register: join(out, 'register.csv') }
       await finishFilling(out)
       const earlier = await earlierCodes(id, out, list, records, reporter)
-      if (earlier) return { files, credentials: earlier }
+      if (earlier) {
+        requireUnrevoked(earlier, list, records)
+        return { files, credentials: earlier }
+      }
       for (const record of records) {
         const obstacle = await obstacleToCodes(client, id, record)
         if (obstacle !== undefined)

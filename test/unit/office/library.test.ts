@@ -253,13 +253,13 @@ describe('psephos/office', () => {
     }, chain)
   })
 
-  it('publishes a draft once, however often it is planned and signed, also after its opening', () =>
-    inOffice(async ({ administrator, chain }) => {
+  it('publishes a draft once, however often it is planned and signed, until it is abandoned', () =>
+    inOffice(async ({ administrator, publish, chain }) => {
       const times = { opensAt: new Date(Date.now() + 3_600_000), closesAt: new Date(Date.now() + 7_200_000) }
       const papers = ['A', 'B'].map((name) => ({ name, questions }))
       const days = { opensAt: '+241h', closesAt: '+243h' }
       const drafts = [
-        { ...DRAFT, ...times },
+        { ...DRAFT, ...times, uuid: 'BoathouseVote3' },
         { ...DRAFT, uuid: 'BoathouseVote1' },
         { ...DRAFT, ...days, uuid: 'BoathouseVote2', exchange: { voters: 100 } },
         { ...DRAFT, ...times, electorates: ['North', 'South'] },
@@ -276,13 +276,13 @@ describe('psephos/office', () => {
         return ids
       }
       const ids = await run()
-      for (const ms of [1000, 3_700_000]) {
-        b.extend(chain, [], Date.now() + ms)
-        const { length } = chain.blocks
-        // The plain election has got no roll, so its content would now be a new election.
-        if (ms > 1000) drafts.shift()
-        assert.deepEqual([await run(), chain.blocks.length], [ids.slice(-drafts.length), length])
-      }
+      b.extend(chain, [], Date.now() + 3_000_000)
+      const { length } = chain.blocks
+      assert.deepEqual([await run(), chain.blocks.length], [ids, length])
+      // Without a roll, the elections are abandoned at their opening.
+      b.extend(chain, [], Date.now() + 700_000)
+      for (const draft of drafts.filter((one) => !('exchange' in one)))
+        await assert.rejects(publish(draft), { code: 'election-exists', message: /is abandoned/ })
     }))
 
   it('refuses other content under an id, and takes the draft of a run that was final only after the plan', () =>
@@ -299,9 +299,9 @@ describe('psephos/office', () => {
       )
     }))
 
-  it('repeats the drafts of a cancelled election and of its copy, but hands out no dead codes', () =>
+  it('repeats the draft of a copy, but no step of the cancelled election', () =>
     inOffice(async (office) => {
-      const { first, second, publish, path, warnings, chain } = office
+      const { first, second, publish, path, chain } = office
       const original = { ...DRAFT, uuid: 'BoathouseVote1' }
       const copy = { ...DRAFT, uuid: 'BoathouseVote2', corrects: original.uuid }
       await acceptRoll(office, await publish(original))
@@ -309,30 +309,46 @@ describe('psephos/office', () => {
         roll: path(`${original.uuid}/roll.json`),
         register: path(`${original.uuid}/register.csv`),
       }
+      const roll = await second.planRollSignature(original.uuid, files, voters)
       for (const one of [first, second, first])
         await (await one.planChange(original.uuid, { kind: 'cancel' }, { reason: 'Typo' })).sign()
       await publish(copy)
       const { length } = chain.blocks
-      for (const draft of [original, copy]) await publish(draft)
-      assert.ok((await (await second.planRollSignature(original.uuid, files, voters)).sign()).isAccepted)
+      await publish(copy)
       assert.equal(chain.blocks.length, length)
-      assert.match(warnings.join(), /published before, and is cancelled/)
+      await assert.rejects(publish(original), { code: 'election-exists', message: /is cancelled/ })
+      await assert.rejects(roll.sign(FEW), { code: 'refused' })
+      await assert.rejects(second.planRollSignature(original.uuid, files, voters), { code: 'refused' })
       await assert.rejects(
         first.makeCodes(original.uuid, { voters, out: path(original.uuid) }),
         /is cancelled/,
       )
     }))
 
-  it('gives a new id to a draft without a uuid, if the same one was withdrawn', () =>
-    inOffice(async ({ publish, administer }) => {
+  it('makes two elections of two equal drafts without a uuid', () =>
+    inOffice(async ({ publish }) => {
       const soon = {
         ...DRAFT,
         opensAt: new Date(Date.now() + 3_600_000),
         closesAt: new Date(Date.now() + 7_200_000),
       }
-      const id = await publish(soon)
-      assert.equal((await administer('withdraw', id, '--reason', 'Later')).exitCode, 0)
-      assert.notEqual(await publish(soon), id)
+      assert.notEqual(await publish(soon), await publish(soon))
+    }))
+
+  it('returns no codes once one of them is replaced', () =>
+    inOffice(async (office) => {
+      const { first, publish, path, run } = office
+      const id = await publish({ ...DRAFT, spares: 2 })
+      await acceptRoll(office, id)
+      const replace = ['change', 'replace', id, 'Ben', '--reason', 'Lost', '--yes']
+      for (const key of ['registrar 1.key', 'registrar 2.key']) {
+        await first.makeCodes(id, { voters, out: path(id) })
+        await run(...replace, '--register', path(`${id}/register.csv`), '--key', path(key))
+      }
+      await assert.rejects(first.makeCodes(id, { voters, out: path(id) }), {
+        code: 'usage',
+        message: /those of "Ben \(2\)" are replaced/,
+      })
     }))
 
   it('returns the same codes and the outcome of a roll again, for an election and for ballot papers', () =>
@@ -406,18 +422,20 @@ describe('psephos/office', () => {
       assert.deepEqual([(await move.sign()).isMade, chain.blocks.length], [true, length])
     }))
 
-  it('does not release the count when a closing is repeated, and repeats a release', () => {
+  it('releases the count by a second closing unless that is ruled out, and repeats a release', () => {
     const { chain, uuid } = aVotedElection({ release: true, closing: { ...RANGE, reopenMs: 0 } }, [2, 1])
     b.extend(chain, [], RANGE.earliest)
     return inOffice(async ({ first, second }) => {
+      const reason = 'All have voted'
       const close = async (one: Registrar) =>
-        (await one.planChange(uuid, { kind: 'close' }, { reason: 'All have voted' })).sign()
+        (await one.planChange(uuid, { kind: 'close' }, { reason, mayRelease: false })).sign()
       for (const one of [first, second, first, second]) await close(one)
       b.extend(chain, [], Date.now() + 2000)
       await close(first)
       assert.deepEqual([statusOf(b.recordOf(chain, uuid)), await first.requests(uuid)], ['closed', []])
-      const release = await first.planRelease(uuid)
+      const release = await first.planChange(uuid, { kind: 'close' }, { reason })
       const { requests } = await release.sign()
+      assert.equal(requests[0]?.change.kind, 'release')
       assert.deepEqual(await (await first.planRelease(uuid)).sign(), { isMade: false, requests })
       const cosign = async () => (await second.planSignature(uuid, requests[0]!.request)).sign()
       await cosign()

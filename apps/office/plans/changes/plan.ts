@@ -142,7 +142,7 @@ function canDoWithout({ record, change }: ProposedChange): boolean {
 }
 
 /** Returns the earlier change that fulfils a wish, so that a repeated command does not fail. */
-export function fulfilmentOf({ record, change }: ProposedChange): MadeChange | undefined {
+function fulfilmentOf({ record, change }: ProposedChange): MadeChange | undefined {
   if (faultOfChange(record, change, Date.now()) === undefined) return undefined
   if (isVoid(record) && change.kind !== 'cancel') return undefined
   const made = madeChanges(record)

@@ -1,18 +1,16 @@
 /** Recognises a draft that an earlier run of a program has published, however long ago. */
 import { asResult } from '../../../../client/index.ts'
-import { bigEndian, equalBytes, toHex } from '../../../../core/base/index.ts'
-import { sha256 } from '../../../../core/crypto/index.ts'
-import { base58Digits, isUuid } from '../../../../core/election/index.ts'
+import { equalBytes } from '../../../../core/base/index.ts'
+import { isUuid } from '../../../../core/election/index.ts'
 import {
   type AccompaniedDraft,
   draftedAt,
   type ElectionRecord,
   type Genesis,
-  isVoid,
   missingPieces,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
-import { contentOf, UUID_LENGTH } from '../../reading/drafts/exchange-drafts.ts'
+import { contentOf } from '../../reading/drafts/exchange-drafts.ts'
 import { isFields } from '../../reading/drafts/rules.ts'
 import { readTime } from '../../reading/tables/times.ts'
 import type { SigningSession } from '../../signing/session.ts'
@@ -20,20 +18,6 @@ import { type PlanContext, type PublicationPlan, planPublication } from './plan.
 
 /** How far the time from which `+2m` has counted can be from the block that has the draft. */
 const PLANNING_MS = 3_600_000
-
-/**
- * Derives a uuid from all that a draft means, so that the same draft is the same transaction. Skips a uuid that
- * another election has taken, or whose election has ended without a result.
- */
-export async function repeatableUuid(draft: AccompaniedDraft, context: PlanContext): Promise<string> {
-  const facts = [toHex(context.networkId), toHex(context.administrator), contentOf({ ...draft, uuid: '' })]
-  for (let attempt = 0; ; attempt++) {
-    const hash = sha256(`psephos/drafted/1|${attempt}|${facts.join('|')}`)
-    const uuid = base58Digits(bigEndian(hash), UUID_LENGTH)
-    const record = await context.findRecord(uuid)
-    if (!record || (!isVoid(record) && isRecordOf(record, { ...draft, uuid }, context))) return uuid
-  }
-}
 
 /** Reads a draft as the run did that has published its first election. Undefined if no run has. */
 export async function earlierPlan(

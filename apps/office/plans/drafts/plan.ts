@@ -76,13 +76,11 @@ export interface PlanContext extends DraftFileContext, SeriesOrigin {
   /** The weights on the list of voters, if there is one. */
   readonly listed?: readonly bigint[] | undefined
   readonly findRecord: (uuid: string) => Promise<ElectionRecord | undefined>
-  /** Chooses the uuid of a plain election that states none. Default: `newUuid`. */
-  readonly uuidFor?: (draft: AccompaniedDraft) => Promise<string>
 }
 
 type Planned<T = Elections> = Result<T, CodedError & Pick<ExchangePlanRejection, 'obstacle'>>
 
-/** Stands in for the uuid of an election, until that is derived from its contents. */
+/** Stands in for the uuid of an election with exchanges, until that is derived from its contents. */
 const UNNAMED = '11111111111111'
 
 const CORRECTS = z.looseObject({ corrects: z.string().refine(isUuid) })
@@ -212,7 +210,7 @@ async function readElections(json: unknown, context: PlanContext): Promise<Plann
   const file = withoutExchange(json)
   if (!file.ok) return file
   const { exchange, ofElectorates: fields = exchange ? [exchange] : [] } = file.value
-  const read = await (isPollFile(json) ? readPoll : readSingle)(file.value, context)
+  const read = (isPollFile(json) ? readPoll : readSingle)(file.value, context)
   if (!read.ok) return read
   const first = read.value.drafts[0]!
   const { weightScale = 1 } = rulesIn(first) ?? {}
@@ -231,12 +229,11 @@ async function readElections(json: unknown, context: PlanContext): Promise<Plann
   )
 }
 
-async function readSingle({ draft, exchange }: DividedFile, context: PlanContext): Promise<Planned> {
-  const uuidFor = exchange ? (one: ElectionDraft) => uuidOfContents(one, exchange, context) : context.uuidFor
-  const read = readDraft(draft, uuidFor ? { ...context, newUuid: () => UNNAMED } : context)
+function readSingle({ draft, exchange }: DividedFile, context: PlanContext): Planned {
+  const read = readDraft(draft, exchange ? { ...context, newUuid: () => UNNAMED } : context)
   if (!read.ok) return read
-  if (!uuidFor || read.value.uuid !== UNNAMED) return ok({ drafts: [read.value] })
-  return ok({ drafts: [{ ...read.value, uuid: await uuidFor(read.value) }] })
+  if (!exchange || read.value.uuid !== UNNAMED) return ok({ drafts: [read.value] })
+  return ok({ drafts: [{ ...read.value, uuid: uuidOfContents(read.value, exchange, context) }] })
 }
 
 function readPoll({ draft, exchange }: DividedFile, context: PlanContext): Planned {

@@ -47,17 +47,19 @@ export interface NamedRelease extends ReleasePlan {
   readonly records: readonly ElectionRecord[]
 }
 
-/** Plans a change of plans. If all voting has ended, `close` releases the count instead. */
+/** Plans a change of plans. If all voting has ended, `close` releases the count, if `mayRelease`. */
 export async function planNamedChange(
   session: SigningSession,
   id: string,
   change: NamedChange,
   reason: string | undefined,
+  mayRelease = true,
 ): Promise<ChangePlan | NamedRelease> {
   const { client, key } = session
   const named = await electionsOf(client, id)
   const all = isOfWholePoll(change.kind, named) ? (await withPoll(client, id)).all : named
-  if (change.kind === 'close' && isOnlyCountLeft(all)) return planNamedRelease(session, id, reason)
+  if (change.kind === 'close' && mayRelease && isOnlyCountLeft(all))
+    return planNamedRelease(session, id, reason)
   return planChange(all, intentOf(all, id, change), reason, key)
 }
 

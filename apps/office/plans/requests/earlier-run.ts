@@ -3,7 +3,6 @@ import { equalBytes, toHex } from '../../../../core/base/index.ts'
 import {
   type ChangeRequest,
   type ElectionRecord,
-  isBeforeClosing,
   isPlanChange,
   isSameAct,
   madeChanges,
@@ -19,8 +18,7 @@ import {
   requestId,
 } from '../../reading/chain/request-status.ts'
 import type { SigningSession } from '../../signing/session.ts'
-import { type AnyPlan, type ChangePlan, changePlan, fulfilmentOf } from '../changes/plan.ts'
-import { electionsOf, wishesOf } from '../changes/scope.ts'
+import type { AnyPlan } from '../changes/plan.ts'
 
 /**
  * Returns how the requests of a plan stand, if the chain has its act in all elections: each is made as it was
@@ -74,28 +72,6 @@ function isAsShown(
   if (change.kind === 'release') return before.ending?.revision === record.ending?.revision
   if (change.kind !== 'declare') return true
   return equalBytes(change.figures, resultFigures(record)) && record.ending?.declaration?.reason === reason
-}
-
-/**
- * Returns the plan that has nothing to sign, if the registrar's own request has closed these elections. A new
- * plan would release their count.
- */
-export async function earlierClosing(
-  { client, key }: SigningSession,
-  id: string,
-  reason: string | undefined,
-): Promise<ChangePlan | undefined> {
-  const wishes = wishesOf(await electionsOf(client, id), { kind: 'close' })
-  const fulfilled = wishes.flatMap((wish) => {
-    const made = fulfilmentOf(wish)
-    return made ? [{ ...made, record: wish.record }] : []
-  })
-  const isOwn = fulfilled.some(
-    ({ record, request, signers }) =>
-      signers.includes(seatOf(record, key.publicKey)) && (reason ?? request.reason).trim() === request.reason,
-  )
-  const isOver = wishes.every(({ record }) => !isBeforeClosing(record))
-  return isOwn && isOver ? { ...changePlan([]), fulfilled } : undefined
 }
 
 /** Reads what became of a request from the acts of its elections. Their records forget it when it ends. */

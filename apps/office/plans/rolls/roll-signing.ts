@@ -72,7 +72,7 @@ export interface RollInput extends ListInput, ListedExchangeOptions {
   readonly registrar?: Uint8Array | undefined
   /** Whether to publish the rolls, too. Otherwise, another registrar must have published them. */
   readonly publishes?: boolean
-  /** Whether an election that has accepted this very roll is never an error. */
+  /** Whether an election that has accepted this very roll is no error, unless it is void. */
   readonly isRepeatable?: boolean
   /** What to do with the roll of a reserve exchange that is not needed so far. By default, it is a problem. */
   readonly earlyReserve?: 'refuse' | 'sign'
@@ -251,7 +251,7 @@ function requireTakes(
 ): void {
   const { uuid } = record.draft
   const isKnown = rollStatusOf(record, roll) !== undefined
-  if (isRepeatable && isKnown && record.roll !== undefined) return
+  if (isRepeatable && isKnown && record.roll !== undefined && !isVoid(record)) return
   const cosigns = registrar !== undefined && !publishes
   if (isVoid(record) && (cosigns || (publishes && record.roll === undefined)))
     throw new OfficeError(
@@ -333,7 +333,8 @@ export async function signedRolls(
     const { record } = await client.election(one.record.draft.uuid)
     const { accepted, signers = [] } = rollStatusOf(record, one.roll) ?? {}
     const isKeyDue = accepted && awaitsReturnKey(record) && isPrinter(record, key.publicKey)
-    if (isKeyDue || !signers.some((signer) => equalBytes(signer, key.publicKey))) return undefined
+    const isSigned = signers.some((signer) => equalBytes(signer, key.publicKey))
+    if (!isSigned || isKeyDue || isVoid(record)) return undefined
     rolls.push({ ...one, record })
   }
   await noteRegisters(plan, session)

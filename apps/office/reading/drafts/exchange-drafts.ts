@@ -21,7 +21,7 @@ import type { ExchangePlan, PlannedExchangeSize } from './exchange-plan.ts'
  */
 const NAME_CHARACTERS_MAX = 200
 /** The length of a uuid in Belenios. */
-export const UUID_LENGTH = 14
+const UUID_LENGTH = 14
 
 /**
  * Derives a uuid from the contents of a draft file, for an election that has exchanges and no explicit uuid.

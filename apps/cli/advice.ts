@@ -12,7 +12,9 @@ export interface RepeatedOptions extends ConnectionOptions {
   readonly passphraseFile?: string
 }
 
-/** Options as words for the tag `shell`. Put them after the arguments, because `--peer` takes many values. */
+/**
+ * Options as arguments for the tag `shell`. Put them after the arguments, because `--peer` takes many values.
+ */
 export interface GivenArgs {
   readonly network: readonly string[]
   /** The network for a command that works offline. */
@@ -21,7 +23,7 @@ export interface GivenArgs {
   readonly key: readonly string[]
 }
 
-/** Returns the words that repeat these options. */
+/** Returns the arguments that repeat these options. */
 export function givenIn({
   home,
   genesis,

@@ -45,7 +45,10 @@ export async function requireApproval<P extends ActPlan>(
   throw new OfficeError('not-confirmed', declined)
 }
 
-/** Asks one question for each of an act's doubts. Fails with the `advice` of the first that the user declines. */
+/**
+ * Asks one question for each of an act's warnings. Fails with the `advice` of the first that the user
+ * declines.
+ */
 export async function requireAnswers<P extends ActPlan>(
   prompter: Prompter,
   plan: P,

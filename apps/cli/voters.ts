@@ -43,7 +43,7 @@ export interface VoterListOption extends VoterFileOptions {
 
 export type ListPrompter = Pick<CommandContext, 'ask' | 'confirms' | 'warn' | 'progress' | 'include'>
 
-/** The options whose doubts matter in a station's list. It gives no voter a code, votes or a letter. */
+/** The options whose warnings matter in a station's list. It gives no voter a code, votes or a letter. */
 const PAPER_DOUBTS: readonly MappingWarning['option'][] = [
   'nameColumn',
   'separator',

@@ -165,7 +165,7 @@ export const MAPPING_BYTES_MAX: number = 1 << 20
 /** How long a program waits by default for its transaction to become final. */
 export const FINALITY_TIMEOUT_S = 60
 
-/** Maximum number of different values in a column that may be a status, and so raises a doubt. */
+/** Maximum number of different values in a column that may be a status, and so raises a warning. */
 export const FEW_VALUES_MAX = 12
 
 /** Maximum number of values of one column that a question offers. Clerks also write remarks among marks. */

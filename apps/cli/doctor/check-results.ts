@@ -1,10 +1,10 @@
-/** Defines the findings of `psephos doctor`, and writes them for people. */
+/** Defines the results of `psephos doctor`, and writes them for people. */
 import { count, oneLine } from '../../office/format/text.ts'
 import type { OutputPassage } from '../layout/layout.ts'
 import { withoutPeerIds } from '../peer-names.ts'
 import { TEXT_LENGTH_MAX } from './limits.ts'
 
-/** The checks, in the order of the output. Each has at least one finding. */
+/** The checks, in the order of the output. Each has at least one result. */
 const CHECKS = [
   'name',
   'ports',
@@ -40,7 +40,7 @@ interface Verdicts {
   notChecked(text: string, advice: string): DoctorResult
 }
 
-/** Returns the makers of a check's findings. A text may quote a server, but advice must not. */
+/** Returns the makers of a check's results. A text may quote a server, but advice must not. */
 export function resultMakers(check: Check, basis: CheckBasis = 'seen'): Verdicts {
   return {
     ok: (text) => ({ check, state: 'ok', basis, text: shortLine(text) }),
@@ -56,7 +56,7 @@ function shortLine(text: string): string {
 
 const SEE_ABOVE = 'follow the advice for the earlier checks'
 
-/** Sorts the findings, and adds one for each check that the command did not reach. */
+/** Sorts the results, and adds one for each check that the command did not reach. */
 export function completeResults(findings: readonly DoctorResult[]): readonly DoctorResult[] {
   return CHECKS.flatMap((check) => {
     const own = findings.filter((finding) => finding.check === check)
@@ -66,7 +66,7 @@ export function completeResults(findings: readonly DoctorResult[]): readonly Doc
 
 const STATES = { ok: 'ok', warn: 'WARNING', fail: 'FAILED', 'not-checked': 'not checked' } as const
 
-/** Writes a row for each finding. If `isNarrow`, advice starts further left, and addresses are short. */
+/** Writes a row for each result. If `isNarrow`, advice starts further left, and addresses are short. */
 export function resultsView(findings: readonly DoctorResult[], isNarrow = false): readonly OutputPassage[] {
   const width = Math.max(...Object.values(STATES).map(({ length }) => length))
   const lines = findings.flatMap(({ check, state, basis, text, advice }) => {

@@ -52,7 +52,7 @@ export async function runDoctor(
 ): Promise<void> {
   const target = await targetOf(url, options, context)
   context.progress(`checking ${target.address ?? options.home}`)
-  // These are no findings, because the node may run on another Node.js than this command.
+  // These are no results, because the node may run on another Node.js than this command.
   for (const { message, advice } of runtimeWarnings(Date.now())) context.warn(`${message}; ${advice}`)
   const findings = completeResults(await examine(target, options, context))
   if (context.signal().aborted) throw new OfficeError('interrupted', 'stopped on request before it was done')

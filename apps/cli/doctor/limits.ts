@@ -8,7 +8,7 @@ export const CONNECT_MS = 10_000
 export const ADDRESSES_MAX = 8
 /** Maximum number of differences or health problems that are listed. */
 export const LISTED_ERRORS_MAX = 12
-/** Maximum length of a finding's text, which may quote a server. */
+/** Maximum length of a result's text, which may quote a server. */
 export const TEXT_LENGTH_MAX = 700
 /** How long the newest block may be overdue: enough for several rounds with absent proposers. */
 export const BLOCK_DELAY_MS = 120_000

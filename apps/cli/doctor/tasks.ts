@@ -1,9 +1,9 @@
-/** Shows the operator's tasks as findings. */
+/** Shows the operator's tasks as results. */
 import type { OperatorTask, OperatorTaskCode } from '../../../node/health/operator-tasks.ts'
 import { oneLine } from '../../office/format/text.ts'
 import { type CheckBasis, type DoctorResult, resultMakers } from './check-results.ts'
 
-/** How the command knows of each task. The check `protocol` has its own findings for `release`. */
+/** How the command knows of each task. The check `protocol` has its own results for `release`. */
 const BASES: Readonly<Record<OperatorTaskCode, CheckBasis | undefined>> = {
   decryption: 'seen',
   damage: 'seen',

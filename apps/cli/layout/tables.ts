@@ -18,7 +18,10 @@ const HANG = 1
 /** Minimum width of a column whose cells wrap. */
 const WRAPPED_WIDTH_MIN = 16
 
-/** Reads the table whose heading is `lines[at]`, if `table` of `apps/office/format/text.ts` has written one there. */
+/**
+ * Reads the table whose heading is `lines[at]`, if `table` of `apps/office/format/text.ts` has written one
+ * there.
+ */
 export function tableAt(lines: readonly string[], at: number): readonly TerminalColumn[] | undefined {
   const rule = lines[at + 1] ?? ''
   if (!/^ *-+(?: {2,}-+)+ *$/.test(rule)) return undefined

@@ -49,7 +49,7 @@ const HASH_BYTES = 32
 const LENGTHS_BYTES = 8
 
 /**
- * Encodes the file piece by piece from batches of ballots, because all ballots together might not fit into
+ * Encodes the file in chunks from batches of ballots, because all ballots together might not fit into
  * memory.
  */
 export async function* encodeBallotFile(

@@ -65,7 +65,10 @@ export class PageSession {
     return answer !== undefined
   }
 
-  /** Makes the request of `client/light/fork-detector.ts`: the higher node shows its block at the lower height. */
+  /**
+   * Makes the request of `client/light/fork-detector.ts`: the higher node shows its block at the lower
+   * height.
+   */
   async compare(node: URL, answer: Buffer): Promise<void> {
     const { height, time, version } = headerIn(answer)
     const freshMs = longestHeartbeatMs(DEFAULT_PARAMETERS, version) + DEFAULT_PARAMETERS.roundTimeoutMs

@@ -62,7 +62,7 @@ interface StrikeOptions extends OfficeKeyOptions, ListOptions {
 /** With `station`, the file has the paper codes that this polling station has scanned. */
 type ListOptions = PaperOptions & VoterFileOptions & { readonly station?: string | undefined }
 
-/** The boxes of an election, the files that name its voters, and the doubts about these files. */
+/** The boxes of an election, the files that name its voters, and the warnings about these files. */
 interface Electorate {
   readonly boxes: readonly RegisterElection[]
   readonly registers: readonly string[]

@@ -1,7 +1,8 @@
 /**
  * Stores the signed ballots of `psephos vote` until they are final. Each ballot is a file in the user's state
  * directory. Only that user can read the files, because they link a public credential to a user account. The
- * files contain no readable answers and no private credential. `return-codes.ts` keeps its encrypted files here, too.
+ * files contain no readable answers and no private credential. `return-codes.ts` keeps its encrypted files
+ * here, too.
  */
 import { readdir, readFile, unlink } from 'node:fs/promises'
 import { homedir } from 'node:os'

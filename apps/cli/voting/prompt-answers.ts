@@ -44,7 +44,8 @@ export interface QuestionLayout {
 }
 
 /**
- * Asks all questions. Returns the answers in the format that `psephos/client` expects in `TypedChoice.answers`.
+ * Asks all questions. Returns the answers in the format that `psephos/client` expects in
+ * `TypedChoice.answers`.
  */
 export async function promptAnswers(
   questions: readonly AnyQuestion[],

@@ -1,6 +1,6 @@
 /**
- * Plans and publishes the desk's drafts. The desk records the attempt in its journal before it sends. After a
- * crash, the desk therefore knows that the draft might already have been published.
+ * Plans and publishes the desk's drafts. The desk records the attempt in its progress file before it sends.
+ * After a crash, the desk therefore knows that the draft might already have been published.
  */
 
 import { asResult } from '../../../client/index.ts'

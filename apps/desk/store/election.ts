@@ -1,4 +1,4 @@
-/** An election's folder and its journal. `files.ts` lists the folder's files. */
+/** An election's folder and its progress file. `files.ts` lists the folder's files. */
 
 import { realpathSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'

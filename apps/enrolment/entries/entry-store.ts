@@ -13,7 +13,7 @@
  * A cheating server can also submit a copy of an entry before the voter submits the original. The copy may
  * lack the proofs, or carry another person's log-in for the same nonce. So an entry with proofs replaces a
  * copy without proofs, and is never refused because a copy arrived first. If two people claim the same
- * ticket, `standing.ts` decides between them.
+ * ticket, `conflicts.ts` decides between them.
  *
  * `enter` resolves once the entry is on disk. Entries that arrive together are written in one batch.
  */

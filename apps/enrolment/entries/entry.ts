@@ -132,8 +132,8 @@ export class EntryCheck {
    *
    * A ticket for an exchange may lack a valid proof: older devices made no proofs, an enrolment server can
    * strip them, and older servers stored invalid ones. If any proof is invalid, all tickets are returned
-   * without proofs. If the same entry is also submitted with proofs, that copy takes precedence (`entry-store.ts`,
-   * `standing.ts`).
+   * without proofs. If the same entry is also submitted with proofs, that copy takes precedence
+   * (`entry-store.ts`, `conflicts.ts`).
    */
   tickets({ entry, nonce, person }: IdentifiedEntry): Result<readonly HandedTicket[], EntryRejection> {
     const own = entry.tickets.flatMap((ticket) => {

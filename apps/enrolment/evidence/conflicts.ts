@@ -4,7 +4,7 @@
  * A cheating enrolment server can attach a person's log-in to its own tickets, because it is the server that
  * passes the nonce to the identity provider. A server also sees every voter's tickets. An entry therefore
  * replaces or cancels another entry only if most servers hold it. In that case at least one honest server has
- * checked the entry (`book.ts`) and notified the person.
+ * checked the entry (`entry-store.ts`) and notified the person.
  *
  * The decision ignores whether an entry's tickets are usable. An honest server keeps only the ballots that
  * match the person's weight. If the weight is corrected later, only a server that kept all the ballots has

@@ -57,7 +57,7 @@ export interface MergeWarning {
     | 'other-group'
     | 'group-full'
     | 'ballots-needed'
-  /** The name of the server's registrar, if the fault concerns one enrolment server. */
+  /** The name of the server's registrar, if the warning concerns one enrolment server. */
   readonly desk?: string
   readonly detail: string
   /** The names of the people concerned, in the order of the list of voters. */

@@ -34,7 +34,7 @@ export type ProviderFailure =
 
 const PROXY = 'behind a proxy, HTTPS_PROXY and NO_PROXY'
 
-/** What each fault means, and what the registrar can do. */
+/** What each failure means, and what the registrar can do. */
 export const ADVICE: Readonly<Record<ProviderFailure, string>> = {
   'client-refused':
     'the provider refuses this server; check provider.clientId and provider.authentication, ' +
@@ -69,7 +69,7 @@ export const ADVICE: Readonly<Record<ProviderFailure, string>> = {
     'or ES256, with iss, aud, sub and iat, and not encrypt it',
 }
 
-/** The error codes of Node.js and of the OpenID library, by their fault. */
+/** The error codes of Node.js and of the OpenID library, by their failure. */
 const CODES: readonly (readonly [RegExp, ProviderFailure])[] = [
   [/CERT|^UNABLE_TO_VERIFY/, 'certificate'],
   [/^(ENOTFOUND|EAI_AGAIN)$/, 'unknown-host'],
@@ -78,7 +78,7 @@ const CODES: readonly (readonly [RegExp, ProviderFailure])[] = [
   [/^OAUTH_JWT_TIMESTAMP/, 'clock'],
 ]
 
-/** Returns the fault behind the error of a request. */
+/** Returns the failure behind the error of a request. */
 export function providerFailureOf(error: unknown): ProviderFailure {
   if (!(error instanceof Error)) return 'wrong-answer'
   const { code } = error as NodeJS.ErrnoException
@@ -86,7 +86,7 @@ export function providerFailureOf(error: unknown): ProviderFailure {
   return CODES.find(([pattern]) => pattern.test(name))?.[1] ?? providerFailureOf(error.cause)
 }
 
-/** Returns the faults for which an entry with this token, straight from the provider, will be refused. */
+/** Returns the failures for which an entry with this token, straight from the provider, will be refused. */
 export function tokenFailures(
   token: string,
   { terms, people }: EntryCheck,
@@ -105,7 +105,7 @@ export function tokenFailures(
   return faults
 }
 
-/** Counts every fault, but logs each kind once a day, because more lines would show when people log in. */
+/** Counts every failure, but logs each kind once a day, because more lines would show when people log in. */
 export class ProviderFailureLog {
   readonly #count: DayCount
   readonly #logger: Logger

@@ -121,7 +121,7 @@ function faultOf(code: keyof typeof DETAILS, listed: ReadonlySet<IndexedVoter>):
  *
  * If two people have logged in with the same nonce, two selections can give the same roll but name different
  * owners for a key. In that case, an entry in `own` wins if most enrolment servers hold it. Otherwise the
- * earlier log-in wins, as in `standing.ts`.
+ * earlier log-in wins, as in `conflicts.ts`.
  */
 function namedRoll(
   election: string,

@@ -1,4 +1,4 @@
-/** A fault in a clerk's input, or a doubt about it, as data. Commands and desk show the same problems. */
+/** An error in a clerk's input, or a warning about it, as data. Commands and desk show the same problems. */
 import { groupBy } from '../../../core/base/index.ts'
 import { quotedList, type TranslatableMessage, textOf } from './message.ts'
 

@@ -129,7 +129,7 @@ function fillWith(chunks: FileChunks): (draft: PendingFile) => Promise<void> {
 }
 
 /**
- * Lets `write` fill a temporary file piece by piece. The temporary file replaces `path` only if `write`
+ * Lets `write` fill a temporary file in chunks. The temporary file replaces `path` only if `write`
  * succeeds. The file is never encrypted.
  */
 export async function replaceFileBy<T>(
@@ -149,7 +149,7 @@ export async function writeNewFile(path: string, content: Uint8Array | string, m
   await writeNewFileOf(path, [content], mode)
 }
 
-/** Writes a new file piece by piece. Deletes the file if producing or writing a piece fails. */
+/** Writes a new file in chunks. Deletes the file if producing or writing a chunk fails. */
 export async function writeNewFileOf(path: string, chunks: FileChunks, mode: number): Promise<void> {
   await writeDirectly(path, { mode, failed: unwritable(path) }, fillWith(storedChunks(path, chunks)))
 }

@@ -1,6 +1,7 @@
 /**
- * Converts and formats local times, with the newest data about time zones (`node/system/time/time-zones.ts`). `Intl` and
- * `Date` know only the data of Node.js, so commands, desk and letters write all local times with this file.
+ * Converts and formats local times, with the newest data about time zones (`node/system/time/time-zones.ts`).
+ * `Intl` and `Date` know only the data of Node.js, so commands, desk and letters write all local times with
+ * this file.
  */
 
 import { createFormat, type LocaleFormat } from '../../../client/format/index.ts'

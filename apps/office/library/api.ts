@@ -43,7 +43,7 @@ export interface Plan<Outcome = void> {
   readonly hash: string
   /** The act in English, as the command shows it before it asks. The wording may change. */
   readonly text: string
-  /** The doubts about this act. A `code` is stable, and stands for a kind of doubt, such as `weights`. */
+  /** The warnings about this act. A `code` is stable, and stands for a kind of warning, such as `weights`. */
   readonly problems: readonly {
     readonly code: string
     readonly message: string

@@ -17,7 +17,7 @@ export interface ActPlan<Content = unknown> {
   readonly elections: readonly string[]
   /** All that the signature will mean, as plain data. It depends on neither the clock nor randomness. */
   readonly content: Content
-  /** The doubts that the officer must see before signing. */
+  /** The warnings that the officer must see before signing. */
   readonly problems: readonly Problem[]
   /** Facts about this machine that the officer sees, too. They need no acceptance, and are not hashed. */
   readonly warnings?: readonly Problem[]

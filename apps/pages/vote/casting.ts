@@ -60,8 +60,8 @@ export function prepareVoterBallot(session: VoterSession): Promise<PreparedBallo
 }
 
 /**
- * Identifies the voter whose ballot is being cast. The fields are copied from the `VoterSession`, because the next
- * voter might open a link on this device before the ballot arrives.
+ * Identifies the voter whose ballot is being cast. The fields are copied from the `VoterSession`, because the
+ * next voter might open a link on this device before the ballot arrives.
  */
 interface Caster extends Pick<OwnBallot, 'election' | 'owner'> {
   readonly memory: SessionMemory

@@ -39,7 +39,7 @@ interface HistoryState {
   readonly hasKeys?: true
 }
 
-/** The parts of the page that a visit depends on. */
+/** The parts of the page that a session depends on. */
 export type SessionDependencies = Pick<
   VoterSession,
   'language' | 'texts' | 'common' | 'addTexts' | 'frame' | 'ownBallots' | 'voter' | 'enrolments'

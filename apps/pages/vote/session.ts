@@ -1,6 +1,6 @@
 /**
- * The state of a voter's visit to the page: the current step, the voting code and the choices. This state is
- * kept only in memory, so it is gone when the page is closed.
+ * The state of a voter's session on the page: the current step, the voting code and the choices. This state
+ * is kept only in memory, so it is gone when the page is closed.
  */
 
 import type { CustodyLines } from '../../../client/custody/index.ts'
@@ -201,7 +201,9 @@ export interface SeriesGuide {
   stop(): void
 }
 
-/** A voter's visit to the page. Each of several ballot papers has its own view of it (`series/forms.ts`). */
+/**
+ * A voter's session on the page. Each of several ballot papers has its own view of it (`series/forms.ts`).
+ */
 export interface VoterSession {
   readonly language: () => Language
   readonly texts: () => Texts
@@ -286,7 +288,7 @@ export function ownBallot({ ownBallots, election, owner }: VoterSession): OwnBal
   return election === undefined || owner === undefined ? undefined : ownBallots.of(election.uuid, owner)
 }
 
-/** Returns the visit's election. Throws if called before an election has been chosen. */
+/** Returns the session's election. Throws if called before an election has been chosen. */
 export function electionOf({ election }: VoterSession): Election {
   if (election === undefined) throw new Error('no election is chosen yet')
   return election

@@ -20,7 +20,7 @@ interface Report {
   readonly setAside: readonly string[]
 }
 
-/** The home of a validator whose journal is lost and whose database was moved away. */
+/** The home of a validator whose WAL is lost and whose database was moved away. */
 function withHome(validators: number, use: (home: string) => Promise<void>): Promise<void> {
   return inTemporaryDirectory(async (directory) => {
     const town = join(directory, 'town')

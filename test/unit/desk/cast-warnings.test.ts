@@ -27,7 +27,7 @@ interface Poll {
   readonly desk: DeskFolder
   readonly wards: readonly Ward[]
   readonly browser: DeskBrowser
-  /** Returns the code and the text of the doubt on the page that signs the declaration. */
+  /** Returns the code and the text of the warning on the page that signs the declaration. */
   doubt(): Promise<string>
 }
 
@@ -63,7 +63,7 @@ async function noteSent({ folder }: Ward, what: 'handed' | 'refused'): Promise<v
   await mailLogOf(folder).note({ what, mailing, voter })
 }
 
-describe('the doubt about the e-mail that a ballot counts', () => {
+describe('the warning about the e-mail that a ballot counts', () => {
   it('names the electorate that lacks the e-mail, also if another one has just got it', () =>
     withCountedPoll(async ({ wards: [first, second], doubt }) => {
       await noteSent(first!, 'handed')

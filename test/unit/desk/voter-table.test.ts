@@ -25,7 +25,7 @@ const rowsOf = ({ text }: DeskReply): readonly string[] =>
   (text.match(/<tr><td>.*/g) ?? []).map((row) => row.replace(/(<[^>]+>|[\s,])+/g, ' ').trim())
 
 describe('the table of all voters', () => {
-  it('shows the doubts before the import, and searches all columns', () =>
+  it('shows the warnings before the import, and searches all columns', () =>
     atADesk(async ({ browser }) => {
       const election = await aDraftAtTheDesk(browser)
       const preview = await previewList(browser, { election, pasted: LIST })

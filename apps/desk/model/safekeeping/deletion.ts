@@ -39,7 +39,7 @@ export async function foldersToClear(
   const others = editions.filter((one) => one !== visited)
   for (const uuid of await electionsIn(desk.folder)) {
     const folder = new ElectionFolder(desk.folder, uuid)
-    // Another election's damaged journal must not keep the clerk from deleting these files.
+    // Another election's damaged progress file must not keep the clerk from deleting these files.
     const { codesFrom, needsLetters } = (await folder.progress.read().catch(() => undefined)) ?? {}
     if (ids.includes(uuid) || (codesFrom ?? needsLetters) === undefined) continue
     const copy = await resolveElection(desk.network!, folder)

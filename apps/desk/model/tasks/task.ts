@@ -1,6 +1,6 @@
 /**
- * Defines the types `ClerkTask` and `ElectionSnapshot`. The rules in this folder derive an election's tasks from its
- * situation.
+ * Defines the types `ClerkTask` and `ElectionSnapshot`. The rules in this folder derive an election's tasks
+ * from its snapshot.
  */
 
 import type { ElectionWithCeremony } from '../../../../client/index.ts'

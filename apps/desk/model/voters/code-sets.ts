@@ -1,8 +1,8 @@
 /**
  * Manages an election's sets of voting codes. A registrar makes a new set each time it replaces its roll.
  * Another registrar can republish an earlier roll, so the desk keeps every set until a roll is accepted. The
- * set in use is in `credentials/`. The election's journal records which list of voters each set was made
- * from.
+ * set in use is in `credentials/`. The election's progress file records which list of voters each set was
+ * made from.
  */
 
 import { rm } from 'node:fs/promises'
@@ -65,7 +65,9 @@ export function useCodes(folder: ElectionFolder, hash: string): Promise<void> {
   return turns.runExclusive(() => switchTo(folder, hash))
 }
 
-/** Returns the folder with the accepted roll's codes, and the journal with that roll's list. Changes no file. */
+/**
+ * Returns the folder with the accepted roll's codes, and the progress with that roll's list. Changes no file.
+ */
 export function acceptedCodes(
   folder: ElectionFolder,
   acceptedHash: string,

@@ -47,7 +47,10 @@ export function hasCodesFor({ progress, snapshot: { files } }: DeskElection, vot
   )
 }
 
-/** Returns how many people get a code, and the doubts about them. A copy repeats its original's changes of voters. */
+/**
+ * Returns how many people get a code, and the warnings about them. A copy repeats its original's changes of
+ * voters.
+ */
 export function planCodes(
   desk: Desk,
   election: DeskElection,

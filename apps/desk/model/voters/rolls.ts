@@ -32,7 +32,7 @@ export async function planFrom<Source>(
 }
 
 /**
- * Checks and signs the rolls that were made from an approved source. Doubts about them become warnings.
+ * Checks and signs the rolls that were made from an approved source. Their problems become warnings.
  * Making them takes time, so it fails if the network has by now another roll than the `known` ones.
  */
 export async function signOwnRolls(

@@ -16,7 +16,9 @@ interface Settled {
   readonly originalMaker?: Uint8Array | undefined
 }
 
-/** Returns an election's folder and journal as the record implies them. Changes files only if it `writes`. */
+/**
+ * Returns an election's folder and progress as the record implies them. Changes files only if it `writes`.
+ */
 export async function settledFiles(
   desk: Desk,
   election: PublishedElection,

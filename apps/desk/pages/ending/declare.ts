@@ -234,7 +234,9 @@ async function signing(
   return signingPage(request, page, form)
 }
 
-/** Returns the doubt about the mailing `cast`, if there is one. A poll has a mailing for each electorate. */
+/**
+ * Returns the warning about the mailing `cast`, if there is one. A poll has a mailing for each electorate.
+ */
 async function castDoubts(request: DeskPageRequest, election: DeskElection): Promise<readonly Problem[]> {
   const elections: DeskElection[] = []
   for (const uuid of election.snapshot.electorates?.map(({ draft }) => draft.uuid) ?? [election.uuid]) {

@@ -10,8 +10,8 @@ import { errorHtml } from './errors.ts'
 import { formatOf } from './format.ts'
 
 /**
- * Returns a progress screen if the page at the URL `pageUrl` has background work running; otherwise undefined.
- * The screen reloads when the work has ended.
+ * Returns a progress screen if the page at the URL `pageUrl` has background work running; otherwise
+ * undefined. The screen reloads when the work has ended.
  */
 export function workingScreen({ texts, work }: DeskPageRequest, pageUrl: string): DeskScreen | undefined {
   const standing = work.at(pageUrl)

@@ -1,7 +1,7 @@
 /**
  * The page for scanning codes from voters' phones. A voter shows such a code to give up their credential and
- * vote on paper instead (`core/election/voters/paper-code.ts`). The scanner types the code into the input field, and
- * the desk ticks the voter off.
+ * vote on paper instead (`core/election/voters/paper-code.ts`). The scanner types the code into the input
+ * field, and the desk ticks the voter off.
  *
  * A voter can make a code for every polling station, and other desks learn that a code was used only when the
  * voter is struck off. So codes are safe only if a single desk hands out all paper ballots. The desk cannot

@@ -348,7 +348,7 @@ async function accept(
   if (list === undefined || form.text('seen') !== digest) return { goTo }
   if (lackingScale(election, list) !== undefined) return { goTo }
   if (election.papers && allot(election.papers.series, list).faults.length > 0) return { goTo }
-  // Lists are compared as JSON, so the fields need the order in which the journal returns them.
+  // Lists are compared as JSON, so the fields need the order in which the progress file returns them.
   const mapping = VOTER_MAPPING.parse(list.layout.mapping)
   const voters = { file: offered.file, options: { mapping }, voters: list.voters.length }
   await rememberColumns(request.folder, 'voters', list.layout)

@@ -1,5 +1,5 @@
 /**
- * Works out the doubts about each voter, and each voter's state at this desk.
+ * Works out the warnings about each voter, and each voter's state at this desk.
  *
  * No state shows who has voted electronically: that list needs a stated reason (`polling/attendance.ts`).
  * Reminders are left out too, because one of them goes only to people who have not voted.
@@ -140,7 +140,7 @@ async function stateFinder(
   }
 }
 
-/** A doubt, a state, or `doubtful` for any doubt. */
+/** A warning, a state, or `doubtful` for any warning. */
 export type VoterMark = VoterWarning | VoterRowState | 'doubtful'
 
 export function marksOf({ doubts, states }: VoterRow): readonly VoterMark[] {

@@ -1,6 +1,7 @@
 /**
- * The table of all voters, with search, doubts and states. Searches are posted, so that no name stays in the
- * browser's history. With the parameter `offered`, the page shows the list that the clerk has not accepted yet.
+ * The table of all voters, with search, warnings and states. Searches are posted, so that no name stays in
+ * the browser's history. With the parameter `offered`, the page shows the list that the clerk has not
+ * accepted yet.
  */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
@@ -41,7 +42,7 @@ export const voterTablePage: DeskPage = electionPage({
 /** Returns a field of the search, from the form or from the address. */
 type Wanted = (name: 'search' | 'only' | 'page' | 'offered') => string
 
-/** Links to the table. If `voters` is given, also counts their doubts, each with a link to these voters. */
+/** Links to the table. If `voters` is given, also counts their warnings, each with a link to these voters. */
 export function tableLinks(texts: Texts, uuid: string, voters?: VoterList, isOffered = false): PageContent {
   const query = { election: uuid, ...(isOffered && { offered: 'yes' }) }
   const doubts = filtersOf(texts, voters ? listRows(voters) : [])

@@ -348,7 +348,7 @@ function warnOfAddress({ pages, template }: LetterContent, reporter: Reporter): 
 }
 
 /**
- * Yields one HTML file in pieces, with the letters from index `from` up to but excluding `upTo`. Leaves out
+ * Yields one HTML file in chunks, with the letters from index `from` up to but excluding `upTo`. Leaves out
  * the letters whose code `isVoid`. Throws if a credential is not on the roll.
  */
 export function* lettersOf(

@@ -33,7 +33,7 @@ interface Front {
 export interface UnbreakableBlock {
   readonly html: Html
   readonly mm: number
-  /** How much of the following pieces must fit on the same page. */
+  /** How much of the following blocks must fit on the same page. */
   readonly aheadMm?: number
 }
 
@@ -53,7 +53,7 @@ export function surplusOf({ election, where, contact = '', isPractice }: Front):
   return 7.5 * lines(election, 40) + 5 * (lines(where, 60) + lines(contact, 60)) + (isPractice ? 7 : 0)
 }
 
-/** Divides pieces into pages. */
+/** Divides blocks into pages. */
 export function paginate(blocks: readonly UnbreakableBlock[]): readonly (readonly Html[])[] {
   const pages: Html[][] = []
   let used = Number.POSITIVE_INFINITY

@@ -1,5 +1,5 @@
 /**
- * Logs all e-mails of an election in the "book", an append-only file with one JSON object per line. One entry
+ * Logs all e-mails of an election in an append-only file with one JSON object per line. One entry
  * is written to disk before an e-mail is sent, and another after the mail server has answered. So if the
  * clerk's desk is killed, the state of at most one e-mail is unknown. Even if two desks share the folder, no
  * e-mail is sent twice.
@@ -38,14 +38,14 @@ export class MailLog {
     this.#path = path
   }
 
-  /** Returns the book at a path. All callers get the same instance. */
+  /** Returns the log at a path. All callers get the same instance. */
   static at(path: string): MailLog {
     const book = books.get(path) ?? new MailLog(path)
     books.set(path, book)
     return book
   }
 
-  /** Reads the book, including entries that another desk has written meanwhile. */
+  /** Reads the log, including entries that another desk has written meanwhile. */
   read(): Promise<MailRecord> {
     return this.#turns.runExclusive(async () => {
       const file = await open(this.#path, 'r').catch(() => undefined)

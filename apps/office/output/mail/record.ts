@@ -1,5 +1,5 @@
 /**
- * Computes the state of an election's e-mails from the entries in the e-mail log, or "book" (`mail-log.ts`). The
+ * Computes the state of an election's e-mails from the entries in the e-mail log (`mail-log.ts`). The
  * desk cannot know whether an e-mail was delivered. It only knows that the e-mail was handed to the office's
  * mail server.
  */
@@ -10,7 +10,7 @@ const mailing = z.enum(MAILINGS)
 const mail = { at: z.number(), mailing, voter: z.string() }
 
 /**
- * A line of the book. `voter` is a public credential in hexadecimal, `run` identifies one desk's pass over
+ * A line of the log. `voter` is a public credential in hexadecimal, `run` identifies one desk's pass over
  * the waiting e-mails, and `at` is in milliseconds since 1970.
  */
 export const MAIL_ENTRY = z.discriminatedUnion('what', [
@@ -111,7 +111,7 @@ export class MailRecord {
     return this.#addresses
   }
 
-  /** Updates the state with the next entry of the book. */
+  /** Updates the state with the next entry of the log. */
   add(entry: MailEntry): void {
     switch (entry.what) {
       case 'begun':

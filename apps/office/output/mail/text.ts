@@ -32,7 +32,7 @@ export interface MailFields {
   readonly papers?: string
 }
 
-/** A fault in a text that a clerk has written. */
+/** An error in a text that a clerk has written. */
 export type MailTextError = 'missing' | 'long' | 'code-missing' | 'code-outside' | 'unknown-field'
 
 const FIELD = /\{(voter|code|link|papers)\}/g

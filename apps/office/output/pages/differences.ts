@@ -12,7 +12,7 @@ export interface ReleaseDifference {
   readonly header?: HeaderError
 }
 
-/** The faults of one file. */
+/** The mismatches of one file. */
 export interface FileMismatch {
   readonly name: string
   readonly is: 'missing' | 'other' | 'same'
@@ -38,7 +38,7 @@ const MEANINGS: Readonly<Record<string, string>> = {
 }
 
 /**
- * Turns the faults of all files into differences. Files with the same fault are grouped into one
+ * Turns the mismatches of all files into differences. Files with the same mismatch are grouped into one
  * `ReleaseDifference`.
  */
 export function differencesOf(files: readonly FileMismatch[]): readonly ReleaseDifference[] {

@@ -32,7 +32,7 @@ export interface BallotsContent extends Pick<FileRankings, 'answers' | 'ballots'
 }
 
 /**
- * Yields an HTML file piece by piece. The file contains the ballots from index `from` (inclusive) to `upTo`
+ * Yields an HTML file in chunks. The file contains the ballots from index `from` (inclusive) to `upTo`
  * (exclusive). Only the file that starts at index 0 includes the instructions.
  */
 export function* ballotsFile(content: BallotsContent, from: number, upTo: number): Generator<string> {

@@ -37,7 +37,7 @@ export const ENGLISH: ReportLocale = {
   changes: { ...ENGLISH_CHANGES, acts: ACTS, causes: CAUSES, format, name: isolated },
 }
 
-/** Loads the words of a language. `timeZone` is the election's, if it has one. */
+/** Loads the texts and formats of a language. `timeZone` is the election's, if it has one. */
 export async function loadReportLocale(language: Language = 'en', timeZone?: string): Promise<ReportLocale> {
   const locale = await wordsIn(language)
   if (timeZone === undefined || !canShowTimesIn(timeZone)) return locale

@@ -110,7 +110,7 @@ export interface JointTotalsPlan extends ActPlan<readonly TotalsPlan['content'][
   readonly parts: readonly TotalsPlan[]
 }
 
-/** Joins the plans of the papers with these names. A doubt that all of them share appears once. */
+/** Joins the plans of the papers with these names. A warning that all of them share appears once. */
 export function joinTotals(parts: readonly TotalsPlan[], names: readonly string[]): JointTotalsPlan {
   const named = (problem: Problem, name: string): Problem => ({
     ...problem,

@@ -8,8 +8,8 @@
  * behind, and so may lack some of this trustee's elections. The trustee therefore keeps reading each of its
  * elections until a certified answer shows that the election is over.
  *
- * Reads are queued separately for each administrator (`read-queues.ts`), and the queues take turns. This way, an
- * administrator with many or large drafts cannot hold up another administrator's elections.
+ * Reads are queued separately for each administrator (`read-queues.ts`), and the queues take turns. This way,
+ * an administrator with many or large drafts cannot hold up another administrator's elections.
  */
 
 import {

@@ -108,8 +108,8 @@ const FAULT_CELLS = 4
 const CELL_CHARACTERS = 16
 
 /**
- * Collects the cells of a workbook, sheet by sheet. Skips empty rows, and throws `TooManyCellsError` if a limit is
- * exceeded.
+ * Collects the cells of a workbook, sheet by sheet. Skips empty rows, and throws `TooManyCellsError` if a
+ * limit is exceeded.
  */
 export class SheetBuilder {
   #rows: TableRow[] = []

@@ -9,7 +9,9 @@ export interface ListedPerson {
   readonly name: string
   readonly id?: string
   readonly email?: string
-  /** The person as release 0.5 read them from a workbook, if that differs (`reading/tables/legacy-cells.ts`). */
+  /**
+   * The person as release 0.5 read them from a workbook, if that differs (`reading/tables/legacy-cells.ts`).
+   */
   readonly earlier?: ListedPerson
 }
 

@@ -1,6 +1,6 @@
 /**
  * Applies a mapping to the cells of a list of voters. For each field it takes the user's option, else the
- * given mapping, else a proposal (`proposal/`). Only a proposal can raise doubts.
+ * given mapping, else a proposal (`proposal/`). Only a proposal can raise warnings.
  */
 import { type CodedError, ok, present, type Result, refuse } from '../../../../core/base/index.ts'
 import { ambiguousListError } from '../../encodings/ambiguous-list.ts'
@@ -60,7 +60,10 @@ export interface FileCells extends TableFile {
 
 type Found<T> = Result<T, CodedError<'voters-invalid'>>
 
-/** Finds the layout. An error names the option that settles it. For `isByWords`, see `proposal/mapping-warning.ts`. */
+/**
+ * Finds the layout. An error names the option that settles it. For `isByWords`, see
+ * `proposal/mapping-warning.ts`.
+ */
 export function layoutOf(
   cells: FileCells,
   options: MappingOptions,

@@ -52,7 +52,9 @@ export function unorderedKey(name: string): string {
     .join(' ')
 }
 
-/** Like `nameKey`, but writes a typed 1,042 or 1.042,00 as 1042. Use it to raise a doubt, never to match. */
+/**
+ * Like `nameKey`, but writes a typed 1,042 or 1.042,00 as 1042. Use it to raise a warning, never to match.
+ */
 export function numberKey(text: string): string {
   const key = nameKey(text)
   const [, whole] = /^(\d+|\d{1,3}(?:[.,'٬]\d{3})+)(?:[.,٫]00?)?$/.exec(asciiDigits(key)) ?? []

@@ -60,7 +60,7 @@ export function openColumns(layout: VoterListLayout, used: readonly string[] = [
     .filter(({ column, isMark }) => !selection || (isMark && column !== selection.column))
 }
 
-/** Returns the doubt about an open column. Its advice has an option for each likely value. */
+/** Returns the warning about an open column. Its advice has an option for each likely value. */
 export function openColumnWarning(
   { column, groups }: ValueColumn,
   { headings, selection }: VoterListLayout,

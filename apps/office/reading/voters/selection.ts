@@ -79,7 +79,7 @@ export function selectionMessage(
     t.mapping.selected({ columns, taken: valuesMessage(taken)(t), left: valuesMessage(left)(t) || '0' })
 }
 
-/** Returns a doubt if a selected value is in no row, or if only some kinds of tick are selected. */
+/** Returns a warning if a selected value is in no row, or if only some kinds of tick are selected. */
 export function selectionWarnings(
   selection: AppliedSelection | undefined,
   headings: readonly string[],

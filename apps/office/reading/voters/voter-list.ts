@@ -37,7 +37,9 @@ export interface ListedVoter {
   readonly email?: string
   /** The cells of all other columns, in the order of {@link VoterList.otherColumns}. */
   readonly others?: readonly string[]
-  /** The voter as release 0.5 read them from a workbook, if that differs (`reading/tables/legacy-cells.ts`). */
+  /**
+   * The voter as release 0.5 read them from a workbook, if that differs (`reading/tables/legacy-cells.ts`).
+   */
   readonly earlier?: Omit<ListedVoter, 'weight'>
 }
 
@@ -79,7 +81,7 @@ export interface VoterList {
   readonly unclear?: readonly UnclearCell[]
 }
 
-/** A fault's kind and line numbers. The clerk's desk uses them to describe the fault in other languages. */
+/** An error's kind and line numbers. The clerk's desk uses them to describe the error in other languages. */
 export interface LineError {
   readonly kind: 'name-missing' | 'votes-unclear' | 'cell-unclear' | 'cell-unread' | 'twice'
   readonly lines: readonly number[]
@@ -117,7 +119,7 @@ export function readVoterList(
   return read(cells.value, false)
 }
 
-/** Returns the mapping and its doubts without reading the voters, so that the user can correct it first. */
+/** Returns the mapping and its warnings without reading the voters, so that the user can correct it first. */
 export function mapVoters(
   bytes: Uint8Array,
   options: MappingOptions = {},

@@ -16,7 +16,7 @@ type LineDoubt = (typeof LINE_DOUBTS)[number]
 /** A reason to check a voter's line. */
 export type VoterWarning = LineDoubt | AddressGap | 'sameName' | 'noEmail'
 
-/** Returns the doubts about each voter, in the order of the list. */
+/** Returns the warnings about each voter, in the order of the list. */
 export function warningsByVoter(list: VoterList): readonly (readonly VoterWarning[])[] {
   const { voters, lines, layout, otherColumns, address } = list
   const sameName = repeated(

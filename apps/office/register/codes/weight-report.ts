@@ -16,8 +16,8 @@ import type { TranslatableMessage } from '../../diagnostics/message.ts'
 const CHANGES_NAMED = 100
 
 /**
- * How much the voters' weights reveal about their votes. `core/election/voters/weight-secrecy.ts` explains the
- * method and its limits.
+ * How much the voters' weights reveal about their votes. `core/election/voters/weight-secrecy.ts` explains
+ * the method and its limits.
  */
 export interface WeightReport {
   readonly voters: number

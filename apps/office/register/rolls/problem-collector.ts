@@ -1,4 +1,4 @@
-/** Collects the doubts that the checks of a roll raise, as the problems of its plan. */
+/** Collects the warnings that the checks of a roll raise, as the problems of its plan. */
 import { type TranslatableMessage, textOf, warn } from '../../diagnostics/message.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
 import type { Reporter } from '../../diagnostics/reporter.ts'

@@ -1,6 +1,7 @@
 /**
- * Reads paper codes (`core/election/voters/paper-code.ts`). A voter uses a paper code to give up their electronic
- * ballot and vote on paper instead. The voter's phone shows the code, and the polling station scans it.
+ * Reads paper codes (`core/election/voters/paper-code.ts`). A voter uses a paper code to give up their
+ * electronic ballot and vote on paper instead. The voter's phone shows the code, and the polling station
+ * scans it.
  *
  * A file of codes must contain no names. A voter chooses what the scanner reads, and could otherwise show a
  * name to get that person struck off.

@@ -32,7 +32,7 @@ export interface PaperElectorate<T extends RegisteredPerson> {
   readonly absent: readonly ListedVoter[]
 }
 
-/** Builds an `PaperElectorate` by matching the people in the registers with the list of voters. */
+/** Builds a `PaperElectorate` by matching the people in the registers with the list of voters. */
 export function electorateOf<T extends ListedPerson>(
   registered: readonly T[],
   list: readonly ListedVoter[],
@@ -47,10 +47,10 @@ export function electorateOf<T extends ListedPerson>(
 }
 
 /**
- * Builds an `PaperElectorate` from the people in the registers and the voters who did not enrol (`missing.csv`).
- * No registrar has checked `missing.csv` against the roll, so details from that file are never added to a
- * person in a register. A voter in `missing.csv` goes into `absent`, unless a register shows that the voter
- * got a credential later.
+ * Builds a `PaperElectorate` from the people in the registers and the voters who did not enrol
+ * (`missing.csv`). No registrar has checked `missing.csv` against the roll, so details from that file are
+ * never added to a person in a register. A voter in `missing.csv` goes into `absent`, unless a register shows
+ * that the voter got a credential later.
  */
 export function electorateWithMissing<T extends ListedPerson>(
   registered: readonly T[],

@@ -315,7 +315,7 @@ function holdersAmong(people: readonly Found[]): (credential: Uint8Array) => Lis
   }
 }
 
-/** Joins the first few faults into one text, and says how many more there are. */
+/** Joins the first few errors into one text, and says how many more there are. */
 export function joinErrors(faults: readonly string[]): string {
   const more = faults.length > PAPER_ERRORS_MAX ? `; and ${faults.length - PAPER_ERRORS_MAX} more` : ''
   return `${faults.slice(0, PAPER_ERRORS_MAX).join('; ')}${more}`

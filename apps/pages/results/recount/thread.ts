@@ -1,5 +1,5 @@
 /**
- * Runs inside each worker of a recount. The worker reads a large archive piece by piece, so that its memory
+ * Runs inside each worker of a recount. The worker reads a large archive in chunks, so that its memory
  * use does not grow with the archive's size.
  */
 import { assert } from '../../../../core/base/index.ts'
@@ -38,7 +38,7 @@ declare class FileReaderSync {
   readAsArrayBuffer(blob: Blob): ArrayBuffer
 }
 
-/** The whole files, if the browser has no `FileReaderSync` to read them piece by piece. */
+/** The whole files, if the browser has no `FileReaderSync` to read them in chunks. */
 const loaded = new WeakMap<Blob, Uint8Array>()
 
 let audit: OpenAudit | undefined

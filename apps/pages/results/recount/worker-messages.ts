@@ -37,7 +37,7 @@ export type WorkerMessage =
   | { readonly kind: 'ready' }
   | { readonly kind: 'seen'; readonly seen: readonly ExaminedBallots[] }
   | { readonly kind: 'report'; readonly recounted: RecountResult }
-  /** The worker could not carry out an `RecountRequest`, for example because the file was removed. */
+  /** The worker could not carry out a `RecountRequest`, for example because the file was removed. */
   | { readonly kind: 'failed'; readonly reason: string }
 
 /** The findings of a recount. */

@@ -151,8 +151,8 @@ export async function findUnconfirmed(state: EnrolmentState): Promise<void> {
 }
 
 /**
- * Returns the keys that this browser sent before `key`, newest first. Each is a complete `VoterKey`, so that it
- * can be stored if the voter picks it.
+ * Returns the keys that this browser sent before `key`, newest first. Each is a complete `VoterKey`, so that
+ * it can be stored if the voter picks it.
  */
 function earlierKeys(key: VoterKey): readonly VoterKey[] {
   const letters = (key.letter?.earlier ?? []).map((code) => ({ code }))

@@ -300,7 +300,8 @@ const TOKEN_SECOND_MS = 1100
 const TEMPORARY: ReadonlySet<DeskFailure['code']> = new Set(['busy', 'provider-down', 'unreachable'])
 
 /**
- * Maximum number of keys in `VoterKey.unconfirmed`. Looking for these keys on the roll takes one request per key.
+ * Maximum number of keys in `VoterKey.unconfirmed`. Looking for these keys on the roll takes one request per
+ * key.
  */
 const UNCONFIRMED_MAX = 16
 

@@ -1,6 +1,6 @@
 /**
  * Leads a voter through the questions of several ballot papers, up to one review. Each paper has its own view
- * of the visit, so the ordinary screens draw it as they draw a single election.
+ * of the session, so the ordinary screens draw it as they draw a single election.
  */
 import type { OwnPaper } from '../../../../client/pages.ts'
 import { button, element, userText } from '../../parts/element.ts'
@@ -44,7 +44,7 @@ async function openForm(
   typed: string,
 ): Promise<PaperForm> {
   const { session, voter } = context
-  // These three parts draw the election of the visit for which they were loaded.
+  // These three parts draw the election of the session for which they were loaded.
   const { rules, notices, appearance, ...shared } = session
   // The choices stay if the voter has only gone back to an earlier screen.
   const { choices = [], orders } = formOf(progress, election.uuid)?.view.memory ?? {}

@@ -32,14 +32,14 @@ export interface SeriesContext {
 /** A ballot paper that the voter is filling in. */
 export interface PaperForm {
   readonly election: Election
-  /** The visit as the ordinary screens see it for this paper, with the paper's own rules and choices. */
+  /** The session as the ordinary screens see it for this paper, with the paper's own rules and choices. */
   readonly view: VoterSession
   isSkipped: boolean
   /** How the latest attempt to cast its ballot has ended. */
   outcome?: CastOutcome | undefined
 }
 
-/** All that belongs to one voter. The next voter on this device gets a new turn. */
+/** All that belongs to one voter. The next voter on this device starts afresh. */
 export interface VoterProgress {
   /** The voting code. It is only in memory, and is forgotten as soon as the voter has finished. */
   code: string | undefined

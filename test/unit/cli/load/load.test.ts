@@ -19,7 +19,7 @@ function aBallot(place: number): OfferedTransaction {
   return { bytes: Uint8Array.of(place >> 8, place & 255) }
 }
 
-/** A chain that takes in, at the end of each interval, what was put into its pool. */
+/** A chain that takes in, at the end of each interval, what was put into its mempool. */
 class MadeUpChain {
   readonly pool: Uint8Array[] = []
   readonly #blocks: FinalisedBlock[] = []

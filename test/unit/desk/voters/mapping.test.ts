@@ -70,7 +70,7 @@ describe('the mapping of a list at the desk', () => {
     assert.deepEqual(rolesOf(meanings, roles), roles)
   })
 
-  it('confirms a list without doubts on one page, but asks about each column of numbers', () =>
+  it('confirms a list without warnings on one page, but asks about each column of numbers', () =>
     withClerk(async ({ upload, take }) => {
       for (const heading of ['Votes', 'Fee', 'Xq'])
         assert.doesNotMatch(await upload(`Name;${heading}\nPia Rook;60\nQuin Sala;60\n`), /value="take"/)

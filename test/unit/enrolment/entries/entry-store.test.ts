@@ -13,7 +13,7 @@ import { anIdentityProvider, type IdentityProvider } from '../../../support/enro
 import { anOpenEntry, type OpenEntry } from '../../../support/enrolment/log-in-entries.ts'
 import type { TestEnrolment, TestTicket } from '../../../support/enrolment/merged-servers.ts'
 
-describe('the entries in a book', () => {
+describe('the entries in a store', () => {
   let town: TestEnrolment
   before(() => {
     town = sharedEnrolment()

@@ -43,7 +43,7 @@ describe('the limits of evidence: a padded file of evidence', () => {
         ...entry,
         tickets: entry.tickets.map((ticket) => ({ ...ticket, proof: toHex(systemRandom(64)) })),
       }))
-      // A book takes a ticket once, unless it has no proof and no ballot.
+      // A store takes a ticket once, unless it has no proof and no ballot.
       const book = copies.map((copy) => ({ ...copy, tickets: [], toJSON: () => copy }))
       const files = await Promise.all(
         SERVERS.map((desk, i) => town.evidence(directory, desk, { entries: i === 2 ? book : [entry] })),

@@ -27,7 +27,7 @@ const never = new AbortController().signal
 const ENDS: StopSignals = { pause: never, stop: never }
 
 /**
- * Calls `use` with a server and a function that makes a job for it. Each job reads the book from the disk, as
+ * Calls `use` with a server and a function that makes a job for it. Each job reads the log from the disk, as
  * a new process does.
  */
 function withServer(

@@ -10,7 +10,7 @@ import type { PaperSeries } from '../../../../core/election/rules/index.ts'
 
 const read = (text: string, options?: VoterOptions): VoterList => unwrap(readVoterList(utf8(text), options))
 
-/** Returns the voters and the codes of the doubts in one line, or the refusal. */
+/** Returns the voters and the codes of the warnings in one line, or the refusal. */
 function outcomeOf(text: string, options?: VoterOptions): string {
   const list = readVoterList(utf8(text), options)
   if (!list.ok) return list.error.detail
@@ -202,7 +202,7 @@ describe('the proposal of a mapping', () => {
     assert.equal(outcomeOf('name,weight\nIda,2000\nJon,2990\nKai,5010'), 'Ida 2000; Jon 2990; Kai 5010')
   })
 
-  it('yields to each option, which also settles its doubt', () => {
+  it('yields to each option, which also settles its warning', () => {
     assert.equal(outcomeOf('Name;Voix\nIda Ash;Alto', { weightColumn: 'none' }), 'Ida Ash 1')
     assert.equal(outcomeOf('Singers\nIda', { headingRow: 1 }), 'Ida 1')
     assert.equal(outcomeOf('name\nIda\nTotal', { keepRows: [3] }), 'Ida 1; Total 1')

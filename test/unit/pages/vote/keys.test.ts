@@ -26,7 +26,7 @@ function aStorage(refuses = false): Storage {
   return storage as Storage
 }
 
-/** What a desk adds to the address after a log-in with this nonce. */
+/** What a server adds to the address after a log-in with this nonce. */
 const logInWith = (nonce: string): string =>
   `#log-in=e30.${Buffer.from(JSON.stringify({ nonce, name: 'Zoë ÿ' })).toString('base64url')}.AAAA`
 

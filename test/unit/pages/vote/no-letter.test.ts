@@ -34,12 +34,12 @@ describe('a voter who has logged in and has no letter', () => {
     if (!hasNavigator) Reflect.deleteProperty(globalThis, 'navigator')
   })
 
-  it('is not asked for a letter while the page loads, unlike the voters of a site without desks', () => {
+  it('is not asked for a letter while the page loads, unlike the voters of a site without servers', () => {
     assert.doesNotMatch(JSON.stringify(openingScreen(aVisit('draft'))), /letter/)
     assert.match(JSON.stringify(openingScreen(aVisit('draft', undefined, false))), /letter/)
   })
 
-  it('is not asked for a letter before the vote, when the desks have been shut down', () => {
+  it('is not asked for a letter before the vote, when the servers have been shut down', () => {
     assert.doesNotMatch(JSON.stringify(startScreen(aVisit('frozen'))), /letter/)
   })
 

@@ -1,4 +1,4 @@
-/** What the first screen offers to a voter, whatever desks, links and other drafts claim. */
+/** What the first screen offers to a voter, whatever servers, links and other drafts claim. */
 
 import { strict as assert } from 'node:assert'
 import { TEXTS } from '../../../../apps/locales/compiled/vote.ts'
@@ -68,7 +68,7 @@ describe('the start of an election, for a voter with a letter', () => {
       assert.equal(shows(state, 'exchange'), true)
     })
 
-  it('offers the exchange while a desk delays its answer', () => {
+  it('offers the exchange while a server delays its answer', () => {
     assert.equal(shows(duringExchange(), 'exchange'), true)
   })
 
@@ -82,13 +82,13 @@ describe('the start of an election, for a voter with a letter', () => {
     receipts: [{}],
   }
 
-  it('shows the way to the exchange if a desk has said "enrolled"', () => {
+  it('shows the way to the exchange if a server has said "enrolled"', () => {
     const state = duringExchange()
     state.keys.keep(lured as unknown as VoterKey)
     assert.equal(shows(state, ENROLMENT_TEXTS.haveLetter), true)
   })
 
-  it('offers to type a code if a desk has said "enrolled" for a key that is not on the roll', () => {
+  it('offers to type a code if a server has said "enrolled" for a key that is not on the roll', () => {
     const status = { isOnRoll: false, isStruckOff: false }
     const state = {
       ...aState([], {}),

@@ -15,7 +15,7 @@ const REASONS: Readonly<Record<string, keyof Texts['reasons']['list']>> = {
   'csv-malformed': 'malformed',
 }
 
-/** Returns the fault of a list, if it lies in certain lines. */
+/** Returns the error of a list, if it lies in certain lines. */
 export function lineErrorOf({ list }: ListView): LineError | undefined {
   return !list.ok && 'fault' in list.error ? list.error.fault : undefined
 }

@@ -1,8 +1,8 @@
 /**
  * The screens between the upload of a list and its preview. A list of voters passes the columns if the
- * desk has doubts about them, and the votes if a column could have any. A polling station's list has no votes,
- * and passes the columns only if it is unreadable. The preview leads back to each of these screens.
- * If a column may say which lines are meant, a station's list always passes that question.
+ * desk has warnings about them, and the votes if a column could have any. A polling station's list has no
+ * votes, and passes the columns only if it is unreadable. The preview leads back to each of these screens. If
+ * a column may say which lines are meant, a station's list always passes that question.
  */
 import { isDeepStrictEqual } from 'node:util'
 import { utf8 } from '../../../../../core/base/index.ts'

@@ -1,4 +1,6 @@
-/** The doubts about a list. A doubt about who is a voter becomes a question without a preselected answer. */
+/**
+ * The warnings about a list. A warning about who is a voter becomes a question without a preselected answer.
+ */
 import type { Texts } from '../../../../locales/compiled/desk.ts'
 import { textOf } from '../../../../office/diagnostics/message.ts'
 import { userText } from '../../../../office/format/html.ts'
@@ -16,7 +18,7 @@ function sentenceOf(texts: Texts, { message }: MappingWarning): string {
   return texts.columns.sentence({ text: textOf(message, texts.tag) })
 }
 
-/** Returns the doubts as sentences, except those that the questions on lines and on votes settle. */
+/** Returns the warnings as sentences, except those that the questions on lines and on votes settle. */
 export function warningTexts(texts: Texts, { doubts }: VoterListLayout): readonly string[] {
   return doubts
     .filter(({ option, lines }) => option !== 'weightColumn' && lines === undefined)
@@ -42,7 +44,7 @@ export function lineFields(
   form?: SubmittedForm,
 ): PageContent {
   const t = texts.columns.doubtful
-  // A doubt quotes only the start of a line, which may lack the name.
+  // A warning quotes only the start of a line, which may lack the name.
   const nameOn = (line: number): string =>
     nameIn(layout.sheet.rows.find(({ number }) => number === line)!.cells, layout.columns)
   return linesToConfirm(layout).map((line) =>

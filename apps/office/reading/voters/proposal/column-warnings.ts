@@ -7,7 +7,7 @@ import { compoundKindOf } from './compound-headings.ts'
 import { columnsText, type MappingWarning } from './mapping-warning.ts'
 import type { CellShape } from './shapes.ts'
 
-/** The message and the option of each doubt. */
+/** The message and the option of each warning. */
 const DOUBTS = {
   'name-guessed': ['guessedName', 'name'],
   'name-unclear': ['unclearName', 'name'],

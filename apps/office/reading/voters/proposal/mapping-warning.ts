@@ -13,9 +13,9 @@ import { columnLetter, type TableRow } from '../../tables/table.ts'
 export interface MappingWarning extends Problem {
   readonly advice: string
   readonly option: ReadingOption
-  /** The rows that the doubt is about. */
+  /** The rows that the warning is about. */
   readonly lines?: readonly number[]
-  /** Whether the list is refused until the doubt is settled. Other doubts let released scripts go on. */
+  /** Whether the list is refused until the warning is settled. Other warnings let released scripts go on. */
   readonly isBlocking?: boolean
 }
 

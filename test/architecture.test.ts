@@ -274,10 +274,12 @@ describe('the check of imports', () => {
       aSourceFile('client/b.ts', "import { x } from '../network/browser.ts'"),
       aSourceFile('client/pages.ts', "import { x } from '../network/browser.ts'"),
       aSourceFile('core/ledger/c.ts', "import { x } from '../base/ssz/index.ts'"),
+      aSourceFile('apps/cli/b.ts', "import { x } from '../../node/home/index.ts'"),
     ])
     assert.deepEqual(found, [
       'core/ledger/a.ts:1: imports core/election/ballots/tracker.ts past core/election/index.ts',
       'apps/cli/a.ts:1: imports client/voter.ts past client/index.ts',
+      'apps/cli/a.ts:2: imports node/daemon.ts past node/index.ts',
       'client/b.ts:1: imports network/browser.ts past network/index.ts',
     ])
   })

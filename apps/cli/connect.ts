@@ -3,8 +3,7 @@
 import type { ClientDependencies, TrustRoot } from '../../client/index.ts'
 import { shell } from '../../core/base/index.ts'
 import { isWebSocket, withoutWebSockets } from '../../network/multiaddrs.ts'
-import { openHome, type PublicHome, readHome } from '../../node/home/home.ts'
-import { loadKey } from '../../node/keys/keys.ts'
+import { loadKey, openHome, type PublicHome, readHome } from '../../node/home/index.ts'
 import { isFailure, OfficeError } from '../office/error.ts'
 import {
   type ConnectionOptions,

@@ -1,6 +1,6 @@
 /** Chooses where the log of a daemon goes, and how it looks at a terminal. */
 import type { GenesisValidator } from '../../core/ledger/index.ts'
-import { type LogFormat, type LogStream, logStream } from '../../node/system/log/logger.ts'
+import { type LogFormat, type LogStream, logStream } from '../../node/system/index.ts'
 import type { CommandContext } from './context.ts'
 import { wrapLine } from './layout/wrap.ts'
 import { peerName } from './peer-names.ts'

@@ -5,7 +5,7 @@
  */
 import { stat } from 'node:fs/promises'
 import { shell, unicodeText } from '../../core/base/index.ts'
-import { type KeyProtection, normalisePassphrase, passphraseError } from '../../node/keys/keystore.ts'
+import { type KeyProtection, normalisePassphrase, passphraseError } from '../../node/home/index.ts'
 import { OfficeError, usageError } from '../office/error.ts'
 import { readAtMost, readInput } from '../office/files/read-write.ts'
 import type { CommandContext } from './context.ts'

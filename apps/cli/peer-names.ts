@@ -1,6 +1,6 @@
 /** Names peers for people. The names come from the validators' certified addresses, never from a peer. */
 import type { GenesisValidator } from '../../core/ledger/index.ts'
-import { isPeerOf } from '../../node/gossip/validator-peers.ts'
+import { isPeerOf } from '../../node/index.ts'
 
 /** Returns the name of the validator whose node has this peer id. Any other peer keeps its id. */
 export function peerName(

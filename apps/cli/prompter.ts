@@ -1,5 +1,5 @@
 /** The questions that a command can ask at the terminal. */
-import type { AskPassphrase } from '../../node/keys/keys.ts'
+import type { AskPassphrase } from '../../node/home/index.ts'
 import type { Reporter } from '../office/diagnostics/reporter.ts'
 
 export interface Prompter extends Reporter {

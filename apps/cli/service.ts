@@ -1,7 +1,7 @@
 /** Fits commands to the service that runs a node: its user, its unit, and systemd's wait for the start. */
 import { execFile } from 'node:child_process'
-import { NodeError } from '../../node/error.ts'
-import { hasUnit, serviceCommands } from '../../node/home/service.ts'
+import { hasUnit, serviceCommands } from '../../node/home/index.ts'
+import { NodeError } from '../../node/system/index.ts'
 import type { Invocation } from './command.ts'
 import type { CommandContext } from './context.ts'
 import { asHomeOwner, otherOwner } from './operating/owner.ts'

@@ -1,7 +1,7 @@
 /** Reads a list of voters, and lets the user check that it was interpreted correctly. */
 
 import type { PaperSeries } from '../../core/election/rules/index.ts'
-import { keepHeapSmall } from '../../node/system/process/garbage-collection.ts'
+import { keepHeapSmall } from '../../node/system/index.ts'
 import { textOf, warn } from '../office/diagnostics/message.ts'
 import { problemLine } from '../office/diagnostics/problem.ts'
 import { OfficeError, ofFile } from '../office/error.ts'

@@ -15,8 +15,8 @@ import {
   sign,
 } from '../../core/crypto/index.ts'
 import { provisionsOf, seatOf } from '../../core/ledger/index.ts'
-import { readKeyFile } from '../../node/keys/keys.ts'
-import { systemRandom } from '../../node/system/random.ts'
+import { readKeyFile } from '../../node/home/index.ts'
+import { systemRandom } from '../../node/system/index.ts'
 import { textOf } from '../office/diagnostics/message.ts'
 import { OfficeError, usageError } from '../office/error.ts'
 import { writeNewFile } from '../office/files/read-write.ts'

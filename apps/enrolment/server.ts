@@ -10,7 +10,7 @@ import type { AddressInfo } from 'node:net'
 import type { Readable } from 'node:stream'
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify'
 import { decodeForm, isFormType, maxFormBytes } from '../../network/index.ts'
-import type { Logger } from '../../node/system/log/logger.ts'
+import type { Logger } from '../../node/system/index.ts'
 import {
   guardHttp,
   type HttpAddress,

@@ -1,6 +1,6 @@
 /** Starts an enrolment server from its settings and its database. */
 import type { Entry } from '../../client/index.ts'
-import type { Logger } from '../../node/system/log/logger.ts'
+import type { Logger } from '../../node/system/index.ts'
 import { parseHttpListen } from '../../node/web/index.ts'
 import type { Database } from '../../storage/index.ts'
 import type { VoterList } from '../office/index.ts'

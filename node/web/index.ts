@@ -1,10 +1,16 @@
-/** Serves the web pages, and answers the queries of browsers and other software. */
+/** Exports the server of the web pages and the API, with its files, settings and certificate. */
 
 export { CHECKPOINT_FILE, parseSite, SITE_FILE, type SiteSettings } from '../../client/site.ts'
 export { guardHttp, hostOfIp } from '../../network/index.ts'
+export { AcmeStore } from './acme/store.ts'
+export { blockView } from './api/chain.ts'
+export type { BlockDetails } from './api/chain-types.ts'
 export { type WatchedCertificate, watchCertificate } from './certificate-watch.ts'
+export { type ClosedPort, closedPortText } from './closed-port.ts'
 export { GENESIS_FILE, type SiteFile, type SiteOptions, siteFiles } from './files.ts'
 export type { HttpHeaders } from './headers.ts'
+export { otherHosts } from './hosts.ts'
+export { MAX_HOSTS } from './limits.ts'
 export { type HttpAddress, httpSockets, parseHttpListen } from './listen-address.ts'
 export { MemoryQuota, RequestQueue } from './request-queue.ts'
 export { type RunningWeb, startWeb, type WebOptions } from './server.ts'

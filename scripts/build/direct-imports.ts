@@ -1,7 +1,7 @@
 /**
- * Rewrites imports so that they name the module that defines a value, instead of an `index.ts` that re-exports
- * it. esbuild puts a module into a script if any chain of imports leads to it, even one that the script does
- * not use. So through `index.ts`, each voter would load the code of all rarely needed parts.
+ * Rewrites imports so that they name the module that defines a value, instead of an `index.ts` that
+ * re-exports it. esbuild puts a module into a script if any chain of imports leads to it, even one that the
+ * script does not use. So through `index.ts`, a voter or a command would load all rarely needed parts.
  *
  * It relies on the formatter's layout of imports. An import that it does not recognise stays as it is.
  */
@@ -15,14 +15,20 @@ const DECLARED = /^export (?:async )?(?:function\*?|const|class) ([\w$]+)/gm
 /** The module that defines a value, and the value's name there. */
 type Origin = readonly [path: string, name: string]
 
-/** Returns a function that rewrites the source of the module at `path`. It reads each other module once. */
-export function directImports(): (path: string, source: string) => string {
+/**
+ * Returns a function that rewrites the source of the module at `path`. It reads each other module once, and
+ * leads imports only past the modules that `maySkip` accepts.
+ */
+export function directImports(
+  maySkip: (module: string) => boolean = () => true,
+): (path: string, source: string) => string {
   const known = new Map<string, ReadonlyMap<string, Origin>>()
   const originOf = (path: string, name: string): Origin => exportsOf(path).get(name) ?? [path, name]
   const exportsOf = (path: string): ReadonlyMap<string, Origin> => {
     if (known.has(path)) return known.get(path)!
     const origins = new Map<string, Origin>()
     known.set(path, origins)
+    if (!maySkip(path)) return origins
     const source = readFileSync(path, 'utf8')
     // A module that imports another one for its effect must not be skipped.
     if (/^import '/m.test(source)) return origins

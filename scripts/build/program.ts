@@ -6,8 +6,9 @@
  * The bundle is plain JavaScript, because precompiled code would suit only one version of V8.
  */
 import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises'
-import { join } from 'node:path'
+import { join, sep } from 'node:path'
 import { build, type Plugin } from 'esbuild'
+import { directImports } from './direct-imports.ts'
 import { checkLateImports } from './late-imports.ts'
 import { bundledIn, EXTERNAL, LIBRARY_ENTRIES, NODE_TARGET, ROOT } from './settings.ts'
 import { buildWideKernel } from './wide-kernel.ts'
@@ -42,6 +43,18 @@ const WITHOUT_FORGE: Plugin = {
   },
 }
 
+/** Lets a command load only the files of `node/` that it uses, not all that an entry exports. */
+const PAST_NODE_ENTRIES: Plugin = {
+  name: 'past-node-entries',
+  setup: ({ onLoad }) => {
+    const direct = directImports((entry) => entry.startsWith(join(ROOT, 'node', sep)))
+    onLoad({ filter: /[\\/]apps[\\/].*\.ts$/ }, async ({ path }) => ({
+      contents: direct(path, await readFile(path, 'utf8')),
+      loader: 'ts',
+    }))
+  },
+}
+
 /** Builds `dist/program/`, and returns the paths of all files that are bundled in it. */
 export async function buildProgram(): Promise<readonly string[]> {
   const outdir = join(ROOT, 'dist/program')
@@ -59,7 +72,7 @@ export async function buildProgram(): Promise<readonly string[]> {
     platform: 'node',
     target: NODE_TARGET,
     banner: { js: REQUIRE },
-    plugins: [WITHOUT_FORGE],
+    plugins: [WITHOUT_FORGE, PAST_NODE_ENTRIES],
     metafile: true,
     logLevel: 'warning',
     external: EXTERNAL,

@@ -4,7 +4,7 @@
  */
 
 import { type HandedIn, registrarsIn } from '../../../client/index.ts'
-import { moveDurably } from '../../../node/system/files/durable-writes.ts'
+import { moveDurably } from '../../../node/system/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { count, oneLine } from '../../office/format/text.ts'
 import type { CommandContext } from '../context.ts'

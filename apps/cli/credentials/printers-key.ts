@@ -1,7 +1,6 @@
 /** Loads the key of `--key` for the commands that write or read the secret of return codes. */
 import { publicKeyOf } from '../../../core/crypto/index.ts'
-import { openKey, readKeyFile } from '../../../node/keys/keys.ts'
-import { isKeystore } from '../../../node/keys/keystore.ts'
+import { isKeystore, openKey, readKeyFile } from '../../../node/home/index.ts'
 import { isEncrypted, returnSecretsIn } from '../../office/register/codes/return-secret.ts'
 import type { SigningKey } from '../../office/signing/session.ts'
 import type { Prompter } from '../prompter.ts'

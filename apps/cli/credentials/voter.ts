@@ -3,7 +3,7 @@
  * registrar. The `--log-in` option is handled in `log-in.ts`.
  */
 import { createCredential, createEnrolment, enrolmentTexts } from '../../../core/election/index.ts'
-import { systemRandom } from '../../../node/system/random.ts'
+import { systemRandom } from '../../../node/system/index.ts'
 import { usageError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files/read-write.ts'
 import { voterNameError } from '../../office/reading/voters/names.ts'

@@ -19,7 +19,7 @@ import {
   NEWEST_VERSION,
   signTransaction,
 } from '../../../core/ledger/index.ts'
-import { systemRandom } from '../../../node/system/random.ts'
+import { systemRandom } from '../../../node/system/index.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
 import { writeNewFile } from '../../office/files/read-write.ts'
 import { sendAndWait } from '../../office/network/transactions.ts'

@@ -26,7 +26,7 @@ import {
   signTransaction,
   type TransactionOf,
 } from '../../../core/ledger/index.ts'
-import { systemRandom } from '../../../node/system/random.ts'
+import { systemRandom } from '../../../node/system/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { send } from '../../office/network/transactions.ts'
 import type { IssuedCredential } from '../../office/register/codes/credentials.ts'

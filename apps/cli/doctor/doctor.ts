@@ -1,9 +1,8 @@
 /** `psephos doctor`: checks a node as voters and other nodes see it, and says what to do about each fault. */
 import { fromHex, toHex } from '../../../core/base/index.ts'
 import { peerAt, usableAddresses } from '../../../network/multiaddrs.ts'
-import { type PublicHome, readHome } from '../../../node/home/home.ts'
-import { loadNote } from '../../../node/home/notes.ts'
-import { runtimeWarnings } from '../../../node/system/process/runtime-warnings.ts'
+import { loadNote, type PublicHome, readHome } from '../../../node/home/index.ts'
+import { runtimeWarnings } from '../../../node/system/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { serverAddress } from '../../office/output/pages/check.ts'
 import { networkOf } from '../connect.ts'

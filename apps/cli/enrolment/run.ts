@@ -1,6 +1,6 @@
 /** Implements `psephos enrolment run` and `status`. */
 import { once } from 'node:events'
-import { createLogger, type LogLevel } from '../../../node/system/log/logger.ts'
+import { createLogger, type LogLevel } from '../../../node/system/index.ts'
 import { readStatus, type StatusOptions } from '../../enrolment/entries/records.ts'
 import { openEnrolmentServer } from '../../enrolment/open.ts'
 import { readSettings } from '../../enrolment/settings.ts'

@@ -3,10 +3,14 @@
  * registrar. The other two set or remove the passphrase of such a key, or of a node's keys.
  */
 
-import type { OfficeCard } from '../../../node/home/card.ts'
-import { readAnyHome } from '../../../node/home/home.ts'
-import type { KeyProtection } from '../../../node/keys/keystore.ts'
-import { type ProtectedKeys, protectHome, protectKey } from '../../../node/keys/protect.ts'
+import {
+  type KeyProtection,
+  type OfficeCard,
+  type ProtectedKeys,
+  protectHome,
+  protectKey,
+  readAnyHome,
+} from '../../../node/home/index.ts'
 import { usageError } from '../../office/error.ts'
 import { requireFree } from '../../office/files/read-write.ts'
 import { indent } from '../../office/format/text.ts'

@@ -8,7 +8,7 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { shell } from '../../../core/base/index.ts'
 import { applies, type ElectionRecord, isUpcoming, takesBallots } from '../../../core/ledger/index.ts'
-import { exists } from '../../../node/home/home.ts'
+import { exists } from '../../../node/home/index.ts'
 import { writeNewFile } from '../../office/files/read-write.ts'
 import type { Testnet } from './testnet.ts'
 

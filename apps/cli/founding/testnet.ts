@@ -11,11 +11,15 @@ import {
   NEWEST_VERSION,
   networkIdOf,
 } from '../../../core/ledger/index.ts'
-import type { Card, OfficeCard } from '../../../node/home/card.ts'
-import { exists, readHome } from '../../../node/home/home.ts'
-import type { NodeSettings } from '../../../node/home/settings.ts'
-import type { KeyProtection } from '../../../node/keys/keystore.ts'
-import type { LogLevel } from '../../../node/system/log/logger.ts'
+import {
+  type Card,
+  exists,
+  type KeyProtection,
+  type NodeSettings,
+  type OfficeCard,
+  readHome,
+} from '../../../node/home/index.ts'
+import type { LogLevel } from '../../../node/system/index.ts'
 import type { PagesSettings } from '../../../node/web/index.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { makePrivateDirectory, requireFree, writeNewFile } from '../../office/files/read-write.ts'

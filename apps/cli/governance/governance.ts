@@ -13,7 +13,7 @@ import {
   signTransaction,
   type TransactionOf,
 } from '../../../core/ledger/index.ts'
-import { type Home, openHome } from '../../../node/home/home.ts'
+import { type Home, openHome } from '../../../node/home/index.ts'
 import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { POLL_INTERVAL_MS } from '../../office/limits.ts'

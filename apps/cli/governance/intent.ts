@@ -38,7 +38,7 @@ import {
   type Party,
   parametersFault,
 } from '../../../core/ledger/index.ts'
-import type { Card } from '../../../node/home/card.ts'
+import type { Card } from '../../../node/home/index.ts'
 import { isVacancy } from '../../office/reading/drafts/vacancy.ts'
 import { LONE_MOTION_BLOCKS, TESTNET_NOTICE_BLOCKS, UPGRADE_APPROVAL_MS } from '../limits.ts'
 

@@ -8,7 +8,7 @@ import {
   isBeforeCount,
   MAX_MEASURE_BYTES,
 } from '../../../core/ledger/index.ts'
-import type { Home } from '../../../node/home/home.ts'
+import type { Home } from '../../../node/home/index.ts'
 import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import type { NetworkConnection } from '../../office/network/connection.ts'

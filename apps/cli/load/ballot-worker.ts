@@ -8,7 +8,7 @@ import { createAcceleratedBallot, credentialSecret, isHomomorphic } from '../../
 import { createAnyBallot } from '../../../core/election/internal.ts'
 import { decodeRecord, electionOf, encodeTransaction } from '../../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'
-import { systemRandom } from '../../../node/system/random.ts'
+import { systemRandom } from '../../../node/system/index.ts'
 import { randomChoice } from '../../office/random-choice.ts'
 
 export type CredentialBatch = readonly string[]

@@ -1,8 +1,8 @@
 /** Reads the blocks of a chain as they become final. */
 import { asResult, type Client, type FinalisedBlock } from '../../../client/index.ts'
 import type { PeerName } from '../../../network/index.ts'
-import { intervalAfter } from '../../../node/consensus/block-pacing.ts'
-import { type Clock, sleep } from '../../../node/system/time/clock.ts'
+import { intervalAfter } from '../../../node/index.ts'
+import { type Clock, sleep } from '../../../node/system/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { LOAD_QUIET_MS, LOAD_RESPONSE_MS } from '../limits.ts'
 

@@ -3,7 +3,7 @@
  * measurements.
  */
 import type { Client } from '../../../client/index.ts'
-import { type Clock, sleep } from '../../../node/system/time/clock.ts'
+import { type Clock, sleep } from '../../../node/system/index.ts'
 import { LOAD_POLL_MS, LOAD_PROGRESS_MS } from '../limits.ts'
 import type { BallotList } from './ballot-file.ts'
 import { follow } from './follow.ts'

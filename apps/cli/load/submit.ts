@@ -10,7 +10,7 @@ import {
   type SubmitOutcome,
   type Transport,
 } from '../../../network/index.ts'
-import { type Clock, sleep } from '../../../node/system/time/clock.ts'
+import { type Clock, sleep } from '../../../node/system/index.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
 import type { CommandContext } from '../context.ts'
 import {

@@ -4,15 +4,16 @@
  */
 import { join, resolve } from 'node:path'
 import { megabytes, shell } from '../../../core/base/index.ts'
-import { type Backup, backupHome } from '../../../node/backup/backup.ts'
-import { namedFiles } from '../../../node/backup/inventory.ts'
-import { restoreHome } from '../../../node/backup/restore.ts'
-import { datedName } from '../../../node/backup/rotation.ts'
-import { exists } from '../../../node/home/home.ts'
-import type { NodeSettings } from '../../../node/home/settings.ts'
-import type { AskPassphrase } from '../../../node/keys/keys.ts'
-import { STOP_THE_OLD } from '../../../node/repair/advice.ts'
-import { systemClock } from '../../../node/system/time/clock.ts'
+import { type AskPassphrase, exists, type NodeSettings } from '../../../node/home/index.ts'
+import {
+  type Backup,
+  backupHome,
+  datedName,
+  namedFiles,
+  restoreHome,
+  STOP_THE_OLD,
+} from '../../../node/repair/index.ts'
+import { systemClock } from '../../../node/system/index.ts'
 import { slowProgress } from '../../office/diagnostics/reporter.ts'
 import { usageError } from '../../office/error.ts'
 import { count } from '../../office/format/text.ts'

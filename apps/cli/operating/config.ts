@@ -1,18 +1,18 @@
 /** `psephos config check` and `psephos config show`: check and show a node's settings. */
 import { present } from '../../../core/base/index.ts'
-import { NodeError } from '../../../node/error.ts'
-import { settingsPath } from '../../../node/home/home.ts'
-import { MAX_SETTINGS_CHARACTERS } from '../../../node/home/limits.ts'
 import {
   type CheckedSettings,
   checkSettings,
   describeSetting,
   inForce,
+  MAX_SETTINGS_CHARACTERS,
+  readHttpToken,
   SETTING_NAMES,
   type SettingError,
   settingErrorText,
-} from '../../../node/home/settings.ts'
-import { readHttpToken } from '../../../node/keys/keys.ts'
+  settingsPath,
+} from '../../../node/home/index.ts'
+import { NodeError } from '../../../node/system/index.ts'
 import { loadRoots, readCertificate } from '../../../node/web/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { readInput } from '../../office/files/read-write.ts'

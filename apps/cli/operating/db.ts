@@ -1,14 +1,17 @@
 /** `psephos db check`, `db stat` and `db compact` work on a node's database while the daemon is stopped. */
 import { megabytes, shell } from '../../../core/base/index.ts'
+import { dataPaths, readHome } from '../../../node/home/index.ts'
 import {
+  areSound,
+  type CheckedHome,
+  checkHome,
   compactDatabase,
   type DatabaseFigures,
   databaseFigures,
-} from '../../../node/backup/database-maintenance.ts'
-import { dataPaths, readHome } from '../../../node/home/home.ts'
-import { type CheckedHome, checkHome } from '../../../node/repair/check-home.ts'
-import { areSound, finalHeight, isNewHome } from '../../../node/repair/plan.ts'
-import { throwNodeError } from '../../../node/system/process/lifetime.ts'
+  finalHeight,
+  isNewHome,
+} from '../../../node/repair/index.ts'
+import { throwNodeError } from '../../../node/system/index.ts'
 import { slowProgress } from '../../office/diagnostics/reporter.ts'
 import { OfficeError } from '../../office/error.ts'
 import { pairs } from '../../office/format/text.ts'

@@ -4,18 +4,17 @@
  */
 import { toHex } from '../../../core/base/index.ts'
 import { networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
-import { NodeError } from '../../../node/error.ts'
 import {
+  type AskPassphrase,
   createObserverHome,
   exists,
   genesisPath,
   type Home,
+  MAX_PEER_ADDRESSES,
   openHome,
   settingsPath,
-} from '../../../node/home/home.ts'
-import { MAX_PEER_ADDRESSES } from '../../../node/home/limits.ts'
-import type { AskPassphrase } from '../../../node/keys/keys.ts'
-import { systemRandom } from '../../../node/system/random.ts'
+} from '../../../node/home/index.ts'
+import { NodeError, systemRandom } from '../../../node/system/index.ts'
 import { OfficeError, ofFile, usageError } from '../../office/error.ts'
 import { readInput } from '../../office/files/read-write.ts'
 import { GENESIS_BYTES_MAX } from '../../office/limits.ts'

@@ -4,9 +4,14 @@ import { lchown, lstat, mkdir, mkdtemp, readFile, rmdir, stat } from 'node:fs/pr
 import { dirname, join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
-import { settingsPath } from '../../../node/home/home.ts'
-import { asOwner, type HomeOwner, isWithin } from '../../../node/home/owner.ts'
-import { isServiceHome, SERVICE_HOMES } from '../../../node/home/service.ts'
+import {
+  asOwner,
+  type HomeOwner,
+  isServiceHome,
+  isWithin,
+  SERVICE_HOMES,
+  settingsPath,
+} from '../../../node/home/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { passphrasePath } from '../setup/stored-passphrase.ts'
 

@@ -3,13 +3,21 @@
  * repaired. Makes the repair if the operator agrees.
  */
 import { usableAddresses } from '../../../network/multiaddrs.ts'
-import { MAX_PEER_ADDRESSES } from '../../../node/home/limits.ts'
-import { consentText, type RepairAdvice, stepTexts } from '../../../node/repair/advice.ts'
-import { conditionsText, type DataConditions } from '../../../node/repair/check-data.ts'
-import { OperatorConsent } from '../../../node/repair/consent.ts'
-import type { RepairChoices } from '../../../node/repair/plan.ts'
-import { openRepair, type Repair, type RepairOptions, runningWait } from '../../../node/repair/repair.ts'
-import { systemClock } from '../../../node/system/time/clock.ts'
+import { MAX_PEER_ADDRESSES } from '../../../node/home/index.ts'
+import {
+  conditionsText,
+  consentText,
+  type DataConditions,
+  OperatorConsent,
+  openRepair,
+  type Repair,
+  type RepairAdvice,
+  type RepairChoices,
+  type RepairOptions,
+  runningWait,
+  stepTexts,
+} from '../../../node/repair/index.ts'
+import { systemClock } from '../../../node/system/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { indent } from '../../office/format/text.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'

@@ -1,6 +1,6 @@
 /** Shows a node's status report at a terminal: in 80 columns, with the names of peers and coloured states. */
 import { isoTime } from '../../../core/base/index.ts'
-import type { OperatorTask } from '../../../node/health/operator-tasks.ts'
+import type { OperatorTask } from '../../../node/health/index.ts'
 import { pairs } from '../../office/format/text.ts'
 import type { MarkedText, OutputPassage, TextSpan } from '../layout/layout.ts'
 import { withoutPeerIds } from '../peer-names.ts'

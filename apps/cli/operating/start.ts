@@ -3,13 +3,15 @@
  * does not vote on blocks.
  */
 import { toHex } from '../../../core/base/index.ts'
-import { startDaemon } from '../../../node/daemon.ts'
-import { type Home, openHome } from '../../../node/home/home.ts'
-import { stayOwner } from '../../../node/home/owner.ts'
-import { inForce } from '../../../node/home/settings.ts'
-import type { AskPassphrase } from '../../../node/keys/keys.ts'
-import { createLogger, type LogLevel, type RootLogger } from '../../../node/system/log/logger.ts'
-import { delayJit, scheduleEndOfJitDelay } from '../../../node/system/process/jit-delay.ts'
+import { type AskPassphrase, type Home, inForce, openHome, stayOwner } from '../../../node/home/index.ts'
+import { startDaemon } from '../../../node/index.ts'
+import {
+  createLogger,
+  delayJit,
+  type LogLevel,
+  type RootLogger,
+  scheduleEndOfJitDelay,
+} from '../../../node/system/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { daemonLog } from '../daemon-log.ts'
 import { collectWithoutHelpers } from '../memory.ts'

@@ -15,7 +15,7 @@ import {
   type OfficeChange,
   type OpenMotion,
 } from '../../../core/ledger/index.ts'
-import type { Card } from '../../../node/home/card.ts'
+import type { Card } from '../../../node/home/index.ts'
 import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
 import { orFail, usageError } from '../../office/error.ts'
 import { readBytesAs } from '../../office/files/read-write.ts'

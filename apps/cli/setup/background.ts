@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process'
 import { open, readFile } from 'node:fs/promises'
 import { createInterface } from 'node:readline'
-import { logPath, pidPath } from '../../../node/home/service.ts'
+import { logPath, pidPath } from '../../../node/home/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { replaceFile } from '../../office/files/read-write.ts'
 import { daemonEnvironment } from '../memory.ts'

@@ -2,7 +2,7 @@
 import { mkdir, realpath } from 'node:fs/promises'
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path'
 import { reasonOf, shell } from '../../../core/base/index.ts'
-import { isWithin } from '../../../node/home/owner.ts'
+import { isWithin } from '../../../node/home/index.ts'
 import { usageError } from '../../office/error.ts'
 import type { CommandContext } from '../context.ts'
 import { BACKUP_FOLDER_BYTES_MAX, DAILY_BACKUPS_MAX } from '../limits.ts'

@@ -2,7 +2,7 @@
 import { floorOf, type TrustRoot } from '../../../client/index.ts'
 import { shell, toHex } from '../../../core/base/index.ts'
 import type { Genesis } from '../../../core/ledger/index.ts'
-import { genesisPath, readSettings } from '../../../node/home/home.ts'
+import { genesisPath, readSettings } from '../../../node/home/index.ts'
 import { readInput, writeNewFile } from '../../office/files/read-write.ts'
 import { localTime } from '../../office/format/local-time.ts'
 import { idText, indent } from '../../office/format/text.ts'

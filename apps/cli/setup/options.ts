@@ -1,8 +1,7 @@
 /** The options of `psephos setup`, and the answers that it keeps in the home for its next run. */
 import * as z from 'zod'
 import { unicodeJson } from '../../../core/base/index.ts'
-import { exists } from '../../../node/home/home.ts'
-import { choicesPath } from '../../../node/home/service.ts'
+import { choicesPath, exists } from '../../../node/home/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { readInput, replaceFile } from '../../office/files/read-write.ts'
 import type { PromptOptions } from '../context.ts'

@@ -9,16 +9,16 @@ import {
   exists,
   homeKeyFiles,
   isOfNoNetwork,
+  type NodeSettings,
   type PublicHome,
   readAnyHome,
   readHome,
   requireGenesis,
+  SERVICE_HOMES,
   settingsPath,
-} from '../../../node/home/home.ts'
-import { SERVICE_HOMES, unitOf } from '../../../node/home/service.ts'
-import type { NodeSettings } from '../../../node/home/settings.ts'
-import { type PagesSettings, readCertificate } from '../../../node/web/index.ts'
-import { challengeAddress } from '../../../node/web/settings.ts'
+  unitOf,
+} from '../../../node/home/index.ts'
+import { challengeAddress, type PagesSettings, readCertificate } from '../../../node/web/index.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { readBytesAs } from '../../office/files/read-write.ts'
 import { indent, pairs } from '../../office/format/text.ts'

@@ -2,10 +2,14 @@
 import { isIP } from 'node:net'
 import { resolve } from 'node:path'
 import { shell } from '../../../core/base/index.ts'
-import { isPartyName } from '../../../node/home/card.ts'
-import { MAX_NAME_LENGTH } from '../../../node/home/limits.ts'
-import { checkSettings, type NodeSettings, settingsFile } from '../../../node/home/settings.ts'
-import { type AcmeSettings, hostOf, LETS_ENCRYPT, type PagesSettings } from '../../../node/web/settings.ts'
+import {
+  checkSettings,
+  isPartyName,
+  MAX_NAME_LENGTH,
+  type NodeSettings,
+  settingsFile,
+} from '../../../node/home/index.ts'
+import { type AcmeSettings, hostOf, LETS_ENCRYPT, type PagesSettings } from '../../../node/web/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import type { CommandContext } from '../context.ts'
 import { everywhere } from '../ports.ts'

@@ -8,12 +8,18 @@ import { asResult, type CertifiedGovernance, certifiedGenesis } from '../../../c
 import { present, toHex } from '../../../core/base/index.ts'
 import { PRIVATE_KEY_BYTES } from '../../../core/crypto/index.ts'
 import { DEFAULT_PARAMETERS, genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
-import type { Card, ValidatorCard } from '../../../node/home/card.ts'
-import { cardPath, createHome, isOfNoNetwork, readHome, settingsPath } from '../../../node/home/home.ts'
-import { settingsFile } from '../../../node/home/settings.ts'
-import type { KeyProtection } from '../../../node/keys/keystore.ts'
-import { createDirectory } from '../../../node/system/files/durable-writes.ts'
-import { systemRandom } from '../../../node/system/random.ts'
+import {
+  type Card,
+  cardPath,
+  createHome,
+  isOfNoNetwork,
+  type KeyProtection,
+  readHome,
+  settingsFile,
+  settingsPath,
+  type ValidatorCard,
+} from '../../../node/home/index.ts'
+import { createDirectory, systemRandom } from '../../../node/system/index.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { replaceFile } from '../../office/files/read-write.ts'
 import { trustOf, withClient } from '../../office/network/connection.ts'

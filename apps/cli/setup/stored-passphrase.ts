@@ -2,12 +2,16 @@
 import { randomBytes } from 'node:crypto'
 import { access, constants, readFile } from 'node:fs/promises'
 import { basename, dirname, resolve } from 'node:path'
-import { NodeError } from '../../../node/error.ts'
-import { exists, homeKeyFiles } from '../../../node/home/home.ts'
-import { asCaller } from '../../../node/home/owner.ts'
-import { isServiceHome } from '../../../node/home/service.ts'
-import { type AskPassphrase, loadKey } from '../../../node/keys/keys.ts'
-import { isKeystore } from '../../../node/keys/keystore.ts'
+import {
+  type AskPassphrase,
+  asCaller,
+  exists,
+  homeKeyFiles,
+  isKeystore,
+  isServiceHome,
+  loadKey,
+} from '../../../node/home/index.ts'
+import { NodeError } from '../../../node/system/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { makePrivateDirectory, replaceFile, writeNewFile } from '../../office/files/read-write.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'

@@ -1,8 +1,7 @@
 /** The texts of `psephos trustee forget`. */
 
 import { shell } from '../../../core/base/index.ts'
-import type { ForgettingRecord } from '../../../node/home/trustee-forgotten.ts'
-import { monthText } from '../../../node/keys/trustee-months.ts'
+import { type ForgettingRecord, monthText } from '../../../node/home/index.ts'
 import { oneLine } from '../../office/format/text.ts'
 import type { ForgetPlan, PlannedElection, ShareOutcome } from '../../office/plans/trustee/forget-plan.ts'
 

@@ -1,14 +1,22 @@
 /** `psephos trustee month-keys` prepares a trustee to destroy old keys, and `forget` destroys them. */
 import { shell, toHex } from '../../../core/base/index.ts'
 import { applies, OLDEST_VERSION } from '../../../core/ledger/index.ts'
-import { dataPaths, exists, type Home, openHome } from '../../../node/home/home.ts'
-import { serviceCommands } from '../../../node/home/service.ts'
-import { openDecryptions } from '../../../node/home/trustee-decryptions.ts'
-import { type ForgettingRecord, forgettingPath, loadRecord } from '../../../node/home/trustee-forgotten.ts'
-import { type MonthKey, monthIn, monthText } from '../../../node/keys/trustee-months.ts'
-import { trusteePublicKey } from '../../../node/keys/trustee-secrets.ts'
-import { nodeError } from '../../../node/system/process/lifetime.ts'
-import { systemClock } from '../../../node/system/time/clock.ts'
+import {
+  dataPaths,
+  exists,
+  type ForgettingRecord,
+  forgettingPath,
+  type Home,
+  loadRecord,
+  type MonthKey,
+  monthIn,
+  monthText,
+  openDecryptions,
+  openHome,
+  serviceCommands,
+  trusteePublicKey,
+} from '../../../node/home/index.ts'
+import { nodeError, systemClock } from '../../../node/system/index.ts'
 import { type Database, openLevelDatabase } from '../../../storage/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { type ChainView, viewOfDatabase, viewOfPeers } from '../../office/plans/trustee/chain-view.ts'

@@ -4,9 +4,12 @@
  */
 
 import { shell, toHex } from '../../../core/base/index.ts'
-import { readAnyHome } from '../../../node/home/home.ts'
-import { createReload } from '../../../node/home/reload.ts'
-import { openDecryptions, type WaitingDecryption } from '../../../node/home/trustee-decryptions.ts'
+import {
+  createReload,
+  openDecryptions,
+  readAnyHome,
+  type WaitingDecryption,
+} from '../../../node/home/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { oneLine } from '../../office/format/text.ts'
 import { knownPeers, trustOf } from '../../office/network/connection.ts'

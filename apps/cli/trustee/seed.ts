@@ -1,11 +1,16 @@
 /** `psephos trustee init`, `backup` and `restore`: create, back up and restore a trustee's keys. */
 import { shell, toHex } from '../../../core/base/index.ts'
-import type { TrusteeCard } from '../../../node/home/card.ts'
-import { openHome } from '../../../node/home/home.ts'
-import type { KeyProtection } from '../../../node/keys/keystore.ts'
-import { MAX_KEY_FILE_BYTES } from '../../../node/keys/limits.ts'
-import { decodeBackup, openBackup, type TrusteeBackup } from '../../../node/keys/trustee-backup.ts'
-import { monthText, splitTrusteeKeys } from '../../../node/keys/trustee-months.ts'
+import {
+  decodeBackup,
+  type KeyProtection,
+  MAX_KEY_FILE_BYTES,
+  monthText,
+  openBackup,
+  openHome,
+  splitTrusteeKeys,
+  type TrusteeBackup,
+  type TrusteeCard,
+} from '../../../node/home/index.ts'
 import { OfficeError, ofFile, usageError } from '../../office/error.ts'
 import { readInput, writeNewFile } from '../../office/files/read-write.ts'
 import { GENESIS_BYTES_MAX } from '../../office/limits.ts'

@@ -38,7 +38,7 @@ import {
   takesBallots,
   withdrawalsOf,
 } from '../../../core/ledger/index.ts'
-import { systemRandom } from '../../../node/system/random.ts'
+import { systemRandom } from '../../../node/system/index.ts'
 import { isFailure, OfficeError, orFail, usageError } from '../../office/error.ts'
 import { readText, requireFree, writeNewFile } from '../../office/files/read-write.ts'
 import { ENGLISH_CHANGES } from '../../office/format/english.ts'

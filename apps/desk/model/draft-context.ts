@@ -2,7 +2,7 @@
 
 import { createUuid } from '../../../core/election/index.ts'
 import { applies, type ElectionRecord, NEWEST_VERSION } from '../../../core/ledger/index.ts'
-import { systemRandom } from '../../../node/system/random.ts'
+import { systemRandom } from '../../../node/system/index.ts'
 import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
 import { isChangeable } from '../../office/plans/changes/scope.ts'
 import type { PlanContext } from '../../office/plans/drafts/plan.ts'

@@ -6,7 +6,7 @@
 import type { MeetingMotion, MeetingProceedings } from '../../../client/index.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { administratorOf, registrarsOf } from '../../../core/ledger/index.ts'
-import { exists } from '../../../node/home/home.ts'
+import { exists } from '../../../node/home/index.ts'
 import { readText } from '../../office/files/read-write.ts'
 import type { MotionWording } from '../../office/plans/meeting/drafts.ts'
 import { MOTIONS_BYTES_MAX } from '../../office/plans/meeting/limits.ts'

@@ -11,7 +11,7 @@ import {
   openRequests,
   statusOf,
 } from '../../../core/ledger/index.ts'
-import { exists } from '../../../node/home/home.ts'
+import { exists } from '../../../node/home/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { createReadCache } from '../../office/files/read-cache.ts'
 import { paperOf } from '../../office/reading/chain/papers.ts'

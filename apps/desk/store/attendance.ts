@@ -5,8 +5,8 @@
 
 import { rm } from 'node:fs/promises'
 import * as z from 'zod'
-import { exists } from '../../../node/home/home.ts'
-import { moveDurably } from '../../../node/system/files/durable-writes.ts'
+import { exists } from '../../../node/home/index.ts'
+import { moveDurably } from '../../../node/system/index.ts'
 import { deletePrivate } from '../../office/register/codes/forget.ts'
 import { ElectionFolder, electionsIn } from './election.ts'
 import { fileIn } from './files.ts'

@@ -4,7 +4,7 @@
  */
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { exists } from '../../../node/home/home.ts'
+import { exists } from '../../../node/home/index.ts'
 import { codeDirectories, codesIn, registerFilesIn } from '../../office/register/codes/forget.ts'
 import { attendanceUntil, deleteAttendance } from './attendance.ts'
 import type { ElectionFolder } from './election.ts'

@@ -6,13 +6,17 @@ import { join } from 'node:path'
 import type { CertifiedGenesis } from '../../../client/index.ts'
 import { equalBytes, fromHex, toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
-import { decodeCard, type OfficeCard } from '../../../node/home/card.ts'
-import { exists } from '../../../node/home/home.ts'
-import { MAX_CARD_BYTES } from '../../../node/home/limits.ts'
-import { loadKey } from '../../../node/keys/keys.ts'
-import { type KeyProtection, normalisePassphrase } from '../../../node/keys/keystore.ts'
-import { MAX_KEY_FILE_BYTES } from '../../../node/keys/limits.ts'
-import { createDirectory } from '../../../node/system/files/durable-writes.ts'
+import {
+  decodeCard,
+  exists,
+  type KeyProtection,
+  loadKey,
+  MAX_CARD_BYTES,
+  MAX_KEY_FILE_BYTES,
+  normalisePassphrase,
+  type OfficeCard,
+} from '../../../node/home/index.ts'
+import { createDirectory } from '../../../node/system/index.ts'
 import { ofFile } from '../../office/error.ts'
 import { readInput } from '../../office/files/read-write.ts'
 import { cardFileOf, createOfficeKey, saveOfficeKey } from '../../office/signing/keys.ts'

@@ -1,7 +1,7 @@
 /** Stores a meeting's `motions.json`. Because of its name, the file is deleted with the registers. */
 
 import { toHex } from '../../../core/base/index.ts'
-import { exists } from '../../../node/home/home.ts'
+import { exists } from '../../../node/home/index.ts'
 import { makePrivateDirectory, replaceFile } from '../../office/files/read-write.ts'
 import type { ElectionFolder } from './election.ts'
 import { fileIn } from './files.ts'

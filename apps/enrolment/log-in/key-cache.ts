@@ -2,7 +2,7 @@
  * Keeps the identity provider's public keys in memory, to verify tokens. Also stores them in the database as
  * evidence, because a provider stops publishing its old keys.
  */
-import type { Logger } from '../../../node/system/log/logger.ts'
+import type { Logger } from '../../../node/system/index.ts'
 import type { EntryStore } from '../entries/entry-store.ts'
 import { KEYS_INTERVAL_MS, PROVIDER_PAUSE_MS } from '../limits.ts'
 import { type OidcProvider, ProviderError } from './provider.ts'

@@ -13,7 +13,7 @@ import { type Client, type HandedTicket, summariseSubmission } from '../../../cl
 import { fromHex, fromJson, unwrap } from '../../../core/base/index.ts'
 import { parseAnyBallot } from '../../../core/election/internal.ts'
 import { isUpcoming, isVoid, takesBallots } from '../../../core/ledger/index.ts'
-import type { Logger } from '../../../node/system/log/logger.ts'
+import type { Logger } from '../../../node/system/index.ts'
 import { readInput, replaceFile } from '../../office/files/read-write.ts'
 import type { EntryStore } from '../entries/entry-store.ts'
 import { readLoneBallots } from '../evidence/lone-ballots.ts'

@@ -4,7 +4,7 @@
  * breaks before the mail server confirms an e-mail, that e-mail is not sent again.
  */
 import { setTimeout as wait } from 'node:timers/promises'
-import type { Logger } from '../../../node/system/log/logger.ts'
+import type { Logger } from '../../../node/system/index.ts'
 import { isFailure, OfficeError } from '../../office/error.ts'
 import { REFUSED_IN_A_ROW_MAX } from '../../office/output/mail/limits.ts'
 import { MailPacer } from '../../office/output/mail/pacer.ts'

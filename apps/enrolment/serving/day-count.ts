@@ -3,7 +3,7 @@
  * once a day. Individual events are not logged, because their times could reveal which person was behind
  * them.
  */
-import type { Logger } from '../../../node/system/log/logger.ts'
+import type { Logger } from '../../../node/system/index.ts'
 
 /** How often to check whether a new day has begun. */
 const LOOK_MS = 60_000

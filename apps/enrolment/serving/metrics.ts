@@ -4,8 +4,7 @@
  * enrolled. So entries and refusals are counted by whole days (UTC), and processor time is not reported.
  */
 
-import { Instruments } from '../../../node/metrics/instruments.ts'
-import { type HttpServer, startHttpServer } from '../../../node/operator-api/server.ts'
+import { type HttpServer, Instruments, startHttpServer } from '../../../node/health/index.ts'
 import { parseHttpListen } from '../../../node/web/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import type { EnrolmentTerms } from '../entries/terms.ts'

@@ -12,7 +12,7 @@ import { open } from 'node:fs/promises'
 import { relative, resolve, sep } from 'node:path'
 import { equalBytes, utf8 } from '../../../core/base/index.ts'
 import { deriveBytes } from '../../../core/crypto/index.ts'
-import { systemRandom } from '../../../node/system/random.ts'
+import { systemRandom } from '../../../node/system/index.ts'
 import { OfficeError } from '../error.ts'
 
 const KINDS = ['codes', 'register'] as const

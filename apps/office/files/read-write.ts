@@ -6,12 +6,8 @@
 import { type FileHandle, mkdir, open, stat, unlink } from 'node:fs/promises'
 import { join, parse } from 'node:path'
 import { type CodedError, concatAll, type Result, utf8 } from '../../../core/base/index.ts'
-import { asCaller } from '../../../node/home/owner.ts'
-import {
-  type PendingFile,
-  writeAtomically,
-  writeDirectly,
-} from '../../../node/system/files/durable-writes.ts'
+import { asCaller } from '../../../node/home/index.ts'
+import { type PendingFile, writeAtomically, writeDirectly } from '../../../node/system/index.ts'
 import { readTextBytes } from '../encodings/decode-text.ts'
 import { isFailure, OfficeError, ofFile } from '../error.ts'
 import { type FileChunks, plainBytes, storedChunks } from './encryption.ts'

@@ -6,7 +6,7 @@
 
 import { createFormat, type LocaleFormat } from '../../../client/format/index.ts'
 import { calendarTime, isoTime } from '../../../core/base/index.ts'
-import { builtInOffsetAt, zoneData } from '../../../node/system/time/time-zones.ts'
+import { builtInOffsetAt, zoneData } from '../../../node/system/index.ts'
 
 const HOUR_MS = 3_600_000
 const DAY_MS = 86_400_000

@@ -10,8 +10,8 @@ import {
   provisionsOf,
   revocationOf,
 } from '../../../core/ledger/index.ts'
-import { exists } from '../../../node/home/home.ts'
-import { moveDurably } from '../../../node/system/files/durable-writes.ts'
+import { exists } from '../../../node/home/index.ts'
+import { moveDurably } from '../../../node/system/index.ts'
 import type { Reporter } from '../diagnostics/reporter.ts'
 import { isFailure, OfficeError, usageError } from '../error.ts'
 import { makePrivateDirectory, requireFree, unwritable } from '../files/read-write.ts'

@@ -2,7 +2,7 @@
 import * as z from 'zod'
 import { present } from '../../../core/base/index.ts'
 import { isWebSocket } from '../../../network/multiaddrs.ts'
-import { loadKey } from '../../../node/keys/keys.ts'
+import { loadKey } from '../../../node/home/index.ts'
 import { problemLine } from '../diagnostics/problem.ts'
 import { hasStableCode, isFailure, OfficeError } from '../error.ts'
 import { FINALITY_TIMEOUT_S } from '../limits.ts'

@@ -22,7 +22,7 @@ import {
   sign,
   verifySignature,
 } from '../../../core/crypto/index.ts'
-import { systemRandom } from '../../../node/system/random.ts'
+import { systemRandom } from '../../../node/system/index.ts'
 import { OfficeError } from '../error.ts'
 import { HANDOVER_BYTES_MAX } from '../limits.ts'
 import type { SigningKey } from './session.ts'

@@ -4,10 +4,14 @@
  */
 import { toHex } from '../../../core/base/index.ts'
 import { PRIVATE_KEY_BYTES, publicKeyOf } from '../../../core/crypto/index.ts'
-import { encodeCard, type OfficeCard, signCard } from '../../../node/home/card.ts'
-import { saveKey } from '../../../node/keys/keys.ts'
-import type { KeyProtection } from '../../../node/keys/keystore.ts'
-import { systemRandom } from '../../../node/system/random.ts'
+import {
+  encodeCard,
+  type KeyProtection,
+  type OfficeCard,
+  saveKey,
+  signCard,
+} from '../../../node/home/index.ts'
+import { systemRandom } from '../../../node/system/index.ts'
 import { writeNewFile } from '../files/read-write.ts'
 
 /** The role (administrator or registrar) and the name on an office's card. */

@@ -33,7 +33,7 @@ export const ALLOWED_IMPORTS: Readonly<Record<SourceFolder, readonly SourceFolde
 }
 
 /** Folders whose single files an app may import, so that a command loads no more than it needs. */
-const OPEN_FOLDERS: readonly SourceFolder[] = ['node', 'apps/locales', 'apps/office', 'apps/enrolment']
+const OPEN_FOLDERS: readonly SourceFolder[] = ['apps/locales', 'apps/office', 'apps/enrolment']
 
 /** Folders whose functions depend only on their arguments, so that every validator computes the same. */
 export const PURE_FOLDERS: readonly SourceFolder[] = [...CORE, 'consensus']
@@ -113,6 +113,12 @@ export const FURTHER_ENTRIES: readonly string[] = [
   STATUS,
   'network/multiaddrs.ts',
   'network/http-requests.ts',
+  'node/health/index.ts',
+  'node/home/index.ts',
+  'node/repair/index.ts',
+  'node/system/index.ts',
+  'node/trustee/index.ts',
+  'node/web/index.ts',
   'storage/writes.ts',
 ]
 

@@ -5,16 +5,16 @@
 import { dirname } from 'node:path'
 import { publicKeyOf } from '../../../../core/crypto/index.ts'
 import { DEFAULT_PARAMETERS, genesisFile, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
-import { type Daemon, startDaemon } from '../../../../node/daemon.ts'
-import { NodeError } from '../../../../node/error.ts'
-import { createHome, openHome } from '../../../../node/home/home.ts'
-import { saveKey } from '../../../../node/keys/keys.ts'
-import { createPracticeKey } from '../../../../node/keys/practice.ts'
-import { trusteePublicKey } from '../../../../node/keys/trustee-secrets.ts'
-import { createDirectory } from '../../../../node/system/files/durable-writes.ts'
-import { SILENT } from '../../../../node/system/log/logger.ts'
-import { systemRandom } from '../../../../node/system/random.ts'
-import { closedPortText } from '../../../../node/web/closed-port.ts'
+import {
+  createHome,
+  createPracticeKey,
+  openHome,
+  saveKey,
+  trusteePublicKey,
+} from '../../../../node/home/index.ts'
+import { type Daemon, startDaemon } from '../../../../node/index.ts'
+import { createDirectory, NodeError, SILENT, systemRandom } from '../../../../node/system/index.ts'
+import { closedPortText } from '../../../../node/web/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { makePrivateDirectory } from '../../../office/files/read-write.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'

@@ -7,7 +7,7 @@
 import { dirname, join } from 'node:path'
 import { equalBytes, fromHex, toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, isRoster } from '../../../../core/ledger/index.ts'
-import { exists } from '../../../../node/home/home.ts'
+import { exists } from '../../../../node/home/index.ts'
 import { isFailure, OfficeError } from '../../../office/error.ts'
 import { makePrivateDirectory, readInput, replaceFile } from '../../../office/files/read-write.ts'
 import { REGISTERS_BYTES_MAX } from '../../../office/limits.ts'

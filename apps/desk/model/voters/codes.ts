@@ -12,7 +12,7 @@ import {
   memberUuids,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
-import { createDirectory } from '../../../../node/system/files/durable-writes.ts'
+import { createDirectory } from '../../../../node/system/index.ts'
 import { warn } from '../../../office/diagnostics/message.ts'
 import { motionsText } from '../../../office/plans/meeting/rolls.ts'
 import { personKey } from '../../../office/reading/voters/directory.ts'

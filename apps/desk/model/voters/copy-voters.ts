@@ -3,7 +3,7 @@
 import { join } from 'node:path'
 import { Mutex, utf8 } from '../../../../core/base/index.ts'
 import type { Membership } from '../../../../core/ledger/index.ts'
-import { exists } from '../../../../node/home/home.ts'
+import { exists } from '../../../../node/home/index.ts'
 import { readInput } from '../../../office/files/read-write.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { ownVotes } from '../../../office/reading/voters/scale.ts'

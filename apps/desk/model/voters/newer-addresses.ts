@@ -1,8 +1,8 @@
 /** Copies the addresses from a newer list of voters to the voting codes that were made from an older list. */
 import { rm } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
-import { exists } from '../../../../node/home/home.ts'
-import { moveDurably } from '../../../../node/system/files/durable-writes.ts'
+import { exists } from '../../../../node/home/index.ts'
+import { moveDurably } from '../../../../node/system/index.ts'
 import { readBytesAs } from '../../../office/files/read-write.ts'
 import { writeTable } from '../../../office/files/spreadsheet.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'

@@ -6,8 +6,8 @@
 
 import { rm } from 'node:fs/promises'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
-import { exists } from '../../../../node/home/home.ts'
-import { moveDurably } from '../../../../node/system/files/durable-writes.ts'
+import { exists } from '../../../../node/home/index.ts'
+import { moveDurably } from '../../../../node/system/index.ts'
 import { OfficeError } from '../../../office/error.ts'
 import { writeTable } from '../../../office/files/spreadsheet.ts'
 import { readingsOf } from '../../../office/reading/voters/directory.ts'

@@ -2,8 +2,8 @@
 
 import { join } from 'node:path'
 import { createUuid } from '../../../../core/election/index.ts'
-import { exists } from '../../../../node/home/home.ts'
-import { systemRandom } from '../../../../node/system/random.ts'
+import { exists } from '../../../../node/home/index.ts'
+import { systemRandom } from '../../../../node/system/index.ts'
 import { userText } from '../../../office/format/html.ts'
 import { machineTimeZone } from '../../../office/format/local-time.ts'
 import { takesEndings, takesRules } from '../../model/draft-context.ts'

@@ -1,7 +1,7 @@
 /** The page on which a clerk opens an invitation, and types the id that the operator reads aloud. */
 import { asResult, type TrustRoot, validatorPages } from '../../../../client/index.ts'
 import { webAddress } from '../../../../network/index.ts'
-import { requireGenesis } from '../../../../node/home/home.ts'
+import { requireGenesis } from '../../../../node/home/index.ts'
 import { SITE_TIMEOUT_MS } from '../../../office/limits.ts'
 import { genesisPeers, withClient } from '../../../office/network/connection.ts'
 import { readSite } from '../../../office/network/site.ts'

@@ -2,8 +2,7 @@
  * The page on which an invited clerk makes keys, and sends their cards to the operator. It then shows whether
  * the validators have admitted the clerk.
  */
-import { type Card, decodeCard } from '../../../../node/home/card.ts'
-import { MAX_CARD_BYTES } from '../../../../node/home/limits.ts'
+import { type Card, decodeCard, MAX_CARD_BYTES } from '../../../../node/home/index.ts'
 import { readBytesAs } from '../../../office/files/read-write.ts'
 import { html } from '../../../office/format/html.ts'
 import { encodeReply, fingerprintOfCards } from '../../../office/plans/founding/reply.ts'

@@ -4,7 +4,7 @@
  */
 
 import { join } from 'node:path'
-import { MAX_KEY_FILE_BYTES } from '../../../../node/keys/limits.ts'
+import { MAX_KEY_FILE_BYTES } from '../../../../node/home/index.ts'
 import { heldOffices, showBackup } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, link, linkButton, list, paragraph, withDetail } from '../frame/components.ts'

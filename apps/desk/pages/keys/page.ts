@@ -2,10 +2,14 @@
 
 import { join } from 'node:path'
 import { publicKeyOf } from '../../../../core/crypto/index.ts'
-import { isPartyName } from '../../../../node/home/card.ts'
-import { MAX_CARD_BYTES, MAX_NAME_LENGTH } from '../../../../node/home/limits.ts'
-import { openKey } from '../../../../node/keys/keys.ts'
-import { normalisePassphrase, passphraseError } from '../../../../node/keys/keystore.ts'
+import {
+  isPartyName,
+  MAX_CARD_BYTES,
+  MAX_NAME_LENGTH,
+  normalisePassphrase,
+  openKey,
+  passphraseError,
+} from '../../../../node/home/index.ts'
 import type { Html } from '../../../office/format/html.ts'
 import { cardFileOf } from '../../../office/signing/keys.ts'
 import {

@@ -6,7 +6,7 @@
 import { join } from 'node:path'
 import { splitTelephone } from '../../../../client/index.ts'
 import { isSeriesId } from '../../../../core/ledger/index.ts'
-import { exists } from '../../../../node/home/home.ts'
+import { exists } from '../../../../node/home/index.ts'
 import { textOf as messageText } from '../../../office/diagnostics/message.ts'
 import { isFailure } from '../../../office/error.ts'
 import { LockedError } from '../../../office/files/encryption.ts'

@@ -1,7 +1,7 @@
 /** Lists what each party keeps and destroys after an election. The desk cannot see who has done it. */
 
 import { shell } from '../../../../core/base/index.ts'
-import { monthOf, monthText } from '../../../../node/keys/trustee-months.ts'
+import { monthOf, monthText } from '../../../../node/home/index.ts'
 import { type Html, html } from '../../../office/format/html.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'

@@ -5,8 +5,7 @@
 
 import { equalBytes } from '../../../../core/base/index.ts'
 import { publicKeyOf } from '../../../../core/crypto/index.ts'
-import { openKey } from '../../../../node/keys/keys.ts'
-import { normalisePassphrase, passphraseError } from '../../../../node/keys/keystore.ts'
+import { normalisePassphrase, openKey, passphraseError } from '../../../../node/home/index.ts'
 import { isFailure } from '../../../office/error.ts'
 import { knownPeers } from '../../../office/network/connection.ts'
 import { dictatedTrust } from '../../../office/plans/founding/checkpoint.ts'

@@ -1,8 +1,8 @@
 /** Keeps the roles of the address columns of `credentials.csv` in the mapping beside that file. */
 import { join } from 'node:path'
 import { utf8 } from '../../../../core/base/index.ts'
-import { exists } from '../../../../node/home/home.ts'
-import { replaceFile } from '../../../../node/system/files/durable-writes.ts'
+import { exists } from '../../../../node/home/index.ts'
+import { replaceFile } from '../../../../node/system/index.ts'
 import { loadMapping } from '../../reading/tables/mapping-file.ts'
 import { headingsOf } from '../../reading/voters/addresses/address.ts'
 import { type AddressColumns, proposeAddress } from '../../reading/voters/addresses/address-roles.ts'

@@ -3,9 +3,9 @@ import { mkdir, readdir, readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { checkpointFile, floorOf, knownValidators } from '../../../../client/index.ts'
 import { equalBytes, listText, toHex, utf8 } from '../../../../core/base/index.ts'
-import { genesisPath, readHome } from '../../../../node/home/home.ts'
-import { otherHosts } from '../../../../node/web/hosts.ts'
+import { genesisPath, readHome } from '../../../../node/home/index.ts'
 import {
+  otherHosts,
   PAGES_SETTINGS,
   type PagesSettings,
   pagesSettingErrors,

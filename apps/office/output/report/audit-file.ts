@@ -14,7 +14,7 @@
  */
 
 import { statSync } from 'node:fs'
-import { delayJit } from '../../../../node/system/process/jit-delay.ts'
+import { delayJit } from '../../../../node/system/index.ts'
 import type { Language } from '../../../locales/index.ts'
 import type { Reporter } from '../../diagnostics/reporter.ts'
 import { readInput, requireFree } from '../../files/read-write.ts'

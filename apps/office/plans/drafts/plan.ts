@@ -13,7 +13,7 @@ import {
   provisionsOf,
   registrarsOf,
 } from '../../../../core/ledger/index.ts'
-import { runtimeWarnings } from '../../../../node/system/process/runtime-warnings.ts'
+import { runtimeWarnings } from '../../../../node/system/index.ts'
 import { type Problem, problemLine } from '../../diagnostics/problem.ts'
 import { risksText } from '../../diagnostics/protocol-risks.ts'
 import { isMidnight, isUtc, machineTimeZone } from '../../format/local-time.ts'

@@ -24,7 +24,7 @@ import {
   isVoid,
   missingPieces,
 } from '../../../../core/ledger/index.ts'
-import { systemRandom } from '../../../../node/system/random.ts'
+import { systemRandom } from '../../../../node/system/index.ts'
 import { versionIn } from '../../diagnostics/protocol-risks.ts'
 import { OfficeError } from '../../error.ts'
 import { count } from '../../format/text.ts'

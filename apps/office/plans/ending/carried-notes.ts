@@ -13,7 +13,7 @@ import {
   isCopy,
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
-import { exists } from '../../../../node/home/home.ts'
+import { exists } from '../../../../node/home/index.ts'
 import { readText, replaceFile } from '../../files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../limits.ts'
 import { canNote } from '../../register/codes/fixed-registers.ts'

@@ -9,23 +9,26 @@ import { publicKeyOf } from '../../../../core/crypto/index.ts'
 import { type Genesis, networkIdOf } from '../../../../core/ledger/index.ts'
 import { peerNameOf } from '../../../../network/index.ts'
 import { peerAt } from '../../../../network/multiaddrs.ts'
-import { NodeError } from '../../../../node/error.ts'
-import { decodeCard, encodeCard, signCard, type ValidatorCard } from '../../../../node/home/card.ts'
 import {
   cardPath,
   createHomeOfNoNetwork,
+  createKeys,
+  decodeCard,
+  encodeCard,
   exists,
   genesisPath,
+  type KeyProtection,
+  MAX_ADDRESS_LENGTH,
+  MAX_LISTEN_ADDRESSES,
+  type NodeSettings,
   refuseBackup,
   requireGenesis,
-} from '../../../../node/home/home.ts'
-import { MAX_ADDRESS_LENGTH, MAX_LISTEN_ADDRESSES } from '../../../../node/home/limits.ts'
-import type { NodeSettings } from '../../../../node/home/settings.ts'
-import { createKeys } from '../../../../node/keys/keys.ts'
-import type { KeyProtection } from '../../../../node/keys/keystore.ts'
-import { trusteePublicKey, trusteeSigningKey } from '../../../../node/keys/trustee-secrets.ts'
-import { createDirectory, createFile } from '../../../../node/system/files/durable-writes.ts'
-import { systemRandom } from '../../../../node/system/random.ts'
+  signCard,
+  trusteePublicKey,
+  trusteeSigningKey,
+  type ValidatorCard,
+} from '../../../../node/home/index.ts'
+import { createDirectory, createFile, NodeError, systemRandom } from '../../../../node/system/index.ts'
 import { differenceTo } from './founding.ts'
 
 export interface FounderOptions {

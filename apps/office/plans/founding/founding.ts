@@ -15,8 +15,14 @@ import {
   type Party,
   parseGenesis,
 } from '../../../../core/ledger/index.ts'
-import { type Card, keysOf, type OfficeCard, type ValidatorCard } from '../../../../node/home/card.ts'
-import { CARD_LIFETIME_MS, MAX_NAME_LENGTH } from '../../../../node/home/limits.ts'
+import {
+  CARD_LIFETIME_MS,
+  type Card,
+  keysOf,
+  MAX_NAME_LENGTH,
+  type OfficeCard,
+  type ValidatorCard,
+} from '../../../../node/home/index.ts'
 import { vacancy } from '../../reading/drafts/vacancy.ts'
 
 interface Choices {

@@ -16,7 +16,7 @@ import {
 } from '../../../../core/base/index.ts'
 import { parseGenesis } from '../../../../core/ledger/index.ts'
 import { isWebAddress, webAddress } from '../../../../network/index.ts'
-import { MAX_ADDRESS_LENGTH } from '../../../../node/home/limits.ts'
+import { MAX_ADDRESS_LENGTH } from '../../../../node/home/index.ts'
 import { INVITATION_BYTES_MAX, INVITATION_PEERS_MAX } from '../../limits.ts'
 import { genesisPeers } from '../../network/connection.ts'
 

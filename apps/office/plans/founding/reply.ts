@@ -12,7 +12,7 @@ import {
   utf8,
 } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
-import { type Card, signedBytes, verifyCard } from '../../../../node/home/card.ts'
+import { type Card, signedBytes, verifyCard } from '../../../../node/home/index.ts'
 import { REPLY_BYTES_MAX, REPLY_CARDS_MAX } from '../../limits.ts'
 
 /** 128 bits, so that a cheat cannot search for other cards with the same fingerprint. */

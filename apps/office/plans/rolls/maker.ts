@@ -16,7 +16,7 @@ import {
   namedMakerOf,
   WITHOUT_MAKER,
 } from '../../../../core/ledger/index.ts'
-import { exists } from '../../../../node/home/home.ts'
+import { exists } from '../../../../node/home/index.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
 import { OfficeError, usageError } from '../../error.ts'
 import { nameOf } from '../../network/party-names.ts'

@@ -16,7 +16,7 @@ import {
   returnKeyBody,
   signTransaction,
 } from '../../../../core/ledger/index.ts'
-import { systemRandom } from '../../../../node/system/random.ts'
+import { systemRandom } from '../../../../node/system/index.ts'
 import { textOf } from '../../diagnostics/message.ts'
 import { OfficeError } from '../../error.ts'
 import { oneLine } from '../../format/text.ts'

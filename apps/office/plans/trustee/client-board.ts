@@ -35,18 +35,18 @@ import {
   statusOf,
   type WithStatus,
 } from '../../../../core/ledger/index.ts'
-import { NodeError } from '../../../../node/error.ts'
-import type { Clock } from '../../../../node/system/time/clock.ts'
-import type { OpenBatch, TrusteeBoard } from '../../../../node/trustee/board.ts'
+import { type Clock, NodeError } from '../../../../node/system/index.ts'
 import {
   MAX_KNOWN_EXCHANGES,
   MAX_NEW_READS,
   MAX_OWN_READS,
   MAX_SETTLED_ELECTIONS,
   MAX_TRANSACTION_REQUESTS,
+  type OpenBatch,
+  roundRobin,
+  type TrusteeBoard,
   WHOLE_LIST_PASSES,
-} from '../../../../node/trustee/limits.ts'
-import { roundRobin } from '../../../../node/trustee/round-robin.ts'
+} from '../../../../node/trustee/index.ts'
 import { type QueuedRead, ReadQueues } from './read-queues.ts'
 
 interface Dependencies {

@@ -19,9 +19,8 @@ import {
   trusteePlace,
   type WithStatus,
 } from '../../../../core/ledger/index.ts'
-import { type MonthKey, monthOf, monthText } from '../../../../node/keys/trustee-months.ts'
-import { trusteePublicKey } from '../../../../node/keys/trustee-secrets.ts'
-import { attemptSecrets, hasPublished, type SecretHolder } from '../../../../node/trustee/dkg-secrets.ts'
+import { type MonthKey, monthOf, monthText, trusteePublicKey } from '../../../../node/home/index.ts'
+import { attemptSecrets, hasPublished, type SecretHolder } from '../../../../node/trustee/index.ts'
 import type { ChainView } from './chain-view.ts'
 
 /**

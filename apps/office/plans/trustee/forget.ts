@@ -12,26 +12,41 @@ import { open, stat, unlink } from 'node:fs/promises'
 import { dirname, resolve } from 'node:path'
 import { assert, equalBytes, isoTime, toHex } from '../../../../core/base/index.ts'
 import { PRIVATE_KEY_BYTES } from '../../../../core/crypto/index.ts'
-import { NodeError } from '../../../../node/error.ts'
-import type { TrusteeCard } from '../../../../node/home/card.ts'
-import { dataPaths, type Home, homeKeyFiles, once, openHome, readHome } from '../../../../node/home/home.ts'
-import { asCaller } from '../../../../node/home/owner.ts'
-import { beginRecord, type ForgettingRecord, settleRecords } from '../../../../node/home/trustee-forgotten.ts'
-import { sweepKeyDrafts, withKeyLock } from '../../../../node/keys/key-lock.ts'
-import { type AskPassphrase, keyFile, readKeyFile } from '../../../../node/keys/keys.ts'
-import { decodeKeystore, type KeyProtection } from '../../../../node/keys/keystore.ts'
-import { MAX_KEY_FILE_BYTES } from '../../../../node/keys/limits.ts'
-import { decodeBackup, openBackup } from '../../../../node/keys/trustee-backup.ts'
 import {
+  type AskPassphrase,
+  asCaller,
+  beginRecord,
+  dataPaths,
+  decodeBackup,
+  decodeKeystore,
+  type ForgettingRecord,
+  type Home,
+  homeKeyFiles,
   joinTrusteeKeys,
+  type KeyProtection,
+  keyFile,
   keyOfMonth,
+  MAX_KEY_FILE_BYTES,
   type MonthKey,
   monthOf,
   monthText,
-} from '../../../../node/keys/trustee-months.ts'
-import { replaceFile, syncDirectory } from '../../../../node/system/files/durable-writes.ts'
-import { nodeError } from '../../../../node/system/process/lifetime.ts'
-import { systemRandom } from '../../../../node/system/random.ts'
+  once,
+  openBackup,
+  openHome,
+  readHome,
+  readKeyFile,
+  settleRecords,
+  sweepKeyDrafts,
+  type TrusteeCard,
+  withKeyLock,
+} from '../../../../node/home/index.ts'
+import {
+  NodeError,
+  nodeError,
+  replaceFile,
+  syncDirectory,
+  systemRandom,
+} from '../../../../node/system/index.ts'
 import { type Database, openLevelDatabase } from '../../../../storage/index.ts'
 import { readInput, requireFree, writeNewFile } from '../../files/read-write.ts'
 import type { ForgetPlan, ShareOutcome } from './forget-plan.ts'

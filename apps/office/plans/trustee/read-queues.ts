@@ -2,9 +2,8 @@
  * Runs a trustee's reads from the network, in a separate queue for each administrator's elections. Slow reads
  * go on in the background, and the trustee uses their results when it next polls.
  */
-import type { Clock } from '../../../../node/system/time/clock.ts'
-import { JobLanes } from '../../../../node/trustee/lanes.ts'
-import { TRUSTEE_READ_WAIT_MS } from '../../../../node/trustee/limits.ts'
+import type { Clock } from '../../../../node/system/index.ts'
+import { JobLanes, TRUSTEE_READ_WAIT_MS } from '../../../../node/trustee/index.ts'
 
 export interface QueuedRead {
   readonly administrator: string

@@ -25,26 +25,30 @@ import {
 } from '../../../../client/index.ts'
 import { Mutex } from '../../../../core/base/index.ts'
 import { isWebSocket } from '../../../../network/multiaddrs.ts'
-import { NodeError } from '../../../../node/error.ts'
-import { saveCheckpoint, trustIn } from '../../../../node/home/checkpoint.ts'
-import { dataPaths, type Home, homeKeyFiles } from '../../../../node/home/home.ts'
-import { inForce } from '../../../../node/home/settings.ts'
-import { openDecryptions } from '../../../../node/home/trustee-decryptions.ts'
-import { trusteePublicKey } from '../../../../node/keys/trustee-secrets.ts'
-import type { Logger } from '../../../../node/system/log/logger.ts'
+import {
+  dataPaths,
+  type Home,
+  homeKeyFiles,
+  inForce,
+  openDecryptions,
+  saveCheckpoint,
+  trusteePublicKey,
+  trustIn,
+} from '../../../../node/home/index.ts'
+import { createVerifierPool } from '../../../../node/index.ts'
 import {
   createLifetime,
+  type Logger,
+  NodeError,
   nodeError,
   type ServiceLifetime,
   stopWith,
+  systemClock,
+  systemRandom,
+  type Timer,
   throwNodeError,
-} from '../../../../node/system/process/lifetime.ts'
-import { systemRandom } from '../../../../node/system/random.ts'
-import { systemClock, type Timer } from '../../../../node/system/time/clock.ts'
-import { LIGHT_SYNC_MS } from '../../../../node/trustee/limits.ts'
-import { mixOnThread, shuffleCheck } from '../../../../node/trustee/mixer.ts'
-import { Trustee } from '../../../../node/trustee/trustee.ts'
-import { createVerifierPool } from '../../../../node/verifier/verifier-pool.ts'
+} from '../../../../node/system/index.ts'
+import { LIGHT_SYNC_MS, mixOnThread, shuffleCheck, Trustee } from '../../../../node/trustee/index.ts'
 import { type Database, openLevelDatabase } from '../../../../storage/index.ts'
 import { hasOtherValidators, newerCheckpoint } from '../founding/checkpoint.ts'
 import { createClientBoard } from './client-board.ts'

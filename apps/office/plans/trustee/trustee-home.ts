@@ -7,34 +7,35 @@
 
 import { readFile } from 'node:fs/promises'
 import { toHex } from '../../../../core/base/index.ts'
-import { NodeError } from '../../../../node/error.ts'
-import {
-  decodeTrusteeCard,
-  encodeCard,
-  requirePartyName,
-  type TrusteeCard,
-  trusteeCard,
-} from '../../../../node/home/card.ts'
 import {
   cardPath,
   createHome,
+  createKeys,
+  decodeTrusteeCard,
+  encodeBackup,
+  encodeCard,
   exists,
   genesisPath,
   type Home,
   homeKeyFiles,
+  isKeystore,
   isOfNoNetwork,
+  joinTrusteeKeys,
+  type KeyProtection,
+  loadKey,
+  openDecryptions,
   type PublicHome,
   readHome,
+  readKeyFile,
   requireGenesis,
-} from '../../../../node/home/home.ts'
-import { openDecryptions } from '../../../../node/home/trustee-decryptions.ts'
-import { createKeys, loadKey, readKeyFile, saveKey } from '../../../../node/keys/keys.ts'
-import { isKeystore, type KeyProtection } from '../../../../node/keys/keystore.ts'
-import { encodeBackup, type TrusteeBackup } from '../../../../node/keys/trustee-backup.ts'
-import { joinTrusteeKeys, type TrusteeKeys } from '../../../../node/keys/trustee-months.ts'
-import { replaceFile } from '../../../../node/system/files/durable-writes.ts'
-import { systemRandom } from '../../../../node/system/random.ts'
-import { systemClock } from '../../../../node/system/time/clock.ts'
+  requirePartyName,
+  saveKey,
+  type TrusteeBackup,
+  type TrusteeCard,
+  type TrusteeKeys,
+  trusteeCard,
+} from '../../../../node/home/index.ts'
+import { NodeError, replaceFile, systemClock, systemRandom } from '../../../../node/system/index.ts'
 
 /** The content of a trustee's home. If `seed` is omitted, a new seed is created. */
 export interface TrusteeHomeContent extends Partial<TrusteeKeys> {

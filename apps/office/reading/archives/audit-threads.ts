@@ -5,7 +5,7 @@
 import { availableParallelism } from 'node:os'
 import type { Worker } from 'node:worker_threads'
 import type { BadCredential, ExaminedBallots, FileLocation } from '../../../../core/election/audit/index.ts'
-import { startThread } from '../../../../node/system/threads/start-thread.ts'
+import { startThread } from '../../../../node/system/index.ts'
 import type { AuditRequest, AuditResponse, AuditTask, MadeHints } from './audit-task.ts'
 import type { SharedArchive } from './file-source.ts'
 

@@ -7,7 +7,7 @@ import { parentPort, workerData } from 'node:worker_threads'
 import { assert } from '../../../../core/base/index.ts'
 import { arithmetic } from '../../../../core/crypto/index.ts'
 import { createHintMaker, findBadCredential, rollAt } from '../../../../core/election/audit/index.ts'
-import { delayJit } from '../../../../node/system/process/jit-delay.ts'
+import { delayJit } from '../../../../node/system/index.ts'
 import {
   type AuditRequest,
   type AuditResponse,

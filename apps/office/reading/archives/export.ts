@@ -11,7 +11,7 @@ import {
 import { shell } from '../../../../core/base/index.ts'
 import { compareArchives } from '../../../../core/election/index.ts'
 import { type ElectionRecord, isRoster, leftOutCount, statusOf } from '../../../../core/ledger/index.ts'
-import { exists } from '../../../../node/home/home.ts'
+import { exists } from '../../../../node/home/index.ts'
 import { type Reporter, slowProgress } from '../../diagnostics/reporter.ts'
 import { isFailure, OfficeError, orFail } from '../../error.ts'
 import { fileName, makePrivateDirectory, replaceFileBy } from '../../files/read-write.ts'

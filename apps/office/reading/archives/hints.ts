@@ -9,7 +9,7 @@ import {
   createHintMaker,
   openAudit,
 } from '../../../../core/election/audit/index.ts'
-import type { PendingFile } from '../../../../node/system/files/durable-writes.ts'
+import type { PendingFile } from '../../../../node/system/index.ts'
 import { type Reporter, slowProgress } from '../../diagnostics/reporter.ts'
 import { replaceFileBy } from '../../files/read-write.ts'
 import { type MadeHints, nextBallots } from './audit-task.ts'

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { ArchiveSink } from '../../../../client/index.ts'
 import { reasonOf } from '../../../../core/base/index.ts'
-import { writerOf } from '../../../../node/system/files/durable-writes.ts'
+import { writerOf } from '../../../../node/system/index.ts'
 import { OfficeError } from '../../error.ts'
 import type { SharedFile } from './file-source.ts'
 

@@ -11,7 +11,7 @@ import { quorum } from '../../../../consensus/index.ts'
 import { type CodedError, fromHex, ok, type Result, refuse, toHex } from '../../../../core/base/index.ts'
 import { isStrictPublicKey, PUBLIC_KEY_BYTES } from '../../../../core/crypto/index.ts'
 import type { ElectionDraft, Genesis, Party } from '../../../../core/ledger/index.ts'
-import { type TrusteeCard, trusteeOf } from '../../../../node/home/card.ts'
+import { type TrusteeCard, trusteeOf } from '../../../../node/home/index.ts'
 
 /**
  * The name of one of the network's trustees, or an outside trustee's card. If the card is signed, its

@@ -29,7 +29,7 @@ import {
   type ElectionDraft,
   lacksCompanion,
 } from '../../../../core/ledger/index.ts'
-import { replaceFile } from '../../../../node/system/files/durable-writes.ts'
+import { replaceFile } from '../../../../node/system/index.ts'
 import type { DraftField } from './draft-field.ts'
 import { plainDigits } from './shares.ts'
 

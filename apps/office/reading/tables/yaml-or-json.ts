@@ -1,7 +1,7 @@
 /** Reads hand-written files in YAML 1.2 or JSON. Accepts the curly quotation marks of word processors. */
 import { isNode, isScalar, type Scalar, visit } from 'yaml'
 import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
-import { parseYaml } from '../../../../node/home/yaml-file.ts'
+import { parseYaml } from '../../../../node/home/index.ts'
 import { readTextBytes } from '../../encodings/decode-text.ts'
 import { cutsIn } from './cut-texts.ts'
 

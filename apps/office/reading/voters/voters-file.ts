@@ -1,6 +1,6 @@
 /** Reads a list of voters from its file. */
 
-import { exists } from '../../../../node/home/home.ts'
+import { exists } from '../../../../node/home/index.ts'
 import { ofFile } from '../../error.ts'
 import { readInput } from '../../files/read-write.ts'
 import { VOTERS_BYTES_MAX } from '../../limits.ts'

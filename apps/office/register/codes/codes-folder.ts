@@ -2,7 +2,7 @@
 import { createReadStream } from 'node:fs'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
-import { exists } from '../../../../node/home/home.ts'
+import { exists } from '../../../../node/home/index.ts'
 import { requireFree } from '../../files/read-write.ts'
 import { credentialsIn, registerIn } from './credentials-file.ts'
 import { SPARE_CODES_FILE } from './spare-lines.ts'

@@ -24,7 +24,7 @@ import {
   rollDigest,
 } from '../../../../core/election/index.ts'
 import { isSeriesId } from '../../../../core/ledger/index.ts'
-import { collectGarbageFor } from '../../../../node/system/process/garbage-collection.ts'
+import { collectGarbageFor } from '../../../../node/system/index.ts'
 import { warn } from '../../diagnostics/message.ts'
 import { type Reporter, slowProgress } from '../../diagnostics/reporter.ts'
 import { usageError } from '../../error.ts'

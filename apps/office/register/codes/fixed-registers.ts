@@ -19,7 +19,7 @@ import {
   isVoid,
   type WithStatus,
 } from '../../../../core/ledger/index.ts'
-import { exists } from '../../../../node/home/home.ts'
+import { exists } from '../../../../node/home/index.ts'
 import { warn } from '../../diagnostics/message.ts'
 import type { Reporter } from '../../diagnostics/reporter.ts'
 import { OfficeError } from '../../error.ts'

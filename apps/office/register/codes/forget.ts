@@ -7,7 +7,7 @@
 import { open, readdir, rm, rmdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import { isUuid } from '../../../../core/election/index.ts'
-import { exists } from '../../../../node/home/home.ts'
+import { exists } from '../../../../node/home/index.ts'
 import { OfficeError } from '../../error.ts'
 import { unreadable } from '../../files/read-write.ts'
 import { MAPPING_FILE } from '../../reading/voters/mapping.ts'

@@ -4,9 +4,7 @@ import type { Worker } from 'node:worker_threads'
 import type { Random } from '../../../../core/crypto/index.ts'
 import { createCredential, credentialSecret, publicCredentials } from '../../../../core/election/index.ts'
 import { groupOf } from '../../../../core/election/internal.ts'
-import { systemRandom } from '../../../../node/system/random.ts'
-import { startThread } from '../../../../node/system/threads/start-thread.ts'
-import { onThreads } from '../../../../node/system/threads/thread-pool.ts'
+import { onThreads, startThread, systemRandom } from '../../../../node/system/index.ts'
 
 /**
  * A batch of new credentials. It uses flat arrays instead of one object per credential, because there can be

@@ -23,8 +23,8 @@ import {
   randomScalar,
 } from '../../../../core/crypto/index.ts'
 import { isKeyOf, type ReturnKey } from '../../../../core/election/return-codes/index.ts'
-import { exists } from '../../../../node/home/home.ts'
-import { systemRandom } from '../../../../node/system/random.ts'
+import { exists } from '../../../../node/home/index.ts'
+import { systemRandom } from '../../../../node/system/index.ts'
 import { OfficeError } from '../../error.ts'
 import { readAs, readText, writeNewFile } from '../../files/read-write.ts'
 import { RETURN_SECRET_BYTES_MAX, ROLL_BYTES_MAX } from '../../limits.ts'

@@ -19,7 +19,7 @@ import {
   sealFingerprint,
   verifySeal,
 } from '../../../../core/election/index.ts'
-import { systemRandom } from '../../../../node/system/random.ts'
+import { systemRandom } from '../../../../node/system/index.ts'
 import { type ListedPerson, personKey } from '../../reading/voters/directory.ts'
 
 /** The heading of the register column that holds the seal. */

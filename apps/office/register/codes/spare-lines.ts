@@ -5,7 +5,7 @@
 import { toHex } from '../../../../core/base/index.ts'
 import { MAX_SPARES } from '../../../../core/election/rules/index.ts'
 import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
-import { systemRandom } from '../../../../node/system/random.ts'
+import { systemRandom } from '../../../../node/system/index.ts'
 import { usageError } from '../../error.ts'
 import type { ListedPerson } from '../../reading/voters/directory.ts'
 import { scaleOf } from '../../reading/voters/scale.ts'

@@ -5,7 +5,7 @@
 import { readdir } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { isUuid } from '../../../../core/election/index.ts'
-import { exists } from '../../../../node/home/home.ts'
+import { exists } from '../../../../node/home/index.ts'
 import { personKey } from '../../reading/voters/directory.ts'
 import type { ListedVoter } from '../../reading/voters/voter-list.ts'
 import { readVoters } from '../../reading/voters/voters-file.ts'

@@ -1,7 +1,7 @@
 /** Reads a list whose people are to be found in registers that exist already. */
 import { dirname, join } from 'node:path'
 import type { Result } from '../../../../core/base/index.ts'
-import { exists } from '../../../../node/home/home.ts'
+import { exists } from '../../../../node/home/index.ts'
 import { optionOf } from '../../encodings/ambiguous-list.ts'
 import { isFailure, ofFile } from '../../error.ts'
 import { readInput } from '../../files/read-write.ts'

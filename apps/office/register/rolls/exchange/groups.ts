@@ -25,7 +25,7 @@ import {
   isReserveOf,
 } from '../../../../../core/election/internal.ts'
 import { type ElectionRecord, hasResult, isVoid } from '../../../../../core/ledger/index.ts'
-import { exists } from '../../../../../node/home/home.ts'
+import { exists } from '../../../../../node/home/index.ts'
 import { warn } from '../../../diagnostics/message.ts'
 import type { Reporter } from '../../../diagnostics/reporter.ts'
 import { OfficeError } from '../../../error.ts'

@@ -1,0 +1,16 @@
+/** Exports what operators monitor: a node's report, the operator's tasks, metrics and their server. */
+
+export { Instruments } from '../metrics/instruments.ts'
+export { type HttpServer, startHttpServer } from '../operator-api/server.ts'
+export { timeText } from './checks.ts'
+export type { Diagnostics } from './diagnostics.ts'
+export { loadHomeFacts } from './home-facts.ts'
+export { BACKUP_AGE_MS, HIGH_CLOCK_OFFSET_MS } from './limits.ts'
+export {
+  certificateUrgency,
+  type OperatorTask,
+  type OperatorTaskCode,
+  tasksOf,
+  URGENCIES,
+} from './operator-tasks.ts'
+export type { PeerRelease } from './peer-releases.ts'

@@ -1,0 +1,118 @@
+/** Exports an institution's directory: its settings, card, keys and records, its owner and its service. */
+
+export { sweepKeyDrafts, withKeyLock } from '../keys/key-lock.ts'
+export {
+  type AskPassphrase,
+  createKeys,
+  keyFile,
+  loadKey,
+  openKey,
+  readHttpToken,
+  readKeyFile,
+  saveKey,
+} from '../keys/keys.ts'
+export {
+  decodeKeystore,
+  isKeystore,
+  type KeyProtection,
+  normalisePassphrase,
+  passphraseError,
+} from '../keys/keystore.ts'
+export { MAX_KEY_FILE_BYTES } from '../keys/limits.ts'
+export { createPracticeKey, refusePracticeKey } from '../keys/practice.ts'
+export { type ProtectedKeys, protectHome, protectKey } from '../keys/protect.ts'
+export { decodeBackup, encodeBackup, openBackup, type TrusteeBackup } from '../keys/trustee-backup.ts'
+export {
+  joinTrusteeKeys,
+  keyOfMonth,
+  type MonthKey,
+  monthIn,
+  monthOf,
+  monthText,
+  splitTrusteeKeys,
+  type TrusteeKeys,
+} from '../keys/trustee-months.ts'
+export { trusteePublicKey, trusteeSigningKey } from '../keys/trustee-secrets.ts'
+export {
+  type Card,
+  decodeCard,
+  decodeTrusteeCard,
+  encodeCard,
+  isPartyName,
+  keysOf,
+  type OfficeCard,
+  requirePartyName,
+  signCard,
+  signedBytes,
+  type TrusteeCard,
+  trusteeCard,
+  trusteeOf,
+  type ValidatorCard,
+  verifyCard,
+} from './card.ts'
+export { checkpointPath, loadCheckpoint, saveCheckpoint, trustIn } from './checkpoint.ts'
+export {
+  cardPath,
+  createHome,
+  createHomeOfNoNetwork,
+  createObserverHome,
+  dataPaths,
+  exists,
+  genesisPath,
+  type Home,
+  homeKeyFiles,
+  isOfNoNetwork,
+  once,
+  openHome,
+  type PublicHome,
+  peerIdPath,
+  readAnyHome,
+  readHome,
+  readSettings,
+  refuseBackup,
+  requireGenesis,
+  settingsPath,
+} from './home.ts'
+export {
+  CARD_LIFETIME_MS,
+  MAX_ADDRESS_LENGTH,
+  MAX_CARD_BYTES,
+  MAX_LISTEN_ADDRESSES,
+  MAX_NAME_LENGTH,
+  MAX_PEER_ADDRESSES,
+  MAX_SETTINGS_CHARACTERS,
+} from './limits.ts'
+export { loadNote } from './notes.ts'
+export { asCaller, asOwner, type HomeOwner, isWithin, stayOwner } from './owner.ts'
+export { createReload } from './reload.ts'
+export {
+  choicesPath,
+  hasUnit,
+  isServiceHome,
+  LOCAL_UNITS,
+  logPath,
+  pidPath,
+  SERVICE_HOMES,
+  serviceCommands,
+  unitOf,
+} from './service.ts'
+export {
+  type CheckedSettings,
+  checkSettings,
+  describeSetting,
+  inForce,
+  type NodeSettings,
+  SETTING_NAMES,
+  type SettingError,
+  settingErrorText,
+  settingsFile,
+} from './settings.ts'
+export { openDecryptions, type WaitingDecryption } from './trustee-decryptions.ts'
+export {
+  beginRecord,
+  type ForgettingRecord,
+  forgettingPath,
+  loadRecord,
+  settleRecords,
+} from './trustee-forgotten.ts'
+export { parseYaml } from './yaml-file.ts'

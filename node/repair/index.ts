@@ -1,0 +1,17 @@
+/** Exports the work on a home's data: backups, checks, repairs, and the database's maintenance. */
+
+export { type Backup, backupHome } from '../backup/backup.ts'
+export { compactDatabase, type DatabaseFigures, databaseFigures } from '../backup/database-maintenance.ts'
+export { namedFiles } from '../backup/inventory.ts'
+export { type BackupManifest, loadManifest } from '../backup/manifest.ts'
+export { restoreHome, unpackBackup } from '../backup/restore.ts'
+export { datedName } from '../backup/rotation.ts'
+export { openStoredChain } from '../chain/migration.ts'
+export { consentText, type RepairAdvice, STOP_THE_OLD, stepTexts } from './advice.ts'
+export { checkedState } from './check-chain.ts'
+export { conditionsText, type DataConditions } from './check-data.ts'
+export { checkFiles } from './check-files.ts'
+export { type CheckedHome, checkHome } from './check-home.ts'
+export { OperatorConsent } from './consent.ts'
+export { areSound, finalHeight, isNewHome, type RepairChoices } from './plan.ts'
+export { openRepair, type Repair, type RepairOptions, runningWait } from './repair.ts'

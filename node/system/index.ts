@@ -1,0 +1,40 @@
+/** Exports what all programs need of the machine: clock, randomness, durable files, log, threads, errors. */
+
+export { NodeError } from '../error.ts'
+export {
+  createDirectory,
+  createFile,
+  moveDurably,
+  moveOver,
+  type PendingFile,
+  replaceFile,
+  syncDirectory,
+  writeAtomically,
+  writeDirectly,
+  writerOf,
+} from './files/durable-writes.ts'
+export { LOG_FORMATS, type LogFormat, type LogLevel } from './log/levels.ts'
+export {
+  createLogger,
+  type Logger,
+  type LogStream,
+  logStream,
+  type RootLogger,
+  SILENT,
+} from './log/logger.ts'
+export { collectGarbageFor, keepHeapSmall } from './process/garbage-collection.ts'
+export { delayJit, scheduleEndOfJitDelay } from './process/jit-delay.ts'
+export {
+  createLifetime,
+  nodeError,
+  type ServiceLifetime,
+  stopWith,
+  throwNodeError,
+} from './process/lifetime.ts'
+export { hashNatively } from './process/native-hasher.ts'
+export { runtimeWarnings } from './process/runtime-warnings.ts'
+export { systemRandom } from './random.ts'
+export { startThread } from './threads/start-thread.ts'
+export { onThreads } from './threads/thread-pool.ts'
+export { type Clock, sleep, systemClock, type Timer } from './time/clock.ts'
+export { builtInOffsetAt, zoneData } from './time/time-zones.ts'

@@ -1,0 +1,18 @@
+/** Exports the trustee, which also runs without a validator. */
+
+export type { OpenBatch, TrusteeBoard } from './board.ts'
+export { attemptSecrets, hasPublished, type SecretHolder } from './dkg-secrets.ts'
+export { JobLanes } from './lanes.ts'
+export {
+  LIGHT_SYNC_MS,
+  MAX_KNOWN_EXCHANGES,
+  MAX_NEW_READS,
+  MAX_OWN_READS,
+  MAX_SETTLED_ELECTIONS,
+  MAX_TRANSACTION_REQUESTS,
+  TRUSTEE_READ_WAIT_MS,
+  WHOLE_LIST_PASSES,
+} from './limits.ts'
+export { mixOnThread, shuffleCheck } from './mixer.ts'
+export { roundRobin } from './round-robin.ts'
+export { Trustee } from './trustee.ts'

@@ -1,4 +1,4 @@
-/** Data structures of limited size: a map of the most recent keys, and a rate limit for each peer. */
+/** A cache of limited size that drops the least recently used (LRU) entry. */
 import { assert } from './assert.ts'
 
 /** A map with a fixed capacity. When it is full, it removes the entry that was used least recently. */
@@ -53,33 +53,5 @@ export class LruMap<V> {
 
   entries(): IterableIterator<[string, V]> {
     return this.#entries.entries()
-  }
-}
-
-/**
- * A rate limit for each key (token bucket). A key may take `burst` units at once, and `perSecond` units a
- * second on average. The constructor's `keys` is the maximum number of keys that are tracked.
- */
-export class RateLimiter {
-  readonly #perSecond: number
-  readonly #burst: number
-  readonly #levels: LruMap<{ readonly level: number; readonly at: number }>
-
-  constructor(options: { readonly perSecond: number; readonly burst: number; readonly keys: number }) {
-    this.#perSecond = options.perSecond
-    this.#burst = options.burst
-    this.#levels = new LruMap(options.keys)
-  }
-
-  /** Takes `amount` from the budget of a key. Returns false and takes nothing if the budget is too small. */
-  consume(key: string, amount: number, nowMs: number): boolean {
-    const known = this.#levels.get(key)
-    const refilled =
-      known === undefined
-        ? this.#burst
-        : Math.min(this.#burst, known.level + (Math.max(0, nowMs - known.at) / 1000) * this.#perSecond)
-    const isEnough = refilled >= amount
-    this.#levels.set(key, { level: isEnough ? refilled - amount : refilled, at: nowMs })
-    return isEnough
   }
 }

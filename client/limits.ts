@@ -3,8 +3,8 @@
 /** Number of peers that a read asks at once. If one of the two lies, the other can contradict it. */
 export const READ_PEERS = 2
 /**
- * How long to wait for a slow peer. The client adds twice the time that the first usable answer took. A step
- * of a key ceremony lasts much longer, so this wait cannot make a trustee miss the step's deadline.
+ * How long to wait for a slow peer. The client adds twice the time that the first usable response took. A
+ * step of a key ceremony lasts much longer, so this wait cannot make a trustee miss the step's deadline.
  */
 export const GRACE_MS = 2000
 /** How long to wait, instead of `GRACE_MS`, for a peer that was late recently. */
@@ -20,7 +20,7 @@ export const LATE_FOR_MS = 60_000
  */
 export const LINGER_MS = 60_000
 /**
- * How long any answer may take: a fixed time, plus the time to transfer its bytes over a slow mobile
+ * How long any response may take: a fixed time, plus the time to transfer its bytes over a slow mobile
  * connection.
  */
 export const RESPONSE_TIMEOUT_MS = 90_000
@@ -51,23 +51,23 @@ export const SUBMIT_BATCH_MAX = 8
  */
 export const SUBMIT_BATCH_BYTES_MAX: number = 512 * 1024
 /**
- * Maximum number of elections in one answer: ten times as many elections as a network is designed to hold.
+ * Maximum number of elections in one response: ten times as many elections as a network is designed to hold.
  */
 export const ELECTIONS_MAX = 10_000
 /**
- * Maximum length of an election list that a client reads in full. A list of this length fills three answers.
- * If the list is longer, the client reads only the unfinished elections and the newest ones.
+ * Maximum length of an election list that a client reads in full. A list of this length fills three
+ * responses. If the list is longer, the client reads only the unfinished elections and the newest ones.
  */
 export const WHOLE_LIST_MAX: number = 3 * 4096
 /**
- * Minimum number of elections in each piece of the election list, except the last piece. A peer can always
- * send this many, so a list of `WHOLE_LIST_MAX` elections needs at most 48 pieces.
+ * Minimum number of elections in each page of the election list, except the last page. A peer can always
+ * send this many, so a list of `WHOLE_LIST_MAX` elections needs at most 48 pages.
  */
 export const ELECTIONS_PAGE_MIN = 256
 /** Maximum number of a poll's electorates that are read in parallel. Each read asks two peers. */
 export const ELECTORATES_AT_ONCE = 4
 /**
- * Maximum bytes of an answer with one election record and its proofs. It has room for the largest draft, a
+ * Maximum bytes of a response with one election record and its proofs. It has room for the largest draft, a
  * tally and all decryptions.
  */
 export const RESPONSE_BYTES_MAX: number = 64 * 1024 * 1024
@@ -96,7 +96,7 @@ export const ARCHIVE_BUSY_TIMEOUT_MS = 3_600_000
 /** How long to wait before asking a busy peer for an archive again. */
 export const BUSY_WAIT_MS = 5000
 /**
- * Maximum number of chunks, and of bytes, in an answer that lists the ballots left out of the board. Honest
+ * Maximum number of chunks, and of bytes, in a response that lists the ballots left out of the board. Honest
  * peers never exceed these limits.
  */
 export const LEFT_OUT_CHUNKS_MAX = 4096
@@ -139,7 +139,9 @@ export const FOLLOW_PAUSE_MS = 1000
 export const RECORD_READS_MAX = 12
 /** How long a telephone in a meeting waits at least before it asks again about the motions. */
 export const MEETING_PAUSE_MS = 800
-/** Maximum number of such pauses before a telephone that polls asks a second peer, and about other motions. */
+/**
+ * Maximum number of such pauses before a telephone that polls asks a second peer, and about other motions.
+ */
 export const MEETING_ROUNDS_PER_SURVEY = 4
 /** Maximum number of motions that a telephone reads on a peer's word after one pause. If more, it polls. */
 export const MEETING_READS_MAX = 2
@@ -150,7 +152,7 @@ export const MEETING_READS_MAX = 2
 export const WATCHES_MAX = 4
 /** Maximum number of changed elections that a watch tells apart: more than a meeting has. */
 export const WATCHED_NAMES_MAX = 512
-/** How long the answer to `watch` may be overdue before the client takes the connection to be dead. */
+/** How long the response to `watch` may be overdue before the client takes the connection to be dead. */
 export const WATCH_GRACE_MS = 3000
 /** How long a client that has heard of a change waits for the peer that is to send its proofs. */
 export const WATCHED_PROOFS_MS = 500
@@ -169,8 +171,9 @@ export const RESUBMIT_AFTER_MS = 5000
  */
 export const FIRST_ROUND_PAUSES_MS: readonly number[] = [1900, 1800, 3000]
 /**
- * How long a peer may hold back its answer while the client must soon learn whether it took the ballot. It is
- * almost the first two pauses. So in a crowd, the proof comes over the open connection before a third peer is asked.
+ * How long a peer may hold back its response while the client must soon learn whether it took the ballot. It
+ * is almost the first two pauses. So in a crowd, the proof comes over the open connection before a third peer
+ * is asked.
  */
 export const SHORT_CAST_WAIT_MS = 3600
 /** How long before the closing a ballot goes to all peers at once. */
@@ -195,7 +198,10 @@ export const CLOSING_NEAR_MS = 10_000
 export const CACHED_LOOK_UPS_MAX = 32
 /** How long a voter waits by default for return codes. It outlasts the restart of a trustee's node. */
 export const DIGITS_TIMEOUT_MS = 60_000
-/** How long to pause, initially, before asking for envelopes again. A slow telephone has its answers by then. */
+/**
+ * How long to pause, initially, before asking for envelopes again. A slow telephone has its responses by
+ * then.
+ */
 export const ENVELOPES_PAUSE_MS = 500
 /** How long the test of the trustees for return codes waits by default for one that does not answer. */
 export const MEMBERS_TIMEOUT_MS = 5000
@@ -247,7 +253,8 @@ export const ARCHIVE_PART_BYTES: Readonly<Record<'setup' | 'voter' | 'choice' | 
  */
 export const SECRETS_WAIT_MS = 1000
 
-// ---- enrolment ------------------------------------------------------------------------------------------------------------
+// ---- enrolment
+// -----------------------------------------------------------------------------------------------------------
 /**
  * Maximum number of exchanges for one election. This is enough for a million voters, even if every exchange
  * has a reserve exchange.
@@ -258,10 +265,11 @@ export const EXCHANGES_MAX = 256
  * the last day of enrolment.
  */
 export const DESK_TIMEOUT_MS = 20_000
-/** Maximum bytes of an enrolment server's answer, which contains only some addresses and signatures. */
+/** Maximum bytes of an enrolment server's response, which contains only some addresses and signatures. */
 export const DESK_RESPONSE_BYTES_MAX: number = 64 * 1024
 
-// ---- records --------------------------------------------------------------------------------------------------------------
+// ---- records
+// -----------------------------------------------------------------------------------------------------------
 /**
  * Minimum number of ballots in one row of the daily turnout table, so that the table does not reveal on which
  * day an individual voted (T34).
@@ -275,7 +283,8 @@ export const DAY_ROWS_MAX = 31
  */
 export const QUIET_BLOCKS_MAX = 40_000
 
-// ---- light client -------------------------------------------------------------------------------------------------------
+// ---- light client
+// -------------------------------------------------------------------------------------------------------
 /**
  * How far a header's timestamp may be ahead of this device's clock, if a trusting period is set. Validators
  * allow only 2 s, but the clocks of other devices are often wrong by minutes.
@@ -293,7 +302,7 @@ export const LIGHT_REQUESTS_MAX = 64
  * blocks takes 0.3 s.
  */
 export const LIGHT_BLOCKS_MAX = 1024
-/** Maximum bytes of one answer with light blocks. A light block of 256 validators has 33 kB. */
+/** Maximum bytes of one response with light blocks. A light block of 256 validators has 33 kB. */
 export const LIGHT_RESPONSE_BYTES_MAX: number = 4 * 1024 * 1024
 /**
  * How long one peer may take to send the light blocks that lead to one head. Without this limit, a lying peer

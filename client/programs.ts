@@ -1,6 +1,6 @@
 /**
- * The entry point of `psephos/client` for Node.js programs. Web pages get `browsers.ts` instead, which exports
- * the same names. A program reaches peers over TCP and WebSockets.
+ * The entry point of `psephos/client` for Node.js programs. Web pages get `browsers.ts` instead, which
+ * exports the same names. A program reaches peers over TCP and WebSockets.
  */
 import { openLevelDatabase } from '../storage/index.ts'
 import type * as api from './api.ts'

@@ -1,6 +1,6 @@
 /**
- * The names of `psephos/client`. `programs.ts` and `browsers.ts` add `LightClient` and `Voter`, which differ by
- * platform.
+ * The names of `psephos/client`. `programs.ts` and `browsers.ts` add `LightClient` and `Voter`, which differ
+ * by platform.
  */
 export type {
   Booklet,

@@ -1,6 +1,6 @@
 /**
  * Defines the types that the client's modules share: the genesis file that the client trusts, and the
- * certified answers that it returns.
+ * certified data that it returns.
  */
 
 import type { Counts, UnsignedAnyBallot } from '../core/election/index.ts'
@@ -161,7 +161,7 @@ export interface FinalisedBlock extends api.ReadAt {
   readonly transactions: readonly Uint8Array[]
 }
 
-/** One peer's answer to a submission, with one outcome for each transaction. */
+/** One peer's response to a submission, with one outcome for each transaction. */
 export interface SubmitResponse {
   readonly peer: PeerName
   readonly outcomes: readonly SubmitOutcome[]

@@ -287,7 +287,9 @@ export class BoardCounter {
     this.#numbers.clear()
   }
 
-  /** Ends at the event `EndBallots`, because `reviewed-shuffles.ts` verifies the shuffles of a large count. */
+  /**
+   * Ends at the event `EndBallots`, because `reviewed-shuffles.ts` verifies the shuffles of a large count.
+   */
   async #endReviewed(head: BoardHead): Promise<true> {
     if (!equalBytes(headAfterReview(this.#record, head).hash, this.#end.hash))
       throw new Error('the archive is of another board')

@@ -1,7 +1,7 @@
 /**
- * Builds and verifies the proof that a printed declaration carries. Like a receipt, it is verified offline with
- * the genesis file. It has the certified records of its elections, the validators' decisions (for the names of
- * the signers), and the transactions with the votes of any large count.
+ * Builds and verifies the proof that a printed declaration carries. Like a receipt, it is verified offline
+ * with the genesis file. It has the certified records of its elections, the validators' decisions (for the
+ * names of the signers), and the transactions with the votes of any large count.
  *
  * The maker of a proof chooses its blocks. So a verifier demands that none is older than a declaration in it:
  * an older block could lack the copy of an electorate, or the name of a successor.

@@ -45,7 +45,7 @@ export interface CertifiedExport extends ReadAt {
 }
 
 /**
- * Receives an archive piece by piece. Do not treat the archive as certified until the export has succeeded.
+ * Receives an archive chunk by chunk. Do not treat the archive as certified until the export has succeeded.
  */
 export interface ArchiveSink {
   /** Writes the next bytes. The export waits for this write before it passes more bytes. */
@@ -57,7 +57,7 @@ export interface ArchiveSink {
 export interface ExportArchiveOptions {
   /** Aborts the export, which then rejects with the signal's reason. */
   readonly signal?: AbortSignal
-  /** Called after each piece with the number of events so far. */
+  /** Called after each chunk with the number of events so far. */
   readonly onProgress?: (progress: {
     readonly events: number
     readonly of: number
@@ -93,7 +93,7 @@ export async function exportArchive(
 }
 
 /**
- * Exports an archive piece by piece. The client first asks two peers for the current head of the board. If a
+ * Exports an archive chunk by chunk. The client first asks two peers for the current head of the board. If a
  * peer then sends an archive that is older than this head, the client moves on to the next peer, even if that
  * archive is certified. Such a peer might be behind, or might be withholding the end of the board.
  *

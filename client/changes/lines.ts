@@ -20,7 +20,9 @@ import { type ChangeLocale, changeTime } from './texts.ts'
 type Questions = Pick<ElectionDraft, 'questions'>
 type Changed = Pick<ElectionRecord, 'draft' | 'course' | 'changes' | 'ending'>
 
-/** Returns the name of the answer or list that withdraws. A list's candidate is followed by the list's name. */
+/**
+ * Returns the name of the answer or list that withdraws. A list's candidate is followed by the list's name.
+ */
 export function withdrawnName({ question, answer, candidate }: Withdrawal, { questions }: Questions): string {
   const [name = '', ...candidates] = [questions[question]?.answers[answer] ?? []].flat()
   return candidate === undefined ? name : `${candidates[candidate]} (${name})`

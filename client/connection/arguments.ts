@@ -1,7 +1,7 @@
 /**
- * Explains the wrong arguments of programs, which plain JavaScript does not notice. It refuses no call, because
- * programs pass wider objects, and values that happen to work. A call that fails gets the explanation as its
- * error, and any other as a warning. No message has a value, because that could be a credential.
+ * Explains the wrong arguments of programs, which plain JavaScript does not notice. It refuses no call,
+ * because programs pass wider objects, and values that happen to work. A call that fails gets the explanation
+ * as its error, and any other as a warning. No message has a value, because that could be a credential.
  */
 import type { CastOptions, Choice, LightClient, Opener, OpenOptions, PreparedBallot, Voter } from '../api.ts'
 import { PsephosError } from '../error.ts'

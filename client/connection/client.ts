@@ -14,7 +14,7 @@ type Method<F> = F extends (reader: VotingReader, ...rest: infer A) => infer T ?
  * `timeoutMs`, or when a network request times out.
  */
 export type Client = { readonly [K in keyof typeof methods]: Method<(typeof methods)[K]> } & {
-  /** The light client, which verifies the block header that comes with every certified answer. */
+  /** The light client, which verifies the block header that comes with every certified response. */
   readonly light: HeaderClient
   /** Encrypts a ballot, which the caller can then cast or challenge. */
   readonly prepare: Method<typeof prepareBallot>

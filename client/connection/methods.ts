@@ -1,6 +1,6 @@
 /**
- * Exports the methods of {@link Client} as standalone functions that take a `Reader` as their first argument.
- * Each can be imported separately, so that a page loads only what it uses.
+ * Exports the methods of {@link Client} as standalone functions that take a `ChainReader` as their first
+ * argument. Each can be imported separately, so that a page loads only what it uses.
  */
 export { readDeclarationProof as declarationProof } from '../archive/declaration.ts'
 export { exportArchive as export, exportArchiveTo as exportTo } from '../archive/export.ts'

@@ -54,7 +54,7 @@ export interface ClientDependencies {
   readonly wallClock?: (() => number) | undefined
   /**
    * The current time in milliseconds since 1970. Used only if `wallClock` is missing, and only to tell
-   * that an answer is old. `connect` passes `Date.now` by default.
+   * that a response is old. `connect` passes `Date.now` by default.
    */
   readonly timeOfDay?: (() => number) | undefined
   /** Stores trusted block headers. Default: a store in memory that starts from the genesis. */

@@ -102,8 +102,7 @@ export function votesText(
 }
 
 /**
- * Lists the answers of a ranking with their places. If two answers share first place, the next answer is in
- * third place.
+ * Lists the answers of a ranking with their ranks. If two answers share rank 1, the next answer has rank 3.
  */
 export function ranksIn(
   ranking: RankedOutcome['ranking'],

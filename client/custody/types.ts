@@ -49,7 +49,9 @@ export interface Custody {
    * of every answer, and so can `threshold` of the `members`, without the mandatory trustees.
    */
   readonly printer?: string
-  /** If the draft names a maker: the only registrar that can publish a roll, or the accepted roll's publisher. */
+  /**
+   * If the draft names a maker: the only registrar that can publish a roll, or the accepted roll's publisher.
+   */
   readonly maker?: string
   /** The certified name of the administrator who signed the draft. */
   readonly administrator?: string

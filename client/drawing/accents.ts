@@ -14,7 +14,9 @@ const PAPER = { light: 0.89, dark: 0.02 } as const
 const CONTRAST_MIN = 4.5
 const STEPS = 50
 
-/** Darkens and lightens a colour of the form `#rrggbb` as far as text needs. Any other text counts as black. */
+/**
+ * Darkens and lightens a colour of the form `#rrggbb` as far as text needs. Any other text counts as black.
+ */
 export function accentsOf(colour: string): AccentColours {
   const value = /^#[\da-f]{6}$/i.test(colour) ? Number.parseInt(colour.slice(1), 16) : 0
   const channels = [value >> 16, (value >> 8) & 255, value & 255]

@@ -4,7 +4,9 @@ import type { Question } from '../api.ts'
 /** With lots of this length, no two are equal, so that every order is equally likely. */
 const LOT_BYTES = 16
 
-/** Returns the answers' indexes in random order. A list moves as a whole, because its own order can decide. */
+/**
+ * Returns the answers' indexes in random order. A list moves as a whole, because its own order can decide.
+ */
 export function shownOrder(
   { answers, lists }: Pick<Question, 'answers' | 'lists'>,
   random: (length: number) => Uint8Array,

@@ -1,8 +1,8 @@
 /**
  * Draws an administrator's longer text, which is written in a small part of Markdown: headings, paragraphs,
  * lists, links and bold words. It deviates from CommonMark so that a text without Markdown reads as it was
- * typed: line breaks stay, no item is renumbered, only indented lines continue an item, and single stars, HTML
- * and images are text.
+ * typed: line breaks stay, no item is renumbered, only indented lines continue an item, and single stars,
+ * HTML and images are text.
  */
 import { type ProseLink, type ProseSpan, phrasesOf, withAddresses } from './phrases.ts'
 import { type Drawing, draw } from './tree.ts'

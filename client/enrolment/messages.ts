@@ -16,7 +16,9 @@ export interface DeskNotice {
   readonly election: string
   readonly opensAt: number
   readonly closesAt: number
-  /** The server's time when it answered. Compare the two times above with it. Older servers do not send it. */
+  /**
+   * The server's time when it answered. Compare the two times above with it. Older servers do not send it.
+   */
   readonly time?: number
   /** The addresses of all the election's enrolment servers. A device sends its entry to every one of them. */
   readonly desks: readonly string[]

@@ -19,7 +19,7 @@ import type { DeskFailure, EnrolmentStanding, HandedIn, LoggedIn } from './types
 
 type Fields = Readonly<Record<string, unknown>>
 
-/** The answer of an enrolment server. `json` is undefined if the body is not JSON. */
+/** The response of an enrolment server. `json` is undefined if the body is not JSON. */
 interface Answer {
   readonly isOk: boolean
   readonly status: number

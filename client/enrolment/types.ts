@@ -59,7 +59,7 @@ export interface DeskFailure {
   readonly desk: string
   /**
    * The server's refusal code, or one of these:
-   * - `unreachable`: no answer came in time, or the answer was not from an enrolment server.
+   * - `unreachable`: no response came in time, or the response was not from an enrolment server.
    * - `receipt-invalid`: the server's receipt failed verification.
    */
   readonly code: DeskRefusalCode | 'unreachable' | 'receipt-invalid'
@@ -73,7 +73,7 @@ export interface EnrolledAs {
   readonly votes: string
 }
 
-/** The enrolment servers' answers to an entry. */
+/** The enrolment servers' responses to an entry. */
 export interface HandedIn {
   readonly receipts: readonly DeskReceipt[]
   readonly refusals: readonly DeskFailure[]

@@ -22,7 +22,7 @@ export interface SortedNotices<Content> {
   readonly background: readonly PageNotice<Content>[]
 }
 
-/** Places the notices that concern a reader. Those that need action come first, by their deadlines. */
+/** Sorts the notices that concern a reader. Those that need action come first, by their deadlines. */
 export function sortNotices<Content>(
   notices: readonly PageNotice<Content>[],
   roles: readonly NoticeAudience[],

@@ -1,4 +1,4 @@
-/** Writes numbers of votes in the unit of the list of voters (`Rules.weightScale`). */
+/** Writes numbers of votes in the unit of the list of voters (`ElectionRules.weightScale`). */
 import type { LocaleFormat } from './format.ts'
 
 type Whole = number | bigint

@@ -40,7 +40,7 @@ import {
 const TWO_HEADS = refuse('bad-proof', 'answers under one head and shows another of its height')
 
 export class AncestryVerifier {
-  /** Number of requests answered so far, and the total bytes of the answers. */
+  /** Number of requests answered so far, and the total bytes of the responses. */
   readonly cost: { requests: number; bytes: number } = { requests: 0, bytes: 0 }
   readonly #options: ClientOptions
   readonly #store: LightStore
@@ -48,7 +48,7 @@ export class AncestryVerifier {
   readonly #wallClock: (() => number) | undefined
   readonly #start: TrustedHead
   readonly #overlap: TrustLevel
-  /** The peer whose answer to a read brought a block into the store. */
+  /** The peer whose response to a read brought a block into the store. */
   readonly #sources = new WeakMap<LightBlock, PeerName>()
 
   constructor(options: ClientOptions, store: LightStore, peers: PeerSet, wallClock?: () => number) {
@@ -105,7 +105,7 @@ export class AncestryVerifier {
     return ok(whole)
   }
 
-  /** Verifies a peer's answer to a request for the blocks above the newest trusted head. */
+  /** Verifies a peer's response to a request for the blocks above the newest trusted head. */
   climbFrom(
     trusted: TrustedHead,
     response: LightTrace,
@@ -243,7 +243,7 @@ export class AncestryVerifier {
     }
   }
 
-  /** Adds an answer to {@link cost}. */
+  /** Adds a response to {@link cost}. */
   count(chunks: readonly Uint8Array[]): void {
     this.cost.requests++
     for (const { length } of chunks) this.cost.bytes += length

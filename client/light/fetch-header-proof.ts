@@ -1,7 +1,8 @@
 /**
- * Finds a `HeaderProof`: the data that is needed to verify a head offline (see `verify-sequential.ts`). The store might not have a
- * complete `HeaderProof`, because a peer can prove a head without sending the blocks at which the validator set
- * changed. If the stored `HeaderProof` is incomplete, the client asks peers for the part above its checkpoint.
+ * Finds a `HeaderProof`: the data that is needed to verify a head offline (see `verify-sequential.ts`). The
+ * store might not have a complete `HeaderProof`, because a peer can prove a head without sending the blocks
+ * at which the validator set changed. If the stored `HeaderProof` is incomplete, the client asks peers for
+ * the part above its checkpoint.
  */
 import { ok, type Result } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
@@ -14,7 +15,10 @@ import type { SignedHead } from './light-block.ts'
 import { buildHeaderProof, type HeaderProof, trimToQuorum, verifySequential } from './verify-sequential.ts'
 import { type LightBlockProvider, lightBlockQuery, lightBlocksOf, verifySkipping } from './verify-skipping.ts'
 
-/** Returns `stored` if it leads from the genesis to the head. Otherwise asks peers for a `HeaderProof` that does. */
+/**
+ * Returns `stored` if it leads from the genesis to the head. Otherwise asks peers for a `HeaderProof` that
+ * does.
+ */
 export async function fetchHeaderProof(
   head: SignedHead,
   stored: HeaderProof,

@@ -1,11 +1,11 @@
 /**
- * Compares the heads of different peers to check that they all belong to one chain. Each head has already
- * been verified on its own. That is not enough, because validators that sign two chains can show one chain to
- * some clients and the other chain to others.
+ * Detects forks: compares the heads of different peers to check that they all belong to one chain. Each head
+ * has already been verified on its own. That is not enough, because validators that sign two chains can show
+ * one chain to some clients and the other chain to others.
  *
  * Two heads at the same height are either the same block or proof of a fork. If the heights differ, the peer
- * with the higher head is asked for its block at the lower height. If that peer does not reply, its answer to
- * the current question is discarded. If the peer sends a block that was never certified, the client never
+ * with the higher head is asked for its block at the lower height. If that peer does not reply, its response
+ * to the current query is discarded. If the peer sends a block that was never certified, the client never
  * asks that peer again.
  *
  * A forger can show the true block at the lower height. So if the higher head has other validators than the
@@ -159,7 +159,9 @@ export function createForkDetector(
       .map(([name, head]): Seen => ({ head, peer: name }))
       .sort((a, b) => b.head.header.height - a.head.header.height)
 
-  /** Whether another peer shows that its higher head descends from `head`. If not, its answers do not count. */
+  /**
+   * Whether another peer shows that its higher head descends from `head`. If not, its responses do not count.
+   */
   const confirms = async (other: Seen, head: SignedHeader): Promise<boolean> => {
     const { height } = head.header
     const detail = `has a block of height ${other.head.header.height} and does not show that of ${height}`
@@ -169,8 +171,8 @@ export function createForkDetector(
       const same = await peers.promptly(comparison).catch(async (error: unknown) => {
         if (isFresh) throw error
         // This peer's head is old, so keep waiting for the other peer, which has a higher head. That higher
-        // head could be on a forged chain, so the other peer's answers do not count until it sends its block
-        // at this height.
+        // head could be on a forged chain, so the other peer's responses do not count until it sends its
+        // block at this height.
         const undo = peers.discardResponse(other.peer, detail)
         const late = await comparison
         undo()
@@ -187,7 +189,9 @@ export function createForkDetector(
     return false
   }
 
-  /** Checks the other peers' heads from the highest down to this one. Returns true at the first that agrees. */
+  /**
+   * Checks the other peers' heads from the highest down to this one. Returns true at the first that agrees.
+   */
   const sift = async ({ head, peer }: Seen): Promise<boolean> => {
     for (const other of othersThan(peer)) {
       const lead = other.head.header.height - head.header.height

@@ -1,16 +1,16 @@
 /**
  * The light client decides which headers belong to the network's chain, by checking the validators'
  * signatures on the headers that peers send. It starts from its checkpoint (`checkpoint.ts`) or the genesis
- * file, and from the trusted blocks in its store. The client relies on it to verify every certified answer. A
- * *head* is a block header with its certificate.
+ * file, and from the trusted blocks in its store. The client relies on it to verify every certified response.
+ * A *head* is a block header with its certificate.
  *
  * The light client never takes a peer's word for a header. It verifies that the header descends from a
  * trusted one (`ancestry.ts`).
  *
  * That cannot detect a fork, in which more than a third of the validators have signed two chains. So the
- * client compares each head with another peer's head (`fork-detector.ts`). Two different certified blocks at the
- * same height above the checkpoint prove a fork. The client then stores the proof and fails all later calls,
- * because people must decide which chain is the real one.
+ * client compares each head with another peer's head (`fork-detector.ts`). Two different certified blocks at
+ * the same height above the checkpoint prove a fork. The client then stores the proof and fails all later
+ * calls, because people must decide which chain is the real one.
  */
 import { type CodedError, equalBytes, ok, type Result } from '../../core/base/index.ts'
 import { longestHeartbeatMs, longestRestMs, NEWEST_VERSION } from '../../core/ledger/index.ts'
@@ -55,7 +55,7 @@ export class HeaderClient {
   readonly #verified = new Map<string, { readonly whole: SignedHeader; readonly certificate: Uint8Array }>()
   readonly #deviceTime: () => number
   readonly #clock: NetworkClock
-  /** The highest head of an answer. */
+  /** The highest head of a response. */
   #highest = 0
   #hasWarnedOfClock = false
 
@@ -109,9 +109,9 @@ export class HeaderClient {
   }
 
   /**
-   * Returns the rules that tell a read when to stop waiting for late peers: as soon as one answer comes from a
-   * fresh block, if two peers have confirmed the network's time. Any other answer is still valid, but the
-   * client keeps waiting for a second one. So a wrong clock or a stalled chain only delays a read.
+   * Returns the rules that tell a read when to stop waiting for late peers: as soon as one response comes
+   * from a fresh block, if two peers have confirmed the network's time. Any other response is still valid,
+   * but the client keeps waiting for a second one. So a wrong clock or a stalled chain only delays a read.
    */
   waitRules<T>(headOf: (response: T) => Pick<SignedHead, 'header'>): QueryWaitRules<T> {
     const time = this.#latestTime()
@@ -142,9 +142,10 @@ export class HeaderClient {
   }
 
   /**
-   * Returns a predicate that tells whether a verified head of one peer needs no second answer. Such a head is
-   * fresh, and is not below a head that the client has seen before this call. It was also compared with a
-   * recent head of another peer, or {@link isOwnHead} holds. Returns undefined if no peer's head can be enough.
+   * Returns a predicate that tells whether a verified head of one peer needs no second response. Such a head
+   * is fresh, and is not below a head that the client has seen before this call. It was also compared with a
+   * recent head of another peer, or {@link isOwnHead} holds. Returns undefined if no peer's head can be
+   * enough.
    */
   reliesOn(): ((head: SignedHead, peer: PeerName) => boolean) | undefined {
     const [time, height] = [this.#latestTime(), Math.max(this.#highest, this.head().height)]
@@ -228,8 +229,8 @@ export class HeaderClient {
    * Verifies that a head sent by `peer` belongs to the network's chain and can certify the present state. If
    * necessary, asks that peer for the blocks that link the head to a trusted block. Refuses with `behind` if
    * the validators have changed since that head. If `isCompared` is false, skips the requests that compare
-   * the head with other peers' heads. Pass false only if the peer's answer is used for nothing but scheduling
-   * the next request.
+   * the head with other peers' heads. Pass false only if the peer's response is used for nothing but
+   * scheduling the next request.
    */
   async verify(
     head: CertifiedHead,
@@ -254,7 +255,7 @@ export class HeaderClient {
     return signed.ok ? this.#verify(signed.value, head, peer, true) : signed
   }
 
-  /** Returns the question for the verified header of a block that is known to exist. */
+  /** Returns the query for the verified header of a block that is known to exist. */
   headerQuery(height: number): PeerQuery<LightBlock> {
     const request = { from: height - 1, to: height }
     return {

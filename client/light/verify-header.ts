@@ -31,7 +31,8 @@
  *   quorum is one less than Tendermint's "more than two thirds", and is just as safe.
  * - L4 also checks the link to the parent, which costs nothing.
  * - The trusting period is optional. Instead, a checkpoint (`checkpoint.ts`) ends the power of former
- *   validators' keys. Without a trusting period, no rule reads the clock, because voters' clocks are often wrong.
+ *   validators' keys. Without a trusting period, no rule reads the clock, because voters' clocks are often
+ *   wrong.
  */
 
 import { quorum, type ValidatorSet, verifyCertificate } from '../../consensus/index.ts'

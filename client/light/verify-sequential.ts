@@ -1,8 +1,9 @@
 /**
- * Builds and verifies ways. A *way* is the data that is needed to verify a head offline, starting from the
- * genesis. It contains the blocks at which the validator set changed. If the head's validators differ from
- * those announced by the last of these blocks, it also contains their keys. A way is empty if the validators
- * have never changed.
+ * Implements sequential verification, and builds its input. Unlike CometBFT, it steps from one change of
+ * validators to the next, and not through each height. A *header proof* is the data that is needed to verify
+ * a head offline, starting from the genesis. It contains the blocks at which the validator set changed. If
+ * the head's validators differ from those announced by the last of these blocks, it also contains their keys.
+ * A header proof is empty if the validators have never changed.
  */
 
 import { quorum } from '../../consensus/index.ts'
@@ -38,7 +39,7 @@ export interface HeaderProof {
   readonly validators: ValidatorKeys
 }
 
-/** Builds the way to a verified head from the store. */
+/** Builds the header proof to a verified head from the store. */
 export function storedHeaderProof(head: SignedHead, store: LightStore, trust: TrustRoot): HeaderProof {
   const { header } = head
   const ends = store
@@ -47,7 +48,9 @@ export function storedHeaderProof(head: SignedHead, store: LightStore, trust: Tr
   return buildHeaderProof(ends, head, store.keysOf(header.validatorsRoot) ?? [], trust)
 }
 
-/** Builds a way that leads through `blocks` to a head. `keys` are the keys of the head's validators. */
+/**
+ * Builds a header proof that leads through `blocks` to a head. `keys` are the keys of the head's validators.
+ */
 export function buildHeaderProof(
   blocks: readonly LightBlock[],
   { header }: SignedHead,
@@ -60,8 +63,9 @@ export function buildHeaderProof(
 }
 
 /**
- * Verifies that the way leads from the genesis to the head, and does not contradict or bypass the checkpoint.
- * The trusting period does not apply, and the head may be below the floor, so old receipts stay valid.
+ * Verifies that the header proof leads from the genesis to the head, and does not contradict or bypass the
+ * checkpoint. The trusting period does not apply, and the head may be below the floor, so old receipts stay
+ * valid.
  */
 export function verifySequential(
   { path, validators: given }: HeaderProof,
@@ -101,7 +105,7 @@ function verifySequentialStep(
 
 /**
  * Encodes a head with just enough signatures for a quorum, since extra signatures add nothing to the proof.
- * Keeps all signatures if the head's validators differ from those announced by the way's last block.
+ * Keeps all signatures if the head's validators differ from those announced by the header proof's last block.
  */
 export function trimToQuorum(
   head: SignedHead,

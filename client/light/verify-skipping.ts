@@ -1,14 +1,14 @@
 /**
- * Verifies that a head descends from a trusted block, using light blocks from one peer. The peer also sends
- * hints: the blocks at which the validator set changed. False hints cannot make the client accept an invalid
- * head.
+ * Implements skipping verification: verifies that a head descends from a trusted block, using light blocks
+ * from one peer. The peer also sends hints: the blocks at which the validator set changed. False hints cannot
+ * make the client accept an invalid head.
  *
  * If too few trusted validators signed a block, the client bisects: it first verifies the block halfway
  * between that block and the trusted one. Correct hints make bisection unnecessary, so the cost grows with
  * the number of validator changes and not with the number of blocks.
  *
- * Every block on the path is verified. There are limits on the size of each answer and on the total number of
- * blocks. A peer that breaks a rule is treated as lying, and verification stops.
+ * Every block on the path is verified. There are limits on the size of each response and on the total number
+ * of blocks. A peer that breaks a rule is treated as lying, and verification stops.
  */
 import { ok, type Result, refuse } from '../../core/base/index.ts'
 import {
@@ -30,7 +30,7 @@ import { type LightRejection, type TrustLevel, type TrustTiming, verifyHeader } 
 /** Sends a request for light blocks to one peer. Rejects if the peer does not answer. */
 export type LightBlockProvider = (request: LightRequest) => Promise<readonly Uint8Array[]>
 
-/** Wraps a request for light blocks as a `Question` for peers. The caller adds the `check` function. */
+/** Wraps a request for light blocks as a `PeerQuery`. The caller adds the `check` function. */
 export function lightBlockQuery(request: LightRequest, signal?: AbortSignal): BufferedQuery {
   return {
     protocol: 'light',
@@ -46,7 +46,7 @@ export function lightBlockQuery(request: LightRequest, signal?: AbortSignal): Bu
 export type LightTrace = readonly LightBlock[]
 
 /**
- * Decodes the light blocks in a peer's answer, without verifying them. They must be in ascending order of
+ * Decodes the light blocks in a peer's response, without verifying them. They must be in ascending order of
  * height, and the last one must be the requested block.
  */
 export function lightBlocksOf(
@@ -73,8 +73,8 @@ export function lightBlocksOf(
 }
 
 /**
- * Verifies that the last block of `response` descends from `trusted`. `response` holds the light blocks that the
- * peer sent when asked for blocks above the trusted height.
+ * Verifies that the last block of `response` descends from `trusted`. `response` holds the light blocks that
+ * the peer sent when asked for blocks above the trusted height.
  */
 export async function verifySkipping(
   trusted: TrustedHead,
@@ -103,8 +103,8 @@ export async function verifySkipping(
   for (let requests = 0; ; requests++) {
     seen += blocks.length
     if (seen > LIGHT_BLOCKS_MAX) return tooFar(`more than ${LIGHT_BLOCKS_MAX} light blocks`)
-    // All blocks of an answer except the last are hints. Verify the hints in order until one has too few
-    // trusted signers. The answer's last block becomes the next goal.
+    // All blocks of a response except the last are hints. Verify the hints in order until one has too few
+    // trusted signers. The response's last block becomes the next goal.
     for (const hint of blocks.slice(0, -1)) {
       const isReached = advance(hint)
       if (!isReached.ok) return isReached

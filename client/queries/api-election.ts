@@ -136,7 +136,9 @@ function withdrawnAnswers(record: ElectionRecord): readonly WithdrawnAnswer[] {
   )
 }
 
-/** Reads why the election that this one replaces has ended. Empty unless the registrars accepted this copy. */
+/**
+ * Reads why the election that this one replaces has ended. Empty unless the registrars accepted this copy.
+ */
 export async function correctionOf(
   reader: ChainReader,
   copy: ElectionRecord,

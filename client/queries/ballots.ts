@@ -1,6 +1,6 @@
 /**
  * Reads whether a voter is on the roll, which ballots are on the board, and which ballot counts for a
- * credential. If a voter or ballot is absent, the answer proves that, too.
+ * credential. If a voter or ballot is absent, the response proves that, too.
  */
 import { equalBytes, fromBase64 } from '../../core/base/index.ts'
 import { type AnyBallot, ballotId, tracker as trackerOf } from '../../core/election/index.ts'
@@ -57,7 +57,7 @@ export async function readStatus(
   return statusFrom(reader, await readVoter(reader, uuid, credential), credential, known)
 }
 
-/** Like {@link readStatus}, for a credential whose standing is already proved. */
+/** Like {@link readStatus}, for a credential whose status is already proved. */
 export async function statusFrom(
   reader: ChainReader,
   standing: CertifiedVoter,

@@ -28,7 +28,7 @@ type PeerChoice = Pick<PeerQuery<unknown>, 'askedLast' | 'onAsk' | 'timeoutMs'>
 
 /**
  * Reads certified blocks in order, beginning at height `from`. Asks one peer, which sends as many blocks as
- * fit into one answer. Returns an empty list if the peer has not reached that height. The caller can use
+ * fit into one response. Returns an empty list if the peer has not reached that height. The caller can use
  * `choice` to avoid a stalled peer.
  */
 export function readBlocks(

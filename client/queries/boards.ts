@@ -20,7 +20,7 @@ import {
 } from './certified-reads.ts'
 
 /**
- * Reads the phase and the numbers of voters and ballots. The answer is small, whatever the size of the
+ * Reads the phase and the numbers of voters and ballots. The response is small, whatever the size of the
  * election.
  */
 export async function readTurnout(reader: ChainReader, uuid: string): Promise<CertifiedTurnout> {

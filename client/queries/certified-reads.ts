@@ -1,20 +1,21 @@
 /**
- * Reads certified data from peers. The client asks two peers, if there are two, and uses the answer with the
- * newest certified head (signed block header). A peer can always prove either that something exists or that
- * it does not, so one honest peer is enough. A peer whose answer proves neither has lied, and is not asked
- * again.
+ * Reads certified data from peers. The client asks two peers, if there are two, and uses the response with
+ * the newest certified head (signed block header). A peer can always prove either that something exists or
+ * that it does not, so one honest peer is enough. A peer whose response proves neither has lied, and is not
+ * asked again.
  *
  * All reads throw a `PsephosError` if they fail.
  *
  * Remaining risks (docs/security/risks.md):
  * - The client stops waiting for a slow node only if another node shows a *fresh* block, by default at most 9
- *   seconds old (4 before protocol version 6). So a quick node can hide those seconds. The age counts from the
- *   heads of two nodes (`client/light/network-clock.ts`). If the network was idle when they answered and the device's
- *   clock is slow, too, a node can hide up to one rest (ten minutes), or the length of a standstill.
- * - If all other nodes fail, the client uses one node's answer, however old it is.
+ *   seconds old (4 before protocol version 6). So a quick node can hide those seconds. The age counts from
+ *   the heads of two nodes (`client/light/network-clock.ts`). If the network was idle when they answered and
+ *   the device's clock is slow, too, a node can hide up to one rest (ten minutes), or the length of a
+ *   standstill.
+ * - If all other nodes fail, the client uses one node's response, however old it is.
  * - If two nodes agree on an old block, the client believes them. `light sync` shows the block's age.
  * - An idle network has no fresh block. If the client then knows only two nodes, either can delay every read.
- * - One node's fresh answer suffices to learn that a voter may vote, if the client has compared that node's
+ * - One node's fresh response suffices to learn that a voter may vote, if the client has compared that node's
  *   chain with another node's block from the last hour. The voters' page skips this comparison for the
  *   node that served it, if their clocks agree, because that node could serve false code anyway.
  */
@@ -75,7 +76,7 @@ import { backOffMs } from '../voting/schedule.ts'
 
 /**
  * Everything needed to read from a network: its peers, and the light client that verifies the block headers
- * in their answers.
+ * in their responses.
  */
 export interface ChainReader {
   readonly trust: TrustRoot
@@ -94,8 +95,8 @@ export interface ProofCheck<P, T> {
   readonly decode: (bytes: Uint8Array) => Result<P, CodedError>
   readonly verify: (head: SignedHead, proof: P) => Result<T, CodedError>
   /**
-   * Whether the caller will rely on this answer. If not, the client verifies the answer's head, but does not
-   * compare it with other peers' heads.
+   * Whether the caller will rely on this response. If not, the client verifies the response's head, but does
+   * not compare it with other peers' heads.
    */
   readonly matters?: (proof: P) => boolean
 }
@@ -111,7 +112,7 @@ export interface ProvedResponse<P, T> extends ProvedValue<T> {
   readonly proof: P
 }
 
-/** Asks two peers for a proof, and returns the answer from the newer block. */
+/** Asks two peers for a proof, and returns the response from the newer block. */
 export function queryProved<P, T>(
   reader: ChainReader,
   protocol: Protocol,
@@ -121,7 +122,7 @@ export function queryProved<P, T>(
   return queryNewest(reader, provedQuery(reader, protocol, request, check))
 }
 
-/** Returns the question whose answer is a proof under a certified header. */
+/** Returns the query whose response is a proof under a certified header. */
 export function provedQuery<P, T>(
   reader: ChainReader,
   protocol: Protocol,
@@ -150,7 +151,7 @@ export async function queryPeer<P, T>(
   return query.check(await reader.peers.collect(peer, { ...query, signal }), peer)
 }
 
-/** Verifies a peer's answer: first its signed block header, then its proof. */
+/** Verifies a peer's response: first its signed block header, then its proof. */
 export async function checkProof<P, T>(
   reader: ChainReader,
   chunk: Uint8Array | undefined,
@@ -168,8 +169,8 @@ export async function checkProof<P, T>(
 }
 
 /**
- * Asks peers until `enough` of them have given a certified answer. Gives up on slow peers only after it has
- * an answer from a recent block. Asks again after a pause if the only answers are from before a change of
+ * Asks peers until `enough` of them have given a certified response. Gives up on slow peers only after it has
+ * a response from a recent block. Asks again after a pause if the only responses are from before a change of
  * validators.
  */
 export async function queryCertified<T extends ProvedValue<unknown>>(
@@ -185,7 +186,7 @@ export async function queryCertified<T extends ProvedValue<unknown>>(
   }
 }
 
-/** Asks two peers and returns the answer from the newer block. */
+/** Asks two peers and returns the response from the newer block. */
 export async function queryNewest<T extends ProvedValue<unknown>>(
   reader: ChainReader,
   query: PeerQuery<T>,
@@ -196,7 +197,7 @@ export async function queryNewest<T extends ProvedValue<unknown>>(
 }
 
 /**
- * Returns the answers to a question. Throws if there are none. Also throws if the client has seen a fork,
+ * Returns the responses to a query. Throws if there are none. Also throws if the client has seen a fork,
  * because then nothing that it verified earlier can be trusted.
  */
 export function credibleResponses<T>({ light }: ChainReader, found: PeerResponses<T>): T[] {
@@ -209,7 +210,7 @@ export function credibleResponses<T>({ light }: ChainReader, found: PeerResponse
   throw error
 }
 
-/** The errors of questions that a peer was too busy to answer. */
+/** The errors of queries that a peer was too busy to answer. */
 const busyErrors = new WeakSet<object>()
 /** Those for which a peer was loading the lists of an ended election. */
 const loadingErrors = new WeakSet<object>()
@@ -219,7 +220,9 @@ export function retryWhileBusy<T>(reader: ChainReader, read: () => Promise<T>): 
   return retryOn(busyErrors, reader, read)
 }
 
-/** Like {@link retryWhileBusy}, but only while peers load an ended election, which can outlast one request. */
+/**
+ * Like {@link retryWhileBusy}, but only while peers load an ended election, which can outlast one request.
+ */
 export function retryWhileLoading<T>(reader: ChainReader, read: () => Promise<T>): Promise<T> {
   return retryOn(loadingErrors, reader, read)
 }
@@ -275,7 +278,7 @@ export function electionCheck(uuid: string): ProofCheck<ElectionProof, ElectionW
 }
 
 /**
- * Reads an election as certified by a quorum. Asks two peers if there are two, and returns the answer from
+ * Reads an election as certified by a quorum. Asks two peers if there are two, and returns the response from
  * the newer block.
  */
 export async function readElection(reader: ChainReader, uuid: string): Promise<CertifiedElection> {
@@ -402,7 +405,7 @@ export function ballotCheck(query: BallotQuestion): ProofCheck<BallotProof, Ball
   }
 }
 
-/** Decodes the only chunk of an answer. */
+/** Decodes the only chunk of a response. */
 export function oneChunk<T, Code extends string = 'malformed'>(
   chunk: Uint8Array | undefined,
   decode: (bytes: Uint8Array) => Result<T, CodedError<Code>>,

@@ -56,7 +56,7 @@ function changesQuery({ trust, peers }: ChainReader): PeerQuery<Checkpoint> {
     const request = requestAfter(known)
     const response = lightBlocksOf(chunks, request)
     if (!response.ok) return response
-    // A full answer may lack changes between its last hint and the peer's head.
+    // A full response may lack changes between its last hint and the peer's head.
     const isFull = response.value.length === MAX_LIGHT_BLOCKS
     const added = response.value
       .slice(0, isFull ? -1 : undefined)

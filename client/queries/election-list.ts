@@ -1,14 +1,14 @@
 /**
- * Reads the list of elections in pieces. A list of up to `WHOLE_LIST_MAX` elections is read whole, and is
+ * Reads the list of elections in pages. A list of up to `WHOLE_LIST_MAX` elections is read whole, and is
  * certified to be complete. From a longer list, the client keeps only the newest elections and the *live*
  * ones, which are neither tallied nor abandoned.
  *
- * A peer cannot prove that its answer includes every live election, so the client merges the answers of two
- * peers. Peers that run an earlier release refuse the request for live elections. The client then reads the
- * whole list once, and later only the pieces that can still contain live elections.
+ * A peer cannot prove that its response includes every live election, so the client merges the responses of
+ * two peers. Peers that run an earlier release refuse the request for live elections. The client then reads
+ * the whole list once, and later only the pages that can still contain live elections.
  *
  * Pages, desk and commands begin with a *selection* (`core/ledger/proofs/selection.ts`), also merged
- * from two peers. With fewer answers they read the list as above, so that one peer cannot hide an election.
+ * from two peers. With fewer responses they read the list as above, so that one peer cannot hide an election.
  */
 import { type CodedError, ok, type Result, refuse } from '../../core/base/index.ts'
 import {
@@ -45,7 +45,7 @@ interface ProvenElection {
   readonly administrator: Uint8Array
 }
 
-/** A piece of the election list, in the list's order, and the length of the whole list. */
+/** A page of the election list, in the list's order, and the length of the whole list. */
 export interface ElectionListPage {
   readonly entries: readonly ProvenElection[]
   readonly length: number
@@ -65,7 +65,7 @@ const longLists = new WeakMap<PeerSet, LongList>()
 
 /**
  * Reads the election list, starting at position `from`. Returns it with the head that certifies the last
- * piece.
+ * page.
  */
 export async function fetchList(reader: ChainReader, from: number): Promise<ProvedValue<ElectionListPage>> {
   const long = longLists.get(reader.peers) ?? { length: 0, scanned: 0, live: [] }
@@ -109,7 +109,7 @@ export async function fetchSelection(
   return merged(pages)
 }
 
-/** Whether no single peer can have kept an election out of these answers. */
+/** Whether no single peer can have kept an election out of these responses. */
 function rulesOutHiding(
   { light, peers }: ChainReader,
   { answers, lies, silent }: PeerResponses<ProvedValue<ElectionListPage>>,
@@ -122,7 +122,7 @@ function rulesOutHiding(
   return isAlone && lies.length + silent.length === 0
 }
 
-/** Returns all elections of these pieces, each as the newest piece has it. */
+/** Returns all elections of these pages, each as the newest page has it. */
 function merged(pages: readonly ProvedValue<ElectionListPage>[]): ProvedValue<ElectionListPage> {
   const oldestFirst = [...pages].sort((a, b) => a.head.header.height - b.head.header.height)
   const found = new Map(
@@ -137,7 +137,7 @@ export function fetchWholeList(reader: ChainReader): Promise<ProvedValue<Electio
   return readToEnd(reader, 0, Number.POSITIVE_INFINITY)
 }
 
-/** Reads consecutive pieces. Stops early if the rest of the list has more than `max` elections. */
+/** Reads consecutive pages. Stops early if the rest of the list has more than `max` elections. */
 async function readToEnd(
   reader: ChainReader,
   from: number,
@@ -177,7 +177,7 @@ async function fetchLive(
 }
 
 /**
- * Finds the live (unfinished) elections by reading the list piece by piece. Skips the elections that are
+ * Finds the live (unfinished) elections by reading the list page by page. Skips the elections that are
  * known to have ended.
  */
 async function scanForLive(reader: ChainReader, long: LongList): Promise<readonly ProvenElection[]> {
@@ -211,8 +211,8 @@ function pageQuery(reader: ChainReader, from: number): PeerQuery<ProvedValue<Ele
 }
 
 /**
- * Verifies the proofs for one piece of the list. Refuses a piece with too few elections, because a peer could
- * use small pieces to delay the client.
+ * Verifies the proofs for one page of the list. Refuses a page with too few elections, because a peer could
+ * use small pages to delay the client.
  */
 function verifyPage(
   { header }: SignedHead,
@@ -242,7 +242,7 @@ function verifyPage(
     : refuse('bad-proof', `lists ${entries.length} elections and leaves out the rest of ${length}`)
 }
 
-/** Returns the position after the last election of a piece. */
+/** Returns the position after the last election of a page. */
 function endOf({ entries }: ElectionListPage): number {
   return (entries.at(-1)?.place ?? -1) + 1
 }

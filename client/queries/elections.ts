@@ -19,8 +19,8 @@ export interface CertifiedElectionList extends ReadAt {
 }
 
 /**
- * Lists the elections of the network, starting at position `from`. The list is read in pieces; the returned
- * height and time belong to the last piece.
+ * Lists the elections of the network, starting at position `from`. The list is read in pages; the returned
+ * height and time belong to the last page.
  */
 export async function listElections(reader: ChainReader, from = 0): Promise<CertifiedElectionList> {
   return listOf(await fetchList(reader, from), from)

@@ -65,7 +65,9 @@ export async function fetchFiles(
   return files
 }
 
-/** Asks for one piece after the other, which leaves room on a slow connection for a voter's other requests. */
+/**
+ * Asks for one piece after the other, which leaves room on a slow connection for a voter's other requests.
+ */
 async function fetchFile(
   reader: ChainReader,
   record: ElectionRecord,

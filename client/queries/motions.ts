@@ -1,4 +1,4 @@
-/** Follows a meeting from motion to motion, with few enough questions to repeat them every second. */
+/** Follows a meeting from motion to motion, with few enough queries to repeat them every second. */
 
 import { loadArithmetic } from '../../core/crypto/index.ts'
 import {

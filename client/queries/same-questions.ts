@@ -26,7 +26,9 @@ export function withOtherQuestions(
   return differing.length > 0 ? differing : records.filter(isCopy)
 }
 
-/** Whether readers of some language find one answer at different positions. A copy may reword a translation. */
+/**
+ * Whether readers of some language find one answer at different positions. A copy may reword a translation.
+ */
 function isReorderedInTranslation(records: readonly ElectionRecord[]): boolean {
   const each = records.map((record) => companionOf(record).translations ?? {})
   const all = [...new Map(each.map((one) => [JSON.stringify(one), one])).values()]

@@ -1,8 +1,9 @@
 /**
  * Tells a client when to read elections again, so that it need not poll. Two peers each hold a `watch`
- * request until an election changes, so one silent or lying peer hides nothing. Their answers prove nothing,
- * and only cause certified reads. A peer that invents changes makes the client poll, and so does a lack of
- * peers that hold a request. The first peer can send a voter's proofs with its answer, which saves that read.
+ * request until an election changes, so one silent or lying peer hides nothing. Their responses prove
+ * nothing, and only cause certified reads. A peer that invents changes makes the client poll, and so does a
+ * lack of peers that hold a request. The first peer can send a voter's proofs with its response, which saves
+ * that read.
  *
  * All waiting is done by short calls of the reader's `sleep`, one after the other. So no timer outlives a
  * wait, and a caller can end the wait by making `sleep` throw.
@@ -36,7 +37,7 @@ import { type ChainReader, oneChunk } from './certified-reads.ts'
 export interface WatchWait {
   /** The uuids of the elections. The id of a poll or a series stands for its members, and '' for all. */
   readonly subjects: readonly string[]
-  /** The look-up that the caller will make if its election changes. See {@link Watch.newsOf}. */
+  /** The look-up that the caller will make if its election changes. See {@link ElectionWatch.newsOf}. */
   readonly voter?: VoterRequest | undefined
   /** Minimum length of the wait, and minimum time between two requests to a peer. */
   readonly pauseMs: number
@@ -199,7 +200,7 @@ export class ElectionWatch {
   async #search(): Promise<void> {
     const { peers, now } = this.#reader
     this.#searchAt = Number.POSITIVE_INFINITY
-    // This question only dials and sends nothing, because `query` would count a peer that waits as late.
+    // This query only dials and sends nothing, because `query` would count a peer that waits as late.
     const { answers, silent } = await peers.query(
       {
         protocol: 'watch',

@@ -69,15 +69,17 @@ export function recordFigures(record: ElectionRecord): ElectionFigures {
 }
 
 /**
- * Returns the figures for people to read. An electorate's rankings then name no winner even if its poll has no
- * rules. Released JSON and declarations have that winner, so they use {@link recordFigures}.
+ * Returns the figures for people to read. An electorate's rankings then name no winner even if its poll has
+ * no rules. Released JSON and declarations have that winner, so they use {@link recordFigures}.
  */
 export function shownFigures(record: ElectionRecord): ElectionFigures {
   const figures = recordFigures(record)
   return isElectorate(record) && figures.numbers ? { gap: 'part-of-poll', ...figures } : figures
 }
 
-/** The ledger does not mark a copy that got its roll before its poll was complete, so `corrects` counts, too. */
+/**
+ * The ledger does not mark a copy that got its roll before its poll was complete, so `corrects` counts, too.
+ */
 function isElectorate(record: ElectionRecord): boolean {
   const { draft, ending } = record
   const original = ending && companionOf(record).corrects
@@ -151,8 +153,8 @@ export function lacksPaperVotes(figures: Pick<ElectionFigures, 'paper' | 'questi
 }
 
 /**
- * Adds up the figures of a poll's electorates that have a result. Undefined if none has, or if the electorates
- * differ in their questions or rules. Voided results are never added to others.
+ * Adds up the figures of a poll's electorates that have a result. Undefined if none has, or if the
+ * electorates differ in their questions or rules. Voided results are never added to others.
  */
 export function addFigures(electorates: readonly ElectionFigures[]): ElectionFigures | undefined {
   const counted = electorates.filter(({ result }) => result !== undefined)

@@ -226,8 +226,8 @@ export async function readHeights(
 }
 
 /**
- * Completes an election's records with the blocks of its turns, and any evidence against validators from the
- * time of the election.
+ * Completes an election's records with the blocks of its transitions, and any evidence against validators
+ * from the time of the election.
  */
 async function complete(
   reader: ChainReader,

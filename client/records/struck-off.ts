@@ -8,7 +8,10 @@ import { type ChainReader, electionWithoutVotes } from '../queries/certified-rea
 import { readActs } from './read.ts'
 import { namedByEnough } from './strikes.ts'
 
-/** Returns the current public credentials, in hexadecimal, of the voters that enough registrars have struck off. */
+/**
+ * Returns the current public credentials, in hexadecimal, of the voters that enough registrars have struck
+ * off.
+ */
 export async function readStruckOff(reader: ChainReader, uuid: string): Promise<ReadonlySet<string>> {
   const { paper } = (await electionWithoutVotes(reader, uuid)).record
   if (paper === undefined || paper.struck === 0) return new Set()

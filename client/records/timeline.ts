@@ -51,7 +51,7 @@ interface OrderedAct {
   readonly order: number
 }
 
-/** Returns the turns that an election has made, with their times. The caller looks up their blocks. */
+/** Returns the transitions that an election has made, with their times. The caller looks up their blocks. */
 export function transitionsOf(
   read: CertifiedElection,
 ): readonly (readonly [keyof TransitionHeights, number])[] {
@@ -177,7 +177,9 @@ function countEvents(
   return [...own, ...sealing(record, acts, count), ...passedOver(read, acts, count ?? 0)]
 }
 
-/** Returns the event of sealed ballots. If the count had to open tickets first, it follows the last of them. */
+/**
+ * Returns the event of sealed ballots. If the count had to open tickets first, it follows the last of them.
+ */
 function sealing(
   record: ElectionRecord,
   acts: readonly RecordedAct[],

@@ -118,7 +118,9 @@ export interface RollPart {
   readonly index?: number
   /** The number of entries in the part. */
   readonly voters?: number
-  /** Set if the draft allows spare codes. A part does not say which entries they are, so `voters` has them. */
+  /**
+   * Set if the draft allows spare codes. A part does not say which entries they are, so `voters` has them.
+   */
   readonly hasSpares?: true
   /** The number of spare codes that a signature names, if it names any. */
   readonly spares?: number

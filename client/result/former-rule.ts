@@ -36,9 +36,9 @@ function mayCountTwice({ paper }: Pick<ElectionFigures, 'paper'>): boolean {
  * Whether paper and electronic ballots together exceed the voters, in number or in weight. `parts` is one
  * election, or all electorates of a poll. Abstentions in one electorate do not hide an excess in another.
  *
- * A roll may have only the voters who enrolled, and the others vote on paper with nothing to strike off. Rules
- * without `eligible` declare the roll complete, unless voters outside it are struck off. If the number of
- * voters is unknown, an excess counts only beside half-signed strikes, which allow a double vote.
+ * A roll may have only the voters who enrolled, and the others vote on paper with nothing to strike off.
+ * Rules without `eligible` declare the roll complete, unless voters outside it are struck off. If the number
+ * of voters is unknown, an excess counts only beside half-signed strikes, which allow a double vote.
  */
 function hasExcessBallots(parts: readonly ElectionFigures[]): boolean {
   const people: Use[] = []

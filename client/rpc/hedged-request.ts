@@ -1,12 +1,12 @@
 /**
- * Sends one question (a request) to several peers, so that a slow peer does not delay the result.
+ * Hedges a query: sends it to several peers, so that a slow peer does not delay the result.
  *
- * A peer is *late* if it has not answered within a time limit. A question is *settled* once the caller could
- * manage with the answers so far, even if it asked for more.
- * - Before the question is settled, the client keeps waiting for a late peer and asks another peer in
- *   parallel. So a question never fails just because a peer is late.
- * - After the question is settled, the client stops waiting for a late peer and asks another peer instead.
- *   If none is left, the question ends, unless the caller insists on a late peer's answer.
+ * A peer is *late* if it has not answered within a time limit. A query is *settled* once the caller could
+ * manage with the responses so far, even if it asked for more.
+ * - Before the query is settled, the client keeps waiting for a late peer and asks another peer in
+ *   parallel. So a query never fails just because a peer is late.
+ * - After the query is settled, the client stops waiting for a late peer and asks another peer instead.
+ *   If none is left, the query ends, unless the caller insists on a late peer's response.
  */
 import { GRACE_MS, LINGER_MS, READ_PEERS } from '../limits.ts'
 
@@ -19,15 +19,17 @@ export const systemTimer: StartTimer = (afterMs, callback) => {
 
 export interface HedgedRequest<P> {
   readonly waiting: P[]
-  /** Asks a peer, and calls `onArrival` when the answer has arrived but is not checked yet. Never rejects. */
+  /**
+   * Asks a peer, and calls `onArrival` when the response has arrived but is not checked yet. Never rejects.
+   */
   run(peer: P, stop: AbortSignal, onArrival: () => void): Promise<void>
-  /** Returns how many more valid answers are needed. */
+  /** Returns how many more valid responses are needed. */
   missing(): number
-  /** Whether the caller could manage with the answers so far, even if some are still missing. */
+  /** Whether the caller could manage with the responses so far, even if some are still missing. */
   isSettled(): boolean
-  /** Whether a settled question still waits for this late peer if no other peer is left. */
+  /** Whether a settled query still waits for this late peer if no other peer is left. */
   isAwaited(peer: P): boolean
-  /** How long to wait for this peer once the question is settled. */
+  /** How long to wait for this peer once the query is settled. */
   graceMs(peer: P): number
   /** Adds newly found peers to `waiting`. Returns false if it found none. */
   learn(): Promise<boolean>
@@ -47,7 +49,7 @@ interface Runner<P> {
 }
 
 /**
- * Asks peers until enough answers have arrived or no peer is left to wait for. Returns the late peers that
+ * Asks peers until enough responses have arrived or no peer is left to wait for. Returns the late peers that
  * have not answered.
  */
 export async function sendHedged<P>(rules: HedgedRequest<P>): Promise<readonly P[]> {
@@ -59,8 +61,8 @@ export async function sendHedged<P>(rules: HedgedRequest<P>): Promise<readonly P
   const wind = (runner: Runner<P>): void => {
     if (isOver) return
     runner.timer?.cancel()
-    // Double the time limit if the answer has arrived and is being checked, because the check may itself wait
-    // for another peer.
+    // Double the time limit if the response has arrived and is being checked, because the check may itself
+    // wait for another peer.
     const ms = (isSettled ? rules.graceMs(runner.peer) : GRACE_MS) * (runner.hasArrived ? 2 : 1)
     runner.timer = setTimer(ms, () => {
       runner.isLate = true
@@ -110,7 +112,7 @@ export async function sendHedged<P>(rules: HedgedRequest<P>): Promise<readonly P
   isOver = true
   for (const runner of running) {
     runner.timer?.cancel()
-    // If answers are still missing, let the request continue: a late answer may reveal a fork, and a
+    // If responses are still missing, let the request continue: a late response may reveal a fork, and a
     // submission must reach its peer.
     if (rules.missing() > 0) runner.timer = setTimer(LINGER_MS, () => runner.stop.abort())
     else runner.stop.abort()

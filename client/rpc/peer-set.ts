@@ -3,7 +3,7 @@
  * lies, the client never asks it again.
  *
  * Two addresses of the same peer count as one peer, so that a peer cannot confirm its own answer. A peer that
- * does not answer goes to the back of the queue for the next question. If the peer also kept the client
+ * does not answer goes to the back of the queue for the next query. If the peer also kept the client
  * waiting, it stays at the back for `LATE_FOR_MS`.
  */
 import type { CodedError, Result } from '../../core/base/index.ts'
@@ -24,7 +24,7 @@ import { createSemaphore } from './semaphore.ts'
 
 export type { PeerQuery, StreamingQuery }
 
-/** A peer, and why its answer was not accepted. */
+/** A peer, and why its response was not accepted. */
 export interface PeerFailure {
   readonly peer: string
   readonly detail: string
@@ -34,14 +34,14 @@ export interface PeerFailure {
   readonly isBehind?: true
 }
 
-/** An answer that passed its check. */
+/** A response that passed its check. */
 export interface PeerResponse<T> {
   readonly peer: PeerName
   readonly value: T
 }
 
 /**
- * The outcome of asking peers: the answers that passed their check, the peers that lied, and the peers that
+ * The outcome of asking peers: the responses that passed their check, the peers that lied, and the peers that
  * did not answer.
  */
 export interface PeerResponses<T> {
@@ -58,7 +58,7 @@ export interface PeerResponses<T> {
 /** The peers that a client talks to. */
 export interface PeerSet {
   /**
-   * Asks up to `enough` peers in parallel. Ends when `enough` answers have passed their check, or when no
+   * Asks up to `enough` peers in parallel. Ends when `enough` responses have passed their check, or when no
    * remaining peer answers in time.
    */
   query<T>(query: PeerQuery<T> | StreamingQuery<T>, enough: number): Promise<PeerResponses<T>>
@@ -71,25 +71,26 @@ export interface PeerSet {
   /** Asks this peer first from now on, unless the client rotates through its peers. */
   prefer(peer: PeerName): void
   /**
-   * Collects the answer of one peer. Queues the request if too many requests to this peer are already
+   * Collects the response of one peer. Queues the request if too many requests to this peer are already
    * running.
    */
   collect(peer: PeerName, query: BufferedQuery): Promise<readonly Uint8Array[]>
   /**
-   * Connects to this many peers, so that a later question need not wait for the connections. Returns at once
+   * Connects to this many peers, so that a later query need not wait for the connections. Returns at once
    * and never fails.
    */
   preconnect(count: number): void
-  /** Excludes this peer from all future questions. */
+  /** Excludes this peer from all future queries. */
   ban(peer: PeerName, detail: string): void
   /**
-   * Discards this peer's answer to the current question, because the peer did not send what is needed to
-   * verify that answer. Returns a function that makes the answer count again.
+   * Discards this peer's response to the current query, because the peer did not send what is needed to
+   * verify that response. Returns a function that makes the response count again.
    */
   discardResponse(peer: PeerName, detail: string): () => void
   /**
-   * Waits for a short answer from one peer. The client needs such an answer when it checks what another peer
-   * has sent. Rejects after `GRACE_MS` plus twice the recent response time, but does not abort the request.
+   * Waits for a short response from one peer. The client needs such a response when it checks what another
+   * peer has sent. Rejects after `GRACE_MS` plus twice the recent response time, but does not abort the
+   * request.
    */
   promptly<T>(response: Promise<T>): Promise<T>
 }
@@ -97,7 +98,7 @@ export interface PeerSet {
 interface KnownPeer {
   readonly address: string
   name?: PeerName
-  /** Whether the peer did not answer the last question. It is then asked after the others. */
+  /** Whether the peer did not answer the last query. It is then asked after the others. */
   isSilent?: boolean
   /** When the peer last kept the client waiting without answering. */
   lateAt?: number
@@ -108,10 +109,10 @@ interface KnownPeer {
 }
 
 export interface PeerSetOptions {
-  /** Whether each question starts with a different peer. */
+  /** Whether each query starts with a different peer. */
   readonly rotates?: boolean | undefined
   /**
-   * Finds more addresses when there are too few known peers for a question. Normally called at most once.
+   * Finds more addresses when there are too few known peers for a query. Normally called at most once.
    * With `rotates`, it may be called again after each full rotation through the peers.
    */
   readonly more?: (() => Promise<readonly string[]>) | undefined
@@ -145,14 +146,14 @@ export function createPeerSet(
   let hasLearned = false
   let isLearning = false
   /**
-   * How long the latest request waited for its first sufficient answer. Used to estimate the speed of the
+   * How long the latest request waited for its first sufficient response. Used to estimate the speed of the
    * connection.
    */
   let paceMs = 0
   const wasLate = ({ lateAt }: KnownPeer): boolean => lateAt !== undefined && now() - lateAt < LATE_FOR_MS
 
   /**
-   * Returns the peers in the order in which to ask them the next question. With `rotates`, silent peers get
+   * Returns the peers in the order in which to ask them the next query. With `rotates`, silent peers get
    * another chance whenever the rotation starts over.
    */
   const inOrder = (askedLast: ReadonlySet<PeerName> = new Set()): KnownPeer[] => {
@@ -199,8 +200,8 @@ export function createPeerSet(
     } catch (error) {
       if (ofOlderNode === undefined || !(error instanceof NetworkError)) throw error
       if (error.why === 'unsupported') older.add(peer)
-      // A browser hides the status 404 of another site, so an older node can also look unreachable. A proxy may
-      // refuse what it does not know, and a node refuses `voter` if the election is large.
+      // A browser hides the status 404 of another site, so an older node can also look unreachable. A proxy
+      // may refuse what it does not know, and a node refuses `voter` if the election is large.
       else if (error.why === 'busy' || !['unreachable', 'refused'].includes(error.code)) throw error
       return ofOlderNode(peer, signal)
     }
@@ -285,7 +286,7 @@ export function createPeerSet(
       suffices && found().answers.every(({ value, peer }) => suffices(value, peer)) ? 1 : enough
     const askedAt = new Map<KnownPeer, number>()
     /**
-     * How long the first sufficient answer took. Another peer counts as late only if it takes longer than
+     * How long the first sufficient response took. Another peer counts as late only if it takes longer than
      * that.
      */
     let firstMs: number | undefined
@@ -368,7 +369,7 @@ export function createPeerSet(
 }
 
 /**
- * Groups the outcomes so far into answers, lies and silent peers. An answer does not count if its peer was
+ * Groups the outcomes so far into responses, lies and silent peers. A response does not count if its peer was
  * later found to be at fault.
  */
 function summary<T>(
@@ -392,7 +393,7 @@ function summary<T>(
   return { answers, lies, silent }
 }
 
-/** Explains why no peer gave an answer that passed its check. */
+/** Explains why no peer gave a response that passed its check. */
 export function noResponseError({ lies, silent, unknownVersion }: PeerResponses<unknown>): ClientError {
   if (unknownVersion !== undefined) return { code: 'upgrade-needed', detail: unknownVersion }
   if (lies.length > 0)

@@ -1,6 +1,6 @@
 /**
- * Defines the types of a *question*, and sends a question to one peer. A question is a request to peers,
- * together with a check that their answers must pass.
+ * Defines the types of a *query*, and sends a query to one peer. A query is a request to peers,
+ * together with a check that their responses must pass.
  */
 import type { CodedError, Result } from '../../core/base/index.ts'
 import type { PeerName, Protocol, Transport } from '../../network/index.ts'
@@ -12,8 +12,8 @@ interface QueryBase<T> {
   /** Called for each peer just before it is asked. */
   readonly onAsk?: ((peer: PeerName) => void) | undefined
   /**
-   * Whether these answers are enough for the caller to stop waiting for late peers. By default, one answer is
-   * enough.
+   * Whether these responses are enough for the caller to stop waiting for late peers. By default, one
+   * response is enough.
    */
   readonly settles?: ((values: readonly T[]) => boolean) | undefined
   /**
@@ -21,7 +21,7 @@ interface QueryBase<T> {
    * wait for a peer whose last request has timed out.
    */
   readonly awaitsLate?: boolean | undefined
-  /** If set, the client asks one peer first, and asks more only if this is false for that peer's answer. */
+  /** If set, the client asks one peer first, and asks more only if this is false for that peer's response. */
   readonly suffices?: ((value: T, peer: PeerName) => boolean) | undefined
   /** Peers to ask after all others, only if they are still needed. */
   readonly askedLast?: ReadonlySet<PeerName> | undefined
@@ -30,21 +30,21 @@ interface QueryBase<T> {
   readonly signal?: AbortSignal | undefined
 }
 
-/** The fields of a question that say how long to wait for late peers. */
+/** The fields of a query that say how long to wait for late peers. */
 export interface QueryWaitRules<T> {
   readonly settles: (values: readonly T[]) => boolean
   readonly awaitsLate: boolean
 }
 
 /**
- * A request, and the check that an answer must pass. If the check returns a refusal, the peer has lied. If
+ * A request, and the check that a response must pass. If the check returns a refusal, the peer has lied. If
  * the check throws, the peer is treated as if it had not answered.
  */
 export interface PeerQuery<T> extends QueryBase<T> {
   readonly chunksMax: number
   readonly bytesMax: number
   /**
-   * Checks an answer. If the answer's block is far ahead of the trusted block, the check may ask the same
+   * Checks a response. If the response's block is far ahead of the trusted block, the check may ask the same
    * peer for the blocks in between.
    */
   readonly check: (
@@ -52,17 +52,19 @@ export interface PeerQuery<T> extends QueryBase<T> {
     peer: PeerName,
   ) => Result<T, CodedError> | Promise<Result<T, CodedError>>
   /**
-   * How long one peer may take for its whole answer. If this is not set, the time limit grows with the number
-   * of bytes received.
+   * How long one peer may take for its whole response. If this is not set, the time limit grows with the
+   * number of bytes received.
    */
   readonly timeoutMs?: number | undefined
-  /** An answer that has come already. Its peer counts as asked first, and its chunks are checked as usual. */
+  /**
+   * A response that has come already. Its peer counts as asked first, and its chunks are checked as usual.
+   */
   readonly received?: UncheckedResponse | undefined
-  /** Gets the same answer with other requests, from a node that does not know the protocol. */
+  /** Gets the same response with other requests, from a node that does not know the protocol. */
   readonly ofOlderNode?: (peer: PeerName, signal: AbortSignal | undefined) => Promise<Result<T, CodedError>>
 }
 
-/** The chunks of one peer's answer, not checked yet. */
+/** The chunks of one peer's response, not checked yet. */
 export interface UncheckedResponse {
   readonly peer: PeerName
   readonly chunks: readonly Uint8Array[]
@@ -70,26 +72,26 @@ export interface UncheckedResponse {
 
 /** What a client has heard of a change in an election. */
 export interface ChangeHint extends Pick<PeerQuery<unknown>, 'received' | 'askedLast'> {
-  /** An answer from below this height is never enough by itself. */
+  /** A response from below this height is never enough by itself. */
   readonly since?: number
 }
 
-/** A request whose whole answer is kept in memory. */
+/** A request whose whole response is kept in memory. */
 export type BufferedQuery = Omit<
   PeerQuery<unknown>,
   'check' | 'settles' | 'suffices' | 'ofOlderNode' | 'received'
 >
 
 /**
- * A request whose answer is too long to keep in memory. `read` checks the answer while it arrives, and must
- * enforce its own time limit.
+ * A request whose response is too long to keep in memory. `read` checks the response while it arrives, and
+ * must enforce its own time limit.
  */
 export interface StreamingQuery<T> extends QueryBase<T> {
   readonly read: (chunks: AsyncIterator<Uint8Array>, peer: PeerName) => Promise<Result<T, CodedError>>
 }
 
 /**
- * Collects all chunks of an answer. Rejects if the answer is missing, too slow or too long.
+ * Collects all chunks of a response. Rejects if the response is missing, too slow or too long.
  */
 export async function collectResponse(
   transport: Pick<Transport, 'request'>,
@@ -123,7 +125,7 @@ export async function streamResponse<T>(
   try {
     return await read(chunks, peer)
   } finally {
-    // Close the stream, because the rest of a refused answer is not needed.
+    // Close the stream, because the rest of a refused response is not needed.
     await chunks.return?.()
   }
 }

@@ -1,4 +1,6 @@
-/** Puts an election's rules into words, in any language. Voters' pages load this without the counting code. */
+/**
+ * Puts an election's rules into words, in any language. Voters' pages load this without the counting code.
+ */
 export * from './lines.ts'
 export * from './money.ts'
 export * from './texts.ts'

@@ -72,7 +72,9 @@ export function ruleLines(
   }
 }
 
-/** Says which answers cannot win, or which are for and against a motion unless their names make that plain. */
+/**
+ * Says which answers cannot win, or which are for and against a motion unless their names make that plain.
+ */
 export function meaningLines(
   question: QuestionAnswers,
   rule: QuestionRule | undefined,

@@ -4,7 +4,9 @@ import type { RuleLocale } from './texts.ts'
 
 type MoneyLocale = Pick<RuleLocale, 'format'>
 
-/** Writes an amount such as `25,000 EUR`. If one amount of the budget has cents, all are written with them. */
+/**
+ * Writes an amount such as `25,000 EUR`. If one amount of the budget has cents, all are written with them.
+ */
 export function amountText(amount: number, rule: BudgetRule, { format }: MoneyLocale): string {
   return `${format.number(amount, hasCents(rule) ? 2 : 0)} ${rule.currency}`
 }

@@ -213,7 +213,9 @@ function invalidIn({ paper }: ElectionFigures, question: number): bigint | undef
   return paper?.totals?.ballots ? paper.totals.details?.invalid[question] : 0n
 }
 
-/** Chooses the base of the percentages. It is never the votes per seat, which an answer's votes can exceed. */
+/**
+ * Chooses the base of the percentages. It is never the votes per seat, which an answer's votes can exceed.
+ */
 function shownBase(rule: QuestionRule, totals: BaseTotals): Pick<DecidedVotes, 'base' | 'shown'> {
   const majority = majoritiesOf(rule).find(({ base }) => baseOf(base, rule.kind).counts !== 'votes-per-seat')
   const base = majority?.base ?? (sizeOf('valid', rule, totals) === undefined ? 'ballots' : 'valid')

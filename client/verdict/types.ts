@@ -38,7 +38,9 @@ export interface DecidedElection extends ResultModel {
   readonly undecidedStrikes: number
   /** The voters on paper who are not on the roll. */
   readonly offRoll: bigint
-  /** Whether the verdict relies on a stated number or weight of eligible voters that the record contradicts. */
+  /**
+   * Whether the verdict relies on a stated number or weight of eligible voters that the record contradicts.
+   */
   readonly isWeightUnderstated: boolean
 }
 

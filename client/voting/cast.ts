@@ -3,10 +3,10 @@
  * final only when a quorum's certificate and Merkle proofs show that it is on the board.
  *
  * If the ballot is not final before the timeout, the client tells the voter which peers accepted it (T27).
- * The ballot stays stored on the device (`pending-ballots.ts`). From protocol version 5 on, it cannot override a later
- * ballot, because each ballot names the one that it replaces (`replacement.ts`). In older elections the last
- * ballot on the board counts, so the client does not sign another ballot for this voter until the stored one
- * is final.
+ * The ballot stays stored on the device (`pending-ballots.ts`). From protocol version 5 on, it cannot
+ * override a later ballot, because each ballot names the one that it replaces (`replacement.ts`). In older
+ * elections the last ballot on the board counts, so the client does not sign another ballot for this voter
+ * until the stored one is final.
  *
  * One peer's word is never enough to make a cast fail (T26). The client believes a refusal that is about the
  * election's status or the voter's credential only if certified state proves it. It believes any other reason

@@ -4,7 +4,7 @@
  *
  * The JSON keys are, in this order:
  * - path: the light blocks at which the validator set changed
- * - header, certificate, validators: see light/way.ts
+ * - header, certificate, validators: see light/verify-sequential.ts
  * - proof: see core/ledger/proofs/queries-ssz.ts
  *
  * Public keys are hexadecimal, and the other values are base64.
@@ -64,8 +64,8 @@ export type CertifiedPartRejection<Malformed extends string> = CodedError<
 >
 
 /**
- * Builds the proofs for a receipt or challenge file. The inputs are a peer's verified answer and `headerProof`, the
- * changes to the validator set since genesis.
+ * Builds the proofs for a receipt or challenge file. The inputs are a peer's verified response and
+ * `headerProof`, the changes to the validator set since genesis.
  */
 export function certifiedPart(
   { head, proof }: Pick<ProvedBallot, 'head' | 'proof'>,
@@ -76,7 +76,7 @@ export function certifiedPart(
   return partWith(encodeBallotProof(needed), head, headerProof, trust)
 }
 
-/** Joins any encoded proof with the head and the way that certify it. */
+/** Joins any encoded proof with the head and the header proof that certify it. */
 export function partWith(
   proof: Uint8Array,
   head: SignedHead,

@@ -1,6 +1,6 @@
 /**
  * Gets one ballot onto the board. `schedule.ts` says when which peer is asked. An attempt is one `cast`
- * request, whose answer has the proof once the ballot is final. The first proof ends all other attempts.
+ * request, whose response has the proof once the ballot is final. The first proof ends all other attempts.
  * `cast.ts` says which refusals the client believes.
  */
 import { type CodedError, ok, type Result } from '../../core/base/index.ts'
@@ -120,7 +120,7 @@ const ADVICE = {
 
 const TOO_BUSY: SubmitOutcome = { code: 'busy', detail: 'the peer has too many requests' }
 
-/** A peer that was asked, with its latest answer or fault. It has neither before its first attempt ends. */
+/** A peer that was asked, with its latest response or fault. It has neither before its first attempt ends. */
 interface Asked {
   name?: PeerName
   outcome?: SubmitOutcome | undefined
@@ -298,7 +298,7 @@ class Delivery {
     }
   }
 
-  /** Returns the question whose answer is the ballot's proof, or undefined if the ballot is not final yet. */
+  /** Returns the query whose response is the ballot's proof, or undefined if the ballot is not final yet. */
   #question(
     waitMs: number,
     signal: AbortSignal,

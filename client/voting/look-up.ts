@@ -1,10 +1,11 @@
 /**
- * Looks a voter up: reads the election, and later the election and the status of a credential with one `voter`
- * request.
+ * Looks a voter up: reads the election, and later the election and the status of a credential with one
+ * `voter` request.
  *
- * One peer's answer is enough if the light client relies on its head (`LightClient.reliesOn`) and the answer
- * has no bad news for the voter. Otherwise a second peer is asked, and the newer proofs win. So a peer cannot
- * keep a voter out with an old block. If it hides a recent change, the network refuses the ballot with a proof.
+ * One peer's response is enough if the light client relies on its head (`LightClient.reliesOn`) and the
+ * response has no bad news for the voter. Otherwise a second peer is asked, and the newer proofs win. So a
+ * peer cannot keep a voter out with an old block. If it hides a recent change, the network refuses the ballot
+ * with a proof.
  */
 import { type CodedError, LruMap, memoize, ok, type Result, toHex } from '../../core/base/index.ts'
 import {
@@ -58,7 +59,7 @@ export interface VoterLookUp {
   readonly offices?: Uint8Array | undefined
 }
 
-/** One peer's answer. An older node proves its parts under two heads, and `head` is the lower one. */
+/** One peer's response. An older node proves its parts under two heads, and `head` is the lower one. */
 interface Shown extends ProvedValue<undefined>, Omit<VoterLookUp, 'read'> {
   readonly election: ProvedValue<ElectionWithCeremony | undefined>
 }
@@ -142,7 +143,7 @@ export function recentLookUp(
 ): VoterLookUp | undefined {
   const kept = cacheOf(reader.peers).get(uuid)
   if (kept === undefined || (credential !== undefined && toHex(credential) !== kept.credential)) return
-  // The opening of a refused ballot would stay on the device, so return codes need the newest standing.
+  // The opening of a refused ballot would stay on the device, so return codes need the newest status.
   if (credential !== undefined && provisionsOf(kept.lookUp.read.record).returnCodes) return
   const isNear = reader.light.time() >= closingOf(kept.lookUp.read.record) - CLOSING_NEAR_MS
   return isNear || reader.now() - kept.at > LOOK_UP_CACHE_MS ? undefined : kept.lookUp
@@ -153,7 +154,7 @@ export function forgetLookUp(reader: ChainReader, uuid: string): void {
   cacheOf(reader.peers).delete(uuid)
 }
 
-/** Whether an answer would keep the voter from voting. */
+/** Whether a response would keep the voter from voting. */
 function hasBadNews(election: ElectionWithCeremony | undefined, voter: ProvedBallot): boolean {
   if (election === undefined) return true
   const { record } = election
@@ -170,7 +171,7 @@ function hasUsedOnlyBallot({ record }: ElectionWithCeremony, { value }: ProvedBa
   return counting?.ballotId !== undefined && provisionsOf(record).oneBallot === true
 }
 
-/** Returns the first of the answers with the highest head. */
+/** Returns the first of the responses with the highest head. */
 function newest(responses: readonly Shown[], headOf: (response: Shown) => SignedHead): Shown {
   return [...responses].sort((a, b) => headOf(b).header.height - headOf(a).header.height)[0]!
 }

@@ -1,7 +1,7 @@
 /**
  * Follows a meeting from a voter's telephone. Thousands of telephones do this at once. So each waits until a
  * peer names a changed motion (`queries/watch.ts`), and then reads only that motion. If it is the motion that
- * the telephone expected, the proofs come with the peer's answer.
+ * the telephone expected, the proofs come with the peer's response.
  *
  * If the peers cannot say what has changed, the telephone polls. It asks one peer at a time for a small
  * summary, which is the same for all voters and which web servers cache. It then reads a motion only after

@@ -51,8 +51,8 @@ function kindIn({ genesis }: TrustRoot): string {
 const receiptShape = (trust: TrustRoot) => objectShape({ psephos: literalShape(kindIn(trust)), ...FIELDS })
 
 /**
- * Creates a receipt from a peer's verified answer about a ballot and its credential. Returns undefined if
- * that answer does not prove that the ballot is on the board.
+ * Creates a receipt from a peer's verified response about a ballot and its credential. Returns undefined if
+ * that response does not prove that the ballot is on the board.
  */
 export function createReceipt(
   uuid: string,

@@ -20,7 +20,7 @@ export interface ReplacementLookUp {
   readonly record: ElectionRecord
   /** The id of the ballot that counts. */
   readonly counting: Uint8Array | undefined
-  /** See {@link promptness}. */
+  /** See {@link timeLookUp}. */
   readonly isPrompt: boolean
 }
 

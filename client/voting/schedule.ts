@@ -3,7 +3,7 @@
  * behave exactly like a voter. `random` returns a number from 0 up to 1.
  *
  * An *attempt* sends the ballot to one peer and waits for the proof. Attempts begin in *waves*:
- * - The first round asks one peer, then another, then two more, then four more. No answer postpones it.
+ * - The first round asks one peer, then another, then two more, then four more. No response postpones it.
  * - Afterwards a wave asks one peer, in turn. The pause grows while peers are busy.
  * - In the last minute, and after a refusal, each wave asks all peers. If the voter leaves, one wave does.
  */
@@ -23,7 +23,9 @@ export function backOffMs(pauses: number, random: () => number): number {
   return jittered(Math.min(BACK_OFF_MAX_MS, BACK_OFF_MS * 2 ** pauses), random())
 }
 
-/** Spreads a pause by a quarter in both directions, so that voters who came together do not return together. */
+/**
+ * Spreads a pause by a quarter in both directions, so that voters who came together do not return together.
+ */
 function jittered(ms: number, chance: number): number {
   return Math.round(ms * (0.75 + chance / 2))
 }
@@ -89,7 +91,7 @@ export class CastSchedule {
       const { end, waitMs } = this.#attempts.get(peer) ?? {}
       return end === 'taken' && waitMs === SHORT_CAST_WAIT_MS && (untried === 0 || this.#isUrgent)
     })
-    // A held answer hides that its peer has the ballot. The voter wants to know that soon, and a refusal is
+    // A held response hides that its peer has the ballot. The voter wants to know that soon, and a refusal is
     // only believed if no peer has the ballot.
     const isShort = (): boolean => this.#attempts.size === 0 || (this.#isRefused && !this.#isTaken)
     return [...new Set([...chosen, ...renewed])].map((peer) => {

@@ -1,5 +1,5 @@
 /**
- * Submits transactions to several peers, so that no single peer can suppress them (T27). A peer's answer
+ * Submits transactions to several peers, so that no single peer can suppress them (T27). A peer's response
  * proves nothing, so the client checks later, with proofs, whether a transaction is final.
  *
  * Remaining risks (docs/security/risks.md):
@@ -25,8 +25,8 @@ import { noResponseError, type PeerQuery } from '../rpc/peer-set.ts'
 import type { SubmitResponse } from '../types.ts'
 
 /**
- * The outcome recorded for a transaction if the peer gave no answer for it. A large submission takes several
- * requests, and a peer might answer only some of them.
+ * The outcome recorded for a transaction if the peer gave no response for it. A large submission takes
+ * several requests, and a peer might answer only some of them.
  */
 const NO_ANSWER: SubmitOutcome = { code: 'busy', detail: 'the peer did not answer' }
 
@@ -50,7 +50,7 @@ export async function submit(
       check: ([chunk]) => outcomesIn(chunk, batch.length),
     }
     const found = await peers.query(query, SUBMIT_PEERS_MAX)
-    // If no peer gave a valid answer, report `no-peer` as long as at least one was silent, even if another
+    // If no peer gave a valid response, report `no-peer` as long as at least one was silent, even if another
     // lied. The silent peer might answer next time.
     if (found.answers.length === 0)
       throw errorOf(noResponseError(found.silent.length > 0 ? { ...found, lies: [] } : found))
@@ -65,7 +65,7 @@ export async function submit(
   return [...byPeer].map(([peer, outcomes]) => (silent > 0 ? { peer, outcomes, silent } : { peer, outcomes }))
 }
 
-/** Decodes a peer's answer about `count` transactions. */
+/** Decodes a peer's response about `count` transactions. */
 export function outcomesIn(
   chunk: Uint8Array | undefined,
   count: number,
@@ -83,10 +83,10 @@ export function isTaken(outcome: SubmitOutcome): boolean {
 /** The reason that a peer gives for refusing a transaction. It comes without proof. */
 export type PeerRejection = SubmitOutcome & { readonly peer: string }
 
-/** The peers' answers about one transaction. */
+/** The peers' responses about one transaction. */
 export interface SubmitSummary {
   readonly takenBy: readonly string[]
-  /** The answers of the peers that did not accept the transaction, including `busy`. */
+  /** The responses of the peers that did not accept the transaction, including `busy`. */
   readonly refusals: readonly PeerRejection[]
   readonly isAnyBusy: boolean
   /** The most frequent refusal other than `busy`. */
@@ -95,7 +95,7 @@ export interface SubmitSummary {
   readonly isAgreed: boolean
 }
 
-/** Summarises the peers' answers about one transaction. `position` is its index in the submission. */
+/** Summarises the peers' responses about one transaction. `position` is its index in the submission. */
 export function summariseSubmission(submissions: readonly SubmitResponse[], position: number): SubmitSummary {
   const responses = submissions.flatMap(({ peer, outcomes }) => {
     const outcome = outcomes[position]

@@ -2,8 +2,8 @@
  * Converts between bytes and text: hexadecimal, UTF-8, and base64 without padding (which Belenios uses for
  * hashes and trackers).
  *
- * In Node.js, hexadecimal and base64 are converted with `Buffer` for speed, because a node converts ids all the
- * time. Joining a string digit by digit is slower, and the result is also slow to use as a map key. The
+ * In Node.js, hexadecimal and base64 are converted with `Buffer` for speed, because a node converts ids all
+ * the time. Joining a string digit by digit is slower, and the result is also slow to use as a map key. The
  * fallback for other JavaScript engines produces the same text as `Buffer`.
  */
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'

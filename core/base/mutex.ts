@@ -4,9 +4,9 @@ export class Mutex {
 
   /** Runs `work` after all previously queued work has succeeded or failed, and returns its result. */
   runExclusive<T>(work: () => Promise<T>): Promise<T> {
-    const turn = this.#tail.then(work, work)
-    this.#tail = turn.catch(() => undefined)
-    return turn
+    const result = this.#tail.then(work, work)
+    this.#tail = result.catch(() => undefined)
+    return result
   }
 
   /** Resolves when all work queued so far has ended. */

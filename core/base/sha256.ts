@@ -64,7 +64,7 @@ function running<H extends { update(bytes: Uint8Array): H; digest(): Uint8Array 
   }
 }
 
-/** Like {@link sha256Hex}, for a large input that comes in pieces. */
+/** Like {@link sha256Hex}, for a large input that comes in chunks. */
 export function sha256HexOf(chunks: Iterable<Uint8Array>): string {
   const hash = builtin?.createHash('sha256') ?? nobleSha256.create()
   for (const chunk of chunks) hash.update(chunk)

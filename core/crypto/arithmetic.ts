@@ -1,6 +1,6 @@
 /**
- * Defines the `GroupArithmetic` interface: the group operations needed to verify proofs. Use it for PUBLIC points
- * and scalars only, because its running time depends on the data. All operations on secrets are in
+ * Defines the `GroupArithmetic` interface: the group operations needed to verify proofs. Use it for PUBLIC
+ * points and scalars only, because its running time depends on the data. All operations on secrets are in
  * `secrets.ts`.
  *
  * The interface has two implementations, called adapters: the WebAssembly kernel, and plain BigInt arithmetic
@@ -108,7 +108,9 @@ export interface DiscreteLogs {
 
 export interface GroupArithmetic {
   readonly kind: KernelKind | 'wide' | 'plain'
-  /** Faster operations for long lists of points. Only the kernel has them; `bulkFor` works with any adapter. */
+  /**
+   * Faster operations for long lists of points. Only the kernel has them; `bulkFor` works with any adapter.
+   */
   readonly bulk?: BulkArithmetic
   check(encoded: Uint8Array): readonly PointValidity[]
   decode(encoded: Uint8Array): Point | 'malformed' | 'outside'

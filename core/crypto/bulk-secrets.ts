@@ -1,4 +1,6 @@
-/** Chooses the operations on lists of points with SECRET scalars. The head of `secrets.ts` applies to them. */
+/**
+ * Chooses the operations on lists of points with SECRET scalars. The head of `secrets.ts` applies to them.
+ */
 import { assert } from '../base/index.ts'
 import { bulkFor } from './bulk.ts'
 import { decodeCoordinates } from './coordinates.ts'

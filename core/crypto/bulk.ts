@@ -1,4 +1,6 @@
-/** Chooses the operations on lists of PUBLIC points, and implements them for short lists and without a kernel. */
+/**
+ * Chooses the operations on lists of PUBLIC points, and implements them for short lists and without a kernel.
+ */
 import { assert, concat, concatAll } from '../base/index.ts'
 import {
   type BulkArithmetic,

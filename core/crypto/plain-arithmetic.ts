@@ -1,6 +1,6 @@
 /**
- * Implements the `GroupArithmetic` interface with the noble-curves library, for JavaScript engines that cannot run
- * the kernel. It handles one statement at a time.
+ * Implements the `GroupArithmetic` interface with the noble-curves library, for JavaScript engines that
+ * cannot run the kernel. It handles one statement at a time.
  */
 import { assert, concatAll } from '../base/index.ts'
 import {

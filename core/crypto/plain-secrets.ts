@@ -50,7 +50,7 @@ export interface BulkSecrets {
   powers(points: Uint8Array, key: bigint, nonces: readonly bigint[]): readonly [Uint8Array, Uint8Array]
 }
 
-/** The steps of {@link BulkSecrets} that need no secret, and run on the faster `Arithmetic`. */
+/** The steps of {@link BulkSecrets} that need no secret, and run on the faster `GroupArithmetic`. */
 export interface PublicWork {
   coordinates(points: Uint8Array): Uint8Array
   quarters(points: Uint8Array): readonly Uint8Array[]

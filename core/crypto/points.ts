@@ -13,8 +13,8 @@ let chosen: GroupArithmetic | undefined
 let start = startKernel
 
 /**
- * Returns the `GroupArithmetic` implementation that this process uses: the WebAssembly kernel if it is available,
- * otherwise plain BigInt. Both give the same results.
+ * Returns the `GroupArithmetic` implementation that this process uses: the WebAssembly kernel if it is
+ * available, otherwise plain BigInt. Both give the same results.
  */
 export function arithmetic(): GroupArithmetic {
   chosen ??= start() ?? createPlainArithmetic()

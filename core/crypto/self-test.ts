@@ -113,7 +113,8 @@ export function passesSelfTest(arithmetic: GroupArithmetic): boolean {
 }
 
 /**
- * Runs the self-test on an `GroupArithmetic` implementation, and returns the hash of all results in hexadecimal.
+ * Runs the self-test on an `GroupArithmetic` implementation, and returns the hash of all results in
+ * hexadecimal.
  */
 export function selfTestOutputs(arithmetic: GroupArithmetic): string {
   const [p, q, key] = POINTS.map((text) => unwrap(decodeCurvePoint(fromHex(text)!))) as [Point, Point, Point]

@@ -130,8 +130,8 @@ export const MAX_ARCHIVE_BALLOTS: number = 2 ** 22 - 2048
 const MAX_OTHER_FILES: number = 12 + 6 * MAX_TRUSTEES
 assert(2 * MAX_ARCHIVE_BALLOTS + MAX_OTHER_FILES <= MAX_ARCHIVE_FILES, 'the audit reads the fullest board')
 /**
- * Maximum size of a file in an archive. The largest file is a shuffle of 2^22 ciphertexts, each with up to 510
- * bytes. Node.js reads or hashes less than 2 GiB in one call.
+ * Maximum size of a file in an archive. The largest file is a shuffle of 2^22 ciphertexts, each with up to
+ * 510 bytes. Node.js reads or hashes less than 2 GiB in one call.
  */
 export const MAX_ARCHIVE_FILE_BYTES: number = 2044 * 1024 * 1024
 /**

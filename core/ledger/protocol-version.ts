@@ -36,11 +36,13 @@ interface Version {
   readonly hasEndings?: boolean
   /** Whether paper is reconciled before the count, and each election can reach an end. */
   readonly hasReconciliation?: boolean
-  /** Present if the network rests while nothing is due (rest.ts). */
+  /** Present if the network rests while nothing is due (blocks/idle.ts). */
   readonly rest?: RestTimes
   /** If an election has more ciphertexts to shuffle than this, validators review its count (review.ts). */
   readonly maxBlockMixed?: number
-  /** Number of roll entries that count as one point of a block's work (room.ts). The default is 1. */
+  /**
+   * Number of roll entries that count as one point of a block's work (blocks/capacity.ts). The default is 1.
+   */
   readonly rollEntriesPerPoint?: number
 }
 
@@ -75,7 +77,7 @@ const BLOCK_RULES = {
   safeguards: 'hasSafeguards',
   /** The check of a draft does not depend on the JavaScript engine. */
   portableDrafts: 'hasSafeguards',
-  /** Each administrator, registrar and voter has limits. A pool applies them in every version. */
+  /** Each administrator, registrar and voter has limits. A mempool applies them in every version. */
   limits: 'hasSafeguards',
   /** A large key ceremony uses more of a block's room. */
   ceremonyCosts: 'hasSafeguards',
@@ -160,7 +162,7 @@ const FLAGS = { ...BLOCK_RULES, ...ELECTION_RULES, ...DRAFT_RULES }
 /** A block with the rules of its version. They are undefined if the release does not know that version. */
 export interface VersionedBlock {
   readonly versionRules: VersionRules | undefined
-  /** Set if a pool asks before the block exists. */
+  /** Set if a mempool asks before the block exists. */
   readonly isPool?: true
 }
 

@@ -59,7 +59,9 @@ export type CauseCode = keyof typeof TEMPLATES
 
 export interface Cause {
   readonly code: CauseCode
-  /** One value for each blank of the code's sentence, in order: a text, a number in digits, or further causes. */
+  /**
+   * One value for each blank of the code's sentence, in order: a text, a number in digits, or further causes.
+   */
   readonly values: readonly (string | readonly Cause[])[]
 }
 

@@ -136,8 +136,8 @@ export interface Safeguards {
    */
   readonly shuffleSteps: readonly { readonly owner: number; readonly step: number }[]
   /**
-   * The proof of each accepted decryption's factors (`core/election/proofs/factor-proof.ts`). Decryptions from
-   * before protocol version 4 have no such proof.
+   * The proof of each accepted decryption's factors (`core/election/proofs/factor-proof.ts`). Decryptions
+   * from before protocol version 4 have no such proof.
    */
   readonly factorProofs: readonly { readonly owner: number; readonly proof: Uint8Array }[]
   /**

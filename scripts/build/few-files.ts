@@ -1,10 +1,11 @@
 /**
  * Reduces the number of scripts that a page loads, because each request costs a node more than its bytes do.
- * By default, esbuild makes a file for each lazily loaded module, and one for each set of modules that several
- * of them share. Three steps leave one file for each stage of the page:
+ * By default, esbuild makes a file for each lazily loaded module, and one for each set of modules that
+ * several of them share. Three steps leave one file for each stage of the page:
  *
  * 1. Modules that are needed together form a group, which is loaded as one.
- * 2. Each lazily loaded part also imports the earlier stages. That costs nothing, because the page has already
+ * 2. Each lazily loaded part also imports the earlier stages. That costs nothing, because the page has
+ * already
  *    loaded them. All modules of a stage then have the same importers, so esbuild keeps them together.
  * 3. esbuild then leaves a facade for each stage, which only re-exports. `withoutFacades` removes these.
  *

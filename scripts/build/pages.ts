@@ -36,7 +36,9 @@ const VOTE: PageStages = {
   ),
 }
 
-/** A site names only web addresses. libp2p would never load, but add its curves and hashes to shared modules. */
+/**
+ * A site names only web addresses. libp2p would never load, but add its curves and hashes to shared modules.
+ */
 const WITHOUT_LIBP2P: Plugin = {
   name: 'without-libp2p',
   setup: ({ onLoad }) => {
@@ -48,8 +50,8 @@ const WITHOUT_LIBP2P: Plugin = {
 const STYLE = 'apps/pages/style.css'
 
 /**
- * Builds `dist/pages/`, and returns the paths of the bundled source files. The pages share no scripts, because
- * each page would then load more files.
+ * Builds `dist/pages/`, and returns the paths of the bundled source files. The pages share no scripts,
+ * because each page would then load more files.
  */
 export async function buildPages(): Promise<readonly string[]> {
   await mkdir(TARGET, { recursive: true })
@@ -150,7 +152,9 @@ async function writePage(name: string, files: ReadonlyMap<string, string>, head:
   )
 }
 
-/** Returns the notice for browsers that run no script. It has all languages, because only a script can choose. */
+/**
+ * Returns the notice for browsers that run no script. It has all languages, because only a script can choose.
+ */
 async function needsNotice(): Promise<string> {
   const paragraphs = Object.entries(LANGUAGES).map(async ([tag, { direction }]) => {
     const texts = JSON.parse(await readFile(join(ROOT, 'apps/locales', tag, 'pages.json'), 'utf8'))

@@ -1,7 +1,7 @@
 /**
  * Selects the declarations that some entries of the library reach, statement by statement. A whole file would
- * bring the types of all that it imports, down to those of other packages and of Node.js. Relies on the layout
- * of the compiler's output, in which only a statement begins with a keyword in the first column.
+ * bring the types of all that it imports, down to those of other packages and of Node.js. Relies on the
+ * layout of the compiler's output, in which only a statement begins with a keyword in the first column.
  */
 import { readFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'

@@ -56,7 +56,10 @@ export async function buildTypes(): Promise<readonly string[]> {
   }
 }
 
-/** Writes the types of the client and the office. The other entries need whole files, so the parts go to `plain/`. */
+/**
+ * Writes the types of the client and the office. The other entries need whole files, so the parts go to
+ * `plain/`.
+ */
 async function writePlainTypes(compiled: string): Promise<void> {
   const targetOf = (source: string): string => {
     const path = relative(compiled, source)

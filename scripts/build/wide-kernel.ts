@@ -17,7 +17,9 @@ import { ROOT } from './settings.ts'
 const execute = promisify(execFile)
 const HEADERS = join(ROOT, 'node_modules/node-api-headers')
 const SOURCES = join(ROOT, 'core/crypto/kernel/wide')
-/** The compiler's options for each build. The portable build is for tests: it is slow, but runs everywhere. */
+/**
+ * The compiler's options for each build. The portable build is for tests: it is slow, but runs everywhere.
+ */
 const BUILDS = {
   AVX512: ['-mavx512f', '-mavx512dq', '-mavx512ifma'],
   // Without `-fno-tree-ter`, GCC delays additions, and their operands do not fit into the 16 registers.
@@ -65,7 +67,9 @@ export function compilerVersion(): string {
   return spawnSync('cc', ['--version'], { encoding: 'utf8' }).stdout ?? ''
 }
 
-/** Returns the path of a compiled kernel in `.cache`. Compiles it if the sources or the compiler have changed. */
+/**
+ * Returns the path of a compiled kernel in `.cache`. Compiles it if the sources or the compiler have changed.
+ */
 export async function compileWideKernel(only?: WideBuild, more: readonly string[] = []): Promise<string> {
   const hash = createHash('sha256').update(JSON.stringify([compilerVersion(), only, more]))
   const sources = (await readdir(SOURCES)).sort().map((name) => join(SOURCES, name))

@@ -1,4 +1,6 @@
-/** Generates `library.md`: the declarations behind each entry of `exports` in package.json, without bodies. */
+/**
+ * Generates `library.md`: the declarations behind each entry of `exports` in package.json, without bodies.
+ */
 import type { Node } from 'typescript/unstable/ast'
 import * as is from 'typescript/unstable/ast/is'
 import { type Checker, type Symbol as Name, SymbolFlags } from 'typescript/unstable/sync'

@@ -90,7 +90,8 @@ export function openApi(compiler: TypeCompiler): OpenApi {
 
 /**
  * Returns the document for generators, which refuse a value that an `enum` lacks. So each choice of texts
- * becomes an `x-extensible-enum`. A single value stays an `enum`, because it tells the forms of an object apart.
+ * becomes an `x-extensible-enum`. A single value stays an `enum`, because it tells the forms of an object
+ * apart.
  */
 export function withOpenEnums(document: OpenApi): object {
   return JSON.parse(JSON.stringify(document), (_, value) => {

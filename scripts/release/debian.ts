@@ -1,6 +1,6 @@
 /**
- * Makes the Debian package for amd64. `/usr/lib/psephos` has the content of npm's package, its dependencies and
- * Node.js. The package neither creates nor deletes a user or a home: `psephos setup` makes them.
+ * Makes the Debian package for amd64. `/usr/lib/psephos` has the content of npm's package, its dependencies
+ * and Node.js. The package neither creates nor deletes a user or a home: `psephos setup` makes them.
  */
 import { execFileSync, spawnSync } from 'node:child_process'
 import {
@@ -50,7 +50,9 @@ export function installedPackages(): readonly string[] {
   )
 }
 
-/** Writes the package into `directory`, and returns the file's name. `tarball` is the path of npm's package. */
+/**
+ * Writes the package into `directory`, and returns the file's name. `tarball` is the path of npm's package.
+ */
 export function writeDebianPackage(
   tarball: string,
   { node, licence }: NodeRuntime,

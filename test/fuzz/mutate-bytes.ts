@@ -130,7 +130,7 @@ const PLAIN: readonly Mutation[] = [
 
 /**
  * A number of 4 bytes, little-endian and mostly aligned, becomes another one: where SSZ has its offsets and
- * tar and journal have lengths.
+ * tar and WAL have lengths.
  */
 const number: Mutation = (bytes, dice) => {
   if (bytes.length < 4) return bytes

@@ -6,8 +6,9 @@
  *
  * Then run `npx tsx test/interop/compare-workbooks.ts FOLDER`. The names must differ before the extension.
  *
- * LibreOffice recalculates some formulas and pivot tables, and cannot open zips with unusual names. Convert such
- * a file from the copy that `freeze-workbook.ts` makes. Convert an .ods file with decimal commas in a German locale.
+ * LibreOffice recalculates some formulas and pivot tables, and cannot open zips with unusual names. Convert
+ * such a file from the copy that `freeze-workbook.ts` makes. Convert an .ods file with decimal commas in a
+ * German locale.
  *
  * All cells of all visible sheets are compared. Two cells are equal if their texts are, after trimming and
  * with each run of white space as one blank. `isEqual` has the exceptions.
@@ -75,8 +76,8 @@ const tidy = (text: string): string => text.replace(/\s+/g, ' ').trim()
 
 /**
  * Also accepts the same date or time in the form of ISO 8601, if that has seconds or a time of day whenever
- * LibreOffice shows them. Accepts a bare number that differs by less than 1e-14 of it, such as 1e+21 for 1E+021,
- * only if LibreOffice writes it with an exponent or with more than 15 characters.
+ * LibreOffice shows them. Accepts a bare number that differs by less than 1e-14 of it, such as 1e+21 for
+ * 1E+021, only if LibreOffice writes it with an exponent or with more than 15 characters.
  */
 function isEqual(read: string, { text, attributes }: Shown): boolean {
   const shown = tidy(text)

@@ -1,4 +1,7 @@
-/** The process behind a `Tester`. Its first message has the changed modules, and each other one is a `TesterJob`. */
+/**
+ * The process behind a `Tester`. Its first message has the changed modules, and each other one is a
+ * `TesterJob`.
+ */
 import { on } from 'node:events'
 import { register } from 'node:module'
 import { performance } from 'node:perf_hooks'

@@ -6,7 +6,9 @@ import { provisionsOf } from './provisions.ts'
 import type { PlainCeremony, PlainRecord } from './record.ts'
 import type { PlainAct } from './transactions.ts'
 
-/** Checks that an election has a key exactly if it has return codes, and that its printer signed it in turn. */
+/**
+ * Checks that an election has a key exactly if it has return codes, and that its printer signed it in turn.
+ */
 export function checkReturnKey(
   record: PlainRecord,
   { members }: PlainCeremony,

@@ -14,10 +14,11 @@
  * - that the head is recent, or that it got every block of the election. A missing block shows only if the
  *   record needs one of its transactions;
  * - that the administrator, registrars and trustees hold their offices in the network. So it counts a waiting
- *   signature of a removed key until its seat has a successor, and may then refuse a true record. In an election
- *   of version 6 it takes one signature for a registrar's succession, and in an older one no vacant seats;
- * - the other elections of a request that names several, that a lot belongs to a tie, and that a voided result
- *   has uncertain ballots;
+ *   signature of a removed key until its seat has a successor, and may then refuse a true record. In an
+ *   election of version 6 it takes one signature for a registrar's succession, and in an older one no vacant
+ *   seats;
+ * - the other elections of a request that names several, that a lot belongs to a tie, and that a voided
+ *   result has uncertain ballots;
  * - the encrypted shares and complaints of the ceremony, and that its transactions have the certified
  *   messages;
  * - the proofs of ballots that were left out, the record's counters, and its roots of ids, strikes and
@@ -136,7 +137,8 @@ function checkBoard(
 }
 
 /**
- * Returns the result that the evidence proves. Throws a `Refusal`, or any error for JSON of another shape.
+ * Returns the result that the evidence proves. Throws a `VerificationError`, or any error for JSON of another
+ * shape.
  */
 export function verify(evidence: PlainEvidence): VerifiedResult {
   const chain = followChain(evidence.genesis, evidence.light)

@@ -16,8 +16,8 @@
  *
  * Not covered:
  * - More than two acts that wait during a standstill. Otherwise each transaction has a block of its own.
- * - Signatures that reach the pool in the last heartbeat before a count begins, and a standstill that begins
- *   in the last heartbeat before the deadline of a closed poll. The count then begins without them.
+ * - Signatures that reach the mempool in the last heartbeat before a count begins, and a standstill that
+ *   begins in the last heartbeat before the deadline of a closed poll. The count then begins without them.
  * - A voter on paper whom no registrar strikes off, or whose half-signed strike a release overrules.
  * - Copies, tickets, late trustees, a second succession, and requests that expire before the count.
  */

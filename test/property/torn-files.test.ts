@@ -1,5 +1,5 @@
 /**
- * What a power cut leaves of the last write, and what a sick disk makes of the rest: the journal opens with
+ * What a power cut leaves of the last write, and what a sick disk makes of the rest: the WAL opens with
  * exactly the synced records, or says that it is damaged.
  */
 import { strict as assert } from 'node:assert'
@@ -68,7 +68,7 @@ async function opensWith(
   assert.equal(again.records().length, synced.flat().length + (isWhole ? last.length : 0) + 1)
 }
 
-describe('a journal whose last write was torn', () => {
+describe('a WAL whose last write was torn', () => {
   it('T31 opens with exactly the synced records when any beginning of it came', () =>
     fc.assert(
       fc.asyncProperty(

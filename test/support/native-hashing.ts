@@ -1,6 +1,7 @@
 /**
- * A plugin of mocha that makes tests hash trees as a daemon does. The pages and most commands of the build use
- * the portable hasher. This is no part of `setup.ts`, which must load no code that `npm run mutate` changes.
+ * A plugin of mocha that makes tests hash trees as a daemon does. The pages and most commands of the build
+ * use the portable hasher. This is no part of `setup.ts`, which must load no code that `npm run mutate`
+ * changes.
  */
 import { hashNatively } from '../../node/system/process/native-hasher.ts'
 

@@ -39,8 +39,9 @@ const REASON = 'The board has decided so'
 const REPORTER = { progress: () => {}, warn: () => {}, signal: () => new AbortController().signal }
 
 /**
- * The tasks that can lead to each act, by its first word. A clerk thinks of an act that is not `isDue` without
- * the desk, so only the second signature needs a task. The desk asks for totals and strikes before a release.
+ * The tasks that can lead to each act, by its first word. A clerk thinks of an act that is not `isDue`
+ * without the desk, so only the second signature needs a task. The desk asks for totals and strikes before a
+ * release.
  */
 const TASKS: Readonly<Record<string, { readonly ids: readonly TaskId[]; readonly isDue?: true }>> = {
   strike: { ids: ['paper'] },

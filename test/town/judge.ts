@@ -56,7 +56,9 @@ export function invisibleError(ward: TownWard): string | undefined {
   return addsBallots && dropsBallots ? 'opposite mistakes in one ward' : undefined
 }
 
-/** Fails unless a decision states the true numbers of uncertain ballots, whether its verdict stands or not. */
+/**
+ * Fails unless a decision states the true numbers of uncertain ballots, whether its verdict stands or not.
+ */
 export function checkCauses({ wards }: TownModel, { uncertain }: DecidedElection): void {
   const { surplus = 0, missing = 0, sealed = 0 } = uncertain ?? {}
   assert.deepEqual({ surplus, missing, sealed }, visibleCauses(wards), 'false numbers of uncertain ballots')

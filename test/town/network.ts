@@ -42,7 +42,7 @@ export class TownNetwork {
     return ledger.recordOf(this.chain, uuid)
   }
 
-  /** Adds a block with those transactions that the ledger takes. Proofs count as verified by a pool. */
+  /** Adds a block with those transactions that the ledger takes. Proofs count as verified by a mempool. */
   block(transactions: readonly Transaction[], time = this.time + BLOCK_MS): readonly string[] {
     const inputs = ledger.inputsOf(this.chain, transactions, () => true)
     const { block, execution, rejected } = buildBlock(this.chain.state, transactions, time, inputs)
@@ -58,7 +58,7 @@ export class TownNetwork {
     if (node.evicted.length > 0) unwrap(executeBlock(node.state, block, inputs))
   }
 
-  /** Says what a pool would answer. */
+  /** Says what a mempool would answer. */
   check(transaction: Transaction): SubmitOutcome {
     const checked = checkTransaction(this.chain.state, transaction, this.time + BLOCK_MS)
     return checked.ok ? { code: 'accepted', detail: '' } : checked.error

@@ -1,6 +1,6 @@
 /**
- * The declarations that ea5e889f9 wrote (`test/release/town/declared.ts`) must verify for ever. If a test here
- * fails, undo the change or give it a new layout.
+ * The declarations that ea5e889f9 wrote (`test/release/town/declared.ts`) must verify for ever. If a test
+ * here fails, undo the change or give it a new layout.
  */
 import { strict as assert } from 'node:assert'
 import { readdirSync, readFileSync } from 'node:fs'

@@ -1,6 +1,6 @@
 /**
- * Pins the ledger's limits, most of which decide whether a block is valid. Other tests import a limit, so they
- * would follow a change.
+ * Pins the ledger's limits, most of which decide whether a block is valid. Other tests import a limit, so
+ * they would follow a change.
  */
 import { strict as assert } from 'node:assert'
 import * as limits from '../../core/ledger/limits.ts'

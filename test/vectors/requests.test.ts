@@ -1,6 +1,6 @@
 /**
- * The bytes of requests and endings, pinned like those of `ledger.test.ts`. After an intended change, run this
- * file with `PSEPHOS_WRITE_VECTORS=1` and read the diff.
+ * The bytes of requests and endings, pinned like those of `ledger.test.ts`. After an intended change, run
+ * this file with `PSEPHOS_WRITE_VECTORS=1` and read the diff.
  */
 import { strict as assert } from 'node:assert'
 import { createHash } from 'node:crypto'

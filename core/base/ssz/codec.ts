@@ -1,6 +1,6 @@
 /**
- * Encodes and decodes SSZ with the library @chainsafe/ssz. Each format has one {@link Codec}, and each value
- * has exactly one encoding. `schema.ts` says how to declare a format.
+ * Encodes and decodes SSZ with the library @chainsafe/ssz. Each format has one {@link SszCodec}, and each
+ * value has exactly one encoding. `schema.ts` says how to declare a format.
  *
  * Source: the SimpleSerialize (SSZ) specification of Ethereum's consensus layer. Deviation: decoding is
  * strict. The codec encodes each decoded value again, and refuses the input if the bytes differ.
@@ -51,7 +51,7 @@ export interface SszSchema<V> {
   // biome-ignore lint/suspicious/noExplicitAny: only the two functions know the type of the plain value
   readonly type: Type<any>
   readonly toSsz: (value: V) => unknown
-  /** May throw {@link Unreadable}. */
+  /** May throw {@link SszDecodeError}. */
   // biome-ignore lint/suspicious/noExplicitAny: as above
   readonly fromSsz: (plain: any) => V
   /**

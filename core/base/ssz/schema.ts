@@ -1,5 +1,5 @@
 /**
- * Building blocks for declaring SSZ formats. Each format is declared once, as a {@link Schema}. A schema
+ * Building blocks for declaring SSZ formats. Each format is declared once, as a {@link SszSchema}. A schema
  * holds the SSZ type of a value, and converts the value for both encoding and decoding:
  *
  *     import * as ssz from '../base/ssz/index.ts'
@@ -15,7 +15,7 @@
  *
  * Fields are encoded in the order in which they are declared. The compiler checks them against the interface.
  * If a value has a different shape from its encoding, use {@link converted} to add a conversion function for
- * each direction. The function for decoding can refuse a value by throwing {@link Unreadable}.
+ * each direction. The function for decoding can refuse a value by throwing {@link SszDecodeError}.
  *
  * A text is encoded as a list of its UTF-8 bytes. An optional value is encoded as a list of at most one
  * element, because the SSZ specification has not finalised its own optional type.
@@ -159,7 +159,7 @@ export function constant<T extends object>(fields: SszFields<NoInfer<T>>): SszSc
 
 /**
  * Declares a value that is converted with `to` and then encoded with another schema. `back` reverses the
- * conversion, and may throw {@link Unreadable}.
+ * conversion, and may throw {@link SszDecodeError}.
  */
 export function converted<V, W>(
   schema: SszSchema<W>,

@@ -1,7 +1,7 @@
 /**
- * Implements the `GroupArithmetic` interface with the kernel. The kernel always works on a pair of points. If the
- * pair is the two halves of a ciphertext, or g and the public key, both points have the same exponent. A pair
- * may also consist of two unrelated points, each with its own exponents.
+ * Implements the `GroupArithmetic` interface with the kernel. The kernel always works on a pair of points. If
+ * the pair is the two halves of a ciphertext, or g and the public key, both points have the same exponent. A
+ * pair may also consist of two unrelated points, each with its own exponents.
  *
  * Multiplying a ciphertext by a scalar needs the ciphertext's multiples by powers of two. These multiples are
  * computed once and reused for all equations about that ciphertext. The commitments are encoded together at

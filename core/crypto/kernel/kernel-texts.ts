@@ -18,8 +18,8 @@ import type { KernelMemory } from './memory.ts'
 const HASH_BYTES = 32
 
 /**
- * Implements `Arithmetic.proveTexts`. The callback `commit` must compute each record's pairs of points, and
- * return for each record whether its received points are valid. Call `memory.release()` first.
+ * Implements `GroupArithmetic.proveTexts`. The callback `commit` must compute each record's pairs of points,
+ * and return for each record whether its received points are valid. Call `memory.release()` first.
  */
 export function proveTexts(
   memory: KernelMemory,
@@ -87,7 +87,7 @@ export function hashText(memory: KernelMemory, plan: BatchPlan, record: Uint8Arr
   return memory.read(hashes, HASH_BYTES)
 }
 
-/** Implements `Arithmetic.readTexts`. Call `memory.release()` first. */
+/** Implements `GroupArithmetic.readTexts`. Call `memory.release()` first. */
 export function readTexts(
   memory: KernelMemory,
   plan: BatchPlan,

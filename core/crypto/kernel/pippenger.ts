@@ -1,6 +1,6 @@
 /**
- * Computes one sum of many multiples of encoded points on the kernel. Two neighbouring points form a pair,
- * but each point has its own scalar.
+ * Computes one sum of many multiples of encoded points on the kernel, by Pippenger's bucket method. Two
+ * neighbouring points form a pair, but each point has its own scalar.
  */
 import { assert } from '../../base/index.ts'
 import { IDENTITY, ORDER, POINT_BYTES, type Point, pointFromCoordinates } from '../group.ts'

@@ -39,7 +39,7 @@ export interface ArchiveEntry {
 
 export type HashedEntry = ArchiveEntry & { readonly hash: Uint8Array }
 
-/** A data file that is written in pieces, because it may have tens of megabytes. The roll is such a file. */
+/** A data file that is written in chunks, because it may have tens of megabytes. The roll is such a file. */
 export interface LongEntry {
   readonly kind: 'long'
   /** Hash of the whole text, which is ASCII. */
@@ -70,7 +70,7 @@ export function writeArchive(timestamp: number, entries: Iterable<ArchiveEntry>)
 }
 
 /**
- * Like {@link writeArchive}, but for boards larger than memory. Each yielded piece is shorter than 2 *
+ * Like {@link writeArchive}, but for boards larger than memory. Each yielded chunk is shorter than 2 *
  * `pieceBytes`. The caller must not pass an event twice.
  */
 export async function* archivePieces(
@@ -86,7 +86,7 @@ export async function* archivePieces(
       entry.kind === 'long'
         ? longFile(name, entry, timestamp)
         : encodeTarFile({ name, content: utf8(entry.json) }, timestamp)
-    // Split large files into pieces. A shuffle of many ballots takes megabytes, which is too large for one
+    // Split large files into chunks. A shuffle of many ballots takes megabytes, which is too large for one
     // network message.
     for (const part of parts)
       for (let at = 0; at < part.length; at += pieceBytes) {

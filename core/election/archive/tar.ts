@@ -73,7 +73,7 @@ export interface TarLimits {
 
 const ARCHIVE_LIMITS: TarLimits = { files: MAX_ARCHIVE_FILES, fileBytes: MAX_ARCHIVE_FILE_BYTES }
 
-/** Bytes that can be read piece by piece, from memory or from a file that need not fit into memory. */
+/** Bytes that can be read chunk by chunk, from memory or from a file that need not fit into memory. */
 export interface ByteSource {
   readonly length: number
   /** Reads exactly these bytes, which must lie within the source. */
@@ -135,7 +135,7 @@ export function* tarFiles(
   }
 }
 
-/** Reads a tar that arrives in pieces of any size. Holds little more than one file in memory. */
+/** Reads a tar that arrives in chunks of any size. Holds little more than one file in memory. */
 export async function* arrivingTarFiles(
   chunks: AsyncIterable<Uint8Array>,
   limits: TarLimits = ARCHIVE_LIMITS,

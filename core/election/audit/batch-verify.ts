@@ -3,9 +3,9 @@
  * valid, but not what is wrong with the others.
  *
  * With hints (`hints.ts`), all equations of a group of ballots are combined into two randomly weighted sums,
- * and only these sums are checked (`batch-verification/verify-accelerated.ts`). If hints are missing or wrong, each proof's
- * commitments are recomputed and hashed instead. Both methods accept only ballots that `verifyBallot`
- * accepts.
+ * and only these sums are checked (`batch-verification/verify-accelerated.ts`). If hints are missing or
+ * wrong, each proof's commitments are recomputed and hashed instead. Both methods accept only ballots that
+ * `verifyBallot` accepts.
  */
 import {
   arithmetic,

@@ -312,7 +312,7 @@ function* chunksAt(archive: ByteSource, { at, length }: FileLocation): Generator
     yield archive.read(at + done, Math.min(CHUNK_BYTES, length - done))
 }
 
-/** Decodes a file piece by piece. A piece that is not UTF-8 becomes a character that the parsers refuse. */
+/** Decodes a file chunk by chunk. A chunk that is not UTF-8 becomes a character that the parsers refuse. */
 function* textsAt(archive: ByteSource, place: FileLocation): Generator<string, void> {
   for (const chunk of chunksAt(archive, place)) yield fromUtf8(chunk) ?? '\ufffd'
 }

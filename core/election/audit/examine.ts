@@ -35,8 +35,8 @@ export type AuditVerifier = typeof verifyBallots
 
 /**
  * Returns a function that examines the ballots from..to-1. By default, that function first tries to verify
- * the ballots as a batch, directly from their JSON texts (`batch-verify.ts`). `hints` speeds up that step. If the
- * caller passes its own `verify`, the step is skipped.
+ * the ballots as a batch, directly from their JSON texts (`batch-verify.ts`). `hints` speeds up that step. If
+ * the caller passes its own `verify`, the step is skipped.
  */
 export function createExaminer(
   work: BallotWork,

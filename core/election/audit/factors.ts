@@ -1,7 +1,7 @@
 /**
- * Checks that the decryption factors in each trustee's partial decryption are correct (`proofs/factor-proof.ts`).
- * This is part of check A16. An archive alone cannot prove the factors correct, so the proofs come in a
- * separate file. The report gets a note about any decryption that has no such proof.
+ * Checks that the decryption factors in each trustee's partial decryption are correct
+ * (`proofs/factor-proof.ts`). This is part of check A16. An archive alone cannot prove the factors correct,
+ * so the proofs come in a separate file. The report gets a note about any decryption that has no such proof.
  */
 import { equalBytes, listText, ok, type Result, refuse, toHex } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'

@@ -46,7 +46,7 @@ export interface AuditFindings {
   /** Adds the shuffle checks (A19 and A20) to the report. */
   withShuffles(): void
   /**
-   * Returns every check in order. A failing check appears once for each place where it fails, up to
+   * Returns every check in order. A failing check appears once for each location where it fails, up to
    * MAX_AUDIT_FINDINGS times.
    */
   checks(): readonly AuditCheck[]

@@ -21,7 +21,7 @@ export interface TallyForms {
   readonly result: (json: string) => Parsed<AnyResult>
 }
 
-/** The refusal of a text that comes in several pieces. One piece is much longer than any list of sums. */
+/** The refusal of a text that comes in several chunks. One chunk is much longer than any list of sums. */
 const TOO_LONG = refuse('json-malformed', 'too long for an election without rankings or grades')
 
 const HOMOMORPHIC: TallyForms = {

@@ -1,7 +1,7 @@
 /**
  * Defines and writes the hints file of an archive. This file holds the accelerators of the archive's ballots
- * (`batch-verification/accelerator.ts`), which let an audit verify many ballots at once. The file need not be trusted: if a
- * ballot's accelerator is missing or wrong, the ballot is verified without it.
+ * (`batch-verification/accelerator.ts`), which let an audit verify many ballots at once. The file need not be
+ * trusted: if a ballot's accelerator is missing or wrong, the ballot is verified without it.
  *
  * The file begins with 16 bytes of text that name the format, and the hash of the election's JSON. The
  * accelerators follow, in the order of the ballots. They all have the same length. If no accelerator can be

@@ -133,7 +133,7 @@ function auditTally(
   return tally
 }
 
-/** Yields the places at which two tallies differ, or at which only one of them has a ciphertext. */
+/** Yields the locations at which two tallies differ, or at which only one of them has a ciphertext. */
 function* differingCiphertexts(
   a: FlatTally,
   b: FlatTally,

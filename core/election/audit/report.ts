@@ -90,8 +90,8 @@ export interface AuditReport {
    */
   readonly irregular?: number
   /**
-   * Every check in order. A failing check appears once for each place where it fails, up to MAX_AUDIT_FINDINGS
-   * times. One more entry then counts the remaining failures.
+   * Every check in order. A failing check appears once for each location where it fails, up to
+   * MAX_AUDIT_FINDINGS times. One more entry then counts the remaining failures.
    */
   readonly checks: readonly AuditCheck[]
 }

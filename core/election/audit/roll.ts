@@ -41,7 +41,9 @@ export function rollAt(archive: ByteSource, { at, length }: FileLocation): ByteS
   return { length, read: (from, bytes) => archive.read(at + from, bytes) }
 }
 
-/** Why a credential was refused, and the index of the roll's piece (`voters/roll-stream.ts`) that contains it. */
+/**
+ * Why a credential was refused, and the index of the roll's chunk (`voters/roll-stream.ts`) that contains it.
+ */
 export interface BadCredential {
   readonly piece: number
   readonly refused: Result<never, RollRejection>
@@ -49,7 +51,7 @@ export interface BadCredential {
 
 /**
  * Finds the first invalid credential on a roll. To split the work among threads, pass the number of threads
- * as `of` and this thread's index as `share`. Each thread then checks only its own pieces of the roll, and
+ * as `of` and this thread's index as `share`. Each thread then checks only its own chunks of the roll, and
  * the caller picks the result with the lowest `piece`.
  */
 export function findBadCredential(roll: ByteSource, share = 0, of = 1): BadCredential | undefined {

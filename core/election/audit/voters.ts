@@ -1,7 +1,7 @@
 /**
  * Matches each ballot to its voter by looking up the ballot's credential on the roll. The ballots are
  * processed in groups: each group's credentials are sorted, and then compared with the sorted roll in a
- * single pass. This saves memory, because only one group and one piece of the roll are held at a time.
+ * single pass. This saves memory, because only one group and one chunk of the roll are held at a time.
  */
 import { assert } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'

@@ -51,8 +51,8 @@ export interface AcceleratedBallot {
 }
 
 /**
- * An unsigned ballot, with the data for its accelerator (`core/election/batch-verification/accelerator.ts`). `eighths` holds the points of the
- * ballot's ciphertexts and commitments, each divided by 8.
+ * An unsigned ballot, with the data for its accelerator (`core/election/batch-verification/accelerator.ts`).
+ * `eighths` holds the points of the ballot's ciphertexts and commitments, each divided by 8.
  */
 export interface EncryptedBallot {
   readonly unsigned: UnsignedBallot

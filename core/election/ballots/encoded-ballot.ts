@@ -105,7 +105,8 @@ export class EncodedBallot implements Ballot {
 
   /**
    * Returns the accelerator's entries for the points of {@link choicePoints}, without checking them. An entry
-   * is a point divided by 8 (`core/election/batch-verification/accelerator.ts`). Returns undefined if the accelerator has the wrong length.
+   * is a point divided by 8 (`core/election/batch-verification/accelerator.ts`). Returns undefined if the
+   * accelerator has the wrong length.
    */
   choiceEighths(accelerator: Uint8Array): Uint8Array | undefined {
     const { choices, points } = ballotPlan(this.#election)

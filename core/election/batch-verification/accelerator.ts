@@ -32,19 +32,19 @@ export interface AcceleratorLayout {
   readonly points: number
 }
 /**
- * The places (indexes) of an answer's points in the accelerator. Points come in pairs, and each field gives
- * the place of a pair's first point.
+ * The indexes of an answer's points in the accelerator. Points come in pairs, and each field gives
+ * the index of a pair's first point.
  */
 export interface AnswerLayout {
   readonly question: Question
-  /** The place of the alpha of the answer's first ciphertext. */
+  /** The index of the alpha of the answer's first ciphertext. */
   readonly choices: number
   readonly statements: readonly (AnswerStatement & {
-    /** Place of the first branch's commitment A. */
+    /** Index of the first branch's commitment A. */
     readonly commitments: number
   })[]
   /**
-   * Whether the sum of the answer's ciphertexts is hashed and needs a place of its own. With only one
+   * Whether the sum of the answer's ciphertexts is hashed and needs an index of its own. With only one
    * ciphertext, the sum is that ciphertext.
    */
   readonly isSumHashed: boolean

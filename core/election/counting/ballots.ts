@@ -55,7 +55,7 @@ export function remainingAnswers({ answers, withdrawn = [] }: MethodSettings): r
   return Array.from({ length: answers }, (_, answer) => answer).filter((one) => !withdrawn.includes(one))
 }
 
-/** Returns each answer's place on a ballot. Unranked answers share a place after all others. */
+/** Returns each answer's rank on a ballot. Unranked answers share a rank after all others. */
 export function ranksOf(ballot: NumbersBallot): readonly number[] {
   return ballot.map((place) => (place === 0 ? Number.POSITIVE_INFINITY : place))
 }

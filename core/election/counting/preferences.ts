@@ -1,6 +1,6 @@
 /**
  * Reads a ballot as a list of preferences, for the methods that count in rounds. A ballot can have two kinds
- * of mistakes: an empty place before a marked one, and a place that several answers share.
+ * of mistakes: an empty rank before a marked one, and a rank that several answers share.
  */
 import type { MethodSettings, NumbersBallot } from './types.ts'
 
@@ -8,8 +8,8 @@ import type { MethodSettings, NumbersBallot } from './types.ts'
  * The rules for a ballot with a mistake:
  * - `invalid`: the ballot does not count.
  * - `count-until`: the ballot counts up to its first mistake.
- * - `skip-empty`: the ballot passes over empty places, and counts up to the first shared place.
- * - `skip-all`: the ballot passes over empty places and shared places.
+ * - `skip-empty`: the ballot passes over empty ranks, and counts up to the first shared rank.
+ * - `skip-all`: the ballot passes over empty ranks and shared ranks.
  *
  * Validators accept only these names in an election's rules, so a new one needs a new protocol version.
  */
@@ -22,7 +22,7 @@ export interface RoundsSettings extends MethodSettings {
 }
 
 /**
- * Returns the answers that a ballot counts for, best first, or undefined if there are none. The place of a
+ * Returns the answers that a ballot counts for, best first, or undefined if there are none. The rank of a
  * withdrawn answer is no mistake.
  */
 export function preferencesOf(

@@ -54,8 +54,8 @@ interface Pile {
 
 /**
  * Maximum denominator of the exact ballot weights. The denominator doubles in length with each surplus
- * transfer. Once it exceeds this limit, {@link Papers.scale} rounds the weights down to {@link KEPT_BITS}
- * binary places.
+ * transfer. Once it exceeds this limit, {@link BallotPiles.scale} rounds the weights down to
+ * {@link KEPT_BITS} binary places.
  */
 const UNIT_MAX: bigint = 1n << 4096n
 const KEPT_BITS = 1024n

@@ -43,8 +43,8 @@ export interface BrokenTie {
    */
   readonly about: 'seat' | 'turn' | 'exclusion'
   /**
-   * The rule that broke the tie: either the votes in an earlier round, or {@link Settings.tieOrder}. Rounds
-   * are numbered from 1.
+   * The rule that broke the tie: either the votes in an earlier round, or {@link MethodSettings.tieOrder}.
+   * Rounds are numbered from 1.
    */
   readonly by: 'order' | { readonly round: number }
   /** The answers among which the order chose, if earlier rounds left only some of `answers` tied. */

@@ -1,4 +1,7 @@
-/** The types of the threshold key ceremony (specification 4.6). Members are numbered from 1. */
+/**
+ * The types of the key ceremony, a distributed key generation (DKG; specification 4.6). Members are numbered
+ * from 1.
+ */
 import type { Point } from '../../crypto/index.ts'
 import type { Proof } from '../types.ts'
 

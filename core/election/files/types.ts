@@ -16,7 +16,9 @@ export interface Profile {
   readonly picture?: Picture
 }
 
-/** All statements and pictures of an election. They are one file, so no server learns who interests a voter. */
+/**
+ * All statements and pictures of an election. They are one file, so no server learns who interests a voter.
+ */
 export interface Booklet {
   /** A profile for each answer to each question. A list comes before its candidates. */
   readonly profiles: readonly (readonly Profile[])[]

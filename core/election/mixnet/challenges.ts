@@ -22,7 +22,7 @@ export interface ShuffledElection {
 
 /**
  * Hashes the ciphertexts before and after the shuffle (e, e') and the commitments c. Returns a function that
- * derives any piece of the challenges u_1 to u_N from that hash.
+ * derives any chunk of the challenges u_1 to u_N from that hash.
  */
 export function challengesOf(
   { fingerprint }: ShuffledElection,

@@ -56,7 +56,7 @@ import {
 import { countOf, flatRow } from './rows.ts'
 import type { Shuffle } from './shuffle.ts'
 
-/** Number of ciphertexts whose scalars are BigInt values at the same time. Longer pieces are no faster. */
+/** Number of ciphertexts whose scalars are BigInt values at the same time. Longer chunks are no faster. */
 const SHUFFLED_AT_ONCE = 1024
 
 /** Shuffles flat rows of equal length, whose points must be valid. Returns the shuffle in compact form. */
@@ -102,13 +102,13 @@ interface Row {
 
 /** The secrets of the permutation. Lists of scalars are held as words. */
 interface Permutation {
-  /** The old place of the ciphertext in each new place. */
+  /** The old index of the ciphertext in each new index. */
   readonly order: Uint32Array
-  /** The new place of the ciphertext in each old place. */
+  /** The new index of the ciphertext in each old index. */
   readonly places: Uint32Array
-  /** r', the randomness of the re-encryption, by old place. */
+  /** r', the randomness of the re-encryption, by old index. */
   readonly fresh: Uint8Array
-  /** The randomness of the commitments c, by old place. */
+  /** The randomness of the commitments c, by old index. */
   readonly r: Uint8Array
 }
 
@@ -126,8 +126,9 @@ interface Secrets {
 }
 
 /**
- * Returns how many scalars one call of the random source gives. Single calls cost a tenth of a shuffle's time.
- * Short rows still make them, because the test vectors pin the shuffles that a seeded source then gives.
+ * Returns how many scalars one call of the random source gives. Single calls cost a tenth of a shuffle's
+ * time. Short rows still make them, because the test vectors pin the shuffles that a seeded source then
+ * gives.
  */
 const drawnAtOnce = (count: number): number => (count > 2 * SHUFFLED_AT_ONCE ? 64 : 1)
 
@@ -178,7 +179,7 @@ function randomOrder(count: number, random: Random): Uint32Array {
 
 const scalarsOf = (list: Uint8Array, chunk: RecordChunk): readonly bigint[] => scalarsIn(chunkIn(list, chunk))
 
-/** Reads a piece of a list of scalars in the new order. */
+/** Reads a chunk of a list of scalars in the new order. */
 const permuted = (list: Uint8Array, order: Uint32Array, chunk: RecordChunk): readonly bigint[] =>
   Array.from(order.subarray(...chunk), (from) => bigEndian(wordAt(list, from)))
 

@@ -1,4 +1,7 @@
-/** Combines VERIFIED partial decryptions of a flat tally into its result, as `tally/result.ts` does for objects. */
+/**
+ * Combines VERIFIED partial decryptions of a flat tally into its result, as `tally/result.ts` does for
+ * objects.
+ */
 import { type CodedError, concatAll, ok, type Result, refuse, unwrap } from '../../base/index.ts'
 import { arithmetic, bulkFor, decodePoints, modOrder, ORDER } from '../../crypto/index.ts'
 import { MAX_TOTAL_WEIGHT } from '../limits.ts'

@@ -3,13 +3,13 @@
  *
  *     for each ciphertext: factor A B response;  then the factor proof (`proofs/factor-proof.ts`)
  *
- * A and B are the commitments of Belenios' proof (`tally/partial-decryption.ts`), and its challenge c is their hash. For the
- * trustee's public key X, that proof is valid if
+ * A and B are the commitments of Belenios' proof (`tally/partial-decryption.ts`), and its challenge c is
+ * their hash. For the trustee's public key X, that proof is valid if
  *
  *     A = response g + c X      and      B = response alpha + c factor.
  *
- * Each ciphertext gets a 128-bit weight from a hash of everything. The verifier checks the weighted sum of the
- * equations about A, the weighted sum of those about B, and that all points are in the subgroup.
+ * Each ciphertext gets a 128-bit weight from a hash of everything. The verifier checks the weighted sum of
+ * the equations about A, the weighted sum of those about B, and that all points are in the subgroup.
  */
 import { assert, sha256HexOf, toHex } from '../../base/index.ts'
 import {
@@ -72,7 +72,7 @@ const FIELDS = {
   response: { at: 3, words: 1, of: WORDS },
 } as const satisfies Record<string, RecordField>
 
-/** Number of ciphertexts whose nonces exist at the same time. Longer pieces are no faster. */
+/** Number of ciphertexts whose nonces exist at the same time. Longer chunks are no faster. */
 const DECRYPTED_AT_ONCE = 1024
 
 /** Returns the size of a decryption of `count` ciphertexts, with its factor proof. */
@@ -173,7 +173,7 @@ export function compactDecryption(election: Decrypted, key: Point, decryption: S
   })
 }
 
-/** Copies the factors out of a piece of a decryption. The piece must have whole records only. */
+/** Copies the factors out of a chunk of a decryption. The chunk must have whole records only. */
 export function factorsOfChunk(chunk: Uint8Array): Uint8Array {
   assert(chunk.length % (WORDS * WORD_BYTES) === 0, 'a piece of a decryption has whole records')
   return fieldIn(chunk, FIELDS.factor)

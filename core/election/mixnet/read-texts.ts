@@ -1,6 +1,6 @@
 /**
  * Parses Belenios' JSON of tallies, shuffles and decryptions to flat lists, as `texts.ts` writes it. Such a
- * text can have hundreds of megabytes, so it comes in pieces, and only one or two of them are held at a time.
+ * text can have hundreds of megabytes, so it comes in chunks, and only one or two of them are held at a time.
  */
 import { assert, type CodedError, concat, concatAll, ok, type Result, refuse } from '../../base/index.ts'
 import { ciphertextShape } from '../formats/ballot-json.ts'

@@ -1,6 +1,7 @@
 /**
  * Reads long lists of records without an object for each record. A record consists of *words*: encoded points
- * and big-endian scalars of 32 bytes each. The functions that return `StoredBytes` copy nothing until it is read.
+ * and big-endian scalars of 32 bytes each. The functions that return `StoredBytes` copy nothing until it is
+ * read.
  */
 import { assert, bigEndian, concatAll } from '../../base/index.ts'
 import { MAX_BULK_PAIRS, ORDER } from '../../crypto/index.ts'
@@ -18,22 +19,22 @@ export const CIPHERTEXT_BYTES = 64
 /** The records from..to-1 of a list. */
 export type RecordChunk = readonly [from: number, to: number]
 
-/** Splits `count` records into pieces of about equal length. */
+/** Splits `count` records into chunks of about equal length. */
 export function chunksOf(count: number, maxLength: number = MAX_BULK_PAIRS): readonly RecordChunk[] {
   const length = Math.ceil(count / maxLength)
   const start = (i: number): number => Math.floor((i * count) / length)
   return Array.from({ length }, (_, i) => [start(i), start(i + 1)])
 }
 
-/** Reads a piece of a list whose records have `words` words. */
+/** Reads a chunk of a list whose records have `words` words. */
 export function chunkIn(list: StoredBytes, [from, to]: RecordChunk, words = 1): Uint8Array {
   return list.subarray(from * words * WORD_BYTES, to * words * WORD_BYTES)
 }
 
-/** Number of words that are read at a time to be copied or hashed. Longer pieces need new memory pages. */
+/** Number of words that are read at a time to be copied or hashed. Longer chunks need new memory pages. */
 const READ_AT_ONCE = 512
 
-/** Reads a list of words piece by piece, for example to hash it. */
+/** Reads a list of words chunk by chunk, for example to hash it. */
 export function* allChunksIn(list: StoredBytes): Generator<Uint8Array> {
   for (const chunk of chunksOf(list.length / WORD_BYTES, READ_AT_ONCE)) yield chunkIn(list, chunk)
 }
@@ -41,7 +42,7 @@ export function* allChunksIn(list: StoredBytes): Generator<Uint8Array> {
 /** Number of bytes that {@link wholeOf} reads at a time. */
 const COPIED_AT_ONCE: number = READ_AT_ONCE * WORD_BYTES
 
-/** Reads all bytes into a new array. It reads piece by piece, so that no second copy exists meanwhile. */
+/** Reads all bytes into a new array. It reads chunk by chunk, so that no second copy exists meanwhile. */
 export function wholeOf(stored: StoredBytes): Uint8Array {
   const whole = new Uint8Array(stored.length)
   for (let from = 0; from < whole.length; from += COPIED_AT_ONCE)
@@ -75,7 +76,7 @@ export function joined(parts: readonly StoredBytes[]): StoredBytes {
   }
 }
 
-/** Makes a list of `count` records of `words` words, whose pieces are computed when they are read. */
+/** Makes a list of `count` records of `words` words, whose chunks are computed when they are read. */
 export function computed(
   count: number,
   words: number,

@@ -1,5 +1,5 @@
 /**
- * Writes Belenios' JSON of flat tallies, shuffles, decryptions and results in pieces of UTF-8. The bytes are
+ * Writes Belenios' JSON of flat tallies, shuffles, decryptions and results in chunks of UTF-8. The bytes are
  * those of `shuffle.ts` and `formats/tally-json.ts`. Each text can be read any number of times.
  */
 import { bigEndian, toHex, utf8 } from '../../base/index.ts'
@@ -30,7 +30,7 @@ type Questions = readonly AnyQuestion[]
 type Text = string | (() => string) | readonly Text[]
 type Write = (record: Uint8Array) => string
 
-/** Number of elements in one piece of text, which then has at most 100 kB. */
+/** Number of elements in one chunk of text, which then has at most 100 kB. */
 const WRITTEN_AT_ONCE = 512
 
 const point =

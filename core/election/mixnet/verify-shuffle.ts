@@ -62,7 +62,7 @@ import {
 import { countOf, flatRow } from './rows.ts'
 import type { ShuffleProof } from './shuffle.ts'
 
-/** One less than the kernel takes, because each piece also needs the c^ before it. */
+/** One less than the kernel takes, because each chunk also needs the c^ before it. */
 const VERIFIED_AT_ONCE: number = MAX_BULK_PAIRS - 1
 
 const INVALID_POINT = 'it has an invalid point'
@@ -146,7 +146,7 @@ interface Sums {
   readonly lastCHat: Point
 }
 
-/** Adds up the terms piece by piece. Returns a description of the fault if a point or scalar is invalid. */
+/** Adds up the terms chunk by chunk. Returns a description of the fault if a point or scalar is invalid. */
 function sumsOf(
   election: ShuffledElection,
   before: StoredBytes,

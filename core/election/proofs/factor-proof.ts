@@ -159,7 +159,7 @@ export function factorStatement(
   return { key, alphas, factors, digest: sha256HexOf(hashed()) }
 }
 
-/** Derives the 128-bit weights for a piece of the factors. */
+/** Derives the 128-bit weights for a chunk of the factors. */
 export function factorWeights({ digest }: FactorStatement, [from, to]: RecordChunk): readonly bigint[] {
   return shortWeights(`factor-weights|${digest}`, from, to - from)
 }

@@ -132,7 +132,7 @@ export function sealEnvelopes(
   return concatAll([encodeShareProof({ index, challenge, response: respond(w, share) }), ...lines])
 }
 
-/** Verifies a member's answer as a whole. Takes no secret, so anybody gets the same verdict. Never throws. */
+/** Verifies a member's answer as a whole. Takes no secret, so anybody gets the same result. Never throws. */
 export function verifyEnvelopes(
   asked: EnvelopeSubject,
   bytes: Uint8Array,

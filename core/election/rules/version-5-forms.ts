@@ -2,7 +2,7 @@
 import { majoritiesOf } from './base.ts'
 import type { QuestionRule } from './types.ts'
 
-/** Returns the place of each such form in a question of a draft file, such as `['costs', 2]`. */
+/** Returns the location of each such form in a question of a draft file, such as `['costs', 2]`. */
 export function newerForms(rule: QuestionRule): readonly (readonly (string | number)[])[] {
   const places: (string | number)[][] = 'cannotWin' in rule ? [['cannotWin']] : []
   for (const [k, { base }] of majoritiesOf(rule).entries()) {

@@ -104,7 +104,7 @@ export const encodedAlphas: (tally: EncryptedTally) => Uint8Array = memoize((tal
 /** Number of ciphertexts whose proofs are verified together, so that they share one field inversion. */
 const VERIFIED_AT_ONCE = 256
 
-/** A partial decryption with its tally: the lengths of their rows, and any piece of their proofs. */
+/** A partial decryption with its tally: the lengths of their rows, and any chunk of their proofs. */
 export interface StatedDecryption
   extends Readonly<Record<'ciphertexts' | 'factors' | 'proofs', readonly number[]>> {
   /** Counts through all rows. It is called only if the lengths agree. */

@@ -66,7 +66,9 @@ function less(whole: bigint | undefined, parts: readonly (bigint | undefined)[])
   return whole !== undefined && parts.every((part) => part !== undefined) ? whole - sumOf(parts) : undefined
 }
 
-/** Returns the fewest votes that reach a share of `whole`. It is at least 1, so nothing wins without votes. */
+/**
+ * Returns the fewest votes that reach a share of `whole`. It is at least 1, so nothing wins without votes.
+ */
 export function neededFor({ comparison, numerator, denominator }: RequiredShare, whole: bigint): bigint {
   const product = whole * BigInt(numerator)
   const roundedDown = product / BigInt(denominator)

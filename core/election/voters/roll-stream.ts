@@ -1,5 +1,5 @@
 /**
- * Reads the canonical JSON of a roll piece by piece, so that the whole roll never has to be in memory.
+ * Reads the canonical JSON of a roll chunk by chunk, so that the whole roll never has to be in memory.
  * `roll.ts` says what a roll is.
  */
 import { type CodedError, hexDigit, ok, type Result, refuse } from '../../base/index.ts'
@@ -19,7 +19,7 @@ export type RollRejection = CodedError<
 
 /**
  * A whole roll or a part of it, stored in flat arrays that take 40 bytes per voter. A *line* is one voter's
- * item in the roll's JSON, and the voter's *place* is the index of that line.
+ * item in the roll's JSON, and the voter's *roll index* is the number of that line.
  */
 export interface FlatRoll {
   readonly voters: number
@@ -29,7 +29,7 @@ export interface FlatRoll {
   readonly weights: Float64Array
 }
 
-/** Number of voters in each piece except the last. */
+/** Number of voters in each chunk except the last. */
 export const STREAM_CHUNK_VOTERS = 8192
 const DIGITS: number = 2 * POINT_BYTES
 const MAX_WEIGHT_DIGITS = 13
@@ -41,7 +41,7 @@ const NO_LIST = 'not the canonical JSON of a list'
 const NO_LINE = 'is not "point" or "point,weight"'
 
 /**
- * Yields a roll's pieces in order, and stops after the first refusal. Does not check the credentials;
+ * Yields a roll's chunks in order, and stops after the first refusal. Does not check the credentials;
  * `credentialsRejection` does that.
  */
 export function* streamRoll(
@@ -67,8 +67,8 @@ export function* streamRoll(
 }
 
 /**
- * Reads up to STREAM_CHUNK_VOTERS lines, or fewer if the roll ends. `before` is the number of lines in the preceding
- * pieces.
+ * Reads up to STREAM_CHUNK_VOTERS lines, or fewer if the roll ends. `before` is the number of lines in the
+ * preceding chunks.
  */
 function readLines(
   text: Uint8Array,

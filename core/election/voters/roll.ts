@@ -57,7 +57,7 @@ export function parsePublicCredentials(
   return roll.ok ? ok({ entries: rollEntries(roll.value), weighted: roll.value.isWeighted }) : roll
 }
 
-/** Returns a roll's entries from place `from` up to `to`, with an object for each. */
+/** Returns a roll's entries from index `from` up to `to`, with an object for each. */
 export function rollEntries(roll: FlatRoll, from = 0, to: number = roll.voters): readonly RollEntry[] {
   const entries: RollEntry[] = []
   for (let index = from; index < Math.min(to, roll.voters); index++)

@@ -1,9 +1,9 @@
 /**
- * Encodes and decodes a *referring block*: the short form in which a block is sent to a node that already has
+ * Encodes and decodes a *compact block*: the short form in which a block is sent to a node that already has
  * most of its transactions. It is encoded like any block, but a transaction may be replaced by its id. An
  * element of 32 bytes is always an id, because no transaction is that short.
  *
- * Validators sign only the header, which commits to the full transactions. So a referring block cannot be
+ * Validators sign only the header, which commits to the full transactions. So a compact block cannot be
  * trusted until `resolve` has filled in the transactions and checked them against the header.
  */
 import { assert, type CodedError, ok, type Result, refuse, toHex } from '../../base/index.ts'

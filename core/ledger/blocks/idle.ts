@@ -44,8 +44,8 @@ export function restsUntil(state: State): number | undefined {
 }
 
 /**
- * Returns the milliseconds after which an empty block is due if the network does not rest. A slow heartbeat is
- * so much shorter than a standstill that it hides none.
+ * Returns the milliseconds after which an empty block is due if the network does not rest. A slow heartbeat
+ * is so much shorter than a standstill that it hides none.
  */
 export function heartbeatAfter(state: State): number {
   const { head, inside } = state

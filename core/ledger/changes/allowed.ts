@@ -83,7 +83,9 @@ function olderPhaseError(record: ElectionRecord, { kind }: PlanChange): string |
   return isHeld && kind !== 'move' && kind !== 'close' ? 'the voting has ended; reopen it first' : undefined
 }
 
-/** Returns the time from which registrars can give up a count; undefined if the election is not being counted. */
+/**
+ * Returns the time from which registrars can give up a count; undefined if the election is not being counted.
+ */
 export function givingUpFrom(record: ElectionRecord): number | undefined {
   const count = COUNTING.includes(statusOf(record)) ? record.ending?.count : undefined
   return count && count.failsAt - Math.max(0, course.countMsOf(record) - limits.GIVE_UP_MS)
@@ -124,7 +126,9 @@ export function faultOfChange(record: ElectionRecord, change: PlanChange, time: 
   }
 }
 
-/** Returns the requests that have a signature here, have not expired, and ask for a possible change of plans. */
+/**
+ * Returns the requests that have a signature here, have not expired, and ask for a possible change of plans.
+ */
 export function openRequests(record: ElectionRecord, time: number): readonly PendingChange[] {
   const asked = (record.requests?.waiting ?? []).flatMap(({ act, reason, expiresAt, signers, retracted }) =>
     isPlanChange(act) ? [{ request: { change: act, reason, expiresAt }, signers, retracted }] : [],

@@ -1,7 +1,7 @@
 /**
  * Links an election without a result to its corrected copy. The copy's draft names the original, but the
- * original names the copy only once registrars have accepted the copy's roll. So the administrator alone cannot
- * lead voters anywhere, and an election has at most one successor.
+ * original names the copy only once registrars have accepted the copy's roll. So the administrator alone
+ * cannot lead voters anywhere, and an election has at most one successor.
  *
  * Remaining risks (docs/security/risks.md):
  * - The copy lacks later changes to the original. Only the maker of the codes vouches that the copy has the
@@ -93,7 +93,8 @@ function askedText(election: WithCompanion): string {
 
 /**
  * If an election whose roll was just accepted is a copy, puts it in the place of its original. The copy of an
- * electorate takes over the poll's withdrawals, because the poll's verdict needs the same ones in all of them.
+ * electorate takes over the poll's withdrawals, because the poll's verdict needs the same ones in all of
+ * them.
  */
 export function replaceOriginal(copy: ElectionState, { find, touch }: ApplyContext): ElectionState {
   const { corrects } = companionOf(copy.record)

@@ -1,6 +1,6 @@
 /**
  * Gives out spare credentials and revokes others. Belenios' roll never changes, so it includes the spares
- * from the start, and registrars sign their places with it. The ledger refuses the ballots of a spare until
+ * from the start, and registrars sign their indexes with it. The ledger refuses the ballots of a spare until
  * it is given out. In the archive, an unused spare or a revoked credential is a voter who abstained.
  *
  * Remaining risks (docs/security/risks.md):

@@ -78,7 +78,7 @@ export async function* boardEntries(
 }
 
 /**
- * Streams the same entries as {@link boardEntries}, but yields long files in pieces, for slow readers. `text`
+ * Streams the same entries as {@link boardEntries}, but yields long files in chunks, for slow readers. `text`
  * returns a ballot's JSON, given its id.
  */
 export function boardStream(

@@ -4,8 +4,8 @@
  *
  *   C1  A closed election has a deadline. Time in which the network stalls does not count towards it, and it
  *       runs only once no other member of the election's poll or series can get ballots.
- *   C2  The election is *due* at its deadline, or if it has no reason to wait (`reasonToWait`). So one registrar
- *       can delay a count, but not block it. A draft that says nothing is due at its closing.
+ *   C2  The election is *due* at its deadline, or if it has no reason to wait (`reasonToWait`). So one
+ *       registrar can delay a count, but not block it. A draft that says nothing is due at its closing.
  *   C3  The counts of a poll or series begin in one block, when all members are due.
  *   C4  A copy that still votes is no member of C3. It holds the others until their release or deadline.
  *   C5  With the provision `reconcile`, only the release makes an election due. Its deadline only ends C4.
@@ -40,7 +40,9 @@ export interface CountWait {
   readonly awaits: CountAwaits | undefined
 }
 
-/** The facts about a poll or series on which the wait of each member depends. Times are 0 if there is none. */
+/**
+ * The facts about a poll or series on which the wait of each member depends. Times are 0 if there is none.
+ */
 interface Company {
   /** The last closing that is still ahead: of a member that is no copy, and of a copy. */
   readonly votesUntil: number
@@ -132,8 +134,9 @@ function isReleased(record: ElectionRecord): boolean {
 }
 
 /**
- * Counts the strikes that lack signatures, even if these have lapsed, and those that a copy lacks of any of its
- * originals. The ledger cannot carry them over, because a voter has an unrelated credential in each election.
+ * Counts the strikes that lack signatures, even if these have lapsed, and those that a copy lacks of any of
+ * its originals. The ledger cannot carry them over, because a voter has an unrelated credential in each
+ * election.
  */
 export function unfinishedStrikes(record: ElectionRecord, find: FindRecord): number {
   const originals = provisionsOf(record).paper === false ? [] : originalsOf(record, find)

@@ -1,7 +1,8 @@
 /**
- * Implements the threshold key ceremony as a state machine (Belenios specification 4.6, which calls it
- * "Pedersen"). It adds commitments, and complaints that anyone can check. The trustees' daemons run the
- * ceremony by sending transactions. No person takes part, and no party ever has the whole private key.
+ * Implements the key ceremony, a distributed key generation (DKG), as a state machine (Belenios specification
+ * 4.6, which calls it "Pedersen"). It adds commitments, and complaints that anyone can check. The trustees'
+ * daemons run the ceremony by sending transactions. No person takes part, and no party ever has the whole
+ * private key.
  *
  * The *members* are the trustees that share the threshold key. Each mandatory trustee has a key of its own
  * instead. Each member chooses a secret polynomial. Its *public coefficients* are the points g^a, one for
@@ -29,8 +30,8 @@
  * cheated, and the cheater is left out (T18). If fewer members remain than the threshold, the election is
  * abandoned. The ceremony always ends, because each attempt has fewer members than the one before.
  *
- * ceremony-time.ts defines the deadlines, and when too little time is left for the remaining steps.
- * ceremony-grace.ts shortens the steps in the ceremony of an exchange or a motion.
+ * deadlines.ts defines the deadlines, and when too little time is left for the remaining steps.
+ * grace-period.ts shortens the steps in the ceremony of an exchange or a motion.
  *
  * Differences from the specification:
  * - The commitments are new. Without them, as in version 1 of Belenios, the last dealer can choose the key

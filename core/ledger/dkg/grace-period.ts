@@ -8,8 +8,8 @@
  * their parts. So even if the others miss the deadline, enough members remain. A delay that affects all
  * trustees alike does not start the grace period.
  *
- * From protocol version 5 on, the ceremony of a motion has a short grace period, because a hall waits. It lasts
- * a heartbeat and a round, so that one faulty proposer cannot have an honest trustee left out.
+ * From protocol version 5 on, the ceremony of a motion has a short grace period, because a hall waits. It
+ * lasts a heartbeat and a round, so that one faulty proposer cannot have an honest trustee left out.
  */
 import { exchangeIn, exchangeUuid } from '../../election/internal.ts'
 import { applies } from '../protocol-version.ts'

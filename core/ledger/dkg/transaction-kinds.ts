@@ -1,6 +1,6 @@
 /**
  * Defines the six kinds of transaction of a key ceremony. ceremony.ts has the steps that they go through, and
- * verify-ceremony.ts their proofs.
+ * verify-proofs.ts their proofs.
  */
 
 import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'

@@ -46,7 +46,7 @@ export const NEW_DRAFT: KindRules<'draft'> = {
   cost: 'none',
 }
 
-// Cached, because the transaction pool checks a pending draft repeatedly, and these results do not depend on
+// Cached, because the mempool checks a pending draft repeatedly, and these results do not depend on
 // the state.
 const depthOf = memoize(checkExtraDepth)
 const formOf = memoize(checkDraftForm)

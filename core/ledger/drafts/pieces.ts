@@ -82,7 +82,7 @@ function checkPiece({ record }: ElectionState, piece: TransactionOf<'filePiece'>
     : refuse('piece-invalid', `the companion names no such content as piece ${piece.index}`)
 }
 
-// Cached, because the transaction pool checks a pending piece repeatedly.
+// Cached, because the mempool checks a pending piece repeatedly.
 const nameOf = memoize(pieceName)
 
 /** Records that the transaction `id` holds the piece with this index. */

@@ -50,7 +50,7 @@ function checkReturnKey(
 }
 
 /**
- * Verifies a key that has passed {@link checkReturnKey}. The verdict never changes, because the ceremony is
+ * Verifies a key that has passed {@link checkReturnKey}. The result never changes, because the ceremony is
  * done.
  */
 function verifyReturnKey({ record, ceremony }: ElectionEntry, { key }: TransactionOf<'returnKey'>): Checked {

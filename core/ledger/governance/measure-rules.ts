@@ -14,9 +14,9 @@
  * - M6: From protocol version 6 on, a change of offices is checked against the offices at its own height. It
  *   *overtakes* the decided changes of later heights: those that then break M2 or M3 are dropped.
  * - M7: A change of offices takes effect within `nearBlocks`, or together with a decided one, so that it can
- *   undo an older distant admission. Pools apply this rule in every protocol version.
+ *   undo an older distant admission. Mempools apply this rule in every protocol version.
  *
- * Validators that run different releases of Node.js must reach the same verdict, so the rules must not depend
+ * Validators that run different releases of Node.js must reach the same result, so the rules must not depend
  * on the JavaScript engine. For example, they must not use \p{...} in regular expressions.
  *
  * Remaining risks (docs/security/risks.md):

@@ -19,7 +19,7 @@ import { hasAuthor, isInLongerForm } from '../transactions/transaction-ssz.ts'
 import { kindOf, uuidOf } from './kinds.ts'
 
 /**
- * Checks whether a transaction may enter the pool at `time`. Verifies no proofs. The limits on each party
+ * Checks whether a transaction may enter the mempool at `time`. Verifies no proofs. The limits on each party
  * apply even if the network's protocol version lets blocks exceed them.
  */
 export function checkTransaction(state: State, transaction: Transaction, time: number): Checked {
@@ -86,7 +86,9 @@ function checkOnElection(
   return refuse('wrong-phase', `the election is in phase ${phase}, this belongs to ${phases.join(' or ')}`)
 }
 
-/** Refuses a removed key. A removed trustee makes no new keys, but still decrypts with the shares that it has. */
+/**
+ * Refuses a removed key. A removed trustee makes no new keys, but still decrypts with the shares that it has.
+ */
 function checkOffice(transaction: Transaction, { state }: CheckContext): Checked {
   if ('registrar' in transaction) return checkNotRemoved(state, 'registrar', transaction.registrar)
   if ('administrator' in transaction)

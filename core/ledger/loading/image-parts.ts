@@ -45,9 +45,9 @@ export interface ElectionParts extends EntryParts {
   /** The chunks of rolls, by the registrar's key in hexadecimal, then by the chunk's index. */
   readonly chunks: Map<string, Map<number, Uint8Array>>
   readonly board: BoardParts
-  /** For each place on the roll, the entry that says which registrars have struck off that voter. */
+  /** For each index on the roll, the entry that says which registrars have struck off that voter. */
   readonly strikes: Map<number, Uint8Array>
-  /** Ciphertexts for rankings and grades, by the voter's place on the roll. */
+  /** Ciphertexts for rankings and grades, by the voter's index on the roll. */
   readonly numbers: Map<number, Uint8Array>
   /** The accepted shuffles, followed by the decryptions, numbered from 0. */
   readonly mixed: Map<number, Uint8Array>
@@ -61,7 +61,7 @@ export interface ElectionParts extends EntryParts {
 
 /**
  * Size of one ballot's slot in a page: a byte that marks the slot as used, the ballot's id and the voter's
- * place.
+ * index.
  */
 const SLOT_BYTES: number = BOARD_ENTRY_BYTES + 1
 const PAGE_SLOTS = 1024

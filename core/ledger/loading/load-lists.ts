@@ -44,7 +44,7 @@ import { type BoardParts, damaged, type ElectionParts, unwrapOrDamaged } from '.
 import { loadNumbers, withMixnet } from './load-mixnet.ts'
 import { hashedList, SLICE_VALUES, type SlicedWork } from './slices.ts'
 
-/** Returns the election with its lists. Throws `Damage` if they are not those of its record. */
+/** Returns the election with its lists. Throws `DamagedImageError` if they are not those of its record. */
 export function* rebuildLists(
   { index, record, ceremony }: ElectionEntry,
   parts: ElectionParts,
@@ -138,7 +138,7 @@ function* loadBoard(
 > {
   const { paper, safeguards } = record
   const voters = roll?.voters ?? 0
-  /** By place on the roll: the position of the voter's last ballot plus one, or 0 if there is none. */
+  /** By index on the roll: the position of the voter's last ballot plus one, or 0 if there is none. */
   const last = new Uint32Array(voters)
   const rollIndexes = new Uint32Array(board.length())
   const again: number[] = []
@@ -204,7 +204,7 @@ function* loadSeen(board: BoardParts): SlicedWork<IdTrie> {
   return seen
 }
 
-/** Yields the places of all credentials that are revoked, or whose voters are struck off. */
+/** Yields the indexes of all credentials that are revoked, or whose voters are struck off. */
 function* markedIndexes(
   roll: StoredRoll,
   record: ElectionRecord,

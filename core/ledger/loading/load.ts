@@ -76,8 +76,8 @@ export async function loadStateFrom(
 export type ReadImage = (range: KeyRange) => AsyncIterable<readonly [Uint8Array, Uint8Array]>
 
 /**
- * Loads the state with its ended elections evicted (state/eviction.ts). It reads and checks every entry except
- * their lists. Errors thrown by `read` are not caught.
+ * Loads the state with its ended elections evicted (state/eviction.ts). It reads and checks every entry
+ * except their lists. Errors thrown by `read` are not caught.
  */
 export async function loadLiveState(
   genesis: Genesis,

@@ -1,7 +1,7 @@
 /**
  * Defines the *start cache*, which spares a starting node from decoding and hashing the records of ended
- * elections. That takes a millisecond for each. For every evicted election, the cache has the record's root and
- * brief, and the SHA-256 of the stored record, ceremony and companion from which they were computed.
+ * elections. That takes a millisecond for each. For every evicted election, the cache has the record's root
+ * and brief, and the SHA-256 of the stored record, ceremony and companion from which they were computed.
  *
  * An item is used only for exactly those bytes, and the roots must still give the certified state root. So a
  * missing, old or damaged cache only costs time.

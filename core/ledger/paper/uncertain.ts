@@ -1,4 +1,6 @@
-/** Counts the ballots that a result may have too many or too few. Verdicts and voiding share these figures. */
+/**
+ * Counts the ballots that a result may have too many or too few. Verdicts and voiding share these figures.
+ */
 import { applies } from '../protocol-version.ts'
 import { madeStrikes } from '../record/course.ts'
 import { statusOf } from '../record/status.ts'

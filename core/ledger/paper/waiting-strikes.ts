@@ -1,10 +1,11 @@
 /**
  * Collects the signatures under the strike of one voter, from protocol version 5 on. Each voter's strike is a
- * request of its own, because the registrars' lists differ. The signatures are kept with the voter's credential
- * (paper.ts) or ticket (tickets.ts). The record only counts the waiting strikes, so it stays small.
+ * request of its own, because the registrars' lists differ. The signatures are kept with the voter's
+ * credential (paper.ts) or ticket (tickets.ts). The record only counts the waiting strikes, so it stays
+ * small.
  *
- * A waiting strike lapses four days after its first signature, and its signatures are then void. But its voter
- * may have voted on paper, so the record counts it until it is made or retracted.
+ * A waiting strike lapses four days after its first signature, and its signatures are then void. But its
+ * voter may have voted on paper, so the record counts it until it is made or retracted.
  */
 import { MAX_REQUEST_MS, STRIKE_LAPSE_STEP_MS } from '../limits.ts'
 import { everSeatOf, successionsOf } from '../record/registrars.ts'

@@ -1,7 +1,7 @@
 /**
  * Creates and verifies proofs for the list of a network's elections. Each election is proved by an outline
  * (outline.ts), whose Merkle branch also proves the election's position and the length of the list. So a peer
- * cannot leave out an election unnoticed, and clients can read the list in pieces. If the network has no
+ * cannot leave out an election unnoticed, and clients can read the list in pages. If the network has no
  * elections, the proof shows that the set of uuids is empty.
  *
  * The state root does not cover the set of live elections (those neither tallied nor abandoned). So a peer

@@ -1,6 +1,6 @@
 /**
- * Encodes and decodes the proofs of answers.ts in SSZ, for use in peers' answers and in receipts. The
- * decoders check only the format, and answers.ts verifies the content.
+ * Encodes and decodes the proofs of queries.ts in SSZ, for use in peers' answers and in receipts. The
+ * decoders check only the format, and queries.ts verifies the content.
  */
 import * as ssz from '../../base/ssz/index.ts'
 import * as limits from '../limits.ts'

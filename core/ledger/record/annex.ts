@@ -39,7 +39,9 @@ const wrappedCompanion = memoizeByDraft(({ companion }) =>
   companion === undefined ? undefined : { text: companion },
 )
 
-/** Returns a record as it is encoded: with its annex unless that would be empty, and without a derived reason. */
+/**
+ * Returns a record as it is encoded: with its annex unless that would be empty, and without a derived reason.
+ */
 export function annexed(whole: ElectionRecord): AnnexedRecord {
   const record = withoutReason(whole)
   const details = allTotals(record).map((totals) => totals.details)

@@ -1,8 +1,8 @@
 /**
  * Implements the ledger's rules for ticket exchanges (`core/election/exchange/exchange.ts`). To the ledger,
- * an exchange is an ordinary election with a shorter key ceremony (core/ledger/dkg/grace-period.ts). Voters' devices need
- * an exchange's public key before the exchange's roll is complete. The devices compute that key from the
- * ceremony, so that they need not trust a registrar.
+ * an exchange is an ordinary election with a shorter key ceremony (core/ledger/dkg/grace-period.ts). Voters'
+ * devices need an exchange's public key before the exchange's roll is complete. The devices compute that key
+ * from the ceremony, so that they need not trust a registrar.
  */
 import { equalBytes, toHex } from '../../base/index.ts'
 import { type AnyElection, electionKey } from '../../election/index.ts'

@@ -42,7 +42,9 @@ export function holderOf(record: ElectionRecord, find: FindRecord): ElectionReco
   }
 }
 
-/** Returns the members of the complete poll in which an election or its original is; none if there is none. */
+/**
+ * Returns the members of the complete poll in which an election or its original is; none if there is none.
+ */
 export function electoratesOf(record: ElectionRecord, find: FindRecord): readonly ElectionRecord[] {
   const { draft, ending } = originOf(record, find)
   const length = ending?.electorates ?? 0

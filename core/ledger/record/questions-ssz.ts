@@ -1,7 +1,7 @@
 /**
  * Encodes a draft's questions in SSZ. Homomorphic questions (whose votes are added up) keep the encoding of
  * protocol version 1, which had no other type of question. Any other question is stored as its Belenios JSON,
- * cut into pieces that fill the `answers` array. Such a question is marked by `min` = 1 and `max` = 0, a
+ * cut into chunks that fill the `answers` array. Such a question is marked by `min` = 1 and `max` = 0, a
  * combination that no homomorphic question can have.
  */
 import { equalBytes, utf8 } from '../../base/index.ts'
@@ -18,7 +18,7 @@ import * as limits from '../limits.ts'
 
 const TEXT = ssz.textUpTo(limits.MAX_TEXT_BYTES)
 /**
- * Maximum number of UTF-16 units in one piece of a question's JSON. Each unit takes at most three bytes of
+ * Maximum number of UTF-16 units in one chunk of a question's JSON. Each unit takes at most three bytes of
  * UTF-8.
  */
 const CHUNK_LENGTH: number = Math.floor(limits.MAX_TEXT_BYTES / 3)

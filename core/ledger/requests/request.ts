@@ -12,8 +12,8 @@
  *   R5  A registrar supports one set of paper totals at a time. Once a set is agreed, all others lose their
  *       signatures, so that no registrar can replace it alone by joining an old mistake.
  *
- * Strikes add up for each voter instead (strikes.ts). A roll is signed by `rollSignature`, which belongs to the
- * roll's steps and lapses at the opening; a request only retracts that signature.
+ * Strikes add up for each voter instead (strikes.ts). A roll is signed by `rollSignature`, which belongs to
+ * the roll's steps and lapses at the opening; a request only retracts that signature.
  */
 import { equalBytes, ok, refuse, toHex, unreachable } from '../../base/index.ts'
 import { isVoterChange } from '../changes/allowed.ts'
@@ -283,7 +283,9 @@ function applyRequest(state: State, signature: Signature, block: ApplyContext, {
   return state
 }
 
-/** Once a member is cancelled, the others must be released anew, because it may get a copy that votes later. */
+/**
+ * Once a member is cancelled, the others must be released anew, because it may get a copy that votes later.
+ */
 function dropReleasesBeside({ draft }: ElectionRecord, { find, touch }: ApplyContext): void {
   const { record } = find(draft.uuid)!
   if (statusOf(record) !== 'cancelled') return

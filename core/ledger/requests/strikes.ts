@@ -77,8 +77,8 @@ export function applyStrikes(
 }
 
 /**
- * Splits voters, in any order, into the acts of a registrar's next requests. A retraction advances the step, so
- * retract one list at a time, each with the newest record.
+ * Splits voters, in any order, into the acts of a registrar's next requests. A retraction advances the step,
+ * so retract one list at a time, each with the newest record.
  */
 export function strikeActs(
   record: ElectionRecord,

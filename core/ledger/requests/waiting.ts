@@ -19,8 +19,8 @@ export function isSpent({ requests }: ElectionRecord, id: Uint8Array): boolean {
 }
 
 /**
- * Returns the requests that have not expired and whose act is possible in this election. One that names several
- * elections may have its signatures in another one.
+ * Returns the requests that have not expired and whose act is possible in this election. One that names
+ * several elections may have its signatures in another one.
  */
 export function waitingRequestsOf(record: ElectionRecord, time: number): readonly WaitingRequest[] {
   return (record.requests?.waiting ?? []).filter(
@@ -67,8 +67,8 @@ function sortedParts(parts: readonly RequestPart[]): readonly RequestPart[] {
 
 /**
  * Returns the request that a registrar should sign for these acts: an equal one that waits, or else `wanted`
- * with its parts in order. A new request expires a little earlier if its id is used up. `records` are those of
- * the request's elections.
+ * with its parts in order. A new request expires a little earlier if its id is used up. `records` are those
+ * of the request's elections.
  */
 export function requestToSign(
   records: readonly ElectionRecord[],
@@ -155,7 +155,9 @@ export function withWaiting<E extends ElectionEntry>(
   })
 }
 
-/** Drops the requests that have expired, and lets strikes lapse. Returns the same object if nothing changes. */
+/**
+ * Drops the requests that have expired, and lets strikes lapse. Returns the same object if nothing changes.
+ */
 export function withoutExpired<E extends ElectionEntry>(election: E, time: number): E {
   if (election.record.requests === undefined) return election
   const before = requestsOf(election.record)

@@ -142,8 +142,9 @@ function verifyChunk(chunk: TransactionOf<'rollChunk'>): Checked {
     if (error !== undefined)
       return refuse('roll-invalid', `entry ${i} of chunk ${index}: ${toHex(credential)}: ${error}`)
   }
-  // If the roll has only one chunk, check the roll's hash here, before the chunk enters the pool. Otherwise
-  // each validator would keep an invalid roll in its pool until it tried to put the roll into a block.
+  // If the roll has only one chunk, check the roll's hash here, before the chunk enters the mempool.
+  // Otherwise each validator would keep an invalid roll in its mempool until it tried to put the roll into a
+  // block.
   const whole = chunk.count === 1 ? withChunk(newPendingRoll(chunk), index, flatEntries(entries)) : undefined
   return whole?.ok === false ? whole : ok(undefined)
 }

@@ -1,5 +1,5 @@
 /**
- * An immutable set of places (indexes) on a roll, with one bit for each place. The set is not part of any
+ * An immutable set of indexes on a roll, with one bit for each index. The set is not part of any
  * state root. It fits into the CPU cache, so a lookup is much faster than a lookup in an election's Merkle
  * lists.
  */
@@ -8,7 +8,7 @@
 const PART_BYTES = 512
 const PART_BITS: number = 8 * PART_BYTES
 
-/** The parts of the set, in order. A part is undefined if none of its places is in the set. */
+/** The parts of the set, in order. A part is undefined if none of its indexes is in the set. */
 export type BitSet = readonly (Uint8Array | undefined)[]
 
 export const EMPTY_BIT_SET: BitSet = []

@@ -1,6 +1,6 @@
 /**
- * Sums an election up for code that walks through all elections. After a start, a node decodes the record of an
- * ended election only when it is read (loading/start-cache.ts), and such a walk would read them all.
+ * Sums an election up for code that walks through all elections. After a start, a node decodes the record of
+ * an ended election only when it is read (loading/start-cache.ts), and such a walk would read them all.
  */
 import { exchangeIn } from '../../election/internal.ts'
 import { closingOf } from '../record/course.ts'
@@ -15,7 +15,7 @@ export interface ElectionBrief extends Pick<ElectionRecord, 'administrator' | 'p
   /** The time of its declaration or cancellation, or else of its closing. */
   readonly endsAt: number
   readonly isExchange: boolean
-  /** Its size; see used-places.ts. */
+  /** Its size; see record/quota-usage.ts. */
   readonly places: number
 }
 

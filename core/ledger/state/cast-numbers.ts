@@ -1,7 +1,7 @@
 /**
  * An immutable table of the encrypted rankings and grades in each voter's last ballot. A page covers 128
- * places on the roll, and a ballot copies only its page. A page holds one entry for each voter who has
- * voted: a byte for the place within the page, then the ciphertexts.
+ * indexes on the roll, and a ballot copies only its page. A page holds one entry for each voter who has
+ * voted: a byte for the index within the page, then the ciphertexts.
  */
 const PAGE_SLOTS = 128
 
@@ -14,7 +14,7 @@ export interface CastNumbers {
 export const NO_NUMBERS: CastNumbers = { entryBytes: 0, pages: [] }
 const NO_PAGE = new Uint8Array(0)
 
-/** Returns the offset of a place's entry, or the page's length if the place has none. */
+/** Returns the offset of an index's entry, or the page's length if the index has none. */
 function offsetIn(page: Uint8Array, entryBytes: number, rollIndex: number): number {
   let at = 0
   while (at < page.length && page[at] !== rollIndex % PAGE_SLOTS) at += entryBytes
@@ -27,7 +27,7 @@ export function numbersAt({ entryBytes, pages }: CastNumbers, rollIndex: number)
   return at < page.length ? page.slice(at + 1, at + entryBytes) : undefined
 }
 
-/** Sets the ciphertexts of these places. */
+/** Sets the ciphertexts of these indexes. */
 export function withNumbersAt(
   before: CastNumbers,
   cast: Iterable<readonly [number, Uint8Array]>,
@@ -48,7 +48,7 @@ export function withNumbersAt(
   return { entryBytes, pages }
 }
 
-/** Yields each place with a view of its ciphertexts, in the order of the roll. */
+/** Yields each index with a view of its ciphertexts, in the order of the roll. */
 export function* allNumbers({ entryBytes, pages }: CastNumbers): Generator<readonly [number, Uint8Array]> {
   for (const [index, page] of pages.entries()) {
     if (page === undefined) continue

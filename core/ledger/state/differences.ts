@@ -1,4 +1,6 @@
-/** Finds the elections that blocks have changed, for clients that wait for a change. No rule depends on it. */
+/**
+ * Finds the elections that blocks have changed, for clients that wait for a change. No rule depends on it.
+ */
 import { courseText } from '../record/status.ts'
 import { changedIndexes, elementAt } from '../trees/vector.ts'
 import type { State } from './state.ts'

@@ -2,9 +2,10 @@
  * Takes the lists of ended elections out of a state, and puts them back for a reader. An *evicted* election
  * keeps its record and its key ceremony. Its lists stay on disk, and never change again.
  *
- * Execution never needs an evicted list, so no verdict depends on a node's memory, and no block waits for a
- * load. The acts on an ended election change only its record. The exception is a tallied exchange, whose
- * tickets can be opened (tickets/tickets.ts). It keeps its lists until its election has ended.
+ * Execution never needs an evicted list, so no validation result depends on a node's memory, and no block
+ * waits for a load. The acts on an ended election change only its record. The exception is a tallied
+ * exchange, whose tickets can be opened (tickets/tickets.ts). It keeps its lists until its election has
+ * ended.
  *
  * Only a node evicts. Executing a block and `loadState` keep all lists.
  */

@@ -3,20 +3,20 @@
  * the board, so they are not stored. A first ballot leaves them as they are.
  */
 
-/** Number of places in one part of the counts. A new version copies only the parts that change. */
+/** Number of indexes in one part of the counts. A new version copies only the parts that change. */
 const PART_SLOTS = 1024
-/** The largest count of a place. Higher counts make no difference to any rule. */
+/** The largest count of an index. Higher counts make no difference to any rule. */
 const MAX_COUNT = 255
 
 export interface FurtherBallots {
   readonly total: number
-  /** One byte for each place on the roll. A part is undefined if all its counts are 0. */
+  /** One byte for each index on the roll. A part is undefined if all its counts are 0. */
   readonly parts: readonly (Uint8Array | undefined)[]
 }
 
 export const NO_FURTHER_BALLOTS: FurtherBallots = { total: 0, parts: [] }
 
-/** Counts the further ballots of the voter at this place, up to 255. */
+/** Counts the further ballots of the voter at this index, up to 255. */
 export function furtherBallotsOf({ parts }: FurtherBallots, rollIndex: number): number {
   return parts[Math.floor(rollIndex / PART_SLOTS)]?.[rollIndex % PART_SLOTS] ?? 0
 }

@@ -15,13 +15,13 @@
  *   c <election: 4> <registrar: 32> <chunk: 4>  the packed entries of a roll chunk; stored when the chunk is
  *                                               published, and kept if the roll is accepted
  *   b <election: 4> <position: 4>               the ballots that one block appended to the board, starting
- *                                               at this position. Each has its id (32) and its voter's place
+ *                                               at this position. Each has its id (32) and its voter's index
  *                                               on the roll (4). A voter's last ballot counts
- *   s <election: 4> <place: 4>                  the registrars that have struck off the voter at this place
+ *   s <election: 4> <index: 4>                  the registrars that have struck off the voter at this index
  *                                               on the roll: bit n is registrar n of the draft (4,
  *                                               little-endian). Some have 8 more bytes; see `strikeIn`
- *   n <election: 4> <place: 4>                  the encrypted rankings and grades in the last ballot of the
- *                                               voter at this place on the roll
+ *   n <election: 4> <index: 4>                  the encrypted rankings and grades in the last ballot of the
+ *                                               voter at this index on the roll
  *   p <election: 4> <trustee: 4> <part: 4>      one part of a trustee's incomplete shuffle or decryption
  *   m <election: 4> <number: 4>                 the shuffles and then the decryptions, numbered from 0; only
  *                                               if ballots are shuffled

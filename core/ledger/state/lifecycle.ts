@@ -1,6 +1,6 @@
 /**
- * Defines the life of an election: the moves between its statuses, and when the clock makes them. No other
- * file changes a status. docs/specification/life.md draws the same table.
+ * Defines the lifecycle of an election: the moves between its statuses, and when the clock makes them. No
+ * other file changes a status. docs/specification/life.md draws the same table.
  */
 
 import { assert, copyWith } from '../../base/index.ts'

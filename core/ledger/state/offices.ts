@@ -38,7 +38,9 @@ export function decidedOffices(network: Amended): Genesis {
   return genesisAt(network, Number.POSITIVE_INFINITY)
 }
 
-/** Returns the trustee that the validators have put in the place of a removed one, after any further changes. */
+/**
+ * Returns the trustee that the validators have put in the place of a removed one, after any further changes.
+ */
 export function replacementOf(network: Amended, leaving: Uint8Array): Party | undefined {
   let key: Uint8Array | undefined = leaving
   for (const change of trusteeChanges(network, Number.POSITIVE_INFINITY))

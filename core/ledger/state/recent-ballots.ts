@@ -1,6 +1,6 @@
 /**
- * Knows the ballots of the present period of block time, for the limits in ballots/further.ts. A period is a
- * minute, or from protocol version 5 on up to ten.
+ * Knows the ballots of the present period of block time, for the limits in ballots/further-ballot.ts. A
+ * period is a minute, or from protocol version 5 on up to ten.
  *
  * The election's record stores the minute in which the latest ballot was cast, and the board position of the
  * first ballot in that period. The count for each voter can be derived from the board, so it is not stored.
@@ -8,7 +8,7 @@
 
 export const MINUTE_MS = 60_000
 
-/** Numbers of ballots, by the voter's place on the roll. */
+/** Numbers of ballots, by the voter's index on the roll. */
 export type BallotCounts = ReadonlyMap<number, number>
 
 /** How many ballots each voter has cast in the period in which the latest ballot was cast. */

@@ -1,7 +1,7 @@
 /**
  * Stores an accepted roll. The chunks are kept as they were published: their entries are packed, and sorted
- * like Belenios' list of credentials (`compareCredentials`). So a voter's *place* on the roll is the voter's
- * index in that list. The roll never changes, so all versions of the state share it.
+ * like Belenios' list of credentials (`compareCredentials`). So a voter's *roll index* is the voter's
+ * position in that list. The roll never changes, so all versions of the state share it.
  *
  * The lowest levels of the Merkle tree are not stored: for each group of 16 entries, only the root is kept.
  * As a result, the entries and the tree together take 45 bytes per voter. The cost is that building a branch
@@ -54,8 +54,8 @@ export interface StoredRoll {
   readonly tops: readonly Uint8Array[]
   readonly root: Uint8Array
   /**
-   * A search index. It holds the place of the first entry in each section ({@link sectionOf}), and ends with
-   * the number of voters. An empty section starts at the same place as the next section.
+   * A search index. It holds the index of the first entry in each section ({@link sectionOf}), and ends with
+   * the number of voters. An empty section starts at the same index as the next section.
    */
   readonly sections: Uint32Array
 }
@@ -104,13 +104,13 @@ export function linesOf(bytes: Uint8Array, isWeighted: boolean): string {
 }
 
 /**
- * Number of entries in each piece that `rollTexts` yields. A piece takes only about a millisecond to format,
- * and other work can run between pieces.
+ * Number of entries in each chunk that `rollTexts` yields. A chunk takes only about a millisecond to format,
+ * and other work can run between chunks.
  */
 const TEXT_ENTRIES = 1024
 
 /**
- * Yields the roll as the JSON of Belenios' list of credentials, in pieces, so that the whole text need not be
+ * Yields the roll as the JSON of Belenios' list of credentials, in chunks, so that the whole text need not be
  * in memory.
  */
 export function* rollTexts({ chunks }: StoredRoll, isWeighted: boolean): Iterable<string> {
@@ -154,13 +154,13 @@ export function rollIndexOf(roll: StoredRoll, credential: Uint8Array): number | 
   return rollIndex < roll.voters && compareAt(roll, rollIndex, credential) === 0 ? rollIndex : undefined
 }
 
-/** Returns the place of a ballot's voter; undefined if the credential is not on the roll. */
+/** Returns the index of a ballot's voter; undefined if the credential is not on the roll. */
 export function voterOf(roll: StoredRoll, ballot: AnyBallot): number | undefined {
   return isEncoded(ballot) ? ballot.placeOn(roll, rollIndexOf) : rollIndexOf(roll, ballot.credential)
 }
 
 /**
- * Compares the credential at a place on the roll with `credential`. Searches call this function very often,
+ * Compares the credential at an index on the roll with `credential`. Searches call this function very often,
  * so it avoids allocating a subarray.
  */
 function compareAt(roll: StoredRoll, rollIndex: number, credential: Uint8Array): number {
@@ -172,8 +172,8 @@ function compareAt(roll: StoredRoll, rollIndex: number, credential: Uint8Array):
 }
 
 /**
- * Finds the first place on the roll whose credential does not sort before `credential`. Returns the number of
- * voters if there is no such place.
+ * Finds the first index on the roll whose credential does not sort before `credential`. Returns the number of
+ * voters if there is no such index.
  */
 export function rollLowerBound(roll: StoredRoll, credential: Uint8Array): number {
   const section = sectionOf(credential, 0, roll.sections.length - 1)
@@ -288,7 +288,7 @@ export function rollBranch(roll: StoredRoll, rollIndex: number): readonly Uint8A
   return [...branch, lengthChunk(roll.voters)]
 }
 
-/** Whether the roll with this root has the entry at that place. Safe to call with hostile input. */
+/** Whether the roll with this root has the entry at that index. Safe to call with hostile input. */
 export function isOnRoll(
   root: Uint8Array,
   entry: RollEntry,

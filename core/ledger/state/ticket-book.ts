@@ -50,7 +50,9 @@ export function emptyBook(): TicketBook {
 const STATUSES: readonly TicketStatus[] = ['named', 'waiting', 'absent', 'opened']
 let codecs: Readonly<Record<'short' | 'long', ssz.SszCodec<NamedTicket>>> | undefined
 
-/** An entry has the offset of `by` at this byte. It tells the long form, with `waiting`, from the short one. */
+/**
+ * An entry has the offset of `by` at this byte. It tells the long form, with `waiting`, from the short one.
+ */
 const OFFSET_AT = 37
 const SHORT_OFFSET = 41
 

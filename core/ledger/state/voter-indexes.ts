@@ -1,6 +1,6 @@
 /**
- * Maps each ballot's position on a board to its voter's place on the roll. The map is a `ListTree` with eight
- * places packed into each 32-byte value, so it takes only slightly more than four bytes per ballot. It is
+ * Maps each ballot's position on a board to its voter's index on the roll. The map is a `ListTree` with eight
+ * indexes packed into each 32-byte value, so it takes only slightly more than four bytes per ballot. It is
  * never hashed, because it can be derived from the ballots.
  */
 import { BOARD_DEPTH } from '../limits.ts'

@@ -83,7 +83,9 @@ function listError(
   )
 }
 
-/** Returns the tickets that a transaction strikes off in this election; undefined if it does something else. */
+/**
+ * Returns the tickets that a transaction strikes off in this election; undefined if it does something else.
+ */
 export function ticketsNamedBy(
   list: BatchEvidence['lists'][number],
   uuid: string,

@@ -3,7 +3,7 @@
  *
  * A ballot's id is the hash of its JSON. Apart from verifying the proofs, producing that JSON is the slowest
  * part of handling a ballot. So a node decodes each transaction only once, when it arrives, and passes the
- * result on to the pool, blocks and storage.
+ * result on to the mempool, blocks and storage.
  */
 import { type CodedError, ok, type Result, toHex } from '../../base/index.ts'
 import { type AnyElection, ballotId, ballotIdOf, EncodedBallot } from '../../election/index.ts'

@@ -43,7 +43,7 @@ export type Transaction =
       InStep & {
         readonly kind: 'rollSignature'
         readonly rollHash: Uint8Array
-        /** The places of the spare credentials on the roll, ascending. Absent if there are none. */
+        /** The indexes of the spare credentials on the roll, ascending. Absent if there are none. */
         readonly spares?: readonly number[]
         /** The `sealFingerprint` of the roll's register. Present exactly if the draft names a maker. */
         readonly fingerprint?: Uint8Array
@@ -61,7 +61,9 @@ export type Transaction =
       readonly isRetraction: boolean
       readonly signature: Uint8Array
     }
-  /** A registrar signs a request for a change of plans, or retracts that signature; see changes/requests.ts. */
+  /**
+   * A registrar signs a request for a change of plans, or retracts that signature; see changes/requests.ts.
+   */
   | (RegistrarAct & {
       readonly kind: 'change'
       readonly request: ChangeRequest
@@ -135,7 +137,7 @@ export type Transaction =
   /**
    * A voter's ballot. The transaction needs no signature of its own, because the Belenios ballot is already
    * signed, and that signature covers the election's hash. From protocol version 5 on, a further ballot needs
-   * a `replacement`; see ballots/further.ts.
+   * a `replacement`; see ballots/further-ballot.ts.
    */
   | { readonly kind: 'ballot'; readonly ballot: AnyBallot; readonly replacement?: BallotReplacement }
   | {

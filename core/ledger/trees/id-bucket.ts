@@ -2,8 +2,8 @@
  * The leaves of the id trie (`id-trie.ts`): a few ids in ascending order, each with its position.
  *
  * A bucket is a string with one character for each byte, because a string is the only compact sequence of
- * bytes in JavaScript. A `Uint8Array` would take 200 bytes more, and reading it would miss the CPU cache twice
- * more.
+ * bytes in JavaScript. A `Uint8Array` would take 200 bytes more, and reading it would miss the CPU cache
+ * twice more.
  */
 import { assert } from '../../base/index.ts'
 import { ROOT_BYTES } from './merkle.ts'

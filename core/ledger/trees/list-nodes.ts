@@ -8,7 +8,7 @@ import { ROOT_BYTES, ZERO_ROOT } from './merkle.ts'
  */
 export const PAGE_DEPTH = 5
 const PAGE_SLOTS: number = 2 ** PAGE_DEPTH
-/** The bit mask of all places in a page. */
+/** The bit mask of all slots in a page. */
 const ALL_SLOTS = -1
 /** Maximum number of values in a packed page. Each change copies such a page. */
 const MAX_PACKED: number = PAGE_SLOTS / 2
@@ -64,25 +64,25 @@ class Rooted {
 
 /**
  * A page of up to 32 list values. A page with few values is *packed*: it stores only those. So a list with a
- * place for each voter takes memory mainly for the voters who have voted.
+ * slot for each voter takes memory mainly for the voters who have voted.
  *
- * Any other page has room for all values. If a change only fills empty places, the new version of such a page
+ * Any other page has room for all values. If a change only fills empty slots, the new version of such a page
  * shares its bytes with the previous version. Most changes are of that kind: a list grows, or a voter casts a
- * first ballot. Sharing is safe because a filled place is never overwritten, and each version knows which
- * places are filled in that version.
+ * first ballot. Sharing is safe because a filled slot is never overwritten, and each version knows which
+ * slots are filled in that version.
  */
 export class ListPage extends Rooted {
   /** The bytes of the values, as words, because copying words is faster than making a view of each value. */
   readonly #words: Int32Array
   /**
-   * One bit for each place that is filled in this version. All other places are treated as zeros, whatever
+   * One bit for each slot that is filled in this version. All other slots are treated as zeros, whatever
    * the bytes contain.
    */
   readonly #filled: number
-  /** Whether a later version of this page shares the bytes, and so might have filled more places in them. */
+  /** Whether a later version of this page shares the bytes, and so might have filled more slots in them. */
   #isHandedOn = false
 
-  /** `filled` is a bit mask of the places that have a value. The caller must set these values. */
+  /** `filled` is a bit mask of the slots that have a value. The caller must set these values. */
   constructor(filled: number, shared?: Int32Array) {
     super()
     const count = bitsIn(filled)
@@ -103,7 +103,7 @@ export class ListPage extends Rooted {
     return page
   }
 
-  /** Sets a value. Call this only on a page that was just made with this place. */
+  /** Sets a value. Call this only on a page that was just made with this slot. */
   set(slot: number, value: Uint8Array): void {
     assert(value.length === ROOT_BYTES, 'a value has 32 bytes')
     VALUE.set(value)
@@ -115,7 +115,7 @@ export class ListPage extends Rooted {
     return new Uint8Array(this.#words.buffer, 4 * this.#offsetOf(slot), ROOT_BYTES)
   }
 
-  /** Copies the values of the first `count` places to `HASHED`. `slot` is an offset in units of 32 bytes. */
+  /** Copies the values of the first `count` slots to `HASHED`. `slot` is an offset in units of 32 bytes. */
   writeValues(slot: number, count: number): void {
     const at = slot * ROOT_WORDS
     if (count === PAGE_SLOTS && !this.#isPacked() && !this.#isHandedOn) {
@@ -127,7 +127,7 @@ export class ListPage extends Rooted {
   }
 
   /**
-   * Copies all values to the word `at` of `target`, which has room for the places in the bit mask `layout`.
+   * Copies all values to the word `at` of `target`, which has room for the slots in the bit mask `layout`.
    */
   #copyValues(target: Int32Array, at: number, layout: number): void {
     const own = this.#words

@@ -87,7 +87,7 @@ export interface Changes {
   readonly acts: readonly number[]
   /** For each registrar, the hash of the spares and any fingerprint in its last roll signature, or zeros. */
   readonly signedSpares: readonly Uint8Array[]
-  /** The places on the roll of the spares that are not given out, ascending. */
+  /** The indexes on the roll of the spares that are not given out, ascending. */
   readonly unusedSpares: readonly number[]
   /** The part of `paper.leftOut` that was cast with revoked credentials, and so not by voters on paper. */
   readonly leftOut: number

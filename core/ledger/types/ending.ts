@@ -53,7 +53,9 @@ export interface Ending {
   readonly release?: MadeAct
   /** Set when the count begins. `failsAt` moves if the network stalls. */
   readonly count?: { readonly begunAt: number; readonly failsAt: number }
-  /** The number of strikes that were missing when the deadline began the count. Their voters may count twice. */
+  /**
+   * The number of strikes that were missing when the deadline began the count. Their voters may count twice.
+   */
   readonly unfinishedStrikes?: number
   /** The act that made the present paper totals. */
   readonly totals?: MadeAct

@@ -10,7 +10,7 @@ export type MixingFaultKind = 'silent' | 'false-shuffle' | 'false-decryption'
  */
 export interface Mixing {
   /**
-   * SSZ root of a list with one hash for each place on the roll: the SHA-256 of the voter's encrypted
+   * SSZ root of a list with one hash for each index on the roll: the SHA-256 of the voter's encrypted
    * rankings and grades, or zeros if the voter has no ballot.
    */
   readonly numbersRoot: Uint8Array

@@ -31,7 +31,7 @@ export interface PaperPile {
 
 export interface Paper {
   /**
-   * SSZ root of a list with a bit mask for each place on the roll. Bit n is set if registrar n of the draft
+   * SSZ root of a list with a bit mask for each index on the roll. Bit n is set if registrar n of the draft
    * has struck off the voter.
    */
   readonly strikesRoot: Uint8Array

@@ -129,7 +129,9 @@ export interface Requests {
   readonly waiting: readonly WaitingRequest[]
   /** The requests that were made or given up. They stay until they expire, so that none is used twice. */
   readonly spent: readonly { readonly id: Uint8Array; readonly expiresAt: number }[]
-  /** The number of voters whose strike lacks signatures, ascending by the time of its lapse, or 0 after it. */
+  /**
+   * The number of voters whose strike lacks signatures, ascending by the time of its lapse, or 0 after it.
+   */
   readonly strikes: readonly { readonly lapsesAt: number; readonly voters: number }[]
   /** For each seat, the `step` that its next strike must name. */
   readonly strikeSteps: readonly number[]

@@ -1,5 +1,5 @@
 /**
- * What a start and a repair read off a disk whose checksums are right: a journal's records, a whole chain.
+ * What a start and a repair read off a disk whose checksums are right: a WAL's records, a whole chain.
  */
 import { crc32 } from 'node:zlib'
 import { concat, unwrap } from '../../../core/base/index.ts'
@@ -18,7 +18,7 @@ import { declaredLater, ofBytes } from '../target.ts'
 import type { FuzzTarget } from '../types.ts'
 import { databaseOf, entriesOf, RECORD, walInputs, withChecksum } from './storage.ts'
 
-/** A journal and a database, as they are opened and repaired. */
+/** A WAL and a database, as they are opened and repaired. */
 export async function repaired(): Promise<readonly FuzzTarget[]> {
   return [frameOfJournal(), openedJournal(), impliedByJournal(), await chainUnderRepair()]
 }
@@ -30,7 +30,7 @@ const records = (): readonly Uint8Array[] => walInputs().map((input) => encodeRe
 const packed = (all: readonly Uint8Array[]): Uint8Array =>
   packedEntries(all.map((record) => [new Uint8Array(0), record] as const))
 
-/** The journal of these records, all its checksums right; of none where there is none. */
+/** The WAL of these records, all its checksums right; of none where there is none. */
 function journalOf(input: Uint8Array): Uint8Array {
   const frames = [...unpackedEntries(input)].map(([, record]) => encodeFrame([record]))
   return concat(encodeHeader(HEIGHT), ...frames)
@@ -59,7 +59,7 @@ function frameOfJournal(): FuzzTarget {
   )
 }
 
-/** Both guards, of which the journal is the input. */
+/** Both guards, of which the WAL is the input. */
 function openedJournal(): FuzzTarget {
   const last = withChecksum(JSON.stringify(RECORD))
   return {
@@ -83,7 +83,7 @@ function openedJournal(): FuzzTarget {
   }
 }
 
-/** What a repair reads off a journal whose checksums are right: the core steps through whatever is in it. */
+/** What a repair reads off a WAL whose checksums are right: the core steps through whatever is in it. */
 function impliedByJournal(): FuzzTarget {
   const genesis = aGenesis({ validators: 4 })
   const signatory = {

@@ -1,4 +1,4 @@
-/** Decoders of what lies on a disk that may be damaged: journal, last-signed record, database. */
+/** Decoders of what lies on a disk that may be damaged: WAL, last-signed record, database. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
@@ -54,7 +54,7 @@ export function walDecoders(): readonly FuzzTarget[] {
   ]
 }
 
-/** A last-signed record of the height of the journals here. */
+/** A last-signed record of the height of the WALs here. */
 export const RECORD: Readonly<Record<string, unknown>> = {
   version: 1,
   height: 7,

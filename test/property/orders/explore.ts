@@ -25,7 +25,7 @@ export interface ExplorationReport {
   readonly faults: ReadonlyMap<string, readonly string[]>
 }
 
-/** Maximum number of acts that wait in the pool during one standstill: enough to make any request. */
+/** Maximum number of acts that wait in the mempool during one standstill: enough to make any request. */
 const MAX_WAITING = 2
 /**
  * Maximum number of steps from any state to an end. The longest way has three deadlines and six signatures.

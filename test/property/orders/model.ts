@@ -50,7 +50,7 @@ export interface OrderModel {
   readonly standing: readonly ModelSignature[]
   /** The effects on which two registrars have agreed. */
   readonly agreed: readonly string[]
-  /** Whether the pool has accepted enough signatures to cancel both electorates. */
+  /** Whether the mempool has accepted enough signatures to cancel both electorates. */
   readonly isCancelled: boolean
   /** The registrars that the validators have removed, in order. */
   readonly removed: readonly number[]
@@ -125,7 +125,7 @@ export function withSignature(before: OrderModel, signature: ModelSignature): Or
 const placeOf = (fact: string): string | undefined => fact.split(' ').at(-1)
 
 /**
- * Notes whether these signatures in the pool would cancel the poll, whatever the blocks then do with them.
+ * Notes whether these signatures in the mempool would cancel the poll, whatever the blocks then do with them.
  */
 export function withMempool(model: OrderModel, signatures: readonly ModelSignature[]): OrderModel {
   const { agreed } = signatures.reduce(withSignature, model)

@@ -1,5 +1,6 @@
 /**
- * Runs the real ledger: a pool that checks transactions, blocks, the clock, the trustee and the validators.
+ * Runs the real ledger: a mempool that checks transactions, blocks, the clock, the trustee and the
+ * validators.
  */
 import { strict as assert } from 'node:assert'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
@@ -84,8 +85,8 @@ function settled(world: OrderWorld): OrderWorld {
 }
 
 /**
- * Gives one act's transactions to the pool. If the network runs, each gets a block of its own. Returns
- * undefined if the pool takes none.
+ * Gives one act's transactions to the mempool. If the network runs, each gets a block of its own. Returns
+ * undefined if the mempool takes none.
  */
 export function afterSending(before: OrderWorld, all: readonly SentTransaction[]): OrderWorld | undefined {
   const waiting = signaturesIn(before.pool ?? [])

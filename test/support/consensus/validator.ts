@@ -1,7 +1,7 @@
 /**
- * An honest validator that runs the core in the same way as the daemon: with a journal that loses its
+ * An honest validator that runs the core in the same way as the daemon: with a WAL that loses its
  * unsynced end in a crash, a last-signed record, a store of certificates, and recovery by replaying the
- * journal.
+ * WAL.
  */
 import assert from 'node:assert/strict'
 import {
@@ -88,7 +88,7 @@ export class SimulatedValidator {
   }
 
   /**
-   * Replays the journal and repeats the effects that the crash may have interrupted. The last-signed record
+   * Replays the WAL and repeats the effects that the crash may have interrupted. The last-signed record
    * prevents signatures that must not be repeated.
    */
   restart(): void {

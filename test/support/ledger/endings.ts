@@ -169,7 +169,9 @@ export function paperDrafts(chain: TestChain, provisions: Provisions): readonly 
   )
 }
 
-/** Returns the draft of a meeting's roster, which has number 0, or of a motion. `officers` are the roster's. */
+/**
+ * Returns the draft of a meeting's roster, which has number 0, or of a motion. `officers` are the roster's.
+ */
 export function meetingDraft(
   chain: TestChain,
   number: number,

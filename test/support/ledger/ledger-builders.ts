@@ -439,7 +439,9 @@ export function anOpenElection(chain: TestChain, options: ChainElectionOptions =
   return uuid
 }
 
-/** Adds a block at the closing time. Any standstill ends before it, so that the count does not wait for that. */
+/**
+ * Adds a block at the closing time. Any standstill ends before it, so that the count does not wait for that.
+ */
 export function closeElection(chain: TestChain, uuid: string): void {
   const record = recordOf(chain, uuid)
   const closesAt = closingOf(record)

@@ -1,5 +1,6 @@
 /**
- * Builds the bytes that a peer sends about an election for the plain verifier, and a lying quorum's forgeries.
+ * Builds the bytes that a peer sends about an election for the plain verifier, and a lying quorum's
+ * forgeries.
  */
 import { concat, concatAll, unwrap, utf8 } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'

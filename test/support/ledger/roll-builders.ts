@@ -30,7 +30,9 @@ export function rollSignatureBy(
   return signed(chain.networkId, body, name)
 }
 
-/** Returns the chunks of a large roll cheaply. Its credentials are no points, so it must count as verified. */
+/**
+ * Returns the chunks of a large roll cheaply. Its credentials are no points, so it must count as verified.
+ */
 export function unverifiableChunks(
   networkId: Uint8Array,
   uuid: string,

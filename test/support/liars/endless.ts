@@ -1,4 +1,4 @@
-/** Answers every question with an endless sequence of real elections. */
+/** Answers every query with an endless sequence of real elections. */
 import { encodeElectionProof, proveElection } from '../../../core/ledger/index.ts'
 import { sent } from '../client/certified-peers.ts'
 import { ASKED } from './mute.ts'

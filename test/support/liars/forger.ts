@@ -1,4 +1,4 @@
-/** Changes one bit of each hash that leads to the state root, in every answer. */
+/** Changes one bit of each hash that leads to the state root, in every response. */
 
 import type { OutlineProof } from '../../../core/ledger/index.ts'
 import { flipped } from '../client/certified-peers.ts'

@@ -1,4 +1,4 @@
-/** Accepts every question and never answers. */
+/** Accepts every query and never answers. */
 import type { Liar, LiarScene } from './scene.ts'
 
 export const ASKED = [

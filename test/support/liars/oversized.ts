@@ -1,4 +1,4 @@
-/** Answers every question with one chunk that is larger than any valid answer. */
+/** Answers every query with one chunk that is larger than any valid response. */
 import { PROTOCOL_LIMITS } from '../../../network/index.ts'
 import { ASKED } from './mute.ts'
 import type { Liar, LiarScene } from './scene.ts'

@@ -1,7 +1,7 @@
 /**
- * The setting for tests of lying peers: one tallied election, and a client's questions about it. Each other
- * file in this folder is a liar, which shows another state under the network's head, changes honest answers,
- * or does not answer.
+ * The setting for tests of lying peers: one tallied election, and a client's queries about it. Each other
+ * file in this folder is a liar, which shows another state under the network's head, changes honest
+ * responses, or does not answer.
  */
 import { strict as assert } from 'node:assert'
 import { asResult, type BoardMark, type Client, type ClientError } from '../../../client/index.ts'
@@ -136,7 +136,7 @@ type Answer =
   | { readonly ok: true; readonly value: unknown }
   | { readonly ok: false; readonly error: ClientError }
 
-/** All questions that the client asks, by their descriptions. */
+/** All queries that the client asks, by their descriptions. */
 export const QUERIES: Readonly<Record<string, (client: Client, scene: LiarScene) => Promise<Answer>>> = {
   'the election': (client) => asResult(client.election(uuid)),
   'an election that is not there': (client) => asResult(client.election('NoSuchVote1234')),
@@ -163,7 +163,7 @@ export const QUERIES: Readonly<Record<string, (client: Client, scene: LiarScene)
   'the archive': (client) => asResult(client.export(uuid)),
 }
 
-/** Returns an honest peer's answer to each question. */
+/** Returns an honest peer's response to each query. */
 export async function honestResponses(scene: LiarScene): Promise<ReadonlyMap<string, Answer>> {
   const { client, close } = await aClientOf(scene, [{ view: scene.view }])
   const answers = new Map<string, Answer>()

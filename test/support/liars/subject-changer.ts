@@ -1,4 +1,4 @@
-/** Answers each question about a ballot or a voter with true facts about another one. */
+/** Answers each query about a ballot or a voter with true facts about another one. */
 import { ballotId } from '../../../core/election/index.ts'
 import { ballotResponse } from '../client/certified-peers.ts'
 import { aRoll } from '../ledger/ledger-builders.ts'

@@ -225,7 +225,7 @@ export class MemoryTransport implements Transport {
     }
   }
 
-  /** Runs a request or an answer until it ends, its deadline passes or this host stops. */
+  /** Runs a request or a response until it ends, its deadline passes or this host stops. */
   async *#within<T>(
     deadline: RestartableDeadline,
     run: (deadline: RestartableDeadline) => AsyncGenerator<T>,

@@ -17,7 +17,9 @@ const TICK_MS = 10
 const MAX_SKIP_MS = 1000
 const HEARTBEAT_MS = 1000
 
-/** A question to a peer, with the times at which it was sent and answered. `to` is infinite without an answer. */
+/**
+ * A query to a peer, with the times at which it was sent and answered. `to` is infinite without a response.
+ */
 export interface TimedRequest {
   readonly protocol: string
   readonly peer: string
@@ -54,7 +56,7 @@ export interface SlowNetwork {
   sleep(ms: number): Promise<void>
   /** Stops the time during work that asks no peer but takes real time, such as loading code. */
   atOnce(work: Promise<unknown>): Promise<unknown>
-  /** The questions so far, in the order in which they were sent. */
+  /** The queries so far, in the order in which they were sent. */
   readonly asked: readonly TimedRequest[]
   /** The times at which the voter was told that a read waits in line. */
   readonly busy: readonly number[]
@@ -186,7 +188,7 @@ function slowed(
 }
 
 /**
- * Returns the longest sequence of questions in which each was sent only after the previous one was answered.
+ * Returns the longest sequence of queries in which each was sent only after the previous one was answered.
  */
 export function oneAfterTheOther(asked: readonly TimedRequest[]): readonly string[] {
   const row: TimedRequest[] = []

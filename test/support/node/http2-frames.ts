@@ -1,4 +1,6 @@
-/** A client of a test's own server that writes HTTP/2 frame by frame (RFC 9113), to reach the server's limits. */
+/**
+ * A client of a test's own server that writes HTTP/2 frame by frame (RFC 9113), to reach the server's limits.
+ */
 import { once } from 'node:events'
 import { connect, createSecureContext, type TLSSocket } from 'node:tls'
 import { LOCAL_CERTIFICATE } from './tls-server.ts'

@@ -1,4 +1,4 @@
-/** Offers transactions to the pool of a node's chain, and makes blocks of what waits there. */
+/** Offers transactions to the mempool of a node's chain, and makes blocks of what waits there. */
 import { strict as assert } from 'node:assert'
 import {
   type Decoded,
@@ -8,17 +8,17 @@ import {
 } from '../../../core/ledger/index.ts'
 import type { NodeChain } from './node-chain.ts'
 
-/** Offers a transaction as a peer does, and returns the pool's code. */
+/** Offers a transaction as a peer does, and returns the mempool's code. */
 export async function offer(on: NodeChain, transaction: Transaction, from = 'peer'): Promise<string> {
   return (await on.mempool.add(encodeTransaction(transaction), from, false)).code
 }
 
-/** Offers a transaction, and asserts that the pool accepts it. */
+/** Offers a transaction, and asserts that the mempool accepts it. */
 export async function accept(on: NodeChain, transaction: Transaction): Promise<void> {
   assert.equal(await offer(on, transaction), 'accepted')
 }
 
-/** Adds a block as a proposer does. Returns the pool's candidates, and those that the block took. */
+/** Adds a block as a proposer does. Returns the mempool's candidates, and those that the block took. */
 export async function proposeOn(
   on: NodeChain,
   maxCount: number,

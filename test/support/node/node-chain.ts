@@ -58,7 +58,7 @@ export interface NodeChainOptions {
   readonly signers?: readonly number[]
 }
 
-/** Creates an empty chain and its pool, by default in a network of two validators. */
+/** Creates an empty chain and its mempool, by default in a network of two validators. */
 export async function aNodeChain(options: NodeChainOptions = {}): Promise<NodeChain> {
   const { genesis = aGenesis(), signers = [0, 1] } = options
   const networkId = options.networkId ?? networkIdOf(genesisFile(genesis))

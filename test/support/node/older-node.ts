@@ -1,9 +1,9 @@
-/** Plays a proposer of an older release, whose pool takes transactions that today's pool refuses. */
+/** Plays a proposer of an older release, whose mempool takes transactions that today's mempool refuses. */
 import { identified, type Transaction } from '../../../core/ledger/index.ts'
 import type { NodeNetwork } from './node-network.ts'
 
 /**
- * Puts a transaction into a node's next proposal, bypassing its pool, and waits until all nodes have the
+ * Puts a transaction into a node's next proposal, bypassing its mempool, and waits until all nodes have the
  * block.
  */
 export async function throughOlderNode(

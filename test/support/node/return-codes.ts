@@ -19,7 +19,9 @@ import {
 
 export { RETURN_SECRET }
 
-/** Starts `n` validators with the newest protocol version. `ports` replaces ports of the node with an index. */
+/**
+ * Starts `n` validators with the newest protocol version. `ports` replaces ports of the node with an index.
+ */
 export async function aNewestNetwork(
   n: number,
   ports: (index: number) => Partial<NodePorts> = () => ({}),
@@ -34,7 +36,9 @@ export async function aNewestNetwork(
 export interface ReturnCodesOptions {
   /** The number of test voters (default 3), or a function that returns the roll. */
   readonly voters?: number | ((uuid: string) => readonly RollEntry[])
-  /** By default, all validators are trustees, a quorum is their threshold, and the election is open for 60 s. */
+  /**
+   * By default, all validators are trustees, a quorum is their threshold, and the election is open for 60 s.
+   */
   readonly draft?: Partial<ElectionDraft>
   readonly provisions?: Provisions
   readonly administrator?: string

@@ -1,6 +1,7 @@
 /**
- * Runs Apache as an office's proxy that knows nothing of psephos: ModSecurity with its recommended settings, the
- * OWASP Core Rule Set, and a timeout of 20 s. PSEPHOS_CRS can name a folder with another version of the rules.
+ * Runs Apache as an office's proxy that knows nothing of psephos: ModSecurity with its recommended settings,
+ * the OWASP Core Rule Set, and a timeout of 20 s. PSEPHOS_CRS can name a folder with another version of the
+ * rules.
  */
 import { strict as assert } from 'node:assert'
 import { spawn } from 'node:child_process'

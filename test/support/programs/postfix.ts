@@ -1,6 +1,6 @@
 /**
- * Runs Postfix in a temporary directory, on the loopback address. It has no SMTP client and looks up no names,
- * so nothing leaves the machine. Postfix needs root, so other users need `sudo` without a password.
+ * Runs Postfix in a temporary directory, on the loopback address. It has no SMTP client and looks up no
+ * names, so nothing leaves the machine. Postfix needs root, so other users need `sudo` without a password.
  */
 import { execFile, spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'

@@ -255,7 +255,9 @@ const DESK_BANS: Readonly<Record<string, RegExp>> = {
   pages: /^node:fs/,
 }
 
-/** Finds imports against the order of the desk's layers: only pages draw, and they touch no file themselves. */
+/**
+ * Finds imports against the order of the desk's layers: only pages draw, and they touch no file themselves.
+ */
 export function checkDeskLayers(files: readonly SourceFile[]): readonly string[] {
   return files.flatMap((file) => {
     const banned = DESK_BANS[/^apps\/desk\/(\w+)\//.exec(file.path)?.[1] ?? '']
@@ -372,7 +374,9 @@ export function checkCircles(files: readonly SourceFile[]): readonly string[] {
   return complaints
 }
 
-/** Finds files that no chain of imports reaches from an `index.ts`, a `public.ts` or the start of a process. */
+/**
+ * Finds files that no chain of imports reaches from an `index.ts`, a `public.ts` or the start of a process.
+ */
 export function checkUnused(files: readonly SourceFile[], entries: readonly string[]): readonly string[] {
   const byPath = new Map(files.map((file) => [file.path, file]))
   const reached = new Set<string>()

@@ -1,6 +1,6 @@
 /**
  * A disk that loses power at a chosen moment. Between any two operations everything can stop, and unsynced
- * records of the journal are lost. It also checks "persist, then speak": nothing may be signed while records
+ * records of the WAL are lost. It also checks "persist, then speak": nothing may be signed while records
  * are unsynced.
  */
 import type { WriteAheadLog } from '../../../storage/index.ts'
@@ -24,7 +24,7 @@ export interface CrashingDisk {
   moments(): number
 }
 
-/** A journal that can lose unsynced records. */
+/** A WAL that can lose unsynced records. */
 export interface VolatileWal extends WriteAheadLog {
   pending(): number
   cutPower(): void

@@ -1,6 +1,6 @@
 /**
  * Runs the daemon's trustees with a chain in memory. The chain grows when the test says so, by the
- * transactions in its pool.
+ * transactions in its mempool.
  */
 
 import { strict as assert } from 'node:assert'
@@ -89,12 +89,12 @@ export async function aDraftOn(
   return { draft, registrars: [...chunks, ...signatures] }
 }
 
-/** Returns the transactions in the pool. */
+/** Returns the transactions in the mempool. */
 export function waitingOn(on: NodeChain): readonly Transaction[] {
   return [...on.mempool.entries()].map(({ transaction }) => transaction)
 }
 
-/** Returns the kinds of the transactions in the pool and their trustees: `ceremonyKey by B`. */
+/** Returns the kinds of the transactions in the mempool and their trustees: `ceremonyKey by B`. */
 export function waitingParts(on: NodeChain, draft: ElectionDraft): readonly string[] {
   const all = [...draft.mandatoryTrustees, ...draft.trustees]
   return waitingOn(on).map((transaction) => {
@@ -103,7 +103,7 @@ export function waitingParts(on: NodeChain, draft: ElectionDraft): readonly stri
   })
 }
 
-/** Returns the only transaction of a named trustee in the pool. */
+/** Returns the only transaction of a named trustee in the mempool. */
 export function waitingOf(on: NodeChain, name: string): Transaction {
   const { publicKey } = trusteeNamed(name)
   const [found, ...others] = waitingOn(on).filter(
@@ -113,13 +113,13 @@ export function waitingOf(on: NodeChain, name: string): Transaction {
   return found
 }
 
-/** Empties the pool, as a restart does. */
+/** Empties the mempool, as a restart does. */
 export function forgetWaiting(on: NodeChain): void {
   const rejection = { code: 'malformed', detail: '' } as const
   on.mempool.drop(new Map([...on.mempool.entries()].map(({ id }) => [id, rejection])))
 }
 
-/** Finalises the transactions in the pool and the given ones, and lets the trustees react. */
+/** Finalises the transactions in the mempool and the given ones, and lets the trustees react. */
 export async function finaliseWaiting(on: NodeChain, others: readonly Transaction[] = []): Promise<void> {
   await on.clock.settle()
   await on.extend([...waitingOn(on), ...others])
@@ -140,8 +140,8 @@ export async function passDeadline(on: NodeChain, uuid: string): Promise<void> {
 }
 
 /**
- * Adds an empty block at a time, and lets the trustees react. If an election closes at that time, any standstill
- * ends before it, so that the count does not wait.
+ * Adds an empty block at a time, and lets the trustees react. If an election closes at that time, any
+ * standstill ends before it, so that the count does not wait.
  */
 export async function passTo(on: NodeChain, time: number): Promise<void> {
   const state = on.chain.state()

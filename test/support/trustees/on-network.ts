@@ -23,8 +23,8 @@ import { seedOf } from './material.ts'
 import type { TrusteeAdversary } from './tampering.ts'
 
 /**
- * How long before the opening a draft must come, so that its ceremony can leave a trustee out. The missed step
- * takes a third of this time, and the four steps of the next attempt need 10 s each.
+ * How long before the opening a draft must come, so that its ceremony can leave a trustee out. The missed
+ * step takes a third of this time, and the four steps of the next attempt need 10 s each.
  */
 export const TWO_ATTEMPTS_MS = 66_000
 
@@ -125,7 +125,8 @@ export async function untilPhase(
 }
 
 /**
- * Starts a trustee that is not a validator, with a node's chain and pool. With an adversary, it is dishonest.
+ * Starts a trustee that is not a validator, with a node's chain and mempool. With an adversary, it is
+ * dishonest.
  */
 export function attachTrustee(
   network: NodeNetwork,

@@ -65,7 +65,8 @@ export async function strikeOn(on: NodeChain, voters: readonly number[]): Promis
 }
 
 /**
- * Finalises one transaction from the pool, because a batch accepts only one shuffle or decryption at a time.
+ * Finalises one transaction from the mempool, because a batch accepts only one shuffle or decryption at a
+ * time.
  */
 export async function finaliseOne(on: NodeChain): Promise<Transaction | undefined> {
   await on.clock.settle()

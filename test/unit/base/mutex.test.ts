@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { Mutex } from '../../../core/base/mutex.ts'
 
-describe('turns', () => {
+describe('a mutex', () => {
   it('carry work out one after the other, in the order it came', async () => {
     const turns = new Mutex()
     const trace: string[] = []

@@ -115,7 +115,7 @@ describe('a peer that swallows ballots', () => {
     assert.deepEqual(casts, ['peer-1 0', 'peer-2 1000', 'peer-3 1000'])
   })
 
-  it('T26 cannot refuse a slow ballot together with another, while the honest peer holds its answer', async () => {
+  it('T26 cannot refuse a slow ballot together with another, while the honest peer holds its response', async () => {
     const no = says('ballot-invalid')
     assert.equal((await cast(() => [no, no, {}], { finalAfterMs: 8000 })).end, COUNTS)
   })

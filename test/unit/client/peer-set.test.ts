@@ -56,7 +56,7 @@ describe("a client's peers", () => {
     assert.deepEqual(silent, [{ peer: 'a', detail: 'nobody listens there' }])
   })
 
-  it('begins each question with the next peer where it is told to, and gives silent ones a new chance each time round', async () => {
+  it('begins each query with the next peer where it is told to, and gives silent ones a new chance each time round', async () => {
     let isThere = false
     const { transport, asked } = aTransport((address) => {
       if (address === 'c' && !isThere) throw new Error('nobody listens there')
@@ -144,7 +144,7 @@ describe("a client's peers", () => {
     assert.deepEqual(await next(1), ['a'], 'it has answered')
   })
 
-  it('never asks again a peer whose answer cannot be true', async () => {
+  it('never asks again a peer whose response cannot be true', async () => {
     const { transport, asked } = aTransport((address) => address)
     const warnings: string[] = []
     const peers = createPeerSet(['a', 'b'], transport, (warning) => warnings.push(warning))
@@ -177,7 +177,7 @@ describe("a client's peers", () => {
     assert.equal(dialled.length, ADDRESSES_MAX)
   })
 
-  it('takes back the answer of a peer that was found out by the answer of another, and asks somebody else', async () => {
+  it('takes back the response of a peer that was found out by the response of another, and asks somebody else', async () => {
     const { transport, asked } = aTransport((address) => address)
     const warnings: string[] = []
     const peers = createPeerSet(['a', 'b', 'c', 'd'], transport, (warning) => warnings.push(warning))
@@ -214,7 +214,7 @@ describe("a client's peers", () => {
     assert.deepEqual(warnings, ['peer a is left out: was found out'])
   })
 
-  it('passes the signal of a question on to whom it asks', async () => {
+  it('passes the signal of a query on to whom it asks', async () => {
     const { transport } = aTransport((address) => address)
     const signals: (AbortSignal | undefined)[] = []
     const listening: Transport = {
@@ -236,7 +236,7 @@ describe("a client's peers", () => {
     )
   })
 
-  it('asks a hundred questions at once, although a peer answers only some at a time and refuses the others', async () => {
+  it('asks a hundred queries at once, although a peer answers only some at a time and refuses the others', async () => {
     const hub = createMemoryHub()
     const [client, peer] = [hub.transport('client'), hub.transport('peer')]
     let underWay = 0
@@ -259,7 +259,7 @@ describe("a client's peers", () => {
     assert.equal(most, PROTOCOL_LIMITS.election.streamsPerPeer - ENDING_REQUESTS)
   })
 
-  it('gives up a question that still waits for its turn, and goes on with the next one', async () => {
+  it('gives up a query that still waits for its turn, and goes on with the next one', async () => {
     const inTurn = createSemaphore()
     const stop = new AbortController()
     let end = (): void => {}

@@ -90,14 +90,14 @@ describe('the wait for answers: a peer that answers slowly', () => {
     for (let i = 0; i < 7; i++) assert.equal((await ask(2)).ms, 0)
   })
 
-  it('delays only one question if no head is fresh, as on a resting network', async () => {
+  it('delays only one query if no head is fresh, as on a resting network', async () => {
     const { ask } = peersOf({ a: DRIP, b: PROMPT, c: PROMPT })
     const waits: number[] = []
     for (let i = 0; i < 4; i++) waits.push((await ask(2, { settles: () => false })).ms)
     assert.deepEqual(waits, [2000, 0, 0, 0])
   })
 
-  it('does not hold up a question to one peer, or to all', async () => {
+  it('does not hold up a query to one peer, or to all', async () => {
     assert.deepEqual(await peersOf({ a: DRIP, b: PROMPT }).ask(1), { ms: 2000, from: 'b', silent: 1 })
     assert.deepEqual(await peersOf({ a: DRIP, b: PROMPT }).ask(8), { ms: 2000, from: 'b', silent: 1 })
   })
@@ -116,7 +116,7 @@ describe('the wait for answers: a peer that answers slowly', () => {
     assert.equal((await ask(2, { settles: () => false })).from, 'ab')
   })
 
-  it('has its late answer checked, which may reveal a fork', async () => {
+  it('has its late response checked, which may reveal a fork', async () => {
     const { ask, clock, checked } = peersOf({ a: PROMPT, b: [9000, 1, 1] })
     assert.equal((await ask(2)).from, 'a')
     await clock.advance(9000)

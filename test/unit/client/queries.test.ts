@@ -48,7 +48,7 @@ async function aClient(
   return client
 }
 
-describe('a question of a client', () => {
+describe('a query of a client', () => {
   const { chain, earlier } = SCENE
   const at = { height: chain.state.head.height, time: chain.state.head.time }
 

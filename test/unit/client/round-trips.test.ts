@@ -8,7 +8,7 @@ import {
   type TimedRequest,
 } from '../../support/network/slow-network.ts'
 
-/** Does what a page does. Returns the time from the first question on. */
+/** Does what a page does. Returns the time from the first query on. */
 async function vote(options: SlowNetworkOptions) {
   const { chain, vote } = aLongElection()
   const { run, asked, sleep, atOnce } = await aSlowNetwork(chain, options)

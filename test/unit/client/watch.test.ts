@@ -94,7 +94,7 @@ describe('a telephone in a meeting', () => {
     await hall.rests()
     await hall.run(5000)
     hall.requests.length = 0
-    // One peer's answer is enough only if its block is fresh.
+    // One peer's response is enough only if its block is fresh.
     extend(hall.chain, [], hall.chain.state.head.time + hall.clock.now())
     hall.open()
     await hall.shows('open', POLL_INTERVAL_MS)

@@ -1,4 +1,6 @@
-/** Shuffles, decryptions and results on flat bytes: what cheating trustees can try, and the code for objects. */
+/**
+ * Shuffles, decryptions and results on flat bytes: what cheating trustees can try, and the code for objects.
+ */
 import { strict as assert } from 'node:assert'
 import { bigEndian, concat, concatAll, fromUtf8, sha256Hex, unwrap } from '../../../core/base/index.ts'
 import {

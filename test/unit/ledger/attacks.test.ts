@@ -46,7 +46,7 @@ const YES = [[1, 0]]
 const NO = [[0, 1]]
 
 /**
- * Asserts that the pool, the proposer and every validator refuse a transaction, and that nothing has
+ * Asserts that the mempool, the proposer and every validator refuse a transaction, and that nothing has
  * happened.
  */
 function assertRefused(chain: TestChain, transaction: Transaction, code: RejectionCode): void {

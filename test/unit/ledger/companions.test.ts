@@ -96,7 +96,7 @@ describe('the companion of a draft', () => {
     extend(chain, [draftBy(chain, ATHENS)])
   })
 
-  it('can be missing in a block of version 3, but not in a pool', () => {
+  it('can be missing in a block of version 3, but not in a mempool', () => {
     const chain = aChainOfVersion(3)
     const draft = draftBy(chain, ONLY_NAMED)
     assert.ok(!ledger.checkTransaction(chain.state, draft, chain.state.head.time + 1).ok)

@@ -34,7 +34,7 @@ function poolFault({ state }: TestChain, transaction: Transaction): string | und
 }
 
 describe('a draft with a deeply nested extra', () => {
-  it('is refused by the pool of every version from 33 levels on', () => {
+  it('is refused by the mempool of every version from 33 levels on', () => {
     for (const chain of [aChain(), aChainOfVersion(3)]) {
       const fault = (extra: string) => poolFault(chain, withExtra(chain, extra))
       const inText = JSON.stringify([`"${'['.repeat(40)}`])
@@ -62,7 +62,7 @@ describe('a draft with a deeply nested extra', () => {
   })
 })
 
-describe('drafts that wait in a pool', () => {
+describe('drafts that wait in a mempool', () => {
   it('have their form checked only once', () => {
     const chain = aChain()
     let reads = 0

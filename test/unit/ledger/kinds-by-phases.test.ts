@@ -51,7 +51,9 @@ import {
   ELECTION as uuid,
 } from '../../support/ledger/ticket-builders.ts'
 
-/** A cell is `yes`, or a key of {@link CODES}. The points are those of the row's example in its last version. */
+/**
+ * A cell is `yes`, or a key of {@link CODES}. The points are those of the row's example in its last version.
+ */
 const TABLE = `
   kind                 points  draft  frozen  open   held   sorting  decrypting  tallied  abandoned
   draft                0       yes    yes     yes    yes    yes      yes         yes      yes
@@ -193,7 +195,7 @@ function foundedWith({ networkId }: TestChain, version: number): TestChain {
   return { ...chain, networkId, state: genesisState(chain.genesis, networkId) }
 }
 
-/** Asserts that the pool and a proposer both give this answer. */
+/** Asserts that the mempool and a proposer both give this answer. */
 function assertAnswer(
   chain: TestChain,
   transaction: Transaction,

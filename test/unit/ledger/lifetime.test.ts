@@ -1,4 +1,7 @@
-/** Each limit that never frees up has a remedy. The states are filled directly, because years of blocks are slow. */
+/**
+ * Each limit that never frees up has a remedy. The states are filled directly, because years of blocks are
+ * slow.
+ */
 import { strict as assert } from 'node:assert'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import {

@@ -138,7 +138,7 @@ describe('a distant motion', () => {
     approve(chain, at(0))
   })
 
-  it('is refused by the pools of version 5, and so is its approval', () => {
+  it('is refused by the mempools of version 5, and so is its approval', () => {
     const chain = aChainOfVersion(5)
     const motion = motionFor(chain, FAR, leaving('registrar', 3))
     for (const one of [motion, anApproval(chain, 'validator 2', motion)]) {

@@ -1,6 +1,6 @@
 /**
- * Stores chains together with what each block did, and executes them again. A file is JSON in gzip, so `zless`
- * shows it. Bytes are in base64.
+ * Stores chains together with what each block did, and executes them again. A file is JSON in gzip, so
+ * `zless` shows it. Bytes are in base64.
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
@@ -71,7 +71,8 @@ function firstState({ genesis, maxBlockMixed }: RecordedChain): ledger.State {
 
 /**
  * Executes each block. Before and after the block, it also offers the pool the chain's newest
- * transaction of each kind. Like a node, it evicts the ended elections after each block, unless it `keepsLists`.
+ * transaction of each kind. Like a node, it evicts the ended elections after each block, unless it
+ * `keepsLists`.
  */
 export function* replay(chain: RecordedChain, keepsLists = false): Generator<ReplayedBlock> {
   const first = firstState(chain)

@@ -1,4 +1,4 @@
-/** Sends one chunk that is larger than any valid answer. */
+/** Sends one chunk that is larger than any valid response. */
 import type { LightPeer } from '../peers.ts'
 
 export function oversized(bytes: number): LightPeer {

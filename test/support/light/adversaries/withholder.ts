@@ -1,4 +1,4 @@
-/** Never gives a hint about changes of the validator set: each answer contains only the target. */
+/** Never gives a hint about changes of the validator set: each response contains only the target. */
 import type { LightChain } from '../chain.ts'
 import { honestResponse, type LightPeer, sending } from '../peers.ts'
 

@@ -16,7 +16,9 @@ import {
 const FOUR = validatorNames(4)
 const LENGTH = 60
 
-/** Shows the true blocks below height 50, and then a head that only `cheat` and its invented keys have signed. */
+/**
+ * Shows the true blocks below height 50, and then a head that only `cheat` and its invented keys have signed.
+ */
 function forger(chain: LightChain, cheat: string): LightPeer {
   const names = [cheat, ...validatorNames(3, 1000)]
   const sets = [

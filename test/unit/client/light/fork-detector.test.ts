@@ -30,7 +30,7 @@ function someWitnesses(): { witnesses: ForkDetector; store: LightStore; asked: s
   return { witnesses, store, asked }
 }
 
-describe('the witnesses of a light client', () => {
+describe('the fork detector of a light client', () => {
   it('take back no block of a peer whose head descends from that of another', async () => {
     const { witnesses, asked } = someWitnesses()
     await witnesses.hold(chain.light(5), 'a')

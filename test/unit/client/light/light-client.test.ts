@@ -119,7 +119,7 @@ describe('following a chain', () => {
     assert.deepEqual([(await followed(setup)).head.height, setup.store.blocks().length], [200, 3])
   })
 
-  it('asks again where more sets end than one answer holds', async () => {
+  it('asks again where more sets end than one response holds', async () => {
     const sets = Array.from({ length: 100 }, (_, i) => ({ from: 1 + 2 * i, names: validatorNames(1, 1 + i) }))
     const restless = aLightChain({ length: 250, sets })
     const { transport, asked } = aLightTransport({ a: honest(restless) })
@@ -206,7 +206,7 @@ describe('a lying peer', () => {
     })
   }
 
-  it('T32 stops being read at the limit of an answer', () => {
+  it('T32 stops being read at the limit of a response', () => {
     assert.ok(sent.chunks > 0 && sent.chunks < 100 * 20, `${sent.chunks} chunks`)
   })
 })
@@ -262,7 +262,7 @@ describe('a peer that helps little', () => {
 })
 
 describe('a peer that falls silent', () => {
-  it('after it has shown the highest head is asked about lower ones once, and not at each answer', async () => {
+  it('after it has shown the highest head is asked about lower ones once, and not at each response', async () => {
     let isSilent = false
     const asked: number[] = []
     const silent: LightPeer = async function* (request) {
@@ -373,7 +373,7 @@ describe('the time', () => {
   })
 })
 
-describe('a head that comes with an answer', () => {
+describe('a head that comes with a response', () => {
   const headAt = (of: LightChain, height: number) => sentHeader(of.light(height))
 
   it('is verified by itself where its validators are known', async () => {

@@ -1,4 +1,6 @@
-/** A network began alone and has four validators. Its founder signs a second chain with invented validators. */
+/**
+ * A network began alone and has four validators. Its founder signs a second chain with invented validators.
+ */
 import { strict as assert } from 'node:assert'
 import { orThrow } from '../../../../client/error.ts'
 import { forkFile, verifyForkFile } from '../../../../client/light/fork-file.ts'
@@ -34,7 +36,7 @@ interface Source {
 
 const HONEST: Source = { chain }
 
-/** Returns a read that checks the answers in this order, and names the chains whose answers count. */
+/** Returns a read that checks the responses in this order, and names the chains whose responses count. */
 function aRead(sources: readonly Source[], store: LightStore, wanted = 2): () => Promise<string> {
   const byName = Object.fromEntries(sources.map((one, i) => [i, one.peer ?? honest(one.chain)]))
   const { transport } = aLightTransport(byName)

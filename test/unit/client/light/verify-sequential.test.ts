@@ -25,7 +25,7 @@ const chain = aLightChain({
   ],
 })
 
-/** The way to a height, out of a store that knows these blocks. */
+/** The header proof to a height, out of a store that knows these blocks. */
 async function way(height: number, known: readonly number[]): Promise<HeaderProof> {
   const store = memoryLightStore(chain.trust)
   await store.add(known.map((at) => chain.light(at)))
@@ -37,7 +37,7 @@ function arrives(to: LightBlock, by: HeaderProof, of: LightChain = chain): strin
   return verified.ok ? 'ok' : verified.error.code
 }
 
-describe('the way from a genesis to a head', () => {
+describe('the header proof from a genesis to a head', () => {
   it('is nothing as long as the validators are the same', async () => {
     const to = await way(9, [3, 5])
     assert.deepEqual(to, { path: [], validators: [] })

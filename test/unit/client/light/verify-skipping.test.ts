@@ -66,7 +66,7 @@ describe('the way to a head', () => {
   })
 })
 
-describe('the light blocks of an answer', () => {
+describe('the light blocks of a response', () => {
   const chain = aRestlessChain(9)
   const read = (heights: readonly number[], request: LightRequest): string => {
     const result = lightBlocksOf(

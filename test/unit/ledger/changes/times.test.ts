@@ -57,7 +57,9 @@ function phaseAt(chain: TestChain, uuid: string, second: number): string {
   return course?.heldUntil === undefined ? phase : 'held'
 }
 
-/** Adds a block with a signature under a void request. Version 4 takes it, and later versions may refuse it. */
+/**
+ * Adds a block with a signature under a void request. Version 4 takes it, and later versions may refuse it.
+ */
 function offer(chain: TestChain, signature: Transaction, time = chain.state.head.time + 100): void {
   const { rejected } = buildBlock(chain.state, [signature], time, inputsOf(chain, []))
   extend(chain, rejected.length === 0 ? [signature] : [], time)

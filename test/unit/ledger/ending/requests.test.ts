@@ -1,4 +1,6 @@
-/** What only the transaction `request` does: rules R4 and R5. ../changes/ has what it shares with `change`. */
+/**
+ * What only the transaction `request` does: rules R4 and R5. ../changes/ has what it shares with `change`.
+ */
 import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../../core/base/index.ts'
 import {

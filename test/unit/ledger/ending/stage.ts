@@ -25,7 +25,9 @@ export function aNetwork(): TestChain {
   return aChainOfVersion(NEWEST_VERSION)
 }
 
-/** Opens the election {@link UUID} with seven voters. It closes at second 20 unless `changes` says otherwise. */
+/**
+ * Opens the election {@link UUID} with seven voters. It closes at second 20 unless `changes` says otherwise.
+ */
 export function opened(
   provisions: Provisions = {},
   changes: Partial<ElectionDraft> = {},
@@ -51,7 +53,9 @@ export function assertImpossible(
   assertRefused(chain, requestedBy(chain, 'registrar 1', uuids, act), 'change-invalid', 'check', detail)
 }
 
-/** Restarts the chain, and asserts that the election has the same record, and a board that ends at its head. */
+/**
+ * Restarts the chain, and asserts that the election has the same record, and a board that ends at its head.
+ */
 export async function assertSurvivesRestart(chain: TestChain, uuid: string = UUID): Promise<void> {
   const before = recordOf(chain, uuid)
   restart(chain)

@@ -157,7 +157,7 @@ describe('the deadline of a closed election', () => {
 })
 
 describe('a standstill over the closing', () => {
-  it('T48 lets the cancellation that waited in the pools come before the count', () => {
+  it('T48 lets the cancellation that waited in the mempools come before the count', () => {
     const chain = opened({}, { closesAt: atSecond(28_800) })
     end.castVotes(chain, UUID, 0)
     const waited = end.TWO_REGISTRARS.map((name) => end.requestedBy(chain, name, UUID, end.CANCEL))

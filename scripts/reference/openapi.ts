@@ -57,9 +57,32 @@ const BYTES: JsonSchema = { ...TEXT, format: 'binary' }
 const CHAIN_PATHS = /^(?:head|blocks|validators)\b|\/(?:ballots|archive)\b/
 const NOT_READ = 'The method is neither GET nor HEAD.'
 
+/** The released names of schemas whose types have other names. Generated clients depend on them. */
+const RELEASED_NAMES: Readonly<Record<string, string>> = {
+  ApiAgreedAct: 'AgreedAct',
+  ApiCertificate: 'Certificate',
+  ApiElectionList: 'ElectionList',
+  ApiElectionResult: 'ElectionResult',
+  ApiListedElection: 'ListedElection',
+  ApiVotes: 'Votes',
+  ElectionOrganiser: 'Organiser',
+  ElectionRules: 'Rules',
+  HealthCheck: 'Check',
+  MajorityBase: 'Base',
+  MeetingSeries: 'Meeting',
+  NodeCondition: 'Situation',
+  OperatorTask: 'Task',
+  PaperAudience: 'Audience',
+  ProtocolStatus: 'ProtocolStanding',
+  RequiredShare: 'Share',
+  SiteOffice: 'Office',
+  SiteSettings: 'Site',
+  TurnoutQuorum: 'Quorum',
+}
+
 export function openApi(compiler: TypeCompiler): OpenApi {
   const schemas = new TypeSchemas(
-    { prefix: '#/components/schemas/', isClosed: false, hasIntegers: true },
+    { prefix: '#/components/schemas/', isClosed: false, hasIntegers: true, names: RELEASED_NAMES },
     compiler.checker,
   )
   return {

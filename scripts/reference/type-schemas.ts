@@ -21,6 +21,8 @@ interface Options {
   readonly prefix: string
   /** Whether objects refuse unknown fields. */
   readonly isClosed: boolean
+  /** The names of definitions, by the names of their types. Other definitions have their type's name. */
+  readonly names?: Readonly<Record<string, string>>
   /** Whether numbers are integers by default. */
   readonly hasIntegers?: boolean
 }
@@ -64,7 +66,7 @@ export class TypeSchemas {
       assert.fail(`the type ${this.#checker.typeToString(type)} has no JSON Schema; declare its fields`)
     const symbol = type.isClassOrInterface() ? type.getSymbol() : undefined
     if (symbol === undefined) return this.#object(type, isWhole)
-    const { name } = symbol
+    const name = this.#options.names?.[symbol.name] ?? symbol.name
     if (!this.#ids.has(name)) {
       this.#ids.set(name, type.id)
       // Reserve the place, so that a type stands before its parts.

@@ -3,7 +3,8 @@
  * It is a pure function, and never throws on an authenticated message [R21].
  */
 import { assert, unreachable } from '../core/base/index.ts'
-import { onProposal, onRoundChange, onTimeout, onVote } from './message-handlers.ts'
+import { onProposal, onVote } from './message-handlers.ts'
+import { onRoundChange, onTimeout } from './round-change.ts'
 import type { Rule } from './rule-numbers.ts'
 import { applyRules, mayPropose, proposeBlock } from './rules.ts'
 import type { State } from './state.ts'

@@ -129,7 +129,7 @@ export const AGREEMENT: readonly PlantedBug[] = [
     rule: 'R14: a prepared claim needs a quorum of prepares',
     edits: [
       {
-        file: 'consensus/message-handlers.ts',
+        file: 'consensus/round-change.ts',
         find: 'const error = roundChangeError(message, context.state.n)',
         replace:
           'const error = message.prepares.length > 99 ? roundChangeError(message, context.state.n) : undefined',

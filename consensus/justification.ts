@@ -23,7 +23,7 @@ export function isFlawed(message: Message, n: number): boolean {
   )
 }
 
-/** Returns the flaw in a round change's justification, or undefined if the justification is valid [R14]. */
+/** Returns the error in a round change's justification, or undefined if the justification is valid [R14]. */
 export function roundChangeError(message: Message & { kind: 'roundChange' }, n: number): string | undefined {
   const { height, round, prepared } = message.signed.statement
   if (prepared === undefined) {
@@ -33,7 +33,7 @@ export function roundChangeError(message: Message & { kind: 'roundChange' }, n: 
   return certificateError(height, prepared, message.prepares, n)
 }
 
-/** Returns the flaw in a proposal's justification, or undefined if the justification is valid [R6]. */
+/** Returns the error in a proposal's justification, or undefined if the justification is valid [R6]. */
 export function proposalError(message: Message & { kind: 'proposal' }, n: number): string | undefined {
   const { height, round, blockId } = message.signed.statement
   const { roundChanges, prepares } = message

@@ -3,8 +3,17 @@ import { proposalError } from './justification.ts'
 import { MAX_ROUNDS_AHEAD } from './limits.ts'
 import { isSigned } from './message.ts'
 import { proposerOf, quorum } from './quorum.ts'
-import { type RoundVotes } from './state.ts'
-import { begin, counts, enterRound, fire, noteRequestedRound, refuseMessage, rememberBlock, type StepContext } from './step-context.ts'
+import type { RoundVotes } from './state.ts'
+import {
+  begin,
+  counts,
+  enterRound,
+  fire,
+  noteRequestedRound,
+  refuseMessage,
+  rememberBlock,
+  type StepContext,
+} from './step-context.ts'
 import type { Certificate, Message, Signed } from './types.ts'
 import { decidedBlock, votesOf, withEntry, withVotes } from './vote-counting.ts'
 

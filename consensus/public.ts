@@ -1,4 +1,4 @@
-/** The names of `psephos/consensus`: verify certificates and evidence, and run the agreement. */
+/** The names of `psephos/consensus`: verify certificates and evidence, and run the consensus protocol. */
 
 export {
   type AuthenticMessage,

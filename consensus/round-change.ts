@@ -5,7 +5,17 @@
 import { roundChangeError } from './justification.ts'
 import { MAX_ROUND, MAX_ROUNDS_AHEAD } from './limits.ts'
 import { preparedKey } from './state.ts'
-import { counts, enterRound, fire, noteRequestedRound, refuseMessage, type StepContext, sendRoundChange, startTimer, withNeededCertificates } from './step-context.ts'
+import {
+  counts,
+  enterRound,
+  fire,
+  noteRequestedRound,
+  refuseMessage,
+  type StepContext,
+  sendRoundChange,
+  startTimer,
+  withNeededCertificates,
+} from './step-context.ts'
 import type { Message, Signed } from './types.ts'
 import { votesOf, withEntry, withVotes } from './vote-counting.ts'
 

@@ -9,7 +9,7 @@
  * - a limit was reached [R19]
  * - a timer was not started because the node is an observer [R20]
  *
- * [R21] fires outside the consensus core, when the node replays its journal.
+ * [R21] fires outside the consensus core, when the node replays its WAL.
  */
 
 export type Rule =

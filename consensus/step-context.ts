@@ -1,6 +1,6 @@
 /**
- * Defines `StepContext`, the working data that `step` uses while it handles one input, and the operations on it.
- * `turn.state` is replaced, never changed in place.
+ * Defines `StepContext`, the working data that `step` uses while it handles one input, and the operations on
+ * it. `context.state` is replaced, never changed in place.
  */
 import { type CodedError, refuse } from '../core/base/index.ts'
 import { hasSupport } from './justification.ts'

@@ -116,7 +116,7 @@ export type Input =
 /**
  * An action that `step` asks the node to carry out. The node must carry out effects in the order given.
  *
- * For safety, the node must write all inputs so far durably to its journal before it carries out a `sign` or
+ * For safety, the node must write all inputs so far durably to its WAL before it carries out a `sign` or
  * `finalise`. That includes the input that caused the effect.
  */
 export type Effect =

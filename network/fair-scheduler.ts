@@ -1,16 +1,16 @@
 /**
  * Shares the node's main thread fairly among its peers and web visitors, based on how much time each has used
- * (start-time fair queueing: Goyal, Vin and Cheng, 1996). A caller asks for a *turn* before it runs a piece
+ * (start-time fair queueing: Goyal, Vin and Cheng, 1996). A caller asks for a *turn* before it runs a chunk
  * of work. Work never waits while the thread is free.
  *
  * The scheduler never refuses a turn, so each caller must limit how many of its turns are waiting. If the
  * caller's limit counts only requests that have not ended, the caller must pass the request's abort signal.
  * The scheduler then removes the waiting turn when the request ends.
  *
- * Each peer has a queue, called a *line*, for each kind of work. The line that has used the least time goes
- * next, so costly work delays only its own line. Anyone can create many peer ids, so half of the time goes to
- * *kept* peers: those that the node stays connected to, such as validators. All other peers share the other
- * half.
+ * Each peer has a queue for each kind of work. The queue that has used the least time goes
+ * next, so costly work delays only its own queue. Anyone can create many peer ids, so half of the time goes
+ * to *persistent* peers: those that the node stays connected to, such as validators. All other peers share
+ * the other half.
  *
  * A turn lasts until the microtask queue is empty. So a turn covers everything that the work does before it
  * waits for a socket, the disk or another thread. Costly work after such a wait must take another turn.
@@ -30,14 +30,15 @@ interface WorkQueue {
 }
 
 /**
- * A group of work queues (lines). One group is for kept peers (see `IsPersistentPeer`), and one is for all other peers.
+ * A group of work queues. One group is for persistent peers (see `IsPersistentPeer`), and one is for all
+ * other peers.
  */
 class Group {
-  /** The lines that have waiting or running work, in the order of their last turns. */
+  /** The queues that have waiting or running work, in the order of their last turns. */
   readonly busy = new Map<string, WorkQueue>()
   readonly #usedByIdle = new LruMap<number>(MAX_SCHEDULER_QUEUES)
   /**
-   * The thread time that a line would have used if it had always been busy. When an idle line gets work
+   * The thread time that a queue would have used if it had always been busy. When an idle queue gets work
    * again, its `used` is raised to at least this level.
    */
   #level = 0
@@ -52,7 +53,7 @@ class Group {
     this.busy.set(key, queue)
   }
 
-  /** Removes a turn that has not begun. The line's used time is remembered. */
+  /** Removes a turn that has not begun. The queue's used time is remembered. */
   remove(key: string, begin: () => void): void {
     const queue = this.busy.get(key)!
     queue.waiting.delete(begin)
@@ -61,7 +62,7 @@ class Group {
     this.#usedByIdle.set(key, queue.used)
   }
 
-  /** Begins the next turn, and returns the key of its line. */
+  /** Begins the next turn, and returns the key of its queue. */
   begin(): string {
     let next: readonly [string, WorkQueue] | undefined
     for (const entry of this.busy) if (next === undefined || entry[1].used < next[1].used) next = entry
@@ -77,8 +78,8 @@ class Group {
   end(key: string, tookMs: number): void {
     const queue = this.busy.get(key)!
     queue.used += tookMs
-    // Raise the level. Otherwise each new peer id would start with less used time than a line that has had a
-    // turn, and a series of new ids could starve that line.
+    // Raise the level. Otherwise each new peer id would start with less used time than a queue that has had a
+    // turn, and a series of new ids could starve that queue.
     this.#level += tookMs / this.busy.size
     this.#running = undefined
     this.busy.delete(key)
@@ -89,7 +90,7 @@ class Group {
 
 /**
  * Creates the scheduler for one host. The clock `now` must never run backwards. If the clock stands still,
- * the lines simply take turns.
+ * the queues simply take turns.
  */
 export function createFairScheduler(
   isPersistent: IsPersistentPeer,

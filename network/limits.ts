@@ -44,7 +44,7 @@ export const MAX_HEADER_BYTES = 1024
  */
 export const MAX_RECORD_BYTES: number = 32 * MIB
 /**
- * Maximum bytes of the proof in an answer. It allows for an election's record, the election's key ceremony
+ * Maximum bytes of the proof in a response. It allows for an election's record, the election's key ceremony
  * (which the ledger limits to 1 MiB) and a Merkle branch.
  */
 export const MAX_PROOF_BYTES: number = MAX_RECORD_BYTES + MIB + 8 * KIB
@@ -58,22 +58,24 @@ export const MAX_SMALL_PROOF_BYTES: number = 64 * KIB
  * characters, as Belenios does.
  */
 export const MAX_UUID_BYTES = 64
-/** How long a request over HTTP may wait for its answer to begin. Usual proxies give up after 20 s or more. */
+/**
+ * How long a request over HTTP may wait for its response to begin. Usual proxies give up after 20 s or more.
+ */
 export const MAX_HOLD_MS = 18_000
 /**
- * How long a node may hold back its answer to `cast` until the ballot is final. With the wait in the web
+ * How long a node may hold back its response to `cast` until the ballot is final. With the wait in the web
  * server's queue, it stays below `MAX_HOLD_MS`.
  */
 export const MAX_CAST_WAIT_MS = 12_000
 /** How long a client lets a node hold a `watch`. Nodes of earlier releases use all of this time. */
 export const MAX_WATCH_MS = 50_000
-/** How long a node holds back its answer to `watch` if nothing changes. */
+/** How long a node holds back its response to `watch` if nothing changes. */
 export const WATCH_MS: number = MAX_HOLD_MS - 500
 /** Maximum number of subjects of one `watch` request: a meeting, and some corrected copies of its motions. */
 export const MAX_WATCHED_SUBJECTS = 16
-/** Maximum number of elections that one answer to `watch` names. */
+/** Maximum number of elections that one response to `watch` names. */
 export const MAX_WATCHED_CHANGES = 64
-/** Maximum bytes of the proofs that follow an answer to `watch`. Thousands of these are sent at once. */
+/** Maximum bytes of the proofs that follow a response to `watch`. Thousands of these are sent at once. */
 export const MAX_WATCHED_VOTER_BYTES: number = 48 * KIB
 /** Maximum bytes of the code in a submission's outcome, such as `accepted`. */
 export const MAX_CODE_BYTES = 64
@@ -83,12 +85,12 @@ export const MAX_CODE_BYTES = 64
  */
 export const MAX_DETAIL_BYTES = 512
 /**
- * Maximum number of heights in one answer to an `acts` request, which lists the blocks that concern an
+ * Maximum number of heights in one response to an `acts` request, which lists the blocks that concern an
  * election. This many heights take 32 kB.
  */
 export const MAX_ACT_HEIGHTS = 4096
 /**
- * Maximum number of blocks in one request. The limit bounds the size of each answer. A node that is further
+ * Maximum number of blocks in one request. The limit bounds the size of each response. A node that is further
  * behind catches up with several requests.
  */
 export const MAX_BLOCKS_PER_REQUEST = 256
@@ -97,8 +99,8 @@ export const MAX_IDS_PER_REQUEST: number = MAX_BATCH_TRANSACTIONS
 /** Maximum number of keys in a validator set that is sent with a header. The ledger has the same limit. */
 export const MAX_VALIDATOR_KEYS = 256
 /**
- * Maximum number of certified headers (light blocks) in one answer. A client needs one for each change of the
- * validator set, and a network takes years to make this many changes. If there are more, the client asks
+ * Maximum number of certified headers (light blocks) in one response. A client needs one for each change of
+ * the validator set, and a network takes years to make this many changes. If there are more, the client asks
  * again.
  */
 export const MAX_LIGHT_BLOCKS = 64
@@ -116,9 +118,9 @@ export const MAX_CONNECTIONS = 512
  */
 export const CONNECTIONS_SHARE_OF_HOST: number = MAX_CONNECTIONS / 4
 /**
- * Maximum number of connections per kept peer that `room.ts` protects from being closed. A kept peer is one
- * that we stay connected to, such as a validator. A peer can have several connections, because both sides may
- * dial at the same time, and may dial again after a restart.
+ * Maximum number of connections per persistent peer that `room.ts` protects from being closed. A persistent
+ * peer is one that we stay connected to, such as a validator. A peer can have several connections, because
+ * both sides may dial at the same time, and may dial again after a restart.
  */
 export const MAX_CONNECTIONS_PER_PERSISTENT_PEER = 4
 /**
@@ -184,7 +186,9 @@ export const PING_TIMEOUT_MS = 20_000
 export const PING_INTERVAL_MS = 10_000
 /** How often a host checks which peers are silent. It divides `PING_INTERVAL_MS` and `PING_TIMEOUT_MS`. */
 export const SILENCE_CHECK_MS = 5_000
-/** How often yamux sends pings of its own. Only the first is needed, which measures the round trip at once. */
+/**
+ * How often yamux sends pings of its own. Only the first is needed, which measures the round trip at once.
+ */
 export const MUXER_PING_INTERVAL_MS = 3_600_000
 /**
  * Maximum number of concurrent pings on one connection. Several are allowed because older releases send the
@@ -209,9 +213,9 @@ export const CONNECTION_CHECK_MS = 1_000
 export const GOSSIP_CHECK_MS: number = 5 * CONNECTION_CHECK_MS
 
 // ---- streams -----------------------------------------------------------------------------------------------------------------
-/** Maximum unread bytes of an answer before the sender is paused. */
+/** Maximum unread bytes of a response before the sender is paused. */
 export const READ_AHEAD_BYTES: number = MIB
-/** Target size of one write: small pieces of an answer are combined until they reach this many bytes. */
+/** Target size of one write: small chunks of a response are combined until they reach this many bytes. */
 export const GATHERED_BYTES: number = 64 * KIB
 /** Maximum bytes that a sender may send before the receiver asks for more (the yamux window). */
 export const STREAM_WINDOW_BYTES: number = 2 * MIB
@@ -220,20 +224,20 @@ export const STREAM_WINDOW_BYTES: number = 2 * MIB
  * `STREAM_WINDOW_BYTES`, because the sender may still send a whole window after the pause.
  */
 export const STREAM_BUFFER_BYTES: number = 4 * MIB
-/** Maximum bytes of a WebSocket frame. The encryption layer sends pieces of 64 KiB, each in its own frame. */
+/** Maximum bytes of a WebSocket frame. The encryption layer sends chunks of 64 KiB, each in its own frame. */
 export const MAX_WEBSOCKET_FRAME_BYTES: number = 256 * KIB
 /** Maximum number of streams of one connection, for all protocols together. */
 export const MAX_STREAMS_PER_CONNECTION = 256
 
-// ---- agreement ---------------------------------------------------------------------------------------------------------------
+// ---- consensus ---------------------------------------------------------------------------------------------------------------
 /** Maximum bytes of a validator's signed statement. A statement has 116 bytes. */
 export const MAX_STATEMENT_BYTES = 128
 
 // ---- gossip --------------------------------------------------------------------------------------------------------------------
 /**
  * Maximum bytes of a received gossip frame. A peer that exceeds the limit is briefly disconnected. Honest
- * peers stay below it, because gossipsub never sends more than 4 MiB. If its answer to a request for messages
- * (IWANT) would be larger, it discards the answer.
+ * peers stay below it, because gossipsub never sends more than 4 MiB. If its response to a request for
+ * messages (IWANT) would be larger, it discards the response.
  */
 export const MAX_GOSSIP_FRAME_BYTES: number = 16 * MIB
 /**
@@ -367,8 +371,8 @@ export const MAX_SLICE_MS = 100
  */
 export const MAX_CHARGE_MS = 50
 /**
- * Maximum number of idle work queues for which `fair-scheduler.ts` remembers how much time they have used. The limit
- * allows one queue per connection and kind of work.
+ * Maximum number of idle work queues for which `fair-scheduler.ts` remembers how much time they have used.
+ * The limit allows one queue per connection and kind of work.
  */
 export const MAX_SCHEDULER_QUEUES: number = 6 * MAX_CONNECTIONS
 

@@ -1,6 +1,6 @@
 /**
- * Defines the limits of all protocols and gossip topics. A request is one frame. An answer is a series of
- * frames, and the last frame marks the answer as complete.
+ * Defines the limits of all protocols and gossip topics. A request is one frame. A response is a series of
+ * frames, and the last frame marks the response as complete.
  *
  * Validators' votes and voters' ballots share one connection. A second connection would deliver a proposed
  * block long before the ballots that it names.
@@ -52,7 +52,8 @@ export interface TopicLimits {
 const MIB = 1024 * 1024
 
 /**
- * Returns the limits for an answer of one chunk. The defaults suit a short answer that is read from memory.
+ * Returns the limits for a response of one chunk. The defaults suit a short response that is read from
+ * memory.
  */
 function one(requestBytes: number, chunkBytes: number, more: Partial<ProtocolLimits> = {}): ProtocolLimits {
   const defaults = { chunks: 1, isList: false, idleMs: 10_000, streams: 64, streamsPerPeer: 8 }
@@ -60,7 +61,7 @@ function one(requestBytes: number, chunkBytes: number, more: Partial<ProtocolLim
 }
 
 /**
- * Returns the limits for an answer that is a list of large items read from disk. Only a few requests run at
+ * Returns the limits for a response that is a list of large items read from disk. Only a few requests run at
  * once. An oversized answer is cut short, and the peer can then ask for the rest.
  */
 function list(
@@ -77,10 +78,10 @@ function list(
 export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
   status: one(0, blocks.STATUS.maxBytes),
   statement: one(blocks.STATEMENT_REQUEST.maxBytes, limits.MAX_STATEMENT_BYTES),
-  // Allow only a few requests at once, because each answer costs a signature, and only validators that were
+  // Allow only a few requests at once, because each response costs a signature, and only validators that were
   // restored from a backup send this request.
   reached: one(blocks.REACHED_REQUEST.maxBytes, blocks.REACHED.maxBytes, { streams: 8, streamsPerPeer: 2 }),
-  // Each request makes the node ask its neighbours. A chunk has the answers of one of up to 256 validators.
+  // Each request makes the node ask its neighbours. A chunk has the responses of one of up to 256 validators.
   around: list(blocks.AROUND_REQUEST.maxBytes, blocks.RELAYED.maxBytes, 256, {
     answerBytes: 4 * MIB,
     idleMs: 10_000,
@@ -99,7 +100,7 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
   offered: list(IDS.maxBytes, limits.MAX_BATCH_BYTES, limits.MAX_BATCH_TRANSACTIONS, {
     answerBytes: 8 * MIB,
   }),
-  // The answer comes only after the ballots' proofs are verified, so it may take a while.
+  // The response comes only after the ballots' proofs are verified, so it may take a while.
   submit: one(limits.MAX_BATCH_BYTES, OUTCOMES.maxBytes, { idleMs: 60_000 }),
   // Enough for the summaries of 1,000 live elections, with their proofs. To list more, a client sends further
   // requests.
@@ -113,9 +114,9 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
   governance: one(0, questions.CERTIFIED_RESPONSE.maxBytes),
   election: one(questions.UUID.maxBytes, questions.CERTIFIED_RESPONSE.maxBytes, { idleMs: 20_000 }),
   ballot: one(questions.BALLOT_REQUEST.maxBytes, questions.MAX_SMALL_RESPONSE_BYTES),
-  // Each voter gets a copy of the election. A larger one is read by `election`, whose answer voters share.
+  // Each voter gets a copy of the election. A larger one is read by `election`, whose response voters share.
   voter: one(VOTER_REQUEST.maxBytes, MIB / 4, { chunks: 3, answerBytes: MIB / 2, idleMs: 20_000 }),
-  // These two hold their answers back, so many of them are open at once.
+  // These two hold their responses back, so many of them are open at once.
   cast: one(CAST_REQUEST.maxBytes, questions.MAX_SMALL_RESPONSE_BYTES, {
     chunks: 2,
     answerBytes: 2 * questions.MAX_SMALL_RESPONSE_BYTES,

@@ -39,12 +39,14 @@ export type Protocol =
 export type PeerName = string
 
 /**
- * Tells whether a peer is *kept*, which means that this host stays connected to it. Validators are an
- * example. A stranger cannot become a kept peer.
+ * Tells whether a peer is *persistent*, which means that this host stays connected to it. Validators are an
+ * example. A stranger cannot become a persistent peer.
  */
 export type IsPersistentPeer = (peer: PeerName) => boolean
 
-/** The kinds of work that a peer causes. `answers` stands for reading the peer's answers to our requests. */
+/**
+ * The kinds of work that a peer causes. `answers` stands for reading the peer's responses to our requests.
+ */
 export type PeerWorkKind = Topic | 'frames' | 'requests' | 'answers'
 /**
  * Resolves when this peer's work may run on the main thread. From then until the caller next waits, the time
@@ -91,8 +93,8 @@ export interface Transport {
   /** Tells which peers this host stays connected to. If absent, there are no such peers. */
   readonly isPersistent?: IsPersistentPeer
   /**
-   * Waits for a peer's turn on the main thread (`fair-scheduler.ts`). A handler already has a turn when it starts.
-   * After any wait, the handler must take a new turn before it does costly work.
+   * Waits for a peer's turn on the main thread (`fair-scheduler.ts`). A handler already has a turn when it
+   * starts. After any wait, the handler must take a new turn before it does costly work.
    */
   readonly takeTurn?: FairScheduler
   dial(address: string, signal?: AbortSignal): Promise<PeerName>

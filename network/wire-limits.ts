@@ -1,12 +1,12 @@
 /** The limits of the layers below our protocols: sockets, noise, yamux and multistream-select. */
 
 /**
- * Number of pieces at the start of a `Uint8ArrayList` that are never merged (patches/merged-chunks.ts). Most
- * messages have fewer pieces than this, and so are not copied.
+ * Number of chunks at the start of a `Uint8ArrayList` that are never merged (patches/merged-chunks.ts). Most
+ * messages have fewer chunks than this, and so are not copied.
  */
 export const UNMERGED_CHUNKS = 8
 /**
- * Maximum bytes of a merged piece. A piece may be sent as one WebSocket frame, so it must fit into a frame.
+ * Maximum bytes of a merged chunk. A chunk may be sent as one WebSocket frame, so it must fit into a frame.
  */
 export const MERGED_CHUNK_BYTES: number = 64 * 1024
 /** Maximum number of fragments of one WebSocket message. Browsers and proxies send only a few. */
@@ -17,7 +17,7 @@ export const MAX_WEBSOCKET_FRAGMENTS = 256
  */
 export const MAX_WEBSOCKET_READS = 4096
 /**
- * Maximum units of work that a connection may cause before it must let other connections run. Each piece or
+ * Maximum units of work that a connection may cause before it must let other connections run. Each chunk or
  * frame counts as one unit in each layer that handles it.
  */
 export const SLICE_WORK = 1024
@@ -52,7 +52,7 @@ export const MAX_UNSENT_FRAMES = 16_384
 /** Maximum unsent bytes on a connection. This is enough for 32 streams to fill their flow-control windows. */
 export const MAX_UNSENT_BYTES: number = 64 * 1024 * 1024
 /**
- * Maximum number of unread pieces of a gossip stream. Above this number, the stream is aborted, but the peer
+ * Maximum number of unread chunks of a gossip stream. Above this number, the stream is aborted, but the peer
  * is not penalised.
  */
 export const MAX_GOSSIP_UNREAD_CHUNKS = 100_000
@@ -68,13 +68,13 @@ export const MAX_HTTP_SOCKETS = 4096
  */
 export const MAX_PIPELINED_REQUESTS = 16
 /**
- * Minimum average size of the pieces in which an HTTP body arrives. Tiny pieces waste memory, because even a
- * one-byte piece takes about this many bytes to store.
+ * Minimum average size of the chunks in which an HTTP body arrives. Tiny chunks waste memory, because even a
+ * one-byte chunk takes about this many bytes to store.
  */
 export const MIN_BODY_CHUNK_BYTES = 256
 /**
- * Maximum number of bytes, in total, by which a body's pieces may fall short of `MIN_BODY_CHUNK_BYTES`. This
- * allowance lets even a tiny body arrive in 256 pieces.
+ * Maximum number of bytes, in total, by which a body's chunks may fall short of `MIN_BODY_CHUNK_BYTES`. This
+ * allowance lets even a tiny body arrive in 256 chunks.
  */
 export const MAX_MISSING_CHUNK_BYTES: number = 256 * MIN_BODY_CHUNK_BYTES
 /**

@@ -258,7 +258,7 @@ interface Current {
 
 /**
  * Opens the node's I/O dependencies (the "ports"): the database, the transport and so on. If one of them
- * fails to open, closes those that are already open. Without a validator key, the journal and the last-signed
+ * fails to open, closes those that are already open. Without a validator key, the WAL and the last-signed
  * record are kept only in memory.
  *
  * The only node of a practice network must also run on Windows, which cannot sync a directory, and without

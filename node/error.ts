@@ -36,7 +36,8 @@ export type NodeErrorCode =
   | 'storage-damaged'
   | 'storage-missing'
   /**
-   * Another node signs with this validator's key, or this home is an old copy: see `consensus/twin-detection.ts`.
+   * Another node signs with this validator's key, or this home is an old copy: see
+   * `consensus/twin-detection.ts`.
    */
   | 'key-in-use'
   /**

@@ -78,7 +78,7 @@ export interface NodePorts {
   readonly wal: WriteAheadLog
   readonly lastSigned: LastSigned
   /**
-   * The owner of `journal` and `lastSigned`, with which a validator recovers (`repair/double-sign-gate.ts`).
+   * The owner of `wal` and `lastSigned`, with which a validator recovers (`repair/double-sign-gate.ts`).
    * Without it, the node trusts its disk, and stops if that proves wrong.
    */
   readonly guards?: HomeGuards
@@ -306,8 +306,8 @@ function afterCommit(parts: Parts, committed: CommittedBlock): void {
   parts.mempool.afterCommit(committed)
   parts.rest.afterCommit(committed)
   parts.recovery.look()
-  // Call `heights` before `agreement`. `heights` needs the report that `agreement` keeps on the finished
-  // height, and that report is gone once `agreement` starts the next height.
+  // Call `heights` before `consensus`. `heights` needs the report that `consensus` keeps on the finished
+  // height, and that report is gone once `consensus` starts the next height.
   parts.heights.afterCommit(committed)
   parts.consensus.afterCommit(committed)
   parts.sync.afterCommit()
@@ -336,7 +336,7 @@ async function start(parts: Parts): Promise<void> {
     addresses: transport.addresses(),
   })
   sync.start({
-    // Start `agreement`, `recheck` and `trustee` as soon as the node may vote. Do not wait until the node is
+    // Start `consensus`, `recheck` and `trustee` as soon as the node may vote. Do not wait until the node is
     // considered caught up, because a faulty validator could delay that moment.
     onMayVote: (mayVote) => {
       recovery.allow(mayVote)

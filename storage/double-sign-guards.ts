@@ -1,5 +1,5 @@
 /**
- * Opens the two files that guard against double signing: the journal and the last-signed record. Also detects
+ * Opens the two files that guard against double signing: the WAL and the last-signed record. Also detects
  * whether either file was lost.
  *
  * Both files are created on a node's first start, before anything is signed. Later they are replaced but
@@ -8,7 +8,8 @@
  * missing file only means that the first start has not completed.
  *
  * A home that has lost all its files looks exactly like a new one, so this module cannot detect that case. To
- * catch it, `node/consensus/twin-detection.ts` asks the peers whether they have seen this validator's key in use.
+ * catch it, `node/consensus/twin-detection.ts` asks the peers whether they have seen this validator's key in
+ * use.
  */
 import { StorageError } from './errors.ts'
 import { systemFiles } from './files.ts'
@@ -22,7 +23,7 @@ export interface GuardPaths {
 }
 
 /**
- * Opens a validator's journal and last-signed record, or creates them in a new home directory. Rejects with
+ * Opens a validator's WAL and last-signed record, or creates them in a new home directory. Rejects with
  * `missing` or `damaged`.
  */
 export async function openGuards(
@@ -38,8 +39,8 @@ export async function openGuards(
   if (!isNew && content === undefined)
     throw missing(paths.journal, '', 'what this validator knew when it signed last')
   const signedAt = record?.recorded?.slot.height ?? 0
-  // The journal advances to a height before the validator signs anything at that height. So if the last
-  // signature is at a greater height than the journal, the journal is outdated. A damaged journal is reported
+  // The WAL advances to a height before the validator signs anything at that height. So if the last
+  // signature is at a greater height than the WAL, the WAL is outdated. A damaged WAL is reported
   // later, by `openWal`.
   if (content?.ok && signedAt > content.height)
     throw missing(paths.journal, `of height ${signedAt}`, 'what this validator knew when it signed last')

@@ -6,9 +6,9 @@
  * - `failed`: the disk or the operating system reported an error (disk full, no permission, I/O error), so
  *   the storage can no longer be trusted;
  * - `damaged`: the stored data is inconsistent in a way that a power cut does not explain;
- * - `missing`: a required file is missing, such as the journal or the last-signed record;
+ * - `missing`: a required file is missing, such as the WAL or the last-signed record;
  * - `locked`: another process has the database open;
- * - `full`: a journal has reached its limit (`MAX_WAL_BYTES`);
+ * - `full`: a WAL has reached its limit (`MAX_WAL_BYTES`);
  * - `wrong-schema`, `wrong-network`: the database is intact but belongs to another release or another
  *   network.
  */

@@ -1,6 +1,6 @@
 /**
  * Implements the `Database` interface for practice networks, with no native code and nothing that Windows
- * lacks. The content is held in memory. Each batch is also appended to one file, in the journal's format
+ * lacks. The content is held in memory. Each batch is also appended to one file, in the WAL's format
  * (`wal-format.ts`), and opening the database replays that file. The caller must keep a second process
  * from opening it.
  *

@@ -1,7 +1,7 @@
 /**
- * Implements the `DurableFiles` interface on the real file system. It follows the POSIX rules for making files
- * survive a power cut. A new file is durable once both the file and its directory are synced. To replace a
- * file, the code writes a complete new file and renames it over the old one.
+ * Implements the `DurableFiles` interface on the real file system. It follows the POSIX rules for making
+ * files survive a power cut. A new file is durable once both the file and its directory are synced. To
+ * replace a file, the code writes a complete new file and renames it over the old one.
  */
 import { closeSync, fsync, openSync, writeFileSync } from 'node:fs'
 import {
@@ -29,7 +29,7 @@ export const systemFiles: DurableFiles = {
   open: async (path) => opened(await open(path, 'r+')),
 }
 
-/** A file that discards all writes. The in-memory journal and last-signed record use it. */
+/** A file that discards all writes. The in-memory WAL and last-signed record use it. */
 export const NO_FILE: OpenFile = {
   write: async () => {},
   truncate: async () => {},

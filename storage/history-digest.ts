@@ -82,7 +82,10 @@ export async function digestBlocks(
   return digests.map((digest, index) => digest + hashes[index]!.digest())
 }
 
-/** Returns a digest for each group of the saved state's entries in these ranges. A group's keys are mostly adjacent. */
+/**
+ * Returns a digest for each group of the saved state's entries in these ranges. A group's keys are mostly
+ * adjacent.
+ */
 export async function digestState(
   database: DatabaseMaintenance,
   ranges: readonly Bounds[],

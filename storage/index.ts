@@ -1,5 +1,5 @@
 /**
- * Exports the `Database` interface and its LevelDB implementation, the chain store, the journal and the
+ * Exports the `Database` interface and its LevelDB implementation, the chain store, the WAL and the
  * last-signed record.
  */
 

@@ -32,8 +32,9 @@ export async function openLevelDatabase(path: string): Promise<Database & Databa
 }
 
 /**
- * Rejects with `damaged` if a table could make LevelDB end the process (`level-tables.ts`), and with `locked` if
- * the database is open. It reads all tables except the `sound` ones, which would take too long at a node's start.
+ * Rejects with `damaged` if a table could make LevelDB end the process (`level-tables.ts`), and with `locked`
+ * if the database is open. It reads all tables except the `sound` ones, which would take too long at a node's
+ * start.
  */
 export async function checkLevelTables(path: string, sound?: ReadonlySet<string>): Promise<void> {
   await requireUnlocked(path)

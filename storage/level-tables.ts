@@ -1,10 +1,10 @@
 /**
  * Finds the tables of a LevelDB database that are too damaged for LevelDB to read (LevelDB,
- * doc/table_format.md). classic-level verifies no checksum of a table, and a failed assertion of LevelDB ends the
- * whole process: a key that is too short or out of order is enough.
+ * doc/table_format.md). classic-level verifies no checksum of a table, and a failed assertion of LevelDB ends
+ * the whole process: a key that is too short or out of order is enough.
  *
- * A wrong checksum alone is no verdict, because the bit may lie in a value that was overwritten long ago. It only
- * selects the blocks whose structure is checked. The check of the chain judges their content.
+ * A wrong checksum alone is no verdict, because the bit may lie in a value that was overwritten long ago. It
+ * only selects the blocks whose structure is checked. The check of the chain judges their content.
  */
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'

@@ -47,11 +47,11 @@ export const MAX_BATCH_OPERATIONS = 1_000_000
  */
 export const MAX_OPEN_FILES = 74
 
-/** Maximum size of a journal record. The limit is above the size of the largest network message. */
+/** Maximum size of a WAL record. The limit is above the size of the largest network message. */
 export const MAX_WAL_RECORD_BYTES: number = 8 * 1024 * 1024
 
 /**
- * Maximum size of the journal, because the whole file is read into memory. The journal holds the records of
+ * Maximum size of the WAL, because the whole file is read into memory. The WAL holds the records of
  * one height, usually a few kilobytes. With four validators, the limit is reached only if consensus is stuck
  * at one height for weeks.
  */

@@ -1,6 +1,6 @@
 /**
- * Implements the `DurableFiles` interface in memory, for tests that read, corrupt and copy files. Every write counts
- * as durable immediately.
+ * Implements the `DurableFiles` interface in memory, for tests that read, corrupt and copy files. Every write
+ * counts as durable immediately.
  */
 import { assert } from '../core/base/index.ts'
 import { StorageError } from './errors.ts'

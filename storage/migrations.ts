@@ -1,7 +1,7 @@
 /**
  * Upgrades a database from an older release to the current layout.
  *
- * Each step upgrades one schema version to the next, and works in pieces. Each piece is written as one batch
+ * Each step upgrades one schema version to the next, and works in chunks. Each chunk is written as one batch
  * that also records the step's progress, so that an interrupted migration can resume. The last batch of a
  * step increases the schema version. Until then, the older release must still be able to read the database,
  * so a step may only add entries that the older release ignores.

@@ -69,7 +69,8 @@ export interface FinalisedHeight {
   readonly block: Uint8Array
   readonly certificate: Uint8Array
   /**
-   * The ids (32 bytes each) of the block's transactions, in order. They are indexed for `ChainStore.places`.
+   * The ids (32 bytes each) of the block's transactions, in order. They are indexed for
+   * `ChainStore.locations`.
    */
   readonly transactionIds: readonly Uint8Array[]
   /** Further ids under which transactions are indexed, each after its transaction's index in the block. */
@@ -141,7 +142,7 @@ export interface ChainStore {
 }
 
 /**
- * The file operations that the journal and the last-signed record need. On failure, they reject with the
+ * The file operations that the WAL and the last-signed record need. On failure, they reject with the
  * operating system's error. `read` rejects with `damaged` if the file is larger than `maxBytes`.
  */
 export interface DurableFiles {
@@ -173,22 +174,22 @@ export interface OpenFile {
 }
 
 /**
- * A write-ahead journal that holds the records of one height. Opening the journal drops the last batch of
+ * A write-ahead log (WAL) that holds the records of one height. Opening the WAL drops the last batch of
  * records if a power cut left that batch incomplete. Any other inconsistency causes a `damaged` error.
  */
 export interface WriteAheadLog {
-  /** Returns the height that the records belong to, or 0 for a new journal. */
+  /** Returns the height that the records belong to, or 0 for a new WAL. */
   height(): number
-  /** Returns all records of this height in order, including those from before the journal was opened. */
+  /** Returns all records of this height in order, including those from before the WAL was opened. */
   records(): readonly Uint8Array[]
   /**
    * Appends a record of at most `MAX_WAL_RECORD_BYTES`. The record is not durable until `sync`. Rejects
-   * with `full` if the journal would exceed `MAX_WAL_BYTES`.
+   * with `full` if the WAL would exceed `MAX_WAL_BYTES`.
    */
   append(record: Uint8Array): Promise<void>
   /** Makes all appended records durable. */
   sync(): Promise<void>
-  /** Removes all records and moves the journal to the given height, atomically and durably. */
+  /** Removes all records and moves the WAL to the given height, atomically and durably. */
   reset(height: number): Promise<void>
   /** Syncs, then closes. */
   close(): Promise<void>
@@ -206,7 +207,7 @@ export interface SigningSlot {
 }
 
 /**
- * The second guard against double signing, independent of the journal. It signs at most one statement in each
+ * The second guard against double signing, independent of the WAL. It signs at most one statement in each
  * slot, and saves the slot durably before it signs.
  */
 export interface LastSigned {

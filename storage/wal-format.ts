@@ -1,5 +1,5 @@
 /**
- * Encodes and decodes the journal file. All numbers are little-endian, and checksums are CRC-32 (IEEE 802.3).
+ * Encodes and decodes the WAL file. All numbers are little-endian, and checksums are CRC-32 (IEEE 802.3).
  *
  *     file   = header frame*
  *     header = "PSEPHOSJ" | version, 4 bytes | height, 8 bytes | checksum of the 20 bytes before, 4 bytes

@@ -1,12 +1,13 @@
 /**
- * Implements the `WriteAheadLog` interface with a file. Appended records stay in memory until `sync` writes them as
- * one frame and flushes that frame to disk. Moving to another height replaces the file. After a failed write,
- * the journal accepts no more records, because the file's contents are unknown until it is reopened.
+ * Implements the `WriteAheadLog` interface (WAL) with the file `data/journal`. Appended records stay in
+ * memory until `sync` writes them as one frame and flushes that frame to disk. Moving to another height
+ * replaces the file. After a failed write, the WAL accepts no more records, because the file's contents are
+ * unknown until it is reopened.
  *
- * Only one process may have the journal open at a time. The lock on the database in the same home directory
+ * Only one process may have the WAL open at a time. The lock on the database in the same home directory
  * ensures this.
  *
- * When the journal is opened, its last frame is dropped if a power cut left it incomplete. A last frame that
+ * When the WAL is opened, its last frame is dropped if a power cut left it incomplete. A last frame that
  * was fully written and later corrupted looks the same, so it is dropped too. In that case, the last-signed
  * record still prevents double signing.
  */
@@ -26,7 +27,7 @@ import {
 } from './wal-format.ts'
 
 /**
- * Opens the journal in a file, or creates one for height 0. Drops the last frame if a power cut left it
+ * Opens the WAL in a file, or creates one for height 0. Drops the last frame if a power cut left it
  * incomplete. Rejects with `damaged` for any other inconsistency.
  */
 export function openWal(path: string, files: DurableFiles = systemFiles): Promise<WriteAheadLog> {
@@ -51,12 +52,12 @@ export function openWal(path: string, files: DurableFiles = systemFiles): Promis
   })
 }
 
-/** Creates a journal in memory for height 0, for nodes that sign nothing. */
+/** Creates a WAL in memory for height 0, for nodes that sign nothing. */
 export function memoryWal(): WriteAheadLog {
   return new FileWal('memory', NO_FILES, NO_FILE, { height: 0, records: [], intactBytes: HEADER_BYTES })
 }
 
-/** Reads a journal file without changing it; undefined if the file is missing. */
+/** Reads a WAL file without changing it; undefined if the file is missing. */
 export function readWal(path: string, files: DurableFiles = systemFiles): Promise<WalContent | undefined> {
   return withFailure(path, async () => {
     const bytes = await files.read(path, MAX_WAL_BYTES)
@@ -65,7 +66,7 @@ export function readWal(path: string, files: DurableFiles = systemFiles): Promis
 }
 
 /**
- * Replaces the journal file with a new one that has the given height and records. The new file is durable
+ * Replaces the WAL file with a new one that has the given height and records. The new file is durable
  * when the promise resolves.
  */
 export async function saveWal(
@@ -95,7 +96,7 @@ export class FileWal implements WriteAheadLog {
    */
   #bytes: number
   #pending: Uint8Array[] = []
-  /** Set once the journal is closed or a write has failed. All further calls fail with this error. */
+  /** Set once the WAL is closed or a write has failed. All further calls fail with this error. */
   #refusal: StorageError | undefined
 
   constructor(
@@ -193,7 +194,7 @@ export class FileWal implements WriteAheadLog {
     this.#end += frame.length
   }
 
-  /** Runs `work` on the file. If `work` fails, the journal accepts no more records. */
+  /** Runs `work` on the file. If `work` fails, the WAL accepts no more records. */
   async #guarded(work: () => Promise<void>): Promise<void> {
     try {
       await work()

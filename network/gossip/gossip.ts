@@ -168,8 +168,8 @@ function gossipOptions(
 
 export interface Gossip {
   /**
-   * Waits until it is a peer's turn to use the main thread (`fair-scheduler.ts`). The host also calls this function
-   * for requests and answers.
+   * Waits until it is a peer's turn to use the main thread (`fair-scheduler.ts`). The host also calls this
+   * function for requests and answers.
    */
   readonly takeTurn: FairScheduler
   /** Joins all topics that have a subscriber. After `start`, `subscribe` joins its topic at once. */
@@ -180,7 +180,8 @@ export interface Gossip {
 }
 
 /**
- * Creates the gossipsub service for `createGossip`. `pointsOf` returns a peer's penalty points (peer-scoring.ts).
+ * Creates the gossipsub service for `createGossip`. `pointsOf` returns a peer's penalty points
+ * (peer-scoring.ts).
  */
 export function gossipService(
   networkId: Uint8Array,
@@ -236,9 +237,9 @@ export function createGossip(
     forwarding.add(timer)
   }
 
-  // Also validate duplicates from kept peers (the peers that this host stays connected to, such as
-  // validators). Report the verdict to gossipsub only if it is `accept`, because any other verdict would stop
-  // gossipsub from forwarding the message's first copy.
+  // Also validate duplicates from persistent peers (the peers that this host stays connected to, such as
+  // validators). Report the validation result to gossipsub only if it is `accept`, because any other result
+  // would stop gossipsub from forwarding the message's first copy.
   const copies = validateDuplicates(pubsub, votes, isPersistent, async (id, from, payload) => {
     const result = await queues.get('consensus')?.judge(from, payload)
     if (result === 'accept' && copies.noteAccepted(id)) report(id, from, result)

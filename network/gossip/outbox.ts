@@ -3,7 +3,7 @@
  * one TCP connection, and a vote cannot overtake bytes that the operating system has already accepted. So the
  * outbox writes only as many batches as the connection can deliver in a short time, and queues the rest.
  *
- * The answer to a ping acknowledges all bytes that were sent before the ping. The *window* is the limit on
+ * The response to a ping acknowledges all bytes that were sent before the ping. The *window* is the limit on
  * unacknowledged bytes. It grows while pings are answered quickly and shrinks when they are answered late.
  * This is similar to LEDBAT (RFC 6817), but here the window changes only once per round trip.
  *
@@ -36,12 +36,12 @@ interface Waiting {
 }
 
 /**
- * The answer to one ping can grow the window (the limit on unacknowledged bytes) by at most a factor of
+ * The response to one ping can grow the window (the limit on unacknowledged bytes) by at most a factor of
  * GROWTH, or shrink it by at most a factor of SHRINKING.
  */
 const GROWTH = 4
 const SHRINKING = 2
-/** Maximum amount by which the answer to one ping raises the estimate of the shortest round trip. */
+/** Maximum amount by which the response to one ping raises the estimate of the shortest round trip. */
 const LENGTHENING_MS = 50
 
 export class GossipOutbox {

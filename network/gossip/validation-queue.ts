@@ -3,13 +3,13 @@
  * fit are ignored, so that a flood costs its sender more than it costs this node.
  *
  * There is a limited number of validation *slots*, and each message needs one. Each peer has its own queue (a
- * `PeerQueue`), and the peers take turns for the slots. Once a message has a slot, it waits for its peer's turn on
- * the main thread (`fair-scheduler.ts`).
+ * `PeerQueue`), and the peers take turns for the slots. Once a message has a slot, it waits for its peer's
+ * turn on the main thread (`fair-scheduler.ts`).
  *
- * Equal shares for all peers would not be enough, because anyone can create many peer ids. So *kept peers*
- * have priority: these are the peers that the host stays connected to, such as validators. They get every
- * second slot that becomes free, and some slots are reserved for them. Their messages can also evict other
- * peers' messages when the queue is full.
+ * Equal shares for all peers would not be enough, because anyone can create many peer ids. So *persistent
+ * peers* have priority: these are the peers that the host stays connected to, such as validators. They get
+ * every second slot that becomes free, and some slots are reserved for them. Their messages can also evict
+ * other peers' messages when the queue is full.
  */
 import { type CreateDeadline, createDeadline, orAborted } from '../deadline.ts'
 import { createFairScheduler } from '../fair-scheduler.ts'
@@ -19,8 +19,8 @@ import type { GossipHandler, IsPersistentPeer, PeerName, ValidationResult } from
 
 export interface ValidationQueue {
   /**
-   * Passes a message to the subscriber for validation, and resolves to the verdict. The verdict is `ignore`
-   * if the queue is full, or if the subscriber throws or takes too long. Never rejects.
+   * Passes a message to the subscriber for validation, and resolves to the validation result. The result is
+   * `ignore` if the queue is full, or if the subscriber throws or takes too long. Never rejects.
    */
   judge(from: PeerName, payload: Uint8Array): Promise<ValidationResult>
 }
@@ -130,8 +130,8 @@ class PeerQueues {
   }
 
   /**
-   * Takes the next message to validate. The last quarter of the validation slots is reserved for kept peers
-   * (such as validators) that do not hold a slot yet.
+   * Takes the next message to validate. The last quarter of the validation slots is reserved for persistent
+   * peers (such as validators) that do not hold a slot yet.
    */
   begin(): Waiting | undefined {
     const free = this.#limits.concurrency - this.#all.running
@@ -170,7 +170,7 @@ class PeerQueues {
 
   /**
    * Drops other peers' newest messages until `needed` more messages or bytes fit. Drops from the longest
-   * queue first, and from the queues of kept peers (such as validators) last.
+   * queue first, and from the queues of persistent peers (such as validators) last.
    */
   #makeSpace(own: PeerQueue, unit: 'messages' | 'bytes', needed: number, limit: number): boolean {
     const rank = (queue: PeerQueue): number => queue[unit] + (queue.isPersistent ? 0 : limit)

@@ -8,8 +8,9 @@ export type HostLogLevel = 'info' | 'debug'
 
 export interface Libp2pTransport extends Transport {
   /**
-   * Replaces the list of *kept peers*, which are the peers that this host stays connected to. The list starts
-   * out as the `bootstrap` option. Throws a NetworkError and changes nothing if an address is malformed.
+   * Replaces the list of *persistent peers*, which are the peers that this host stays connected to. The list
+   * starts out as the `bootstrap` option. Throws a NetworkError and changes nothing if an address is
+   * malformed.
    */
   keep(addresses: readonly string[]): void
 }

@@ -206,7 +206,7 @@ class Libp2pHost implements Libp2pTransport {
     return keepConnected(kept, AbortSignal.any([letGo, this.#stopping.signal]))
   }
 
-  /** Waits for one timer that all kept peers share, because each timer wakes a resting process. */
+  /** Waits for one timer that all persistent peers share, because each timer wakes a resting process. */
   #nextCheck(): Promise<void> {
     this.#check ??= sleep(CONNECTION_CHECK_MS, this.#stopping.signal).then(() => {
       this.#check = undefined

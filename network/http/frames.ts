@@ -1,6 +1,6 @@
 /**
  * Encodes and decodes the body of an HTTP response. The body consists of the frames defined in `answers.ts`.
- * Each frame is preceded by its length (4 bytes, big-endian), so that a client can tell whether an answer is
+ * Each frame is preceded by its length (4 bytes, big-endian), so that a client can tell whether a response is
  * complete.
  */
 import { concat, concatAll } from '../../core/base/index.ts'

@@ -16,7 +16,7 @@ export const WEB_PROTOCOLS: readonly Protocol[] = [
   ...(['voter', 'cast', 'watch'] as const),
 ]
 
-/** The protocols of which only one chunk is costly, so that their answers need no further turns. */
+/** The protocols of which only one chunk is costly, so that their responses need no further turns. */
 const IN_ONE_TURN: ReadonlySet<Protocol> = new Set<Protocol>(['voter', 'cast', 'watch'])
 
 /** Answers one HTTP request with the same handler that answers libp2p peers. */
@@ -74,7 +74,7 @@ export async function* responseBody(
   }
 }
 
-/** Like {@link responseBody}, for an answer in memory. Returns the parts that make up the body. */
+/** Like {@link responseBody}, for a response in memory. Returns the parts that make up the body. */
 export function wholeBody(protocol: Protocol, response: WholeResponse): readonly Uint8Array[] {
   return wholeFrames(response, PROTOCOL_LIMITS[protocol]).flatMap((parts) => [
     prefixOf(parts.reduce((sum, { length }) => sum + length, 0)),

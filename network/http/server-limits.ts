@@ -1,6 +1,6 @@
 /**
  * Applies the limits that all of psephos's HTTP servers share. Without them, Node.js would parse and queue
- * any number of requests and body pieces, and would answer some requests before a handler sees them.
+ * any number of requests and body chunks, and would answer some requests before a handler sees them.
  */
 import type { IncomingMessage, Server } from 'node:http'
 import type { Server as NetServer, Socket } from 'node:net'
@@ -56,7 +56,7 @@ export function guardRequests(server: Server): void {
     }
     connections.set(socket, held)
     limitChunks(request, held)
-    // Read the rest of an unread body here. If Node.js discarded it, `limitChunks` would not see its pieces.
+    // Read the rest of an unread body here. If Node.js discarded it, `limitChunks` would not see its chunks.
     response.prependOnceListener('finish', () => request.resume())
     const begin = (): void => {
       if (!socket.destroyed) for (const handler of handlers) handler.call(server, request, response)
@@ -71,7 +71,7 @@ export function guardRequests(server: Server): void {
   })
 }
 
-/** Returns a function that takes the size of each piece of a body, and refuses if too many are tiny. */
+/** Returns a function that takes the size of each chunk of a body, and refuses if too many are tiny. */
 export function createChunkLimit(): (bytes: number) => boolean {
   let missing = 0
   return (bytes) => {
@@ -80,7 +80,7 @@ export function createChunkLimit(): (bytes: number) => boolean {
   }
 }
 
-/** Ends the connection if a body keeps arriving in tiny pieces, whether they are chunks or packets. */
+/** Ends the connection if a body keeps arriving in tiny chunks, whether they are chunks or packets. */
 function limitChunks(request: IncomingMessage, held: Held): void {
   const { socket } = request
   const push = request.push.bind(request)

@@ -1,6 +1,6 @@
 /**
  * The transport for a client that reaches nodes over HTTP, so that a web page does not need libp2p. A peer's
- * name is its base address. TLS protects the requests in transit, and the answers carry proofs. The client
+ * name is its base address. TLS protects the requests in transit, and the responses carry proofs. The client
  * serves no requests and takes no part in gossip.
  */
 
@@ -104,7 +104,7 @@ function createPoster(
   }
 }
 
-/** Yields the chunks of an answer. Throws only NetworkErrors. */
+/** Yields the chunks of a response. Throws only NetworkErrors. */
 async function* chunksOf(
   answer: Promise<Response>,
   protocol: Protocol,
@@ -143,7 +143,7 @@ async function* chunksOf(
   }
 }
 
-/** Yields the pieces of a body. It uses a reader because Safari's streams are not async iterable. */
+/** Yields the chunks of a body. It uses a reader because Safari's streams are not async iterable. */
 async function* bodyChunksOf(reader: ReadableStreamDefaultReader<Uint8Array>): AsyncGenerator<Uint8Array> {
   for (;;) {
     const { done, value } = await reader.read()

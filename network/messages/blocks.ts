@@ -1,4 +1,4 @@
-/** Messages for agreement, synchronisation and light clients. */
+/** Messages for consensus, synchronisation and light clients. */
 import * as ssz from '../../core/base/ssz/index.ts'
 import * as limits from '../limits.ts'
 import { type MessageCodec, message } from './codec.ts'
@@ -139,7 +139,7 @@ export const AROUND_REQUEST: MessageCodec<AroundRequest> = message(
 export const encodeAroundRequest: ssz.SszEncode<AroundRequest> = AROUND_REQUEST.encode
 export const decodeAroundRequest: ssz.SszDecode<AroundRequest> = AROUND_REQUEST.decode
 
-/** One validator's answers to `reached` and `statement`. The second is empty if it knows no statement. */
+/** One validator's responses to `reached` and `statement`. The second is empty if it knows no statement. */
 export interface RelayedResponse {
   readonly reached: Uint8Array
   readonly statement: Uint8Array

@@ -1,4 +1,4 @@
-/** Clients' questions about elections, and the certified answers. */
+/** Clients' queries about elections, and the certified responses. */
 import { assert, fromHex, toHex } from '../../core/base/index.ts'
 import * as ssz from '../../core/base/ssz/index.ts'
 import * as limits from '../limits.ts'
@@ -11,7 +11,7 @@ export interface CertifiedHead {
 
 export interface CertifiedResponse {
   readonly head: CertifiedHead
-  /** The proof, in the form that the ledger defines for the question. */
+  /** The proof, in the form that the ledger defines for the query. */
   readonly proof: Uint8Array
 }
 
@@ -26,7 +26,7 @@ export const CERTIFIED_RESPONSE: MessageCodec<CertifiedResponse> = message(
   }),
 )
 /**
- * Maximum bytes of an answer whose proof contains only the small fields of an election's record (its
+ * Maximum bytes of a response whose proof contains only the small fields of an election's record (its
  * "outline").
  */
 export const MAX_SMALL_RESPONSE_BYTES: number =
@@ -51,7 +51,7 @@ export const encodeUuid: ssz.SszEncode<string> = UUID.encode
 export const decodeUuid: ssz.SszDecode<string> = UUID.decode
 
 /**
- * Request of `elections`: asks for as many elections as fit into one answer, starting at position `from` of
+ * Request of `elections`: asks for as many elections as fit into one response, starting at position `from` of
  * the list.
  */
 export interface ElectionsRequest {

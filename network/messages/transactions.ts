@@ -54,8 +54,8 @@ export const decodeIds: ssz.SszDecode<readonly Uint8Array[]> = IDS.decode
 
 export interface SubmitOutcome {
   /**
-   * `accepted`, `known` (already in the pool or final), `busy` (try again later), or the ledger's rejection
-   * code.
+   * `accepted`, `known` (already in the mempool or final), `busy` (try again later), or the ledger's
+   * rejection code.
    */
   readonly code: string
   /** A human-readable sentence, truncated to MAX_DETAIL_BYTES. */

@@ -1,4 +1,6 @@
-/** The requests with which a voter's device reads its standing, casts a ballot, and waits for a change. */
+/**
+ * The requests with which a voter's device reads the voter's status, casts a ballot, and waits for a change.
+ */
 import * as ssz from '../../core/base/ssz/index.ts'
 import * as limits from '../limits.ts'
 import { type MessageCodec, message } from './codec.ts'
@@ -6,8 +8,8 @@ import { UUID_TEXT } from './queries.ts'
 import { ACCELERATOR, type OfferedTransaction } from './transactions.ts'
 
 /**
- * Request of `voter`: everything that a device needs before it makes a ballot. The answer's first chunk is a
- * certified `BallotProof` about the credential. An `ElectionProof` under the same head follows, and then a
+ * Request of `voter`: everything that a device needs before it makes a ballot. The response's first chunk is
+ * a certified `BallotProof` about the credential. An `ElectionProof` under the same head follows, and then a
  * `GovernanceProof` if `wantsOffices` is true.
  */
 export interface VoterRequest {
@@ -27,7 +29,7 @@ export const decodeVoterRequest: ssz.SszDecode<VoterRequest> = VOTER_REQUEST.dec
 
 /**
  * Request of `cast`: submits a ballot, and waits until it is final or refused, but at most `waitMs`. The
- * answer's first chunk is that of `submit`. If the ballot is on the board, a certified `BallotProof` about
+ * response's first chunk is that of `submit`. If the ballot is on the board, a certified `BallotProof` about
  * `ballotId` and `credential` follows.
  */
 export interface CastRequest extends OfferedTransaction {
@@ -65,7 +67,9 @@ export interface WatchRequest {
   readonly subjects: readonly string[]
   readonly since: number
   readonly scope: WatchScope
-  /** If the node has waited for a change in the course of this election, the answer to `voter` may follow. */
+  /**
+   * If the node has waited for a change in the course of this election, the response to `voter` may follow.
+   */
   readonly voter?: VoterRequest | undefined
 }
 
@@ -81,9 +85,9 @@ export const WATCH_REQUEST: MessageCodec<WatchRequest> = message(
 export const encodeWatchRequest: ssz.SszEncode<WatchRequest> = WATCH_REQUEST.encode
 export const decodeWatchRequest: ssz.SszDecode<WatchRequest> = WATCH_REQUEST.decode
 
-/** First chunk of the answer to `watch`. It proves nothing, and only tells a client when to read. */
+/** First chunk of the response to `watch`. It proves nothing, and only tells a client when to read. */
 export interface WatchResponse {
-  /** The height up to which the answer is valid. */
+  /** The height up to which the response is valid. */
   readonly height: number
   /** The changed elections, each with the height of its last change. */
   readonly changed: readonly { readonly uuid: string; readonly height: number }[]

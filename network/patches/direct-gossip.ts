@@ -82,7 +82,7 @@ export function gossipDirectly(
     validators().peers.has(peer)
   /**
    * Whether a message is offered instead of forwarded. Proposals and blocks are few and urgent. Large batches
-   * must go through the outboxes, which the answer to an IWANT does not.
+   * must go through the outboxes, which the response to an IWANT does not.
    */
   const isOffered = ({ topic, data }: Message): boolean =>
     topic === votes ? !validators().isProposal(data) : topic !== blocks && isSmall(data)

@@ -39,7 +39,7 @@ export interface DuplicateValidation {
 }
 
 /**
- * Calls `onCopy` when gossipsub drops a message on `topic` as a duplicate and `isKept` is true for the
+ * Calls `onCopy` when gossipsub drops a message on `topic` as a duplicate and `isPersistent` is true for the
  * sender. `onCopy` is called at most once for each peer and message.
  */
 export function validateDuplicates(

@@ -1,9 +1,9 @@
 /**
- * Keeps libp2p's lists of received bytes short, even if the sender splits its data into tiny pieces.
+ * Keeps libp2p's lists of received bytes short, even if the sender splits its data into tiny chunks.
  *
- * Every layer of libp2p collects bytes in a `Uint8ArrayList`, with one array for each piece. A one-byte piece
- * costs a hundred bytes of memory, and removing n pieces takes n * n steps. Most of these lists are out of
- * reach inside closures, so this file patches the class itself to merge pieces. Merging never changes a
+ * Every layer of libp2p collects bytes in a `Uint8ArrayList`, with one array for each chunk. A one-byte chunk
+ * costs a hundred bytes of memory, and removing n chunks takes n * n steps. Most of these lists are out of
+ * reach inside closures, so this file patches the class itself to merge chunks. Merging never changes a
  * list's bytes, and short lists are left alone.
  */
 import { concatAll } from '../../core/base/index.ts'
@@ -18,7 +18,7 @@ interface List {
 const changed = new WeakSet<List>()
 
 /**
- * Patches the class of the list `sample`, so that all its instances merge small pieces. The class is found
+ * Patches the class of the list `sample`, so that all its instances merge small chunks. The class is found
  * through an instance because `node_modules` has several copies of it.
  */
 export function mergeChunksOfClass(sample: object): void {
@@ -35,7 +35,7 @@ export function mergeChunksOfClass(sample: object): void {
 }
 
 /**
- * Appends a piece and merges it with the preceding pieces. A preceding piece is included only if it is at
+ * Appends a chunk and merges it with the preceding chunks. A preceding chunk is included only if it is at
  * most twice as large as the data merged so far. This way each byte is copied fewer than 30 times.
  */
 function pushMerged(chunks: Uint8Array[], chunk: Uint8Array): void {
@@ -49,7 +49,7 @@ function pushMerged(chunks: Uint8Array[], chunk: Uint8Array): void {
   chunks.push(start === chunks.length ? unpinned(chunk) : concatAll([...chunks.splice(start), chunk]))
 }
 
-/** Returns the piece, or a copy if the piece would keep a much larger buffer alive. */
+/** Returns the chunk, or a copy if the chunk would keep a much larger buffer alive. */
 export function unpinned(chunk: Uint8Array): Uint8Array {
   return 2 * chunk.length < chunk.buffer.byteLength ? new Uint8Array(chunk) : chunk
 }

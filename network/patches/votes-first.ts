@@ -31,7 +31,7 @@ interface Sending {
   msgIdToStrFn(id: Uint8Array): string
   /** Sends a message that this node publishes. */
   sendRpcInBatch(peers: ReadonlySet<PeerName>, rpc: Rpc): void
-  /** Sends a forwarded message, or an answer that carries control messages. */
+  /** Sends a forwarded message, or a response that carries control messages. */
   sendRpc(peer: PeerName, rpc: Rpc): boolean
 }
 
@@ -92,7 +92,7 @@ export function sendVotesFirst(service: object, topic: string): void {
 
 /**
  * Waits until any pending ping is answered, and then sends a new one. Reusing the pending ping would be
- * wrong: its answer says nothing about bytes sent after it, and the round trip would seem too short.
+ * wrong: its response says nothing about bytes sent after it, and the round trip would seem too short.
  */
 async function pingAnew(muxer: Muxer): Promise<void> {
   while (muxer.activePing !== undefined) await muxer.ping()

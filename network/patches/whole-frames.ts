@@ -2,8 +2,8 @@
  * Makes small messages on an encrypted connection cheaper, with two changes that do not alter the bytes on
  * the wire.
  *
- * The TCP transport writes each piece of a frame separately, so even the two-byte length prefix costs a
- * system call and a packet. With this patch, all pieces are sent in one write.
+ * The TCP transport writes each chunk of a frame separately, so even the two-byte length prefix costs a
+ * system call and a packet. With this patch, all chunks are sent in one write.
  *
  * The frame decoder relies on an exception to detect the end of its input. Building that exception's stack
  * trace takes longer than decrypting a vote. With this patch, the decoder stops without an exception.

@@ -42,7 +42,7 @@ export class ConnectionManager {
   readonly #dial: Dial
   readonly #identities = new WeakMap<Connection, Promise<IdentifyResult>>()
   readonly #members = new Map<PeerName, { readonly peer: Peer; readonly identity: IdentifyResult }>()
-  /** When each connected peer last sent a request, an answer or new gossip; see room.ts. */
+  /** When each connected peer last sent a request, a response or new gossip; see room.ts. */
   readonly #usedAt = new Map<PeerName, number>()
   readonly #leaving = new WeakSet<Connection>()
 
@@ -74,7 +74,7 @@ export class ConnectionManager {
     this.#members.clear()
   }
 
-  /** Records that a peer was useful just now: it sent a request, an answer or new gossip. */
+  /** Records that a peer was useful just now: it sent a request, a response or new gossip. */
   wasOfUse(peer: PeerName): void {
     if (this.#usedAt.has(peer)) this.#usedAt.set(peer, monotonic())
   }

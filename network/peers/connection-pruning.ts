@@ -2,9 +2,10 @@
  * Chooses which connection to close when there are too many, so that idle connections never shut out new
  * ones.
  *
- * Connections marked `isKept`, such as those to validators, are never chosen. Among the others, the one that
- * has been idle longest is closed. A peer counts as active when it sends a request, an answer or new gossip.
- * If a remote host has more than its share of connections, only that host's connections are considered.
+ * Connections marked `isPersistent`, such as those to validators, are never chosen. Among the others, the one
+ * that has been idle longest is closed. A peer counts as active when it sends a request, a response or new
+ * gossip. If a remote host has more than its share of connections, only that host's connections are
+ * considered.
  */
 import type { Connection, MultiaddrConnection } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
@@ -12,12 +13,12 @@ import type { Multiaddr } from '@multiformats/multiaddr'
 export interface PruningCandidate {
   readonly host: string
   readonly isPersistent: boolean
-  /** When the peer last sent a request, an answer or new gossip, in milliseconds. Any clock will do. */
+  /** When the peer last sent a request, a response or new gossip, in milliseconds. Any clock will do. */
   readonly usedAt: number
 }
 
 /**
- * Picks the connection to close, or returns undefined if all are marked `isKept`. A host with more than
+ * Picks the connection to close, or returns undefined if all are marked `isPersistent`. A host with more than
  * `share` connections is the first to lose one.
  */
 export function connectionToPrune<T extends PruningCandidate>(

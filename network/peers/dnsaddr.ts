@@ -1,7 +1,7 @@
 /**
  * Resolves `/dnsaddr` addresses, with limits. libp2p's own resolver follows references to further DNS names,
- * and keeps every answer. The owner of a DNS name could use this to fill the memory of every node that dials
- * that name.
+ * and keeps every response. The owner of a DNS name could use this to fill the memory of every node that
+ * dials that name.
  */
 import { Resolver } from 'node:dns/promises'
 import { type Multiaddr, multiaddr } from '@multiformats/multiaddr'

@@ -1,7 +1,8 @@
 /**
  * Limits how many requests of one protocol are answered at once, in total and for each peer (T32). Peers that
  * this host stays connected to, such as validators, do not count towards the total. So unknown peers that
- * read slowly cannot block requests between validators. `request-slots.ts` divides the total among remote hosts.
+ * read slowly cannot block requests between validators. `request-slots.ts` divides the total among remote
+ * hosts.
  *
  * Remaining risks (docs/security/risks.md):
  * - Strangers can flood a node with connections, forged ballots, padded messages, or requests whose answers

@@ -1,5 +1,5 @@
 /**
- * Combines small pieces of an answer that are available at the same time. This saves work, because the fixed
+ * Combines small chunks of a response that are available at the same time. This saves work, because the fixed
  * overhead of each send costs about as much as sending a few kilobytes.
  */
 import { Uint8ArrayList } from 'uint8arraylist'
@@ -8,7 +8,7 @@ import { GATHERED_BYTES } from '../limits.ts'
 const LATER = Symbol('later')
 
 /**
- * Yields the source's bytes, combined into pieces of about GATHERED_BYTES. Waits at most one turn of the
+ * Yields the source's bytes, combined into chunks of about GATHERED_BYTES. Waits at most one turn of the
  * event loop for more bytes.
  */
 export async function* coalesce(

@@ -7,7 +7,7 @@
  * An early stream begins with two lines of multistream-select
  * (https://github.com/multiformats/multistream-select): first the version, then the protocol. Each line has a
  * length prefix, just like a request frame. The peer replies with the same lines, or with `na` if it does not
- * speak the protocol. The answer to the request follows these lines.
+ * speak the protocol. The response to the request follows these lines.
  */
 import type { NewStreamOptions } from '@libp2p/interface'
 import { fromUtf8, utf8 } from '../../core/base/index.ts'

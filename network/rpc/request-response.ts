@@ -1,8 +1,9 @@
 /**
  * Sends requests and answers over libp2p streams, with one stream for each request. The request is one frame,
- * and the answer is a series of frames (response-frames.ts). Each frame starts with its length as an unsigned varint.
- * After the answer, both sides close the stream. If a peer exceeds a limit, the stream ends and the fault is
- * reported, which lowers the peer's score. A request takes one round trip (early-streams.ts).
+ * and the response is a series of frames (response-frames.ts). Each frame starts with its length as an
+ * unsigned varint. After the response, both sides close the stream. If a peer exceeds a limit, the stream
+ * ends and the fault is reported, which lowers the peer's score. A request takes one round trip
+ * (early-streams.ts).
  */
 import type { Stream } from '@libp2p/interface'
 import { decode, encode } from 'it-length-prefixed'
@@ -34,7 +35,7 @@ async function* copies(frames: AsyncIterable<Uint8ArrayList>): AsyncGenerator<Ui
 
 /**
  * Sends a request on a new stream, without waiting for the peer to agree to the protocol (early-streams.ts),
- * and yields the chunks of the answer. Aborting any of the signals ends the request. Throws only
+ * and yields the chunks of the response. Aborting any of the signals ends the request. Throws only
  * NetworkErrors.
  */
 export async function* sendRequest(
@@ -55,7 +56,7 @@ export async function* sendRequest(
       throw asNetworkError(error, what, deadline.signal)
     })
     const { signal } = deadline
-    // Must listen before the request is sent, because the whole answer may arrive before `send` returns.
+    // Must listen before the request is sent, because the whole response may arrive before `send` returns.
     const frames = framesOf(stream, maxFrameBytes(limits), signal)
     await send(stream, encode([...choiceOf(protocol), request]), signal)
     // Close our half of the stream only after the peer has agreed to the protocol. Peers with older releases
@@ -66,7 +67,7 @@ export async function* sendRequest(
     throw framingError(error, what) ?? asNetworkError(error, what, deadline.signal)
   } finally {
     deadline.stop()
-    // The answer is complete, broken or no longer wanted. Abort the stream, so that it is released even if
+    // The response is complete, broken or no longer wanted. Abort the stream, so that it is released even if
     // the peer keeps sending.
     if (stream !== undefined && stream.status !== 'closed')
       stream.abort(new Error('the answer is not read further'))

@@ -1,18 +1,18 @@
 /**
- * A node serves only a limited number of requests at once. This file divides those slots, called *places*,
+ * A node serves only a limited number of requests at once. This file divides those *slots*
  * among the hosts that send the requests. A limit for each peer is not enough, because anyone can create many
- * peer ids, and a peer that reads slowly holds on to its place.
+ * peer ids, and a peer that reads slowly holds on to its slot.
  */
 import { NetworkError } from '../types.ts'
 
-/** A request that occupies one of the places for concurrent requests. */
+/** A request that occupies one of the slots for concurrent requests. */
 export interface SlotHolder {
   readonly host: string
   /** Ends the request, to make room for another host's request. */
   readonly end: (reason: NetworkError) => void
 }
 
-/** The requests that occupy places, by host. Finding the busiest host needs no search. */
+/** The requests that occupy slots, by host. Finding the busiest host needs no search. */
 export class RequestSlots<T extends SlotHolder = SlotHolder> {
   /** Each host's requests, the newest last. */
   readonly #ofHosts = new Map<string, T[]>()
@@ -46,9 +46,9 @@ export class RequestSlots<T extends SlotHolder = SlotHolder> {
   }
 
   /**
-   * Makes room for a request from `host` when all places are taken. Finds the host with the most requests, ends
-   * its newest request, and returns that request. If the busiest host has at most one request more than `host`,
-   * ends nothing and returns undefined. So a host never loses its only request.
+   * Makes room for a request from `host` when all slots are taken. Finds the host with the most requests,
+   * ends its newest request, and returns that request. If the busiest host has at most one request more than
+   * `host`, ends nothing and returns undefined. So a host never loses its only request.
    */
   displace(host: string): T | undefined {
     if (this.#ranks.length <= (this.#ofHosts.get(host)?.length ?? 0) + 1) return undefined

@@ -1,8 +1,8 @@
 /**
- * Encodes and decodes the frames of an answer. The first byte of a frame gives its kind, so that the
- * requester can tell a complete answer from a refusal or an interrupted answer. The kinds are:
+ * Encodes and decodes the frames of a response. The first byte of a frame gives its kind, so that the
+ * requester can tell a complete response from a refusal or an interrupted response. The kinds are:
  * - 0: a chunk follows
- * - 1: the answer is complete
+ * - 1: the response is complete
  * - 2: the request is refused, and a human-readable reason follows. A busy peer's reason begins with "busy"
  */
 import { concat, fromUtf8, utf8 } from '../../core/base/index.ts'
@@ -21,7 +21,7 @@ export function maxFrameBytes(limits: ProtocolLimits): number {
 }
 
 /**
- * Returns a function that says whether the next chunk still belongs to an answer. It returns false if a list
+ * Returns a function that says whether the next chunk still belongs to a response. It returns false if a list
  * must be cut short there, and throws if another answer exceeds its limits.
  */
 function measuring(limits: ProtocolLimits): (chunk: Uint8Array) => boolean {
@@ -43,13 +43,13 @@ function errorFrameFor(error: unknown): Uint8Array {
   )
 }
 
-/** An answer that is in memory. `error` is set if the answer broke off after these chunks. */
+/** A response that is in memory. `error` is set if the response broke off after these chunks. */
 export interface WholeResponse {
   readonly chunks: readonly Uint8Array[]
   readonly error?: unknown
 }
 
-/** Like {@link responseFrames}, for an answer in memory. Returns each frame in parts, to save a copy. */
+/** Like {@link responseFrames}, for a response in memory. Returns each frame in parts, to save a copy. */
 export function wholeFrames(
   response: WholeResponse,
   limits: ProtocolLimits,
@@ -69,7 +69,7 @@ export function wholeFrames(
 }
 
 /**
- * Yields the frames of an answer. A NetworkError is sent as a refusal that carries the error's message. Any
+ * Yields the frames of a response. A NetworkError is sent as a refusal that carries the error's message. Any
  * other error is our own fault, so the peer gets a refusal without details.
  */
 export async function* responseFrames(
@@ -93,7 +93,7 @@ export async function* responseFrames(
 }
 
 /**
- * Decodes the chunks of an answer. Throws if the answer is incomplete or exceeds the limits. The deadline
+ * Decodes the chunks of a response. Throws if the response is incomplete or exceeds the limits. The deadline
  * runs only while waiting for the peer.
  */
 export async function* readResponse(
@@ -130,7 +130,7 @@ export async function* readResponse(
   throw new NetworkError('malformed', 'the answer broke off before its end')
 }
 
-/** Whether a request failed because the peer's answer violated the protocol. */
+/** Whether a request failed because the peer's response violated the protocol. */
 export function isProtocolViolation(error: unknown, request: Uint8Array, limits: ProtocolLimits): boolean {
   if (!(error instanceof NetworkError)) return false
   return error.code === 'malformed' || (error.code === 'too-large' && request.length <= limits.requestBytes)
@@ -143,9 +143,9 @@ function printable(bytes: Uint8Array): string {
 }
 
 /**
- * Yields an answer's chunks. Waits for the peer's turn on the thread twice per chunk: before producing it and
- * before sending it. One turn is not enough, because any wait ends a turn. Producing a chunk may wait for the
- * disk, and sending it may wait for the peer to read.
+ * Yields a response's chunks. Waits for the peer's turn on the thread twice per chunk: before producing it
+ * and before sending it. One turn is not enough, because any wait ends a turn. Producing a chunk may wait for
+ * the disk, and sending it may wait for the peer to read.
  */
 export async function* scheduleChunks(
   response: () => AsyncIterable<Uint8Array>,

@@ -17,7 +17,7 @@ type Bytes = Uint8Array | Uint8ArrayList
  * closes first, even in an orderly way.
  */
 export function bytesOf(stream: Stream, signal: AbortSignal): AsyncGenerator<Bytes> {
-  // Use a `Uint8ArrayList`, because `patches/merged-chunks.ts` makes it merge small pieces.
+  // Use a `Uint8ArrayList`, because `patches/merged-chunks.ts` makes it merge small chunks.
   const queue = new Uint8ArrayList()
   const state: Arrivals = {
     isEnded: stream.readableEnded || stream.readStatus === 'closed',
@@ -112,7 +112,7 @@ async function* drain(
   }
 }
 
-/** Sends all pieces, and waits whenever the stream's buffer is full. Calls `onSent` after each piece. */
+/** Sends all chunks, and waits whenever the stream's buffer is full. Calls `onSent` after each chunk. */
 export async function send(
   stream: Stream,
   source: AsyncIterable<Bytes> | Iterable<Bytes>,
@@ -125,7 +125,7 @@ export async function send(
   }
 }
 
-/** Sends all pieces like {@link send}, and closes our end of the stream. */
+/** Sends all chunks like {@link send}, and closes our end of the stream. */
 export async function sendAll(...all: Parameters<typeof send>): Promise<void> {
   const [stream, , signal] = all
   await send(...all)

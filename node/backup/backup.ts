@@ -2,7 +2,7 @@
  * Implements `psephos backup`, which copies the files of a home (a node's directory), even while the node is
  * running. `inventory.ts` says which. The copy counts only after it has passed the check of a home.
  *
- * The copy omits the journal and the last-signed record, which guard against signing twice. They would be
+ * The copy omits the WAL and the last-signed record, which guard against signing twice. They would be
  * outdated by the time the backup is restored, and an outdated guard is worse than none (T31).
  * `../repair/signing-recovery.ts` protects a restored validator instead.
  *

@@ -84,7 +84,7 @@ export function encodeManifest({ files, ...about }: BackupManifest): Uint8Array 
 
 /**
  * Decodes a manifest. Refuses it if one of its paths leads outside the backup, or points to the validator's
- * journal or last-signed record.
+ * WAL or last-signed record.
  */
 export function decodeManifest(bytes: Uint8Array): Result<BackupManifest, CodedError<'backup-invalid'>> {
   if (bytes.length > MAX_BACKUP_MANIFEST_BYTES)
@@ -126,7 +126,7 @@ export function hashIn({ files }: BackupManifest, path: string): string | undefi
 
 /**
  * Whether a backup may contain this path. The path must be normalised and relative. Inside `data/` only the
- * database is allowed, because the journal and the last-signed record must not be copied.
+ * database is allowed, because the WAL and the last-signed record must not be copied.
  */
 export function isInside(path: string): boolean {
   const parts = path.split('/')
@@ -147,8 +147,8 @@ export async function copyInto(to: string, from: string, path: string): Promise<
 }
 
 /**
- * Syncs the database's tables that an older backup also has, and returns those that are unchanged. LevelDB never
- * rewrites a table.
+ * Syncs the database's tables that an older backup also has, and returns those that are unchanged. LevelDB
+ * never rewrites a table.
  */
 export async function settleKnownTables(
   directory: string,
@@ -164,8 +164,8 @@ export async function settleKnownTables(
 }
 
 /**
- * Syncs a directory and everything in it to the disk, and returns the length and SHA-256 of each file. It does
- * not read the files again that are `known` to be settled.
+ * Syncs a directory and everything in it to the disk, and returns the length and SHA-256 of each file. It
+ * does not read the files again that are `known` to be settled.
  */
 export async function settleFiles(
   directory: string,

@@ -3,8 +3,8 @@
  * a home, and plans the recovery as `psephos repair` does.
  *
  * A restored validator does not vote until the other validators have reported their heights
- * (`../repair/signing-recovery.ts`). If an election closed before the restore, a restored trustee decrypts it only
- * with the operator's permission (`../home/trustee-decryptions.ts`).
+ * (`../repair/signing-recovery.ts`). If an election closed before the restore, a restored trustee decrypts it
+ * only with the operator's permission (`../home/trustee-decryptions.ts`).
  */
 import { dirname, join, resolve } from 'node:path'
 import { toHex } from '../../core/base/index.ts'

@@ -10,7 +10,7 @@
  *   peer's height.
  * - If a peer is so slow that another peer delivers the range first, the slow peer is not asked for a while.
  *
- * The node stops reading an answer after `BLOCKS_TIMEOUT_MS`, so that a slow peer cannot hold on to a range.
+ * The node stops reading a response after `BLOCKS_TIMEOUT_MS`, so that a slow peer cannot hold on to a range.
  */
 import { type CodedError, type Result, refuse } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
@@ -279,7 +279,7 @@ export class BlockFetcher {
     if (range.from === to && clock.monotonic() - range.sinceMs < SYNC_HEDGE_MS) peerHeights.served(peer)
     if (range.from === to || done.signal.aborted || signal?.aborted === true) return
     if (range.from === first) peerHeights.avoid(peer, SYNC_PATIENCE_MS)
-    // Lower the peer's assumed height only if its answer is well below the size limit. A longer answer may
+    // Lower the peer's assumed height only if its response is well below the size limit. A longer answer may
     // have ended because of that limit, and not because the peer has no more blocks.
     if (bytes <= SYNC_RANGE_BYTES - MAX_BLOCK_BYTES) peerHeights.showed(peer, range.from - 1)
   }

@@ -1,14 +1,14 @@
 /**
  * Catches up with the chain. The node learns of missing blocks from status requests, from gossiped blocks,
- * and from consensus messages for later heights. `block-fetcher.ts` then fetches those blocks. The node relies
- * only on blocks that a quorum has signed. If a peer cannot deliver the blocks that it claims to have, its
- * claim is dropped.
+ * and from consensus messages for later heights. `block-fetcher.ts` then fetches those blocks. The node
+ * relies only on blocks that a quorum has signed. If a peer cannot deliver the blocks that it claims to have,
+ * its claim is dropped.
  *
  * At startup, a validator counts as catching up until it knows the heights of a quorum of validators. After
  * `START_WAIT_MS` it makes do with the peers that it can reach, so that a new network can start. Later, it
  * counts as catching up whenever certificates prove that it is behind, until it has imported the certified
  * blocks. A validator does not vote while it catches up, but this is only to save work. Safety does not
- * depend on it, because the journal and the last-signed record prevent the validator from equivocating.
+ * depend on it, because the WAL and the last-signed record prevent the validator from equivocating.
  *
  * A node also counts as catching up until it has reached the checkpoint in its home.
  *
@@ -16,8 +16,8 @@
  * other loop. A poll for the peers' status lasts at most `STATUS_TIMEOUT_MS`.
  *
  * A faulty validator could delay another validator's startup by claiming a much greater height and then
- * supplying old blocks slowly (`BlockFetcher.mayBeBehind`). This delay is limited to `BLOCKS_TIMEOUT_MS`. After
- * that time, a validator votes whenever it has imported all certified blocks that it knows of.
+ * supplying old blocks slowly (`BlockFetcher.mayBeBehind`). This delay is limited to `BLOCKS_TIMEOUT_MS`.
+ * After that time, a validator votes whenever it has imported all certified blocks that it knows of.
  */
 import { setMaxListeners } from 'node:events'
 import { quorum } from '../../consensus/index.ts'
@@ -246,7 +246,7 @@ export class BlockSync {
     const { clock, chain } = this.#dependencies
     const next = chain.height() + 1
     const answered = this.nodes().length
-    // An observer needs only one answer.
+    // An observer needs only one response.
     const needed =
       validatorSets.selfAt(next) === undefined ? 1 : quorum(validatorSets.at(next).keys.length) - 1
     return answered >= needed || clock.monotonic() - this.#startedAt >= START_WAIT_MS

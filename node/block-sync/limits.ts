@@ -8,7 +8,9 @@ import { MAX_BLOCKS_RESPONSE_BYTES } from '../rpc/limits.ts'
  * time.
  */
 export const STATUS_INTERVAL_MS = 2000
-/** How often a node asks a peer whose height it knows from gossip. The answer also shows the peer's clock. */
+/**
+ * How often a node asks a peer whose height it knows from gossip. The response also shows the peer's clock.
+ */
 export const FLOWING_STATUS_INTERVAL_MS = 15_000
 /** How often a resting node asks each peer for its height and clock. Pulses show a missed block sooner. */
 export const RESTING_STATUS_INTERVAL_MS = 120_000
@@ -29,7 +31,7 @@ export const START_STATUS_INTERVAL_MS = 200
  * such peers are clients.
  */
 export const STATUS_SILENCE_MS = 30_000
-/** How long the node waits for a peer's answer about its height. */
+/** How long the node waits for a peer's response about its height. */
 export const STATUS_TIMEOUT_MS = 2000
 /** How long the node waits for each block that it has requested from a peer. */
 export const BLOCKS_TIMEOUT_MS = 10_000
@@ -38,9 +40,9 @@ export const SYNC_GRACE_MS = 300
 /** Maximum number of blocks in one request. It must not exceed the limit of the `blocks` protocol. */
 export const SYNC_BATCH_BLOCKS = 64
 /**
- * Maximum total size of the blocks that the node accepts in one answer. An honest peer has the same limit for
- * sending (`MAX_BLOCKS_RESPONSE_BYTES`). If an answer ends at this limit, the node requests the rest of the
- * range again, from any peer.
+ * Maximum total size of the blocks that the node accepts in one response. An honest peer has the same limit
+ * for sending (`MAX_BLOCKS_RESPONSE_BYTES`). If a response ends at this limit, the node requests the rest of
+ * the range again, from any peer.
  */
 export const SYNC_RANGE_BYTES: number = 16 * MIB
 /**

@@ -200,7 +200,8 @@ export class Chain {
 
   /**
    * Returns the latest state with the lists of this election, which are loaded if it has ended. `host` is the
-   * client that asks. Rejects with a `NetworkError` if the node is too busy to load them, or they are damaged.
+   * client that asks. Rejects with a `NetworkError` if the node is too busy to load them, or they are
+   * damaged.
    */
   async snapshot(uuid: string, host = ''): Promise<ChainSnapshot> {
     const lists = isEvicted(this.#state, uuid) ? await this.#lists.get(this.#state, uuid, host) : undefined
@@ -247,7 +248,7 @@ export class Chain {
   }
 
   /**
-   * Registers a second way to check whether a transaction is already verified. The transaction pool passes
+   * Registers a second way to check whether a transaction is already verified. The transaction mempool passes
    * its own look-up function, because copying all its verified ids into the chain's cache would cost time.
    */
   relyOn(isVerified: (id: string) => boolean): void {
@@ -260,7 +261,7 @@ export class Chain {
 
   /**
    * Whether a final block contains this transaction. The index stores just 8 bytes of each id, so a false
-   * match is possible. Only the transaction pool may rely on the answer.
+   * match is possible. Only the transaction mempool may rely on the answer.
    */
   async isFinal(id: Uint8Array): Promise<boolean> {
     return (await this.#dependencies.store.locations(id)).length > 0

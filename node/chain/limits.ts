@@ -7,18 +7,18 @@ export const PROGRESS_INTERVAL_MS = 5000
 
 /**
  * Maximum number of transaction ids that the chain remembers as verified until the transactions are final.
- * This is enough for a full pool and a few proposed blocks.
+ * This is enough for a full mempool and a few proposed blocks.
  */
 export const MAX_VERIFIED_IDS = 65_536
 
 /**
- * Maximum number of ballots that `ballot-recheck.ts` gives to the verifier at once. The limit is small, so that the
- * recheck reacts quickly when the node stops or a proof fails.
+ * Maximum number of ballots that `ballot-recheck.ts` gives to the verifier at once. The limit is small, so
+ * that the recheck reacts quickly when the node stops or a proof fails.
  */
 export const RECHECK_BALLOTS = 16
 /**
- * Maximum number of blocks that `ballot-recheck.ts` reads before it saves its progress, when the blocks have no
- * ballots to verify. Saving after every such block would take longer than reading the block.
+ * Maximum number of blocks that `ballot-recheck.ts` reads before it saves its progress, when the blocks have
+ * no ballots to verify. Saving after every such block would take longer than reading the block.
  */
 export const RECHECK_BLOCKS = 256
 
@@ -52,5 +52,7 @@ export const LIST_WAIT_MS = 8000
  * of live elections need the others.
  */
 export const MAX_LIST_WAITERS = 48
-/** Minimum number of ended elections that the start cache must lack to be written. Fewer hardly delay a start. */
+/**
+ * Minimum number of ended elections that the start cache must lack to be written. Fewer hardly delay a start.
+ */
 export const MIN_UNCACHED_ELECTIONS = 32

@@ -3,8 +3,8 @@
  * it: a load runs in slices of about a millisecond.
  *
  * One small and one large election load at a time, so a meeting's past motions do not wait for a city's roll.
- * Clients' hosts take turns, and all requests for one election share its load. A request that waits too long is
- * refused as `busy`, but a load that has begun goes on, so the next request succeeds.
+ * Clients' hosts take turns, and all requests for one election share its load. A request that waits too long
+ * is refused as `busy`, but a load that has begun goes on, so the next request succeeds.
  *
  * Damaged lists are refused, so that the client asks another node. The node keeps running.
  */
@@ -61,7 +61,7 @@ export class ListLoader {
     const cached = this.cache.get(uuid)
     if (cached !== undefined) return cached
     if (this.#damaged.has(uuid)) throw damaged()
-    // A host gets half as many places as stay free, so that there is room for the next host.
+    // A host gets half as many slots as stay free, so that there is room for the next host.
     const own = [...this.#waiters].filter((one) => one.host === host).length
     if (this.#isStopped || 2 * own >= MAX_LIST_WAITERS - this.#waiters.size) throw busy()
     return new Promise((resolve) => {

@@ -1,6 +1,6 @@
 /**
  * Completes blocks that arrive with only the ids of their transactions ("by reference"). The transactions
- * come from the pool, from other blocks at the current height, or from peers.
+ * come from the mempool, from other blocks at the current height, or from peers.
  *
  * A peer forwards a block only after it has completed the block itself. So the sender has all the
  * transactions, and the node asks it first. If the sender is slow, the node also asks other peers, including
@@ -10,12 +10,12 @@
  * A message that is waiting for transactions takes up room in the queue of its gossip topic, and its sender
  * can prolong the wait. So each peer may have only a few waiting messages.
  *
- * The transport stays connected to validators and configured peers, which are called *kept peers*. All other
- * peers are *strangers*, and an additional limit applies to their waiting messages in total. A stranger
- * cannot delay a block from a kept peer, for three reasons:
- * - The strangers' limit does not apply to kept peers.
- * - A kept peer's message never joins a fetch that a stranger started.
- * - A fetch that a stranger started never sends requests to kept peers.
+ * The transport stays connected to validators and configured peers, which are called *persistent peers*. All
+ * other peers are *strangers*, and an additional limit applies to their waiting messages in total. A stranger
+ * cannot delay a block from a persistent peer, for three reasons:
+ * - The strangers' limit does not apply to persistent peers.
+ * - A persistent peer's message never joins a fetch that a stranger started.
+ * - A fetch that a stranger started never sends requests to persistent peers.
  */
 import { setMaxListeners } from 'node:events'
 import { fromHex, LruMap } from '../../core/base/index.ts'
@@ -254,7 +254,7 @@ export class BlockAssembly {
 
 interface Fetch {
   readonly block: ReferringBlock
-  /** Whether the block's senders are validators or configured peers (`Transport.isKept`). */
+  /** Whether the block's senders are validators or configured peers (`Transport.isPersistent`). */
   readonly isPersistent: boolean
   /** The peers that have sent this block with the same list of transactions. */
   readonly senders: Set<PeerName>

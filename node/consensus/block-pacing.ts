@@ -1,13 +1,14 @@
 /**
  * Decides when a height begins. A height begins when a block can take a waiting transaction, or when an
  * election is due to open, close or be counted. Otherwise it begins after a heartbeat, so that the chain's
- * time keeps advancing, or when a rest ends (`../idle/rest-scheduler.ts`). At most one height begins in each block
- * interval.
+ * time keeps advancing, or when a rest ends (`../idle/rest-scheduler.ts`). At most one height begins in each
+ * block interval.
  *
  * The interval grows with the size of the last blocks. Every height costs each validator tens of messages,
  * signatures and durable writes. This overhead is negligible for a large block, but is most of the cost of a
  * small one. Because the interval grows, a busy network makes fewer, larger blocks, and an idle network does
- * not delay a ballot. All validators have the same last blocks, so they begin a height at about the same time.
+ * not delay a ballot. All validators have the same last blocks, so they begin a height at about the same
+ * time.
  */
 import { memoize } from '../../core/base/index.ts'
 import {

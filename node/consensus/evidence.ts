@@ -1,8 +1,8 @@
 /**
  * Submits evidence of equivocation to the chain. When the node sees two conflicting statements from one
  * validator, it puts them into an evidence transaction. It creates at most one such transaction against each
- * validator. The transaction waits in the pool and is gossiped like any other. Observers submit evidence,
- * too. If the pool refuses or loses the transaction, the node submits it again after each block, until the
+ * validator. The transaction waits in the mempool and is gossiped like any other. Observers submit evidence,
+ * too. If the mempool refuses or loses the transaction, the node submits it again after each block, until the
  * chain has convicted the validator.
  */
 

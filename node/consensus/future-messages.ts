@@ -15,14 +15,14 @@ interface Kept {
 export class FutureMessages {
   readonly #kept = new Map<number, Kept[]>()
 
-  /** The largest number of messages that the inbox holds from any one validator. */
+  /** The largest number of messages that this buffer holds from any one validator. */
   get fullest(): number {
     return Math.max(0, ...[...this.#kept.values()].map(({ length }) => length))
   }
 
   /**
    * Stores a message if it is for `height` or one of the next `MAX_HEIGHTS_AHEAD` heights. Drops the message
-   * if its signer's space in the inbox is full. Dropping is safe because validators repeat their messages.
+   * if its signer's space in the buffer is full. Dropping is safe because validators repeat their messages.
    */
   put(message: AuthenticMessage, block: WholeBlock | undefined, height: number): void {
     const { statement, validator } = message.signed

@@ -2,15 +2,15 @@
  * Runs one height: feeds inputs to the consensus core (`consensus/`), and carries out the effects that the
  * core asks for. Safety depends on this order:
  *
- * 1. An input that changes the state is appended to the journal before its effects are carried out.
- * 2. The journal is synced to disk before the node signs or finalises anything (persist, then speak).
+ * 1. An input that changes the state is appended to the WAL before its effects are carried out.
+ * 2. The WAL is synced to disk before the node signs or finalises anything (persist, then speak).
  * 3. Before a message is sent, the last-signed record must allow its signature. If the record refuses, the
  *    message is dropped.
- * 4. After a restart, the node replays the journal's inputs without sending anything. Then it carries out
+ * 4. After a restart, the node replays the WAL's inputs without sending anything. Then it carries out
  *    those requests from the core that are still unanswered.
  *
- * An input that leaves the state unchanged and has no effects is not journalled, because a replay does not
- * need it.
+ * An input that leaves the state unchanged and has no effects is not written to the WAL, because a replay
+ * does not need it.
  */
 
 import {
@@ -119,7 +119,7 @@ export class HeightRun {
   }
 
   /**
-   * Rebuilds the consensus state from the journal's records. Signs and sends nothing, and starts no timer.
+   * Rebuilds the consensus state from the WAL's records. Signs and sends nothing, and starts no timer.
    */
   replay(records: readonly Uint8Array[]): void {
     this.#trace('replay', ['R21'])
@@ -137,7 +137,7 @@ export class HeightRun {
     }
   }
 
-  /** Commits this height's block if the replayed journal shows that it is already final. Signs nothing. */
+  /** Commits this height's block if the replayed WAL shows that it is already final. Signs nothing. */
   async recover(): Promise<void> {
     await this.#carryOutRequests([])
   }

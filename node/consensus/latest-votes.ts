@@ -6,7 +6,7 @@
  * (`twin-detection.ts`). The answer shows whether another process has used that key.
  *
  * The statements come from consensus messages, including nested ones, and from certificates. The statements
- * are kept only in memory. After a restart, the node reloads them from the journal and from the certificates
+ * are kept only in memory. After a restart, the node reloads them from the WAL and from the certificates
  * of the latest blocks.
  */
 
@@ -81,7 +81,7 @@ export class LatestVotes {
   }
 
   /**
-   * Loads the statements from the journal of the current height and from the certificates of the last blocks.
+   * Loads the statements from the WAL of the current height and from the certificates of the last blocks.
    * Older statements are not needed, because a validator that restarts could only contradict its recent
    * votes.
    */

@@ -28,8 +28,9 @@ export const CLOCK_LOOK_MS = 500
  */
 export const BLOCK_INTERVAL_TRANSACTION_MS = 1
 /**
- * Further milliseconds for each ballot that became final in the last `RECENT_BALLOTS_MS`, beyond `CALM_BALLOTS`.
- * So from about five ballots a second on, blocks are rare, and the processors are free for the voters' requests.
+ * Further milliseconds for each ballot that became final in the last `RECENT_BALLOTS_MS`, beyond
+ * `CALM_BALLOTS`. So from about five ballots a second on, blocks are rare, and the processors are free for
+ * the voters' requests.
  */
 export const BLOCK_INTERVAL_BALLOT_MS = 100
 export const RECENT_BALLOTS_MS = 3000
@@ -40,7 +41,9 @@ export const BLOCK_INTERVAL_CROWD_MS = 900
 export const BLOCK_INTERVAL_MAX_MS = 1000
 /** How long before a height a node verifies and gossips the ballots that it has held. */
 export const BATCH_LEAD_MS = 200
-/** Maximum interval in the last `CLOSING_HURRY_MS` before a closing or an opening. Late ballots need a block. */
+/**
+ * Maximum interval in the last `CLOSING_HURRY_MS` before a closing or an opening. Late ballots need a block.
+ */
 export const BLOCK_INTERVAL_CLOSING_MS = 300
 export const CLOSING_HURRY_MS = 2000
 /**
@@ -59,7 +62,7 @@ export const COMMIT_PAUSE_MS = 10
  */
 export const BUILD_ROUND_FRACTION = 8
 /**
- * Agreement on a block may take the round timeout divided by this number. If the last block took longer, the
+ * Consensus on a block may take the round timeout divided by this number. If the last block took longer, the
  * next blocks are smaller, so that no round times out.
  */
 export const CONSENSUS_ROUND_FRACTION = 2
@@ -117,7 +120,7 @@ export const SIGNER_STATEMENTS_PER_SECOND = 10
 export const SIGNER_STATEMENTS_BURST = 64
 /**
  * Rate limit (minimum interval and maximum burst) on one validator's round changes to rounds far ahead of
- * this node's round. The limit exists because each such message is written to the journal. The interval
+ * this node's round. The limit exists because each such message is written to the WAL. The interval
  * equals the longest round timeout under the default parameters.
  */
 export const FAR_ROUND_INTERVAL_MS = 30_000

@@ -1,6 +1,6 @@
 /**
- * Limits the rate of each peer's consensus messages. A peer that is a validator has a second budget for its
- * own votes, so that the messages it forwards for other validators cannot crowd out those votes.
+ * Limits the rate of each peer's consensus messages. A peer that is a validator has a second rate limit for
+ * its own votes, so that the messages it forwards for other validators cannot crowd out those votes.
  */
 
 import { decodeMessage } from '../../consensus/index.ts'
@@ -29,7 +29,7 @@ export class PeerRateLimits {
     this.#clock = clock
   }
 
-  /** Charges a peer's budget for a message. Returns false if the peer has sent too many messages. */
+  /** Charges a peer's rate limit for a message. Returns false if the peer has sent too many messages. */
   take(from: PeerName, payload: Uint8Array): boolean {
     const now = this.#clock.monotonic()
     return this.#any.consume(from, 1, now) || (this.#isOwn(from, payload) && this.#own.consume(from, 1, now))

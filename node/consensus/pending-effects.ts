@@ -1,5 +1,5 @@
 /**
- * Tracks the consensus core's unanswered requests. After a replay of the journal, only the requests that a
+ * Tracks the consensus core's unanswered requests. After a replay of the WAL, only the requests that a
  * crash interrupted are left, and the node carries them out.
  */
 import { type BlockId, type Effect, type Input, isSameStatement } from '../../consensus/index.ts'

@@ -1,6 +1,7 @@
 /**
- * Fetches the prepares and the block that the short form of a round change leaves out (`short-round-change.ts`). The
- * node asks the peer that sent the short form, because an honest node forwards one only after completing it.
+ * Fetches the prepares and the block that the short form of a round change leaves out
+ * (`short-round-change.ts`). The node asks the peer that sent the short form, because an honest node forwards
+ * one only after completing it.
  *
  * Many short forms arrive at once, and one answer completes them all. So the later ones wait a moment for the
  * first request. Then each asks its own sender, because the first sender may be faulty.

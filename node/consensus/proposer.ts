@@ -1,5 +1,5 @@
 /**
- * Builds the next block from the pool, and timestamps it with our clock. The proposer limits the block's
+ * Builds the next block from the mempool, and timestamps it with our clock. The proposer limits the block's
  * size, because every validator must execute the block before the round times out. Without a limit, blocks
  * would grow under overload until rounds timed out, which would waste the work done in those rounds. The
  * limit depends on how long this node took to build recent blocks, and how long the validators took to agree
@@ -40,7 +40,7 @@ export class Proposer {
 
   /**
    * Builds the next block. If the ledger rejects a transaction permanently, removes that transaction from the
-   * pool.
+   * mempool.
    */
   async propose(): Promise<ExecutedBlock> {
     const { chain, mempool, clock, ownTransactions } = this.#dependencies

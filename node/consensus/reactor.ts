@@ -3,7 +3,7 @@
  * uses.
  *
  * `runner.ts` moves from one height to the next. `height-run.ts` runs one height: it feeds the consensus core
- * (`consensus/`), writes the journal, and gets votes signed (`vote-signer.ts`). This file checks peers'
+ * (`consensus/`), writes the WAL, and gets votes signed (`vote-signer.ts`). This file checks peers'
  * messages before they reach the consensus core. It also detects when another process uses this validator's
  * key.
  */
@@ -101,7 +101,7 @@ export class ConsensusReactor {
     })
   }
 
-  /** Recovers the current height from the journal. The node sends no vote until `allow(true)` is called. */
+  /** Recovers the current height from the WAL. The node sends no vote until `allow(true)` is called. */
   async start(store: ChainStore): Promise<void> {
     await this.#latestVotes.recall(store, this.#dependencies.wal)
     await this.#runner.start()
@@ -167,7 +167,7 @@ export class ConsensusReactor {
     const bytes = envelope.value.block
     if (bytes === undefined && isShort(message.value) && hasShortForms(chain.state(), height))
       return this.#receiveShort(from, payload, message.value, hash)
-    // Check the message for flaws here, because the consensus core does not check it if the core already
+    // Check the message for errors here, because the consensus core does not check it if the core already
     // knows its statement. Without this check, this node could forward a flawed copy, which other nodes would
     // reject.
     if (isFlawed(message.value, validatorSets.at(height).keys.length)) return 'reject'
@@ -243,7 +243,7 @@ export class ConsensusReactor {
     return this.#assembly.complete(block, from)
   }
 
-  /** Finds a transaction that is not final yet, by id: in the pool or in a proposed block. */
+  /** Finds a transaction that is not final yet, by id: in the mempool or in a proposed block. */
   transaction(id: string): Decoded | undefined {
     return this.#dependencies.mempool.find(id) ?? this.#runner.transaction(id)
   }
@@ -269,13 +269,13 @@ export class ConsensusReactor {
     return this.#ownKey.lastHeard
   }
 
-  /** Leaves the current height because the guards are locked. Resolves when the journal is no longer used. */
+  /** Leaves the current height because the guards are locked. Resolves when the WAL is no longer used. */
   locked(): Promise<void> {
     return this.#runner.leave()
   }
 
   /**
-   * Resumes agreement once the journal and the last-signed record are unlocked. Both start out locked if the
+   * Resumes consensus once the WAL and the last-signed record are unlocked. Both start out locked if the
    * node's home directory was restored from a backup.
    */
   unlocked(): void {

@@ -1,7 +1,7 @@
 /**
- * Runs the agreement protocol, one height and one input at a time. The runner only ever begins the height
+ * Runs the consensus protocol, one height and one input at a time. The runner only ever begins the height
  * that follows the last final block. It sends messages only while the node is up to date with the chain. It
- * recovers an interrupted height from the journal.
+ * recovers an interrupted height from the WAL.
  */
 
 import type { AuthenticMessage, HeightReport } from '../../consensus/index.ts'
@@ -48,7 +48,7 @@ export class ConsensusRunner {
   #messages = 0
   #isAllowed = false
   #isStopped = false
-  /** Whether the node has warned that the journal is ahead of the chain. It warns once per catch-up. */
+  /** Whether the node has warned that the WAL is ahead of the chain. It warns once per catch-up. */
   #isBehindJournal = false
 
   constructor(options: ConsensusOptions, dependencies: ConsensusRunnerDependencies) {
@@ -74,7 +74,7 @@ export class ConsensusRunner {
     return this.#post(() => this.#follow())
   }
 
-  /** Forgets the current height, so that `start` can begin it again with another journal. */
+  /** Forgets the current height, so that `start` can begin it again with another WAL. */
   leave(): Promise<void> {
     return this.#post(async () => {
       this.#run?.end()
@@ -195,7 +195,7 @@ export class ConsensusRunner {
 
   /**
    * Queues work behind all earlier work. If the work fails, the node stops, because voting is unsafe if a
-   * journal write may have been lost.
+   * WAL write may have been lost.
    */
   #post(work: () => Promise<void>): Promise<void> {
     return this.#mutex.runExclusive(async () => {
@@ -215,8 +215,8 @@ export class ConsensusRunner {
     this.#run = undefined
     demandKnownVersion(chain.state())
     if (wal.height() > height) {
-      // The journal is ahead of the chain if the database was lost and its blocks are being fetched again. Do
-      // not reset the journal, because this validator must not contradict the statements in it.
+      // The WAL is ahead of the chain if the database was lost and its blocks are being fetched again. Do
+      // not reset the WAL, because this validator must not contradict the statements in it.
       if (!this.#isBehindJournal && wal.height() < MAX_HEIGHT) {
         logger.warn('the journal is ahead of the chain', { height, journal: wal.height() })
       }

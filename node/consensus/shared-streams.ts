@@ -21,7 +21,9 @@ interface Request {
 }
 
 export class SharedStreams {
-  /** The waiting requests, the next one first. Their number is bounded by the limits in `block-assembly.ts`. */
+  /**
+   * The waiting requests, the next one first. Their number is bounded by the limits in `block-assembly.ts`.
+   */
   readonly #waiting = new Set<Request>()
   readonly #running = new Set<Request>()
 

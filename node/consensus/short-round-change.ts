@@ -31,7 +31,7 @@ export function completed<M extends Message>(message: M, state: State): M {
   return isShort(message) ? { ...message, prepares: preparesFor(state, message.signed) ?? [] } : message
 }
 
-/** Shortens an input for the journal, if a replay gets the same input back from the state before it. */
+/** Shortens an input for the WAL, if a replay gets the same input back from the state before it. */
 export function shortInput(input: Input, before: State): Input {
   if (input.type !== 'message' || input.message.kind !== 'roundChange') return input
   const { message } = input

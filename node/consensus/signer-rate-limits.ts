@@ -1,5 +1,5 @@
 /**
- * Limits how many of one validator's statements this node processes, journals and forwards, no matter how
+ * Limits how many of one validator's statements this node processes, logs and forwards, no matter how
  * many peers deliver them.
  *
  * Any peer can send copies of an honest validator's messages, and vary their unsigned parts. So the limits
@@ -60,7 +60,7 @@ export class SignerRateLimits {
     const earlier = this.#inSlot.get(slotKey(signed)) ?? 0
     if (kind === 'roundChange' && round > ours + MAX_ROUNDS_AHEAD) {
       // Drop a round change below the validator's highest round. Otherwise replayed old round changes could
-      // use up the budget that the validator's latest round change needs.
+      // use up the rate limit that the validator's latest round change needs.
       if (round < highest || !this.#far.consume(signer, 1, now)) return false
     } else if (earlier >= FREE_PER_SLOT || !isNear(signed, ours)) {
       if (!this.#unusual.consume(signer, 1, now)) return false

@@ -57,7 +57,7 @@ export class VoteSigner {
   }
 
   /**
-   * Signs and sends a draft message. The inputs that led to the draft must already be synced to the journal
+   * Signs and sends a draft message. The inputs that led to the draft must already be synced to the WAL
    * on disk. Returns undefined if the last-signed record does not allow the signature, for example because
    * this validator signed a later statement before a crash.
    */

@@ -1,5 +1,5 @@
 /**
- * Defines the records that the runner writes to the journal. Each record holds one input to the consensus
+ * Defines the records that the runner writes to the WAL. Each record holds one input to the consensus
  * core. The first record about a block also holds the block's bytes, so that a prepared block survives a
  * crash.
  */
@@ -26,7 +26,7 @@ export interface WalRecord {
 }
 
 /**
- * A marker that `repair/` writes as the first journal record of a height. It means that this validator must
+ * A marker that `repair/` writes as the first WAL record of a height. It means that this validator must
  * not vote at the height, because the record of what it signed there was lost. No encoded input has these
  * bytes.
  */
@@ -38,7 +38,7 @@ export function isSilent(records: readonly Uint8Array[]): boolean {
 }
 
 /**
- * The kinds of input that the journal stores. `lateMessage` is a message with `isLate` set [R23]. Releases
+ * The kinds of input that the WAL stores. `lateMessage` is a message with `isLate` set [R23]. Releases
  * from before rule R23 treat a `lateMessage` record as damaged, but can read all other records.
  */
 const INPUTS = ['work', 'message', 'blockBuilt', 'blockChecked', 'timeout', 'lateMessage'] as const
@@ -66,7 +66,7 @@ export function encodeRecord({ input, block }: WalRecord): Uint8Array {
 
 /**
  * Decodes a record. Does not verify a message's signatures again: the message was authenticated before it was
- * written, and the journal has checksums.
+ * written, and the WAL has checksums.
  */
 export function decodeRecord(bytes: Uint8Array): Result<WalRecord, CodedError<'malformed'>> {
   const decoded = RECORDS.decode(bytes)

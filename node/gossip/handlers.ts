@@ -1,6 +1,6 @@
 /**
  * Receives gossip and announces final blocks. For each message received, the gossip layer gets one of three
- * verdicts:
+ * validation results:
  * - `accept` if the message is new and valid;
  * - `reject` if an honest peer would never forward the message, whatever the state of its chain;
  * - `ignore` otherwise: the message is already known, outdated or too early, or there is no space for it.

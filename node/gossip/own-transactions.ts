@@ -22,7 +22,9 @@ import type { Publish } from './publish.ts'
 
 export interface OwnTransactionsDependencies {
   readonly clock: Clock
-  /** The pool of waiting transactions. A transaction that is no longer in the pool is not sent again. */
+  /**
+   * The mempool of waiting transactions. A transaction that is no longer in the mempool is not sent again.
+   */
   readonly mempool: Pick<Mempool, 'get' | 'onAdded' | 'onAdopted'>
   readonly publish: Publish
 }
@@ -62,7 +64,7 @@ export class OwnTransactions {
     dependencies.mempool.onAdded((entry) => {
       if (entry.isOurs && !this.#isStopped) this.#gather(entry, false)
     })
-    // The pool "adopts" a transaction if a client submits it after it has arrived by gossip. Treat it as
+    // The mempool "adopts" a transaction if a client submits it after it has arrived by gossip. Treat it as
     // already sent, because another node has usually just gossiped it.
     dependencies.mempool.onAdopted(({ id }) => {
       if (this.#offered.has(id)) return

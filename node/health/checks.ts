@@ -76,7 +76,7 @@ const RULES: readonly Rule[] = [
     unit: 'ms',
     value: ({ progressAgeMs }) => progressAgeMs,
     limits: ({ progressLimitMs }) => ({ fail: progressLimitMs }),
-    // A node without a block refuses clients' questions, because each answer needs a block's certificate.
+    // A node without a block refuses clients' queries, because each answer needs a block's certificate.
     fails: ({ height }) => height === 0,
     advice: 'no block became final here yet, or none for too long: psephos status says why',
   },

@@ -1,6 +1,6 @@
 /**
  * Explains in words what a node is waiting for. The texts appear in `psephos status`, `psephos top`,
- * `/consensus` and the log, with the most important situation first. A node cannot know whether a silent
+ * `/consensus` and the log, with the most important condition first. A node cannot know whether a silent
  * validator is down or merely unreachable, so the texts mention both possibilities.
  */
 
@@ -19,7 +19,7 @@ export interface ConditionInputs {
   /** The state of consensus on the next block. Undefined while this node does not take part. */
   readonly report?: HeightReport | undefined
   /**
-   * Whether the journal is ahead of the chain, that is, its height is greater than the height of the next
+   * Whether the WAL is ahead of the chain, that is, its height is greater than the height of the next
    * block.
    */
   readonly isBehindJournal?: boolean
@@ -42,7 +42,7 @@ export type NodeConditionCode =
 
 export interface NodeCondition {
   readonly code: NodeConditionCode
-  /** Whether this situation keeps blocks from becoming final on this node. */
+  /** Whether this condition keeps blocks from becoming final on this node. */
   readonly isWaiting: boolean
   readonly text: string
 }
@@ -177,7 +177,7 @@ function silentValidators({
   vitals: { validators, quorum },
 }: ConditionInputs): string | undefined {
   // A restored node that does not vote yet cannot know whether the network is still making blocks. The
-  // `restored` situation already names the validators that the node is waiting for.
+  // `restored` condition already names the validators that the node is waiting for.
   if (restored !== undefined) return undefined
   const silent = validators.filter(({ isSilent }) => isSilent)
   const spare = validators.length - silent.length - quorum

@@ -140,7 +140,7 @@ export interface Diagnostics {
   readonly proofsVerifiedTo: number
   /** The state of consensus on the next block. Absent while the node catches up. */
   readonly consensus?: HeightReport
-  /** How agreement on the last block went. */
+  /** How consensus on the last block went. */
   readonly lastHeight?: PastHeight
   /** The checks of `/readyz`. */
   readonly checks: readonly HealthCheck[]

@@ -1,6 +1,6 @@
 /**
- * Collects the faults that a daemon outlives, from which tasks follow (`operator-tasks.ts`). A passing fault is
- * remembered for a while, so that its alert fires and the operator still finds it.
+ * Collects the faults that a daemon outlives, from which tasks follow (`operator-tasks.ts`). A passing fault
+ * is remembered for a while, so that its alert fires and the operator still finds it.
  */
 
 import type { Logger } from '../system/log/logger.ts'

@@ -43,7 +43,7 @@ export const MAX_BLOCKS_BEHIND = 32
  */
 export const LOW_DISK_BYTES: number = 2 * GIB
 /**
- * Free disk space below which the node might fail to store the next block. The journal, the database and the
+ * Free disk space below which the node might fail to store the next block. The WAL, the database and the
  * database's compaction all need space at the same time.
  */
 export const MIN_DISK_BYTES: number = GIB / 4
@@ -58,7 +58,9 @@ export const MAX_LAG_MS = 1500
  * current or the previous interval.
  */
 export const MACHINE_INTERVAL_MS = 5000
-/** The share of a limit over the network's life at which it becomes a task. The rest lasts a third as long. */
+/**
+ * The share of a limit over the network's life at which it becomes a task. The rest lasts a third as long.
+ */
 export const NEAR_LIMIT_SHARE = 0.75
 /** How often the event loop is sampled. A measured delay can be too short by this much. */
 export const LAG_SAMPLE_MS = 100

@@ -11,7 +11,7 @@
  *     keys/validator.key    signs consensus statements (missing if the node is not a validator)
  *     keys/trustee.seed     the trustee's seed and any month key, from which its secrets follow
  *                           (missing if the node is not a trustee)
- *     data/                 database, journal and last-signed record; created by the daemon, and
+ *     data/                 database, WAL and last-signed record; created by the daemon, and
  *                           locked by the process that uses the home
  *
  * The three keys are either all unencrypted or all encrypted with the same passphrase. An encrypted key is

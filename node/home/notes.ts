@@ -1,7 +1,7 @@
 /**
  * Saves and loads the notes in a home: the last backup, any damage, and the state of the pages' certificate.
- * They tell the operator what to do (`../health/operator-tasks.ts`). No decision about signing depends on them, so a
- * missing or damaged note counts as no note. They hold no secret.
+ * They tell the operator what to do (`../health/operator-tasks.ts`). No decision about signing depends on
+ * them, so a missing or damaged note counts as no note. They hold no secret.
  */
 import { lchown, rm, stat } from 'node:fs/promises'
 import { isAbsolute, join } from 'node:path'
@@ -21,7 +21,9 @@ export interface NotedBackup {
   readonly place: string
 }
 
-/** The part of a chain that a backup has verified and that never changes (`../repair/verified-history.ts`). */
+/**
+ * The part of a chain that a backup has verified and that never changes (`../repair/verified-history.ts`).
+ */
 export interface VerifiedHistory {
   /** It has the blocks up to this height. */
   readonly height: number

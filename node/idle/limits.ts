@@ -10,7 +10,9 @@ export const PULSE_INTERVAL_MS = 20_000
 export const EXCUSED_SILENCE_MS: number = 2 * PULSE_INTERVAL_MS
 /** Minimum time between two forwarded pulses of one validator, unless the second asks for more blocks. */
 export const MIN_PULSE_GAP_MS: number = REST_LOOK_MS / 2
-/** Minimum number of blocks after a call or a transaction. Batches of tickets form a block after their cause. */
+/**
+ * Minimum number of blocks after a call or a transaction. Batches of tickets form a block after their cause.
+ */
 export const MIN_AWAKE_BLOCKS = 2
 /** Maximum number of pulses of one peer that are verified in a second: twice what honest validators send. */
 export const PEER_PULSES_PER_SECOND = 600

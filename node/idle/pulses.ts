@@ -1,6 +1,6 @@
 /**
  * Signs and checks pulses. A pulse shows that a validator is alive while there is nothing to vote on, and may
- * ask for blocks. It is not a vote, so it needs no journal.
+ * ask for blocks. It is not a vote, so it needs no WAL.
  *
  * A pulse counts only at its height, and only if it is newer than its author's last one. So a peer cannot
  * make a dead validator look alive by sending a known pulse again. The receiver's wall clock plays no part.

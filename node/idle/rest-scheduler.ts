@@ -1,11 +1,11 @@
 /**
  * Decides whether this node rests, and wakes the other nodes. The ledger says how long the network may rest
  * (`restsUntil`). A rest only delays the moment at which a height begins: no block is built and no round's
- * timer runs before then, so the rules of agreement know nothing of rests.
+ * timer runs before then, so the rules of consensus know nothing of rests.
  *
  * The network stays awake for a minute's worth of blocks after a block with transactions, after a decision
- * of the validators takes effect, and after a *call*. Afterwards it rests, or else its heartbeat is as slow as
- * the ledger allows (`heartbeatAfter`). If a slow heartbeat is allowed, ballots ask for no such minute.
+ * of the validators takes effect, and after a *call*. Afterwards it rests, or else its heartbeat is as slow
+ * as the ledger allows (`heartbeatAfter`). If a slow heartbeat is allowed, ballots ask for no such minute.
  *
  * A validator calls if it holds a transaction, has just started, must pass some heights before it may vote,
  * or finds that its clock was set. The call is a pulse that names a height, so all nodes begin the next rest
@@ -134,7 +134,9 @@ export class RestScheduler {
     return 'accept'
   }
 
-  /** Begins a rest after the last block, if the ledger allows one and no validator has asked for more blocks. */
+  /**
+   * Begins a rest after the last block, if the ledger allows one and no validator has asked for more blocks.
+   */
   #follow(): void {
     const { chain, clock, mempool } = this.#dependencies
     const now = clock.monotonic()

@@ -70,7 +70,9 @@ export async function saveKey(
   await createFile(path, await keyFile(key, purpose, protection), 0o600)
 }
 
-/** Reads the secret in a key file. Calls `ask` if the key is encrypted. Errors never quote the file's content. */
+/**
+ * Reads the secret in a key file. Calls `ask` if the key is encrypted. Errors never quote the file's content.
+ */
 export async function loadKey(path: string, purpose: KeyPurpose, ask?: AskPassphrase): Promise<Uint8Array> {
   return openKey(path, await readKeyFile(path), purpose, ask)
 }

@@ -1,4 +1,4 @@
-/** Runs the ledger's cheap checks, and turns their results into the pool's outcomes. */
+/** Runs the ledger's cheap checks, and turns their results into the mempool's outcomes. */
 import {
   checkTransaction,
   type Decoded,
@@ -16,9 +16,9 @@ export const ON_BOARD: MempoolOutcome = { code: 'known', detail: 'on the board a
 
 /**
  * The outcome for a ballot whose voter has already cast the maximum number of ballots in this minute. The
- * ballot waits in the pool for the next minute. If it were refused instead, the voter's device would resend
- * it. Two devices of one voter could then resend in either order, so an older ballot could replace a newer
- * one.
+ * ballot waits in the mempool for the next minute. If it were refused instead, the voter's device would
+ * resend it. Two devices of one voter could then resend in either order, so an older ballot could replace a
+ * newer one.
  */
 export const EARLY: MempoolOutcome = {
   code: 'accepted',

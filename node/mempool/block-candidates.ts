@@ -1,5 +1,5 @@
 /**
- * Chooses transactions from the pool for the next block. The block's bytes are divided equally among the
+ * Chooses transactions from the mempool for the next block. The block's bytes are divided equally among the
  * elections and other parties (the "shares" of `shares.ts`). Bytes that one share leaves unused go to the
  * other shares. A chosen transaction is charged to its share even if the ledger then rejects it.
  */

@@ -1,6 +1,6 @@
 /**
- * Defines the pool's entries, the outcomes of offering a transaction to the pool, and slots. A slot groups
- * transactions that compete with each other, so that the pool can limit their number.
+ * Defines the mempool's entries, the outcomes of offering a transaction to the mempool, and slots. A slot
+ * groups transactions that compete with each other, so that the mempool can limit their number.
  */
 import { toHex, unwrap } from '../../core/base/index.ts'
 import { EncodedBallot } from '../../core/election/index.ts'
@@ -17,8 +17,8 @@ import { PIECES_AT_ONCE } from '../chain/limits.ts'
 
 export interface MempoolOutcome {
   /**
-   * `known` means that the transaction is already in the pool or final. `busy` means that there is no space
-   * at the moment, and the sender should try again.
+   * `known` means that the transaction is already in the mempool or final. `busy` means that there is no
+   * space at the moment, and the sender should try again.
    */
   readonly code: 'accepted' | 'known' | 'busy' | RejectionCode
   readonly detail: string
@@ -28,8 +28,8 @@ export interface MempoolOutcome {
    */
   readonly hasWrongAccelerator?: true
   /**
-   * The id of a refused ballot whose board is not in memory. Before the pool answers, it looks the id up in the
-   * database's index, which costs far less than loading the board.
+   * The id of a refused ballot whose board is not in memory. Before the mempool answers, it looks the id up
+   * in the database's index, which costs far less than loading the board.
    */
   readonly unlessFinal?: Uint8Array
 }
@@ -57,7 +57,7 @@ export interface MempoolEntry extends Decoded {
 /**
  * Returns the accelerator (extra data that speeds up verification) if it has the right length for the ballot
  * and the ballot matches the format of a known election. Does not check the accelerator's content. An
- * accelerator of the right length is at most twice as long as its ballot, so the pool's size limits for
+ * accelerator of the right length is at most twice as long as its ballot, so the mempool's size limits for
  * transactions also bound the memory used by accelerators.
  */
 export function fitting(
@@ -72,8 +72,8 @@ export function fitting(
 /**
  * Whether these entries may keep pointing into the buffer of the network message that they arrived in,
  * instead of being copied. That keeps the whole buffer in memory, so the entries must fill at least half of
- * it. They must also be ballots of different voters in one election, because such ballots leave the pool at
- * about the same time.
+ * it. They must also be ballots of different voters in one election, because such ballots leave the mempool
+ * at about the same time.
  */
 export function mayShareMessage(entries: readonly MempoolEntry[]): boolean {
   const first = entries[0]?.transaction
@@ -100,7 +100,7 @@ export function withAccelerator(entry: MempoolEntry, beside: Uint8Array | undefi
 
 /**
  * Returns an entry with its own copy of the bytes. A view into the network message would keep the whole
- * message in memory, and the pool's limits do not count that memory.
+ * message in memory, and the mempool's limits do not count that memory.
  */
 export function detached(
   entry: MempoolEntry,
@@ -153,7 +153,7 @@ export function isNeverValid(code: MempoolOutcome['code']): boolean {
 }
 
 /**
- * Whether a transaction is a validator's governance transaction, or evidence against a validator. The pool
+ * Whether a transaction is a validator's governance transaction, or evidence against a validator. The mempool
  * reserves space for these transactions.
  */
 export function isAboutValidators(transaction: Transaction): boolean {
@@ -162,7 +162,7 @@ export function isAboutValidators(transaction: Transaction): boolean {
 
 /**
  * Returns the key of a transaction's slot. A slot groups competing transactions. Only one of them will count,
- * so the pool holds only a few in each slot.
+ * so the mempool holds only a few in each slot.
  *
  * For example, one voter's ballots share a slot. So do a trustee's transactions for one duty, and all
  * evidence against one validator. A validator's motions, approvals and acceptances have slots too. Rolls and

@@ -1,4 +1,4 @@
-/** Defines the pool's record of a transaction, and the outcomes that the pool reports to senders. */
+/** Defines the mempool's record of a transaction, and the outcomes that the mempool reports to senders. */
 import { assert } from '../../core/base/index.ts'
 import type { Chain } from '../chain/chain.ts'
 import { ON_BOARD } from './admission.ts'
@@ -6,8 +6,8 @@ import type { MempoolEntry, MempoolOutcome } from './entry.ts'
 import type { LinkedListNode } from './linked-list.ts'
 
 /**
- * The pool's record of a transaction that is being verified or is waiting for a block. For a brief moment, a
- * transaction can be in both states.
+ * The mempool's record of a transaction that is being verified or is waiting for a block. For a brief moment,
+ * a transaction can be in both states.
  */
 export interface HeldTransaction {
   entry: MempoolEntry
@@ -53,9 +53,9 @@ export const SLOT_FULL: MempoolOutcome = {
   detail: 'others for the same purpose wait for a block',
 }
 /**
- * The outcome for the transactions that the pool skips after it has found too many malformed ones in a batch.
- * The code is `busy`, not `malformed`, so that the sender is not blamed. The sender may be an honest node
- * that could not check the whole batch, and forwarded it because of one good transaction.
+ * The outcome for the transactions that the mempool skips after it has found too many malformed ones in a
+ * batch. The code is `busy`, not `malformed`, so that the sender is not blamed. The sender may be an honest
+ * node that could not check the whole batch, and forwarded it because of one good transaction.
  */
 export const UNREAD: MempoolOutcome = {
   code: 'busy',

@@ -1,10 +1,12 @@
-/** Limits and delays of the pool. */
+/** Limits and delays of the mempool. */
 import { MIB } from '../limits.ts'
 
-/** Maximum number of transactions in the pool: one minute of ballots at the target rate of 500 a second. */
+/**
+ * Maximum number of transactions in the mempool: one minute of ballots at the target rate of 500 a second.
+ */
 export const MAX_MEMPOOL_TRANSACTIONS = 30_000
 /**
- * Maximum bytes of the pool: enough for `MAX_MEMPOOL_TRANSACTIONS` ordinary ballots of 2 kB, or for a few
+ * Maximum bytes of the mempool: enough for `MAX_MEMPOOL_TRANSACTIONS` ordinary ballots of 2 kB, or for a few
  * hundred of the largest ballots.
  */
 export const MAX_MEMPOOL_BYTES: number = 64 * MIB
@@ -12,7 +14,7 @@ export const MAX_MEMPOOL_BYTES: number = 64 * MIB
  * Maximum number of ballots that may wait for a block, measured in blocks. One block here means the number of
  * transactions in the largest recent block. Beyond this limit, the node makes clients wait.
  *
- * The value is above 1, so that blocks can grow. It is small, so that an overloaded pool holds only a few
+ * The value is above 1, so that blocks can grow. It is small, so that an overloaded mempool holds only a few
  * seconds of work, and so that all validators have verified a ballot before a proposal refers to it.
  */
 export const WAITING_BLOCKS = 3
@@ -21,12 +23,12 @@ export const WAITING_BLOCKS_MEMORY = 4
 /** Number of ballots that may always wait for a block, even after small blocks: about a second of load. */
 export const MIN_WAITING_TRANSACTIONS = 1024
 /**
- * How long a client's transactions wait for a place in the pool. The wait is long because refusing a ballot
- * saves no work: the client resends it, and a resent ballot costs as much as a new one. It is no longer than
- * `MAX_CAST_WAIT_MS`, so that proxies wait for the answer.
+ * How long a client's transactions wait for a place in the mempool. The wait is long because refusing a
+ * ballot saves no work: the client resends it, and a resent ballot costs as much as a new one. It is no
+ * longer than `MAX_CAST_WAIT_MS`, so that proxies wait for the answer.
  */
 export const SUBMISSION_PATIENCE_MS = 12_000
-/** How often a node checks for free places in the pool while clients wait: several times per block. */
+/** How often a node checks for free places in the mempool while clients wait: several times per block. */
 export const SUBMISSION_LOOK_MS = 50
 /**
  * Maximum number of transactions that are taken from one client's request while other requests wait.
@@ -34,14 +36,14 @@ export const SUBMISSION_LOOK_MS = 50
  */
 export const SUBMISSION_QUANTUM = 32
 /**
- * The pool space that one party (an election, an institution or a sender) may use, as a multiple of the space
- * that is still free. So a single busy party can fill eight ninths of the pool, and two busy parties can fill
- * nearly half each.
+ * The mempool space that one party (an election, an institution or a sender) may use, as a multiple of the
+ * space that is still free. So a single busy party can fill eight ninths of the mempool, and two busy parties
+ * can fill nearly half each.
  */
 export const ROOM_SHARE = 8
 /**
- * The fraction of the pool that only governance transactions and evidence may use. Without it, several busy
- * elections could fill the whole pool.
+ * The fraction of the mempool that only governance transactions and evidence may use. Without it, several
+ * busy elections could fill the whole mempool.
  */
 export const VALIDATORS_RESERVE: number = 1 / 64
 /**
@@ -78,10 +80,10 @@ export const PEER_TRANSACTIONS_BURST = 16_384
 export const WRONG_ACCELERATOR_TRANSACTIONS = 8
 
 /**
- * The pool space that is guaranteed to each party (a "group" in `shares.ts`), as a fraction of the pool: 58
- * transactions or 128 KiB. This space comes on top of the pool's limits. An administrator has three groups:
- * its own transactions, its elections' ballots, and the transactions of those elections' trustees. A
- * registrar or validator has one group.
+ * The mempool space that is guaranteed to each party (a "group" in `shares.ts`), as a fraction of the
+ * mempool: 58 transactions or 128 KiB. This space comes on top of the mempool's limits. An administrator has
+ * three groups: its own transactions, its elections' ballots, and the transactions of those elections'
+ * trustees. A registrar or validator has one group.
  */
 export const GROUP_MINIMUM: number = 1 / 512
 /**

@@ -28,7 +28,7 @@ export class LinkedList<T> {
     return link
   }
 
-  /** Removes a link, which must be in this line. */
+  /** Removes a link, which must be in this queue. */
   remove(link: LinkedListNode<T>): void {
     const { before, after } = link
     if (before === undefined) this.#first = after

@@ -1,9 +1,9 @@
 /**
- * Implements the pool of transactions that wait for a block. Any transaction may come from an attacker, so
- * the pool runs the cheap checks first: size, format, duplicates, free space, the peer's rate limit, and the
- * ledger's cheap rules. Only then does a transaction enter the bounded queue in which proofs are verified
- * (T10). The pool tells the chain which ballots it has verified, so a ballot is not verified again when it is
- * proposed or executed.
+ * Implements the mempool of transactions that wait for a block. Any transaction may come from an attacker, so
+ * the mempool runs the cheap checks first: size, format, duplicates, free space, the peer's rate limit, and
+ * the ledger's cheap rules. Only then does a transaction enter the bounded queue in which proofs are verified
+ * (T10). The mempool tells the chain which ballots it has verified, so a ballot is not verified again when it
+ * is proposed or executed.
  */
 import { assert, LruMap } from '../../core/base/index.ts'
 import type { Decoded, FindBelenios, Rejection, Transaction } from '../../core/ledger/index.ts'
@@ -47,7 +47,7 @@ import { MempoolStore } from './transaction-store.ts'
 import type { TransactionSender } from './unverified-quota.ts'
 import { type TransactionVerification, type VerificationDependencies, verifyEntries } from './verification.ts'
 
-/** Overrides of the pool's limits, for tests. */
+/** Overrides of the mempool's limits, for tests. */
 export type MempoolOptions = Partial<MempoolLimits>
 const LIMITS: MempoolLimits = {
   maxTransactions: MAX_MEMPOOL_TRANSACTIONS,
@@ -58,7 +58,7 @@ const LIMITS: MempoolLimits = {
 }
 
 /**
- * Maximum number of malformed transactions in a batch before the pool stops reading the batch. Decoding a
+ * Maximum number of malformed transactions in a batch before the mempool stops reading the batch. Decoding a
  * malformed transaction throws an exception, which is slow.
  */
 const MAX_MALFORMED = 16
@@ -118,8 +118,8 @@ export class Mempool {
 
   /**
    * Returns how many more ballots of a share (`shares.ts`) may wait, if `max` ballots may wait in the whole
-   * pool. Ballots that wait for the next minute are not counted. Returns infinity for a transaction that is
-   * not a ballot.
+   * mempool. Ballots that wait for the next minute are not counted. Returns infinity for a transaction that
+   * is not a ballot.
    */
   placesOf({ group, share }: QuotaClaim, max: number): number {
     if (share === undefined) return Number.POSITIVE_INFINITY
@@ -203,7 +203,7 @@ export class Mempool {
   }
 
   /**
-   * Offers encoded transactions to the pool, and returns their outcomes in order. The transactions count
+   * Offers encoded transactions to the mempool, and returns their outcomes in order. The transactions count
    * towards the rate limit of the peer `from`. `from` is undefined for this node's own transactions.
    */
   addMany(
@@ -267,8 +267,8 @@ export class Mempool {
 
   /**
    * Runs the cheap checks on a transaction. If no verification is needed, returns the outcome. Otherwise
-   * returns the pool's record of the transaction. If that record is new, it is also added to `arriving` for
-   * verification.
+   * returns the mempool's record of the transaction. If that record is new, it is also added to `arriving`
+   * for verification.
    */
   #receive(
     transaction: Transaction,

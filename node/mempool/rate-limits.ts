@@ -1,7 +1,7 @@
 /**
  * Limits how many transactions a peer may send. An honest peer forwards the transactions of all parties (the
- * "groups" of `shares.ts`), so one party could use up the peer's whole budget and block the others. To
- * prevent that, a peer also has a small extra budget for each party.
+ * "groups" of `shares.ts`), so one party could use up the peer's whole rate limit and block the others. To
+ * prevent that, a peer also has a small extra rate limit for each party.
  */
 import { RateLimiter } from '../../core/base/index.ts'
 import { MAX_PEER_RATE_LIMITERS } from '../limits.ts'
@@ -18,20 +18,22 @@ export class TransactionRateLimits {
   })
   readonly #ofGroups: RateLimiter
 
-  /** `minimum` is how many transactions of one group a peer may send each second beyond its main budget. */
+  /**
+   * `minimum` is how many transactions of one group a peer may send each second beyond its main rate limit.
+   */
   constructor(minimum: number, clock: Clock) {
     this.#clock = clock
     this.#ofGroups = new RateLimiter({ perSecond: minimum, burst: minimum, keys: MAX_PEER_RATE_LIMITERS })
   }
 
-  /** Charges transactions to their sender. Returns false and charges nothing if its budget is too small. */
+  /** Charges transactions to their sender. Returns false and charges nothing if its rate limit is reached. */
   take(from: TransactionSender, count: number): boolean {
     return from === undefined || this.#ofPeers.consume(from, count, this.#clock.monotonic())
   }
 
   /**
-   * Charges one transaction to the sender's extra budget for a group. Returns false if that budget is used
-   * up.
+   * Charges one transaction to the sender's extra rate limit for a group. Returns false if that rate limit is
+   * used up.
    */
   takeMinimum(from: TransactionSender, group: string): boolean {
     return this.#ofGroups.consume(`${from}${group}`, 1, this.#clock.monotonic())

@@ -1,9 +1,9 @@
 /**
  * Limits how many waiting transactions are checked again after a block. Three kinds are costly to check. The
  * check of a draft reads all live elections, that of a request verifies its signature and may read a whole
- * poll, and that of a list of struck-off tickets reads all exchanges of its election. So transactions of these
- * kinds take turns, and only a few are checked after each block. An invalid transaction may therefore stay in
- * the pool for a few more blocks, but the ledger rejects it if it is picked for a block.
+ * poll, and that of a list of struck-off tickets reads all exchanges of its election. So transactions of
+ * these kinds take turns, and only a few are checked after each block. An invalid transaction may therefore
+ * stay in the mempool for a few more blocks, but the ledger rejects it if it is picked for a block.
  */
 import type { MempoolEntry } from './entry.ts'
 import { MAX_RECHECKS } from './limits.ts'

@@ -1,8 +1,9 @@
 /**
- * Divides the pool's verified transactions into shares, so that no party takes all the space in the pool or
- * in blocks. A share is a queue with its own quota. Each election has a share for its ballots. Each
- * administrator, registrar, trustee and validator has a share for its transactions. A transaction counts
- * towards a share only after it is verified, because until then its author may be forged (`unverified-quota.ts`).
+ * Divides the mempool's verified transactions into shares, so that no party takes all the space in the
+ * mempool or in blocks. A share is a queue with its own quota. Each election has a share for its ballots.
+ * Each administrator, registrar, trustee and validator has a share for its transactions. A transaction counts
+ * towards a share only after it is verified, because until then its author may be forged
+ * (`unverified-quota.ts`).
  *
  * An election has a second share for repeats. A repeat is a ballot whose voter has another ballot that is
  * waiting or has recently become final (`slots.ts`). So voters who vote again and again delay only each
@@ -12,9 +13,9 @@
  * this fair, shares are combined into groups. The shares of an administrator's elections form one group, and
  * the shares of those elections' trustees form a second group. Every other share is a group of its own.
  *
- * In the pool, a share may use up to `ROOM_SHARE` times as much space as is still free (Choudhury and Hahne,
- * "Dynamic queue length thresholds for shared-memory packet switches", 1998). For a group, the factor is
- * three times as high. So a share leaves space for the other shares in its group, and a group leaves space
+ * In the mempool, a share may use up to `ROOM_SHARE` times as much space as is still free (Choudhury and
+ * Hahne, "Dynamic queue length thresholds for shared-memory packet switches", 1998). For a group, the factor
+ * is three times as high. So a share leaves space for the other shares in its group, and a group leaves space
  * for other groups.
  *
  * In a block, all groups get equal parts, and each group's part is split equally among its shares. Within a
@@ -86,9 +87,9 @@ interface Share {
 }
 
 export class MempoolShares {
-  /** The shares with transactions in the pool, by name. */
+  /** The shares with transactions in the mempool, by name. */
   readonly #shares = new Map<string, Share>()
-  /** The groups with transactions in the pool, by name. The group whose turn is next comes first. */
+  /** The groups with transactions in the mempool, by name. The group whose turn is next comes first. */
   readonly #groups = new Map<string, Group>()
   /** The number of groups with waiting ballots. */
   #ballotGroups = 0
@@ -174,11 +175,11 @@ export class MempoolShares {
    * block. A deferred ballot (`IsDeferred`) never counts as the oldest transaction, because its share could
    * otherwise stay first forever.
    *
-   * A party can send different transactions to each node. The nodes' pools then disagree about which
+   * A party can send different transactions to each node. The nodes' mempools then disagree about which
    * transaction is oldest in a share, and which share is first in a group. To handle this, `named` lists the
    * shares that had a turn according to the block itself. These shares and their groups go to the back,
-   * whatever this pool holds. However, each listed share can send its group to the back only once, until the
-   * group's first share has had its own turn. Otherwise a cheating proposer could keep the first share
+   * whatever this mempool holds. However, each listed share can send its group to the back only once, until
+   * the group's first share has had its own turn. Otherwise a cheating proposer could keep the first share
    * waiting forever.
    */
   served(ids: ReadonlySet<string>, named: ReadonlyMap<string, Transaction> = new Map()): void {

@@ -29,7 +29,7 @@ export class MempoolSlots {
 
   /**
    * Whether a new ballot from this voter would be a repeat. That is the case if another of the voter's
-   * ballots is waiting in the pool or has recently become final.
+   * ballots is waiting in the mempool or has recently become final.
    */
   wouldRepeat(voter: MempoolSlot | undefined): boolean {
     if (voter === undefined) return false

@@ -1,15 +1,15 @@
 /**
- * Counts the space that the pool's transactions use, and decides whether another transaction fits.
+ * Counts the space that the mempool's transactions use, and decides whether another transaction fits.
  *
  * Transactions belong to groups (`shares.ts`), and each group has some guaranteed space, called its minimum.
  * While a group uses less than its minimum, other groups cannot keep its next valid transaction out of the
- * submission queue, the pool, or the next few blocks.
+ * submission queue, the mempool, or the next few blocks.
  *
  * Other groups could exhaust any limit that all groups share. So a group gets its minimum in addition to each
- * shared limit: in the submission queue (`submission-queue.ts`), in a peer's rate limit (`rate-limits.ts`), during
- * verification (`unverified-quota.ts`, `verification.ts`) and in the pool. The limits in `slots.ts` and `early-ballots.ts`
- * need no minimum, because groups do not share them. Blocks need no minimum either, because they give each
- * group a turn (`block-candidates.ts`).
+ * shared limit: in the submission queue (`submission-queue.ts`), in a peer's rate limit (`rate-limits.ts`),
+ * during verification (`unverified-quota.ts`, `verification.ts`) and in the mempool. The limits in `slots.ts`
+ * and `early-ballots.ts` need no minimum, because groups do not share them. Blocks need no minimum either,
+ * because they give each group a turn (`block-candidates.ts`).
  *
  * Memory use stays bounded, because new groups come only from the network's administrators, registrars and
  * validators. A group exceeds its minimum by at most one transaction, which may have any size.
@@ -75,7 +75,7 @@ export class MempoolSpace {
   }
 
   /**
-   * Returns the entry, with `isRepeat` set if another of the voter's ballots is waiting in the pool or has
+   * Returns the entry, with `isRepeat` set if another of the voter's ballots is waiting in the mempool or has
    * recently become final.
    */
   sorted(entry: MempoolEntry): MempoolEntry {
@@ -83,7 +83,9 @@ export class MempoolSpace {
     return isRepeat ? { ...entry, isRepeat } : entry
   }
 
-  /** Whether a verified transaction fits into the pool's common space or its group's guaranteed minimum. */
+  /**
+   * Whether a verified transaction fits into the mempool's common space or its group's guaranteed minimum.
+   */
   mayWait({ transaction, bytes, isRepeat }: MempoolEntry): boolean {
     const { shares } = this
     return (

@@ -1,18 +1,18 @@
 /**
- * Queues the transactions that clients submit. A node admits ballots to its pool no faster than the network
- * makes them final. So even under overload, all validators have verified a ballot before it is proposed.
- * Ballots wait in this queue until they are admitted. Their clients get a delayed answer, so they need not
- * send the same ballots again and again.
+ * Queues the transactions that clients submit. A node admits ballots to its mempool no faster than the
+ * network makes them final. So even under overload, all validators have verified a ballot before it is
+ * proposed. Ballots wait in this queue until they are admitted. Their clients get a delayed answer, so they
+ * need not send the same ballots again and again.
  *
  * Requests take turns, a few transactions at a time, so that a voter does not wait behind thousands of
  * ballots from a single client.
  *
- * Gossiped ballots bypass this queue, and can take all the places that the pool has for ballots. Even then,
- * the queue admits a ballot if its election holds less than its fair share of those places (`shares.ts`).
- * While the verifier is busy, the queue admits a transaction only if the transaction's group has guaranteed
- * space left (`space.ts`).
+ * Gossiped ballots bypass this queue, and can take all the places that the mempool has for ballots. Even
+ * then, the queue admits a ballot if its election holds less than its fair share of those places
+ * (`shares.ts`). While the verifier is busy, the queue admits a transaction only if the transaction's group
+ * has guaranteed space left (`space.ts`).
  *
- * The transactions in a request keep their order. They go to the pool only when it is the client's turn to
+ * The transactions in a request keep their order. They go to the mempool only when it is the client's turn to
  * use the main thread (`network/fair-scheduler.ts`).
  */
 import type { OfferedTransaction, PeerName, Transport } from '../../network/index.ts'
@@ -44,7 +44,7 @@ interface Waiting {
   readonly batch: readonly OfferedTransaction[]
   /** When the request times out, by the monotonic clock. */
   readonly until: number
-  /** How many of the request's transactions were given to the pool so far. `parts` has their outcomes. */
+  /** How many of the request's transactions were given to the mempool so far. `parts` has their outcomes. */
   taken: number
   readonly parts: Promise<readonly MempoolOutcome[]>[]
   /** The group and share (`shares.ts`) of the request's next transaction. Computed only when needed. */
@@ -54,8 +54,8 @@ interface Waiting {
 const BUSY: MempoolOutcome = { code: 'busy', detail: 'the network gets more than it can process; try again' }
 
 /**
- * Maximum number of transactions under verification before clients must wait. The pool applies the same limit
- * to any single sender (`unverified-quota.ts`).
+ * Maximum number of transactions under verification before clients must wait. The mempool applies the same
+ * limit to any single sender (`unverified-quota.ts`).
  */
 const MAX_VERIFYING = Math.floor((MAX_SUBMITTED_JOBS * ROOM_SHARE) / (ROOM_SHARE + 1))
 
@@ -63,7 +63,7 @@ export class SubmissionQueue {
   readonly #dependencies: SubmissionQueueDependencies
   /** Number of requests in the queue. */
   #length = 0
-  /** The requests that are waiting for space in the pool. Each maps to the function that wakes it. */
+  /** The requests that are waiting for space in the mempool. Each maps to the function that wakes it. */
   readonly #sleeping = new Map<Waiting, () => void>()
   /** Number of transactions in each recent block. */
   #blocks: readonly number[] = []
@@ -80,8 +80,8 @@ export class SubmissionQueue {
   }
 
   /**
-   * Gives a client's transactions to the pool as soon as the pool has space. Returns their outcomes in order.
-   * A transaction gets `busy` if no space becomes free within `SUBMISSION_PATIENCE_MS`.
+   * Gives a client's transactions to the mempool as soon as the mempool has space. Returns their outcomes in
+   * order. A transaction gets `busy` if no space becomes free within `SUBMISSION_PATIENCE_MS`.
    */
   async take(
     batch: readonly OfferedTransaction[],
@@ -115,7 +115,7 @@ export class SubmissionQueue {
   }
 
   /**
-   * Returns how many more transactions the pool can take from clients. Waiting ballots count against the
+   * Returns how many more transactions the mempool can take from clients. Waiting ballots count against the
    * limit, but other waiting transactions do not, so that drafts and rolls cannot keep voters out.
    */
   #places(): number {
@@ -124,7 +124,7 @@ export class SubmissionQueue {
   }
 
   /**
-   * Whether a request's next transaction may enter although the pool is crowded. It may if its share
+   * Whether a request's next transaction may enter although the mempool is crowded. It may if its share
    * (`shares.ts`) holds less than a fair part of the places, or if it fits into guaranteed space
    * (`space.ts`).
    */
@@ -137,7 +137,7 @@ export class SubmissionQueue {
     return mempool.hasMinimum(claim, from)
   }
 
-  /** Gives the next part of a request to the pool. Returns false if there is no place for it. */
+  /** Gives the next part of a request to the mempool. Returns false if there is no place for it. */
   #serve(one: Waiting): boolean {
     const { mempool } = this.#dependencies
     const places = this.#places()
@@ -159,7 +159,9 @@ export class SubmissionQueue {
     return true
   }
 
-  /** Resolves when the pool may have space for the request, or the request has timed out or is cancelled. */
+  /**
+   * Resolves when the mempool may have space for the request, or the request has timed out or is cancelled.
+   */
   #sleep(one: Waiting, signal: AbortSignal | undefined): Promise<void> {
     return new Promise((resolve) => {
       if (signal?.aborted) return resolve()
@@ -175,8 +177,8 @@ export class SubmissionQueue {
   }
 
   /**
-   * Schedules a check for free space in the pool. The timer only wakes the requests. Each request is served
-   * later, when it is its client's turn to use the main thread.
+   * Schedules a check for free space in the mempool. The timer only wakes the requests. Each request is
+   * served later, when it is its client's turn to use the main thread.
    */
   #lookSoon(): void {
     const { clock } = this.#dependencies

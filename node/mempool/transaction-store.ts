@@ -1,5 +1,5 @@
 /**
- * Holds the pool's transactions from their arrival until a block includes them or makes them invalid.
+ * Holds the mempool's transactions from their arrival until a block includes them or makes them invalid.
  * `mempool.ts` decides which transactions are admitted, and sends them for verification.
  */
 import { assert } from '../../core/base/index.ts'
@@ -83,7 +83,7 @@ export class MempoolStore {
     this.space.arrivals.note(from, one.minimumOf, one.entry.bytes.length, 1)
   }
 
-  /** Ends the verification of these transactions, and forgets those that were not admitted to the pool. */
+  /** Ends the verification of these transactions, and forgets those that were not admitted to the mempool. */
   leave(entries: readonly HeldTransaction[], from: TransactionSender): void {
     for (const one of entries) {
       one.isArriving = false
@@ -120,11 +120,11 @@ export class MempoolStore {
     return this.#early.has(entry.id) && [EARLY, TOO_MANY].includes(this.admission(entry))
   }
 
-  /** See {@link Pool.dueAt}. */
+  /** See {@link Mempool.dueAt}. */
   dueAt(entries: Iterable<MempoolEntry> = this.space.shares.fronts()): number {
     let due = Number.POSITIVE_INFINITY
     for (const entry of entries) {
-      // Only ballots stay in the pool while the ledger refuses them (`afterCommit`).
+      // Only ballots stay in the mempool while the ledger refuses them (`afterCommit`).
       if (entry.transaction.kind !== 'ballot') return 0
       if (MAY_BECOME_VALID.has(this.admission(entry).code)) continue
       if (!this.#isDeferred(entry)) return 0
@@ -228,7 +228,9 @@ export class MempoolStore {
   }
 }
 
-/** Whether an election's ballots stay in the pool. After the closing they do if registrars can reopen it. */
+/**
+ * Whether an election's ballots stay in the mempool. After the closing they do if registrars can reopen it.
+ */
 function mayGetBallots(record: ElectionRecord | undefined): boolean {
   if (record === undefined || isDraft(record)) return false
   return awaitsCount(record) ? provisionsOf(record).closing !== undefined : isBeforeCount(record)

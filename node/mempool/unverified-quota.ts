@@ -1,5 +1,5 @@
 /**
- * Counts the pool space used by transactions that are being verified. The space is charged to the sending
+ * Counts the mempool space used by transactions that are being verified. The space is charged to the sending
  * peer, because an unverified transaction may name a forged author. A peer's quota is `ROOM_SHARE` times the
  * space that is still free.
  *

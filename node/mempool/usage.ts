@@ -1,4 +1,4 @@
-/** Counts the transactions and bytes that each party has in the pool, and the totals over all parties. */
+/** Counts the transactions and bytes that each party has in the mempool, and the totals over all parties. */
 
 /** A number of transactions and their total size in bytes. */
 export interface SpaceUsed {

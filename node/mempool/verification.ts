@@ -58,7 +58,7 @@ export interface VerificationBatch<T> {
 /**
  * Verifies the transactions that are not already known to be valid. Ballots are verified in batches, and
  * other transactions one at a time. The chain is told about verified transactions, except for ballots, which
- * it looks up in the pool.
+ * it looks up in the mempool.
  */
 export function verifyEntries<T extends Pick<HeldTransaction, 'entry' | 'minimumOf'>>(
   all: readonly T[],

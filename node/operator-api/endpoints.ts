@@ -23,7 +23,7 @@ export function endpointsOf(
     return jsonResponse({ ...report, tasks: tasksOf(report, home, report.now) })
   }
   return [
-    // `/livez` checks nothing, because any answer shows that the event loop runs.
+    // `/livez` checks nothing, because any response shows that the event loop runs.
     {
       path: '/livez',
       answer: () => ({ status: 200, contentType: 'text/plain; charset=utf-8', body: 'ok\n' }),

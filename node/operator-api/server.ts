@@ -1,7 +1,7 @@
 /**
  * Runs a daemon's HTTP server, which is meant for health probes, monitoring tools and people. It is
  * read-only: no endpoint changes anything or has access to a secret. Only the node's operator relies on the
- * answers. The endpoints are defined in `endpoints.ts`.
+ * responses. The endpoints are defined in `endpoints.ts`.
  *
  * If no token is configured, only programs on this machine can connect. But that includes web browsers, so an
  * attacker's web page could read the endpoints by making its host name resolve to 127.0.0.1 (DNS rebinding).

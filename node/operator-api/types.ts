@@ -1,12 +1,13 @@
 /**
- * The answers at `httpListen`. docs/reference/openapi.json is generated from these types and their comments.
+ * The responses at `httpListen`. docs/reference/openapi.json is generated from these types and their
+ * comments.
  */
 import type { HeightReport } from '../../consensus/index.ts'
 import type { HealthCheck } from '../health/checks.ts'
 import type { Diagnostics } from '../health/diagnostics.ts'
 import type { OperatorTask } from '../health/operator-tasks.ts'
 
-/** The answer at each path. */
+/** The response at each path. */
 export interface OperatorResponses {
   /** Answers `ok` while the process works. If it does not answer, restart the node. */
   readonly '/livez': string
@@ -35,7 +36,7 @@ interface NodeStatus extends Diagnostics {
 }
 
 /**
- * Agreement on the next block. A node that catches up leaves out height, round, phase, proposer and rounds.
+ * Consensus on the next block. A node that catches up leaves out height, round, phase, proposer and rounds.
  */
 export interface ConsensusStatus
   extends Pick<Diagnostics, 'waiting' | 'situations' | 'lastHeight'>,

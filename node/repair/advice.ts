@@ -30,7 +30,7 @@ export interface LiveElection {
   readonly hasClosed: boolean
 }
 
-/** A situation, with the facts that only the texts need. */
+/** A home's state, with the facts that only the texts need. */
 export interface RepairContext extends HomeState {
   /** The home's path in commands. */
   readonly home: string

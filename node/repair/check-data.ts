@@ -1,4 +1,4 @@
-/** Finds out whether a home's database, journal and last-signed record are sound, missing or damaged. */
+/** Finds out whether a home's database, WAL and last-signed record are sound, missing or damaged. */
 import { readdir } from 'node:fs/promises'
 import type { TrustRoot } from '../../client/index.ts'
 import type { StartCacheItem, State } from '../../core/ledger/index.ts'
@@ -30,11 +30,11 @@ export type DatabaseCondition =
   | { readonly is: 'unchecked' }
 
 export type WalCondition =
-  /** `implies` is the last-signed record that can be derived from this journal. */
+  /** `implies` is the last-signed record that can be derived from this WAL. */
   | { readonly is: 'sound'; readonly height: number; readonly implies: SignedSlot | undefined }
   | { readonly is: 'full'; readonly height: number }
   | { readonly is: 'missing' }
-  /** `height` is the height in the journal's header, or undefined if the header is damaged, too. */
+  /** `height` is the height in the WAL's header, or undefined if the header is damaged, too. */
   | { readonly is: 'damaged'; readonly what: string; readonly height: number | undefined }
 
 export type LastSignedCondition =
@@ -42,7 +42,7 @@ export type LastSignedCondition =
   | { readonly is: 'missing' }
   | { readonly is: 'damaged'; readonly what: string }
 
-/** The findings about the two files that guard against signing twice. */
+/** The conditions of the two files that guard against signing twice. */
 export interface GuardConditions {
   readonly journal: WalCondition
   readonly lastSigned: LastSignedCondition

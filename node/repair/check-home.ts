@@ -99,7 +99,7 @@ function signatoryOf(
   const sets = chain.count === 0 && files.validator !== undefined ? chain.sets : undefined
   return {
     networkId,
-    // An unknown key has no seat, so it counts as having signed at the journal's height.
+    // An unknown key has no seat, so it counts as having signed at the WAL's height.
     publicKey: files.validator ?? new Uint8Array(),
     genesisAt: sets?.genesisAt ?? (() => genesis),
     isCertain: sets !== undefined,

@@ -4,8 +4,8 @@
  * timeout replaces an answer.
  *
  * 1. If the node learns of a later signature of its own key, it marks its home as restored, and goes on
- *    through `signing-recovery.ts`. That happens at most once in a run. Any further unknown signature comes from a
- *    running twin, and stops the node (`../consensus/twin-detection.ts`).
+ *    through `signing-recovery.ts`. That happens at most once in a run. Any further unknown signature comes
+ *    from a running twin, and stops the node (`../consensus/twin-detection.ts`).
  * 2. One of several validators waits until a peer has told it its last statement, and until it has that
  *    peer's blocks. After a recovery's silent height it asks again, because a twin would have voted there.
  * 3. The only validator waits until it has the blocks of all its live copies, or the operator consents. If it
@@ -187,7 +187,7 @@ export class DoubleSignGate {
     this.look()
   }
 
-  /** Applies the rules again. After a commit, call it before the agreement begins the next height. */
+  /** Applies the rules again. After a commit, call it before consensus begins the next height. */
   look(): void {
     const { copies, guards, onCopied } = this.#dependencies
     this.#update()

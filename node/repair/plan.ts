@@ -3,12 +3,12 @@
  * one place. `advice.ts` puts it into words. The first goal is that the validator never contradicts a
  * statement that it signed. The second is that no final block is given up without the operator's consent.
  *
- * The "guards" are the journal and the last-signed record. A "barrier" is a last-signed record that forbids
+ * The "guards" are the WAL and the last-signed record. A "barrier" is a last-signed record that forbids
  * signing anything up to a given height. A validator is "lone" if its own files name no other.
  *
- * - If the last-signed record is lost but the journal is sound, the exact record can be derived from the
- *   journal (`signed-slots.ts`).
- * - If the journal is lost, the validator no longer knows which block it had prepared. Its next round change
+ * - If the last-signed record is lost but the WAL is sound, the exact record can be derived from the
+ *   WAL (`signed-slots.ts`).
+ * - If the WAL is lost, the validator no longer knows which block it had prepared. Its next round change
  *   would have to name that block. So it must not sign again at any height where it may have voted, and a
  *   barrier ensures this. A validator signs only at the height after its last block, and it first stores that
  *   block durably. So the barrier goes at the database's height + 1, or at the height in a sound guard if
@@ -74,7 +74,7 @@ export type RepairStep =
   /** Sets a trustee's file aside. If it was a lasting record, the trustee then asks like a restored one. */
   | { readonly act: 'forget-record'; readonly path: string; readonly isLasting: boolean }
   | { readonly act: 'write-record'; readonly recorded: SignedSlot }
-  /** Writes a new journal and last-signed record, so that the validator signs nothing up to `height`. */
+  /** Writes a new WAL and last-signed record, so that the validator signs nothing up to `height`. */
   | {
       readonly act: 'bar'
       readonly height: number
@@ -250,7 +250,7 @@ function planGuards(state: HomeState, guards: GuardConditions, choices: RepairCh
       : refused('height-unknown')
   }
   if (alone) return refused('not-alone')
-  // A journal below the chain's height does not show what the validator signed at later heights.
+  // A WAL below the chain's height does not show what the validator signed at later heights.
   const isJournalOfNow = walHeight(guards) >= Math.max(1, heightOf(database))
   if (!isJournalOfNow && lastSigned.is !== 'sound' && signedUpTo === undefined)
     return planned([{ act: 'ask-others' }])
@@ -301,7 +301,7 @@ export function finalHeight(database: DatabaseCondition, guards: GuardConditions
   const stored = Math.max(0, walHeight(guards) - 1)
   const slot = recordOf(guards)?.slot
   if (slot === undefined) return stored
-  // It signs a commit before it stores the block. After a kill in between, its journal gives the same block.
+  // It signs a commit before it stores the block. After a kill in between, its WAL gives the same block.
   const implied = isJournalSound ? journal.implies?.slot : undefined
   const isReplayed = slot.round !== MAX_ROUND && implied !== undefined && compareSlots(implied, slot) >= 0
   return Math.max(stored, slot.step === COMMIT_STEP && !isReplayed ? slot.height : slot.height - 1)
@@ -333,13 +333,13 @@ export function isNewHome(database: DatabaseCondition, { journal, lastSigned }: 
 }
 
 /**
- * Whether an undamaged journal is outdated, for example because it comes from an older backup.
+ * Whether an undamaged WAL is outdated, for example because it comes from an older backup.
  *
- * A validator always moves its journal to a height before it signs at that height. So the journal is outdated
+ * A validator always moves its WAL to a height before it signs at that height. So the WAL is outdated
  * if the last-signed record is at a higher height.
  *
- * A journal may also be behind the chain. If the last-signed record is sound, this is harmless, because the
- * node begins a new journal. If the record is lost, such a journal counts as outdated, even though the node
+ * A WAL may also be behind the chain. If the last-signed record is sound, this is harmless, because the
+ * node begins a new WAL. If the record is lost, such a WAL counts as outdated, even though the node
  * may only have been an observer at the later heights.
  */
 function isOutOfDate(database: DatabaseCondition, { journal, lastSigned }: GuardConditions): boolean {

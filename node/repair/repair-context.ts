@@ -32,9 +32,9 @@ export interface RepairContextOptions {
 }
 
 /**
- * Returns a home's story. Asks the known nodes if the operator names one, if the home has live copies or may
- * have a twin, or if a validator that the network cannot spare has something to repair. In a larger network
- * the daemon asks (`signing-recovery.ts`).
+ * Returns the context of a repair. Asks the known nodes if the operator names one, if the home has live
+ * copies or may have a twin, or if a validator that the network cannot spare has something to repair. In a
+ * larger network the daemon asks (`signing-recovery.ts`).
  */
 export async function gatherRepairContext(
   checked: CheckedHome,

@@ -48,7 +48,7 @@ export interface RepairOptions
   readonly onHeight?: OnHeight
 }
 
-/** The story and the plan of a repair. The caller must call `close`, which unlocks the database. */
+/** The context and the plan of a repair. The caller must call `close`, which unlocks the database. */
 export interface Repair {
   readonly story: RepairContext
   readonly plan: RepairPlan
@@ -169,8 +169,8 @@ async function carryOutStep(step: RepairStep, keep: Keep, work: Work): Promise<v
       await keep(paths.lastSigned, copyAside)
       return saveLastSigned(paths.lastSigned, step.recorded)
     case 'bar':
-      // Write the last-signed record before the journal. If the process crashes in between, only one of the
-      // two is written, and the record protects against double signing better than the journal does.
+      // Write the last-signed record before the WAL. If the process crashes in between, only one of the
+      // two is written, and the record protects against double signing better than the WAL does.
       await keep(paths.lastSigned, copyAside)
       await saveLastSigned(paths.lastSigned, step.recorded)
       await keep(paths.journal, copyAside)

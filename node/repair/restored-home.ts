@@ -1,11 +1,11 @@
 /**
  * Keeps a restored home from signing. While the file `data/restored` exists, the node does not know what the
- * validator signed last. So the journal and the last-signed record (the "guards") stay locked until
- * `signing-recovery.ts` has found a safe height. The file is removed only after both guards are on disk. If the node
- * crashes before then, it asks the other validators for their heights again.
+ * validator signed last. So the WAL and the last-signed record (the "guards") stay locked until
+ * `signing-recovery.ts` has found a safe height. The file is removed only after both guards are on disk. If
+ * the node crashes before then, it asks the other validators for their heights again.
  *
- * While `data/key-in-use` exists, the validator does not start. Otherwise a twin that has stopped would recover
- * at its machine's next boot.
+ * While `data/key-in-use` exists, the validator does not start. Otherwise a twin that has stopped would
+ * recover at its machine's next boot.
  */
 import { MAX_HEIGHT, MAX_ROUND } from '../../consensus/index.ts'
 import { assert, Mutex, refuse, utf8 } from '../../core/base/index.ts'
@@ -45,7 +45,7 @@ export function afterSilence(recorded: SignedSlot): VotingStart {
   return { recorded, height: recorded.slot.height + 1, isSilent: true }
 }
 
-/** A home's journal and last-signed record, which are locked while it is unknown what its key has signed. */
+/** A home's WAL and last-signed record, which are locked while it is unknown what its key has signed. */
 export class HomeGuards implements Guards {
   readonly consent: OperatorConsent
   readonly #paths: DataPaths
@@ -102,7 +102,7 @@ export class HomeGuards implements Guards {
   }
 
   readonly wal: WriteAheadLog = {
-    // While locked, the journal reports a height that no chain can reach, so the consensus runner never
+    // While locked, the WAL reports a height that no chain can reach, so the consensus runner never
     // starts a height.
     height: () => (this.#isLocked ? MAX_HEIGHT : this.#opened.wal.height()),
     records: () => (this.#isLocked ? [] : this.#opened.wal.records()),
@@ -130,7 +130,7 @@ export class HomeGuards implements Guards {
     return this.#inner
   }
 
-  /** Refuses all signatures from now on. The running height may still write to the journal until `unlock`. */
+  /** Refuses all signatures from now on. The running height may still write to the WAL until `unlock`. */
   lock(): void {
     this.#recordedSlot = this.#opened.lastSigned.last()
     this.#isLocked = true
@@ -150,7 +150,7 @@ export class HomeGuards implements Guards {
   }
 
   /**
-   * Writes a last-signed record that covers everything the validator may have signed, and a journal for the
+   * Writes a last-signed record that covers everything the validator may have signed, and a WAL for the
    * height at which it resumes. A start without silence must already take account of `recordedSlot`.
    */
   unlock(start: VotingStart): Promise<void> {
@@ -194,7 +194,7 @@ export async function markFirst({ goesFirst }: DataPaths, files: DurableFiles = 
 }
 
 /**
- * Removes the files that mark a home as restored. Call it only when the journal and the last-signed record
+ * Removes the files that mark a home as restored. Call it only when the WAL and the last-signed record
  * are on disk.
  */
 export async function unmarkRestored(paths: DataPaths, files: DurableFiles = systemFiles): Promise<void> {

@@ -1,5 +1,5 @@
 /**
- * Determines the last statement that a validator may have signed. The statement is derived from the journal
+ * Determines the last statement that a validator may have signed. The statement is derived from the WAL
  * if possible. Otherwise a "barrier" is used instead: a last-signed record that forbids signing anything up
  * to a given height.
  */
@@ -45,14 +45,14 @@ export function barrierAt(height: number): SignedSlot {
 }
 
 /**
- * Derives the last-signed record from a sound journal. The validator stores every input durably before it
- * signs a statement that follows from that input. So replaying the journal yields every statement that was
+ * Derives the last-signed record from a sound WAL. The validator stores every input durably before it
+ * signs a statement that follows from that input. So replaying the WAL yields every statement that was
  * signed, and possibly some that were about to be signed. The resulting record also forbids signing below the
- * journal's height.
+ * WAL's height.
  *
- * Returns undefined if a journal entry cannot be decoded. If `isCertain` is false, the validator set is only
- * a guess. If a signature in the journal shows that guess to be wrong, the returned record also forbids
- * signing anything at the journal's height.
+ * Returns undefined if a WAL entry cannot be decoded. If `isCertain` is false, the validator set is only
+ * a guess. If a signature in the WAL shows that guess to be wrong, the returned record also forbids
+ * signing anything at the WAL's height.
  */
 export function signedAccordingTo(
   wal: { readonly height: number; readonly records: readonly Uint8Array[] },

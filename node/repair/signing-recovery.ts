@@ -1,6 +1,6 @@
 /**
  * Determines what a validator may have signed before its home was restored from a backup. The backup cannot
- * show this, because the old machine may have kept signing until it failed. So the journal and the
+ * show this, because the old machine may have kept signing until it failed. So the WAL and the
  * last-signed record (the "guards") start out locked (`restored-home.ts`): the node takes no part in
  * consensus and signs nothing. The guards unlock once a quorum of the other validators have reported their
  * heights. This is safe for the following reasons:
@@ -9,8 +9,8 @@
  *   Each honest member of that quorum had signed at height s - 1, and had first stored that height durably in
  *   its last-signed record.
  * - A validator reports its height only while its last-signed record is at most one height above its last
- *   block (`mayReportHeight`). So each of those honest validators reports s - 2 or more, or does not answer at
- *   all. This remains true at any later time, even if that validator has itself been restored or repaired.
+ *   block (`mayReportHeight`). So each of those honest validators reports s - 2 or more, or does not answer
+ *   at all. This remains true at any later time, even if that validator has itself been restored or repaired.
  * - Any quorum of the other validators has more than f members in common with that first quorum, where f is
  *   the maximum number of faulty validators. So it includes one of those honest validators [R1]. The highest
  *   reported height, H, is therefore at least s - 2, and a last-signed record at H + 2 covers everything that
@@ -21,7 +21,7 @@
  *   it does not yet know the validator set at that height.
  *
  * The validator also stays silent at height H + 3. The last-signed record does not cover that height, so a
- * mark in the journal enforces the silence. Any statement signed with this key at H + 3 must then come from
+ * mark in the WAL enforces the silence. Any statement signed with this key at H + 3 must then come from
  * the old home, which is therefore still running. If this node receives such a statement, it stops before it
  * has signed anything (`../consensus/twin-detection.ts`).
  *
@@ -38,7 +38,8 @@
  * Peers relay the answers of validators that this node cannot reach (`../rpc/relay.ts`). A relay can omit
  * their statements, so a validator that goes first trusts it not to.
  *
- * The only validator resumes in the same way, once it has the blocks of its live copies (`double-sign-gate.ts`).
+ * The only validator resumes in the same way, once it has the blocks of its live copies
+ * (`double-sign-gate.ts`).
  */
 
 import {

@@ -1,6 +1,6 @@
 /**
  * Serves election archives. Each archive is generated while the client reads it: ballots are read from the
- * database one by one, and the next piece is generated only after the previous one has been sent. As a
+ * database one by one, and the next chunk is generated only after the previous one has been sent. As a
  * result, the ballots take little memory, and the work stops when the client disconnects or stops reading. A
  * reader of a large count also holds its sorted ciphertexts, and one shuffle or decryption.
  *

@@ -13,7 +13,7 @@ export interface CastBatchDependencies {
   readonly slackMs: () => number
 }
 
-/** Returns a function that resolves when the caller's ballot should enter the pool. */
+/** Returns a function that resolves when the caller's ballot should enter the mempool. */
 export function createCastBatches({ chain, clock, slackMs }: CastBatchDependencies): () => Promise<void> {
   const held: (() => void)[] = []
   let timer: Timer | undefined

@@ -1,6 +1,6 @@
 /**
- * Answers `cast`: takes a voter's ballot, and holds the answer back until the ballot has left the pool. So a
- * voter needs one request for the ballot and its proof.
+ * Answers `cast`: takes a voter's ballot, and holds the response back until the ballot has left the mempool.
+ * So a voter needs one request for the ballot and its proof.
  */
 import { equalBytes, toHex } from '../../core/base/index.ts'
 import { encodeBallotProof, isEvicted, isOnBoard, proveBallot, replacingId } from '../../core/ledger/index.ts'
@@ -38,7 +38,7 @@ export function createCastHandler(dependencies: CastDependencies): RequestHandle
     const isOver = (): boolean =>
       mempool.get(id) === undefined || clock.monotonic() >= until || signal.aborted
     // Wait only if this request's ballot can go into the next block. Otherwise a stranger could occupy slots
-    // by naming a ballot that stays in the pool.
+    // by naming a ballot that stays in the mempool.
     const entry = mempool.get(id)
     const isDue = entry !== undefined && equalBytes(entry.bytes, cast.bytes) && mempool.dueAt([entry]) === 0
     if (isDue && !isOver()) await waitUntil(isOver)

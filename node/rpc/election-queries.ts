@@ -1,6 +1,6 @@
 /**
- * Answers requests about elections. Each answer contains a certified block header and Merkle proofs against
- * that header, so clients need not trust this node. The cost of an answer does not grow with the amount of
+ * Answers requests about elections. Each response contains a certified block header and Merkle proofs against
+ * that header, so clients need not trust this node. The cost of a response does not grow with the amount of
  * unrelated data in the state.
  */
 import { type CodedError, LruMap, memoize, type Result } from '../../core/base/index.ts'
@@ -68,7 +68,7 @@ export function serveElectionQueries(transport: Pick<Transport, 'handle'>, sourc
   })
 }
 
-/** Returns the chunks of the answer to `voter`. They all come from one state. */
+/** Returns the chunks of the response to `voter`. They all come from one state. */
 export function voterResponse(
   chain: ChainSnapshot,
   { uuid, credential, wantsOffices }: VoterRequest,

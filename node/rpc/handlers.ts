@@ -169,9 +169,9 @@ function serveNode(dependencies: RpcDependencies): void {
     const whole = consensus.wholeRoundChange(accepted(decodeSigned(request)))
     if (whole !== undefined) yield whole
   })
-  // A restored validator sends this request to learn our height (`repair/signing-recovery.ts`). Answer only if this
-  // node is a validator, has caught up with its peers, and has signed nothing above the height of its next
-  // block.
+  // A restored validator sends this request to learn our height (`repair/signing-recovery.ts`). Answer only
+  // if this node is a validator, has caught up with its peers, and has signed nothing above the height of its
+  // next block.
   transport.handle('reached', async function* (_from, request) {
     const { nonce } = accepted(decodeReachedRequest(request))
     const { networkId, head } = chain.state()

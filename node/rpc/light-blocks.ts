@@ -1,6 +1,6 @@
 /**
  * Answers a light client (a client that verifies only block headers). For each validator set that ends in the
- * requested range, the answer contains the last block that this set signed. The block that the client asked
+ * requested range, the response contains the last block that this set signed. The block that the client asked
  * for comes last. The state records the height at which each set ends, so the node reads only the blocks that
  * it sends.
  */
@@ -18,7 +18,7 @@ interface Source {
 
 /**
  * Yields the certified headers in order of height. If the range has more changes of the validator set than
- * fit into one answer, the client must request the rest.
+ * fit into one response, the client must request the rest.
  */
 export async function* lightResponse({ from, to }: LightRequest, source: Source): AsyncGenerator<Uint8Array> {
   const head = source.chain.head()

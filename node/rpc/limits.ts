@@ -1,4 +1,4 @@
-/** Limits and delays of gossip and of answers to peers. */
+/** Limits and delays of gossip and of responses to peers. */
 import { assert } from '../../core/base/index.ts'
 import { KIB, MIB } from '../limits.ts'
 import { MAX_MEMPOOL_BYTES, PEER_TRANSACTIONS_BURST } from '../mempool/limits.ts'
@@ -59,7 +59,7 @@ export const MAX_ACCELERATOR_RATIO = 2
 export const LISTED_AT_ONCE = 64
 /** Maximum number of elections whose encoded proofs the node keeps until the next block. */
 export const MAX_CACHED_ELECTION_PROOFS = 8
-/** How often the node checks whether an answer to `cast` has waited long enough, if no block comes. */
+/** How often the node checks whether a response to `cast` has waited long enough, if no block comes. */
 export const CAST_LOOK_MS = 250
 /** Maximum number of ballots that wait for one batch. More could not all reach the proposer in time. */
 export const MAX_HELD_CASTS = 24
@@ -73,11 +73,11 @@ export const HALL_LEAD_MS = 700
  */
 export const MAX_RECENT_CHANGES = 1024
 /**
- * Bytes of each piece in which an election's archive is sent. Small pieces keep the stream's buffers small.
+ * Bytes of each chunk in which an election's archive is sent. Small chunks keep the stream's buffers small.
  */
 export const ARCHIVE_CHUNK_BYTES: number = 64 * KIB
 /**
- * Maximum number of archives that are served at once. Each archive needs memory for a few pieces and part of
+ * Maximum number of archives that are served at once. Each archive needs memory for a few chunks and part of
  * a processor core.
  */
 export const MAX_ARCHIVES_AT_ONCE = 16
@@ -88,7 +88,7 @@ export const MIN_ARCHIVE_BYTES_PER_SECOND: number = 64 * KIB
  * assumes that a refused client keeps waiting for this long.
  */
 export const ARCHIVE_PATIENCE_MS = 60_000
-/** Maximum bytes of blocks in one answer. A peer that needs more blocks sends another request. */
+/** Maximum bytes of blocks in one response. A peer that needs more blocks sends another request. */
 export const MAX_BLOCKS_RESPONSE_BYTES: number = 16 * MIB
 
 assert(MAX_GOSSIP_BATCH_BYTES <= MAX_MEMPOOL_BYTES, 'what is gossiped at once fits the pool')
@@ -99,5 +99,8 @@ assert(ARCHIVE_CHUNK_BYTES <= MAX_BLOCKS_RESPONSE_BYTES, 'pieces are smaller tha
 export const RELAY_HOP_MS = 800
 /** Maximum number of nodes that a relay asks besides the validators and the peers of its settings. */
 export const MAX_RELAY_STRANGERS = 16
-/** Maximum size of the proof of offices in the answer to `voter`, which is small. A client requests a larger one. */
+/**
+ * Maximum size of the proof of offices in the response to `voter`, which is small. A client requests a larger
+ * one.
+ */
 export const MAX_ENCLOSED_OFFICES_BYTES = 131_072

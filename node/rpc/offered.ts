@@ -1,6 +1,6 @@
 /**
- * Answers a request for transactions by their ids. The answer consists of batches, in which ballots come with
- * their accelerators (extra data that speeds up verification).
+ * Answers a request for transactions by their ids. The response consists of batches, in which ballots come
+ * with their accelerators (extra data that speeds up verification).
  */
 import { encodeTransactionBatch, type OfferedTransaction } from '../../network/index.ts'
 import { MAX_GOSSIP_BATCH_BYTES } from './limits.ts'

@@ -106,7 +106,7 @@ export function createEnvelopesHandler(dependencies: RelayDependencies, own: Req
       const answer = dependencies.transport.request(validator, 'envelopes', request, signal)
       for await (const chunk of answer) chunks.push(chunk)
     } finally {
-      // Leave before sending, because a slow reader must not keep its place.
+      // Leave before sending, because a slow reader must not keep its slot.
       leave()
     }
     yield* chunks

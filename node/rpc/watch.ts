@@ -1,5 +1,5 @@
 /**
- * Answers `watch`: holds the answer back until a block changes an election that the client waits for.
+ * Answers `watch`: holds the response back until a block changes an election that the client waits for.
  * Thousands of requests wait at once. They are indexed by subject, so a block touches only those that it
  * answers. The node answers a few at a time. Requests that ask for a voter's proofs go first.
  */
@@ -22,7 +22,7 @@ import { HALL_LEAD_MS, MAX_RECENT_CHANGES, PROOFS_AT_ONCE } from './limits.ts'
 export interface WatchDependencies {
   readonly chain: { state(): State; onCommit(listener: () => void): void }
   readonly clock: Clock
-  /** Returns the chunks of the answer to `voter`, or none if the client must ask for them itself. */
+  /** Returns the chunks of the response to `voter`, or none if the client must ask for them itself. */
   readonly lookUp: (
     voter: VoterRequest,
     host: string,

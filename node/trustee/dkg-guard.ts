@@ -1,6 +1,6 @@
 /**
  * Ensures that a trustee accepts only one draft for each election, and answers each step of a key ceremony
- * only once (T24). Each answer is recorded on disk before it is sent.
+ * (DKG) only once (T24). Each answer is recorded on disk before it is sent.
  *
  * The trustee's secrets depend on the draft and on the ceremony's members (`trustee-secrets.ts`). So even
  * without this record, the trustee uses different secrets in a forged ceremony than in the real one. The

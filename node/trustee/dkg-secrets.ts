@@ -63,7 +63,7 @@ export function dealingKeyContext(networkId: Uint8Array, election: ElectionWithC
   return { ...ceremonyKeyContext(networkId, election), memberKeys }
 }
 
-/** Whether the trustee with the index `place` has a certificate, commitment or key in the current attempt. */
+/** Whether the trustee with this `index` has a certificate, commitment or key in the current attempt. */
 export function hasPublished({ ceremony }: ElectionWithCeremony, place: number): boolean {
   const single = ceremony.mandatory[place]
   const member = ceremony.members.find((one) => one.place === place)
@@ -71,7 +71,7 @@ export function hasPublished({ ceremony }: ElectionWithCeremony, place: number):
 }
 
 /**
- * Returns the secrets of the trustee with the index `place` in the draft. All secrets of one attempt follow
+ * Returns the secrets of the trustee with this `index` in the draft. All secrets of one attempt follow
  * from one source: the one that fits what the trustee has published. If the seed gave only a part of them, it
  * could still open the share after the month is forgotten. A trustee with a month key that is backed up
  * begins each attempt with that key, and never falls back to the seed.

@@ -151,7 +151,7 @@ export class EnvelopeHandler {
     return latest.answer ?? this.#sealLatest(seal, latest, administrator, signal)
   }
 
-  /** Queues each request, also a second one for the same ballot, because each holds a place of a port. */
+  /** Queues each request, also a second one for the same ballot, because each holds a slot of a port. */
   async #sealLatest(
     seal: Seal,
     latest: Latest,

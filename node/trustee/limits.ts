@@ -83,7 +83,7 @@ export const MAX_SEALING = 32
 export const MAX_LATEST_REQUESTS = 144
 /**
  * Maximum number of waiting requests for older ballots, in total and from one host. The total is a quarter of
- * the requests that a port lets in, so that older ballots never take all its places.
+ * the requests that a port lets in, so that older ballots never take all its slots.
  */
 export const MAX_OLDER_REQUESTS = 64
 export const MAX_OLDER_HOST_REQUESTS = 4

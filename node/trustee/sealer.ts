@@ -1,4 +1,4 @@
-/** Seals the envelopes of return codes on a thread of its own, so that agreement never waits for them. */
+/** Seals the envelopes of return codes on a thread of its own, so that consensus never waits for them. */
 import type { Worker } from 'node:worker_threads'
 import { LruMap, unwrap } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'

@@ -1,8 +1,8 @@
 /**
  * Shuffles and decrypts ("opens") the tickets of voters who voted on paper, so that their credentials can be
  * struck off (`core/ledger/tickets/ticket-batches.ts`). The trustee acts only if the drafts match the ones
- * that it has recorded (`dkg-guard.ts`). It shuffles any batch of tickets, but decrypts a batch only if all of
- * these conditions hold (T22):
+ * that it has recorded (`dkg-guard.ts`). It shuffles any batch of tickets, but decrypts a batch only if all
+ * of these conditions hold (T22):
  *
  * 1. Each ticket is signed by as many registrars as the election's roll requires. The ciphertexts come from
  *    the ballots that were cast with these tickets, and each shuffle follows from the previous shuffle. The

@@ -1,8 +1,8 @@
 /**
  * Creates the transactions with which a trustee fulfils its duties. They are built from the trustee's keys
  * and the finalised state. If a transaction is created again after a restart, it has the same keys,
- * coefficients and shares (T23). Only the randomness in its proofs is new. `dkg-guard.ts` and `decryption-gate.ts` decide
- * whether a transaction may be sent.
+ * coefficients and shares (T23). Only the randomness in its proofs is new. `dkg-guard.ts` and
+ * `decryption-gate.ts` decide whether a transaction may be sent.
  */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'

@@ -3,8 +3,8 @@
  *
  * For each election whose draft names the trustee's key, the trustee takes part in the key ceremony, as
  * certified by a quorum (T24). After the election closes, the trustee shuffles ranked and graded ballots when
- * its turn comes, and publishes its partial decryption if `decryption-gate.ts` allows that (T22). It also decrypts the
- * tickets of voters who voted on paper (`tickets.ts`).
+ * its turn comes, and publishes its partial decryption if `decryption-gate.ts` allows that (T22). It also
+ * decrypts the tickets of voters who voted on paper (`tickets.ts`).
  *
  * After a restart the trustee repeats all work that is not final yet (T23). It gives only one answer to each
  * step, and accepts only one draft for each election (`dkg-guard.ts`). Each administrator's elections have

@@ -10,7 +10,10 @@ export const MAX_DESKS = 32
 export const MAX_TEXT_LENGTH = 256
 
 // ---- connections ----------------------------------------------------------------------------------------------------
-/** Maximum number of connections. A low limit of open files lowers it (`../system/process/open-file-limit.ts`). */
+/**
+ * Maximum number of connections. A low limit of open files lowers it
+ * (`../system/process/open-file-limit.ts`).
+ */
 export const MAX_CONNECTIONS = 8192
 /** Maximum number of connections at the port for ACME, which only answers challenges and redirects. */
 export const MAX_CHALLENGE_CONNECTIONS = 1024
@@ -51,7 +54,7 @@ export interface ConnectionLimits {
   readonly crowdedReadingMs: number
   /** How long a client may take to read its last answer and leave, after GOAWAY. */
   readonly lingerMs: number
-  /** How long headers of HTTP/1.1, or the answer to the settings of HTTP/2, may take: one packet. */
+  /** How long headers of HTTP/1.1, or the response to the settings of HTTP/2, may take: one packet. */
   readonly headersMs: number
   /** How long a whole request may take to arrive: enough for a batch of ballots on a slow connection. */
   readonly requestMs: number
@@ -95,15 +98,15 @@ export const MAX_SESSION_MEGABYTES = 3
 
 // ---- unread answers -------------------------------------------------------------------------------------------------
 /**
- * How long a browser may take to read an answer other than an election's archive: enough for a megabyte on
+ * How long a browser may take to read a response other than an election's archive: enough for a megabyte on
  * the slowest connection.
  */
 export const READING_MS = 300_000
-/** Maximum total size, in bytes, of the large answers that clients have not read yet. */
+/** Maximum total size, in bytes, of the large responses that clients have not read yet. */
 export const MAX_UNREAD_BYTES: number = 256 * 1024 * 1024
 /**
- * Maximum total size, in bytes, of the large answers that the clients at one IP address have not read yet. It
- * is about four times the size of the longest list of elections.
+ * Maximum total size, in bytes, of the large responses that the clients at one IP address have not read yet.
+ * It is about four times the size of the longest list of elections.
  */
 export const MAX_UNREAD_HOST_BYTES: number = MAX_UNREAD_BYTES / 4
 /**
@@ -116,8 +119,8 @@ export const SMALL_RESPONSE_BYTES: number = 64 * 1024
 /** Maximum bytes of requests that the node has not answered yet. */
 export const MAX_HELD_BYTES: number = 64 * 1024 * 1024
 /**
- * Each received piece of a request's body counts as at least this many bytes, because holding even a one-byte
- * piece costs this much memory.
+ * Each received chunk of a request's body counts as at least this many bytes, because holding even a one-byte
+ * chunk costs this much memory.
  */
 export const MIN_HELD_PART_BYTES = 256
 /** Maximum bytes of unanswered requests from one IP address: enough for thousands of ballots. */
@@ -134,7 +137,7 @@ export const MAX_HELD_HOST_BYTES: number = MAX_HELD_BYTES / 4
  * - `ballots` has many slots, because a ballot keeps its slot until it is final.
  * - `envelopes` is for return codes, which wait for the trustee's thread (`../trustee/envelopes.ts`).
  * - `watch` is for clients that wait for a change. A client that finds no slot asks again and again instead.
- * - `long` is for answers that take as long as the client needs to read them, such as archives. The node
+ * - `long` is for responses that take as long as the client needs to read them, such as archives. The node
  *   serves sixteen archives at once, and drops a slow reader when another client asks for an archive. So
  *   `long` must let more than sixteen queries through, or the node would never learn that other clients are
  *   waiting.
@@ -158,13 +161,13 @@ export const RPC_QUEUES = {
 export const PATIENCE_MS = 5000
 /** How long a refused browser should wait before it asks again. */
 export const RETRY_AFTER_S = 5
-/** How long an answer that is the same for all clients is reused, unless a further block is final sooner. */
+/** How long a response that is the same for all clients is reused, unless a further block is final sooner. */
 export const SHARED_MS = 5000
 /** Maximum bytes of shared answers in memory. */
 export const MAX_SHARED_BYTES: number = 32 * 1024 * 1024
 /** How long voters' queries are gathered before they cross to the node, if they keep coming. */
 export const GATHER_MS = 80
-/** The node collects this many bytes of an answer before it sends them to the server's thread. */
+/** The node collects this many bytes of a response before it sends them to the server's thread. */
 export const CROSSING_BYTES: number = 64 * 1024
 
 // ---- the HTTP API ---------------------------------------------------------------------------------------------------
@@ -192,11 +195,13 @@ export const MAX_COMPRESSED_CHUNKS = 1
 // ---- the thread -----------------------------------------------------------------------------------------------------
 /** How much the web server's thread lowers its priority, so that consensus gets the processor first. */
 export const THREAD_NICENESS = 5
-/** Maximum size of the thread's young generation. Each collection copies all held requests, so it is large. */
+/**
+ * Maximum size of the thread's young generation. Each collection copies all held requests, so it is large.
+ */
 export const THREAD_YOUNG_MIB = 24
 /**
- * Maximum size of the thread's old generation, far above its needs. With a larger one, V8 lets the heap grow to
- * four times its live objects, and closed connections keep their memory until they are collected.
+ * Maximum size of the thread's old generation, far above its needs. With a larger one, V8 lets the heap grow
+ * to four times its live objects, and closed connections keep their memory until they are collected.
  */
 export const THREAD_OLD_MIB = 1024
 /**

@@ -35,8 +35,8 @@ export interface WebListener {
 }
 
 /**
- * Listens at `address` (HOST:PORT), with TLS if there is a certificate. While the certificate is `awaited`, all
- * handshakes fail. Rejects with the system's error if it cannot listen.
+ * Listens at `address` (HOST:PORT), with TLS if there is a certificate. While the certificate is `awaited`,
+ * all handshakes fail. Rejects with the system's error if it cannot listen.
  */
 export async function listen(
   address: string,
@@ -105,8 +105,8 @@ function contextOf({ cert, key }: TlsCertificate): SecureContextOptions {
 }
 
 /**
- * Begins TLS on a socket only when its first bytes have arrived. Node.js then sizes the connection's input buffer
- * by these bytes. Otherwise each connection would keep 64 KiB.
+ * Begins TLS on a socket only when its first bytes have arrived. Node.js then sizes the connection's input
+ * buffer by these bytes. Otherwise each connection would keep 64 KiB.
  */
 function awaitClientHello(server: TlsServer): void {
   const beginTls = server.listeners('connection')

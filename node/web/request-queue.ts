@@ -46,7 +46,10 @@ export class RequestQueue {
     return this.#waiting.size
   }
 
-  /** Like {@link enter}, if a slot is free or can be made free. Otherwise returns undefined, and does not wait. */
+  /**
+   * Like {@link enter}, if a slot is free or can be made free. Otherwise returns undefined, and does not
+   * wait.
+   */
   enterNow(host: string, end?: () => void): ReleaseSlot | undefined {
     const isWithinShare = (this.#served.get(host) ?? 0) < this.#limits.atOncePerHost
     const hasPlace = this.#hasPlace(host) || (isWithinShare && this.#endable.displace(host) !== undefined)
@@ -58,8 +61,8 @@ export class RequestQueue {
    * refusal) if the wait is too long or the signal is aborted. If the queue is full, the query is also
    * refused, unless another host has significantly more waiting queries than this host.
    *
-   * Pass `end` if the client controls how long the answer takes. The queue may then call `end` to cancel the
-   * query and give its slot to another host.
+   * Pass `end` if the client controls how long the response takes. The queue may then call `end` to cancel
+   * the query and give its slot to another host.
    */
   enter(host: string, signal?: AbortSignal, end?: () => void): Promise<ReleaseSlot | undefined> {
     const { waiting, waitingPerHost } = this.#limits

@@ -1,17 +1,17 @@
 /**
- * Gives the same answer to all clients that send the same query within a short time, so that a thousand
+ * Gives the same response to all clients that send the same query within a short time, so that a thousand
  * browsers cause no more work than one.
  */
 
 interface Shared<T> {
   readonly answer: Promise<T | undefined>
-  /** Set when the answer has arrived. */
+  /** Set when the response has arrived. */
   found?: T | undefined
   bytes: number
   timer?: NodeJS.Timeout
 }
 
-/** Recent answers, by query. */
+/** Recent responses, by query. */
 export class ResponseCache<T> {
   readonly #answers = new Map<string, Shared<T>>()
   readonly #ms: number
@@ -20,8 +20,8 @@ export class ResponseCache<T> {
   #bytes = 0
 
   /**
-   * Caches answers for `ms` milliseconds, up to `maxBytes` in total. If `bytesOf` returns infinity for an
-   * answer, that answer goes to the clients that are already waiting for it, but is not cached.
+   * Caches answers for `ms` milliseconds, up to `maxBytes` in total. If `bytesOf` returns infinity for a
+   * response, that response goes to the clients that are already waiting for it, but is not cached.
    */
   constructor(ms: number, maxBytes: number, bytesOf: (answer: T) => number) {
     this.#ms = ms
@@ -29,7 +29,7 @@ export class ResponseCache<T> {
     this.#bytesOf = bytesOf
   }
 
-  /** Returns the cached answer to a query, or undefined if there is none or it is still being loaded. */
+  /** Returns the cached response to a query, or undefined if there is none or it is still being loaded. */
   known(query: string): T | undefined {
     return this.#answers.get(query)?.found
   }
@@ -41,7 +41,9 @@ export class ResponseCache<T> {
     this.#bytes = 0
   }
 
-  /** Returns the cached answer, or else calls `load`. If `load` resolves to undefined, nothing is cached. */
+  /**
+   * Returns the cached response, or else calls `load`. If `load` resolves to undefined, nothing is cached.
+   */
   get(query: string, load: () => Promise<T | undefined>): Promise<T | undefined> {
     const known = this.#answers.get(query)
     if (known !== undefined) return known.answer

@@ -1,7 +1,7 @@
 /**
  * Answers the queries (`RpcRequest`) that clients send over HTTP (`network/http/`). If many clients send the
  * same query at once, the node is asked only once. Short queries, ballots, envelopes and queries with long
- * answers wait in separate queues, so that no kind delays another.
+ * responses wait in separate queues, so that no kind delays another.
  */
 
 import { toHex } from '../../core/base/index.ts'
@@ -41,14 +41,14 @@ type QueueName = keyof typeof RPC_QUEUES
 
 /**
  * The protocols whose answers all clients share until the next block. The `acts` protocol, which lists
- * the blocks that contain an election's transactions, is not among them. Its answer does not say at which
+ * the blocks that contain an election's transactions, is not among them. Its response does not say at which
  * height it was computed, so a stale answer would look as if this node had hidden a transaction.
  */
 const SHARED: ReadonlySet<Protocol> = new Set<Protocol>([
   ...(['elections', 'election', 'summary', 'growth', 'validators', 'governance', 'light'] as const),
 ])
 const LONG: ReadonlySet<Protocol> = new Set<Protocol>(['archive', 'blocks', 'left-out', 'transactions'])
-/** The queue of each protocol with short answers, if it is not `short`. */
+/** The queue of each protocol with short responses, if it is not `short`. */
 const LINES: Readonly<Partial<Record<Protocol, QueueName>>> = {
   voter: 'voters',
   ballot: 'boards',
@@ -60,7 +60,7 @@ const LINES: Readonly<Partial<Record<Protocol, QueueName>>> = {
 }
 const ONE_ID_BYTES = encodeIds([new Uint8Array(32)]).length
 const HEADERS = { ...DATA_HEADERS, 'content-type': RESPONSE_TYPE, 'cache-control': 'no-store, no-transform' }
-/** The client name under which the server asks the node for an answer that all clients will share. */
+/** The client name under which the server asks the node for a response that all clients will share. */
 const EVERYBODY = 'everybody'
 
 export class WebRpc {
@@ -138,7 +138,7 @@ export class WebRpc {
     }
   }
 
-  /** Sends the answer, or refuses if the queue is too long or clients have left too many bytes unread. */
+  /** Sends the response, or refuses if the queue is too long or clients have left too many bytes unread. */
   async #answer(query: RpcRequest): Promise<RpcOutcome> {
     const { protocol, host, call } = query
     if (LONG.has(protocol) && !isForOneTransaction(query)) return this.#stream(query)
@@ -156,7 +156,10 @@ export class WebRpc {
     )
   }
 
-  /** Waits in the queue for long answers, and then lets `send` ask the node. Its signal aborts with the call. */
+  /**
+   * Waits in the queue for long responses, and then lets `send` ask the node. Its signal aborts with the
+   * call.
+   */
   async serveLong(
     { protocol, host, body, call }: RpcRequest,
     send: (ask: (signal: AbortSignal) => AsyncIterable<Uint8Array>, signal: AbortSignal) => Promise<void>,
@@ -176,7 +179,7 @@ export class WebRpc {
     }
   }
 
-  /** Returns the whole answer in frames, ready to send, or undefined if the queue is too long. */
+  /** Returns the whole response in frames, ready to send, or undefined if the queue is too long. */
   async #whole(query: RpcRequest): Promise<Uint8Array | undefined> {
     const { protocol, host, body, call } = query
     const key = SHARED.has(protocol) || isForOneTransaction(query) ? `${protocol} ${toHex(body)}` : undefined
@@ -206,7 +209,7 @@ export class WebRpc {
   }
 
   /**
-   * Asks for an answer that all clients share, so the query goes on if this client leaves. A refusal is not
+   * Asks for a response that all clients share, so the query goes on if this client leaves. A refusal is not
    * shared, because it may be untrue a moment later.
    */
   async #unlessRefused(query: RpcRequest): Promise<Uint8Array | undefined> {
@@ -224,7 +227,7 @@ interface RpcRequest {
   readonly call: HttpCall
 }
 
-/** Whether a query names one transaction. Its answer is shared, because all voters load the same files. */
+/** Whether a query names one transaction. Its response is shared, because all voters load the same files. */
 function isForOneTransaction({ protocol, body }: RpcRequest): boolean {
   return protocol === 'transactions' && body.length === ONE_ID_BYTES
 }
@@ -233,7 +236,9 @@ function bodyOf(protocol: Protocol, response: WholeResponse): Uint8Array {
   return Buffer.concat(wholeBody(protocol, response))
 }
 
-/** Returns a signal that aborts when the call closes. Signals are costly, so only waiting queries have one. */
+/**
+ * Returns a signal that aborts when the call closes. Signals are costly, so only waiting queries have one.
+ */
 function signalOf(call: HttpCall): AbortSignal {
   const closed = new AbortController()
   call.onClose(() => closed.abort())
@@ -246,7 +251,7 @@ export function refuseBusy(call: HttpCall): RpcOutcome {
   return 'busy'
 }
 
-/** Waits for the work on a call, but refuses the call as busy if its answer has not begun in time. */
+/** Waits for the work on a call, but refuses the call as busy if its response has not begun in time. */
 export async function withinHold(call: HttpCall, work: Promise<RpcOutcome>): Promise<RpcOutcome> {
   let isLate = false
   const timer = setTimeout(() => {

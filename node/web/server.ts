@@ -44,7 +44,7 @@ export interface RunningWeb {
   refusedVisitors(): number
   /** Changes the checkpoint, and the other nodes that the pages ask. */
   setValidators(validators: OfValidators): void
-  /** Ends the answers that all clients share. Call it after each block. */
+  /** Ends the responses that all clients share. Call it after each block. */
   afterCommit(): void
   stop(): Promise<void>
 }

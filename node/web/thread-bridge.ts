@@ -1,6 +1,6 @@
 /**
- * Passes queries about the chain from the web server's thread to the node, and passes the answers back. The
- * thread requests the next piece of an answer only when the client is ready for it, so that a slow reader
+ * Passes queries about the chain from the web server's thread to the node, and passes the responses back. The
+ * thread requests the next chunk of a response only when the client is ready for it, so that a slow reader
  * costs the node nothing. Bytes are copied into buffers of their own, because sending a typed array to
  * another thread would send its whole underlying buffer.
  */
@@ -15,7 +15,7 @@ import {
 import { CROSSING_BYTES } from './limits.ts'
 import type { ThreadOutbox } from './thread-outbox.ts'
 
-/** A message from the thread: a query, a request for the answer's next piece, or a cancellation. */
+/** A message from the thread: a query, a request for the response's next chunk, or a cancellation. */
 export type BridgeRequest =
   | {
       readonly kind: 'ask'
@@ -27,20 +27,20 @@ export type BridgeRequest =
     }
   | { readonly kind: 'more' | 'cancel'; readonly id: number }
 
-/** A message from the node: chunks of an answer, concatenated in `bytes`. */
+/** A message from the node: chunks of a response, concatenated in `bytes`. */
 export interface BridgeResponse {
   readonly kind: 'piece'
   readonly id: number
   readonly bytes: Uint8Array
   readonly lengths: readonly number[]
   /**
-   * How the answer ends. Missing if more pieces follow. `refused` has a message for the client. `failed` is
+   * How the response ends. Missing if more chunks follow. `refused` has a message for the client. `failed` is
    * an internal error of the node, and the client gets no details.
    */
   readonly end?: 'done' | 'failed' | { readonly refused: string } | undefined
 }
 
-/** An answer that is being sent. */
+/** A response that is being sent. */
 interface Running {
   readonly protocol: Protocol
   readonly chunks: AsyncIterator<Uint8Array>
@@ -117,18 +117,18 @@ async function* answered(
 
 /** The web thread's end of the bridge. */
 export interface BridgeClient {
-  /** Asks the node. The answer fails with a `NetworkError` if the node refuses. */
+  /** Asks the node. The response fails with a `NetworkError` if the node refuses. */
   readonly ask: HttpResponder
-  /** Asks the node for an answer that is kept in memory. This costs much less than `ask`. */
+  /** Asks the node for a response that is kept in memory. This costs much less than `ask`. */
   readonly askWhole: (protocol: Protocol, from: string, request: Uint8Array) => BridgeCall
-  /** Handles a piece of an answer from the node. */
+  /** Handles a chunk of a response from the node. */
   readonly take: (piece: BridgeResponse) => void
 }
 
 export interface BridgeCall {
   /** Never rejects. */
   readonly answer: Promise<WholeResponse>
-  /** Ends the query, unless it has ended. The answer then has an error. */
+  /** Ends the query, unless it has ended. The response then has an error. */
   readonly cancel: () => void
 }
 
@@ -140,7 +140,7 @@ const CANCELLED = new NetworkError('aborted', 'the client has left')
 export function createBridgeClient(
   outbox: Pick<ThreadOutbox<BridgeRequest>, 'send' | 'gather'>,
 ): BridgeClient {
-  /** For each running query, the function that takes its next piece, or undefined if it is cancelled. */
+  /** For each running query, the function that takes its next chunk, or undefined if it is cancelled. */
   const running = new Map<number, (piece: BridgeResponse | undefined) => void>()
   let count = 0
   const begin = (protocol: Protocol, from: string, request: Uint8Array): number => {

@@ -1,5 +1,5 @@
 /**
- * Defines the messages between the node and the web server's thread, other than queries and their answers.
+ * Defines the messages between the node and the web server's thread, other than queries and their responses.
  */
 
 import type { ClosedPort } from './closed-port.ts'

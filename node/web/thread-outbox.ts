@@ -1,4 +1,6 @@
-/** Sends messages to another thread in batches, because waking a thread costs more than a short query does. */
+/**
+ * Sends messages to another thread in batches, because waking a thread costs more than a short query does.
+ */
 import { GATHER_MS } from './limits.ts'
 
 /** Sends a batch, and transfers the buffers. */

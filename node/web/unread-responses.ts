@@ -1,4 +1,4 @@
-/** Limits the memory used by answers that clients have not finished reading. */
+/** Limits the memory used by responses that clients have not finished reading. */
 import type { HttpCall } from './connections/call.ts'
 import { MAX_UNREAD_BYTES, MAX_UNREAD_HOST_BYTES, READING_MS, SMALL_RESPONSE_BYTES } from './limits.ts'
 import { MemoryQuota } from './request-queue.ts'
@@ -7,9 +7,9 @@ export class UnreadResponses {
   readonly #room = new MemoryQuota(MAX_UNREAD_BYTES, MAX_UNREAD_HOST_BYTES)
 
   /**
-   * Counts a large answer's bytes against the memory limits until the response closes, and aborts the response
-   * if the client reads too slowly. Returns false if the answer must not be sent, because it would exceed the
-   * limits or the client has disconnected.
+   * Counts a large response's bytes against the memory limits until the response closes, and aborts the
+   * response if the client reads too slowly. Returns false if the response must not be sent, because it would
+   * exceed the limits or the client has disconnected.
    */
   admit(host: string, bytes: number, call: HttpCall): boolean {
     if (call.isClosed) return false

@@ -36,7 +36,9 @@ export async function smallDisk(daemon: ChaosDaemon): Promise<SmallDisk | undefi
   return (await tmpfsDisk(daemon.home)) ?? (await limitedFiles(daemon.home))
 }
 
-/** Fills the disk $1 up to $2 bytes of room. If the daemon writes meanwhile, `head` may find the disk full. */
+/**
+ * Fills the disk $1 up to $2 bytes of room. If the daemon writes meanwhile, `head` may find the disk full.
+ */
 const FILL =
   'room() { df --output=avail -B1 "$1" | tail -n 1; }; ' +
   'head -c $(($(room "$1") - $2)) /dev/zero > "$1/filler" || [ "$(room "$1")" -le "$2" ]'

@@ -1,4 +1,7 @@
-/** The contract of `BulkArithmetic`. The points are known multiples of g, so noble gives each sum with one product. */
+/**
+ * The contract of `BulkArithmetic`. The points are known multiples of g, so noble gives each sum with one
+ * product.
+ */
 import { strict as assert } from 'node:assert'
 import type { BulkArithmetic } from '../../core/crypto/arithmetic.ts'
 import {

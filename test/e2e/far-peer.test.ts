@@ -23,7 +23,9 @@ interface Handle {
   close(...all: readonly unknown[]): void
 }
 
-/** Gives every name both addresses, and delays each handshake over IPv4. Returns a function that ends this. */
+/**
+ * Gives every name both addresses, and delays each handshake over IPv4. Returns a function that ends this.
+ */
 async function moveFarAway(): Promise<() => void> {
   const server = createServer().listen(0, '127.0.0.1')
   await once(server, 'listening')

@@ -330,8 +330,9 @@ export async function anAbandonedElection(
 const BEFORE_CLOSING_MS = 6000
 
 /**
- * Skips to a closing, but lets the network make a block shortly before it. One jump would be a standstill over
- * the closing, after which the count waits for the registrars. `blockTime` reads the time of the newest block.
+ * Skips to a closing, but lets the network make a block shortly before it. One jump would be a standstill
+ * over the closing, after which the count waits for the registrars. `blockTime` reads the time of the newest
+ * block.
  */
 export async function skipToClosingAt(
   closesAt: number,

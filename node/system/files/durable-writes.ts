@@ -5,7 +5,7 @@
  * - Windows cannot truncate a file that is open for appending.
  * - FAT and some network drives have no hard links.
  *
- * Only a validator's journal and last-signed record are written by separate code (`storage/files.ts`).
+ * Only a validator's WAL and last-signed record are written by separate code (`storage/files.ts`).
  */
 
 import { randomUUID } from 'node:crypto'
@@ -73,7 +73,7 @@ export const TEMPORARY_NAME: RegExp = /^\.[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f
 export interface PendingFile {
   readonly path: string
   write(chunk: Uint8Array | string): Promise<void>
-  /** Discards all pieces that were written so far. */
+  /** Discards all chunks that were written so far. */
   restart(): Promise<void>
 }
 
@@ -135,7 +135,7 @@ async function writeAndSync<T>(
   }
 }
 
-/** Fills an empty file, piece by piece. The file must not be open for appending. */
+/** Fills an empty file, chunk by chunk. The file must not be open for appending. */
 export function writerOf(
   file: FileHandle,
   failed: WriteOptions['failed'],
@@ -257,7 +257,7 @@ export async function createDirectory<T>(
 
 /**
  * Makes the entries of a directory durable. Does nothing on Windows, which cannot sync a directory and writes
- * entries to the file system's journal instead.
+ * entries to the file system's WAL instead.
  */
 export async function syncDirectory(path: string, system: FileSystem = SYSTEM): Promise<void> {
   if (system.platform === 'win32') return

@@ -1,6 +1,6 @@
 /**
- * Implements the `DurableFiles` interface for practice networks, with the operations that also work on Windows. A
- * power cut there can undo the last replacement of a file, which a real validator must not risk.
+ * Implements the `DurableFiles` interface for practice networks, with the operations that also work on
+ * Windows. A power cut there can undo the last replacement of a file, which a real validator must not risk.
  */
 import { mkdir, rm } from 'node:fs/promises'
 import { dirname } from 'node:path'

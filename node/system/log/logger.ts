@@ -88,7 +88,9 @@ export async function prettyLine(terminal?: LogTerminal): Promise<(line: string)
   return (line) => `${terminal.wrap(pretty(line).trimEnd()).join('\n')}\n`
 }
 
-/** Writes the message and its fields as `name=value`. The node's name is left out, because it never changes. */
+/**
+ * Writes the message and its fields as `name=value`. The node's name is left out, because it never changes.
+ */
 function messageText(
   { level, time, node, msg, ...fields }: Record<string, unknown>,
   terminal: LogTerminal,

@@ -1,6 +1,6 @@
 /**
- * Limits the garbage that a process holds. On a machine with much memory, V8 lets a heap grow to four times its
- * live objects. The C library then keeps the memory of that garbage's buffers, too.
+ * Limits the garbage that a process holds. On a machine with much memory, V8 lets a heap grow to four times
+ * its live objects. The C library then keeps the memory of that garbage's buffers, too.
  */
 import type { Session } from 'node:inspector/promises'
 import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8'
@@ -40,8 +40,8 @@ export function fitHeapTo(state: State): void {
 }
 
 /**
- * Gives back the memory of a grown young generation, if the process is large for another reason than its heap,
- * such as visitors' connections. Under steady load, Node.js 24 would keep 128 MB for it.
+ * Gives back the memory of a grown young generation, if the process is large for another reason than its
+ * heap, such as visitors' connections. Under steady load, Node.js 24 would keep 128 MB for it.
  */
 function shrinkYoungGeneration(): void {
   if (performance.now() - shrunkAt < SHRINK_PAUSE_MS || process.memoryUsage.rss() <= ROOMY_BYTES) return

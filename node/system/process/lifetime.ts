@@ -16,9 +16,9 @@ export interface ServiceLifetime {
 }
 
 /**
- * Creates a `ServiceLifetime` that calls `close` when the service stops or fails. `name` identifies the service in
- * the log. `directory` is the service's home directory, which {@link nodeError} mentions in its repair
- * advice.
+ * Creates a `ServiceLifetime` that calls `close` when the service stops or fails. `name` identifies the
+ * service in the log. `directory` is the service's home directory, which {@link nodeError} mentions in its
+ * repair advice.
  */
 export function createLifetime(
   name: string,

@@ -23,7 +23,7 @@ export interface Clock {
   monotonic(): number
   /** Calls back once, after `afterMs` milliseconds. */
   setTimer(afterMs: number, callback: () => void): Timer
-  /** Yields to the event loop. Long loops call it between two pieces of work. */
+  /** Yields to the event loop. Long loops call it between two chunks of work. */
   pause(): Promise<void>
 }
 

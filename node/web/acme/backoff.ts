@@ -1,4 +1,6 @@
-/** Decides how long to wait after failed attempts, so that the node stays within an authority's rate limits. */
+/**
+ * Decides how long to wait after failed attempts, so that the node stays within an authority's rate limits.
+ */
 import { HOUR_MS, MAX_HOURLY_FAILURES, MAX_RETRY_MS, RETRY_MS } from './limits.ts'
 import type { FailedAttempt } from './store.ts'
 

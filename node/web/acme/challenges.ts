@@ -3,7 +3,7 @@ import type { CallHandler } from '../connections/call.ts'
 
 const PREFIX = '/.well-known/acme-challenge/'
 
-/** Returns the handler for port 80. `answers` has the answers to the open challenges by token. */
+/** Returns the handler for port 80. `answers` has the responses to the open challenges by token. */
 export function challengeHandler(address: string, answers: ReadonlyMap<string, string>): CallHandler {
   const { href, origin } = new URL(address)
   return (call) => {

@@ -22,7 +22,7 @@ export const MAX_DEMANDED_MS: number = 7 * 24 * HOUR_MS
 export const AUTHORITY_SILENCE_MS = 30_000
 /** How long the requests of one attempt may take. */
 export const ATTEMPT_MS = 300_000
-/** Maximum bytes of an answer of the authority. A chain of certificates has about 4 KiB. */
+/** Maximum bytes of a response of the authority. A chain of certificates has about 4 KiB. */
 export const MAX_RESPONSE_BYTES: number = 64 * 1024
 /** Maximum length of a failure's reason, which quotes the authority. */
 export const MAX_REASON_LENGTH = 600

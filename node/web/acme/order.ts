@@ -18,18 +18,18 @@ export interface AcmeOrder {
   readonly now: number
   /** The root certificates for the connection to the authority. Default: those of Node.js. */
   readonly roots: Buffer | undefined
-  /** The answers to open challenges by token, which the caller serves on port 80. */
+  /** The responses to open challenges by token, which the caller serves on port 80. */
   readonly answers: Map<string, string>
 }
 
-/** What the authority's answers have shown during an attempt. */
+/** What the authority's responses have shown during an attempt. */
 interface Heard {
   /** Set if the authority demands a pause. No further request is sent. */
   pause?: AcmeError
   isChallengeInvalid?: boolean
 }
 
-/** An answer of the authority with an HTTP status of 400 or more. */
+/** A response of the authority with an HTTP status of 400 or more. */
 class Refused extends Error {
   /** Whether the fault is the authority's own, so that the same request may succeed later. */
   readonly isTemporary: boolean
@@ -75,7 +75,9 @@ async function openAccount(client: Client, { email, agreeToTerms }: AcmeSettings
   await client.createAccount({ termsOfServiceAgreed: agreeToTerms, ...contact })
 }
 
-/** Returns the certificate of an earlier order, or undefined if the authority has none and will issue none. */
+/**
+ * Returns the certificate of an earlier order, or undefined if the authority has none and will issue none.
+ */
 async function finishOrder(client: Client, { url, key }: OpenOrder): Promise<Buffer | undefined> {
   const placed = await client.getOrder({ url } as Placed).catch(unlessTemporary)
   if (placed?.status !== 'valid' && placed?.status !== 'processing') return undefined

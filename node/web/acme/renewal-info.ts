@@ -21,7 +21,9 @@ const INFO = z.object({ suggestedWindow: z.object({ start: TIME, end: TIME }) })
  */
 const AUTHORITY_KEY = /0603551d2304(?:81)?..30(?:81)?..80(..)(.*)/
 
-/** Returns the name of a certificate in requests (section 4.1), or undefined if it does not name its issuer. */
+/**
+ * Returns the name of a certificate in requests (section 4.1), or undefined if it does not name its issuer.
+ */
 export function renewalIdOf(pem: Buffer): string | undefined {
   const { raw, serialNumber } = new X509Certificate(pem)
   const [, length, rest] = AUTHORITY_KEY.exec(raw.toString('hex')) ?? []
@@ -55,7 +57,7 @@ export async function suggestedRenewal(
   }
 }
 
-/** Returns undefined for a refusal or an answer that is too long. */
+/** Returns undefined for a refusal or a response that is too long. */
 async function getJson(url: string, ca: Buffer | undefined): Promise<unknown> {
   const options = {
     ca,
@@ -64,7 +66,7 @@ async function getJson(url: string, ca: Buffer | undefined): Promise<unknown> {
     autoSelectFamilyAttemptTimeout: FAMILY_ATTEMPT_MS,
     signal: AbortSignal.timeout(AUTHORITY_SILENCE_MS),
   }
-  // A later error also ends the answer's stream. Without a listener, it would end the thread.
+  // A later error also ends the response's stream. Without a listener, it would end the thread.
   const request = get(url, options).on('error', () => undefined)
   const [answer] = (await once(request, 'response')) as [IncomingMessage]
   let body = Buffer.alloc(0)

@@ -58,7 +58,7 @@ export class CertificateRenewal {
     while (signal?.aborted !== true) {
       await this.#askForRenewalTime()
       const leftMs = this.#nextAt() - this.#clock.now()
-      // Sleep in short pieces, because the wall clock can jump.
+      // Sleep in short steps, because the wall clock can jump.
       if (leftMs > 0) await sleep(this.#clock, Math.min(leftMs, CERTIFICATE_LOOK_MS), signal)
       else await this.#renew().catch((error: unknown) => this.#recordFailure(error))
     }

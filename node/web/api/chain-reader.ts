@@ -1,7 +1,7 @@
 /**
  * Reads the chain for the HTTP API (`api/`). It uses the project's own client library, so that the code for
- * reading elections exists only once. The client asks only this node, and verifies the answers as it would
- * for any other node. The node's raw answers are kept, because the API passes them on as proofs.
+ * reading elections exists only once. The client asks only this node, and verifies the responses as it would
+ * for any other node. The node's raw responses are kept, because the API passes them on as proofs.
  */
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { type Client, type ClientError, connect, wrapReader } from '../../../client/index.ts'
@@ -9,12 +9,12 @@ import { type Result, toHex, unwrap } from '../../../core/base/index.ts'
 import { parseGenesis } from '../../../core/ledger/index.ts'
 import { type HttpResponder, NetworkError, type Protocol, type Transport } from '../../../network/index.ts'
 
-/** A value that the client library read, with the node's raw answers that prove the value. */
+/** A value that the client library read, with the node's raw responses that prove the value. */
 export interface ProvenValue<T> {
   readonly value: T
   /**
-   * Returns the chunks of the node's answer to a request, or else to the last request of a protocol. Empty if
-   * the client did not send such a request.
+   * Returns the chunks of the node's response to a request, or else to the last request of a protocol. Empty
+   * if the client did not send such a request.
    */
   readonly answerTo: (protocol: Protocol, request?: Uint8Array) => readonly Uint8Array[]
 }
@@ -34,7 +34,7 @@ export class ApiError extends Error {
   }
 }
 
-/** The chunks of the node's raw answers, by protocol and request. */
+/** The chunks of the node's raw responses, by protocol and request. */
 type Kept = Map<string, Uint8Array[]>
 
 /** Opens a client whose only peer is this node. */

@@ -1,4 +1,4 @@
-/** The answers of the HTTP API about blocks, validators and ballots. `types.ts` has their addresses. */
+/** The responses of the HTTP API about blocks, validators and ballots. `types.ts` has their addresses. */
 import type { Standing } from '../../../client/index.ts'
 import type { ElectionStatus, TransactionKind } from '../../../core/ledger/index.ts'
 
@@ -10,7 +10,7 @@ export interface HeaderCertificate {
   readonly signatures: string
 }
 
-/** Proves an answer, so that you need not trust the server. */
+/** Proves a response, so that you need not trust the server. */
 export interface ApiCertificate extends HeaderCertificate {
   /** The proof that the election or the ballot is in the state of that block, in Base64. */
   readonly proof: string

@@ -69,7 +69,7 @@ export async function validatorsResponse(read: ApiReader, given: string): Promis
 export async function ballotResponse(read: ApiReader, uuid: string, given: string): Promise<BallotDetails> {
   const id = parseTracker(given)
   const tracker = trackerOf(id)
-  // Look at the board first, because the node would also find a ballot that only waits in its pool.
+  // Look at the board first, because the node would also find a ballot that only waits in its mempool.
   const found = await read((client) => asResult(client.ballot(uuid, tracker)))
   const cast =
     found.value.position === undefined
@@ -109,7 +109,7 @@ export async function blockView(block: VerifiedBlock): Promise<BlockDetails> {
   return { ...headerView(block.head), transactions }
 }
 
-/** Returns the bytes of a certified answer as JSON. */
+/** Returns the bytes of a certified response as JSON. */
 export function certificateIn(chunk: Uint8Array): ApiCertificate {
   const { head, proof } = unwrap(decodeCertifiedResponse(chunk))
   return { ...headerCertificate(head), proof: toBase64(proof) }

@@ -2,8 +2,8 @@
  * Sends an election's archive as a gzip file (RFC 1952). The node makes the next chunk only when the client
  * has read the last one, so a download needs little memory, and ends when the client leaves.
  *
- * The answer is a file and not a `Content-Encoding`, because then every client gets gzip's checksum. A plain
- * archive that a proxy has cut off could look like an earlier board.
+ * The response is a file and not a `Content-Encoding`, because then every client gets gzip's checksum. A
+ * plain archive that a proxy has cut off could look like an earlier board.
  */
 import { finished } from 'node:stream/promises'
 import { constants, createGzip } from 'node:zlib'
@@ -49,7 +49,7 @@ export async function sendArchive(
   }
 }
 
-/** Drops the first chunk of the node's answer, which is the proof of the election. */
+/** Drops the first chunk of the node's response, which is the proof of the election. */
 async function* withoutProof(answer: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let count = 0
   for await (const chunk of answer) if (count++ > 0) yield chunk

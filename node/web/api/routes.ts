@@ -27,7 +27,7 @@ import {
   resultView,
 } from './views.ts'
 
-/** An answer with its HTTP status. */
+/** A response with its HTTP status. */
 export interface ApiResponse {
   readonly status: number
   readonly file: ReadyFile
@@ -141,7 +141,7 @@ export function createApi(reading: ApiReader): Api {
   }
 }
 
-/** Returns the answer of a node that is busy or has failed. */
+/** Returns the response of a node that is busy or has failed. */
 export function unavailable(): Promise<ApiResponse> {
   return errorResponse('unavailable', UNAVAILABLE)
 }

@@ -49,7 +49,9 @@ export interface ApiResponses {
   readonly 'elections/{uuid}/proofs.json': ReturnType<typeof proofsJson>
   /** The election's companion, byte for byte. Save it as NAME.companion beside the archive NAME.bel. */
   readonly 'elections/{uuid}/companion.json': CompanionFile
-  /** The election's Belenios archive, compressed. After `gunzip`, audit it with the proofs and the companion. */
+  /**
+   * The election's Belenios archive, compressed. After `gunzip`, audit it with the proofs and the companion.
+   */
   readonly 'elections/{uuid}/archive.bel.gz': ArchiveDownload
   /**
    * Whether a ballot is on the board, and whether it counts. An unknown tracker is no error. This is for

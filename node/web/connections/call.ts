@@ -1,4 +1,6 @@
-/** One request and its answer, the same for HTTP/1.1 and HTTP/2. Handlers know nothing else of a connection. */
+/**
+ * One request and its response, the same for HTTP/1.1 and HTTP/2. Handlers know nothing else of a connection.
+ */
 import type { IncomingHttpHeaders, OutgoingHttpHeaders } from 'node:http'
 import type { Readable, Writable } from 'node:stream'
 
@@ -11,9 +13,9 @@ export interface CallWire {
   readonly headers: IncomingHttpHeaders
   readonly body: Readable
   readonly output: Writable
-  /** Sends the answer's head. Without `hasBody`, this ends the answer. */
+  /** Sends the response's head. Without `hasBody`, this ends the response. */
   respond(status: number, headers: OutgoingHttpHeaders, hasBody: boolean): void
-  /** Tells the client that no whole answer follows. */
+  /** Tells the client that no whole response follows. */
   reset(): void
 }
 
@@ -33,9 +35,11 @@ export class HttpCall {
   readonly headers: IncomingHttpHeaders
   readonly body: Readable
   readonly connection: CallConnection
-  /** A handler sets this while the node works on a ballot. The connection then never makes room for others. */
+  /**
+   * A handler sets this while the node works on a ballot. The connection then never makes room for others.
+   */
   hasBallot = false
-  /** A handler sets this if a client usually asks nothing after this answer. */
+  /** A handler sets this if a client usually asks nothing after this response. */
   endsVisit = false
   readonly #wire: CallWire
   readonly #listeners = new Set<() => void>()
@@ -53,12 +57,12 @@ export class HttpCall {
     wire.output.on('close', () => this.#close())
   }
 
-  /** Whether the answer was sent, or can no longer be sent. */
+  /** Whether the response was sent, or can no longer be sent. */
   get isClosed(): boolean {
     return this.#isClosed
   }
 
-  /** Whether an answer has begun. */
+  /** Whether a response has begun. */
   get hasAnswer(): boolean {
     return this.#hasAnswer
   }
@@ -74,14 +78,14 @@ export class HttpCall {
     else this.#listeners.add(listener)
   }
 
-  /** Ends the call without a whole answer. */
+  /** Ends the call without a whole response. */
   readonly abort = (): void => {
     if (this.#isClosed) return
     this.#close()
     this.#wire.reset()
   }
 
-  /** Sends a whole answer, unless the call is closed or has one. `content` must not change afterwards. */
+  /** Sends a whole response, unless the call is closed or has one. `content` must not change afterwards. */
   send(status: number, headers: OutgoingHttpHeaders, content: Uint8Array | string = ''): void {
     const bytes = typeof content === 'string' ? Buffer.from(content) : content
     const hasBody = bytes.length > 0 && this.method !== 'HEAD'
@@ -119,7 +123,7 @@ export class HttpCall {
     return true
   }
 
-  /** Writes `bytes` chunk by chunk, and then calls `onWritten`. Without `onWritten`, it ends the answer. */
+  /** Writes `bytes` chunk by chunk, and then calls `onWritten`. Without `onWritten`, it ends the response. */
   #write(bytes: Uint8Array, onWritten?: () => void): void {
     const { connection } = this
     const { output } = this.#wire

@@ -39,7 +39,7 @@ const OPTIONS = {
   maxSessionRejectedStreams: MAX_RESETS,
   maxSessionInvalidFrames: MAX_RESETS,
 }
-/** The bytes of frames that a request or a piece of its body explains, beside its content. */
+/** The bytes of frames that a request or a chunk of its body explains, beside its content. */
 const FRAMING_BYTES = 64
 /** The bytes of WINDOW_UPDATE frames that one sent byte explains: two frames for each packet. */
 const WINDOW_UPDATE_SHARE = 1 / 50
@@ -130,7 +130,7 @@ export class Http2Control implements ConnectionControl {
     if (!stream.endAfterHeaders) this.#limitBody(stream, call)
   }
 
-  /** Limits a body's time and pieces. It also drops the pieces that no handler reads. */
+  /** Limits a body's time and chunks. It also drops the chunks that no handler reads. */
   #limitBody(stream: ServerHttp2Stream, call: HttpCall): void {
     const allows = createChunkLimit()
     const end = (): void => void this.#uploads.delete(call)

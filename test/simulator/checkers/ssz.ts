@@ -1,8 +1,8 @@
 /**
  * Just enough SSZ to read what nodes write, and to compute the roots that headers hold. Written from
  * Ethereum's SimpleSerialize specification and on `node:crypto` alone: checkers share no code with what they
- * judge. What cannot be read throws `UnreadableBytes`; whether bytes are canonical is asked where it matters to a
- * checker.
+ * judge. What cannot be read throws `UnreadableBytes`; whether bytes are canonical is asked where it matters
+ * to a checker.
  */
 import { hash } from 'node:crypto'
 

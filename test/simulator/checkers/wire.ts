@@ -193,8 +193,8 @@ export function isSignatureOf(publicKey: Uint8Array, bytes: Uint8Array, signatur
 }
 
 /**
- * Answers whether a vote's signature is its author's, who is a validator by its number in `SimulationFacts`, or nobody;
- * each signature is verified once, however often it is met.
+ * Answers whether a vote's signature is its author's, who is a validator by its number in `SimulationFacts`,
+ * or nobody; each signature is verified once, however often it is met.
  */
 export type VoteVerifier = (
   said: WireStatement,

@@ -4,9 +4,10 @@ import type { PlantedBug } from './types.ts'
 const FIRST = { from: 1, count: 30 }
 
 export const RESTS: readonly PlantedBug[] = [
-  // GoQuorum's fork by `emptyBlockPeriodSeconds` (its issue 1630, fixed by pull request 1669). Every validator
-  // built an empty block and held it back. The next height's proposer then sent the block of the height
-  // before. Here the others must also overlook its height. They certify it, cannot execute it, and stop.
+  // GoQuorum's fork by `emptyBlockPeriodSeconds` (its issue 1630, fixed by pull request 1669). Every
+  // validator built an empty block and held it back. The next height's proposer then sent the block of the
+  // height before. Here the others must also overlook its height. They certify it, cannot execute it, and
+  // stop.
   {
     name: 'block-held-over-a-rest',
     rule: 'R4, R7: a block is built when its height begins, and is valid at that height only',

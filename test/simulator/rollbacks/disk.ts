@@ -1,4 +1,6 @@
-/** A disk that remembers all its writes in order, so that it can be put back to the moment after any of them. */
+/**
+ * A disk that remembers all its writes in order, so that it can be put back to the moment after any of them.
+ */
 import { type Database, type DurableFiles, memoryFiles, type OpenFile } from '../../../storage/index.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
 

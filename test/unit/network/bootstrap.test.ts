@@ -3,7 +3,7 @@ import { CONNECTION_CHECK_MS, REDIAL_CAP_MS, REDIAL_FIRST_MS } from '../../../ne
 import { keepConnected } from '../../../network/peers/bootstrap.ts'
 
 /**
- * Keeps one peer until so many waits have passed; the answers of the dials are given, the last one repeats.
+ * Keeps one peer until so many waits have passed; the responses of the dials are given, the last one repeats.
  */
 async function run(waits: number, dials: readonly boolean[], isConnected: () => boolean = () => false) {
   const controller = new AbortController()

@@ -9,7 +9,7 @@ async function lengthsOf(source: AsyncIterable<Uint8Array>): Promise<readonly nu
   return lengths
 }
 
-describe('gathered pieces', () => {
+describe('gathered chunks', () => {
   it('travel together while there are more at once, up to a size', async () => {
     async function* many(): AsyncGenerator<Uint8Array> {
       for (let i = 0; i < 10; i++) yield new Uint8Array(GATHERED_BYTES / 4)

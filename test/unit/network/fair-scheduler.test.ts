@@ -30,7 +30,7 @@ function aHost() {
       isPersistent,
       turnOf,
     )
-    /** Resolves to the time until the last verdict. */
+    /** Resolves to the time until the last validation result. */
     return async (from: string, count: number, costMs: number): Promise<number> => {
       const begunAt = time.ms
       const judging = Array.from({ length: count }, () => queue.judge(from, Uint8Array.of(costMs)))
@@ -97,7 +97,7 @@ describe('T32 the turns of gossiped messages', () => {
 
 const COST_MS = 20
 
-/** A thread on which each piece of work is costly. `done` has the sender of each. */
+/** A thread on which each chunk of work is costly. `done` has the sender of each. */
 function aThread() {
   const done: string[] = []
   const takeTurn = createFairScheduler(
@@ -134,7 +134,7 @@ describe("T32 the turns of web visitors' requests", () => {
       assert.equal(done.indexOf('voter'), 1)
     })
 
-  it('also apply after a wait for places in the pool', async () => {
+  it('also apply after a wait for places in the mempool', async () => {
     const { done, takeTurn } = aThread()
     const clock = createManualClock(0)
     const mempool = {

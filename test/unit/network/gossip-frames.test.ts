@@ -66,13 +66,13 @@ describe('the reader of gossip frames', () => {
     assert.equal(seen.frames, limits.MIN_SLICE_MS + limits.MAX_FRAMES_AFTER_CLOSE)
   })
 
-  it('limits the unread frames of a kept peer', async () => {
+  it('limits the unread frames of a persistent peer', async () => {
     const { seen, read } = aReader(true)
     await read(100, EMPTY, limits.MAX_GOSSIP_FRAME_BYTES)
     assert.deepEqual(seen, { frames: 2, aborted: 1, penalised: 0 })
   })
 
-  it('limits pieces of one byte while it waits for its turn', async () => {
+  it('limits chunks of one byte while it waits for its turn', async () => {
     const { seen, read, stream } = aReader(true, 1)
     setImmediate(() => {
       for (let i = 0; i <= 100_000; i++)

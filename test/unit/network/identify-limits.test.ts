@@ -19,7 +19,7 @@ const SHORT = '/ip4/127.0.0.1/tcp/1'
 /** `/p2p/` with a peer id of 2,000 bytes. */
 const LONG = Buffer.concat([Buffer.of(0xa5, 3), sized(Buffer.alloc(2000, 255))])
 
-/** Replaces a peer's answer to the protocol `identify`. */
+/** Replaces a peer's response to the protocol `identify`. */
 function identifyWith(
   { libp2p }: Libp2pNode,
   answer: (stream: Stream) => void | Promise<void>,

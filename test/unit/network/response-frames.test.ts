@@ -48,7 +48,7 @@ const is =
   (error: unknown): boolean =>
     error instanceof NetworkError && error.code === code
 
-describe('the frames of an answer', () => {
+describe('the frames of a response', () => {
   it('say of each frame what it is', async () => {
     const frames = await framesFor(from(bytes(2), bytes(0)))
     assert.deepEqual(frames, [Uint8Array.of(0, 7, 7), Uint8Array.of(0), Uint8Array.of(1)])

@@ -69,7 +69,7 @@ describe('an accepted socket', () => {
 /** RFC 6455, section 1.3. */
 const GUID = '258EAFA5-E914-47DA-95CA-C5AB0DC85B11'
 
-/** What a server sends after the usual headers of its answer. */
+/** What a server sends after the usual headers of its response. */
 const ANSWERS: Readonly<Record<string, Buffer>> = {
   'a protocol that nobody asked for': Buffer.from('sec-websocket-protocol: a\r\n\r\n'),
   compression: Buffer.from('sec-websocket-extensions: permessage-deflate\r\n\r\n'),
@@ -117,7 +117,7 @@ describe('a dialled WebSocket', () => {
       await refusalOf((request) => Buffer.concat([Buffer.from(headersFor(request)), answer]))
     })
 
-  it('T32 is closed if the answer never begins', async () => {
+  it('T32 is closed if the response never begins', async () => {
     await refusalOf(() => Buffer.from('HTTP/1.1 100\r\n\r\n'.repeat(10_000)))
     const { cause } = await refusalOf(() => Buffer.from('\r\n'.repeat(80_000)))
     assert.match(`${cause}`, /the answer is too long/)

@@ -29,7 +29,7 @@ function aQueue(limits: Partial<TopicLimits> = {}) {
 }
 
 describe('the queue in front of a subscriber', () => {
-  it('asks for the verdict, in order, so many at a time', async () => {
+  it('asks for the validation result, in order, so many at a time', async () => {
     const { asked, judge } = aQueue()
     const verdicts = ['a', 'b', 'c'].map((from) => judge(from, bytes(1)))
     await turn()

@@ -1,4 +1,4 @@
-/** The limits on pieces, frames and turns of one connection. All nodes are local. */
+/** The limits on chunks, frames and turns of one connection. All nodes are local. */
 import '../../../network/hosts/polyfills.ts'
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
@@ -49,7 +49,7 @@ describe('a peer that sends small or empty frames', () => {
     return { ours: node.getConnections()[0] as Inside, theirs, streams }
   }
 
-  it('fills few pieces with a message in frames of one byte, and the message arrives', async () => {
+  it('fills few chunks with a message in frames of one byte, and the message arrives', async () => {
     const { theirs, streams } = await connect()
     const id = idOf(await theirs.newStream('/test'))
     await eventually('the stream', () => streams.length === 1)
@@ -63,7 +63,7 @@ describe('a peer that sends small or empty frames', () => {
     assert.ok(pieces.reduce((sum, piece) => sum + piece.buffer.byteLength, 0) < 3 * message.length)
   })
 
-  it('leaves few pieces in a list, whatever their sizes', async () => {
+  it('leaves few chunks in a list, whatever their sizes', async () => {
     await connect()
     for (const sizes of [[0], [1], [1, 0, 3], [1, 65_536], [65_535, 4000, 1000, 300, 100, 30, 10, 3, 1, 0]]) {
       const length = Math.max(...sizes) > 3 ? 200 : 5000

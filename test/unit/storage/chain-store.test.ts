@@ -65,7 +65,7 @@ describe('the chain store', () => {
     assert.deepEqual(await store.heightsWithId(id(1).subarray(0, 4), 1), [3])
   })
 
-  it('names the heights of blocks about a subject, in order and in pieces', async () => {
+  it('names the heights of blocks about a subject, in order and in chunks', async () => {
     const store = await openChainStore(memoryDatabase(), NETWORK)
     for (const [index, subjects] of [[id(1), id(2)], [], [id(1)], [id(2)], [id(1)]].entries())
       await store.append(aHeight(index + 1, { subjects }))

@@ -37,7 +37,7 @@ describe('the guards against double signing, opened together', () => {
       await refuses(paths, 4, 'missing', /last-signed is missing/)
     }))
 
-  it('T31 are refused where the journal is that of an older backup', () =>
+  it('T31 are refused where the WAL is that of an older backup', () =>
     withPaths(async (paths) => {
       await saveLastSigned(paths.lastSigned, SIGNED)
       await saveWal(paths.journal, 4, [])

@@ -55,7 +55,7 @@ describe('a database of an older release', () => {
         await (await openChainStore(await openLevelDatabase(path), networkId)).close()
       }))
 
-  it('is brought up to date in pieces that a kill at any write may cut', async () => {
+  it('is brought up to date in chunks that a kill at any write may cut', async () => {
     const height = 2 * BLOCKS_PER_MIGRATION_CHUNK + 1
     const old = await anOldChain(height)
     let writes = 0

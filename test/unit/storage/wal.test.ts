@@ -16,7 +16,7 @@ import {
 } from '../../../storage/wal-format.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
-describe('the journal after a power cut', () => {
+describe('the WAL after a power cut', () => {
   it('loses only the last frame, wherever the file was cut in it, and goes on', () =>
     inTemporaryDirectory(async (directory) => {
       const path = join(directory, 'journal')
@@ -65,7 +65,7 @@ describe('the journal after a power cut', () => {
     }))
 })
 
-describe('the journal after a kill', () => {
+describe('the WAL after a kill', () => {
   it('makes durable what it finds, before anything rests on it', async () => {
     const calls: string[] = []
     const note = async (what: string): Promise<void> => void calls.push(what)
@@ -90,7 +90,7 @@ describe('the journal after a kill', () => {
   })
 })
 
-describe('a damaged journal', () => {
+describe('a damaged WAL', () => {
   it('is refused with file and offset when any bit before its last frame is flipped', () =>
     inTemporaryDirectory(async (directory) => {
       const path = join(directory, 'journal')
@@ -161,7 +161,7 @@ describe('a damaged journal', () => {
   })
 })
 
-describe('the journal and the disk', () => {
+describe('the WAL and the disk', () => {
   it('is full at its limit, and says so', async () => {
     const intactBytes = MAX_WAL_BYTES - FRAME_HEADER_BYTES - RECORD_HEADER_BYTES - 1
     const wal = new FileWal('journal', NO_FILES, NO_FILE, { height: 4, records: [], intactBytes })

@@ -208,7 +208,7 @@ describe('the addresses for software', () => {
     }
     const { api, asked } = await anApi(chain)
     assert.equal((await jsonOf(api, `polls/${id}.json`)).electorates.length, 3)
-    // One piece of four numbers, and the id itself before and after.
+    // One chunk of four numbers, and the id itself before and after.
     assert.equal(asked.filter((protocol) => protocol === 'election').length, 6)
   })
 

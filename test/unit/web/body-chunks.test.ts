@@ -4,7 +4,7 @@ import { listen } from '../../../node/web/listener.ts'
 import { WebRpc } from '../../../node/web/rpc.ts'
 import { aBridge } from '../../support/node/bridge.ts'
 
-describe('a piece of a file', () => {
+describe('a chunk of a file', () => {
   it('is shared by a hall of voters behind one address, even if a stranger asked too early', async () => {
     const voters = 100
     let [arrived, reads] = [0, 0]

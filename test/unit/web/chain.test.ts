@@ -18,7 +18,7 @@ import { aChain, aDraft, extend, type TestChain } from '../../support/ledger/led
 import { createMemoryHub } from '../../support/network/memory-hub.ts'
 import { aBridge } from '../../support/node/bridge.ts'
 
-/** Returns the API of a node with this chain. Each of the node's answers waits for `before`. */
+/** Returns the API of a node with this chain. Each of the node's responses waits for `before`. */
 async function anApi(
   chain: TestChain,
   before: (protocol: string) => unknown = () => undefined,
@@ -52,7 +52,7 @@ describe('blocks below api/', () => {
     assert.equal(await outcome(api, 'blocks/2.json'), 200)
   })
 
-  it("wait in a queue, which one host cannot fill and which delays no election's answer", async () => {
+  it("wait in a queue, which one host cannot fill and which delays no election's response", async () => {
     const chain = aChain()
     const uuid = frozenWith(chain, aDraft())
     let release = (): void => undefined

@@ -6,7 +6,9 @@ import { ConnectionTable } from '../../../node/web/connections/table.ts'
 import { CONNECTION_LIMITS } from '../../../node/web/limits.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 
-/** Returns a function that connects to a port with this many connections, and makes a request if it has a URL. */
+/**
+ * Returns a function that connects to a port with this many connections, and makes a request if it has a URL.
+ */
 function aPort(
   maxConnections: number,
   crowdedIdleMs = MAX_WAIT_MS,

@@ -134,7 +134,7 @@ describe('HTTP/2 at the port of the pages', () => {
     while (!client.socket.destroyed) await client.send(16, () => frame(99, 0, Buffer.alloc(16_000)))
   })
 
-  it('ends a connection with a body in tiny pieces', async () => {
+  it('ends a connection with a body in tiny chunks', async () => {
     await start()
     const client = await aClient()
     const piece = (): Buffer => frame(FRAME.data, 1, Buffer.of(0))
@@ -164,7 +164,7 @@ describe('HTTP/2 at the port of the pages', () => {
     assert.ok(await client.receives(FRAME.reset))
   })
 
-  it('resets an answer for which the client opens no window', async () => {
+  it('resets a response for which the client opens no window', async () => {
     await start({ checkMs: 20, silenceMs: 50 })
     const client = await aClient()
     await client.send(1, (id) => [NO_WINDOW, requestFrame(id, '/file')])

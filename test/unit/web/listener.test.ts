@@ -28,7 +28,9 @@ for (const [name, certificate, open] of PORTS)
     })
     after(() => listener.close())
 
-    /** Sends a text, and resolves to the first line of the answer when the server has closed the connection. */
+    /**
+     * Sends a text, and resolves to the first line of the response when the server has closed the connection.
+     */
     const answerTo = async (text: string): Promise<string> => {
       const socket = open(listener.port)
       // Node.js drops its own refusal if it is still writing the end of the handshake.
@@ -53,11 +55,11 @@ for (const [name, certificate, open] of PORTS)
       )
     })
 
-    it('ends without an answer if a request has an unknown expectation', async () => {
+    it('ends without a response if a request has an unknown expectation', async () => {
       assert.equal(await answerTo('GET / HTTP/1.1\r\nhost: a\r\nexpect: x\r\n\r\n'), '')
     })
 
-    it('ends if nobody reads the answer', async () => {
+    it('ends if nobody reads the response', async () => {
       const socket = open(listener.port)
       socket.write('GET / HTTP/1.1\r\nhost: a\r\n\r\n')
       while (listener.connections() === 0) await new Promise((resolve) => setTimeout(resolve, 5))

@@ -1,4 +1,7 @@
-/** The answers of a node against docs/reference/openapi.json. `api.test.ts` also checks all of its answers. */
+/**
+ * The responses of a node against docs/reference/openapi.json. `api.test.ts` also checks all of its
+ * responses.
+ */
 import { strict as assert } from 'node:assert'
 import { hash } from 'node:crypto'
 import { once } from 'node:events'
@@ -34,7 +37,7 @@ import { ROOT } from '../../support/source/source-files.ts'
 
 type Call = readonly [path: string, status: number, options?: RequestOptions & { body?: Uint8Array }]
 
-/** Sends requests, checks each answer, and returns the routes that answered with 200. */
+/** Sends requests, checks each response, and returns the routes that answered with 200. */
 async function call(server: string, calls: readonly Call[]): Promise<readonly string[]> {
   const routes: string[] = []
   for (const [path, status, { body, ...options } = {}] of calls) {
@@ -177,7 +180,7 @@ describe('the OpenAPI document', () => {
     }
   })
 
-  it('describes the answers to a certificate authority', async () => {
+  it('describes the responses to a certificate authority', async () => {
     const server = await listen(
       '127.0.0.1:0',
       undefined,

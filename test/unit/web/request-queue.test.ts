@@ -5,8 +5,8 @@ import { MemoryQuota, type ReleaseSlot, RequestQueue } from '../../../node/web/r
 
 const LIMITS = { atOnce: 1, atOncePerHost: 1, waiting: 4, waitingPerHost: 3 }
 
-describe('the line of questions', () => {
-  it('lets hosts take turns, however many questions one of them has', async () => {
+describe('the line of queries', () => {
+  it('lets hosts take turns, however many queries one of them has', async () => {
     const line = new RequestQueue(LIMITS)
     const served: string[] = []
     const ask = async (host: string): Promise<void> => {
@@ -35,7 +35,7 @@ describe('the line of questions', () => {
     assert.ok(await line.enter('c'))
   })
 
-  it('keeps places free for others if one host has many long answers', async () => {
+  it('keeps places free for others if one host has many long responses', async () => {
     const line = new RequestQueue({ ...LIMITS, atOnce: 3, atOncePerHost: 2 })
     const [first] = await Promise.all([line.enter('slow'), line.enter('slow')])
     const third = line.enter('slow')
@@ -99,7 +99,7 @@ describe('hosts that fill the line or the room', () => {
     assert.deepEqual(ended, ['a new'])
   })
 
-  it('lose their newest waiting question to a further host', async () => {
+  it('lose their newest waiting query to a further host', async () => {
     const line = new RequestQueue({ atOnce: 1, atOncePerHost: 1, waiting: 4, waitingPerHost: 2 })
     const leave = await line.enter('a')
     const asked = ['a', 'a', 'b', 'b', 'voter'].map(async (host) => {
@@ -111,7 +111,7 @@ describe('hosts that fill the line or the room', () => {
     assert.deepEqual(await Promise.all(asked), [true, false, true, true, true])
   })
 
-  it('lose a long answer that they read slowly, but not their only one', async () => {
+  it('lose a long response that they read slowly, but not their only one', async () => {
     const line = new RequestQueue({ atOnce: 3, atOncePerHost: 2, waiting: 4, waitingPerHost: 2 }, 1)
     const ended: number[] = []
     const leaves = await Promise.all(

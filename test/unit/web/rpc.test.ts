@@ -25,7 +25,7 @@ function aGathering(count: number): { readonly isFull: Promise<void>; arrive(): 
   return { isFull, arrive: () => void (--missing === 0 && onFull()) }
 }
 
-describe("the questions of the pages' visitors", () => {
+describe("the queries of the pages' visitors", () => {
   let listener: Awaited<ReturnType<typeof listen>>
   let bridge: TestBridge
   let questions: WebRpc
@@ -66,7 +66,7 @@ describe("the questions of the pages' visitors", () => {
       assert.match(await ask(), /answer 2/)
     })
 
-  it('share an answer until the next block', async () => {
+  it('share a response until the next block', async () => {
     let reads = 0
     await serve(async function* () {
       yield Buffer.from(`answer ${++reads}`)
@@ -77,7 +77,7 @@ describe("the questions of the pages' visitors", () => {
     assert.match(await ask(), /answer 2/)
   })
 
-  it('take no place of other questions or hosts while they wait for envelopes', async () => {
+  it('take no place of other queries or hosts while they wait for envelopes', async () => {
     const { atOncePerHost } = RPC_QUEUES.envelopes
     const held: (() => void)[] = []
     let onFull = (): void => undefined
@@ -137,7 +137,7 @@ describe("the questions of the pages' visitors", () => {
     await ended.isFull
   })
 
-  it('get no more large answers while their host reads none, and other hosts get theirs', async () => {
+  it('get no more large responses while their host reads none, and other hosts get theirs', async () => {
     const chunk = new Uint8Array(8192)
     const closed = await serve(async function* (_protocol, _host, body) {
       for (let count = body.length === 0 ? 1 : 2000; count > 0; count--) yield chunk

@@ -1,4 +1,4 @@
-/** The server of the pages, on its thread: files, questions and limits over real connections. */
+/** The server of the pages, on its thread: files, queries and limits over real connections. */
 import { strict as assert } from 'node:assert'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { request as httpRequest, type IncomingMessage } from 'node:http'
@@ -61,7 +61,7 @@ async function serve(
   return { web: await startWeb(options), workers, log }
 }
 
-/** Sends a request as it is, and returns the answer with its body as it came. */
+/** Sends a request as it is, and returns the response with its body as it came. */
 function ask(
   url: string,
   {
@@ -147,7 +147,7 @@ describe('the server of the pages', () => {
     )
   })
 
-  it('answers the client of a page, and one question for all who ask the same', async () => {
+  it('answers the client of a page, and one query for all who ask the same', async () => {
     let asked = 0
     answer = async function* (protocol, from, request) {
       asked++
@@ -167,7 +167,7 @@ describe('the server of the pages', () => {
     const started = performance.now()
     const answers = await Promise.all(Array.from({ length: 20 }, () => read('summary', 1)))
     assert.deepEqual(new Set(answers.map(String)), new Set(['1']))
-    // On a busy machine some of them arrive after the answer has expired.
+    // On a busy machine some of them arrive after the response has expired.
     const shared = asked
     assert.ok(shared <= 1 + Math.floor((performance.now() - started) / SHARED_MS), `${shared} questions`)
     await read('summary', 2)

@@ -1,4 +1,4 @@
-/** Questions between two threads, over a real channel. */
+/** Queries between two threads, over a real channel. */
 import { strict as assert } from 'node:assert'
 import { type HttpResponder, NetworkError, PROTOCOL_LIMITS } from '../../../network/index.ts'
 import { CROSSING_BYTES } from '../../../node/web/limits.ts'
@@ -21,7 +21,7 @@ async function across(
 const { signal } = new AbortController()
 const body = Uint8Array.of(1, 2)
 
-describe('questions that cross to the node', () => {
+describe('queries that cross to the node', () => {
   it('bring all chunks of any size, and the request as it was', async () => {
     const chunks = [0, 5, 300_000, 1].map((length) => new Uint8Array(length).fill(7))
     async function* answer(
@@ -121,7 +121,7 @@ describe('questions that cross to the node', () => {
       })
     })
 
-  it('send nothing of the node but the answer', async () => {
+  it('send nothing of the node but the response', async () => {
     const memory = new Uint8Array(64).fill(1)
     async function* answer(): AsyncGenerator<Uint8Array> {
       yield memory.subarray(8, 10)

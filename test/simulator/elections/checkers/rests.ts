@@ -1,4 +1,6 @@
-/** A rest lasts at most ten minutes, ends ten minutes before a closing, and is not recorded as a standstill. */
+/**
+ * A rest lasts at most ten minutes, ends ten minutes before a closing, and is not recorded as a standstill.
+ */
 import type { CreateElectionChecker } from '../types.ts'
 
 /** The number of docs/specification/blocks.md, written down again. */

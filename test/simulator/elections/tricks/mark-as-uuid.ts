@@ -4,7 +4,9 @@ import type { Trick } from './trick.ts'
 
 const markAt = (place: number): string => sha256Hex(`psephos mark of point ${place}`)
 
-/** The first point of a choice whose mark in `core/election/batch-verification/batch-plan.ts` is also a uuid. */
+/**
+ * The first point of a choice whose mark in `core/election/batch-verification/batch-plan.ts` is also a uuid.
+ */
 const PLACE = Array.from({ length: 500 }, (_, i) => i + 2).find((place) => isUuid(markAt(place)))!
 const ANSWERS = Array.from({ length: PLACE >> 1 }, (_, i) => `Candidate ${i + 1}`)
 

@@ -54,8 +54,8 @@ function usualFor({ opensAt, closesAt }: ElectionDraft) {
 }
 
 /**
- * Picks one of a few sets of provisions, each with what it adds from protocol version 5 on. More sets would be
- * slower, because runs share their ballots.
+ * Picks one of a few sets of provisions, each with what it adds from protocol version 5 on. More sets would
+ * be slower, because runs share their ballots.
  */
 function provisionsFor(bare: ElectionDraft, plan: ElectionRunPlan, dice: Dice): Provisions {
   const { hasEndings, isReconciled, hasReturnCodes } = plan

@@ -109,8 +109,8 @@ export function electionsIn(state: State): readonly ElectionWithCeremony[] {
 }
 
 /**
- * Reads for the API. `openApiReader` also keeps the proofs, in a way that slows all later runs of a process on
- * Node.js 20.
+ * Reads for the API. `openApiReader` also keeps the proofs, in a way that slows all later runs of a process
+ * on Node.js 20.
  */
 function readingOf(trust: TrustRoot, answer: HttpResponder): ApiReader {
   const client = wrapReader(createReader({ trust, peers: [NODE] }, { transport: transportTo(answer) }))

@@ -44,7 +44,7 @@ function aSubmitter(
   return { submitter, failures }
 }
 
-/** What waits in the pool, encoded. */
+/** What waits in the mempool, encoded. */
 function waiting(on: NodeChain): readonly Uint8Array[] {
   return [...on.mempool.entries()].map(({ bytes }) => bytes)
 }
@@ -76,7 +76,7 @@ describe('a node that saw a validator contradict itself', () => {
     assert.equal(waiting(on).length, 1)
   })
 
-  it('offers again after a block what the pool had no room for', async () => {
+  it('offers again after a block what the mempool had no room for', async () => {
     const on = await aNodeChain({ mempool: { maxTransactions: 1 } })
     const { draft } = aPreparation(on.networkId, aDraft(), aRoll(1))
     assert.equal((await on.mempool.add(encodeTransaction(draft), 'a', false)).code, 'accepted')

@@ -1,4 +1,4 @@
-/** The limits on the consensus messages that a node forwards and journals for one validator or peer. */
+/** The limits on the consensus messages that a node forwards and WALs for one validator or peer. */
 import { strict as assert } from 'node:assert'
 import type { Statement } from '../../../../consensus/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
@@ -45,7 +45,7 @@ describe('a node that gets many authentic messages of one validator', () => {
   })
   afterEach(() => network.stopAll())
 
-  it('forwards and journals few round changes for rising far rounds', async () => {
+  it('forwards and WALs few round changes for rising far rounds', async () => {
     const { wal } = network.disks[0]!
     const before = wal.records().length
     for (let index = 0; index < SENT; index++) await send(change(1000 + index))
@@ -73,7 +73,7 @@ describe('a node that gets many authentic messages of one validator', () => {
   })
 })
 
-describe('a validator that has forwarded more than its budget', () => {
+describe('a validator that has forwarded more than its rate limit', () => {
   it('still delivers its own votes, which no other peer does in its name', () => {
     const founded = aGenesis({ validators: 4 })
     const peers = founded.validators.map(({ publicKey }) => peerNameOf(publicKey))

@@ -23,7 +23,7 @@ const INPUTS: readonly Input[] = [
   { type: 'message', message, isLate: true },
 ]
 
-describe('a record of the journal', () => {
+describe('a record of the WAL', () => {
   for (const input of INPUTS) {
     const name = 'isLate' in input ? 'late message' : input.type
     it(`gives back the input ${name}, with and without a block`, () => {

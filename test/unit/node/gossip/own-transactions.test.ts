@@ -23,7 +23,7 @@ interface Outlet {
   readonly waiting: Map<string, MempoolEntry>
   readonly sent: (readonly OfferedTransaction[])[]
   readonly ours: OwnTransactions
-  /** The pool accepts a transaction. */
+  /** The mempool accepts a transaction. */
   readonly add: (entry: MempoolEntry) => void
 }
 
@@ -184,7 +184,7 @@ describe("a node's own transactions on their way out", () => {
 })
 
 describe('a ballot that was gossiped to one node only', () => {
-  /** A pool, a ballot for it, and the messages that its node gossips. */
+  /** A mempool, a ballot for it, and the messages that its node gossips. */
   async function aScene() {
     const on = await aNodeChain()
     const { uuid } = await openElectionOn(on, 2)

@@ -76,7 +76,7 @@ describe('why a node waits, in words', () => {
     })
   })
 
-  it('blames the journal only if that is ahead, and not each moment between two heights', () => {
+  it('blames the WAL only if that is ahead, and not each moment between two heights', () => {
     assert.deepEqual(situations({}, { report: undefined }), [])
     const [found] = situations({}, { report: undefined, isBehindJournal: true })
     assert.match(found?.text ?? '', /^the journal is ahead of the chain/)

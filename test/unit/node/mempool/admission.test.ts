@@ -1,4 +1,4 @@
-/** What the pool refuses beyond the ledger's cheap checks, and what it keeps if a batch fails. */
+/** What the mempool refuses beyond the ledger's cheap checks, and what it keeps if a batch fails. */
 import { strict as assert } from 'node:assert'
 import { encodeTransaction, type Transaction } from '../../../../core/ledger/index.ts'
 import { aCeremonyRun, anAttempt, complaintBy, keyBy } from '../../../support/ledger/ceremony-builders.ts'
@@ -30,7 +30,7 @@ async function aReplacedRoll(
   return { network, chunk: wrong!.chunks[0]! }
 }
 
-describe('the pool of a network before protocol version 4', () => {
+describe('the mempool of a network before protocol version 4', () => {
   it('refuses the chunk of a replaced roll, also after a restart', async () => {
     const { network, chunk } = await aReplacedRoll(1)
     assert.equal(await network.submit(0, chunk), 'wrong-step')
@@ -61,7 +61,7 @@ describe('the pool of a network before protocol version 4', () => {
   })
 })
 
-describe('a batch that is offered to the pool', () => {
+describe('a batch that is offered to the mempool', () => {
   it('is refused, and breaks no assertion, if its trustee is left out during its verification', async () => {
     const on = await aNodeChain()
     const times = { opensAt: GENESIS_TIME + 3_600_000, closesAt: GENESIS_TIME + 7_200_000 }
@@ -81,7 +81,7 @@ describe('a batch that is offered to the pool', () => {
     assert.match((await offered).at(-1)!.code, /trustee-excluded|wrong-attempt/)
   })
 
-  it('leaves no ballot held if the pool fails on a later transaction', async () => {
+  it('leaves no ballot held if the mempool fails on a later transaction', async () => {
     const on = await aNodeChain()
     const { bytes, id } = ballotOn(on, (await openElectionOn(on, 2)).uuid, 0)
     const failing = {

@@ -1,4 +1,6 @@
-/** Further ballots of a voter wait for their minute, and keep no other voter out of the pool or a block. */
+/**
+ * Further ballots of a voter wait for their minute, and keep no other voter out of the mempool or a block.
+ */
 import { strict as assert } from 'node:assert'
 import { publicCredential } from '../../../../core/election/index.ts'
 import { choiceElectionOf, type Decoded, electionRecord, identified } from '../../../../core/ledger/index.ts'
@@ -114,14 +116,14 @@ describe('waiting ballots whose voter reaches the limit of a minute', () => {
     assert.deepEqual([...(await block(99)), ...(await block(99))], idsOf(ballots.slice(6)))
   })
 
-  it('leave the pool if the election closes in this minute', async () => {
+  it('leave the mempool if the election closes in this minute', async () => {
     const voting = await aVoting(1, 5)
     await voting.offer(threeEach(voting))
     await voting.block(6)
     assert.equal(voting.on.mempool.size, 0)
   })
 
-  it("leave the pool, a voter's newest first, if too many wait, also after another node's ballot", async () => {
+  it("leave the mempool, a voter's newest first, if too many wait, also after another node's ballot", async () => {
     const { on, ballot, offer } = await aVoting(5, 5, { maxEarly: 2 })
     const ballots = [0, 0, 0].map(ballot)
     await offer(ballots)
@@ -131,7 +133,7 @@ describe('waiting ballots whose voter reaches the limit of a minute', () => {
 })
 
 describe('voters who vote again and again', () => {
-  it("do not keep a voter's first ballot out of the line, the pool or the next block", async () => {
+  it("do not keep a voter's first ballot out of the line, the mempool or the next block", async () => {
     const voting = await aVoting(1, 1, { maxTransactions: 18 })
     const { on, ballot, offer, block } = voting
     for (const one of threeEach(voting)) await offer([one])

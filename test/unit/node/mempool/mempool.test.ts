@@ -31,7 +31,7 @@ function forged(bytes: Uint8Array): Uint8Array {
   return encodeTransaction({ kind: 'ballot', ballot: { ...ballot, signature } })
 }
 
-describe('the pool', () => {
+describe('the mempool', () => {
   it('takes a verified ballot once, and knows it from then on', async () => {
     const on = await aNodeChain()
     const { uuid } = await openElectionOn(on, 2)
@@ -275,7 +275,7 @@ describe('the pool', () => {
     assert.equal(on.mempool.size, 0)
   })
 
-  it('T10 lets one peer offer no more than its budget, while others are served', async () => {
+  it('T10 lets one peer offer no more than its rate limit, while others are served', async () => {
     const on = await aNodeChain()
     const garbage = Uint8Array.of(0)
     const codes = await Promise.all(
@@ -314,7 +314,7 @@ describe('the pool', () => {
         turnedAway += count
       },
     }
-    // So small a pool gives groups no minimum.
+    // So small a mempool gives groups no minimum.
     const on = await aNodeChain({ mempool: { maxTransactions: 64, maxSubmitted: 2 }, meter })
     const { uuid } = await openElectionOn(on, 5)
     const add = async (voter: number, from: string | undefined, isOurs: boolean): Promise<string> =>

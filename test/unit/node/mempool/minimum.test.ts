@@ -1,4 +1,6 @@
-/** Each election and office holder has a minimum at each limit before a block. See `node/mempool/space.ts`. */
+/**
+ * Each election and office holder has a minimum at each limit before a block. See `node/mempool/space.ts`.
+ */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import { createUuid, publicCredential } from '../../../../core/election/index.ts'
@@ -94,7 +96,7 @@ async function aWorld() {
     drafts: Array.from({ length: 480 }, (_, i) => drafted(on, aDraft(`${i}`, LATER), 'administrator 2')),
     certificates: invented.trustees.map(({ name }) => certificateBy(attempt, name)),
   }
-  // Each test has a new pool, and need not check these signatures again.
+  // Each test has a new mempool, and need not check these signatures again.
   for (const one of [...hostile.drafts, ...hostile.certificates])
     on.chain.rememberVerified(identified(one).id)
   return { on, honest, hostile, early: { honest: often[6]!, hostile: oftenToo[6]! } }
@@ -103,7 +105,8 @@ async function aWorld() {
 const offered = (all: readonly Transaction[]) => all.map((one) => ({ bytes: encodeTransaction(one) }))
 
 /**
- * Returns a new pool and its line. Its verifier takes all proofs for right, and can hold back its verdicts.
+ * Returns a new mempool and its line. Its verifier takes all proofs for right, and can hold back its
+ * verdicts.
  */
 function aNode({ chain, clock }: NodeChain, options: MempoolOptions = {}, maxJobs = 2048) {
   const inline = createInlineVerifier({ clock, maxJobs, verify: () => ({ ok: true, value: undefined }) })
@@ -152,7 +155,7 @@ describe('an election or office holder with little waiting', () => {
     assert.equal(await submit(hostile.ballots.at(-1)!), 'busy')
   })
 
-  it("has space in a pool that another administrator's drafts and invented trustees fill", async () => {
+  it("has space in a mempool that another administrator's drafts and invented trustees fill", async () => {
     const { on, honest, hostile } = world
     const { gossip } = aNode(on, { maxTransactions: 512 })
     for (const one of [...hostile.drafts, ...hostile.certificates, ...hostile.ballots.slice(0, 64)])
@@ -183,7 +186,7 @@ describe('an election or office holder with little waiting', () => {
     await Promise.all(floods)
   })
 
-  it('comes through a peer whose budget others have used up', async () => {
+  it('comes through a peer whose rate limit others have used up', async () => {
     const { on, honest, hostile } = world
     const { mempool, gossip } = aNode(on)
     await gossip(hostile.ballots.slice(1, 100))

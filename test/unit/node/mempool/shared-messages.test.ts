@@ -4,7 +4,7 @@ import { identified } from '../../../../core/ledger/index.ts'
 import { mayShareMessage } from '../../../../node/mempool/entry.ts'
 import { aNodeChain, ballotOn, type NodeChain, openElectionOn } from '../../../support/node/node-chain.ts'
 
-/** Offers ballots as views of one message. Returns for each whether the pool keeps that message for it. */
+/** Offers ballots as views of one message. Returns for each whether the mempool keeps that message for it. */
 async function keepsMessage(
   on: NodeChain,
   ballots: readonly ReturnType<typeof ballotOn>[],
@@ -19,7 +19,7 @@ async function keepsMessage(
   return ballots.map(({ id }) => on.mempool.get(id)!.bytes.buffer === message.buffer)
 }
 
-describe('the pool keeps the message of its ballots', () => {
+describe('the mempool keeps the message of its ballots', () => {
   it('if they are first ballots of one election', async () => {
     const on = await aNodeChain()
     const { uuid } = await openElectionOn(on, 2)

@@ -6,7 +6,7 @@ import { aDraft, keyOf, signed } from '../../../support/ledger/ledger-builders.t
 
 const NETWORK: Uint8Array = new Uint8Array(32)
 
-/** A registrar's signature, as the pool has it. */
+/** A registrar's signature, as the mempool has it. */
 function anEntry(uuid: string, number: number): MempoolEntry {
   const registrar = keyOf('registrar 1')
   const rollHash = new Uint8Array(32).fill(number)
@@ -14,14 +14,14 @@ function anEntry(uuid: string, number: number): MempoolEntry {
   return { ...identified(transaction), isOurs: false, slot: undefined }
 }
 
-/** A trustee's commitment, as the pool has it. */
+/** A trustee's commitment, as the mempool has it. */
 function aTrusteesEntry(uuid: string, name: string): MempoolEntry {
   const body = { uuid, trustee: keyOf(name), attempt: 1, commitment: new Uint8Array(32) }
   const transaction = signed(NETWORK, { kind: 'ceremonyCommitment', ...body }, name)
   return { ...identified(transaction), isOurs: false, slot: undefined }
 }
 
-describe('the shares of a pool', () => {
+describe('the shares of a mempool', () => {
   const { uuid } = aDraft()
   const share = anEntry(uuid, 0).transaction
   const [empty, nearlyFull] = [90, 10]

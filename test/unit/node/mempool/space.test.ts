@@ -1,4 +1,4 @@
-/** No party can use up the space in the pool that belongs to another. */
+/** No party can use up the space in the mempool that belongs to another. */
 import { strict as assert } from 'node:assert'
 import { createUuid } from '../../../../core/election/index.ts'
 import type { Transaction } from '../../../../core/ledger/index.ts'
@@ -56,7 +56,7 @@ const aMotionOn = (on: NodeChain): Transaction =>
     from: 5000,
   })
 
-describe('unverified transactions in the pool', () => {
+describe('unverified transactions in the mempool', () => {
   const HONEST: Readonly<Record<string, (on: NodeChain) => Promise<Transaction>>> = {
     'the voter whose public credential they name': async (on) =>
       ballotOn(on, (await openElectionOn(on, 2)).uuid, 0).transaction,
@@ -86,7 +86,7 @@ describe('unverified transactions in the pool', () => {
 })
 
 describe("one party's valid transactions", () => {
-  it("leave a validator's motion space in the pool and in the next block, if they are drafts", async () => {
+  it("leave a validator's motion space in the mempool and in the next block, if they are drafts", async () => {
     const on = await aNodeChain({ mempool: { maxTransactions: 18 } })
     for (let number = 0; number < 18; number++) await offer(on, aNumberedDraft(on, number))
     assert.equal(await offer(on, aMotionOn(on)), 'accepted')
@@ -94,7 +94,7 @@ describe("one party's valid transactions", () => {
     assert.deepEqual(kinds, ['draft', 'motion'])
   })
 
-  it("leave an election's trustees space in the pool and in the next block, if they are rolls", async () => {
+  it("leave an election's trustees space in the mempool and in the next block, if they are rolls", async () => {
     const on = await aNodeChain({ mempool: { maxTransactions: 18 } })
     const rolls = Array.from({ length: 18 }, (_, i) => aPreparation(on.networkId, aDraft(), aRoll(i + 1)))
     await on.extend([rolls[0]!.draft])
@@ -104,7 +104,7 @@ describe("one party's valid transactions", () => {
     assert.deepEqual(kinds, ['rollChunk', rolls[0]!.keys[0]!.kind])
   })
 
-  it("leave a validator's motion space in the pool, if they are the ballots of several elections", async () => {
+  it("leave a validator's motion space in the mempool, if they are the ballots of several elections", async () => {
     const on = await aNodeChain({ mempool: { maxTransactions: 64 } })
     const voters = [57, 7, 1]
     for (const [i, { uuid }] of (await openElectionsOn(on, voters)).entries())

@@ -15,7 +15,7 @@ import { createManualClock } from '../../../support/basics/manual-clock.ts'
 
 const TAKEN: MempoolOutcome = { code: 'accepted', detail: '' }
 
-/** A line before a pool that accepts everything at once. */
+/** A line before a mempool that accepts everything at once. */
 function aLine() {
   const clock = createManualClock(1_735_689_600_000)
   const taken: { readonly from: string | undefined; readonly count: number }[] = []
@@ -39,7 +39,7 @@ function aLine() {
     },
   }
   const submissions = new SubmissionQueue({ clock, chain, mempool })
-  /** A block takes this many transactions out of the pool. */
+  /** A block takes this many transactions out of the mempool. */
   const block = (count: number): void => {
     mempool.ballots -= count
     commit({ block: { transactions: Array(count).fill({}) } } as unknown as CommittedBlock)

@@ -94,7 +94,7 @@ describe('the guard against floods:', () => {
         }
       })
 
-      it('ends a connection with a body in tiny chunks, also after the answer', async () => {
+      it('ends a connection with a body in tiny chunks, also after the response', async () => {
         assert.equal((await send(server.port, CHUNKED + chunks(258) + LAST)).parsed, 1)
         assert.equal((await send(server.port, CHUNKED, chunks(258) + LAST)).parsed, 1)
       })
@@ -114,7 +114,7 @@ describe('plain HTTP at a WebSocket port', () => {
   })
   after(() => server.stop())
 
-  it('gets one answer, as the health check of a proxy needs it', async () => {
+  it('gets one response, as the health check of a proxy needs it', async () => {
     for (const check of [GET, GET + GET, 'OPTIONS / HTTP/1.0\r\n\r\n', 'HEAD / HTTP/1.1\r\n\r\n'])
       assert.equal((await send(server.port, check)).answers, 1, check)
   })

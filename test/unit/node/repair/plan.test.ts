@@ -92,14 +92,14 @@ describe('the plan of a repair', () => {
     )
   })
 
-  it('rebuilds a lost record from the journal', () => {
+  it('rebuilds a lost record from the WAL', () => {
     for (const record of [missing, damaged]) {
       const steps = stepsOf({ database, journal, lastSigned: record })
       assert.deepEqual(steps, [{ act: 'write-record', recorded: slotAt(HEAD + 1) }])
     }
   })
 
-  it('T31 bars the height under way where the journal is lost, damaged, full or that of an older backup', () => {
+  it('T31 bars the height under way where the WAL is lost, damaged, full or that of an older backup', () => {
     const lost: readonly WalCondition[] = [
       missing,
       { ...damaged, height: undefined },

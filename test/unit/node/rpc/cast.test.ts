@@ -1,4 +1,4 @@
-/** A node's answers to voters who cast a ballot and wait for its proof. */
+/** A node's responses to voters who cast a ballot and wait for its proof. */
 import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../../core/base/index.ts'
 import { ballotId } from '../../../../core/election/index.ts'
@@ -13,7 +13,9 @@ import { CAST_LOOK_MS } from '../../../../node/rpc/limits.ts'
 import { aBallot, named } from '../../../support/ledger/ledger-builders.ts'
 import { anOpenElection, aRunningNetwork, electionAt } from '../../../support/node/node-network.ts'
 
-/** A request. `answer` appears when the node has answered: the outcome, and whether a valid proof followed. */
+/**
+ * A request. `answer` appears when the node has answered: the outcome, and whether a valid proof followed.
+ */
 interface Asked {
   answer?: readonly [code: string, isProved: boolean]
 }
@@ -51,7 +53,7 @@ async function aScene() {
   return { network, cast, stop: () => network.stopAll().then(() => client.stop()) }
 }
 
-describe('the answer to cast', () => {
+describe('the response to cast', () => {
   it('has the proof of a ballot, also if it is sent again, and the reason for a refusal', async () => {
     const { network, cast, stop } = await aScene()
     const [first, stranger] = [cast(0, 20_000), cast(7, 20_000)]

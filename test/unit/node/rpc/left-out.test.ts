@@ -41,7 +41,7 @@ function anElection() {
     },
     clock: { pause: async () => void pauses++ },
   }
-  /** Positions of the ballots in an answer. The node looks at two ballots at once. */
+  /** Positions of the ballots in a response. The node looks at two ballots at once. */
   const positions = async (
     from: number,
     signal = new AbortController().signal,
@@ -60,7 +60,7 @@ function anElection() {
   return { positions, close: () => closeElection(chain, uuid), pauses: () => pauses }
 }
 
-describe('the answer to a client that asks for the ballots a board has lost', () => {
+describe('the response to a client that asks for the ballots a board has lost', () => {
   it('has all of them from a position on, and none while the election is open', async () => {
     const { positions, close } = anElection()
     assert.deepEqual(await positions(0), [])

@@ -23,7 +23,7 @@ async function answered(on: NodeChain, request: LightRequest) {
   return blocks
 }
 
-describe("a node's answer to a light client", () => {
+describe("a node's response to a light client", () => {
   it('is the newest block, or that of the height that was asked for, and leads there from the genesis', async () => {
     const on = await aLongChain()
     const { genesis, networkId } = on

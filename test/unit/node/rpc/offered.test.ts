@@ -22,7 +22,7 @@ async function answerWith(known: readonly (OfferedTransaction | undefined)[]): P
   return sizes
 }
 
-describe('the answer with offered transactions', () => {
+describe('the response with offered transactions', () => {
   it('has those that the node knows, with their accelerators, in one batch', async () => {
     const bytes = Uint8Array.of(1)
     assert.deepEqual(await answerWith([{ bytes, accelerator: bytes }, undefined, { bytes }]), [2])

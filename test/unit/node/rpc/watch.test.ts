@@ -1,4 +1,4 @@
-/** A node's answers to clients that wait for a change. */
+/** A node's responses to clients that wait for a change. */
 import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../../core/base/index.ts'
 import { base58Digits } from '../../../../core/election/index.ts'
@@ -60,7 +60,7 @@ function aNode(chain: TestChain) {
 
 const named = ({ answer }: Asked): readonly string[] | undefined => answer?.changed.map(({ uuid }) => uuid)
 
-describe('the answer to watch', () => {
+describe('the response to watch', () => {
   it("adds a voter's proofs if they are small, and answers such requests first, a few at a time", async () => {
     const chain = aChain()
     const uuid = aMeetingWithCodes(chain).word(1)

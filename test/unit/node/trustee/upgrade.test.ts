@@ -10,7 +10,7 @@ import { aDraftOn, passTo, recordOn, startTrusteeOn } from '../../../support/tru
 
 const NAMES = ['A', 'B']
 
-/** Finalises the transactions in the pool that the ledger takes, and lets the trustees react. */
+/** Finalises the transactions in the mempool that the ledger takes, and lets the trustees react. */
 async function finaliseValid(on: NodeChain): Promise<void> {
   await on.clock.settle()
   const entries = [...on.mempool.entries()]

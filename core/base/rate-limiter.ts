@@ -16,7 +16,7 @@ export class RateLimiter {
     this.#levels = new LruMap(options.keys)
   }
 
-  /** Takes `amount` from the bucket of a key. Returns false and takes nothing if the bucket has too little. */
+  /** Takes `amount` from the bucket of a key. Returns false and takes nothing if it has too little. */
   consume(key: string, amount: number, nowMs: number): boolean {
     const known = this.#levels.get(key)
     const refilled =

@@ -16,14 +16,8 @@ import { NodeError } from '../error.ts'
 import { LOG_FORMATS, LOG_LEVELS, type LogFormat, type LogLevel } from '../system/log/levels.ts'
 import { MAX_TRUSTEE_MIN_VOTERS } from '../trustee/limits.ts'
 import { MAX_VERIFIER_THREADS } from '../verifier/limits.ts'
-import {
-  challengeAddress,
-  httpSockets,
-  PAGES_SETTINGS,
-  type PagesSettings,
-  pagesSettingErrors,
-  parseHttpListen,
-} from '../web/index.ts'
+import { httpSockets, parseHttpListen } from '../web/listen-address.ts'
+import { challengeAddress, PAGES_SETTINGS, type PagesSettings, pagesSettingErrors } from '../web/settings.ts'
 import {
   MAX_LISTEN_ADDRESSES,
   MAX_NAME_LENGTH,

@@ -226,7 +226,7 @@ def verify_receipt(chain, path):
     require(leads_to(counting_root, voter.ballotId, voter.place, voter.countingBranch, 21),
             "the ballot that counts is not the certified one")
     is_counted = voter.ballotId == tracker and number(phase) != VOID and not is_sealed(outline, 7)
-    return {"election": file.election, "tracker": file.tracker, "isCounted": is_counted}
+    return {"election": file.election, "tracker": file.tracker, "wasCounted": is_counted}
 
 if __name__ == "__main__":
     try:

@@ -137,8 +137,8 @@ describe('the light client in Python', () => {
   })
 
   it('verifies receipts, and says whether their ballots count', async () => {
-    assert.equal((await verifyReceipt(receipts[0]!)).isCounted, false)
-    assert.equal((await verifyReceipt(receipts[3]!)).isCounted, true)
+    assert.equal((await verifyReceipt(receipts[0]!)).wasCounted, false)
+    assert.equal((await verifyReceipt(receipts[3]!)).wasCounted, true)
   })
 
   it('rejects altered receipts', async () => {

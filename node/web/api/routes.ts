@@ -96,6 +96,7 @@ const ROUTES = Object.entries(ADDRESSES).map(([path, make]) => {
   }
 })
 
+const UNKNOWN_ADDRESS = `there is no such address; below api/ there are ${Object.keys(ADDRESSES).join(', ')}`
 /** The message for every error that is caused by this node or its network, and not by the request. */
 const UNAVAILABLE =
   'this node cannot answer now; try again in a minute, or ask the node of another institution'
@@ -161,8 +162,7 @@ async function answerAt(
   route: (typeof ROUTES)[number] | undefined,
   reading: ApiReader,
 ): ReturnType<Api> {
-  if (route === undefined)
-    return errorResponse('unknown-address', 'there is no such address; begin with api/elections.json')
+  if (route === undefined) return errorResponse('unknown-address', UNKNOWN_ADDRESS)
   try {
     const [, id = '', tracker = ''] = route.pattern.exec(address)!
     const content = await route.make(reading, id, tracker)

@@ -9,6 +9,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { join } from 'node:path'
+import { gzipSync } from 'node:zlib'
 import { genesisPeers } from '../../../apps/office/network/connection.ts'
 import { codesFolder } from '../../../apps/office/register/codes/codes-folder.ts'
 import type { WeightReport } from '../../../apps/office/register/codes/weight-report.ts'
@@ -260,6 +261,17 @@ describe('psephos audit', () => {
     assert.match(text.stdout, /A01 +yes/)
     assert.match(text.stdout, /All checks passed/)
   })
+
+  it('gives no verdict on a compressed archive, and says how to unpack it', () =>
+    inTemporaryDirectory(async (directory) => {
+      const file = join(directory, 'archive.bel.gz')
+      writeFileSync(file, gzipSync(readFileSync(VECTOR)))
+      for (const command of [['audit'], ['compare', VECTOR], ['count']]) {
+        const { exitCode, stdout, stderr } = await runCommand([...command, file])
+        assert.deepEqual([exitCode, stdout], [1, ''])
+        assert.match(stderr, /^error: file-malformed: .* is compressed; .*gunzip \S*archive\.bel\.gz\n$/)
+      }
+    }))
 
   it('reads files of any size', () =>
     inTemporaryDirectory(async (directory) => {

@@ -21,7 +21,12 @@ import { readInput, requireFree } from '../../files/read-write.ts'
 import { ARCHIVE_BYTES_MAX } from '../../limits.ts'
 import { sharedBytes, startAuditThreads } from '../../reading/archives/audit-threads.ts'
 import { readCompanion } from '../../reading/archives/companion.ts'
-import { openShared, sourceOfShared } from '../../reading/archives/file-source.ts'
+import {
+  openShared,
+  requireUnpacked,
+  type SharedArchive,
+  sourceOfShared,
+} from '../../reading/archives/file-source.ts'
 import { readProofs } from '../../reading/archives/proofs.ts'
 import type { TimedAudit } from '../../reading/archives/timed-audit.ts'
 
@@ -58,8 +63,13 @@ export async function auditFile(
   const size = about?.size ?? 0
   const threads = startAuditThreads(size, options.threads, true)
   const allocate = threads.count > 0 ? sharedBytes : undefined
+  const readArchive = async (): Promise<SharedArchive> => {
+    const read = await (isLarge ? openShared(file) : readInput(file, ARCHIVE_BYTES_MAX, allocate))
+    requireUnpacked(file, read)
+    return read
+  }
   const [archive, proofs, companion, { timedAudit }] = await Promise.all([
-    isLarge ? openShared(file) : readInput(file, ARCHIVE_BYTES_MAX, allocate),
+    readArchive(),
     readProofs(file, options.proofs),
     readCompanion(file),
     import('../../reading/archives/timed-audit.ts'),

@@ -9,6 +9,7 @@ import { OfficeError, ofFile } from '../../error.ts'
 import { readInput, requireFree, writeStacks } from '../../files/read-write.ts'
 import { ARCHIVE_BYTES_MAX, BALLOTS_IN_FILE_MAX } from '../../limits.ts'
 import { companionNote } from '../../reading/archives/companion.ts'
+import { requireUnpacked } from '../../reading/archives/file-source.ts'
 import { requireSound } from '../../reading/archives/require-sound.ts'
 import { readArchivedRankings } from '../../reading/ballots/archive.ts'
 import { archiveFacts } from './archive.ts'
@@ -34,6 +35,7 @@ export async function printBallots(
   await requireFree(out)
   // Read first, because the audit of an archive that is too large takes minutes.
   const bytes = await readInput(file, ARCHIVE_BYTES_MAX)
+  requireUnpacked(file, bytes)
   const { report, companion: checked } = await auditFile(file, {}, reporter)
   requireSound(file, report)
   const read = ofFile(file, readArchivedRankings(bytes, question))

@@ -1,5 +1,6 @@
 /** Provides random access to files that might be too large to fit in memory. */
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs'
+import { shell } from '../../../../core/base/index.ts'
 import { type ByteSource, readingAhead } from '../../../../core/election/audit/index.ts'
 import { OfficeError } from '../../error.ts'
 import { unreadable } from '../../files/read-write.ts'
@@ -7,6 +8,21 @@ import { unreadable } from '../../files/read-write.ts'
 /** How many bytes to read ahead. */
 const AHEAD_BYTES: number = 1024 * 1024
 
+/** The first bytes of a gzip file (RFC 1952), such as the download of the HTTP API. */
+const GZIP_START: readonly number[] = [0x1f, 0x8b, 0x08]
+
+/** Refuses a compressed archive, which would otherwise be judged as a damaged one. */
+export function requireUnpacked(path: string, archive: SharedArchive): void {
+  if (archive.length < GZIP_START.length) return
+  const start = sourceOfShared(archive).read(0, GZIP_START.length)
+  if (GZIP_START.every((byte, index) => start[index] === byte))
+    throw new OfficeError(
+      'file-malformed',
+      `${path} is compressed; unpack it, and name the unpacked file: ${shell`gunzip ${path}`}`,
+    )
+}
+
+/** Runs `use` with an archive's file open. */
 export function withFile<T>(path: string, use: (source: ByteSource) => T): T {
   let file: number
   try {
@@ -18,6 +34,7 @@ export function withFile<T>(path: string, use: (source: ByteSource) => T): T {
     const about = fstatSync(file)
     if (!about.isFile())
       throw new OfficeError('file-unreadable', `${path} is a directory, pipe or device; name a regular file`)
+    requireUnpacked(path, { path, file, length: about.size })
     return use(fileSource(path, file, about.size))
   } finally {
     closeSync(file)

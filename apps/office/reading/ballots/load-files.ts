@@ -9,6 +9,7 @@ import { readInput } from '../../files/read-write.ts'
 import { ARCHIVE_BYTES_MAX } from '../../limits.ts'
 import { listText } from '../../terminal/figures.ts'
 import { companionNote, readCompanion } from '../archives/companion.ts'
+import { requireUnpacked } from '../archives/file-source.ts'
 import { isZip } from '../tables/workbook.ts'
 import { isArchive } from './archive.ts'
 import { isAmong } from './cells.ts'
@@ -40,6 +41,7 @@ export async function loadFiles(
   const inputs: { file: string; path: string; bytes: Uint8Array }[] = []
   for (const file of files) {
     const bytes = await readInput(file, ARCHIVE_BYTES_MAX)
+    requireUnpacked(file, bytes)
     const path = await realpath(file).catch(() => file)
     if (inputs.some((input) => input.path === path))
       throw usageError(`${file} is given twice, so its ballots would count twice; give it once`)

@@ -115,7 +115,7 @@ describe('the architecture', () => {
   })
 
   it('lets only the signing frames, and the practice, approve a plan', () => {
-    const approving = PRODUCT.filter(({ text }) => /import \{[^}]*\bapprove\b|as Approved</.test(text))
+    const approving = PRODUCT.filter(({ text }) => /import \{[^}]*\bapprove\b|as ApprovedPlan</.test(text))
     assert.deepEqual(
       approving
         .map(({ path }) => path)

@@ -19,6 +19,7 @@ import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { electionCeremony } from '../../../core/ledger/index.ts'
 import { published } from '../../support/ledger/changes.ts'
+import { aDraftWith } from '../../support/ledger/companions.ts'
 import { agreeOn, declaring, RELEASE } from '../../support/ledger/endings.ts'
 import {
   aChain,
@@ -34,6 +35,7 @@ import {
   recordOf,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
+import { sealedSignatureBy } from '../../support/ledger/maker.ts'
 import { rollChunksBy, rollSignatureBy } from '../../support/ledger/roll-builders.ts'
 
 const DRAFT = aDraft()
@@ -202,6 +204,17 @@ describe('the tasks of an election', () => {
     assert.equal(lineOf(aSituation(chain, { voters: 3 }), 'codes'), 'codes: todo')
     extend(chain, [signatures[1]!])
     assert.equal(lineOf(aSituation(chain, { voters: 3 }), 'codes'), 'codes: done')
+  })
+
+  it('do not ask a restored desk to replace a roll that a colleague has signed', () => {
+    const chain = aChain()
+    const threeSign = aDraftWith({ provisions: { maker: true } }, { registrarThreshold: 3 })
+    const { draft, chunks } = aPreparation(chain.networkId, threeSign, aRoll(3))
+    extend(chain, [draft, ...chunks])
+    for (const registrar of [1, 2]) extend(chain, [sealedSignatureBy(chain, DRAFT.uuid, registrar, 3)])
+    const restored = aSituation(chain, { voters: 3 })
+    assert.equal(tasksOf(restored).find(({ id }) => id === 'codes')?.isOptional, true)
+    assert.equal(lineOf(restored, 'signatures'), 'signatures: awaited 1 registrar 3')
   })
 
   it('let two registrars who have both published codes agree on one list', () => {

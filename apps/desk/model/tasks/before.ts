@@ -177,9 +177,11 @@ function codesElsewhere(snapshot: ElectionSnapshot): TaskStatus {
   const { files, acceptedRoll } = snapshot
   if (files.roll === undefined && acceptedRoll !== undefined) return done('codes')
   const isReplaceable = mayReplaceRoll(snapshot) && !isCosigned(snapshot)
-  return isReplaceable && files.roll === undefined && files.voters !== undefined
-    ? toSign('codes', snapshot)
-    : blocked('codes', 'other-desk')
+  if (!isReplaceable || files.roll !== undefined || files.voters === undefined)
+    return blocked('codes', 'other-desk')
+  // A colleague who has signed the roll has its file, and can pass it on.
+  const isPassedOn = snapshot.rolls.some(({ signers }) => signers.length > 1)
+  return isPassedOn ? { ...todo('codes'), isOptional: true } : toSign('codes', snapshot)
 }
 
 /**

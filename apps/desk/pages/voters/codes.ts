@@ -76,7 +76,8 @@ async function show(
   const isOwn = task?.state === 'done' && snapshot.files.roll !== undefined
   const hasFile = isOwn && members[0]!.record.draft.registrars.length > 1
   const standing = isOwn ? request.texts.compare.done : t.ofOthers({ name: makerName(election) })
-  const text = task?.obstacle ? elections.obstacles[task.obstacle] : standing
+  const obstacle = task?.obstacle ?? (hasCodesElsewhere(snapshot) ? 'other-desk' : undefined)
+  const text = obstacle ? elections.obstacles[obstacle] : standing
   const plain = partNames(election).map((name, i) =>
     link(linkTo('roll', { election: uuid, ...(i > 0 && { register: 1 }) }), name),
   )

@@ -21,7 +21,7 @@ import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { localTime } from '../../office/format/local-time.ts'
 import { count, oneLine } from '../../office/format/text.ts'
 import { changedLines, courseFields } from '../../office/output/text/course.ts'
-import { withFile } from '../../office/reading/archives/file-source.ts'
+import { withArchiveFile } from '../../office/reading/archives/file-source.ts'
 import { auditText } from '../../office/reading/archives/timed-audit.ts'
 import { auditFailure, type VerifyOptions, verifyElection } from '../../office/reading/archives/verify.ts'
 import {
@@ -197,7 +197,7 @@ export async function runCompare(
   context: CommandContext,
 ): Promise<void> {
   const differences = orFail(
-    withFile(earlier, (before) => withFile(later, (after) => compareArchives(before, after))),
+    withArchiveFile(earlier, (before) => withArchiveFile(later, (after) => compareArchives(before, after))),
   )
   context.say(
     differences.length === 0

@@ -6,7 +6,7 @@ import { arrivingParts } from '../../../../core/election/index.ts'
 import { archiveTimestamp, type ElectionRecord } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
 import { oneLine } from '../../format/text.ts'
-import { withFile } from '../../reading/archives/file-source.ts'
+import { withArchiveFile } from '../../reading/archives/file-source.ts'
 import { archiveFacts } from './archive.ts'
 
 export interface DeclaredArchive {
@@ -26,7 +26,7 @@ export async function checkArchives(
   const names = isDirectory ? readdirSync(path).filter((name) => name.endsWith('.bel')) : []
   const found: DeclaredArchive[] = []
   for (const archive of isDirectory ? names.sort().map((name) => join(path, name)) : [path]) {
-    const uuid = withFile(archive, archiveFacts).election?.uuid
+    const uuid = withArchiveFile(archive, archiveFacts).election?.uuid
     const record = records.find(({ draft }) => draft.uuid === uuid)
     if (record === undefined) continue
     const fault = await faultOf(archive, record)

@@ -22,7 +22,14 @@ export function requireUnpacked(path: string, archive: SharedArchive): void {
     )
 }
 
-/** Runs `use` with an archive's file open. */
+/** Like {@link withFile}, but refuses a compressed archive. */
+export function withArchiveFile<T>(path: string, use: (source: ByteSource) => T): T {
+  return withFile(path, (source) => {
+    requireUnpacked(path, source.read(0, Math.min(source.length, GZIP_START.length)))
+    return use(source)
+  })
+}
+
 export function withFile<T>(path: string, use: (source: ByteSource) => T): T {
   let file: number
   try {
@@ -34,7 +41,6 @@ export function withFile<T>(path: string, use: (source: ByteSource) => T): T {
     const about = fstatSync(file)
     if (!about.isFile())
       throw new OfficeError('file-unreadable', `${path} is a directory, pipe or device; name a regular file`)
-    requireUnpacked(path, { path, file, length: about.size })
     return use(fileSource(path, file, about.size))
   } finally {
     closeSync(file)

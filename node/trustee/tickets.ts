@@ -161,8 +161,8 @@ export class TicketOpener {
     if (lists === undefined || cast === undefined || shuffles === undefined)
       return refuse('later', 'a list, ballot or shuffle of the tickets cannot be read yet')
     const ballots = cast.map(({ ballot }): AnyBallot => ballot)
-    const index = { networkId: this.#actor.networkId, election, exchange }
-    const proven = provenCiphertexts(index, { tickets: batch.tickets, lists, ballots, shuffles })
+    const context = { networkId: this.#actor.networkId, election, exchange }
+    const proven = provenCiphertexts(context, { tickets: batch.tickets, lists, ballots, shuffles })
     if (!proven.ok) return refuse('refused', `batch ${batch.number} of tickets: ${proven.error.detail}`)
     if (!equalBytes(proven.value, batch.ciphertexts))
       return refuse('refused', `batch ${batch.number} of tickets has other ciphertexts than were shuffled`)

@@ -26,7 +26,8 @@ export interface Administrator {
    *
    * An election without a `uuid` gets a random `id`, so state a `uuid` if you may plan again after a crash.
    * Times such as `+1h` then count from the call that first published it, and other content fails with
-   * `election-exists`. The id of a poll or of ballot papers follows from their content and times.
+   * `election-exists`. The id of a poll, of ballot papers, or of an election with exchanges follows from the
+   * content and times instead.
    */
   planDraft(
     draft: DraftFields | object,

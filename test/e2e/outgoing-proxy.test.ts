@@ -19,11 +19,11 @@ import { until } from './processes.ts'
 const FROM_PROXY = '127.0.0.2'
 
 const ASKING = `
-import { Provider } from './apps/enrolment/log-in/provider.ts'
+import { OidcProvider } from './apps/enrolment/log-in/provider.ts'
 const [issuer, cases] = JSON.parse(process.argv[1])
 for (const variables of cases) {
   Object.assign(process.env, { NO_PROXY: '' }, variables)
-  const provider = new Provider({ issuer, clientId: 'a', clientSecret: 'b', scopes: [], claims: [], acr: [] })
+  const provider = new OidcProvider({ issuer, clientId: 'a', clientSecret: 'b', scopes: [], claims: [], acr: [] })
   const asked = provider.keys().then(() => provider.trySecret(issuer))
   console.log(await asked.then(() => 'ok', ({ fault }) => fault))
 }`

@@ -4,7 +4,7 @@ import { bundleForBrowsers, loadedFirst } from '../../support/source/bundle.ts'
 
 const ENTRY = { path: 'client/pages.ts' }
 /** A page that only votes never loads the verdicts and iterators. */
-const VOTING = { ...ENTRY, without: ['*/questions/follow.ts'] }
+const VOTING = { ...ENTRY, without: ['*/queries/follow.ts'] }
 /** What those add, compressed. */
 const FOLLOWING_GZIP_BYTES_MAX = 33_000
 /** What a voting page loads that dials WebSockets, compressed: a second at 2.5 Mbit/s. */
@@ -144,7 +144,7 @@ describe('the library for pages', () => {
     )
     for (const text of [
       "export { verifyReceipt } from './client/voting/receipt.ts'",
-      "export { readStanding } from './client/queries/ballots.ts'",
+      "export { readBallotStatus } from './client/queries/ballots.ts'",
       "export { readResult } from './client/queries/results.ts'",
     ]) {
       const { files } = await bundleForBrowsers({ text })

@@ -107,7 +107,7 @@ export const SECRETS: Readonly<Record<string, ChallengeRow>> = {
       [{ election: the.text('uuids'), credential: the.bytes('tickets') }],
       the.bytes('salt'),
     ),
-  "the tickets in a desk's receipt": (the) =>
+  "the tickets in an enrolment server's receipt": (the) =>
     ticketsHash([
       {
         election: the.text('uuids'),
@@ -117,7 +117,7 @@ export const SECRETS: Readonly<Record<string, ChallengeRow>> = {
       },
     ]),
   'the verifier of a log-in (PKCE)': (the) =>
-    new LogInStates(the.either("desk's key", DESK_KEY, new Uint8Array(32).fill(1)), () => 0).open(
+    new LogInStates(the.either("enrolment server's key", DESK_KEY, new Uint8Array(32).fill(1)), () => 0).open(
       the.either('state', STATES[0]!, STATES[1]!),
     )?.verifier,
   'the uuid of an exchange': (the) => exchangeUuid(the.text('election'), the.number('number')),

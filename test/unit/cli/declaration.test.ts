@@ -280,7 +280,7 @@ describe('the declaration of a result', () => {
       await succeeds(run('records', id, '--html', path('report.html')))
       assert.match(
         textOf(path('report.html')),
-        /Signed by: registrar 1, registrar 2 .*Zoe takes the seat of registrar 2\. .*Signed by: registrar 1, Zoe /,
+        /Signed by: registrar 1, Zoe .*For all motions .*Signed by: registrar 1, registrar 2 .*Zoe takes the seat of registrar 2\./,
       )
     })
   })

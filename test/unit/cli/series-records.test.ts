@@ -1,6 +1,8 @@
 /** The one report, export and verification of several ballot papers and of a meeting. */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
+import { html } from '../../../apps/office/format/html.ts'
+import { sharedStatements, withoutStatements } from '../../../apps/office/output/report/statements.ts'
 import { memberUuid } from '../../../core/ledger/index.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import {
@@ -48,10 +50,34 @@ describe('the records of a series', () => {
         text,
         new RegExp(`Corrected.*Referendum.*registrars cancelled.*copy is the election ${COPY}`, 's'),
       )
-      assert.equal(text.match(/If only one person votes/g)?.length, 1)
+      for (const shared of [
+        /If only one person votes/g,
+        /Voting from/g,
+        /Standstills of/g,
+        /For all current/g,
+      ])
+        assert.equal(text.match(shared)?.length, 1, shared.source)
+      assert.match(
+        text,
+        /For all current ballot papers.*North: the version before the correction\s*The registrars cancelled/s,
+      )
       await run('records', uuids[1]!, '--html', path('one.html'), '--language', 'de')
       assert.match(await textOf(path('one.html')), /abgesagt.*Unterschrieben von.*Antrag unterschrieben/s)
     })
+  })
+
+  it('keep an act under its paper if the other papers have fewer that read alike', () => {
+    const none = sharedStatements([])
+    const [two, one] = [2, 1].map((length) => ({
+      ...none,
+      acts: Array.from({ length }, () => html`Replaced`),
+    }))
+    const shared = sharedStatements([two!, one!])
+    const parts = [shared, withoutStatements(two!, shared), withoutStatements(one!, shared)]
+    assert.deepEqual(
+      parts.map(({ acts }) => acts.length),
+      [1, 1, 0],
+    )
   })
 
   it("do not take a meeting's roster for a vote", () => {

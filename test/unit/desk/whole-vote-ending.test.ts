@@ -88,5 +88,7 @@ describe('the end of several ballot papers', () => {
       assert.match(shown(await browser.send('declaration', { election })), /Open the report/)
       const report = shown(await browser.open(`series-report?election=${election}&open=yes`))
       assert.match(report, /4 of 4\. The vote at a glance.*Katherine Voss Elected A lot decided/)
+      for (const shared of [/If plans change/g, /Declaration of the result\./g, /It is final/g])
+        assert.equal(report.match(shared)?.length, 1, shared.source)
     }))
 })

@@ -12,12 +12,17 @@ import { type Html, html, listed } from '../../format/html.ts'
 import { lineHtml } from './custody.ts'
 import type { ReportLocale } from './locale.ts'
 
-/** Returns nothing visible for a short election without provisions, changes and standstills. */
-export function changesHtml({ read: { record }, genesis }: ElectionRecords, locale: ReportLocale): Html {
+export type ChangeStatements = Readonly<
+  Record<'notes' | 'provisions' | 'acts' | 'standstills', readonly Html[]>
+>
+
+export function changeStatements(
+  { read: { record }, genesis }: ElectionRecords,
+  locale: ReportLocale,
+): ChangeStatements {
   const { changes, texts } = locale
-  const { headings } = changes.changes
   const { draft, board, course } = record
-  const history = agreedActs(record, genesis, changes).map(({ text, signers }) => {
+  const acts = agreedActs(record, genesis, changes).map(({ text, signers }) => {
     const signed = signers.length === 0 ? undefined : html`<br>${texts.changes.signedBy} ${listed(signers)}`
     return html`${lineHtml(text)}${signed}`
   })
@@ -32,11 +37,29 @@ export function changesHtml({ read: { record }, genesis }: ElectionRecords, loca
     ...(isUnrecorded ? [texts.changes.unrecorded] : []),
     ...(canHaveRested ? [texts.changes.rests] : []),
   ]
+  return {
+    notes: notes.map(lineHtml),
+    provisions: provisionLines(record, changes).map(lineHtml),
+    acts,
+    standstills: standstillLines(record, changes).map(lineHtml),
+  }
+}
+
+/** Returns nothing visible for a short election without provisions, changes and standstills. */
+export function changesHtml(
+  records: ElectionRecords,
+  locale: ReportLocale,
+  { notes, provisions, acts, standstills }: ChangeStatements = changeStatements(records, locale),
+): Html {
+  const { changes } = locale
+  const { headings } = changes.changes
+  const { record } = records.read
+  const allActs = agreedActs(record, records.genesis, changes).length
   return html`${[
-    ...notes.map((line) => html`<p>${lineHtml(line)}</p>`),
-    listUnder(headings.provisions, provisionLines(record, changes).map(lineHtml)),
-    listUnder(agreedHeading(record, history.length, changes), history),
-    listUnder(headings.standstills, standstillLines(record, changes).map(lineHtml)),
+    ...notes.map((line) => html`<p>${line}</p>`),
+    listUnder(headings.provisions, provisions),
+    listUnder(agreedHeading(record, allActs, changes), acts),
+    listUnder(headings.standstills, standstills),
   ]}`
 }
 

@@ -3,20 +3,21 @@
  * electorate. Like the report in `page.ts`, it is one self-contained HTML file.
  */
 
-import { addFigures, custodyOf, type ElectionFigures, gapInSum } from '../../../../client/index.ts'
+import { addFigures, type ElectionFigures, gapInSum } from '../../../../client/index.ts'
 import { decide } from '../../../../client/verdict/index.ts'
 import { assert, shell } from '../../../../core/base/index.ts'
 import { type Html, html, userText } from '../../format/html.ts'
 import { changesHtml } from './changes.ts'
 import { auditErrorHtml, outcomeText } from './checks.ts'
-import { custodyHtml, lineHtml } from './custody.ts'
+import { lineHtml } from './custody.ts'
 import { proseHtml } from './drawing.ts'
 import { exceptionsIn, figuresOf, pair, type ReportContent } from './figures.ts'
 import { isolated, type ReportLocale } from './locale.ts'
 import { overviewHtml } from './overview.ts'
 import { reportFile } from './page.ts'
 import { resultSections } from './result.ts'
-import { finalityHtml, statusHtml } from './rules.ts'
+import { finalityHtml } from './rules.ts'
+import { type ReportStatements, statementsOf } from './statements.ts'
 
 export interface PollContent {
   readonly id: string
@@ -100,29 +101,24 @@ function standing(counted: number, electorates: number, { texts }: ReportLocale)
   return counted === electorates ? texts.poll.complete : texts.poll.partial({ counted, all: electorates })
 }
 
-/** Says who can decrypt an election's ballots. */
-export function keyHoldersHtml({ chain }: ReportContent, locale: ReportLocale): Html {
-  return html`${chain && custodyHtml(custodyOf(chain.records.read, chain.records.genesis), locale.custody)}`
-}
-
-/** Renders one electorate of a poll, or one member of a series. Leaves out key holders that are `stated`. */
+/** Renders one electorate of a poll, or one member of a series. */
 export function partSection(
   content: ReportContent,
   figures: ElectionFigures,
   locale: ReportLocale,
-  stated?: Html,
+  statements: ReportStatements = statementsOf(content, locale),
 ): Html {
-  const holders = keyHoldersHtml(content, locale)
+  const { status, holders } = statements
   const { chain, board, problem } = content
   const hash = board?.facts.hash
   const isCorrected = chain?.records.read.record.course?.successor !== undefined
   const isUnused = isCorrected && figures.ballots === 0 && !figures.paper?.struck && !figures.result
   const outcome =
     problem === undefined ? board && outcomeText(board.audit, locale) : auditErrorHtml(problem, locale)
-  return html`<p><strong>${chain && statusHtml(chain.records.read.record, locale)}</strong> ${outcome}</p>
+  return html`${status.length > 0 || outcome ? html`<p>${status} ${outcome}</p>` : undefined}
     ${isUnused ? undefined : figuresHtml(figures, [content], locale)}
-    ${holders.text === stated?.text ? undefined : holders}
+    ${holders}
     <table class="pairs hashes"><tbody>${pair(locale.texts.rules.identifier, html`<code>${figures.uuid}</code>`)}
     ${hash && pair(locale.texts.evidence.record, html`<code>${hash}</code>`)}</tbody></table>
-    ${chain && changesHtml(chain.records, locale)}`
+    ${chain && changesHtml(chain.records, locale, statements)}`
 }

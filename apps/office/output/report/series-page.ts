@@ -11,8 +11,8 @@ import { callsHtml, figuresOf, type ReportContent } from './figures.ts'
 import { isolated, type ReportLocale } from './locale.ts'
 import { overviewHtml, overviewPaper } from './overview.ts'
 import { reportFile } from './page.ts'
-import { keyHoldersHtml, partSection } from './poll-page.ts'
-import { networkAndTime } from './rules.ts'
+import { partSection } from './poll-page.ts'
+import { type ReportStatements, sharedStatements, statementsOf, withoutStatements } from './statements.ts'
 
 type Member = ReportContent & Required<Pick<ReportContent, 'chain'>>
 
@@ -33,20 +33,17 @@ export function seriesPage(
   const all = votes.length + missing.length
   const standing = naming(texts.poll.notSound, unsound) ?? t.standing({ counted: all - open.length, all })
   const verdict = html`<strong>${standing}</strong> ${naming(texts.poll.without, open)}`
-  // The roster and corrected papers come last, so that sections and papers have the same numbers.
   const current = members.filter((_, i) => votes.includes(records[i]!))
-  const ordered = [...current, ...members.filter((one) => !current.includes(one))]
+  const others = members.filter((one) => !current.includes(one))
   const papers = [
     ...current.map((member, i) => overviewPaper(votes[i]!, locale, figuresOf(member, locale))),
     ...missing.map((name) => ({ name, state: locale.results.series.missing })),
   ]
   const descriptions = new Set(current.map((member) => figuresOf(member, locale).description))
   const [description = ''] = kind === 'papers' && descriptions.size === 1 ? descriptions : []
-  const holders = current.map((member) => keyHoldersHtml(member, locale))
-  const shared = {
-    description,
-    holders: holders.every(({ text }) => text === holders[0]!.text) ? holders[0] : undefined,
-  }
+  const statements = sharedStatements(current.map((member) => statementsOf(member, locale)))
+  const sectionOf = (member: Member): Html => memberSection(member, { description, statements }, locale)
+  const changes = current[0] && changesHtml(current[0].chain.records, locale, statements)
   const figures = { name, description }
   const called = callsHtml(calls, locale)
   return reportFile(
@@ -61,8 +58,11 @@ export function seriesPage(
     },
     [
       papers.length === 0 ? undefined : overviewHtml(papers, locale),
-      shared.holders,
-      ...ordered.map((member) => memberSection(member, shared, locale)),
+      html`${statements.period}${statements.status.map((line) => html`<p>${line}</p>`)}${statements.holders}`,
+      // The current papers come first, so that sections and papers have the same numbers.
+      ...current.map(sectionOf),
+      changes?.text.trim() ? html`<section><h2>${t.shared[kind]}</h2>${changes}</section>` : undefined,
+      ...others.map(sectionOf),
       called && html`<section><h2>${texts.calls.title}</h2>${called}</section>`,
       html`<section><h2>${texts.evidence.how}</h2>
 <p>${t.story}</p>
@@ -74,18 +74,24 @@ psephos records IDENTIFIER --html report.html --genesis genesis.json --peer ADDR
   )
 }
 
-/** The parts that all members share, and that the first page states once. */
+/** The parts that all current members share, and that the report states once. */
 interface SharedParts {
   readonly description: string
-  readonly holders: Html | undefined
+  readonly statements: ReportStatements
 }
 
 function memberSection(member: Member, shared: SharedParts, locale: ReportLocale): Html {
   const { chain } = member
   const figures = figuresOf(member, locale)
   const description = figures.description === shared.description ? undefined : proseHtml(figures.description)
-  const content = isRoster(chain.records.read.record)
+  const { record } = chain.records.read
+  const own = withoutStatements(statementsOf(member, locale), shared.statements)
+  const content = isRoster(record)
     ? changesHtml(chain.records, locale)
-    : html`${networkAndTime(chain, locale)}${partSection(member, figures, locale, shared.holders)}`
-  return html`<section><h2>${userText(figures.name)}</h2>${description}${content}</section>`
+    : html`${own.period}${partSection(member, figures, locale, own)}`
+  const title =
+    record.course?.successor === undefined
+      ? userText(figures.name)
+      : lineHtml(locale.texts.series.corrected({ name: isolated(figures.name) }))
+  return html`<section><h2>${title}</h2>${description}${content}</section>`
 }

@@ -114,7 +114,9 @@ function callOf(
     format.names(answers.map((answer) => name(answerNames(question)[answer]!))),
   ]
   const [winners, tie] = [winnersOf(verdict), openTieOf(verdict)]
-  if (winners?.length) return { tone, label: isProvisional ? t.leading : t.elected, lines: named(winners) }
+  // The winner of a tie has no lead.
+  const undeclared = tieBreakerOf(verdict) ? t.provisional : t.leading
+  if (winners?.length) return { tone, label: isProvisional ? undeclared : t.elected, lines: named(winners) }
   if (winners && tie) return { tone: 'open', label: t.tie, lines: named(tie.answers) }
   const isOpen = ['nobody', 'no-quorum'].includes(verdict.status)
   return { tone: isOpen ? 'open' : tone, label: isProvisional ? t.provisional : undefined, lines: headline }

@@ -167,7 +167,9 @@ export function lapsesAt({ record, request: { expiresAt, change } }: AnyRequeste
   // From protocol version 5 on, a count waits for a request that lacks signatures.
   const holdsCount = applies('endings', record) && change.kind !== 'open' && change.kind !== 'close'
   const end = countDeadline(record, holdsCount) ?? (holdsCount ? Infinity : closingOf(record))
-  return Math.min(expiresAt, end, change.kind === 'move' ? change.to : Infinity)
+  // The network gives out no code after the closing, even while the count waits.
+  const codesEnd = 'spare' in change && applies('removals', record) ? closingOf(record) : Infinity
+  return Math.min(expiresAt, end, codesEnd, change.kind === 'move' ? change.to : Infinity)
 }
 
 /** Returns the requests of these elections that can still be signed, whatever their act. */

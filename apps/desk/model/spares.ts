@@ -141,6 +141,7 @@ export async function changedRegisterOf(election: PublishedElection): Promise<Vo
 }
 
 export interface SpareLetter extends Pick<VoterChangeRow, 'state' | 'requests'> {
+  readonly isProxy: boolean
   /** Undefined unless the letter is valid in all of the person's elections. */
   readonly number: number | undefined
   readonly name: string | undefined
@@ -149,10 +150,11 @@ export interface SpareLetter extends Pick<VoterChangeRow, 'state' | 'requests'> 
 /** Returns the spare letter of each change of a voter, by `requestId`. Empty if this desk has no register. */
 export async function spareLettersOf(election: PublishedElection): Promise<ReadonlyMap<string, SpareLetter>> {
   const letters = new Map<string, SpareLetter>()
-  for (const { person, spare, state, requests } of (await changedRegisterOf(election))?.changes ?? []) {
+  for (const { kind, person, spare, state, requests } of (await changedRegisterOf(election))?.changes ?? []) {
     const letter = {
       number: state === 'made' ? spare : undefined,
       name: person && labelOf(person),
+      isProxy: kind === 'proxy',
       state,
       requests,
     }

@@ -120,6 +120,9 @@ describe('spare codes at the desk', () => {
       assert.match(batch, /Ben/)
       const tasks = await browser.open(`election?election=${election}`)
       assert.match(words(tasks), /Give spare letter 1 to \W*Ada.*Responsible: \W*registrar 1/)
+      const spares = words(await browser.open(`spares?election=${election}`))
+      assert.equal(spares.match(/Give spare letter/g)?.length, 1)
+      assert.match(spares, /Give spare letter 1 to \W*Ada.*This is done.*Name of the voter/)
       const done = formFields(tasks.text).done!
       assert.doesNotMatch(words(await browser.send('election', { election, done })), /Give spare letter/)
       const [spare] = codes(election, 'spare-codes.csv')

@@ -2,6 +2,7 @@
 import { changeText, courseLines, withdrawalLines } from '../../../../client/changes/index.ts'
 import { applies, closingOf, hasCountBegun, isVoid, openingOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import { textOf } from '../../../office/diagnostics/message.ts'
 import { type Html, type HtmlPart, html, userText } from '../../../office/format/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
 import type { SignatureRequest } from '../../../office/reading/chain/requests.ts'
@@ -132,8 +133,11 @@ export async function subjectOf(
     return files.paper?.atRisk ? texts.paper.atRisk({ count: files.paper.atRisk }) : undefined
   if (request === undefined) return undefined
   const { record, asked, kind } = request
-  const { number, name } = files.spareLetters?.get(request.id) ?? {}
-  if (id === 'spare-letter') return number && name ? t.giveSpare({ number, name }) : undefined
+  const { number, name, isProxy = false } = files.spareLetters?.get(request.id) ?? {}
+  if (id === 'spare-letter')
+    return number && name
+      ? textOf((all) => all.spares.handOut({ number, name, isProxy }), texts.tag)
+      : undefined
   if (kind === 'unstrike') return html`${texts.plans.requests}: ${texts.unstrike.agreed}`
   if (asked === undefined)
     return record.draft.uuid !== uuid && (kind === 'motion' || request.follows)

@@ -1,4 +1,5 @@
 /** Offers the clerk's next task on the page where the last one has ended, which saves the way by the task list. */
+import type { Html } from '../../../office/format/html.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { isOwnKey } from '../../model/tasks/task.ts'
 import { type VoteTask, voteTasks } from '../../model/tasks/vote.ts'
@@ -6,7 +7,7 @@ import { loadVote } from '../../model/vote.ts'
 import { stack } from '../frame/components.ts'
 import { PLAN_FIELD } from '../frame/signing.ts'
 import { inZone } from '../frame/subject.ts'
-import type { DeskPage } from '../page.ts'
+import type { DeskPage, DeskPageRequest } from '../page.ts'
 import { dueHtml } from './due.ts'
 import { addressOf } from './task-parts.ts'
 
@@ -15,29 +16,42 @@ const isFollowUp = ({ request }: VoteTask): boolean => request?.missing === 0
 /** A field, a main button or an error of the page itself. The next task then stands below the page. */
 const OWN_WORK = /<label class="field"|<button type="submit"(?![^>]* class=)|class="(?:button|mistakes)"/
 
+/** A plan to sign, or a task that the page has placed itself. */
+const OWN_TASK = new RegExp(`name="${PLAN_FIELD}"|id="due"`)
+
 /** Adds the next task to a page, unless the clerk does that task there, or the page asks for a signature. */
 export function withNextTask(page: DeskPage): DeskPage {
   const show: DeskPage['show'] = async (request) => {
     const screen = await page.show(request)
     if (!('body' in screen) || screen.isWaiting) return screen
     const body = stack(screen.body)
-    const vote =
-      !body.text.includes(`name="${PLAN_FIELD}"`) && (await loadVote(request, request.query.election ?? ''))
-    if (!vote) return screen
-    const isHere = (task: VoteTask<DeskElection>): boolean =>
-      addressOf(task.election, task)?.startsWith(`${page.path}?`) === true
-    // The maker of the codes finishes a follow-up on the page of its act.
-    // The page of the codes has its own button for the backup.
-    const next = voteTasks(vote).due.find(
-      (task) =>
-        task.state === 'todo' &&
-        task.id !== 'save-codes' &&
-        (!isFollowUp(task) ||
-          (isHere(task) && isOwnKey(vote.current.snapshot, task.request!.record.roll!.registrar))),
-    )
-    if (next === undefined || (isHere(next) && !isFollowUp(next))) return screen
-    const due = await dueHtml(inZone(request, vote.current.timeZone), vote, [next])
-    return { ...screen, body: OWN_WORK.test(body.text) ? [body, due] : [due, body] }
+    const next = !OWN_TASK.test(body.text) && (await nextTaskOn(request, page.path))
+    if (!next) return screen
+    return { ...screen, body: OWN_WORK.test(body.text) ? [body, next.due] : [next.due, body] }
   }
   return { ...page, show }
+}
+
+export interface OfferedTask {
+  readonly task: VoteTask<DeskElection>
+  readonly due: Html
+}
+
+/** Draws the task that the page `path` offers next; undefined if it offers none. */
+export async function nextTaskOn(request: DeskPageRequest, path: string): Promise<OfferedTask | undefined> {
+  const vote = await loadVote(request, request.query.election ?? '')
+  if (!vote) return undefined
+  const isHere = (task: VoteTask<DeskElection>): boolean =>
+    addressOf(task.election, task)?.startsWith(`${path}?`) === true
+  // The maker of the codes finishes a follow-up on the page of its act.
+  // The page of the codes has its own button for the backup.
+  const next = voteTasks(vote).due.find(
+    (task) =>
+      task.state === 'todo' &&
+      task.id !== 'save-codes' &&
+      (!isFollowUp(task) ||
+        (isHere(task) && isOwnKey(vote.current.snapshot, task.request!.record.roll!.registrar))),
+  )
+  if (next === undefined || (isHere(next) && !isFollowUp(next))) return undefined
+  return { task: next, due: await dueHtml(inZone(request, vote.current.timeZone), vote, [next]) }
 }

@@ -17,6 +17,7 @@ import { findPeople, looksLikeCode } from '../../model/paper/search.ts'
 import { votersHomeOf } from '../../model/spares.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
 import { electionPage } from '../elections/election-page.ts'
+import { nextTaskOn, type OfferedTask } from '../elections/next-task.ts'
 import { formOf, type SubmittedForm, withFields } from '../forms.ts'
 import { actions, details, heading, lead, list, paragraph, withLink } from '../frame/components.ts'
 import { button, checkbox, choices, electionForm, field, hidden } from '../frame/fields.ts'
@@ -51,7 +52,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
   const register = id === undefined ? undefined : await signersRegister(election)
   const row = register?.changes.find(({ requests }) => requests.includes(id!))
   const voter = row && isJoinable(row) && register!.find(row.person!)
-  if (!voter) return screenOf(request, election)
+  if (!voter) return screenOf(request, election, {}, undefined, await nextTaskOn(request, 'spares'))
   const fields = { voter: toHex(voter.credentialOf()), cause: row.kind === 'replace' ? 'lost' : row.kind }
   const form = withFields(formOf(new FormData()), fields)
   return takeDecision(request, election, form, (errors) => screenOf(request, election, errors))
@@ -66,6 +67,7 @@ async function screenOf(
   election: DeskElection,
   errors: FieldErrors = {},
   form?: SubmittedForm,
+  next?: OfferedTask,
 ): Promise<DeskScreen> {
   const { texts } = request
   const { uuid } = election
@@ -74,13 +76,21 @@ async function screenOf(
     return { title, body: paragraph(textOf((all) => all.spares.fixed, texts.tag)) }
   const register = await signersRegister(election)
   if (register === undefined) return { title, body: noRegisterHtml(request, election) }
+  // The task of handing out a letter takes the place of its row.
+  const isDue = ({ requests }: VoterChangeRow): boolean =>
+    next?.task.id === 'spare-letter' && requests.includes(next.task.request!.id)
+  const due = register.changes.some(isDue) && next!.due
   const rows = register.changes.toReversed().map((row) => {
+    if (isDue(row)) return undefined
     const text = textOf(entryText(row), texts.tag)
     const signing = linkTo('spares', { election: uuid, request: row.requests[0]! })
     return isJoinable(row) ? withLink(text, signing, t.review) : text
   })
   // The waiting changes and the latest made one stand first.
   const current = register.changes.filter(({ state }) => state === 'waiting').length + 1
+  const [latest, earlier] = [rows.slice(0, current), rows.slice(current)].map((some) =>
+    some.filter((row) => row !== undefined),
+  )
   const hasSpares = recordsOf(election).some(givesCodes)
   const isAdding =
     form?.text('cause') === 'add' ||
@@ -88,12 +98,14 @@ async function screenOf(
   return {
     title,
     errors,
+    statesDeadline: due !== false,
     notices: unseenProblems(register).map(({ code, message }) => ({
       rank: 'act',
       content: paragraph(textOf(message, texts.tag), { 'data-code': code }),
     })),
     body: [
-      rows.slice(0, current).map(lead),
+      due,
+      latest!.map(lead),
       rows.length > 0 &&
         hasDigits(election.snapshot) &&
         paragraph(textOf((all) => all.returnCodes.handOut, texts.tag)),
@@ -106,7 +118,7 @@ async function screenOf(
           isAdding,
         ),
       hasSpares && paragraph(t.unused({ count: register.lettersLeft })),
-      rows.length > current && list(rows.slice(current), 'rows'),
+      earlier!.length > 0 && list(earlier!, 'rows'),
     ],
   }
 }

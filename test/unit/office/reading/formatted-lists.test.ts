@@ -310,7 +310,7 @@ describe('an election for which release 0.5 read 00042 instead of M00042', () =>
         assert.match(warnings.join(), warning)
         const { body } = await previewScreen(
           { texts: await textsFor('en') } as never,
-          { uuid: '', folder: { path }, members: [], situation: { members: [] } } as never,
+          { uuid: '', folder: { path }, members: [], snapshot: { members: [] } } as never,
           { people: added.map((one) => ({ ...one, about: '' })), absent: [] } as never,
           { version: 1, waiting: [], sent: [], unclear: [], offered: { file: 'voters.xlsx', options: {} } },
         )

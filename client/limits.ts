@@ -264,9 +264,9 @@ export const EXCHANGES_MAX = 256
  * How long an enrolment server may take to answer. The server waits for no other service, but may be busy on
  * the last day of enrolment.
  */
-export const DESK_TIMEOUT_MS = 20_000
+export const ENROLMENT_TIMEOUT_MS = 20_000
 /** Maximum bytes of an enrolment server's response, which contains only some addresses and signatures. */
-export const DESK_RESPONSE_BYTES_MAX: number = 64 * 1024
+export const ENROLMENT_RESPONSE_BYTES_MAX: number = 64 * 1024
 
 // ---- records
 // -----------------------------------------------------------------------------------------------------------

@@ -108,7 +108,7 @@ export const MAX_LIGHT_BLOCKS = 64
 // ---- connections ----------------------------------------------------------------------------------------------------------
 /**
  * Maximum number of open connections: enough for 200 validators, observers and a hundred clients. Above
- * this number, `room.ts` chooses a connection to close.
+ * this number, `connection-pruning.ts` chooses a connection to close.
  */
 export const MAX_CONNECTIONS = 512
 /**
@@ -118,9 +118,9 @@ export const MAX_CONNECTIONS = 512
  */
 export const CONNECTIONS_SHARE_OF_HOST: number = MAX_CONNECTIONS / 4
 /**
- * Maximum number of connections per persistent peer that `room.ts` protects from being closed. A persistent
- * peer is one that we stay connected to, such as a validator. A peer can have several connections, because
- * both sides may dial at the same time, and may dial again after a restart.
+ * Maximum number of connections per persistent peer that `connection-pruning.ts` protects from being closed.
+ * A persistent peer is one that we stay connected to, such as a validator. A peer can have several
+ * connections, because both sides may dial at the same time, and may dial again after a restart.
  */
 export const MAX_CONNECTIONS_PER_PERSISTENT_PEER = 4
 /**

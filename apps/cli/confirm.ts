@@ -49,7 +49,7 @@ export async function requireApproval<P extends ActPlan>(
  * Asks one question for each of an act's warnings. Fails with the `advice` of the first that the user
  * declines.
  */
-export async function requireAnswers<P extends ActPlan>(
+export async function confirmWarnings<P extends ActPlan>(
   prompter: Prompter,
   plan: P,
   questions: readonly { readonly text: string; readonly advice: string; readonly needsYes: boolean }[],

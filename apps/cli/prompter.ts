@@ -1,5 +1,5 @@
 /** The questions that a command can ask at the terminal. */
-import type { AskPassphrase } from '../../node/home/index.ts'
+import type { PassphraseProvider } from '../../node/home/index.ts'
 import type { Reporter } from '../office/diagnostics/reporter.ts'
 
 export interface Prompter extends Reporter {
@@ -14,5 +14,5 @@ export interface Prompter extends Reporter {
    * Returns a function that asks for a passphrase. `of` describes what the passphrase unlocks, such as `the
    * keys in ./home`.
    */
-  passphrase(of: string): AskPassphrase
+  passphrase(of: string): PassphraseProvider
 }

@@ -5,7 +5,7 @@
  */
 
 import * as z from 'zod'
-import { deskKeyBytes, isSigned } from '../../client/index.ts'
+import { isSigned, serverKeyBytes } from '../../client/index.ts'
 import { fromHex, fromJson, toHex } from '../../core/base/index.ts'
 import {
   PRIVATE_KEY_BYTES,
@@ -70,7 +70,7 @@ export async function createEnrolmentKey(
   const network = toHex(trust.networkId)
   const privateKey = systemRandom(PRIVATE_KEY_BYTES)
   const key = { publicKey: toHex(publicKeyOf(privateKey)), registrar, until }
-  const signature = toHex(sign(deskKeyBytes(network, election, key), signingKey.privateKey))
+  const signature = toHex(sign(serverKeyBytes(network, election, key), signingKey.privateKey))
   const file: z.infer<typeof FILE> = {
     kind: 'psephos enrolment desk',
     network,
@@ -122,7 +122,7 @@ export function parseEnrolmentKey(
   const privateKey = fromHex(secret, PRIVATE_KEY_BYTES)!
   const isWhole =
     toHex(publicKeyOf(privateKey)) === key.publicKey &&
-    isSigned(deskKeyBytes(network, election, key), key.signature, key.registrar)
+    isSigned(serverKeyBytes(network, election, key), key.signature, key.registrar)
   if (!isWhole) throw wrong('was altered: make a new one with psephos enrolment key')
   return { ...key, privateKey }
 }

@@ -10,7 +10,7 @@ const LOOPBACK = /^http:\/\/(?:127\.0\.0\.1|localhost|\[::1\])(?::\d+)?\//
  * machine, because the log-in token will be sent there. Until the voter's entry is stored, that token is as
  * valuable as a password.
  */
-export function deskAddress(address: string): string {
+export function enrolmentServerAddress(address: string): string {
   const found = webAddress(address.trim())
   if (found !== undefined && (found.startsWith('https://') || LOOPBACK.test(found))) return found
   throw new PsephosError(
@@ -26,7 +26,7 @@ export function logInAddress(
   returnTo: string,
   options: LogInOptions = {},
 ): string {
-  const url = new URL('log-in', deskAddress(desk))
+  const url = new URL('log-in', enrolmentServerAddress(desk))
   url.searchParams.set('nonce', nonce)
   url.searchParams.set('return', returnTo)
   if (options.isByReference === true) url.searchParams.set('by', 'reference')

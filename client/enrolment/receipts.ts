@@ -9,7 +9,7 @@
 import { fromHex, utf8 } from '../../core/base/index.ts'
 import { PUBLIC_KEY_BYTES, SIGNATURE_BYTES, sha256Hex, verifySignature } from '../../core/crypto/index.ts'
 import { webAddress } from '../../network/index.ts'
-import { deskAddress } from './address.ts'
+import { enrolmentServerAddress } from './address.ts'
 import type { DeskKey, EntryReceipt, HandedTicket } from './messages.ts'
 import type { DeskFailure, DeskReceipt, HandedIn } from './types.ts'
 
@@ -17,7 +17,7 @@ import type { DeskFailure, DeskReceipt, HandedIn } from './types.ts'
  * Returns the bytes that a registrar signs to authorise its enrolment server's key. `network` is the network
  * id in hexadecimal. `election` is the id (UUID) of the election that voters enrol for.
  */
-export function deskKeyBytes(
+export function serverKeyBytes(
   network: string,
   election: string,
   { publicKey, registrar, until }: Omit<DeskKey, 'signature'>,
@@ -61,7 +61,7 @@ export function receiptError(
 ): string | undefined {
   if (tickets !== ticketsHash(entry.tickets)) return 'it is for other tickets'
   if (!entry.registrars.includes(key.registrar)) return 'its server belongs to no registrar of this election'
-  if (!isSigned(deskKeyBytes(network, election, key), key.signature, key.registrar))
+  if (!isSigned(serverKeyBytes(network, election, key), key.signature, key.registrar))
     return 'no registrar has signed the key of its server'
   if (time > key.until) return 'the key of its server had expired'
   return isSigned(receiptBytes(network, election, { tickets, time }), signature, key.publicKey)
@@ -98,9 +98,13 @@ export function warningsIn(
   named?: readonly string[],
 ): readonly DeskFailure[] {
   const isNamed = (address: string): boolean => named?.some((one) => webAddress(one) === address) ?? true
-  const others = receipts.filter((one) => isNamed(one.desk) && deskAddress(one.desk) !== deskAddress(desk))
+  const others = receipts.filter(
+    (one) => isNamed(one.desk) && enrolmentServerAddress(one.desk) !== enrolmentServerAddress(desk),
+  )
   if (registrarsIn(others) < needed) return refusals.filter(({ code }) => code !== 'unreachable')
-  return refusals.filter((one) => OTHER_ENTRY.has(one.code) && webAddress(one.desk) === deskAddress(desk))
+  return refusals.filter(
+    (one) => OTHER_ENTRY.has(one.code) && webAddress(one.desk) === enrolmentServerAddress(desk),
+  )
 }
 
 /** The refusal codes that mean that an enrolment server already holds another entry for the same person. */

@@ -9,12 +9,12 @@
 import { jsonOf, reasonOf, utf8 } from '../../core/base/index.ts'
 import { post, webAddress } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
-import { DESK_RESPONSE_BYTES_MAX, DESK_TIMEOUT_MS } from '../limits.ts'
-import { deskAddress } from './address.ts'
+import { ENROLMENT_RESPONSE_BYTES_MAX, ENROLMENT_TIMEOUT_MS } from '../limits.ts'
+import { enrolmentServerAddress } from './address.ts'
 import { agreedPerson, type NamedReceipt, signedPerson } from './enrolled-as.ts'
 import type { DeskNotice, Entry } from './messages.ts'
 import { type ReceiptFacts, receiptError, registrarsIn } from './receipts.ts'
-import { parseDeskRejection, parseNotice, parseReceipt } from './responses.ts'
+import { parseEnrolmentRejection, parseNotice, parseReceipt } from './responses.ts'
 import type { DeskFailure, EnrolmentStanding, HandedIn, LoggedIn } from './types.ts'
 
 type Fields = Readonly<Record<string, unknown>>
@@ -28,7 +28,7 @@ interface Answer {
 
 /** Reads an enrolment server's notice. `network` is the id of this network, in hexadecimal. */
 export async function readDesk(address: string, network: string): Promise<DeskNotice> {
-  const desk = deskAddress(address)
+  const desk = enrolmentServerAddress(address)
   const { json, status, isOk } = await sendRequest(desk, 'enrolment.json')
   const notice = isOk ? parseNotice(json) : undefined
   if (notice === undefined)
@@ -45,11 +45,11 @@ export async function fetchEnrolmentStatus({
   desk: address,
   ...entry
 }: LoggedIn & { readonly desk: string }): Promise<EnrolmentStanding> {
-  const desk = deskAddress(address)
+  const desk = enrolmentServerAddress(address)
   const { json, status, isOk } = await sendRequest(desk, 'standing', entryText(entry))
   const { enrolled, isOwn } = (json ?? {}) as Fields
   if (isOk && typeof enrolled === 'boolean' && typeof isOwn === 'boolean') return { enrolled, isOwn }
-  throw failed(desk, parseDeskRejection(json)?.message ?? `its answer makes no sense (status ${status})`)
+  throw failed(desk, parseEnrolmentRejection(json)?.message ?? `its answer makes no sense (status ${status})`)
 }
 
 /**
@@ -60,7 +60,7 @@ export async function fetchToken(logIn: {
   readonly desk: string
   readonly reference: string
 }): Promise<string> {
-  const desk = deskAddress(logIn.desk)
+  const desk = enrolmentServerAddress(logIn.desk)
   const { json, status, isOk } = await sendRequest(
     desk,
     'token',
@@ -68,7 +68,7 @@ export async function fetchToken(logIn: {
   )
   const { token } = (json ?? {}) as Fields
   if (isOk && typeof token === 'string') return token
-  throw failed(desk, parseDeskRejection(json)?.message ?? `its answer makes no sense (status ${status})`)
+  throw failed(desk, parseEnrolmentRejection(json)?.message ?? `its answer makes no sense (status ${status})`)
 }
 
 /** Sends a voter's entry to all enrolment servers at the same time. */
@@ -97,8 +97,8 @@ async function handInAtOne(
   facts: ReceiptFacts & { readonly token: string },
 ): Promise<NamedReceipt | DeskFailure> {
   try {
-    const { json, status, isOk } = await sendRequest(deskAddress(desk), 'entries', text)
-    const rejection = parseDeskRejection(json)
+    const { json, status, isOk } = await sendRequest(enrolmentServerAddress(desk), 'entries', text)
+    const rejection = parseEnrolmentRejection(json)
     if (rejection !== undefined) return { desk, ...rejection }
     const receipt = isOk ? parseReceipt(json) : undefined
     if (receipt === undefined)
@@ -124,7 +124,7 @@ function entryText({ entry, token }: LoggedIn): string {
 async function sendRequest(desk: string, path: string, body?: string): Promise<Answer> {
   if (body === undefined) return send(desk, path, {})
   const response = await send(desk, path, post(utf8(body)))
-  const isOlder = parseDeskRejection(response.json)?.message === 'the body is no JSON'
+  const isOlder = parseEnrolmentRejection(response.json)?.message === 'the body is no JSON'
   return isOlder ? send(desk, path, { method: 'POST', body }) : response
 }
 
@@ -136,7 +136,7 @@ async function send(desk: string, path: string, request: RequestInit): Promise<A
       referrerPolicy: 'no-referrer',
       cache: 'no-store',
       redirect: 'error',
-      signal: AbortSignal.timeout(DESK_TIMEOUT_MS),
+      signal: AbortSignal.timeout(ENROLMENT_TIMEOUT_MS),
     })
     return { isOk: response.ok, status: response.status, json: await answerIn(response) }
   } catch (error) {
@@ -151,7 +151,7 @@ async function answerIn(response: Response): Promise<unknown> {
   let bytes = 0
   for (let part = await reader?.read(); part?.value !== undefined; part = await reader?.read()) {
     bytes += part.value.length
-    if (bytes > DESK_RESPONSE_BYTES_MAX) {
+    if (bytes > ENROLMENT_RESPONSE_BYTES_MAX) {
       await reader?.cancel()
       return undefined
     }

@@ -37,7 +37,7 @@ function withShortTexts<T extends object>(fields: T): T {
   return Object.fromEntries(Object.entries(fields).map(([name, value]) => [name, short(value)])) as T
 }
 
-export function parseDeskRejection(json: unknown): DeskRefusal | undefined {
+export function parseEnrolmentRejection(json: unknown): DeskRefusal | undefined {
   const fields = fieldsIn<DeskRefusal>(json, { code: 'string', message: 'string' })
   // Callers use this code as their own error code, so accept only a short identifier.
   return fields && /^[a-z-]{1,40}$/.test(fields.code) ? withShortTexts(fields) : undefined

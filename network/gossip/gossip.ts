@@ -79,7 +79,7 @@ const RESULTS: Readonly<Record<ValidationResult, TopicValidatorResult>> = {
  * Three things lower a peer's score:
  * - invalid messages (P4): their count is squared, so a peer that sends three within a few seconds is
  *   ignored;
- * - the penalty points that this node has given the peer (P5, scores.ts);
+ * - the penalty points that this node has given the peer (P5, peer-scoring.ts);
  * - asking to rejoin a mesh before the back-off has ended, or not sending promised messages (P7). One early
  *   request per topic is free, because a restarted validator has forgotten its back-offs.
  *

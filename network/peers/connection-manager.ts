@@ -42,7 +42,7 @@ export class ConnectionManager {
   readonly #dial: Dial
   readonly #identities = new WeakMap<Connection, Promise<IdentifyResult>>()
   readonly #members = new Map<PeerName, { readonly peer: Peer; readonly identity: IdentifyResult }>()
-  /** When each connected peer last sent a request, a response or new gossip; see room.ts. */
+  /** When each connected peer last sent a request, a response or new gossip; see connection-pruning.ts. */
   readonly #usedAt = new Map<PeerName, number>()
   readonly #leaving = new WeakSet<Connection>()
 

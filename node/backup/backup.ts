@@ -17,7 +17,7 @@ import { startCacheFile } from '../chain/start-cache-file.ts'
 import { NodeError, type NodeErrorCode } from '../error.ts'
 import { BACKUP_MANIFEST, dataPaths, exists, readAnyHome, refuseBackup } from '../home/home.ts'
 import { type HomeNotes, loadNote, type NotedBackup, saveNote } from '../home/notes.ts'
-import type { AskPassphrase } from '../keys/keys.ts'
+import type { PassphraseProvider } from '../keys/keys.ts'
 import { damageOf, type OnHeight } from '../repair/check-chain.ts'
 import { isEmptyDirectory } from '../repair/check-data.ts'
 import { checkHome, damageOfCopy } from '../repair/check-home.ts'
@@ -44,7 +44,7 @@ interface BackupOptions {
   /** How many dated backups to keep in the folder of `out` (`rotation.ts`). Default: all. */
   readonly keep?: number | undefined
   /** The passphrase, with which the copied keys are checked, and its file, which is never copied. */
-  readonly passphrase?: { readonly ask: AskPassphrase; readonly file?: string | undefined } | undefined
+  readonly passphrase?: { readonly ask: PassphraseProvider; readonly file?: string | undefined } | undefined
   /** The time of the backup, in milliseconds since 1970. */
   readonly now: number
   readonly release: string

@@ -26,7 +26,7 @@ import { type Genesis, networkIdOf, parseGenesis } from '../../core/ledger/index
 import { peerNameOf } from '../../network/index.ts'
 import { peerAt } from '../../network/multiaddrs.ts'
 import { NodeError } from '../error.ts'
-import { type AskPassphrase, type HomeKeys, loadKey, type NodeKeys, saveKey } from '../keys/keys.ts'
+import { type HomeKeys, loadKey, type NodeKeys, type PassphraseProvider, saveKey } from '../keys/keys.ts'
 import type { KeyProtection, KeyPurpose } from '../keys/keystore.ts'
 import { joinTrusteeKeys, splitTrusteeKeys } from '../keys/trustee-months.ts'
 import { createDirectory, createFile } from '../system/files/durable-writes.ts'
@@ -251,7 +251,7 @@ async function readOwn(directory: string): Promise<HomeOfNoNetwork> {
  */
 export async function openHome(
   directory: string,
-  ask?: AskPassphrase,
+  ask?: PassphraseProvider,
   which: 'all keys' | 'network key' = 'all keys',
 ): Promise<Home> {
   const home = await readHome(directory)
@@ -283,7 +283,7 @@ function parsePeerId(file: Uint8Array, path: string): string {
   return text
 }
 
-export function once(ask: AskPassphrase): AskPassphrase {
+export function once(ask: PassphraseProvider): PassphraseProvider {
   let answer: Promise<string> | undefined
   return () => {
     answer ??= ask()

@@ -2,11 +2,11 @@
 
 export { sweepKeyDrafts, withKeyLock } from '../keys/key-lock.ts'
 export {
-  type AskPassphrase,
   createKeys,
   keyFile,
   loadKey,
   openKey,
+  type PassphraseProvider,
   readHttpToken,
   readKeyFile,
   saveKey,

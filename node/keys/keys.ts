@@ -40,7 +40,7 @@ export interface HomeKeys extends NodeKeys {
 }
 
 /** Returns the passphrase for the encrypted keys, already normalised with `normalisePassphrase`. */
-export type AskPassphrase = () => Promise<string>
+export type PassphraseProvider = () => Promise<string>
 
 export function createKeys(random: Random): Required<NodeKeys> {
   return {
@@ -73,7 +73,11 @@ export async function saveKey(
 /**
  * Reads the secret in a key file. Calls `ask` if the key is encrypted. Errors never quote the file's content.
  */
-export async function loadKey(path: string, purpose: KeyPurpose, ask?: AskPassphrase): Promise<Uint8Array> {
+export async function loadKey(
+  path: string,
+  purpose: KeyPurpose,
+  ask?: PassphraseProvider,
+): Promise<Uint8Array> {
   return openKey(path, await readKeyFile(path), purpose, ask)
 }
 
@@ -81,7 +85,7 @@ export async function openKey(
   path: string,
   file: Uint8Array,
   purpose: KeyPurpose,
-  ask: AskPassphrase | undefined,
+  ask: PassphraseProvider | undefined,
 ): Promise<Uint8Array> {
   if (!isKeystore(file)) {
     const key = fromHex(unicodeText(file)?.text.trim() ?? '')

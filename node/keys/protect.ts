@@ -7,7 +7,7 @@
 import { exists, homeKeyFiles, type KeyFile, once, readAnyHome, savePeerId } from '../home/home.ts'
 import { replaceFile } from '../system/files/durable-writes.ts'
 import { sweepKeyDrafts, withKeyLock } from './key-lock.ts'
-import { type AskPassphrase, keyFile, openKey, readKeyFile } from './keys.ts'
+import { keyFile, openKey, type PassphraseProvider, readKeyFile } from './keys.ts'
 import { isKeystore, type KeyProtection, type KeyPurpose } from './keystore.ts'
 
 export interface ProtectedKeys {
@@ -22,7 +22,7 @@ export interface ProtectedKeys {
 export async function protectHome(
   directory: string,
   protection: KeyProtection | undefined,
-  ask?: AskPassphrase,
+  ask?: PassphraseProvider,
 ): Promise<ProtectedKeys> {
   const { peerId } = await readAnyHome(directory)
   return withKeyLock(directory, async () => {
@@ -44,7 +44,7 @@ export async function protectKey(
   path: string,
   purpose: KeyPurpose,
   protection: KeyProtection | undefined,
-  ask?: AskPassphrase,
+  ask?: PassphraseProvider,
 ): Promise<ProtectedKeys> {
   return writeAll(await openAll([{ path, purpose }], protection, ask), protection)
 }
@@ -57,7 +57,7 @@ interface OpenedFile extends KeyFile {
 async function openAll(
   files: readonly KeyFile[],
   protection: KeyProtection | undefined,
-  ask: AskPassphrase | undefined,
+  ask: PassphraseProvider | undefined,
 ): Promise<readonly OpenedFile[]> {
   const askOnce = ask && once(ask)
   const opened: OpenedFile[] = []

@@ -10,7 +10,7 @@ import { systemFiles } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'
 import { homeKeyFiles, type KeyFile } from '../home/home.ts'
 import { asCaller } from '../home/owner.ts'
-import { type AskPassphrase, type NodeKeys, openKey } from '../keys/keys.ts'
+import { type NodeKeys, openKey, type PassphraseProvider } from '../keys/keys.ts'
 import { isKeystore } from '../keys/keystore.ts'
 import { MAX_KEY_FILE_BYTES } from '../keys/limits.ts'
 import { splitTrusteeKeys } from '../keys/trustee-months.ts'
@@ -43,7 +43,7 @@ export type KeyClaims = { readonly [K in keyof NodeKeys]-?: KeyClaim | undefined
 
 export interface KeyCheckOptions {
   /** Without it, encrypted keys stay closed, and only their form is checked. */
-  readonly ask?: AskPassphrase | undefined
+  readonly ask?: PassphraseProvider | undefined
   /** Key files to read from a backup, in place of the home's own. */
   readonly replaced?: { readonly backup: string; readonly paths: readonly string[] }
 }
@@ -106,7 +106,7 @@ type Found =
   | { readonly is: 'plain' | 'opened'; readonly secret: Uint8Array }
   | { readonly is: 'damaged' | 'refused'; readonly what: string }
 
-async function lookAtKey({ path, purpose }: KeyFile, ask: AskPassphrase | undefined): Promise<Found> {
+async function lookAtKey({ path, purpose }: KeyFile, ask: PassphraseProvider | undefined): Promise<Found> {
   try {
     const file = await systemFiles.read(path, MAX_KEY_FILE_BYTES)
     if (file === undefined) return { is: 'missing' }

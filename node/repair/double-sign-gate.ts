@@ -149,7 +149,7 @@ export class DoubleSignGate {
     return `this validator ${has} signed blocks that its live copy lacks. Only if no other node has them`
   }
 
-  /** Takes the word of `Sync` on whether the node has all blocks that it knows of. */
+  /** Takes the word of `BlockSync` on whether the node has all blocks that it knows of. */
   allow(isCaughtUp: boolean): void {
     this.#isCaughtUp = isCaughtUp
     this.look()

@@ -24,7 +24,7 @@ import { SILENCE } from '../consensus/wal-record.ts'
 import { dataPaths, exists, once, readHome } from '../home/home.ts'
 import { loadNote, removeNote, saveNote } from '../home/notes.ts'
 import { DECRYPTED_PATH, openDecryptions } from '../home/trustee-decryptions.ts'
-import type { AskPassphrase } from '../keys/keys.ts'
+import type { PassphraseProvider } from '../keys/keys.ts'
 import { replaceFile } from '../system/files/durable-writes.ts'
 import { throwNodeError } from '../system/process/lifetime.ts'
 import { adviceFor, type RepairAdvice, type RepairContext } from './advice.ts'
@@ -42,7 +42,7 @@ import { markFirst, markRestored, unmarkRestored } from './restored-home.ts'
 export interface RepairOptions
   extends Pick<RepairContextOptions, 'home' | 'peers' | 'now' | 'onAsk' | 'lacksPassphrase'> {
   readonly choices: RepairChoices
-  readonly ask: AskPassphrase
+  readonly ask: PassphraseProvider
   /** Whether to open encrypted keys even if the plan does not depend on them. */
   readonly opensKeys: boolean
   readonly onHeight?: OnHeight

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { type BackupManifest, hashIn, invalidBackup, loadManifest } from '../backup/manifest.ts'
 import { asCaller } from '../home/owner.ts'
 import { FORGOTTEN_FOLDER } from '../home/trustee-forgotten.ts'
-import type { AskPassphrase } from '../keys/keys.ts'
+import type { PassphraseProvider } from '../keys/keys.ts'
 import { checkFiles } from './check-files.ts'
 import { isAsInBackup } from './compare-backup.ts'
 
@@ -20,7 +20,7 @@ export interface ReplacementFiles {
 export async function loadReplacementFiles(
   { home, backup }: { readonly home: string; readonly backup: string },
   paths: readonly string[],
-  ask: AskPassphrase,
+  ask: PassphraseProvider,
 ): Promise<ReplacementFiles> {
   const manifest = await loadManifest(backup)
   const marks = ['peer-id', 'card.json', 'keys/network.key'].map((path) => isAsInBackup(home, manifest, path))

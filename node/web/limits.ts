@@ -5,7 +5,7 @@ import { assert } from '../../core/base/index.ts'
 /** Maximum number of other nodes that a web page may query: one for each institution of a large network. */
 export const MAX_HOSTS = 32
 /** Maximum number of enrolment servers in the settings: enough for the registrars of several elections. */
-export const MAX_DESKS = 32
+export const MAX_ENROLMENT_SERVERS = 32
 /** Maximum length of a setting that holds a URL, a path, or a contact detail of the election office. */
 export const MAX_TEXT_LENGTH = 256
 

@@ -3,7 +3,7 @@ import { isIP } from 'node:net'
 import * as z from 'zod'
 import type { SiteOffice } from '../../client/site.ts'
 import { webAddress } from '../../network/index.ts'
-import { MAX_DESKS, MAX_HOSTS, MAX_TEXT_LENGTH } from './limits.ts'
+import { MAX_ENROLMENT_SERVERS, MAX_HOSTS, MAX_TEXT_LENGTH } from './limits.ts'
 import { parseHttpListen } from './listen-address.ts'
 
 /** The ACME directory of Let's Encrypt. It is no default: a node asks only the authority in its settings. */
@@ -79,7 +79,7 @@ export const PAGES_SETTINGS: z.ZodType<PagesSettings> = z.strictObject({
   enrolment: z
     .array(WEB_ADDRESS)
     .min(1)
-    .max(MAX_DESKS)
+    .max(MAX_ENROLMENT_SERVERS)
     .optional()
     .describe('Web addresses of the enrolment servers at which voters log in.'),
   office: z

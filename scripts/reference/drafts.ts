@@ -4,8 +4,18 @@ import { page, paragraph } from './markdown.ts'
 import { definitionSections, editorAdvice, type JsonSchema, valueText } from './schema-tables.ts'
 import { TypeSchemas } from './type-schemas.ts'
 
+/** The released names of definitions whose types have other names in the source. */
+const RELEASED_NAMES: Readonly<Record<string, string>> = {
+  WrittenElectorate: 'Electorate',
+  WrittenListsQuestion: 'ListsQuestion',
+  WrittenProfile: 'Profile',
+}
+
 export function draftSchema({ checker, typeOf }: TypeCompiler): JsonSchema {
-  const schemas = new TypeSchemas({ prefix: '#/definitions/', isClosed: true }, checker)
+  const schemas = new TypeSchemas(
+    { prefix: '#/definitions/', isClosed: true, names: RELEASED_NAMES },
+    checker,
+  )
   return {
     $schema: 'http://json-schema.org/draft-07/schema#',
     title: 'A draft file of psephos',

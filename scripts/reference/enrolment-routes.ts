@@ -83,14 +83,14 @@ export function enrolment({ typeOf }: TypeCompiler, schemas: TypeSchemas): reado
       '/token',
       `Trades a reference for its token. A reference works once, and expires after ${REFERENCE_MS / 60_000}
       minutes or a restart.`,
-      { 200: response('The token.', schemaOf(HANDLERS, 'TokenAnswer')), ...refusals([400, 401, 503]) },
+      { 200: response('The token.', schemaOf(HANDLERS, 'TokenResponse')), ...refusals([400, 401, 503]) },
       body(HANDLERS, 'TokenRequest'),
     ),
     atDesk(
       '/entries',
       `Stores an entry, and returns a signed receipt and the matching voter (\`person\`). A person can hand in
       ${PERSON_BURST} entries at once, and then ${PERSON_PER_HOUR} an hour.`,
-      { 200: response('The entry is stored.', schemaOf(HANDLERS, 'EntryAnswer')), ...refusals() },
+      { 200: response('The entry is stored.', schemaOf(HANDLERS, 'EntryResponse')), ...refusals() },
       body(MESSAGES, 'Entry'),
     ),
     atDesk(

@@ -67,6 +67,7 @@ const RELEASED_NAMES: Readonly<Record<string, string>> = {
   ApiVotes: 'Votes',
   ElectionOrganiser: 'Organiser',
   ElectionRules: 'Rules',
+  EntryResponse: 'EntryAnswer',
   HealthCheck: 'Check',
   MajorityBase: 'Base',
   MeetingSeries: 'Meeting',
@@ -77,6 +78,7 @@ const RELEASED_NAMES: Readonly<Record<string, string>> = {
   RequiredShare: 'Share',
   SiteOffice: 'Office',
   SiteSettings: 'Site',
+  TokenResponse: 'TokenAnswer',
   TurnoutQuorum: 'Quorum',
 }
 

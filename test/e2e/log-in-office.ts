@@ -19,7 +19,7 @@ import {
   logInByForm,
 } from '../support/enrolment/identity-provider.ts'
 import { officialRejections } from './official-tool.ts'
-import { type NodeProcess, type ProcessRun, psephosJson, startDesk } from './processes.ts'
+import { type NodeProcess, type ProcessRun, psephosJson, spawnEnrolmentServer } from './processes.ts'
 import { DRAFT, type RunningTown } from './town.ts'
 
 const DESKS: readonly number[] = [1, 2, 3]
@@ -60,7 +60,7 @@ export interface SpawnedEnrolmentServer {
 }
 
 /** The addresses of the servers, from this port on. */
-export const desksFrom = (port: number): readonly string[] =>
+export const enrolmentServersFrom = (port: number): readonly string[] =>
   DESKS.map((desk) => `http://127.0.0.1:${port + desk - 1}/`)
 
 /**
@@ -117,11 +117,11 @@ export async function draftExchanged(
 }
 
 /** Starts a server for each registrar. All of them know each other. */
-export async function openDesks(
+export async function openEnrolmentServers(
   { provider, registrars, home, town, path, port, pages }: LogInOffice,
   { uuid, startedAt, times }: EnrollingElection,
 ): Promise<readonly SpawnedEnrolmentServer[]> {
-  const addresses = desksFrom(port)
+  const addresses = enrolmentServersFrom(port)
   const clientOf = (desk: number): string => `desk-${desk}`
   return Promise.all(
     DESKS.map(async (desk) => {
@@ -158,7 +158,7 @@ export async function openDesks(
       }
       // JSON is YAML, too.
       writeFileSync(config, JSON.stringify(settings))
-      return { address, config, process: await startDesk(config) }
+      return { address, config, process: await spawnEnrolmentServer(config) }
     }),
   )
 }

@@ -20,7 +20,7 @@ import {
   enrolByCommand,
   type LogInOffice,
   type LogInTimes,
-  openDesks,
+  openEnrolmentServers,
   rollOfTickets,
   type SpawnedEnrolmentServer,
   settled,
@@ -59,7 +59,7 @@ async function holdElection(office: LogInOffice, skipTo: SkipTo): Promise<void> 
   const election = await draftExchanged(office, TIMES)
   const { uuid, exchange, startedAt } = election
   const skipToSecond = (second: number): void => skipTo(startedAt + second * 1000)
-  const desks = await openDesks(office, election)
+  const desks = await openEnrolmentServers(office, election)
   try {
     const files = await enrolAll(office, election, desks, skipTo)
     skipToSecond(TIMES.enrolled)

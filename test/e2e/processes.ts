@@ -164,7 +164,7 @@ export function startTrustee(
 }
 
 /** The same for an enrolment server, whose settings are in a file. */
-export function startDesk(config: string, program: string = MAIN): Promise<NodeProcess> {
+export function spawnEnrolmentServer(config: string, program: string = MAIN): Promise<NodeProcess> {
   return startProcess(config, ['enrolment', 'run', '--config', config], program)
 }
 

@@ -19,13 +19,13 @@ import {
   aLogInOffice,
   checkArchives,
   checkLogs,
-  desksFrom,
   draftExchanged,
   type EnrollingElection,
   enrolByCommand,
+  enrolmentServersFrom,
   type LogInOffice,
   type LogInTimes,
-  openDesks,
+  openEnrolmentServers,
   rollOfTickets,
   type SpawnedEnrolmentServer,
   settled,
@@ -77,7 +77,13 @@ export function logIn({
   return inTemporaryDirectory(async (directory) => {
     const port = await reservePorts(3)
     const registrars = ['--registrars', '3']
-    const town = await aTownWithPages(join(directory, 'town'), 4, undefined, desksFrom(port), registrars)
+    const town = await aTownWithPages(
+      join(directory, 'town'),
+      4,
+      undefined,
+      enrolmentServersFrom(port),
+      registrars,
+    )
     const browser = await startChromium()
     const voters = Array.from({ length: count }, (_, i) => `voter-${i + 1}`)
     const path = (name: string): string => join(directory, name)
@@ -98,7 +104,7 @@ async function hold(scene: Scene): Promise<void> {
   const election = await draftExchanged(office, timesFor(voters.length))
   const { uuid, exchange } = election
   say('the election is drafted, and the trustees have made the key of its exchange')
-  const desks = await openDesks(office, election)
+  const desks = await openEnrolmentServers(office, election)
   try {
     const enrolled = await enrolAll(scene, election, desks)
     say(`${enrolled.length} voters have enrolled; one telephone was lost, and one of three servers has died`)

@@ -26,12 +26,12 @@ import { aTownWithPages, type PagesTown } from '../browser/town.ts'
 import { atHeading } from '../browser/vote/screen.ts'
 import {
   aLogInOffice,
-  desksFrom,
   draftExchanged,
   type EnrollingElection,
+  enrolmentServersFrom,
   type LogInOffice,
   type LogInTimes,
-  openDesks,
+  openEnrolmentServers,
   rollOfTickets,
   type SpawnedEnrolmentServer,
   signRoll,
@@ -87,7 +87,13 @@ export function tsukuba(size: VerneuilSize): Promise<void> {
     const port = await reservePorts(3)
     const place = join(directory, 'town')
     const registrars = ['--registrars', '3']
-    const network = await aTownWithPages(place, size.validators, undefined, desksFrom(port), registrars)
+    const network = await aTownWithPages(
+      place,
+      size.validators,
+      undefined,
+      enrolmentServersFrom(port),
+      registrars,
+    )
     const path = (name: string): string => join(directory, name)
     const voters = Array.from({ length: count }, (_, i) => cardOf(i))
     const office = await aLogInOffice(network, { voters, port, pages: network.pages, path })
@@ -121,7 +127,7 @@ async function hold(scene: Scene, eligible: number): Promise<void> {
   const question = { question: 'What shall we do first?', answers: PROJECTS, blank: false, min: 1, max: 1 }
   const election = await draftExchanged(office, TIMES, { name: TITLE, questions: [question] })
   const { uuid, exchange } = election
-  const desks = await openDesks(office, election)
+  const desks = await openEnrolmentServers(office, election)
   try {
     const enrolled = await enrol(scene, election, desks)
     await skipTo(election.startedAt + 1000 * TIMES.enrolled)

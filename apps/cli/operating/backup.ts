@@ -4,7 +4,7 @@
  */
 import { join, resolve } from 'node:path'
 import { megabytes, shell } from '../../../core/base/index.ts'
-import { type AskPassphrase, exists, type NodeSettings } from '../../../node/home/index.ts'
+import { exists, type NodeSettings, type PassphraseProvider } from '../../../node/home/index.ts'
 import {
   type Backup,
   backupHome,
@@ -46,7 +46,7 @@ async function makeBackup(options: BackupOptions, context: CommandContext): Prom
   const { home, into, keep, passphraseFile: file } = options
   const now = systemClock.now()
   const out = options.out ?? join(into!, datedName(now))
-  const backUp = (ask?: AskPassphrase): Promise<Backup> =>
+  const backUp = (ask?: PassphraseProvider): Promise<Backup> =>
     backupHome({
       home,
       out,

@@ -5,13 +5,13 @@
 import { toHex } from '../../../core/base/index.ts'
 import { networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
 import {
-  type AskPassphrase,
   createObserverHome,
   exists,
   genesisPath,
   type Home,
   MAX_PEER_ADDRESSES,
   openHome,
+  type PassphraseProvider,
   settingsPath,
 } from '../../../node/home/index.ts'
 import { NodeError, systemRandom } from '../../../node/system/index.ts'
@@ -50,7 +50,7 @@ export function refuseObserveOptions({ genesis, checkpoint, peer, listen, name }
 export async function openObserver(
   options: ObserveOptions,
   context: CommandContext,
-  ask?: AskPassphrase,
+  ask?: PassphraseProvider,
 ): Promise<Home> {
   const { peer = [] } = options
   const file = options.genesis === undefined ? undefined : await readInput(options.genesis, GENESIS_BYTES_MAX)

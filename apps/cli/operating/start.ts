@@ -3,7 +3,7 @@
  * does not vote on blocks.
  */
 import { toHex } from '../../../core/base/index.ts'
-import { type AskPassphrase, type Home, inForce, openHome, stayOwner } from '../../../node/home/index.ts'
+import { type Home, inForce, openHome, type PassphraseProvider, stayOwner } from '../../../node/home/index.ts'
 import { startDaemon } from '../../../node/index.ts'
 import {
   createLogger,
@@ -44,7 +44,7 @@ interface PreparedDaemon {
 /** Runs the daemon, prints one line when it is ready, and resolves when it has stopped gracefully. */
 export async function runStart(options: StartCommandOptions, context: CommandContext): Promise<void> {
   if (options.observe !== true) refuseObserveOptions(options)
-  const open = (ask: AskPassphrase): Promise<Home> => openObserver(options, context, ask)
+  const open = (ask: PassphraseProvider): Promise<Home> => openObserver(options, context, ask)
   const prepared = await prepareDaemon(options, context, options.observe === true ? open : undefined)
   const starting = startDaemon({ ...prepared, peers: options.peer ?? [] })
   context.onHangUp?.(() => void starting.then((running) => running.reload()).catch(() => undefined))
@@ -73,7 +73,7 @@ export async function runStart(options: StartCommandOptions, context: CommandCon
 export async function prepareDaemon(
   options: DaemonOptions,
   context: CommandContext,
-  open: (ask: AskPassphrase) => Promise<Home> = (ask) => openHome(options.home, ask),
+  open: (ask: PassphraseProvider) => Promise<Home> = (ask) => openHome(options.home, ask),
 ): Promise<PreparedDaemon> {
   const input = options.stopWithStdin === true ? context.stdin[Symbol.asyncIterator]() : undefined
   const home = await (input && options.passphraseFile === '-'

@@ -5,7 +5,7 @@ import { type AccompaniedDraft, provisionsOf } from '../../../core/ledger/index.
 import { OfficeError } from '../../office/error.ts'
 import { oneLine } from '../../office/format/text.ts'
 import { planReturnKeys, type ReturnKeyStatus, signReturnKeys } from '../../office/plans/rolls/return-key.ts'
-import { requireAnswers } from '../confirm.ts'
+import { confirmWarnings } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 
@@ -42,7 +42,7 @@ export async function runReturnKey(
   const keys = await withOffice('registrar', options, context, async (session) => {
     const plan = await planReturnKeys(session.client, directory)
     // The plan leaves the printer no choice, so there is no question.
-    return signReturnKeys(await requireAnswers(context, plan, []), session, options.page)
+    return signReturnKeys(await confirmWarnings(context, plan, []), session, options.page)
   })
   context.say(...keys.map(({ name, state }) => `${oneLine(name)}: ${STATES[state]}`))
   const isEarly = keys.some(({ state }) => state === 'awaits-roll' || state === 'awaits-ceremony')

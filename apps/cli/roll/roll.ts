@@ -25,7 +25,7 @@ import { letterCounts, readRoll, rollOfPeople } from '../../office/register/code
 import { isReserveWithPaper } from '../../office/register/rolls/exchange/compare.ts'
 import type { ApprovedPlan } from '../../office/signing/plan.ts'
 import { completeCommands } from '../advice.ts'
-import { requireAnswers, warnOfProblems } from '../confirm.ts'
+import { confirmWarnings, warnOfProblems } from '../confirm.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { reportPapers } from '../series/registrar.ts'
@@ -250,5 +250,5 @@ async function confirmRolls(plan: RollPlan, context: CommandContext): Promise<Ap
       advice,
       needsYes: code === 'omitted',
     }))
-  return requireAnswers(context, plan, questions)
+  return confirmWarnings(context, plan, questions)
 }

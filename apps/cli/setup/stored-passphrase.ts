@@ -3,13 +3,13 @@ import { randomBytes } from 'node:crypto'
 import { access, constants, readFile } from 'node:fs/promises'
 import { basename, dirname, resolve } from 'node:path'
 import {
-  type AskPassphrase,
   asCaller,
   exists,
   homeKeyFiles,
   isKeystore,
   isServiceHome,
   loadKey,
+  type PassphraseProvider,
 } from '../../../node/home/index.ts'
 import { NodeError } from '../../../node/system/index.ts'
 import { OfficeError } from '../../office/error.ts'
@@ -33,7 +33,7 @@ export function passphrasePath(home: string, service: ServiceKind): string {
 export async function withHomePassphrase<T>(
   { home, passphraseFile }: PromptOptions & { readonly home: string },
   context: CommandContext,
-  open: (ask: AskPassphrase, isKept: boolean) => Promise<T>,
+  open: (ask: PassphraseProvider, isKept: boolean) => Promise<T>,
 ): Promise<T> {
   const of = `the keys in ${home}`
   const path = passphraseFile === undefined ? await readablePath(home) : undefined
@@ -54,7 +54,7 @@ export async function withHomePassphrase<T>(
 export function homePassphrase(
   options: PromptOptions & { readonly home: string },
   context: CommandContext,
-): AskPassphrase {
+): PassphraseProvider {
   const { path, purpose } = homeKeyFiles(options.home).network
   return () =>
     withHomePassphrase(options, context, async (ask, isKept) => {

@@ -18,7 +18,7 @@ const VOTER = z.object({
   source: z.string().optional(),
   /** Whether `credential` is a ticket from the register of an exchange. Never true for a scanned code. */
   isTicket: z.boolean().optional(),
-  /** See `Copies`. Undefined if an older desk made the tick, before or after any correction. */
+  /** See `CopyDecisions`. Undefined if an older desk made the tick, before or after any correction. */
   copies: z.record(z.string(), z.enum(['no', 'unsure', 'yes'])).optional(),
   /** In a signed line, the earliest time at which the signature can lapse, in milliseconds since 1970. */
   lapsesAt: z.number().optional(),

@@ -8,7 +8,7 @@ import { createHash } from 'node:crypto'
 import { createReadStream } from 'node:fs'
 import type { JWK } from 'jose'
 import * as z from 'zod'
-import { deskKeyBytes, isSigned } from '../../../client/index.ts'
+import { isSigned, serverKeyBytes } from '../../../client/index.ts'
 import { reasonOf, toHex, utf8 } from '../../../core/base/index.ts'
 import { sign } from '../../../core/crypto/index.ts'
 import { isFailure, OfficeError } from '../../office/error.ts'
@@ -170,7 +170,7 @@ export function parseHead(path: string, text: string): EvidenceHead {
   if (!read.success)
     throw invalid(path, 'is no evidence of an enrolment server; psephos enrolment export writes it')
   const { key, terms } = read.data
-  if (!isSigned(deskKeyBytes(terms.network, terms.election, key), key.signature, key.registrar))
+  if (!isSigned(serverKeyBytes(terms.network, terms.election, key), key.signature, key.registrar))
     throw invalid(path, 'is from a server whose key no registrar has signed')
   if (terms.exchanges.some((json) => parseExchange(json) === undefined))
     throw invalid(path, 'has an exchange that cannot be read')

@@ -45,7 +45,7 @@ export interface EnrolmentSigner extends DeskKey {
 }
 
 /** The response to an entry. It contains the receipt, and names the enrolled voter. */
-export interface EntryAnswer extends EntryReceipt {
+export interface EntryResponse extends EntryReceipt {
   /** The voter who matches the log-in. The server signs this statement separately from the receipt. */
   readonly person: EnrolledAs & { readonly signature: string }
 }
@@ -57,7 +57,7 @@ export interface TokenRequest {
 }
 
 /** The response to a request for a token. */
-export interface TokenAnswer {
+export interface TokenResponse {
   /** The identity provider's signed ID token. */
   readonly token: string
 }
@@ -163,7 +163,7 @@ export class EnrolmentServer {
   }
 
   /** Returns the log-in token that belongs to the reference in `body`. A reference can be used only once. */
-  token(body: unknown): TokenAnswer {
+  token(body: unknown): TokenResponse {
     const { reference } = (body ?? {}) as Partial<Record<keyof TokenRequest, unknown>>
     if (typeof reference !== 'string') throw new RejectedEntryError('malformed', 'the body has no reference')
     const token = this.#references.take(reference)
@@ -194,7 +194,7 @@ export class EnrolmentServer {
    * Checks and stores the entry that a device sends after a log-in. Returns the receipt once the entry is on
    * disk.
    */
-  async enter(body: unknown, host = ''): Promise<EntryAnswer> {
+  async enter(body: unknown, host = ''): Promise<EntryResponse> {
     const { check, book, now, onEntry, clientId } = this.#parts
     this.#requireOpen(LATE_ENTRY_MS)
     const identified = await this.#identify(body, host)
@@ -299,7 +299,7 @@ export class EnrolmentServer {
     }
   }
 
-  #person({ entry: { tickets, token }, person }: IdentifiedEntry): EntryAnswer['person'] {
+  #person({ entry: { tickets, token }, person }: IdentifiedEntry): EntryResponse['person'] {
     const { key, check } = this.#parts
     const { network, election } = check.terms
     const named = { name: person.name, votes: ownVotes(person) }

@@ -74,7 +74,7 @@ export interface Enrolling {
   readonly address: string
   readonly desks: TestEnrolmentServer[]
   /** Opens the servers again after they were stopped. */
-  openDesks(): Promise<void>
+  openEnrolmentServers(): Promise<void>
   /**
    * Makes the roll of what the first server has and of these letters, and publishes it with both registrars.
    * With an exchange, it is the roll of tickets.
@@ -155,7 +155,7 @@ async function enrolling(
     mkdirSync(directory, { recursive: true })
     return { directory, withNetwork: (use) => use(town.client), pauseMs: 1000 }
   }
-  const openDesks = async (): Promise<void> => {
+  const openEnrolmentServers = async (): Promise<void> => {
     const opened = keys.map((registrarKey, place) =>
       anEnrolmentServer({
         provider,
@@ -175,12 +175,12 @@ async function enrolling(
     )
     desks.push(...(await Promise.all(opened)))
   }
-  await openDesks()
+  await openEnrolmentServers()
   return {
     uuid,
     address: `${town.pages[0]}#${uuid}`,
     desks,
-    openDesks,
+    openEnrolmentServers,
     publishRoll: async (letters = []) => {
       const tickets: HandedTicket[] = []
       for await (const [, { entry }] of desks[0]!.book.entries()) tickets.push(...entry.tickets)

@@ -158,7 +158,7 @@ describe('enrolment in trouble', () => {
   it('tells voters that the provider is down, and enrols them when it is back', async () => {
     await election.close()
     await stage.provider.stop()
-    await election.openDesks()
+    await election.openEnrolmentServers()
     const { page } = await aBrowser(stage)
     await page.goto(election.address)
     await page.getByRole('button', { name: 'Log in' }).click()

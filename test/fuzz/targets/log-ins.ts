@@ -5,7 +5,7 @@
 
 import { parseEnrolmentFile } from '../../../apps/cli/credentials/enrolment-file.ts'
 import {
-  parseDeskRejection,
+  parseEnrolmentRejection,
   parseNotice,
   parsePerson,
   parseReceipt,
@@ -53,10 +53,10 @@ export function logIns(): readonly FuzzTarget[] {
     ofJson(
       {
         name: 'refusal of an entry',
-        covers: 'client/enrolment/responses.ts parseDeskRejection',
+        covers: 'client/enrolment/responses.ts parseEnrolmentRejection',
         samples: [{ code: 'busy', message: 'later' }],
       },
-      (json) => found(parseDeskRejection(json)),
+      (json) => found(parseEnrolmentRejection(json)),
     ),
     ofText(
       {

@@ -13,7 +13,7 @@ import {
 import type { EnrolmentSigner } from '../../../apps/enrolment/serving/enrolment-server.ts'
 import { type EnrolmentSettings, parseSettings } from '../../../apps/enrolment/settings.ts'
 import { readVoterList } from '../../../apps/office/index.ts'
-import { deskKeyBytes } from '../../../client/index.ts'
+import { serverKeyBytes } from '../../../client/index.ts'
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import { publicKeyOf, sign } from '../../../core/crypto/index.ts'
 import { createLogger } from '../../../node/system/log/logger.ts'
@@ -124,7 +124,7 @@ export function anEnrolmentSigner(
     registrar: toHex(publicKeyOf(registrarKey)),
     until,
   }
-  const signature = toHex(sign(deskKeyBytes(network, election, key), registrarKey))
+  const signature = toHex(sign(serverKeyBytes(network, election, key), registrarKey))
   return { ...key, signature, privateKey }
 }
 

@@ -5,10 +5,10 @@ import type { AddressInfo } from 'node:net'
 import { buffer } from 'node:stream/consumers'
 import {
   type DeskNotice,
-  deskKeyBytes,
   type Entry,
   type EntryReceipt,
   receiptBytes,
+  serverKeyBytes,
   ticketsHash,
 } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
@@ -69,7 +69,7 @@ export function aServerKey(
   until: number = Date.now() + 3_600_000,
 ): DeskNotice['key'] {
   const key = { publicKey: toHex(keyOf('desk')), registrar: toHex(keyOf(registrar)), until }
-  return { ...key, signature: toHex(signAs(registrar, deskKeyBytes(network, election, key))) }
+  return { ...key, signature: toHex(signAs(registrar, serverKeyBytes(network, election, key))) }
 }
 
 /** Returns a receipt, which is valid unless `changes` breaks it. */

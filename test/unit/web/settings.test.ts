@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { type HomeNotes, loadNote } from '../../../node/home/notes.ts'
 import { type CheckedSettings, checkSettings } from '../../../node/home/settings.ts'
 import { systemClock } from '../../../node/system/time/clock.ts'
-import { MAX_DESKS, MAX_HOSTS, MAX_TEXT_LENGTH } from '../../../node/web/limits.ts'
+import { MAX_ENROLMENT_SERVERS, MAX_HOSTS, MAX_TEXT_LENGTH } from '../../../node/web/limits.ts'
 import { keepCertificate } from '../../../node/web/pages-certificate.ts'
 import { readCertificate, type TlsCertificate } from '../../../node/web/tls-certificate.ts'
 import { until } from '../../e2e/processes.ts'
@@ -59,7 +59,7 @@ describe('the settings of the pages', () => {
       [{ hosts: ['/ip4/127.0.0.1/tcp/1'] }, 'hosts.0'],
       [{ hosts: new Array(MAX_HOSTS + 1).fill('https://a.example/') }, 'hosts'],
       [{ enrolment: [] }, 'enrolment'],
-      [{ enrolment: new Array(MAX_DESKS + 1).fill('https://a.example/') }, 'enrolment'],
+      [{ enrolment: new Array(MAX_ENROLMENT_SERVERS + 1).fill('https://a.example/') }, 'enrolment'],
       [{ enrolment: ['https://a.example/?a'] }, 'enrolment.0'],
       [{ office: { name: 'x'.repeat(MAX_TEXT_LENGTH + 1) } }, 'office.name'],
       [{ office: { name: 'x', telephone: 'none' } }, 'office.telephone'],
@@ -71,7 +71,9 @@ describe('the settings of the pages', () => {
       )
     assert.ok(check({ ...TLS, office: { name: 'x'.repeat(MAX_TEXT_LENGTH) } }).settings)
     assert.ok(check({ ...TLS, hosts: new Array(MAX_HOSTS).fill('https://a.example/') }).settings)
-    assert.ok(check({ ...TLS, enrolment: new Array(MAX_DESKS).fill('https://a.example/') }).settings)
+    assert.ok(
+      check({ ...TLS, enrolment: new Array(MAX_ENROLMENT_SERVERS).fill('https://a.example/') }).settings,
+    )
   })
 
   it('are refused if others could reach the pages without TLS', () => {

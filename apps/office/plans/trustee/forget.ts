@@ -13,7 +13,6 @@ import { dirname, resolve } from 'node:path'
 import { assert, equalBytes, isoTime, toHex } from '../../../../core/base/index.ts'
 import { PRIVATE_KEY_BYTES } from '../../../../core/crypto/index.ts'
 import {
-  type AskPassphrase,
   asCaller,
   beginRecord,
   dataPaths,
@@ -33,6 +32,7 @@ import {
   once,
   openBackup,
   openHome,
+  type PassphraseProvider,
   readHome,
   readKeyFile,
   settleRecords,
@@ -72,7 +72,7 @@ export interface BackupTarget {
  */
 export async function withStoppedHome<T>(
   directory: string,
-  ask: AskPassphrase,
+  ask: PassphraseProvider,
   use: (stopped: StoppedHome) => Promise<T>,
 ): Promise<T> {
   await readHome(directory)

@@ -58,7 +58,7 @@ interface Content {
    * The questions, in the order in which voters see them.
    * @minItems 1
    */
-  readonly questions: readonly (ChoiceQuestion | RankedQuestion | ListsQuestion | BeleniosQuestion)[]
+  readonly questions: readonly (ChoiceQuestion | RankedQuestion | WrittenListsQuestion | BeleniosQuestion)[]
   /** The text that introduces the election. */
   readonly description?: string
   /**
@@ -211,11 +211,11 @@ interface Asked {
 
 interface Answered extends Asked {
   /** The answers or candidates. @minItems 1 */
-  readonly answers: readonly (Text | Profile)[]
+  readonly answers: readonly (Text | WrittenProfile)[]
 }
 
 /** An answer or a candidate with more than a name. */
-export interface Profile {
+export interface WrittenProfile {
   /** The name on the ballot. */
   readonly name: Text
   /** A text that voters can read before they choose. */
@@ -304,7 +304,7 @@ export interface RankedQuestion extends Answered, Pick<Seats, 'tieOrder'>, Prese
 }
 
 /** Voters choose a list, and then candidates of that list. */
-export interface ListsQuestion extends Asked, Seats, PresentationFields {
+export interface WrittenListsQuestion extends Asked, Seats, PresentationFields {
   /** The lists. @minItems 2 */
   readonly lists: readonly CandidateList[]
   /** A question with lists has no blank vote. */
@@ -315,14 +315,14 @@ export interface ListsQuestion extends Asked, Seats, PresentationFields {
   readonly unfilled?: ListsRule['unfilled']
 }
 
-interface CandidateList extends Profile {
+interface CandidateList extends WrittenProfile {
   /** The candidates, in the order of the list. @minItems 1 */
-  readonly candidates: readonly (Text | Profile)[]
+  readonly candidates: readonly (Text | WrittenProfile)[]
 }
 
 /** A question in Belenios' own format. */
 interface BeleniosQuestion
-  extends Omit<ListsQuestion, 'question' | 'lists' | 'blank'>,
+  extends Omit<WrittenListsQuestion, 'question' | 'lists' | 'blank'>,
     Pick<RankedQuestion, 'mistakes'> {
   /** Belenios' name for the kind of question. */
   readonly type: 'NonHomomorphic' | 'Lists'
@@ -338,10 +338,10 @@ export interface PollFile extends Omit<ElectionFile, 'uuid' | 'corrects'> {
    * Each electorate gets an election with its own roll, key and result. Rules, `quorum` and `eligible` apply
    * to their sum.
    */
-  readonly electorates: readonly (Text | Electorate)[]
+  readonly electorates: readonly (Text | WrittenElectorate)[]
 }
 
-export interface Electorate extends Offices {
+export interface WrittenElectorate extends Offices {
   /** The name of the electorate. */
   readonly name: Text
   /** Its size, so that its shuffles get enough time. */

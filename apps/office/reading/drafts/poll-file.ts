@@ -15,7 +15,7 @@ import {
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
 import { type DraftFileContext, readDraft } from './draft-file.ts'
-import type { Electorate, FieldsOf } from './file-types.ts'
+import type { FieldsOf, WrittenElectorate } from './file-types.ts'
 
 /** The fields of a draft that an electorate may set for itself. */
 const OWN = z.strictObject({
@@ -28,7 +28,7 @@ const OWN = z.strictObject({
   trusteeThreshold: z.unknown(),
   mandatoryTrustees: z.unknown(),
   credentialAuthority: z.unknown(),
-} satisfies FieldsOf<Omit<Electorate, 'exchange'>>)
+} satisfies FieldsOf<Omit<WrittenElectorate, 'exchange'>>)
 const POLL = z.looseObject({
   name: z.string(),
   uuid: z

@@ -21,10 +21,10 @@ import type { DraftField } from './draft-field.ts'
 import type {
   ChoiceQuestion,
   FieldsOf,
-  ListsQuestion,
   NamesOf,
   PresentationFields,
   RankedQuestion,
+  WrittenListsQuestion,
 } from './file-types.ts'
 
 const COUNTED = z.strictObject({
@@ -46,7 +46,7 @@ const LISTS = z.strictObject({
   question: z.string(),
   lists: z.array(z.strictObject({ name: z.string(), candidates: z.array(z.string()).default([]) })),
   blank: z.boolean().optional(),
-} satisfies Partial<FieldsOf<ListsQuestion>>)
+} satisfies Partial<FieldsOf<WrittenListsQuestion>>)
 
 const PLAIN_FIELDS: readonly string[] = [
   'question',

@@ -26,7 +26,7 @@ import {
 } from '../../../../core/election/rules/index.ts'
 import { applies, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
 import { collectProblems, type DraftField, type DraftRejection } from './draft-field.ts'
-import type { ChoiceQuestion, ListsQuestion, RankedQuestion } from './file-types.ts'
+import type { ChoiceQuestion, RankedQuestion, WrittenListsQuestion } from './file-types.ts'
 import { questionsIn, tieOrderOf } from './questions.ts'
 import { majorityOf, money, phraseOf, QUORUM_WORDS, quorumOf, thresholdOf, votes, whole } from './shares.ts'
 
@@ -44,7 +44,7 @@ const FIELDS = {
 const RULE_FIELDS: readonly string[] = Object.values(FIELDS).flatMap((one) => [
   ...one.needed,
   ...one.optional,
-]) satisfies (keyof ChoiceQuestion | keyof ListsQuestion | keyof RankedQuestion)[]
+]) satisfies (keyof ChoiceQuestion | keyof WrittenListsQuestion | keyof RankedQuestion)[]
 
 /** An example of each field that a rule can need. */
 const EXAMPLES = {

@@ -14,7 +14,7 @@ export async function sendStored(
   return pending.length > 0
 }
 
-/** See `Guide.resume`. It shows no overview unless the tab or a link says whose ballots these are. */
+/** See `SeriesGuide.resume`. It shows no overview unless the tab or a link says whose ballots these are. */
 export async function resume(context: SeriesContext, step: VoteStep): Promise<boolean> {
   const { session } = context
   const { papers: uuids, unready = 0 } = session.ownBallots.of(context.id, session.owner) ?? {}

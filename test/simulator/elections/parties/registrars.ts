@@ -36,7 +36,7 @@ import { ABSTAINER, REGISTRARS, VOTERS } from '../world/cast.ts'
 import { atOffice, listOf } from '../world/office.ts'
 import { NODE } from '../world/site.ts'
 import type { ElectionWorld } from '../world/world.ts'
-import { enrolledRolls, type Rolls } from './desks.ts'
+import { enrolledRolls, type Rolls } from './enrolment-servers.ts'
 import { signedStrike, signedTotals } from './requests.ts'
 
 /** How long a registrar waits for a transaction to become final, in seconds. */

@@ -1,6 +1,6 @@
 /** Tricks before the registrars merge the evidence of the enrolment servers. */
 import { choose } from '../../dice.ts'
-import { LOG_IN_S } from '../parties/desks.ts'
+import { LOG_IN_S } from '../parties/enrolment-servers.ts'
 import type { SimulatedEnrolment, SimulatedPerson } from '../types.ts'
 import { ABSTAINER, DESKS } from '../world/cast.ts'
 import { aPerson } from '../world/contests.ts'

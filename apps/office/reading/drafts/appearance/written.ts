@@ -17,7 +17,7 @@ import {
   type QuestionAppearance,
   type Translations,
 } from '../../../../../core/election/rules/index.ts'
-import type { NamesOf, Organiser as WrittenOrganiser, Profile as WrittenProfile } from '../file-types.ts'
+import type { NamesOf, Organiser as WrittenOrganiser, WrittenProfile } from '../file-types.ts'
 import { isFields } from '../rules.ts'
 import { translationsAmong } from '../translations.ts'
 import type { DraftFiles } from './load.ts'

@@ -27,10 +27,17 @@ export function onCurve(digits: Hex): PlainPoint | undefined {
 export const show = (value: PlainPoint): Hex => reversed(value.toHex())
 export const showAll = (values: readonly PlainPoint[]): string => values.map(show).join(',')
 
+/** Results are cached, because tests verify many copies of one election that differ in one value. */
+const points = new Map<Hex, PlainPoint>()
+const multiples = new Map<string, PlainPoint>()
+
 /** Reads a point, and refuses one outside the subgroup of order q. */
 export function point(digits: Hex): PlainPoint {
+  const known = points.get(digits)
+  if (known !== undefined) return known
   const value = onCurve(digits)
   demand(value && show(value) === digits && value.isTorsionFree(), 'a point is not in the group')
+  points.set(digits, value)
   return value
 }
 
@@ -42,8 +49,14 @@ export function scalar(digits: string): bigint {
 
 export const modQ = (value: bigint): bigint => ((value % Q) + Q) % Q
 export const divide = (above: bigint, below: bigint): bigint => ed25519.Point.Fn.div(modQ(above), modQ(below))
-export const times = (base: PlainPoint, factor: bigint | number): PlainPoint =>
-  base.multiplyUnsafe(modQ(BigInt(factor)))
+
+export function times(base: PlainPoint, factor: bigint | number): PlainPoint {
+  const key = `${base.X} ${base.Y} ${base.Z} ${factor}`
+  const multiple = multiples.get(key) ?? base.multiplyUnsafe(modQ(BigInt(factor)))
+  multiples.set(key, multiple)
+  return multiple
+}
+
 export const sum = (values: readonly PlainPoint[]): PlainPoint =>
   values.reduce((all, one) => all.add(one), NEUTRAL)
 export const challengeOf = (text: string): bigint => numberOf(hash(text)) % Q

@@ -23,7 +23,7 @@ const SEPARATE = ['browser', 'release/by-hand', 'systemd']
 const WAITING = ['e2e', 'journeys', 'release']
 /** These files take longest, so they begin first. */
 const LONGEST =
-  /^test\/(?:kernel|journeys|release\/(?:town|installed|container|released|upgrade)|scenarios\/(?:simulator|elections-under|limits-of|long-list)|e2e\/(?:founding|demo|ceremony|membership|trustees|desk-killed))/
+  /^test\/(?:kernel|journeys|property\/orders|unit\/desk\/polling\/corrected|release\/(?:town|installed|container|released|upgrade)|scenarios\/(?:simulator|elections-under|limits-of|long-list)|e2e\/(?:founding|demo|ceremony|membership|trustees|desk-killed))/
 
 const isIn = (folders, path) => folders.some((folder) => path.startsWith(`test/${folder}/`))
 const isQuick = (path) => isIn(QUICK, path) || path.split('/').length === 2

@@ -132,7 +132,16 @@ function build({ commit, parts, install, script }: Recipe, directory: string): v
     const installed = new Set(lockedIn(ROOT))
     if (lockedIn(unfinished).every((one) => installed.has(one)))
       symlinkSync(join(ROOT, 'node_modules'), join(unfinished, 'node_modules'))
-    else run('npm', ['ci', ...install, '--ignore-scripts', '--no-audit', '--no-fund', '--silent'])
+    else
+      run('npm', [
+        'ci',
+        ...install,
+        '--prefer-offline',
+        '--ignore-scripts',
+        '--no-audit',
+        '--no-fund',
+        '--silent',
+      ])
     run(process.execPath, ['--import', 'tsx/esm', ...script])
     renameSync(unfinished, directory)
   } finally {

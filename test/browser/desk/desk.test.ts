@@ -44,6 +44,8 @@ describe('a clerk at the desk', () => {
         const killed = await aClerk(browser, first.url)
         await settle(killed, town, { administrator: town.administratorKey, registrar: town.registrarKeys[0] })
         await publish(killed)
+        // The old window's requests fail once its desk is dead.
+        assert.deepEqual(killed.complaints, [])
         await close(first.desk, 'SIGKILL')
         again = await openDesk(folder)
         const clerk = await aClerk(browser, again.url)
@@ -55,7 +57,7 @@ describe('a clerk at the desk', () => {
         await saveHandover(clerk)
         await clerk.click('Continue')
         await clerk.sees(/Waiting for registrar-2 to act by/)
-        assert.deepEqual([...killed.complaints, ...clerk.complaints], [])
+        assert.deepEqual(clerk.complaints, [])
       } finally {
         await browser.close()
         await close(again.desk)

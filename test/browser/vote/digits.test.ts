@@ -66,7 +66,10 @@ async function choose(page: Page, ...answers: readonly string[]): Promise<void> 
     await page.getByLabel(answer, { exact: true }).check()
     await press(page, 'Continue')
   }
-  await page.locator('details .exact', { hasText: /^[A-Za-z0-9+/]{43}/ }).waitFor({ state: 'attached' })
+  await page
+    .locator('details .exact', { hasText: /^[A-Za-z0-9+/]{43}/ })
+    .first()
+    .waitFor({ state: 'attached' })
 }
 
 async function toCheck(page: Page, letter: DigitsLetter, answer = 'Yes'): Promise<void> {

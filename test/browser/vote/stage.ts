@@ -163,6 +163,7 @@ export async function toCheck(page: Page, { town, open }: VoteStage, code: strin
   await page
     .locator('details .exact')
     .filter({ hasText: /^[A-Za-z0-9+/]{43}/ })
+    .first()
     .waitFor({ state: 'attached' })
 }
 

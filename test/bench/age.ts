@@ -22,7 +22,7 @@ import { dataPaths } from '../../node/home/home.ts'
 import { startChromium } from '../browser/chromium.ts'
 import { type AgedNetwork, withAgedNetwork } from './aged-network.ts'
 import { type BenchDaemons, cast, cpuMsOf, residentMemory, withDaemons, withProcesses } from './daemons.ts'
-import { atTheDesk, makeFolder } from './growth/desk.ts'
+import { makeFolder, measurePage } from './desk-process.ts'
 import { measured } from './measured.ts'
 import { type BenchOptions, type BenchReporter, median, progress } from './report.ts'
 
@@ -140,19 +140,13 @@ async function openPage(address: string): Promise<void> {
 
 async function measureDesk({ directory, trust }: AgedNetwork, relays: readonly Relay[]): Promise<Figures> {
   let [cpuMs, pageBytes] = [0, 0]
-  const kilobytes = await kilobytesOf(relays, async () =>
-    atTheDesk(
-      await makeFolder(directory, trust, ...relays.map(({ address }) => address)),
-      (_, used) => {
-        cpuMs += used.cpuMs ?? 0
-      },
-      async (browser, step) => {
-        const { text, bytes } = await step('elections', () => browser.open('elections'))
-        assert(text.includes('The bridge'), 'the desk lists the open election')
-        pageBytes = bytes.length
-      },
-    ),
-  )
+  const kilobytes = await kilobytesOf(relays, async () => {
+    const folder = await makeFolder(directory, trust, ...relays.map(({ address }) => address))
+    const page = await measurePage(folder, 'elections')
+    assert(page.text.includes('The bridge'), 'the desk lists the open election')
+    cpuMs = page.cpuMs
+    pageBytes = page.bytes.length
+  })
   return {
     'desk-bytes': [kilobytes, 'kB'],
     'desk-page': [pageBytes / 1000, 'kB'],

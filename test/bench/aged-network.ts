@@ -98,7 +98,6 @@ async function make(kept: string, halfYears: number): Promise<AgedNetwork> {
   const plan = {
     validators: 4,
     spare: SPARE_BALLOTS,
-    protocolVersion: ledger.NEWEST_VERSION,
     directory: join(kept, 'homes'),
     history: { ms: halfYears * HALF_YEAR_MS, write },
   }

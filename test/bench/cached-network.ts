@@ -7,8 +7,8 @@ import { cp, mkdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { basename, join } from 'node:path'
 import { type BallotList, decodeBallotFile, encodeBallotFile } from '../../apps/cli/load/ballot-file.ts'
-import { present, unwrap } from '../../core/base/index.ts'
-import { networkIdOf, parseGenesis } from '../../core/ledger/index.ts'
+import { unwrap } from '../../core/base/index.ts'
+import { NEWEST_VERSION, networkIdOf, parseGenesis } from '../../core/ledger/index.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { type MadeNetwork, withNetwork } from './made-network.ts'
 import { progress } from './report.ts'
@@ -23,17 +23,13 @@ type About = Pick<MadeNetwork, 'nodes' | 'head' | 'code'> & {
   readonly madeAt: number
 }
 
-/**
- * Runs `use` with a network of four validators and at least this many ballots that are not cast yet. A
- * network that begins with a given `protocolVersion` is kept apart from the default one.
- */
+/** Runs `use` with a network of four validators and at least this many ballots that are not cast yet. */
 export async function withCachedNetwork<T>(
   ballots: number,
   use: (network: MadeNetwork, ballots: BallotList) => Promise<T>,
-  protocolVersion?: number,
+  protocolVersion: number = NEWEST_VERSION,
 ): Promise<T> {
-  const name = protocolVersion === undefined ? 'network' : `network-${protocolVersion}`
-  const kept = join(homedir(), '.cache', 'psephos-bench', name)
+  const kept = join(homedir(), '.cache', 'psephos-bench', `network-${protocolVersion}`)
   const { nodes, head, code } =
     (await loadAbout(kept, ballots)) ?? (await make(kept, ballots, protocolVersion))
   const {
@@ -62,13 +58,13 @@ async function loadAbout(kept: string, ballots: number): Promise<About | undefin
     : undefined
 }
 
-async function make(kept: string, count: number, protocolVersion?: number): Promise<About> {
+async function make(kept: string, count: number, protocolVersion: number): Promise<About> {
   progress(`making ${count} ballots, which takes some minutes; they stay in ${kept}`)
   await rm(kept, { recursive: true, force: true })
   await mkdir(kept, { recursive: true })
   const plan = { validators: 4, spare: count, areDistinct: true, directory: join(kept, 'homes') }
   return withNetwork(
-    { ...plan, ...present({ protocolVersion }) },
+    { ...plan, protocolVersion },
     async ({ trust, uuid, electionHash, spare, nodes, head, code }) => {
       const batches = Array.from({ length: Math.ceil(count / BALLOTS_AT_ONCE) }, (_, i) =>
         spare.slice(i * BALLOTS_AT_ONCE, (i + 1) * BALLOTS_AT_ONCE),

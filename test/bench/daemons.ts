@@ -211,6 +211,14 @@ export async function residentMemory(pid: number): Promise<Readonly<Record<'now'
   return { now: read('VmRSS'), peak: read('VmHWM'), own: read('RssAnon') }
 }
 
+/** Returns the memory of the largest daemon in megabytes. */
+export async function largestMemory({
+  pids,
+}: BenchDaemons): Promise<{ readonly now: number; readonly peak: number }> {
+  const all = await Promise.all(pids.map(residentMemory))
+  return { now: Math.max(...all.map(({ now }) => now)), peak: Math.max(...all.map(({ peak }) => peak)) }
+}
+
 /** The size of the files in a directory, without any that a running node deletes meanwhile. */
 export function bytesIn(directory: string): number {
   return readdirSync(directory).reduce(

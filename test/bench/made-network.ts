@@ -27,14 +27,13 @@ import {
 } from '../../core/election/index.ts'
 import {
   type AccompaniedDraft,
-  buildWholeBlock,
   choiceElectionOf,
   DEFAULT_PARAMETERS,
   electionRecord,
   encodeTransaction,
   genesisFile,
   identified,
-  longestRestMs,
+  NEWEST_VERSION,
   networkIdOf,
   type Parameters,
   parseGenesis,
@@ -43,7 +42,7 @@ import {
 } from '../../core/ledger/index.ts'
 import { type OfferedTransaction, peerNameOf } from '../../network/index.ts'
 import { createBallotArchive } from '../../node/chain/ballot-archive.ts'
-import { Chain, type FinalBlock } from '../../node/chain/chain.ts'
+import { Chain } from '../../node/chain/chain.ts'
 import { dataPaths } from '../../node/home/home.ts'
 import type { NodeSettings } from '../../node/home/settings.ts'
 import { createHome, systemClock, systemRandom, trusteePublicKey } from '../../node/index.ts'
@@ -69,18 +68,14 @@ export interface MadeNetworkPlan {
   readonly abstaining?: number
   /** Changes the election's draft. Ballots can only be made for the default question. */
   readonly draft?: (plain: AccompaniedDraft) => AccompaniedDraft
-  /** More elections with a voter each, all open. */
-  readonly others?: number
   /**
    * Whether each ballot has randomness of its own, as compression sees. By default, ballots are made much
    * faster and share it.
    */
   readonly areDistinct?: boolean
-  /** Number of rests before the election is drafted. */
-  readonly rests?: number
   /** Blocks before the election is drafted, and the time that they span. */
   readonly history?: { readonly ms: number; write(chain: Chain, certify: Certify): Promise<void> }
-  /** The version with which the network begins. Default: 1, with which the published figures were measured. */
+  /** The version with which the network begins. Default: the newest. */
   readonly protocolVersion?: number
   /** Instead of the default ones. */
   readonly parameters?: Partial<Parameters>
@@ -126,8 +121,6 @@ const DAY_MS = 86_400_000
 const BLOCK_MS = 200
 /** As many as fit, because a block has at most 1,024 points. */
 const CHUNKS_A_BLOCK = 2
-const ELECTIONS_A_BLOCK = 10
-const RESTS_A_WRITE = 256
 const PROGRESS_MS = 5000
 
 /**
@@ -163,11 +156,10 @@ async function makeHomes(
   directory: string,
   {
     validators,
-    protocolVersion = 1,
+    protocolVersion = NEWEST_VERSION,
     placeOf,
     genesis: kept,
     parameters,
-    rests = 0,
     history,
     logLevel = 'warn',
   }: MadeNetworkPlan,
@@ -189,7 +181,7 @@ async function makeHomes(
   const trustees = nodes.map(({ name, keys }) => ({ name, publicKey: trusteePublicKey(keys.trusteeSeed) }))
   const genesis = {
     ...aGenesis({ network: 'bench', registrars: 1, trustees, protocolVersion }),
-    time: Date.now() - DAY_MS - (history?.ms ?? 0) - rests * longestRestMs(protocolVersion),
+    time: Date.now() - DAY_MS - (history?.ms ?? 0),
     validators: nodes.map(({ name, address }) => ({ name, publicKey: keyOf(name), addresses: [address] })),
     parameters: { ...DEFAULT_PARAMETERS, ...parameters },
   }
@@ -219,8 +211,6 @@ async function makeChain(
     perBlock = 200,
     spare = 0,
     abstaining = 0,
-    others = 0,
-    rests = 0,
     history,
     areDistinct = false,
     draft: own,
@@ -241,22 +231,19 @@ async function makeChain(
       assert(block.transactions.length === all.length, 'all of them fit into a block')
       await chain.commit(block, certify(block))
     }
-    for (let made = 0; made < rests; made += RESTS_A_WRITE)
-      await chain.commitAll(restsAfter(chain, Math.min(RESTS_A_WRITE, rests - made), certify))
     await history?.write(chain, certify)
     const credentials = fillingCredentials(ballots + spare + abstaining)
     const opensAt = chain.state().head.time + DAY_MS / 2
-    const aNewDraft = () =>
-      aDraft({
-        uuid: createUuid(systemRandom),
-        questions: YES_OR_NO,
-        registrars: [keyOf('registrar 1')],
-        registrarThreshold: 1,
-        mandatoryTrustees: [aTrustee('trustee 1')],
-        opensAt,
-        closesAt: opensAt + 30 * DAY_MS,
-      })
-    const draft = own?.(aNewDraft()) ?? aNewDraft()
+    const plain = aDraft({
+      uuid: createUuid(systemRandom),
+      questions: YES_OR_NO,
+      registrars: [keyOf('registrar 1')],
+      registrarThreshold: 1,
+      mandatoryTrustees: [aTrustee('trustee 1')],
+      opensAt,
+      closesAt: opensAt + 30 * DAY_MS,
+    })
+    const draft = own?.(plain) ?? plain
     const code = createCredential(systemRandom)
     const roll = [...credentials, publicCredential(credentialSecret(draft.uuid, code))].map((credential) => ({
       credential,
@@ -268,12 +255,6 @@ async function makeChain(
     for (let at = 0; at < prepared.chunks.length; at += CHUNKS_A_BLOCK)
       await extend(prepared.chunks.slice(at, at + CHUNKS_A_BLOCK))
     await extend(prepared.signatures)
-    for (let made = 0; made < others; made += ELECTIONS_A_BLOCK) {
-      const count = Math.min(ELECTIONS_A_BLOCK, others - made)
-      const all = Array.from({ length: count }, () => aPreparation(networkId, aNewDraft(), roll.slice(0, 1)))
-      await extend(all.map((one) => one.draft))
-      await extend(all.flatMap((one) => [...one.keys, ...one.chunks, ...one.signatures]))
-    }
     await extend([], opensAt)
     const record = electionRecord(chain.state(), draft.uuid)
     const election = record && choiceElectionOf(record)
@@ -313,18 +294,6 @@ function certifier(networkId: Uint8Array, nodes: Homes['nodes']): Certify {
     const signatures = signers.map(({ sign }, validator) => ({ validator, signature: sign(signed) }))
     return { height, round: 0, blockId, signatures }
   }
-}
-
-/** Builds empty blocks that follow the chain's last block, each after the longest rest. */
-function restsAfter(chain: Chain, count: number, certify: Certify): readonly FinalBlock[] {
-  let state = chain.state()
-  const inputs = { isVerified: () => false, ballots: new Map() }
-  return Array.from({ length: count }, () => {
-    const time = state.head.time + longestRestMs(state.genesis.protocolVersion)
-    const { block, execution } = buildWholeBlock(state, [], time, inputs)
-    state = execution.state
-    return { block: { ...block, execution, areProofsDeferred: false }, certificate: certify(block) }
-  })
 }
 
 /** Adds a ballot's accelerator, as voters' devices do. */

@@ -53,20 +53,10 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     options: { voters: 2000 },
     load: () => import('./hall.ts'),
   },
-  network: {
-    what: 'ballots that four daemons finalise a second, and how soon',
-    options: { ballots: 6000, rate: 0, seconds: 60 },
-    load: () => import('./network.ts'),
-  },
   'network-vs-etcd': {
     what: 'ballots that four daemons finalise a second, beside writes that etcd commits',
     options: { rate: 3100, seconds: 60 },
     load: () => import('./network-vs-etcd.ts'),
-  },
-  'network-vs-0.5': {
-    what: 'ballots that four overloaded daemons finalise a second, beside four of release 0.5',
-    options: { rate: 2000, seconds: 10 },
-    load: async () => ({ run: (await import('./network-vs-etcd.ts')).runBesideRelease }),
   },
   age: {
     what: 'start, memory, pages, old receipts and backups after ten years, beside a new network',
@@ -78,122 +68,36 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     options: { scale: 100, seconds: 10 },
     load: async () => ({ run: (await import('./age.ts')).runWithoutBackups }),
   },
-  'cold-start': {
-    what: 'how soon ballots are final on four daemons that have just started, beside warm ones',
-    options: { rate: 1000, seconds: 20 },
-    load: () => import('./cold-start.ts'),
-  },
   validators: {
     what: 'what a block costs each of many daemons, beside four daemons',
     options: { validators: 10, seconds: 15 },
     load: () => import('./validators.ts'),
-  },
-  'validators-vs-0.5': {
-    what: 'the same beside as many daemons of release 0.5',
-    options: { validators: 10, seconds: 15 },
-    load: async () => ({ run: (await import('./validators.ts')).runBesideRelease }),
-  },
-  continents: {
-    what: '31, 100 and 200 simulated validators on five continents, with the costs of real daemons',
-    options: { validators: 10, seconds: 15 },
-    load: () => import('./continents.ts'),
   },
   'catch-up': {
     what: 'how fast a new node reaches the head of the chain',
     options: { ballots: 2000 },
     load: () => import('./catch-up.ts'),
   },
-  idle: {
-    what: 'processor, blocks, disk and log of a network at rest, beside 30508cf',
-    options: { seconds: 600 },
-    load: () => import('./idle.ts'),
-  },
-  'idle-year': {
-    what: 'the disk of a year at rest, and how fast a new node fetches that year',
-    load: async () => ({ run: (await import('./idle.ts')).runYear }),
-  },
-  exports: {
-    what: 'ten readers who fetch the archive at once, while people vote',
-    options: { ballots: 20_000 },
-    load: () => import('./exports.ts'),
-  },
-  pages: {
-    what: 'many browsers that visit one validator at once, while people vote',
-    options: { voters: 1000, rate: 20, seconds: 20 },
-    load: () => import('./pages.ts'),
-  },
   telephone: {
     what: "how soon the voters' page is there on a slow telephone",
     load: () => import('./telephone.ts'),
   },
-  'telephone-council': {
-    what: 'only the second half of that: 30 candidates with pictures and statements',
-    load: async () => ({ run: (await import('./telephone.ts')).runCouncil }),
-  },
-  'telephone-digits': {
-    what: 'how soon that telephone shows the check numbers of a final ballot, if one of four daemons lies',
-    load: () => import('./telephone-digits.ts'),
-  },
   start: { what: 'how soon short commands are done, beside Node.js alone', load: () => import('./start.ts') },
-  roll: {
-    what: 'start and memory of a daemon with a large roll',
-    options: { voters: 1_000_000, ballots: 1000 },
-    load: () => import('./roll.ts'),
-  },
-  letters: {
-    what: 'codes and letters with check numbers',
-    options: { voters: 100_000 },
-    load: () => import('./letters.ts'),
-  },
-  'roll-publishing': {
-    what: 'publishing a large roll on four daemons, beside the checks of its credentials alone',
-    options: { voters: 1_000_000 },
-    load: () => import('./roll-publishing.ts'),
-  },
-  elections: {
-    what: 'many elections at the same time, from draft to result',
-    options: { elections: 1000, voters: 20 },
-    load: () => import('./elections.ts'),
-  },
-  ceremony: {
-    what: 'what the key ceremony costs trustees, validators and the chain',
-    load: () => import('./ceremony.ts'),
-  },
   storage: {
     what: 'bytes of a ballot on disk, in memory, in messages and in proofs',
     options: { ballots: 20_000 },
     load: () => import('./storage.ts'),
   },
   light: { what: 'a light client on its way to the head, and a receipt', load: () => import('./light.ts') },
-  audit: {
-    what: 'recounting a large archive, with hints and without',
-    options: { ballots: 100_000 },
-    load: () => import('./audit.ts'),
-  },
   'audit-vs-belenios': {
     what: 'an audit, beside one by the official tool',
     options: { ballots: 1000 },
     load: () => import('./audit-vs-belenios.ts'),
   },
-  recount: {
-    what: 'recounting an archive in a web page, beside an audit',
-    options: { ballots: 10_000 },
-    load: () => import('./recount.ts'),
-  },
   shuffle: {
     what: 'shuffling and decrypting rankings and verifying both, beside the official tool',
     options: { ballots: 1000 },
     load: () => import('./shuffle.ts'),
-  },
-  exchange: {
-    what: 'computing the roll of an election from the record of an exchange',
-    options: { voters: 10_000 },
-    load: () => import('./exchange.ts'),
-  },
-  'exchange-network': {
-    what: 'an exchange of credentials on four daemons, from the key to the roll',
-    options: { voters: 10_000, rate: 300 },
-    load: () => import('./exchange-network.ts'),
   },
   batch: { what: 'verifying ballots by their accelerators', load: () => import('./batch.ts') },
   ballot: { what: 'making a ballot on a device, also in Chromium', load: () => import('./ballot.ts') },
@@ -202,39 +106,9 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     options: { voters: 1000 },
     load: () => import('./return-codes.ts'),
   },
-  lists: {
-    what: 'reading a list of voters out of a workbook',
-    options: { voters: 200_000 },
-    load: () => import('./lists.ts'),
-  },
-  enrolment: {
-    what: 'an enrolment server with many entries: time, memory, disk',
-    options: { voters: 10_000 },
-    load: () => import('./enrolment.ts'),
-  },
-  bundle: { what: 'bytes that a page loads to vote', load: () => import('./bundle.ts') },
 }
 
-/**
- * Takes options of its own, and needs root and more of Debian's packages than the others, so `all` leaves it
- * out.
- */
-const FAR_APART = 'wan'
-
-/** Takes names of its own, so `all` leaves it out, too. */
-const GROWTH = 'growth'
-
-const OPTIONS = [
-  'ballots',
-  'elections',
-  'validators',
-  'voters',
-  'rate',
-  'seconds',
-  'reading',
-  'idle',
-  'scale',
-] as const
+const OPTIONS = ['ballots', 'validators', 'voters', 'rate', 'seconds', 'reading', 'idle', 'scale'] as const
 const OPTION_MAX = 1_000_000
 
 function help(): string {
@@ -247,8 +121,6 @@ function help(): string {
     '',
     ...rows,
     `  ${'all'.padEnd(18)} all of them, one after the other`,
-    `  ${FAR_APART.padEnd(18)} validators that are far apart; its options: npm run bench -- ${FAR_APART} --help`,
-    `  ${GROWTH.padEnd(18)} how costs grow with the job; its names: npm run bench -- ${GROWTH} --help`,
     '',
     `Brackets show the options of each measurement and their defaults; N is from 1 to ${OPTION_MAX}.`,
     'The head of test/bench/NAME.ts says exactly what is measured; test/bench/README.md has figures.',
@@ -283,14 +155,6 @@ function read(
 }
 
 const words = process.argv.slice(2)
-if (words[0] === FAR_APART) {
-  await (await import('./wan/main.ts')).run(words.slice(1))
-  process.exit()
-}
-if (words[0] === GROWTH) {
-  await (await import('./growth.ts')).run(words.slice(1))
-  process.exit()
-}
 const wanted = words.includes('--help') ? '' : read(words)
 if (typeof wanted === 'string') {
   const stream = wanted === '' ? process.stdout : process.stderr
@@ -302,7 +166,6 @@ const report = createReport(wanted.isJson)
 await hashNatively()
 const none: BenchOptions = {
   ballots: 0,
-  elections: 0,
   validators: 0,
   voters: 0,
   rate: 0,

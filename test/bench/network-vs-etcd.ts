@@ -3,15 +3,10 @@
  * machine, one after the other, and both write to the disk before they answer. etcd replicates what it is
  * given; the daemons also verify each ballot, and need no trust in each other.
  *
- * First, ballots are due at a fixed rate (`--rate`) for `--seconds`, like in `network`, after a warm-up at a
- * lower rate. Then etcd's own measurement finds its limit (`etcdctl check perf --load=l`: 60 s, at most 8,000
+ * First, ballots are due at a fixed rate (`--rate`) for `--seconds`, after a warm-up at a lower rate.
+ * Then etcd's own measurement finds its limit (`etcdctl check perf --load=l`: 60 s, at most 8,000
  * writes a second). Last, new daemons are offered more than etcd has committed, to find theirs. Each ballot
  * has randomness of its own (`cached-network.ts`). Needs Debian's packages etcd-server and etcd-client.
- *
- * `network-vs-0.5` needs no etcd. It offers the same load to new daemons of this release and of release 0.5,
- * each on the newest protocol version that it knows. The warm-up lasts `--seconds`, too. The releases run in
- * the order A, B, B, A, so that a steady change of the machine's speed cancels. The rates can only differ if
- * `--rate` is more than the daemons keep up.
  */
 import { type ChildProcess, execFile, spawn } from 'node:child_process'
 import { mkdtemp, rm } from 'node:fs/promises'
@@ -23,16 +18,8 @@ import type { BallotList } from '../../apps/cli/load/ballot-file.ts'
 import { spareProcessors } from '../../apps/cli/load/load.ts'
 import { ballotsNeeded } from '../../apps/cli/load/run.ts'
 import { freePorts } from '../../apps/cli/ports.ts'
-import { releasedProgram } from '../support/releases/released.ts'
 import { withCachedNetwork } from './cached-network.ts'
-import {
-  type BenchDaemons,
-  type CostedOutcome,
-  cast,
-  castWithCosts,
-  PSEPHOS,
-  withDaemons,
-} from './daemons.ts'
+import { type BenchDaemons, type CostedOutcome, cast, castWithCosts, withDaemons } from './daemons.ts'
 import { type BenchOptions, type BenchReporter, progress } from './report.ts'
 
 const execute = promisify(execFile)
@@ -46,8 +33,6 @@ const LEAD_S = 3
 const READY_TRIES = 60
 /** How much more than etcd's rate the daemons are offered to find their limit. */
 const BEYOND_ETCD = 1.15
-/** The newest protocol version that release 0.5 knows. */
-const VERSION_OF_0_5 = 3
 
 type Due = Pick<BenchOptions, 'rate' | 'seconds'>
 
@@ -80,49 +65,13 @@ export async function run(report: BenchReporter, { rate, seconds }: BenchOptions
   })
 }
 
-/** Prints `network-vs-0.5.*`: for each release, the mean of its two runs. */
-export async function runBesideRelease(report: BenchReporter, due: BenchOptions): Promise<void> {
-  const path = releasedProgram('30508cf')
-  if (path === undefined) throw new Error('this measurement needs a git history with the commit 30508cf')
-  await spareProcessors()
-  const older = { program: [process.execPath, path], protocolVersion: VERSION_OF_0_5 }
-  const warming = { rate: Math.ceil(WARM_UP_RATE * due.rate), seconds: due.seconds }
-  const own = [await castOnNewDaemons(warming, due)]
-  const released = [await castOnNewDaemons(warming, due, older), await castOnNewDaemons(warming, due, older)]
-  own.push(await castOnNewDaemons(warming, due))
-  const compare = (name: string, unit: string, read: (figures: Figures) => number): void => {
-    const mean = (runs: readonly Figures[]): number =>
-      runs.reduce((sum, one) => sum + read(one), 0) / runs.length
-    const each = (runs: readonly Figures[]): string =>
-      runs.map((one) => Number(read(one).toPrecision(3))).join(', ')
-    report(`network-vs-0.5.${name}`, mean(own), unit, {
-      against: ['release 0.5', mean(released)],
-      note: `single runs: ${each(own)} beside ${each(released)}`,
-    })
-  }
-  compare('rate', 'a second', ({ window }) => window.finalisedPerSecond)
-  compare('p95', 'ms', ({ window }) => window.fromDue.p95 ?? Number.NaN)
-  compare('cpu', 'ms', ({ daemonMs }) => daemonMs)
-  const lost = own.reduce((sum, { missing }) => sum + missing, 0)
-  report('network-vs-0.5.lost', lost, 'ballots', { note: 'by this release, in both runs' })
-}
-
 /** The figures of one load. The counts include the warm-up. */
 interface Figures extends Pick<CostedOutcome, 'window' | 'daemonMs' | 'clientMs'> {
   readonly offered: number
   readonly missing: number
 }
 
-interface Release {
-  readonly program: readonly string[]
-  readonly protocolVersion?: number
-}
-
-function castOnNewDaemons(
-  warming: Due,
-  { rate, seconds }: Due,
-  { program, protocolVersion }: Release = { program: PSEPHOS },
-): Promise<Figures> {
+function castOnNewDaemons(warming: Due, { rate, seconds }: Due): Promise<Figures> {
   const due = { rate, seconds, warmUp: LEAD_S }
   const first = ballotsNeeded({ ...warming, warmUp: 0 })
   const measure = async (daemons: BenchDaemons, ballots: BallotList): Promise<Figures> => {
@@ -138,10 +87,8 @@ function castOnNewDaemons(
     const missing = offered - warmed.fates.finalised - fates.finalised
     return { window, daemonMs, clientMs, offered, missing }
   }
-  return withCachedNetwork(
-    first + ballotsNeeded(due),
-    (network, ballots) => withDaemons(network, (daemons) => measure(daemons, ballots), program),
-    protocolVersion,
+  return withCachedNetwork(first + ballotsNeeded(due), (network, ballots) =>
+    withDaemons(network, (daemons) => measure(daemons, ballots)),
   )
 }
 

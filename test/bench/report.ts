@@ -7,7 +7,6 @@ import { percentile } from '../../apps/cli/load/recorder.ts'
  */
 export interface BenchOptions {
   readonly ballots: number
-  readonly elections: number
   readonly validators: number
   readonly voters: number
   /** Ballots that are cast each second. */

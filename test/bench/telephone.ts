@@ -9,14 +9,13 @@ import { join } from 'node:path'
 import type { Browser } from 'playwright-core'
 import { freePorts } from '../../apps/cli/ports.ts'
 import { letterLink } from '../../client/index.ts'
-import { NEWEST_VERSION } from '../../core/ledger/index.ts'
 import { startChromium } from '../browser/chromium.ts'
 import { aCouncil, aCouncilDraft } from '../support/ledger/appearance.ts'
 import { withDaemons } from './daemons.ts'
 import { type MadeNetworkPlan, withNetwork } from './made-network.ts'
 import { type BenchReporter, median } from './report.ts'
 
-export const ROUNDS = 5
+const ROUNDS = 5
 const SLOWER = 4
 const LATENCY_MS = 150
 const BYTES_PER_SECOND = 1_600_000 / 8
@@ -38,11 +37,10 @@ export async function run(report: BenchReporter): Promise<void> {
 }
 
 /** Measures an election with a logo and 30 candidates, each with a picture and a statement. */
-export function runCouncil(report: BenchReporter): Promise<void> {
+function runCouncil(report: BenchReporter): Promise<void> {
   return measure(report, 'telephone.council', ['question', 'pictures'], {
     validators: 4,
     abstaining: 1,
-    protocolVersion: NEWEST_VERSION,
     draft: ({ questions: _, ...plain }) => aCouncilDraft(aCouncil(30), plain),
   })
 }
@@ -82,7 +80,7 @@ async function measure(
  * Opens a link on a new slow telephone, and runs `script` in the page. Returns the JSON value that the script
  * passes to the global function `tell`.
  */
-export async function onTelephone<T>(browser: Browser, link: string, script: () => void): Promise<T> {
+async function onTelephone<T>(browser: Browser, link: string, script: () => void): Promise<T> {
   const context = await browser.newContext({ viewport: { width: 390, height: 844 } })
   const page = await context.newPage()
   const telephone = await context.newCDPSession(page)

@@ -8,20 +8,17 @@
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import { freePorts } from '../../apps/cli/ports.ts'
-import { releasedProgram } from '../support/releases/released.ts'
-import { type BenchDaemons, cast, cpuMsOf, PSEPHOS, withDaemons } from './daemons.ts'
+import { type BenchDaemons, cast, cpuMsOf, withDaemons } from './daemons.ts'
 import { withNetwork } from './made-network.ts'
 import { type BenchOptions, type BenchReporter, progress } from './report.ts'
 
 /** The number of validators in the reference network. */
-export const FEW = 4
+const FEW = 4
 const WARM_UP_BALLOTS = 5
 /** How many daemons the machine can carry with a block each second. */
 const DAEMONS_AT_FULL_PACE = 6
 /** How long the daemons may take to connect to each other. */
 const CONNECT_MS = 120_000
-/** The newest protocol that release 0.5 knows. */
-const PROTOCOL_VERSION = 3
 
 const FIGURES = {
   cpu: ['ms', 'of a core, for each validator and block'],
@@ -34,27 +31,15 @@ const FIGURES = {
 
 type Figures = Readonly<Record<keyof typeof FIGURES, number>>
 
+/** Prints `validators.*`: a network of `validators` beside one of four. */
 export async function run(report: BenchReporter, options: BenchOptions): Promise<void> {
-  await measureBesideFew(report, options)
-}
-
-/** Measures and reports a network of `validators` beside one of four. Returns the figures of both. */
-export async function measureBesideFew(
-  report: BenchReporter,
-  options: BenchOptions,
-): Promise<Readonly<Record<'few' | 'many', Figures>>> {
   const few = await measure(FEW, paceOf(options))
   const many = await measure(options.validators, paceOf(options))
-  tell(report, options.validators, many, [`${FEW} validators`, few])
-  return { few, many }
-}
-
-export async function runBesideRelease(report: BenchReporter, options: BenchOptions): Promise<void> {
-  const [{ validators }, pace] = [options, paceOf(options)]
-  const program = releasedProgram('30508cf')
-  if (program === undefined) throw new Error('this measurement needs a git history with the commit 30508cf')
-  const released = await measure(validators, pace, [process.execPath, program])
-  tell(report, validators, await measure(validators, pace), ['release 0.5', released])
+  for (const figure of Object.keys(FIGURES) as (keyof Figures)[]) {
+    const [unit, note] = FIGURES[figure]
+    const against = [`${FEW} validators`, few[figure]] as const
+    report(`validators.${options.validators}.${figure}`, many[figure], unit, { note, against })
+  }
 }
 
 interface Pace {
@@ -68,24 +53,8 @@ function paceOf({ validators, seconds }: BenchOptions): Pace {
   return { pauseS, ballots: Math.ceil(seconds / pauseS) }
 }
 
-function tell(
-  report: BenchReporter,
-  n: number,
-  figures: Figures,
-  [name, reference]: [string, Figures],
-): void {
-  for (const figure of Object.keys(FIGURES) as (keyof Figures)[]) {
-    const [unit, note] = FIGURES[figure]
-    report(`validators.${n}.${figure}`, figures[figure], unit, { note, against: [name, reference[figure]] })
-  }
-}
-
 /** Runs a network of daemons, and measures it for some seconds after all of them are connected. */
-async function measure(
-  validators: number,
-  { pauseS, ballots }: Pace,
-  program: readonly string[] = PSEPHOS,
-): Promise<Figures> {
+async function measure(validators: number, { pauseS, ballots }: Pace): Promise<Figures> {
   progress(`${validators} daemons start`)
   const ports = await freePorts(2 * validators)
   const hosts = ports.slice(validators).map((port) => `127.0.0.1:${port}`)
@@ -96,9 +65,9 @@ async function measure(
   const roundTimeoutMs = 5000 * pauseS
   const parameters = { heartbeatMs: 2000 * pauseS, roundTimeoutMs, roundTimeoutCapMs: 2 * roundTimeoutMs }
   const spare = WARM_UP_BALLOTS + ballots
-  const plan = { validators, placeOf, parameters, spare, protocolVersion: PROTOCOL_VERSION }
+  const plan = { validators, placeOf, parameters, spare }
   const figures = await withNetwork(plan, (network) =>
-    withDaemons(network, (daemons) => observe(daemons, hosts, pauseS), program),
+    withDaemons(network, (daemons) => observe(daemons, hosts, pauseS)),
   )
   progress(JSON.stringify({ validators, ...figures }))
   return figures

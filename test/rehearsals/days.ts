@@ -7,10 +7,10 @@ import { readdirSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { dataPaths } from '../../node/home/home.ts'
 import { hashNatively } from '../../node/system/process/native-hasher.ts'
-import { type BenchDaemons, bytesIn, cast, draftFor, withDaemons } from '../bench/daemons.ts'
-import { largestMemory, prepare, reach } from '../bench/elections.ts'
+import { type BenchDaemons, bytesIn, cast, draftFor, largestMemory, withDaemons } from '../bench/daemons.ts'
 import { fillingCredentials, withNetwork } from '../bench/made-network.ts'
 import { ballotsOf } from './ballot-cache.ts'
+import { prepare, reach } from './many-elections.ts'
 import { NewspaperChecks, numberText } from './newspaper.ts'
 import { say, slowness } from './steps.ts'
 import type { VerneuilSize } from './verneuil.ts'
@@ -50,7 +50,8 @@ export async function days({ scale, validators = 4 }: VerneuilSize): Promise<voi
   // As the daemons do.
   await hashNatively()
   const blocks = Math.max(300, Math.round(BLOCKS * scale))
-  await withNetwork({ validators, parameters: PACE, logLevel: 'info' }, (network) =>
+  // In later versions, an idle network makes far fewer blocks.
+  await withNetwork({ validators, protocolVersion: 1, parameters: PACE, logLevel: 'info' }, (network) =>
     withDaemons(network, (daemons) => live(daemons, blocks, 1 + (WHOLE_PATIENCE - 1) * scale)),
   )
 }

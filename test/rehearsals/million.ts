@@ -15,13 +15,20 @@ import type { OfferedTransaction } from '../../network/index.ts'
 import { dataPaths } from '../../node/home/home.ts'
 import { hashNatively } from '../../node/system/process/native-hasher.ts'
 import { withNewNode } from '../bench/catch-up.ts'
-import { type BenchDaemons, bytesIn, cast, draftFor, residentMemory, withDaemons } from '../bench/daemons.ts'
-import { largestMemory } from '../bench/elections.ts'
+import {
+  type BenchDaemons,
+  bytesIn,
+  cast,
+  draftFor,
+  largestMemory,
+  residentMemory,
+  withDaemons,
+} from '../bench/daemons.ts'
 import { fillingCredentials, withNetwork } from '../bench/made-network.ts'
 import { type Measured, measured } from '../bench/measured.ts'
-import { publishRoll } from '../bench/roll-publishing.ts'
 import { keyOf, seededRandom, signed } from '../support/basics/parties.ts'
 import { ballotsOf, hasBallots } from './ballot-cache.ts'
+import { publishRoll } from './city/office.ts'
 import { NewspaperChecks, numberText } from './newspaper.ts'
 import { say } from './steps.ts'
 

@@ -6,31 +6,24 @@
  */
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { createUuid, type RollEntry } from '../../core/election/index.ts'
 import type { OfferedTransaction } from '../../network/index.ts'
 import { hashNatively } from '../../node/system/process/native-hasher.ts'
-import { type BenchDaemons, cast, draftFor, withDaemons } from '../bench/daemons.ts'
-import { estimate, largestMemory, prepare, reach } from '../bench/elections.ts'
+import { type BenchDaemons, cast, draftFor, largestMemory, withDaemons } from '../bench/daemons.ts'
 import { fillingCredentials, withNetwork } from '../bench/made-network.ts'
+import { skipToClosing } from '../e2e/town.ts'
 import { seededRandom } from '../support/basics/parties.ts'
-import { ballotsOf, hasBallots } from './ballot-cache.ts'
+import { type SkipTo, withSkippingClock } from '../support/basics/shifted-clock.ts'
+import { ballotsOf } from './ballot-cache.ts'
+import { prepare, reach } from './many-elections.ts'
 import { NewspaperChecks } from './newspaper.ts'
 import { say } from './steps.ts'
 
 const ELECTIONS = 1700
 const SECONDS = 600
 const RATE = 500
-/** A core's time to make a ballot with its accelerator, with something to spare. */
-const BALLOT_MS = 1
-/** Preparing many elections may take this many times as long as the first ones. */
-const SAFETY = 1.1
-/** Time after the last ballot is due, in which all become final. */
-const SETTLE_MS = 20_000
-/** A busy machine gets so many times what the first elections needed. */
-const SLOW = 2
-/** How long after the closing the last blocks with ballots can be read. */
-const LATE_MS = 5000
+/** How long preparing and voting may each take. The clock skips the rest. */
+const PHASE_MS = 6 * 3_600_000
 /** The goal: all results are there this long after the closing. */
 const TALLY_MS = 300_000
 /** Records that the official tool verifies. */
@@ -58,21 +51,22 @@ export async function russia({ scale, cache }: RussiaOptions): Promise<void> {
   const folder = cache && join(cache, `russia-${count}-${voters}`)
   if (folder !== undefined) await mkdir(folder, { recursive: true })
   const genesis = folder && join(folder, 'genesis.json')
-  await withNetwork({ validators: 4, ...(genesis && { genesis }) }, (network) =>
-    withDaemons(network, (daemons) => hold(daemons, { count, voters, seconds, folder })),
+  await withSkippingClock((skipTo) =>
+    withNetwork({ validators: 4, ...(genesis && { genesis }) }, (network) =>
+      withDaemons(network, (daemons) => hold(daemons, { count, voters, folder }, skipTo)),
+    ),
   )
 }
 
 interface Size {
   readonly count: number
   readonly voters: number
-  readonly seconds: number
   readonly folder: string | undefined
 }
 
 const isForIt = (voter: number): boolean => voter % 3 !== 2
 
-async function hold(daemons: BenchDaemons, { count, voters, seconds, folder }: Size): Promise<void> {
+async function hold(daemons: BenchDaemons, { count, voters, folder }: Size, skipTo: SkipTo): Promise<void> {
   const { client } = daemons
   const checks = new NewspaperChecks()
   const credentials = fillingCredentials(count * voters).map((credential) => ({ credential, weight: 1n }))
@@ -82,19 +76,15 @@ async function hold(daemons: BenchDaemons, { count, voters, seconds, folder }: S
     return { uuid, from, roll: credentials.slice(from, from + voters) }
   })
   const uuids = elections.map(({ uuid }) => uuid)
-  const { ms, firstMs } = await estimate(daemons, count, elections[0]!.roll, SAFETY)
-  const areMade = folder !== undefined && (await hasBallots(folder, uuids.at(-1)!))
-  const opensAt = Math.ceil(Date.now() + ms + (areMade ? 0 : count * voters * BALLOT_MS))
-  const closesAt = opensAt + 1000 * seconds + Math.max(SETTLE_MS, Math.ceil(SLOW * firstMs))
-  say(
-    `${count} elections are drafted; they open in ${((opensAt - Date.now()) / 1000).toFixed(0)} s at the latest`,
-  )
+  const opensAt = Date.now() + PHASE_MS
+  const closesAt = opensAt + PHASE_MS
+  say(`${count} elections are drafted`)
   const times = { opensAt, closesAt }
-  const prepared = await prepare(
+  await prepare(
     daemons,
     elections.map(({ uuid, roll }) => ({ draft: { ...draftFor(daemons, times), uuid }, roll })),
   )
-  say(`all have their keys and rolls after ${(prepared.ms / 1000).toFixed(0)} s`)
+  say('all have their keys and rolls')
   const made: (readonly OfferedTransaction[])[] = []
   for (const { uuid, from, roll } of elections) {
     const own = roll.map(({ credential }, voter) => {
@@ -103,16 +93,15 @@ async function hold(daemons: BenchDaemons, { count, voters, seconds, folder }: S
     made.push(await ballotsOf(daemons, { uuid, voters: own }, folder))
   }
   say(`${count * voters} ballots are there`)
+  skipTo(opensAt)
   await reach(daemons, uuids, 'open')
   // One voter of each election after the other, as people come.
   const ballots = Array.from({ length: voters }, (_, voter) => made.map((own) => own[voter]!)).flat()
-  // Ballots that are not final by then never will be.
-  const closing = AbortSignal.timeout(closesAt + LATE_MS - Date.now())
   const load = { ballots, rate: RATE, warmUp: 0, seconds: ballots.length / RATE }
-  const { fates, window } = await cast(daemons, load, closing)
+  const { fates, window } = await cast(daemons, load)
   say(`${fates.finalised} ballots are final`)
-  checks.equal('every ballot became final before the closing', fates.finalised, ballots.length)
-  await sleep(Math.max(0, closesAt - Date.now()))
+  checks.equal('every ballot became final', fates.finalised, ballots.length)
+  await skipToClosing(daemons, uuids[0]!, skipTo)
   await reach(daemons, uuids, 'tallied')
   const tallyMs = Date.now() - closesAt
   checks.add(
@@ -133,7 +122,7 @@ async function hold(daemons: BenchDaemons, { count, voters, seconds, folder }: S
   checks.print(`${count.toLocaleString('en-GB')} elections at once`, [
     ['voters', count * voters],
     ['votes', fates.finalised],
-    ['votes a second', RATE],
+    ['votes a second', `${Math.round(window.finalisedPerSecond)} of ${RATE} that were due`],
     ['for it, in each election', `${yes} of ${voters}`],
     [
       'until a vote was final',

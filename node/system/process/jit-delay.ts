@@ -1,9 +1,8 @@
 /**
  * Delays V8's optimising compiler. By default, Node.js 20 optimises hundreds of functions in a daemon's first
  * seconds under load. The compiler's threads then use as much processor time as the main thread, and on a
- * machine without a spare core, ballots pile up (`test/bench/cold-start.ts`). With the delay, the compiler
- * takes the busiest functions first and spreads its work. An audit of 1,000 ballots takes about a sixth less
- * time, too.
+ * machine without a spare core, ballots pile up. With the delay, the compiler takes the busiest functions
+ * first and spreads its work. An audit of 1,000 ballots takes about a sixth less time, too.
  *
  * A daemon runs no dummy load to warm up the compiler. A warm-up would slow each start, and V8 discards code
  * that stays unused.

@@ -74,7 +74,7 @@ export async function city(options: CityOptions): Promise<void> {
     checks: new NewspaperChecks(),
   }
   const { steps, facts, checks } = scene
-  await withNetwork({ validators, protocolVersion: 4, logLevel: 'info' }, async (network) => {
+  await withNetwork({ validators, logLevel: 'info' }, async (network) => {
     const archive = await withDaemons(network, (daemons) => hold(daemons, scene)).finally(async () => {
       if (out === undefined) return
       for (const { home, name } of network.nodes)

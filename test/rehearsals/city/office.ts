@@ -9,8 +9,8 @@ import { type AccompaniedDraft, draftBody, type ElectionRecord } from '../../../
 import { type BenchDaemons, draftFor } from '../../bench/daemons.ts'
 import { type Measured, measured } from '../../bench/measured.ts'
 import { keyOf, privateKeyOf, signed } from '../../support/basics/parties.ts'
-import { aRequest } from '../../support/ledger/changes.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
+import { aRequestSignature } from '../../support/ledger/ledger-builders.ts'
 
 /** How long one step may take before the scenario gives up. */
 export const TIMEOUT_S = 3600
@@ -62,9 +62,8 @@ export async function publishRoll(
 }
 
 export function request(daemons: BenchDaemons, uuid: string, kind: 'open' | 'close'): Promise<void> {
-  const request = aRequest({ kind }, { expiresAt: Date.now() + DAY_MS })
-  const body = { kind: 'change', uuid, registrar: keyOf(REGISTRAR), request, isRetraction: false } as const
-  return send(daemons, [signed(daemons.trust.networkId, body, REGISTRAR)])
+  const request = { parts: [{ uuid, act: { kind } }], reason: 'As planned', expiresAt: Date.now() + DAY_MS }
+  return send(daemons, [aRequestSignature(daemons.trust, REGISTRAR, request)])
 }
 
 export async function reached(

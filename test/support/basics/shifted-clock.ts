@@ -31,7 +31,7 @@ export function withShiftedClock<T>(firstHour: number, use: (setHour: SetHour) =
 }
 
 /** Calls `use` with a clock that begins at the real time. */
-function withSkippingClock<T>(use: (skipTo: SkipTo) => Promise<T>): Promise<T> {
+export function withSkippingClock<T>(use: (skipTo: SkipTo) => Promise<T>): Promise<T> {
   return inTemporaryDirectory(async (directory) => {
     const file = join(directory, 'shift')
     const { now } = Date

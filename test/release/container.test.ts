@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { execFileSync, execSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { basename, join, relative } from 'node:path'
-import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
+import { MAX_BUILD_MS } from '../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { aBuildah, type Buildah, buildImage } from '../support/programs/buildah.ts'
 import { LINUX, skipWithout } from '../support/programs/needs.ts'
@@ -42,7 +42,7 @@ function foundInDirectories(directory: string): string {
   const env = { ...process.env, NPM_CONFIG_PREFER_OFFLINE: 'true' }
   for (const { name, text } of STEPS.slice(0, lastStage)) {
     if (name === 'COPY') copy(text.split(' '), context, build)
-    if (name === 'RUN') execSync(text, { cwd: build, env, stdio: 'pipe', timeout: MAX_WAIT_MS })
+    if (name === 'RUN') execSync(text, { cwd: build, env, stdio: 'pipe', timeout: MAX_BUILD_MS })
   }
   for (const { text } of STEPS.slice(lastStage)) {
     const [option, source, target] = text.split(' ')

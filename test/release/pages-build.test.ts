@@ -7,7 +7,7 @@ import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { brotliDecompressSync } from 'node:zlib'
 import { requireBuild } from '../e2e/processes.ts'
-import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
+import { MAX_BUILD_MS } from '../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { ROOT, SOURCE_FOLDERS } from '../support/source/source-files.ts'
 
@@ -23,7 +23,7 @@ async function buildIn(checkout: string): Promise<void> {
   await symlink(join(ROOT, 'node_modules'), join(checkout, 'node_modules'))
   const loader = pathToFileURL(join(ROOT, 'node_modules/tsx/dist/loader.mjs')).href
   const program = ['--import', loader, '--input-type=module', '--eval', BUILD]
-  await promisify(execFile)(process.execPath, program, { cwd: checkout, timeout: MAX_WAIT_MS })
+  await promisify(execFile)(process.execPath, program, { cwd: checkout, timeout: MAX_BUILD_MS })
 }
 
 /** Returns the built files of a checkout by name. */

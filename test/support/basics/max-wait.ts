@@ -4,3 +4,6 @@
  * failure names the awaited event.
  */
 export const MAX_WAIT_MS = 300_000
+
+/** How long a test waits for a whole installation or build, which itself needs minutes of a slow processor. */
+export const MAX_BUILD_MS = 1_000_000

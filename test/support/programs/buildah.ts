@@ -5,7 +5,7 @@
 import { execFileSync } from 'node:child_process'
 import { cpSync, mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { MAX_WAIT_MS } from '../basics/max-wait.ts'
+import { MAX_BUILD_MS } from '../basics/max-wait.ts'
 import { findProgram } from './needs.ts'
 
 /** Runs a command of `buildah`, and returns what it prints. Throws if it fails. */
@@ -17,7 +17,7 @@ const PROGRAMS = ['node', 'sh', 'env', 'chmod', 'ln', 'install']
 const CACHE = '/root/.npm'
 
 const outputOf = (program: string, ...words: readonly string[]): string =>
-  execFileSync(program, words, { encoding: 'utf8', stdio: 'pipe', timeout: MAX_WAIT_MS }).trim()
+  execFileSync(program, words, { encoding: 'utf8', stdio: 'pipe', timeout: MAX_BUILD_MS }).trim()
 
 function copyPrograms(root: string): void {
   for (const name of PROGRAMS) {

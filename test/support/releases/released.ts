@@ -6,7 +6,7 @@ import { strict as assert } from 'node:assert'
 import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
-import { MAX_WAIT_MS } from '../basics/max-wait.ts'
+import { MAX_BUILD_MS } from '../basics/max-wait.ts'
 import { skipWithout } from '../programs/needs.ts'
 import { ROOT } from '../source/source-files.ts'
 
@@ -127,7 +127,7 @@ function build({ commit, parts, install, script }: Recipe, directory: string): v
   mkdirSync(unfinished, { recursive: true })
   try {
     const run = (command: string, args: readonly string[], input?: Buffer): void =>
-      void execFileSync(command, args, { cwd: unfinished, timeout: MAX_WAIT_MS, stdio: 'pipe', input })
+      void execFileSync(command, args, { cwd: unfinished, timeout: MAX_BUILD_MS, stdio: 'pipe', input })
     run('tar', ['-x'], execFileSync('git', ['archive', commit, ...parts], { cwd: ROOT, maxBuffer: 2 ** 28 }))
     const installed = new Set(lockedIn(ROOT))
     if (lockedIn(unfinished).every((one) => installed.has(one)))

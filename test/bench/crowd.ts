@@ -5,6 +5,7 @@
  * has one yes-or-no question. There is no TLS and no file; `visit.ts` measures those.
  *
  * - `crowd` measures this build, a bare Node.js server that gives the same answers, and the last release.
+ *   The two builds alternate, because a shared machine's speed changes within a minute.
  * - `crowd-trickle` measures a few voters a second and then lone voters, in this build and the last release.
  * - `crowd-overload` offers `--rate`, and then three times as much.
  */
@@ -14,10 +15,12 @@ import { ballotsNeeded } from '../../apps/cli/load/run.ts'
 import { recordResponses } from './crowd/bare.ts'
 import { type CostedCrowd, costedCrowd, onNewDaemons, RELEASE, type Servers } from './crowd/served.ts'
 import { residentMemory } from './daemons.ts'
-import type { BenchOptions, BenchReporter } from './report.ts'
+import { type BenchOptions, type BenchReporter, median } from './report.ts'
 
 /** Seconds at the whole rate before the measurement, until blocks have their size. */
 const LEAD_S = 3
+/** The number of periods into which `crowd` divides each build's seconds. It prints their medians. */
+const PERIODS = 3
 /** Voters who come one after the other to an idle network, out of step with its heartbeat. */
 const LONE = { rate: 0.6, seconds: 15, warmUp: 5 } as const
 
@@ -28,34 +31,35 @@ const beside = (value: number | null) => ({ against: [RELEASE, value ?? Number.N
 
 /** Prints `crowd.*`. */
 export async function run(report: BenchReporter, due: Due): Promise<void> {
-  const [withBare, own, memory] = await onNewDaemons(
-    ballotsOf(due) + 1,
-    { build: 'own' },
-    async (servers) =>
-      [
-        await recordResponses(servers, voteByPage),
-        await measure(servers, due),
-        Math.max(...(await Promise.all(servers.pids.map(residentMemory))).map(({ peak }) => peak)),
-      ] as const,
+  const period = { rate: due.rate, seconds: Math.ceil(due.seconds / PERIODS), warmUp: LEAD_S }
+  const ballots = 1 + ballotsNeeded(warmUpOf(due)) + PERIODS * ballotsNeeded(period)
+  const [own, old]: [CostedCrowd[], CostedCrowd[]] = [[], []]
+  const [withBare, memory] = await onNewDaemons(ballots, { build: 'own' }, (servers) =>
+    onNewDaemons(ballots, { build: 'released' }, async (released) => {
+      const withBare = await recordResponses(servers, voteByPage)
+      for (const one of [servers, released]) await costedCrowd(one, voteByPage, warmUpOf(due))
+      while (own.length < PERIODS) {
+        own.push(await costedCrowd(servers, voteByPage, period))
+        old.push(await costedCrowd(released, voteByPage, period))
+      }
+      return [withBare, await Promise.all(servers.pids.map(residentMemory))] as const
+    }),
   )
   const bare = await withBare((servers) => measure(servers, { rate: due.rate, seconds: LEAD_S }))
-  const old = await onNewDaemons(ballotsOf(due), { build: 'released' }, (servers) => measure(servers, due))
-  report('crowd.rate', own.receiptsPerSecond, 'a second', {
-    ...beside(old.receiptsPerSecond),
-    note: `of ${due.rate} that were due`,
-  })
-  report('crowd.p95', own.fromDue.p95 ?? Number.NaN, 'ms', beside(old.fromDue.p95))
-  report('crowd.requests', own.requestsPerVoter, 'a voter', beside(old.requestsPerVoter))
-  report('crowd.cpu', own.serversMs, 'ms', {
-    ...beside(old.serversMs),
-    note: 'for a voter, all four daemons',
-  })
-  report('crowd.cpu', own.serversMs, 'ms', {
+  const compare = (name: string, unit: string, figure: (crowd: CostedCrowd) => number, note = ''): void =>
+    report(`crowd.${name}`, median(own.map(figure)), unit, { ...beside(median(old.map(figure))), note })
+  compare('rate', 'a second', (one) => one.receiptsPerSecond, `of ${due.rate} that were due`)
+  compare('p95', 'ms', (one) => one.fromDue.p95 ?? Number.NaN)
+  compare('requests', 'a voter', (one) => one.requestsPerVoter)
+  compare('cpu', 'ms', (one) => one.serversMs, 'for a voter, all four daemons')
+  report('crowd.cpu', median(own.map((one) => one.serversMs)), 'ms', {
     against: ['a bare server', bare.serversMs],
-    note: `imitating a voter took ${own.ownMs.toFixed(2)} ms`,
+    note: `imitating a voter took ${median(own.map((one) => one.ownMs)).toFixed(2)} ms`,
   })
-  report('crowd.memory', memory, 'MB', { note: 'the highest peak of a daemon' })
-  reportFailed(report, 'crowd', own)
+  report('crowd.memory', Math.max(...memory.map(({ peak }) => peak)), 'MB', {
+    note: 'the highest peak of a daemon',
+  })
+  for (const one of own) reportFailed(report, 'crowd', one)
 }
 
 /** Prints `crowd-trickle.*`. */

@@ -14,6 +14,7 @@ import { createReceipt } from '../../client/voting/receipt.ts'
 import { decodeCertificate, verifyCertificate } from '../../consensus/index.ts'
 import { unwrap } from '../../core/base/index.ts'
 import { ballotId } from '../../core/election/index.ts'
+import { NEWEST_VERSION } from '../../core/ledger/index.ts'
 import { encodeLightBlock } from '../../network/index.ts'
 import { ballotResponse, viewOf } from '../support/client/certified-peers.ts'
 import {
@@ -75,7 +76,7 @@ export async function run(report: BenchReporter): Promise<void> {
 }
 
 function measureReceipt(report: BenchReporter, validators: number): void {
-  const chain = aChain(aGenesis({ validators, protocolVersion: 1 }))
+  const chain = aChain(aGenesis({ validators, protocolVersion: NEWEST_VERSION }))
   const uuid = anOpenElection(chain)
   const ballot = aBallot(beleniosOf(chain, uuid), 0)
   extend(chain, [cast(ballot)])

@@ -79,7 +79,7 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     load: () => import('./catch-up.ts'),
   },
   telephone: {
-    what: "how soon the voters' page is there on a slow telephone",
+    what: "how soon the voters' page is there on a slow telephone, beside ea5e889f9",
     load: () => import('./telephone.ts'),
   },
   start: { what: 'how soon short commands are done, beside Node.js alone', load: () => import('./start.ts') },

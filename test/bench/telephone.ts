@@ -2,7 +2,7 @@
  * How soon the voters' page is there on a slow telephone: Chromium with a processor slowed down four times,
  * 1.6 Mbit/s, and 150 ms until an answer begins. A new browser follows the link of a letter to one of four
  * daemons, which run on this machine. A script in the page presses each button as soon as it is there, so the
- * times are those of the page and not of a voter.
+ * times are those of the page and not of a voter. It alternates between this build and the last release.
  */
 import { appendFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -11,6 +11,7 @@ import { freePorts } from '../../apps/cli/ports.ts'
 import { letterLink } from '../../client/index.ts'
 import { startChromium } from '../browser/chromium.ts'
 import { aCouncil, aCouncilDraft } from '../support/ledger/appearance.ts'
+import { programOf, RELEASE } from './crowd/served.ts'
 import { withDaemons } from './daemons.ts'
 import { type MadeNetworkPlan, withNetwork } from './made-network.ts'
 import { type BenchReporter, median } from './report.ts'
@@ -19,7 +20,6 @@ const ROUNDS = 5
 const SLOWER = 4
 const LATENCY_MS = 150
 const BYTES_PER_SECOND = 1_600_000 / 8
-const GOALS_MS = { screen: 2000, question: 5000 }
 
 /** When a part of the page was there, and what had been loaded by then. */
 interface Moment {
@@ -51,28 +51,43 @@ async function measure(
   parts: readonly (keyof Times)[],
   plan: MadeNetworkPlan,
 ): Promise<void> {
-  await withNetwork(plan, async (network) => {
-    const [port] = await freePorts(1)
-    const pages = { listen: `127.0.0.1:${port}`, hosts: [] }
-    await appendFile(join(network.nodes[0]!.home, 'node.yaml'), `\npages: ${JSON.stringify(pages)}\n`)
-    await withDaemons(network, async () => {
+  const [own, old]: [Times[], Times[]] = [[], []]
+  await withLink(plan, 'own', (link) =>
+    withLink(plan, 'released', async (releasedLink) => {
       const browser = await startChromium()
       try {
-        const link = letterLink(`http://${pages.listen}/`, network.uuid, network.code)
-        const times: Times[] = []
-        for (let round = 0; round < ROUNDS; round++) times.push(await onTelephone(browser, link, pressOn))
-        for (const part of parts) {
-          const middle = (key: keyof Moment): number => median(times.map((one) => one[part][key]))
-          const loaded = `${Math.round(middle('bytes') / 1000)} kB in ${middle('requests')} requests`
-          report(`${bench}.${part}`, middle('ms'), 'ms', {
-            ...(part !== 'pictures' && { against: ['the goal', GOALS_MS[part]] }),
-            note: `after ${loaded}; median of ${ROUNDS}`,
-          })
+        while (own.length < ROUNDS) {
+          own.push(await onTelephone(browser, link, pressOn))
+          old.push(await onTelephone(browser, releasedLink, pressOn))
         }
       } finally {
         await browser.close()
       }
+    }),
+  )
+  for (const part of parts) {
+    const middle = (key: keyof Moment, times = own): number => median(times.map((one) => one[part][key]))
+    const loaded = `${Math.round(middle('bytes') / 1000)} kB in ${middle('requests')} requests`
+    report(`${bench}.${part}`, middle('ms'), 'ms', {
+      against: [RELEASE, middle('ms', old)],
+      note: `after ${loaded}; median of ${ROUNDS}`,
     })
+  }
+}
+
+/** Runs the daemons of a build, and gives `use` the link in a voter's letter. */
+function withLink(
+  plan: MadeNetworkPlan,
+  build: 'own' | 'released',
+  use: (link: string) => Promise<void>,
+): Promise<void> {
+  const { program, protocolVersion } = programOf(build)
+  return withNetwork({ ...plan, protocolVersion }, async (network) => {
+    const [port] = await freePorts(1)
+    const pages = { listen: `127.0.0.1:${port}`, hosts: [] }
+    await appendFile(join(network.nodes[0]!.home, 'node.yaml'), `\npages: ${JSON.stringify(pages)}\n`)
+    const link = letterLink(`http://${pages.listen}/`, network.uuid, network.code)
+    await withDaemons(network, () => use(link), program)
   })
 }
 

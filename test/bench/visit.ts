@@ -7,8 +7,8 @@
  *
  * `visit` measures, in this order:
  * 1. this build, and a bare HTTP/2 server that gives the same answers. `visit-own` measures only these.
- * 2. the last release with its own page, at a quarter of the rate, which keeps it busy. `visit-released`
- *    measures only this.
+ * 2. the last release with its own page, at a quarter of the rate, which keeps it busy. So only the
+ *    processor times are compared. `visit-released` measures only this.
  *
  * `visit-open` measures the daemons' memory while `--voters` have the page open.
  */
@@ -42,7 +42,6 @@ export async function run(report: BenchReporter, options: BenchOptions): Promise
     rate: Math.ceil(rate / 4),
     seconds: Math.min(seconds, RELEASED_S),
   })
-  report('visit.rate', own.rate, 'a second', { against: [RELEASE, old.rate] })
   report('visit.cpu', own.serversMs, 'ms', { against: [RELEASE, old.serversMs] })
 }
 

@@ -58,20 +58,30 @@ export async function withServedPages<T>(
   return withDaemons(network, withElection, program)
 }
 
+/** Returns the command of this build or of the last release, and the newest protocol version that it knows. */
+export function programOf(build: 'own' | 'released'): {
+  readonly program: readonly string[]
+  readonly protocolVersion: number
+} {
+  return build === 'own'
+    ? { program: PSEPHOS, protocolVersion: NEWEST_VERSION }
+    : { program: [process.execPath, wholeRelease(RELEASE)], protocolVersion: RELEASED_VERSION }
+}
+
 /** Runs `use` with four new daemons of this build or of the last release, and with this many ballots. */
 export function onNewDaemons<T>(
   ballots: number,
   { build, hasTls = false }: { readonly build: 'own' | 'released'; readonly hasTls?: boolean },
   use: (servers: Servers, daemons: BenchDaemons) => Promise<T>,
 ): Promise<T> {
-  const program = build === 'own' ? PSEPHOS : [process.execPath, wholeRelease(RELEASE)]
+  const { program, protocolVersion } = programOf(build)
   return withCachedNetwork(
     ballots,
     (network, all) =>
       withServedPages(network, all, { hasTls, program }, (servers, daemons) =>
         use({ ...servers, olderNodes: build === 'own' ? [] : servers.nodes.map(String) }, daemons),
       ),
-    build === 'own' ? NEWEST_VERSION : RELEASED_VERSION,
+    protocolVersion,
   )
 }
 

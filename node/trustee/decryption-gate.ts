@@ -67,8 +67,11 @@ interface Dependencies {
   readonly board: Pick<TrusteeBoard, 'checkTally' | 'isExecuted' | 'copied'>
   readonly decryptions: DecryptionRecords
   readonly logger: Logger
-  /** Called when something other than a new block may have made a decryption possible. */
-  readonly onChange: () => void
+  /**
+   * Called when something other than a new block may have made a decryption possible. It names an
+   * administrator if only that one's elections are affected.
+   */
+  readonly onChange: (administrator?: string) => void
 }
 
 export class DecryptionGate {
@@ -164,7 +167,7 @@ export class DecryptionGate {
    */
   async rowsToDecrypt(election: ElectionWithCeremony): Promise<FlatRows | undefined> {
     if (this.#isStopped) return undefined
-    const { clock, decryptions, onChange } = this.#dependencies
+    const { clock, board, decryptions, onChange } = this.#dependencies
     const { uuid } = election.record.draft
     const closesAt = Math.max(closingOf(election.record), earliestClosing(election.record))
     const early = closesAt - clock.now()
@@ -184,6 +187,8 @@ export class DecryptionGate {
     }
     const mixed = election.record.mixing === undefined ? [] : this.checkedRows(election)
     if (mixed === undefined) return undefined
+    // A daemon's check is short, and ends while the record is read. So the task needs no second pass.
+    if (board.isExecuted) this.checkedRows(election)
     const decryption = this.#decryptionOf(election, mixed)
     try {
       const known = await decryptions.recorded(decryption)

@@ -63,8 +63,8 @@ interface Work {
 interface Dependencies {
   readonly mixer: Mixer
   readonly clock: Pick<Clock, 'monotonic'>
-  /** Called when a shuffle or decryption is ready. */
-  readonly onChange: () => void
+  /** Called when a shuffle or decryption is ready, with the election's administrator. */
+  readonly onChange: (administrator: string) => void
 }
 
 export class Publications {
@@ -113,7 +113,7 @@ export class Publications {
         const parts = work.parts?.length ?? Math.ceil(made.length / MAX_MIXING_PART_BYTES)
         const tookMs = Math.round(clock.monotonic() - began)
         logger.info('trustee: publishes its part in the mixnet', { parts, tookMs })
-        onChange()
+        onChange(administrator)
       } catch (error) {
         if (signal.aborted) return
         work.retryAt = clock.monotonic() + TRUSTEE_RETRY_MS

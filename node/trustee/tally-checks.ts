@@ -17,8 +17,8 @@ interface Dependencies {
   readonly clock: Clock
   readonly board: Pick<TrusteeBoard, 'checkTally'>
   readonly logger: Logger
-  /** Called when a check has found a tally to be correct. */
-  readonly onChange: () => void
+  /** Called when a check has found a tally to be correct, with the election's administrator. */
+  readonly onChange: (administrator: string) => void
   readonly tell: (uuid: string, level: 'warn' | 'error', message: string, fields: { reason: string }) => void
 }
 
@@ -96,7 +96,7 @@ export class TallyChecks {
     if (signal.aborted) return
     if (checked.ok) {
       check.rows = checked.value
-      return onChange()
+      return onChange(toHex(election.record.administrator))
     }
     const { code, detail: reason } = checked.error
     if (code === 'later') {

@@ -12,7 +12,7 @@ import { dutyOf, isSentForReview, owedDutyOf, type TrusteeDuty } from './duty.ts
 import { mixingJob, type Publications } from './publications.ts'
 import type { TicketOpener } from './tickets.ts'
 import { type DutyResult, performDuty, type TrusteeIdentity } from './transactions.ts'
-import { hashOf, workView } from './view-hashes.ts'
+import { hashOf, memoizeByElection, workView } from './view-hashes.ts'
 
 /** A duty for which the trustee submits one transaction. */
 export interface TrusteeTask {
@@ -70,30 +70,38 @@ export class TrusteeTasks {
    * turn would otherwise never finish. Work whose pieces are all final is forgotten, to free its memory.
    */
   #keepWork(elections: readonly ElectionWithCeremony[]): void {
-    const owed = elections.flatMap((election) => {
-      const duty = statusOf(election.record) === 'decrypting' && owedDutyOf(election, this.#publicKey)
-      return duty ? [{ election, duty }] : []
-    })
+    const owed = elections.flatMap(this.#owedWork)
     this.#gate.keepChecks(owed.map(({ election }) => election))
-    const unsent = owed.filter(({ election, duty }) => !isSentForReview(election, duty))
-    const { networkId } = this.#actor
-    this.#publications.keep(new Set(unsent.map(({ election, duty }) => workView(networkId, duty, election))))
+    this.#publications.keep(new Set(owed.filter(({ isSent }) => !isSent).map(({ work }) => work)))
   }
 
-  #tasksOf(election: ElectionWithCeremony): readonly TrusteeTask[] {
+  /** Lists the shuffle or decryption that the trustee owes, if any. */
+  readonly #owedWork = memoizeByElection((election) => {
+    const duty = statusOf(election.record) === 'decrypting' && owedDutyOf(election, this.#publicKey)
+    if (!duty) return []
+    const work = workView(this.#actor.networkId, duty, election)
+    return [{ election, work, isSent: isSentForReview(election, duty) }]
+  })
+
+  /** Returns the current duty with the hash of its work and the key of its task, or false if there is none. */
+  readonly #currentWork = memoizeByElection((election) => {
     const duty = dutyOf(election, this.#publicKey)
-    if (duty === undefined) return []
-    const { record, ceremony } = election
-    const { kind, mixing } = duty
-    const isCeremony = isDraft(record)
+    if (duty === undefined) return false
+    const { mixing, index } = duty
     const work = workView(this.#actor.networkId, duty, election)
     // Each part of a shuffle or decryption is a separate transaction, whose signature covers the trustee's
     // step counter. So the key includes that counter, and the digest of the parts that are already final.
-    const key = hashOf(
-      work,
-      mixing?.before?.digest,
-      mixing && (record.safeguards?.mixingSteps[duty.index] ?? 0),
-    )
+    const step = mixing && (election.record.safeguards?.mixingSteps[index] ?? 0)
+    return { duty, work, key: hashOf(work, mixing?.before?.digest, step) }
+  })
+
+  #tasksOf(election: ElectionWithCeremony): readonly TrusteeTask[] {
+    const current = this.#currentWork(election)
+    if (!current) return []
+    const { duty, work, key } = current
+    const { record, ceremony } = election
+    const { kind, mixing } = duty
+    const isCeremony = isDraft(record)
     const task: TrusteeTask = {
       key,
       administrator: toHex(record.administrator),

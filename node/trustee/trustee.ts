@@ -74,6 +74,8 @@ export class Trustee {
    */
   #due = new Map<string, TrusteeTask[]>()
   readonly #passes = new Map<string, Promise<void>>()
+  /** The administrators whose duties must be read again when their current pass ends. */
+  readonly #outdated = new Set<string>()
   #timer: Timer | undefined
   readonly #looks = new Mutex()
   #isAllowed = true
@@ -87,7 +89,7 @@ export class Trustee {
     const transaction: TrusteeIdentity['transaction'] = (id) => board.transaction(id)
     this.#actor = { networkId, seed, months, random, transaction, pause: () => clock.pause() }
     this.#downloads = new DownloadCache(this.#actor)
-    const onChange = (): void => this.look()
+    const onChange = (administrator?: string): void => this.#lookAfterPass(administrator)
     this.#gate = new DecryptionGate({ networkId, publicKey, minVoters }, { ...dependencies, onChange })
     this.#publications = new Publications(publicKey, { mixer, clock, onChange })
     const gate = this.#gate
@@ -142,6 +144,15 @@ export class Trustee {
     })
   }
 
+  /**
+   * Like `look`, but waits for the end of the administrator's current pass, before which no new task could
+   * start. A read covers all elections, so a read for each task of a pass would take quadratic time.
+   */
+  #lookAfterPass(administrator: string | undefined): void {
+    if (administrator !== undefined && this.#passes.has(administrator)) this.#outdated.add(administrator)
+    else this.look()
+  }
+
   #fail(error: unknown): void {
     if (this.#isStopped) return
     this.#isStopped = true
@@ -179,6 +190,7 @@ export class Trustee {
       .catch((error: unknown) => this.#fail(error))
       .then(() => {
         this.#passes.delete(administrator)
+        if (this.#outdated.delete(administrator)) this.look()
         this.#startPass(administrator)
       })
     this.#passes.set(administrator, pass)

@@ -41,6 +41,19 @@ export function draftHash(
   return hash
 }
 
+/**
+ * Caches a pure function of an election until its record or ceremony changes. A trustee reads all its
+ * elections after each block, and a block changes few of them.
+ */
+export function memoizeByElection<V>(
+  compute: (election: ElectionWithCeremony) => V,
+): (election: ElectionWithCeremony) => V {
+  const known = memoize((ceremony: Ceremony) =>
+    memoize((record: ElectionRecord) => compute({ record, ceremony })),
+  )
+  return ({ record, ceremony }) => known(ceremony)(record)
+}
+
 type Value = Uint8Array | string | number | bigint | boolean | undefined | readonly Value[]
 
 /** Hashes values, which may be nested lists, and returns the hash in hexadecimal. */
@@ -95,6 +108,14 @@ export function stepView(
  * because each partial decryption adds an entry.
  */
 export function tallyView(networkId: Uint8Array, election: ElectionWithCeremony): string {
+  return tallyViews(networkId)(election)
+}
+
+const tallyViews = memoize((networkId: Uint8Array) =>
+  memoizeByElection((election) => computeTallyView(networkId, election)),
+)
+
+function computeTallyView(networkId: Uint8Array, election: ElectionWithCeremony): string {
   const { safeguards } = election.record
   const { electionKey, electionHash, roll, ballots, ballotsRoot, voted, votedWeight, tally, mixing } =
     election.record

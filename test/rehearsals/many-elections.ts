@@ -57,6 +57,7 @@ export async function reach(
   const ours = new Set(uuids)
   let told = ''
   for (;;) {
+    const began = performance.now()
     const phases = new Map<string, number>()
     for (const { uuid, phase } of (await client.elections()).elections)
       if (ours.has(uuid)) phases.set(phase, (phases.get(phase) ?? 0) + 1)
@@ -66,6 +67,7 @@ export async function reach(
     if (phases.has('abandoned'))
       throw new Error(`elections were not ready at their opening (${text}): the machine is too busy`)
     if (phases.get(wanted) === ours.size) return
-    await sleep(LOOK_MS)
+    // A long list costs the daemons and this process time that the elections need.
+    await sleep(Math.max(LOOK_MS, performance.now() - began))
   }
 }

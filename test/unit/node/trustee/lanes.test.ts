@@ -163,6 +163,34 @@ describe('the lanes of administrators: a trustee that one administrator keeps bu
     assert.deepEqual(steps, ['begins', 'ends', 'begins', 'ends'])
   })
 
+  for (const isExecuted of [true, false])
+    it(`reads its duties only a few times if many elections close, ${isExecuted ? 'in' : 'outside'} a daemon`, async () => {
+      const on = await aChainOfTwo()
+      const preparing = startTrusteeOn(on, 'A')
+      const times = { opensAt: on.clock.now() + 600_000, closesAt: on.clock.now() + 1_200_000 }
+      const uuids = Array.from({ length: 12 }, (_, i) => createUuid(seededRandom(`ward ${i}`)))
+      for (const uuid of uuids)
+        await on.extend((await aDraftOn(on, { uuid, ...heldBy(1, ['A']), ...times })).registrars)
+      for (let step = 0; step < 4; step++) await finaliseWaiting(on)
+      await preparing.stop()
+      await passTo(on, times.opensAt)
+      await passTo(on, times.closesAt)
+      let reads = 0
+      startTrusteeOn(on, 'A', {
+        adversary: ({ board }) => ({
+          ...board,
+          isExecuted,
+          elections: () => {
+            reads++
+            return board.elections()
+          },
+        }),
+      })
+      await on.clock.settle()
+      assert.equal(waitingOn(on).length, uuids.length)
+      assert.ok(reads <= 3, `${reads} reads`)
+    })
+
   it('answers under one draft only, if a quorum shows an election under two administrators at once', async () => {
     const on = await aChainOfTwo()
     const real = electionWithCeremonyOn(on, (await drafted(on, HONEST)).uuid)

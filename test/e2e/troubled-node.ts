@@ -3,7 +3,8 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
 import { createConnection, createServer, type Socket } from 'node:net'
-import { MAIN } from './processes.ts'
+import { MAIN, until } from './processes.ts'
+import { statusOf } from './town.ts'
 
 const HOOK = new URL('../support/basics/shifted-date.mjs', import.meta.url)
 
@@ -44,8 +45,11 @@ export async function occupy(port: number): Promise<() => void> {
   return () => void server.close()
 }
 
-/** Opens 1,300 connections from 13 loopback addresses, each in the middle of a request, during `use`. */
-export async function withVisitors<T>(port: number, use: () => Promise<T>): Promise<T> {
+/**
+ * Opens 1,300 connections from 13 loopback addresses, each in the middle of a request, during `use`. Waits
+ * first until the node has refused one, because most of them fit into the kernel's backlog.
+ */
+export async function withVisitors<T>(home: string, port: number, use: () => Promise<T>): Promise<T> {
   const sockets: Socket[] = []
   try {
     for (let i = 0; i < 1300; i++) {
@@ -53,6 +57,10 @@ export async function withVisitors<T>(port: number, use: () => Promise<T>): Prom
       sockets.push(socket)
       await new Promise((resolve) => socket.on('error', resolve).write('GET / HTTP/1.1\r\n', resolve))
     }
+    await until(
+      'refusals',
+      async () => (await statusOf(home).catch(() => undefined))?.faults?.refusedVisitors,
+    )
     return await use()
   } finally {
     for (const socket of sockets) socket.destroy()

@@ -55,8 +55,8 @@ describe('a validator', () => {
         for (const free of held) free()
         await untilStatus(home, 'both ports are open', ({ faults }) => faults?.closedPorts.length === 0)
 
-        await withVisitors(pages, async () => {
-          const { faults } = await untilStatus(home, 'refusals', ({ faults }) => faults?.refusedVisitors)
+        await withVisitors(home, pages, async () => {
+          const { faults } = await untilStatus(home, 'an answer', () => true)
           assert.equal(faults?.isShortOfFiles, true)
           assert.equal((await fetch(`http://127.0.0.1:${pages}/`, { method: 'HEAD' })).status, 200)
           await draft(town)

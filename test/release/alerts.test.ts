@@ -112,11 +112,11 @@ const CASES: Readonly<Record<Exclude<OperatorTaskCode, 'limit'>, Case>> = {
   visitors: [
     'PsephosTask',
     'old',
-    async ({ oldPages }) => {
+    async ({ old, oldPages }) => {
       await until('the pages', () =>
         fetch(`http://127.0.0.1:${oldPages}/`, { method: 'HEAD' }).catch(() => undefined),
       )
-      await withVisitors(oldPages, async () => {})
+      await withVisitors(old.homes[0]!, oldPages, async () => {})
     },
   ],
 }

@@ -23,7 +23,7 @@
  */
 import { join } from 'node:path'
 import * as z from 'zod'
-import { fromJson, Mutex, toHex, utf8 } from '../../core/base/index.ts'
+import { equalBytes, fromJson, Mutex, toHex, utf8 } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import { type DurableFiles, memoryFiles, systemFiles } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'
@@ -138,6 +138,7 @@ const DECRYPTED = z.looseObject({
   restoredAt: z.iso.datetime().optional(),
   decryptions: z.array(COUNTED.extend({ at: z.string() })),
 })
+type DecryptedFile = z.infer<typeof DECRYPTED>
 const ANSWERS = OF.omit({ kind: true }).extend({
   draft: z.string(),
   attempt: z.number(),
@@ -157,6 +158,8 @@ export class DecryptionRecords {
   readonly #files: DurableFiles
   /** Serialises the changes of `decrypted.json`, which a node can mark while its trustee adds to it. */
   readonly #changes = new Mutex()
+  /** The latest known bytes of `decrypted.json`, parsed. Each decryption reads this long file four times. */
+  #shared: { readonly bytes: Uint8Array; readonly content: DecryptedFile } | undefined
 
   constructor(home: string, files: DurableFiles) {
     this.home = home
@@ -281,8 +284,10 @@ export class DecryptionRecords {
   async #add(decryption: RecordedDecryption): Promise<void> {
     const shared = await this.#decrypted()
     if (shared.version === 1) {
-      const longer = { ...shared, decryptions: [...shared.decryptions, decryption] }
-      if (encode(longer).length <= MAX_SHARED_RECORD_BYTES) return await this.#write(DECRYPTED_PATH, longer)
+      const longer = { ...shared, decryptions: [...shared.decryptions, { ...decryption }] }
+      const bytes = encode(longer)
+      this.#shared = { bytes, content: longer }
+      if (bytes.length <= MAX_SHARED_RECORD_BYTES) return await this.#replace(DECRYPTED_PATH, bytes)
       await this.#write(DECRYPTED_PATH, { ...shared, version: 2 })
     }
     const path = ownPath(decryption)
@@ -290,8 +295,14 @@ export class DecryptionRecords {
     await this.#write(path, { ...own, decryptions: [...own.decryptions, decryption] })
   }
 
-  async #decrypted(path = DECRYPTED_PATH): Promise<z.infer<typeof DECRYPTED>> {
-    return (await this.#read(path, DECRYPTED)) ?? { version: 1, decryptions: [] }
+  async #decrypted(name = DECRYPTED_PATH): Promise<DecryptedFile> {
+    const path = join(this.home, name)
+    const bytes = await this.#files.read(path, MAX_DECRYPTIONS_BYTES)
+    if (bytes === undefined) return { version: 1, decryptions: [] }
+    if (this.#shared !== undefined && equalBytes(bytes, this.#shared.bytes)) return this.#shared.content
+    const content = decode(path, bytes, DECRYPTED)
+    if (name === DECRYPTED_PATH) this.#shared = { bytes, content }
+    return content
   }
 
   async #allowed(): Promise<z.infer<typeof ALLOWED>['allowed']> {
@@ -301,20 +312,27 @@ export class DecryptionRecords {
   async #read<T>(name: string, schema: z.ZodType<T>): Promise<T | undefined> {
     const path = join(this.home, name)
     const bytes = await this.#files.read(path, MAX_DECRYPTIONS_BYTES)
-    if (bytes === undefined) return undefined
-    const parsed = schema.safeParse(fromJson(bytes))
-    if (parsed.success) return parsed.data
-    throw new NodeError(
-      'storage-damaged',
-      `${path} is damaged or of a later release: stop this trustee, and run psephos repair`,
-    )
+    return bytes && decode(path, bytes, schema)
   }
 
-  async #write(name: string, content: object): Promise<void> {
+  #write(name: string, content: object): Promise<void> {
+    return this.#replace(name, encode(content))
+  }
+
+  async #replace(name: string, bytes: Uint8Array): Promise<void> {
     const path = join(this.home, name)
     await this.#files.prepare(path)
-    await this.#files.replace(path, encode(content))
+    await this.#files.replace(path, bytes)
   }
+}
+
+function decode<T>(path: string, bytes: Uint8Array, schema: z.ZodType<T>): T {
+  const parsed = schema.safeParse(fromJson(bytes))
+  if (parsed.success) return parsed.data
+  throw new NodeError(
+    'storage-damaged',
+    `${path} is damaged or of a later release: stop this trustee, and run psephos repair`,
+  )
 }
 
 function encode(content: object): Uint8Array {

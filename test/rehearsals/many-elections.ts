@@ -9,6 +9,8 @@ import { aPreparation } from '../support/ledger/ledger-builders.ts'
 
 const TIMEOUT_MS = 3_600_000
 const LOOK_MS = 2000
+/** Maximum number of looks at one election between two reads of the whole list. */
+const LOOKS = 15
 
 /**
  * Drafts elections, publishes their rolls while the trustees make the keys, and waits until all of them are
@@ -57,10 +59,9 @@ export async function reach(
   const ours = new Set(uuids)
   let told = ''
   for (;;) {
-    const began = performance.now()
+    const listed = (await client.elections()).elections.filter(({ uuid }) => ours.has(uuid))
     const phases = new Map<string, number>()
-    for (const { uuid, phase } of (await client.elections()).elections)
-      if (ours.has(uuid)) phases.set(phase, (phases.get(phase) ?? 0) + 1)
+    for (const { phase } of listed) phases.set(phase, (phases.get(phase) ?? 0) + 1)
     const text = [...phases].map(([phase, count]) => `${count} ${phase}`).join(', ')
     if (text !== told) progress(text)
     told = text
@@ -68,6 +69,10 @@ export async function reach(
       throw new Error(`elections were not ready at their opening (${text}): the machine is too busy`)
     if (phases.get(wanted) === ours.size) return
     // A long list costs the daemons and this process time that the elections need.
-    await sleep(Math.max(LOOK_MS, performance.now() - began))
+    const last = listed.findLast(({ phase }) => phase !== wanted)
+    for (let look = 0; look < LOOKS; look++) {
+      await sleep(LOOK_MS)
+      if (last === undefined || (await client.election(last.uuid)).record.phase !== last.phase) break
+    }
   }
 }

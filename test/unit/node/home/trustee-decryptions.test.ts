@@ -40,6 +40,19 @@ describe('the record of what a trustee has decrypted', () => {
     assert.deepEqual(await decryptions.recorded(ONE), ONE)
   })
 
+  it('T22 follows the disk after a failed write, the write of another process, and damage', async () => {
+    const files = memoryFiles()
+    const other = openDecryptions('home', files)
+    const own = openDecryptions('home', { ...files, replace: () => Promise.reject(new Error('full')) })
+    await other.record({ ...ONE, election: 'earlier' })
+    await assert.rejects(own.record(ONE), /full/)
+    assert.equal(await own.recorded(ONE), undefined)
+    await other.record({ ...ONE, hash: 'dd' })
+    await assert.rejects(own.record(ONE), /tally dd was decrypted/)
+    await files.replace(`home/${DECRYPTED_PATH}`, utf8('{'))
+    await assert.rejects(own.recorded(ONE), /damaged/)
+  })
+
   it('keeps the kinds and fields of later releases', async () => {
     const files = memoryFiles()
     const later = { ...ONE, kind: 'shuffled', proof: 'ee' }

@@ -114,19 +114,27 @@ describe('voters behind Apache with ModSecurity', () => {
     ]
     const { roster } = await psephosJson<{ roster: string }>(['meeting', 'draft', file, ...as])
     const { credentials } = await aRoll(town, roster, 3)
-    const page = await aPage()
-    await enter(page, roster, credentials[0]!)
-    // The page has come to rest when a node has held a request for a long time.
-    await page.waitForEvent(
-      'requestfinished',
-      (one) => one.url().includes('/watch/') && one.timing().responseEnd > 10_000,
-    )
-    const requests: { readonly time: number; readonly url: string }[] = []
-    page.on('request', (request) => requests.push({ time: performance.now(), url: request.url() }))
-    await until('nine requests', async () => requests[8])
+    // Apache cuts a request off if this machine stalls for 2.5 s at its end. The page then rightly polls.
+    const requests = await until('nine requests without a timeout', async () => {
+      const page = await aPage()
+      let isCut = false
+      page.on('response', (one) => {
+        isCut ||= one.status() >= 500
+      })
+      await enter(page, roster, credentials[0]!)
+      // The page has come to rest when a node has held a request for a long time.
+      await page.waitForEvent(
+        'requestfinished',
+        (one) => one.url().includes('/watch/') && one.timing().responseEnd > 10_000,
+      )
+      const seen: { readonly time: number; readonly url: string }[] = []
+      page.on('request', (request) => seen.push({ time: performance.now(), url: request.url() }))
+      await until('nine requests', async () => seen[8])
+      await page.close()
+      return isCut ? undefined : seen
+    })
     assert.ok(requests[8]!.time - requests[0]!.time > MINUTE_MS, JSON.stringify(requests))
     assert.equal(new Set(requests.map(({ url }) => new URL(url).port)).size, 2, 'it waits at both nodes')
-    await page.close()
   })
 
   it('can send large ballots with any bytes, and read the API', async () => {

@@ -63,6 +63,9 @@ describe('the installed package', () => {
     project = await mkdtemp(join(tmpdir(), 'psephos-installed-'))
     await install(project, process.env.PSEPHOS_PACKAGE ?? (await pack(project)))
     await cp(join(project, 'node_modules/psephos/docs/examples'), project, { recursive: true })
+    // Several restarts may not fit into the example's minutes. The test skips to both times.
+    const example = join(project, 'members-election.mjs')
+    await writeFile(example, (await readFile(example, 'utf8')).replace(/(At: '\+\d+)m'/g, "$1h'"))
   })
   after(async () => {
     for (const child of children) child.kill('SIGKILL')

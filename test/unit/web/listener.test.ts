@@ -6,6 +6,7 @@ import { connect } from 'node:tls'
 import { MAX_PIPELINED_REQUESTS } from '../../../network/wire-limits.ts'
 import { MAX_HEADER_BYTES } from '../../../node/web/limits.ts'
 import { listen, type WebListener } from '../../../node/web/listener.ts'
+import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { LOCAL_CERTIFICATE } from '../../support/node/tls-server.ts'
 
 const LIMITS = { headersMs: 600, requestMs: 900, checkMs: 20, silenceMs: 1200 }
@@ -22,17 +23,21 @@ const PORTS = [
 for (const [name, certificate, open] of PORTS)
   describe(`a connection to the pages with HTTP/1.1 ${name}`, () => {
     let listener: WebListener
+    let untimed: WebListener
     before(async () => {
       const body = Buffer.alloc(64 * 1024 * 1024)
       listener = await listen('127.0.0.1:0', certificate, (call) => call.send(200, {}, body), LIMITS)
+      untimed = await listen('127.0.0.1:0', certificate, (call) => call.send(200, {}), {
+        checkMs: MAX_WAIT_MS,
+      })
     })
-    after(() => listener.close())
+    after(() => Promise.all([listener.close(), untimed.close()]))
 
     /**
      * Sends a text, and resolves to the first line of the response when the server has closed the connection.
      */
-    const answerTo = async (text: string): Promise<string> => {
-      const socket = open(listener.port)
+    const answerTo = async (text: string, { port } = listener): Promise<string> => {
+      const socket = open(port)
       // Node.js drops its own refusal if it is still writing the end of the handshake.
       if (certificate !== undefined) await once(socket, 'session').then(() => new Promise(setImmediate))
       socket.write(text)
@@ -50,13 +55,13 @@ for (const [name, certificate, open] of PORTS)
 
     it('ends if the headers are too long', async () => {
       assert.equal(
-        await answerTo(`GET / HTTP/1.1\r\na: ${'x'.repeat(MAX_HEADER_BYTES)}\r\n\r\n`),
+        await answerTo(`GET / HTTP/1.1\r\na: ${'x'.repeat(MAX_HEADER_BYTES)}\r\n\r\n`, untimed),
         'HTTP/1.1 431 Req',
       )
     })
 
     it('ends without a response if a request has an unknown expectation', async () => {
-      assert.equal(await answerTo('GET / HTTP/1.1\r\nhost: a\r\nexpect: x\r\n\r\n'), '')
+      assert.equal(await answerTo('GET / HTTP/1.1\r\nhost: a\r\nexpect: x\r\n\r\n', untimed), '')
     })
 
     it('ends if nobody reads the response', async () => {

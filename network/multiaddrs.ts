@@ -6,7 +6,7 @@ export {
   isWebSocket,
   listenSocket,
   peerAt,
-  type Socket,
+  type SocketAddress,
   usableAddresses,
   withoutWebSockets,
 } from './peers/addresses.ts'

@@ -9,7 +9,7 @@ import { assert } from '../core/base/index.ts'
 import * as limits from './limits.ts'
 import * as blocks from './messages/blocks.ts'
 import { PULSE } from './messages/pulse.ts'
-import * as questions from './messages/queries.ts'
+import * as queries from './messages/queries.ts'
 import { IDS, OUTCOMES } from './messages/transactions.ts'
 import { CAST_REQUEST, CHANGES, VOTER_REQUEST, WATCH_REQUEST } from './messages/voting.ts'
 import type { Protocol, Topic } from './types.ts'
@@ -18,7 +18,7 @@ export interface ProtocolLimits {
   readonly requestBytes: number
   readonly chunkBytes: number
   readonly chunks: number
-  readonly answerBytes: number
+  readonly responseBytes: number
   /**
    * Whether an oversized answer is cut short, so that the peer can ask for the rest. If false, an oversized
    * answer is refused.
@@ -57,7 +57,7 @@ const MIB = 1024 * 1024
  */
 function one(requestBytes: number, chunkBytes: number, more: Partial<ProtocolLimits> = {}): ProtocolLimits {
   const defaults = { chunks: 1, isList: false, idleMs: 10_000, streams: 64, streamsPerPeer: 8 }
-  return { requestBytes, chunkBytes, answerBytes: chunkBytes, ...defaults, ...more }
+  return { requestBytes, chunkBytes, responseBytes: chunkBytes, ...defaults, ...more }
 }
 
 /**
@@ -70,7 +70,7 @@ function list(
   chunks: number,
   more: Partial<ProtocolLimits> = {},
 ): ProtocolLimits {
-  const defaults = { answerBytes: 64 * MIB, isList: true, idleMs: 30_000, streams: 16, streamsPerPeer: 4 }
+  const defaults = { responseBytes: 64 * MIB, isList: true, idleMs: 30_000, streams: 16, streamsPerPeer: 4 }
   return { requestBytes, chunkBytes, chunks, ...defaults, ...more }
 }
 
@@ -83,7 +83,7 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
   reached: one(blocks.REACHED_REQUEST.maxBytes, blocks.REACHED.maxBytes, { streams: 8, streamsPerPeer: 2 }),
   // Each request makes the node ask its neighbours. A chunk has the responses of one of up to 256 validators.
   around: list(blocks.AROUND_REQUEST.maxBytes, blocks.RELAYED.maxBytes, 256, {
-    answerBytes: 4 * MIB,
+    responseBytes: 4 * MIB,
     idleMs: 10_000,
     streams: 4,
     streamsPerPeer: 2,
@@ -98,54 +98,54 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
   transactions: list(IDS.maxBytes, limits.MAX_TRANSACTION_BYTES, limits.MAX_BATCH_TRANSACTIONS),
   // Enough for one block's transactions (1 MiB), plus 3 MiB of data that speeds up their verification.
   offered: list(IDS.maxBytes, limits.MAX_BATCH_BYTES, limits.MAX_BATCH_TRANSACTIONS, {
-    answerBytes: 8 * MIB,
+    responseBytes: 8 * MIB,
   }),
   // The response comes only after the ballots' proofs are verified, so it may take a while.
   submit: one(limits.MAX_BATCH_BYTES, OUTCOMES.maxBytes, { idleMs: 60_000 }),
   // Enough for the summaries of 1,000 live elections, with their proofs. To list more, a client sends further
   // requests.
-  elections: list(questions.ELECTIONS_REQUEST.maxBytes, questions.MAX_SMALL_RESPONSE_BYTES, 4096, {
-    answerBytes: 16 * MIB,
+  elections: list(queries.ELECTIONS_REQUEST.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES, 4096, {
+    responseBytes: 16 * MIB,
     idleMs: 10_000,
   }),
-  summary: one(questions.UUID.maxBytes, questions.MAX_SMALL_RESPONSE_BYTES),
-  growth: one(questions.GROWTH_REQUEST.maxBytes, questions.MAX_SMALL_RESPONSE_BYTES),
-  validators: one(0, questions.MAX_SMALL_RESPONSE_BYTES),
-  governance: one(0, questions.CERTIFIED_RESPONSE.maxBytes),
-  election: one(questions.UUID.maxBytes, questions.CERTIFIED_RESPONSE.maxBytes, { idleMs: 20_000 }),
-  ballot: one(questions.BALLOT_REQUEST.maxBytes, questions.MAX_SMALL_RESPONSE_BYTES),
+  summary: one(queries.UUID.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES),
+  growth: one(queries.GROWTH_REQUEST.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES),
+  validators: one(0, queries.MAX_SMALL_RESPONSE_BYTES),
+  governance: one(0, queries.CERTIFIED_RESPONSE.maxBytes),
+  election: one(queries.UUID.maxBytes, queries.CERTIFIED_RESPONSE.maxBytes, { idleMs: 20_000 }),
+  ballot: one(queries.BALLOT_REQUEST.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES),
   // Each voter gets a copy of the election. A larger one is read by `election`, whose response voters share.
-  voter: one(VOTER_REQUEST.maxBytes, MIB / 4, { chunks: 3, answerBytes: MIB / 2, idleMs: 20_000 }),
+  voter: one(VOTER_REQUEST.maxBytes, MIB / 4, { chunks: 3, responseBytes: MIB / 2, idleMs: 20_000 }),
   // These two hold their responses back, so many of them are open at once.
-  cast: one(CAST_REQUEST.maxBytes, questions.MAX_SMALL_RESPONSE_BYTES, {
+  cast: one(CAST_REQUEST.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES, {
     chunks: 2,
-    answerBytes: 2 * questions.MAX_SMALL_RESPONSE_BYTES,
+    responseBytes: 2 * queries.MAX_SMALL_RESPONSE_BYTES,
     idleMs: 60_000,
     streams: 256,
   }),
   watch: one(WATCH_REQUEST.maxBytes, limits.MAX_WATCHED_VOTER_BYTES, {
     chunks: 4,
-    answerBytes: CHANGES.maxBytes + limits.MAX_WATCHED_VOTER_BYTES,
+    responseBytes: CHANGES.maxBytes + limits.MAX_WATCHED_VOTER_BYTES,
     idleMs: limits.MAX_WATCH_MS + 10_000,
     streams: 256,
   }),
   // Enough for 64 lines of 128 bytes each. Requests wait for the trustee's thread in queues of their own.
-  envelopes: one(questions.ENVELOPES_REQUEST.maxBytes, 16_384, { streams: 256 }),
+  envelopes: one(queries.ENVELOPES_REQUEST.maxBytes, 16_384, { streams: 256 }),
   // Heights are read from an index on disk, a limited number at a time.
-  acts: one(questions.PAGE_REQUEST.maxBytes, questions.HEIGHTS.maxBytes, { streams: 16, streamsPerPeer: 4 }),
+  acts: one(queries.PAGE_REQUEST.maxBytes, queries.HEIGHTS.maxBytes, { streams: 16, streamsPerPeer: 4 }),
   // An archive's size has no limit here: voters can make an archive grow, so a fixed limit would let them
   // prevent a recount. The client derives its own limits on size and time from the election's certified
   // record (client/archive/download-limits.ts).
-  archive: one(questions.UUID.maxBytes, questions.CERTIFIED_RESPONSE.maxBytes, {
+  archive: one(queries.UUID.maxBytes, queries.CERTIFIED_RESPONSE.maxBytes, {
     chunks: Number.MAX_SAFE_INTEGER,
-    answerBytes: Number.MAX_SAFE_INTEGER,
+    responseBytes: Number.MAX_SAFE_INTEGER,
     idleMs: 60_000,
     streams: 32,
     streamsPerPeer: 2,
   }),
   'left-out': list(
-    questions.PAGE_REQUEST.maxBytes,
-    questions.INDEXED_BALLOT.maxBytes,
+    queries.PAGE_REQUEST.maxBytes,
+    queries.INDEXED_BALLOT.maxBytes,
     limits.MAX_BATCH_TRANSACTIONS,
     {
       streams: 4,
@@ -155,7 +155,7 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
   // Answers are kept short, because reading a header from disk means reading its whole block.
   light: one(blocks.LIGHT_REQUEST.maxBytes, blocks.LIGHT_BLOCK.maxBytes, {
     chunks: limits.MAX_LIGHT_BLOCKS,
-    answerBytes: limits.MAX_LIGHT_BLOCKS * blocks.LIGHT_BLOCK.maxBytes,
+    responseBytes: limits.MAX_LIGHT_BLOCKS * blocks.LIGHT_BLOCK.maxBytes,
     streams: 32,
     streamsPerPeer: 4,
   }),
@@ -191,7 +191,7 @@ export const TOPIC_LIMITS: Readonly<Record<Topic, TopicLimits>> = {
 }
 
 for (const bounds of Object.values(PROTOCOL_LIMITS)) {
-  assert(bounds.answerBytes >= bounds.chunkBytes, 'an answer holds its largest chunk')
+  assert(bounds.responseBytes >= bounds.chunkBytes, 'an answer holds its largest chunk')
   assert(bounds.streams >= bounds.streamsPerPeer, 'the limit for one peer is within the limit for all')
 }
 for (const bounds of Object.values(TOPIC_LIMITS)) {

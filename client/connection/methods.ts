@@ -8,7 +8,7 @@ export { readUrn as urn } from '../archive/urn.ts'
 export { handIn, prepareExchange, prepareLogIn } from '../enrolment/log-ins.ts'
 export {
   readBallotPosition as ballot,
-  readBallotStatus as standing,
+  readBallotStatus as ballotStatus,
   readCounting as counting,
   readStatus as status,
   readVoter as voter,

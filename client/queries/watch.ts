@@ -238,7 +238,7 @@ export class ElectionWatch {
           voter,
         }),
         chunksMax: PROTOCOL_LIMITS.watch.chunks,
-        bytesMax: PROTOCOL_LIMITS.watch.answerBytes,
+        bytesMax: PROTOCOL_LIMITS.watch.responseBytes,
         signal: request.signal,
       })
       .catch(() => [])

@@ -170,12 +170,12 @@ export const MIN_LIVE_SHARE = 256
  * Maximum total size of the elections that one administrator drafts in a day, in places (quota-usage.ts).
  * Elections of this total size permanently occupy less than 100 MB of every node's memory.
  */
-export const MAX_PLACES_PER_DAY = 4096
+export const MAX_QUOTA_PER_DAY = 4096
 /**
  * Maximum total size of all elections that one administrator ever drafts, in places (quota-usage.ts). So it
  * takes at least 16 administrators to fill the network.
  */
-export const MAX_PLACES_EVER: number = MAX_ELECTIONS / 16
+export const MAX_QUOTA_EVER: number = MAX_ELECTIONS / 16
 /** Latest allowed closing time: the end of the year 9999. Later dates would need a five-digit year. */
 export const MAX_CLOSING_MS = 253_402_300_799_999
 /**

@@ -1,5 +1,5 @@
 /**
- * Encodes and decodes the body of an HTTP response. The body consists of the frames defined in `answers.ts`.
+ * Encodes and decodes the body of an HTTP response, which has the frames of `../rpc/response-frames.ts`.
  * Each frame is preceded by its length (4 bytes, big-endian), so that a client can tell whether a response is
  * complete.
  */

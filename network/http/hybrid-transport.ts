@@ -37,10 +37,10 @@ export function createHybridTransport(
       const forms = 'https://vote.example.org/ or /ip4/192.0.2.1/tcp/7000/p2p/PEER'
       throw new NetworkError('malformed', `${address}: not an address such as ${forms}`)
     },
-    request: (peer, ...question) => {
-      if (isWebAddress(peer)) return web.request(peer, ...question)
+    request: (peer, ...request) => {
+      if (isWebAddress(peer)) return web.request(peer, ...request)
       if (loaded === undefined) throw new NetworkError('unreachable', `${peer}: not dialled yet`)
-      return loaded.request(peer, ...question)
+      return loaded.request(peer, ...request)
     },
     penalise: (peer, ...fault) => loaded?.penalise(peer, ...fault),
   }

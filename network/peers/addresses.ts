@@ -62,7 +62,7 @@ export function withPeer(address: Multiaddr, peer: PeerName): string {
   return peerOf(address) === undefined ? `${address}/p2p/${peer}` : `${address}`
 }
 
-export interface Socket {
+export interface SocketAddress {
   readonly host: string
   readonly port: number
 }
@@ -71,7 +71,7 @@ export interface Socket {
  * Returns the host and port of a listen address. Undefined if the address is not TCP or WebSockets on an IP
  * address.
  */
-export function listenSocket(address: string): Socket | undefined {
+export function listenSocket(address: string): SocketAddress | undefined {
   try {
     const components = multiaddr(address).getComponents()
     const [host, port] = components

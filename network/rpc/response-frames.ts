@@ -30,7 +30,7 @@ function measuring(limits: ProtocolLimits): (chunk: Uint8Array) => boolean {
   return ({ length }) => {
     count += 1
     total += length
-    const fits = length <= limits.chunkBytes && count <= limits.chunks && total <= limits.answerBytes
+    const fits = length <= limits.chunkBytes && count <= limits.chunks && total <= limits.responseBytes
     if (fits || (limits.isList && length <= limits.chunkBytes)) return fits
     throw new NetworkError('too-large', 'the answer exceeds the limits of its protocol')
   }
@@ -110,7 +110,7 @@ export async function* readResponse(
       case CHUNK[0]:
         count += 1
         total += body.length
-        if (body.length > limits.chunkBytes || count > limits.chunks || total > limits.answerBytes) {
+        if (body.length > limits.chunkBytes || count > limits.chunks || total > limits.responseBytes) {
           throw new NetworkError('too-large', 'the answer exceeds the limits of its protocol')
         }
         yield body

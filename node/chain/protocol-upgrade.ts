@@ -53,7 +53,7 @@ export class UpgradeWatch {
     this.#logUpgrade()
   }
 
-  standing(): ProtocolStatus {
+  status(): ProtocolStatus {
     const state = this.#chain.state()
     const next = state.head.height + 1
     const common = { version: protocolVersionAt(state, next), knownTo: newestOf(state.release) }
@@ -71,7 +71,7 @@ export class UpgradeWatch {
    * number of remaining blocks has halved.
    */
   #logUpgrade(): void {
-    const { upgrade, knownTo } = this.standing()
+    const { upgrade, knownTo } = this.status()
     if (upgrade === undefined) return
     const { version, from, blocksLeft, isKnown } = upgrade
     const said = this.#logged

@@ -74,7 +74,7 @@ export class EvidenceSubmitter {
     mempool.add(bytes, undefined, true).then(({ code, detail }) => {
       if (code === 'accepted') logger.info('evidence waits in the pool', { height, publicKey })
       else if (code !== 'known')
-        logger.debug('the pool refuses evidence for now', { height, publicKey, code, detail })
+        logger.debug('the mempool refuses evidence for now', { height, publicKey, code, detail })
     }, onFailure)
   }
 }

@@ -49,7 +49,7 @@ export class ConsensusRunner {
   #isAllowed = false
   #isStopped = false
   /** Whether the node has warned that the WAL is ahead of the chain. It warns once per catch-up. */
-  #isBehindJournal = false
+  #isBehindWal = false
 
   constructor(options: ConsensusOptions, dependencies: ConsensusRunnerDependencies) {
     this.#options = options
@@ -217,13 +217,13 @@ export class ConsensusRunner {
     if (wal.height() > height) {
       // The WAL is ahead of the chain if the database was lost and its blocks are being fetched again. Do
       // not reset the WAL, because this validator must not contradict the statements in it.
-      if (!this.#isBehindJournal && wal.height() < MAX_HEIGHT) {
+      if (!this.#isBehindWal && wal.height() < MAX_HEIGHT) {
         logger.warn('the journal is ahead of the chain', { height, journal: wal.height() })
       }
-      this.#isBehindJournal = true
+      this.#isBehindWal = true
       return
     }
-    this.#isBehindJournal = false
+    this.#isBehindWal = false
     const isRecovered = wal.height() === height
     if (!isRecovered) await wal.reset(height)
     if (this.#isStopped) return

@@ -40,7 +40,7 @@ export class SeatAcceptance {
     this.#answered = decided
     mempool.add(encodeTransaction(acceptance), undefined, true).then(({ code, detail }) => {
       if (code !== 'accepted' && code !== 'known')
-        logger.debug('the pool refuses the acceptance of a seat for now', { code, detail })
+        logger.debug('the mempool refuses the acceptance of a seat for now', { code, detail })
       else if (isNews)
         logger.info('this validator accepts its seat', { from: measure.from, publicKey: toHex(validator) })
     }, onFailure)

@@ -22,7 +22,7 @@ export interface ConditionInputs {
    * Whether the WAL is ahead of the chain, that is, its height is greater than the height of the next
    * block.
    */
-  readonly isBehindJournal?: boolean
+  readonly isBehindWal?: boolean
   /** Set if this validator was restored from a backup and cannot vote yet. The text says why. */
   readonly restored?: string | undefined
   readonly slow?: (PastHeight & { readonly agoMs: number }) | undefined
@@ -58,8 +58,8 @@ const ROWS: readonly Row[] = [
   {
     code: 'behind-journal',
     isWaiting: true,
-    say: ({ isBehindJournal }) =>
-      isBehindJournal ? 'the journal is ahead of the chain: waiting for the blocks in between' : undefined,
+    say: ({ isBehindWal }) =>
+      isBehindWal ? 'the journal is ahead of the chain: waiting for the blocks in between' : undefined,
   },
   { code: 'no-quorum', isWaiting: true, say: noQuorum },
   { code: 'clocks-behind', isWaiting: true, say: clocksBehind },

@@ -224,7 +224,7 @@ export function diagnose(sources: Sources): Diagnostics {
     vitals,
     restored: recovery.waiting,
     report: heightReport,
-    isBehindJournal: wal.height() > chain.height() + 1,
+    isBehindWal: wal.height() > chain.height() + 1,
     slow: slow && { ...slow, agoMs: clock.monotonic() - slow.at },
   })
   const peers = transport.peers()
@@ -249,7 +249,7 @@ export function diagnose(sources: Sources): Diagnostics {
     })),
     clients: peers.length - nodes.length,
     validators: vitals.validators.map((presence) => validatorReport(presence, nodes, sources)),
-    protocol: sources.upgrades.standing(),
+    protocol: sources.upgrades.status(),
     motions: sync.isCaughtUp ? motionsReport(state, sources) : [],
     isCatchingUp: !sync.isCaughtUp,
     isResting: vitals.isResting,
@@ -283,7 +283,7 @@ function validatorReport(
   }
   const peer = nodes.find(({ id }) => isPeerOf(validator, id))
   const release = presence.isSelf
-    ? { release: releaseName, knownTo: upgrades.standing().knownTo }
+    ? { release: releaseName, knownTo: upgrades.status().knownTo }
     : peer && releases?.of(peer.id)
   return { ...presence, ...release, ...present({ publicKey: toHex(validator.publicKey), contradiction }) }
 }

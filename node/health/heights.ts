@@ -92,7 +92,7 @@ export interface PastHeight {
  * How slow a height was, expressed as a log level. `info`: the height took at least as long as one round
  * timeout. `warn`: it took longer than `progressLimitMs`, the time after which a node counts as stuck.
  */
-export type Slowness = 'none' | 'info' | 'warn'
+export type SlowHeightLevel = 'none' | 'info' | 'warn'
 
 interface Series {
   readonly first: number
@@ -119,7 +119,7 @@ export class SlowHeights {
     this.#logger = logger
   }
 
-  take(height: PastHeight, slowness: Slowness, now: number): void {
+  take(height: PastHeight, slowness: SlowHeightLevel, now: number): void {
     const series = this.#series
     if (slowness === 'none') {
       if (series === undefined || now - series.lastSlowAt < SLOW_HEIGHTS_OVER_MS) return

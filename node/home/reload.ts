@@ -12,7 +12,7 @@ import type { RootLogger } from '../system/log/logger.ts'
 import { type Home, readSettings } from './home.ts'
 import { type NodeSettings, SETTING_NAMES } from './settings.ts'
 
-export interface Reloadable {
+export interface ReloadableParts {
   readonly logger: RootLogger
   /** Applies a new list of peers. Absent if this process can change its peers only by a restart. */
   readonly keepPeers?: (peers: readonly string[]) => void
@@ -24,7 +24,7 @@ export interface Reloadable {
  */
 export function createReload(
   { directory, settings }: Pick<Home, 'directory' | 'settings'>,
-  { logger, keepPeers }: Reloadable,
+  { logger, keepPeers }: ReloadableParts,
 ): () => Promise<void> {
   let current: NodeSettings = settings
   const reload = async (): Promise<void> => {

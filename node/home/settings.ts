@@ -11,7 +11,7 @@ import { availableParallelism } from 'node:os'
 import { isMap, isNode, isScalar, type Node, stringify } from 'yaml'
 import * as z from 'zod'
 import { present, shell, unicodeText } from '../../core/base/index.ts'
-import { listenSocket, peerAt, type Socket } from '../../network/multiaddrs.ts'
+import { listenSocket, peerAt, type SocketAddress } from '../../network/multiaddrs.ts'
 import { NodeError } from '../error.ts'
 import { LOG_FORMATS, LOG_LEVELS, type LogFormat, type LogLevel } from '../system/log/levels.ts'
 import { MAX_TRUSTEE_MIN_VOTERS } from '../trustee/limits.ts'
@@ -231,7 +231,7 @@ function* contradictionsIn({
   }
 }
 
-function areSame(a: Socket | undefined, b: Socket | undefined): boolean {
+function areSame(a: SocketAddress | undefined, b: SocketAddress | undefined): boolean {
   if (a === undefined || b === undefined || a.port !== b.port || a.port === 0) return false
   const all = isIP(a.host) === 6 ? '::' : '0.0.0.0'
   return a.host === b.host || (isIP(a.host) === isIP(b.host) && [a.host, b.host].includes(all))

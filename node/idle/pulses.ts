@@ -27,7 +27,7 @@ export interface PulsesDependencies extends Pick<CommonDependencies, 'clock' | '
 }
 
 const DOMAIN = utf8('psephos/pulse/1'.padEnd(32, '\0'))
-const BUDGET = {
+const RATE_LIMIT = {
   perSecond: PEER_PULSES_PER_SECOND,
   burst: PEER_PULSES_PER_SECOND,
   keys: MAX_PEER_RATE_LIMITERS,
@@ -41,7 +41,7 @@ export function pulseBytes(networkId: Uint8Array, pulse: Omit<Pulse, 'signature'
 export class Pulses {
   readonly #options: ConsensusOptions
   readonly #dependencies: PulsesDependencies
-  readonly #rateLimiter = new RateLimiter(BUDGET)
+  readonly #rateLimiter = new RateLimiter(RATE_LIMIT)
   /** Each validator's last pulse and its arrival on the monotonic clock, by public key in hexadecimal. */
   readonly #last = new Map<string, Pick<Pulse, 'height' | 'sequence'> & { readonly at: number }>()
   #sequence = 0

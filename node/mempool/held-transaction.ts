@@ -12,7 +12,7 @@ import type { LinkedListNode } from './linked-list.ts'
 export interface HeldTransaction {
   entry: MempoolEntry
   /**
-   * The copy of the entry that `Pool.find` returns while the transaction is being verified. It is made only
+   * The copy of the entry that `Mempool.find` returns while the transaction is being verified. It is made only
    * once, because a block can name the same transaction thousands of times.
    */
   copy?: MempoolEntry | undefined

@@ -57,7 +57,7 @@ export class MempoolSlots {
   remove(entry: MempoolEntry): void {
     if (entry.slot === undefined) return
     const waiting = this.#waiting.get(entry.slot)
-    assert(waiting?.includes(entry) === true, 'the pool knows the transactions of a slot')
+    assert(waiting?.includes(entry) === true, 'the mempool knows the transactions of a slot')
     if (waiting.length === 1) this.#waiting.delete(entry.slot)
     else waiting.splice(waiting.indexOf(entry), 1)
   }

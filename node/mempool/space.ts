@@ -124,6 +124,6 @@ export class MempoolSpace {
     this.#waiting.count += change
     this.#waiting.bytes += change * entry.bytes.length
     if (entry.transaction.kind === 'ballot') this.#waiting.ballots += change
-    assert(this.#waiting.bytes >= 0, 'the pool counts its bytes')
+    assert(this.#waiting.bytes >= 0, 'the mempool counts its bytes')
   }
 }

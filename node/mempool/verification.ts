@@ -145,7 +145,7 @@ async function verifyBallots(
   for (const entry of entries) {
     assert(entry.transaction.kind === 'ballot', 'these are ballots')
     const election = beleniosElection(state, entry.transaction.ballot.uuid)
-    assert(election !== undefined, 'the pool has checked that the election is open')
+    assert(election !== undefined, 'the mempool has checked that the election is open')
     // Ask for an accelerator if this node is the first to gossip the ballot, so that other nodes can verify
     // the ballot faster.
     jobs.push(ballotJob(election, entry, entry.accelerator, entry.isOurs))

@@ -67,7 +67,7 @@ interface Dependencies {
   readonly onChange: (administrator: string) => void
 }
 
-export class Publications {
+export class MixnetPublications {
   readonly #publicKey: Uint8Array
   readonly #dependencies: Dependencies
   readonly #works = new Map<string, Work>()

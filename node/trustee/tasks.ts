@@ -9,7 +9,7 @@ import type { OpenBatch, TrusteeBoard } from './board.ts'
 import type { DecryptionGate } from './decryption-gate.ts'
 import type { DkgGuard } from './dkg-guard.ts'
 import { dutyOf, isSentForReview, owedDutyOf, type TrusteeDuty } from './duty.ts'
-import { mixingJob, type Publications } from './publications.ts'
+import { type MixnetPublications, mixingJob } from './publications.ts'
 import type { TicketOpener } from './tickets.ts'
 import { type DutyResult, performDuty, type TrusteeIdentity } from './transactions.ts'
 import { hashOf, memoizeByElection, workView } from './view-hashes.ts'
@@ -28,7 +28,7 @@ interface Dependencies {
   readonly board: TrusteeBoard
   readonly gate: DecryptionGate
   readonly answers: DkgGuard
-  readonly publications: Publications
+  readonly publications: MixnetPublications
   readonly tickets: TicketOpener
 }
 
@@ -38,7 +38,7 @@ export class TrusteeTasks {
   readonly #board: TrusteeBoard
   readonly #gate: DecryptionGate
   readonly #answers: DkgGuard
-  readonly #publications: Publications
+  readonly #publications: MixnetPublications
   readonly #tickets: TicketOpener
 
   constructor(actor: TrusteeIdentity, publicKey: Uint8Array, dependencies: Dependencies) {

@@ -25,7 +25,7 @@ import { DownloadCache } from './download-cache.ts'
 import { JobLanes } from './lanes.ts'
 import { MAX_ACTS_PER_ADMINISTRATOR, TRUSTEE_RETRY_MS } from './limits.ts'
 import { type Mixer, mixOnThread } from './mixer.ts'
-import { Publications } from './publications.ts'
+import { MixnetPublications } from './publications.ts'
 import { type TrusteeTask, TrusteeTasks } from './tasks.ts'
 import { TicketOpener } from './tickets.ts'
 import type { TrusteeIdentity } from './transactions.ts'
@@ -59,7 +59,7 @@ export class Trustee {
   readonly #actor: TrusteeIdentity
   readonly #gate: DecryptionGate
   readonly #tasks: TrusteeTasks
-  readonly #publications: Publications
+  readonly #publications: MixnetPublications
   readonly #tickets: TicketOpener
   readonly #downloads: DownloadCache
   /** The submitted transactions that are not final yet, by task key. A retry submits the same bytes. */
@@ -91,7 +91,7 @@ export class Trustee {
     this.#downloads = new DownloadCache(this.#actor)
     const onChange = (administrator?: string): void => this.#lookAfterPass(administrator)
     this.#gate = new DecryptionGate({ networkId, publicKey, minVoters }, { ...dependencies, onChange })
-    this.#publications = new Publications(publicKey, { mixer, clock, onChange })
+    this.#publications = new MixnetPublications(publicKey, { mixer, clock, onChange })
     const gate = this.#gate
     const answers = new DkgGuard(this.#actor, { ...dependencies, gate })
     this.#tickets = new TicketOpener(this.#actor, publicKey, { ...dependencies, mixer, gate, answers })

@@ -1,8 +1,8 @@
 /** Parses the HTTP addresses in settings. */
 import { isIP } from 'node:net'
-import type { Socket } from '../../network/multiaddrs.ts'
+import type { SocketAddress } from '../../network/multiaddrs.ts'
 
-export interface HttpAddress extends Socket {
+export interface HttpAddress extends SocketAddress {
   /** The port number. With 0, the system picks a free port. */
   readonly port: number
   readonly isLoopback: boolean
@@ -24,7 +24,7 @@ export function parseHttpListen(text: string): HttpAddress | undefined {
  * Returns the sockets that a server occupies if it listens on `listenAddress` (HOST:PORT). Returns two for
  * `localhost`, and none if `listenAddress` is absent or malformed.
  */
-export function httpSockets(listenAddress: string | undefined): readonly Socket[] {
+export function httpSockets(listenAddress: string | undefined): readonly SocketAddress[] {
   const address = listenAddress === undefined ? undefined : parseHttpListen(listenAddress)
   if (address === undefined) return []
   const { host, port } = address

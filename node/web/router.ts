@@ -32,7 +32,7 @@ export interface ServedSite {
   readonly address?: string | undefined
   /** Whether a proxy is in front of the server and reports the client's address. */
   readonly isProxied: boolean
-  readonly questions: WebRpc
+  readonly rpc: WebRpc
   /** The node's home directory, which holds the translated texts of elections. */
   readonly home: string
   /** Answers requests for URLs below `api/`. */
@@ -62,7 +62,7 @@ export function createHandler(site: ServedSite): CallHandler {
     const answered =
       protocol === undefined
         ? serveFile(site, path, call)
-        : site.questions.serve(protocol, nameOf(site, call), call)
+        : site.rpc.serve(protocol, nameOf(site, call), call)
     const limited = kind === 'api' ? withinHold(call, answered) : answered
     limited.then(
       (outcome) => count(kind, outcome),
@@ -81,18 +81,18 @@ function pathBelow(base: string, url: string): string {
 }
 
 async function serveFile(site: ServedSite, path: string, call: HttpCall): Promise<RpcOutcome> {
-  const { files, headers, home, api, questions } = site
+  const { files, headers, home, api, rpc } = site
   const isRead = call.method === 'GET' || call.method === 'HEAD'
   const file = files.get(path === '' ? 'index.html' : path) ?? (await translationsAt(home, path, headers))
   const found = path.startsWith(API)
     ? await api(path.slice(API.length), isRead, nameOf(site, call))
     : file && { status: 200, file }
   if (found !== undefined && 'archive' in found)
-    return sendArchive(found.archive, nameOf(site, call), call, questions)
+    return sendArchive(found.archive, nameOf(site, call), call, rpc)
   if (found !== undefined && (isRead || found.status !== 200)) {
     // Count the site's own files as 0 unread bytes, because they stay in memory anyway.
     const bytes = found.file === files.get(path || 'index.html') ? 0 : found.file.content.length
-    if (!questions.unread.admit(nameOf(site, call), bytes, call)) return refuseBusy(call)
+    if (!rpc.unread.admit(nameOf(site, call), bytes, call)) return refuseBusy(call)
     sendFile(found.file, call, found.status)
     return found.status === 200 ? 'done' : found.status === 503 ? 'busy' : 'invalid'
   }

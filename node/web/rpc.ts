@@ -66,7 +66,7 @@ const EVERYBODY = 'everybody'
 export class WebRpc {
   /** Limits the bytes of responses that clients have not read yet, including files and `api/` responses. */
   readonly unread: UnreadResponses = new UnreadResponses()
-  readonly #asker: BridgeClient
+  readonly #bridge: BridgeClient
   readonly #lines: Readonly<Record<QueueName, RequestQueue>> = {
     short: new RequestQueue(RPC_QUEUES.short),
     voters: new RequestQueue(RPC_QUEUES.voters),
@@ -80,8 +80,8 @@ export class WebRpc {
   readonly #room = new MemoryQuota(MAX_HELD_BYTES, MAX_HELD_HOST_BYTES)
   readonly #shared = new ResponseCache<Uint8Array>(SHARED_MS, MAX_SHARED_BYTES, ({ length }) => length)
 
-  constructor(asker: BridgeClient) {
-    this.#asker = asker
+  constructor(bridge: BridgeClient) {
+    this.#bridge = bridge
   }
 
   /** Forgets the shared answers, because a further block is final. */
@@ -132,7 +132,7 @@ export class WebRpc {
     const leave = await this.#lines.own.enter(query[1], query[3])
     if (leave === undefined) throw new NetworkError('refused', 'busy: too many others ask this node')
     try {
-      yield* this.#asker.ask(...query)
+      yield* this.#bridge.ask(...query)
     } finally {
       leave()
     }
@@ -171,7 +171,7 @@ export class WebRpc {
     // (`../rpc/archive.ts`).
     const timer = protocol === 'archive' ? undefined : setTimeout(call.abort, READING_MS)
     try {
-      await send((ended) => this.#asker.ask(protocol, host, body, ended), signal)
+      await send((ended) => this.#bridge.ask(protocol, host, body, ended), signal)
       return 'done'
     } finally {
       clearTimeout(timer)
@@ -190,7 +190,7 @@ export class WebRpc {
     try {
       const shared = key && (await this.#shared.get(key, () => this.#unlessRefused(query)))
       if (shared || call.isClosed) return shared || undefined
-      const { answer: response, cancel } = this.#asker.askWhole(protocol, host, body)
+      const { answer: response, cancel } = this.#bridge.askWhole(protocol, host, body)
       call.onClose(cancel)
       call.hasBallot = LINES[protocol] === 'ballots'
       call.endsVisit = protocol === 'cast'
@@ -214,7 +214,7 @@ export class WebRpc {
    */
   async #unlessRefused(query: RpcRequest): Promise<Uint8Array | undefined> {
     const { protocol, body } = query
-    const response = await this.#asker.askWhole(protocol, EVERYBODY, body).answer
+    const response = await this.#bridge.askWhole(protocol, EVERYBODY, body).answer
     const isMissing = isForOneTransaction(query) && response.chunks.length === 0
     return response.error === undefined && !isMissing ? bodyOf(protocol, response) : undefined
   }

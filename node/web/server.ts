@@ -140,7 +140,7 @@ async function serve(
     resourceLimits: { maxYoungGenerationSizeMb: THREAD_YOUNG_MIB, maxOldGenerationSizeMb: THREAD_OLD_MIB },
   })
   const outbox = new ThreadOutbox<ToThread>((messages, buffers) => worker.postMessage(messages, buffers))
-  const questions = createBridgeServer(outbox, answer, (protocol, error) =>
+  const bridge = createBridgeServer(outbox, answer, (protocol, error) =>
     logger.error('a question of a web page failed', { protocol, reason: String(error) }),
   )
   let failure = new Error('the thread of the web pages ended')
@@ -149,7 +149,7 @@ async function serve(
       failure = error
     })
     worker.once('exit', () => {
-      questions.stop()
+      bridge.stop()
       resolve(failure)
     })
   })
@@ -172,7 +172,7 @@ async function serve(
         case 'figures':
           return figures(message.figures)
         default:
-          return questions.take(message)
+          return bridge.take(message)
       }
     }
     worker.on('message', (messages: readonly ToNode[]) => messages.forEach(take))

@@ -189,7 +189,7 @@ export function createBridgeClient(
         bytes += piece.bytes.length
         const { end } = piece
         if (end !== undefined) return resolve(end === 'done' ? { chunks } : { chunks, error: errorOf(end) })
-        if (bytes <= limits.answerBytes && chunks.length <= limits.chunks)
+        if (bytes <= limits.responseBytes && chunks.length <= limits.chunks)
           return outbox.send({ kind: 'more', id })
         resolve({ chunks })
         cancel(id)

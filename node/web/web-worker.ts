@@ -58,8 +58,8 @@ async function start(options: WebThreadOptions): Promise<void> {
     const files = readyFiles(await siteFiles({ site, genesis, checkpoint, address, directory: pages }))
     return { files, headers: siteHeaders({ site, address }) }
   }
-  const asker = createBridgeClient(outbox)
-  const questions = new WebRpc(asker)
+  const bridge = createBridgeClient(outbox)
+  const rpc = new WebRpc(bridge)
   const counted = new Map<string, number>()
   const isProxied = settings.certificate === undefined && acme === undefined
   const served: Served = {
@@ -67,9 +67,9 @@ async function start(options: WebThreadOptions): Promise<void> {
     ...(await pagesFor({ hosts, checkpoint: options.checkpoint })),
     address,
     isProxied,
-    questions,
+    rpc,
     home: directory,
-    api: createApi(await openApiReader({ genesis, networkId }, questions.ask)),
+    api: createApi(await openApiReader({ genesis, networkId }, rpc.ask)),
     secret: randomBytes(32).toString('hex'),
     count: (kind, outcome) => {
       const key = `${kind} ${outcome}`
@@ -79,8 +79,8 @@ async function start(options: WebThreadOptions): Promise<void> {
   let handler = createHandler(served)
   let changed = Promise.resolve()
   const take = (message: ToThread): void => {
-    if (message.kind === 'piece') asker.take(message)
-    else if (message.kind === 'block') questions.afterCommit()
+    if (message.kind === 'piece') bridge.take(message)
+    else if (message.kind === 'block') rpc.afterCommit()
     else
       changed = changed.then(async () => {
         handler = createHandler({ ...served, ...(await pagesFor(message)) })
@@ -89,7 +89,7 @@ async function start(options: WebThreadOptions): Promise<void> {
   port.on('message', (messages: readonly ToThread[]) => messages.forEach(take))
   const ports = await openPorts(options, isProxied, (call) => handler(call))
   const report = (): void => {
-    const figures = { requests: [...counted], waiting: questions.waiting, ...ports.figures() }
+    const figures = { requests: [...counted], waiting: rpc.waiting, ...ports.figures() }
     counted.clear()
     tell({ kind: 'figures', figures })
   }

@@ -34,7 +34,7 @@ export function limitsPage(): string {
       Object.entries(PROTOCOL_LIMITS).map(([name, max]) => [
         code(name),
         WEB_PROTOCOLS.some((one) => one === name) ? 'yes' : 'no',
-        ...[max.requestBytes, max.chunkBytes, max.chunks, max.answerBytes, max.idleMs].map(numberText),
+        ...[max.requestBytes, max.chunkBytes, max.chunks, max.responseBytes, max.idleMs].map(numberText),
       ]),
     ),
     '## Gossip',

@@ -168,7 +168,10 @@ async function measureReceipts(
     while (isCasting && receipts.length > 0) {
       const { uuid, id, credential } = receipts[checksMs.length % receipts.length]!
       const began = performance.now()
-      assert((await daemons.client.standing(uuid, id, credential)).isOnBoard, 'an old ballot is on its board')
+      assert(
+        (await daemons.client.ballotStatus(uuid, id, credential)).isOnBoard,
+        'an old ballot is on its board',
+      )
       checksMs.push(performance.now() - began)
     }
   }

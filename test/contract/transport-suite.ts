@@ -466,7 +466,9 @@ function limits(harness: TransportHarness): void {
   }
   /** A serving side that keeps to other limits than ours. */
   const lax = (protocol: Protocol): TransportTuning => ({
-    protocols: { [protocol]: { chunkBytes: 1 << 20, chunks: 1 << 20, answerBytes: 1 << 30, isList: false } },
+    protocols: {
+      [protocol]: { chunkBytes: 1 << 20, chunks: 1 << 20, responseBytes: 1 << 30, isList: false },
+    },
   })
 
   it('T32 a request at its limit passes, one byte more is not sent', async () => {
@@ -496,8 +498,8 @@ function limits(harness: TransportHarness): void {
   })
 
   it('T32 an endless answer ends at the limit of all its bytes', async () => {
-    const answerBytes = 60_000
-    const [asking, serving] = await pair({ protocols: { elections: { answerBytes } } }, lax('elections'))
+    const responseBytes = 60_000
+    const [asking, serving] = await pair({ protocols: { elections: { responseBytes } } }, lax('elections'))
     serving.handle('elections', async function* (_from, _request, signal) {
       while (!signal.aborted) yield bytes(600)
     })
@@ -506,11 +508,11 @@ function limits(harness: TransportHarness): void {
       for await (const chunk of asking.request(serving.self, 'elections', EMPTY)) total += chunk.length
     }
     await assert.rejects(read(), failsWith('too-large'))
-    assert.equal(total, answerBytes)
+    assert.equal(total, responseBytes)
   })
 
   it('a list ends early where it would exceed its limits', async () => {
-    const tuning: TransportTuning = { protocols: { blocks: { answerBytes: 100, chunkBytes: 40 } } }
+    const tuning: TransportTuning = { protocols: { blocks: { responseBytes: 100, chunkBytes: 40 } } }
     const [asking, serving] = await pair(tuning, tuning)
     serving.handle('blocks', serveChunks(bytes(40), bytes(40), bytes(40)))
     assert.equal((await collect(asking.request(serving.self, 'blocks', bytes(16)))).length, 2)

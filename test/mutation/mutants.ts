@@ -65,7 +65,7 @@ function mutantsIn(file: string, tree: ts.SourceFile): readonly Mutant[] {
     if (isExempt(node)) return
     const isNamed = ts.isFunctionDeclaration(node) || ts.isVariableDeclaration(node)
     const declaration = outer || (isNamed && node.name?.getText()) || ''
-    for (const change of [...byPlace(node), ...byForm(node)]) {
+    for (const change of [...byPosition(node), ...byForm(node)]) {
       const [start, end, original] = [node.getStart(), node.getEnd(), node.getText()]
       const site = [file, declaration, original, change.replacement].join('|').replace(/\s/g, '')
       repeats.set(site, (repeats.get(site) ?? 0) + 1)
@@ -92,7 +92,7 @@ function isExempt(node: ts.Node): boolean {
 }
 
 /** Fixes the outcome of a condition, or drops a statement. */
-function byPlace(node: ts.Node): readonly Change[] {
+function byPosition(node: ts.Node): readonly Change[] {
   const { parent } = node
   if (ts.isExpressionStatement(parent)) return [{ replacement: 'undefined' }]
   if (ts.isIfStatement(parent) && parent.expression === node) return [ALWAYS, NEVER]

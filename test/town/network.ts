@@ -13,7 +13,7 @@ import {
   type Transaction,
 } from '../../core/ledger/index.ts'
 import type { SubmitOutcome } from '../../network/index.ts'
-import { remembering } from '../simulator/elections/world/memoized.ts'
+import { memoizeByKey } from '../simulator/elections/world/memoized.ts'
 import { aHub, aPeer, type PeerView, viewOf } from '../support/client/certified-peers.ts'
 import { createClient } from '../support/client/client.ts'
 import * as ledger from '../support/ledger/ledger-builders.ts'
@@ -103,7 +103,7 @@ export class TownNetwork {
     const trust = { genesis: this.chain.genesis, networkId: this.chain.networkId }
     const client = createClient({ trust, peers: [peer.address] }, { transport })
     // Reads take most of a seed's time. A transaction is final at once here, so nothing has to be awaited.
-    const election = remembering(
+    const election = memoizeByKey(
       (uuid: string) => client.election(uuid),
       (uuid) => `${uuid} ${this.time}`,
     )

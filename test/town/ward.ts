@@ -23,7 +23,7 @@ import {
   registrarsOf,
   type Transaction,
 } from '../../core/ledger/index.ts'
-import { remembering } from '../simulator/elections/world/memoized.ts'
+import { memoizeByKey } from '../simulator/elections/world/memoized.ts'
 import { aDraftWith, draftBy } from '../support/ledger/companions.ts'
 import * as ledger from '../support/ledger/ledger-builders.ts'
 import { MINUTE_MS, type TownNetwork, TRUSTEE } from './network.ts'
@@ -124,7 +124,7 @@ function peopleOf(isWeighted: boolean): readonly Townsperson[] {
   return PEOPLE.map((name, i) => ({ name, weight: isWeighted ? 1 + (i % 3) : 1 }))
 }
 
-const codesFor = remembering(async (folder: string, uuid: string, isWeighted: boolean): Promise<Codes> => {
+const codesFor = memoizeByKey(async (folder: string, uuid: string, isWeighted: boolean): Promise<Codes> => {
   const voters = peopleOf(isWeighted).map(({ name, weight }) => ({ name, weight: BigInt(weight) }))
   const lines = [...voters, ...newSpares(voters, SPARES)]
   const secrets = lines.map((_, i) => createCredential(ledger.seededRandom(`code ${i}`)))
@@ -136,7 +136,7 @@ const codesFor = remembering(async (folder: string, uuid: string, isWeighted: bo
   return { ...files, voters, secrets, entries: entriesOf(lines, made), spares, rollHash }
 })
 
-const keysFor = remembering(
+const keysFor = memoizeByKey(
   (networkId: Uint8Array, draft: AccompaniedDraft) =>
     [ledger.mandatoryCommitmentBy, ledger.mandatoryKeyBy].map((step) => step(networkId, draft, TRUSTEE)),
   (networkId, { uuid }) => toHex(networkId) + uuid,
@@ -192,7 +192,7 @@ export function marksOf(contest: TownContest, choice: PersonChoice): number[] {
   return QUESTIONS[contest].answers.map((_, answer) => choice.indexOf(answer) + 1)
 }
 
-const encrypted = remembering(
+const encrypted = memoizeByKey(
   (election: Parameters<typeof createAnyBallot>[0], secret: bigint, marks: number[], nth: number) =>
     createAnyBallot(election, secret, [marks], ledger.seededRandom(`${secret} ${marks} ${nth}`)),
   ({ hash }, ...others) => toHex(hash) + others.join(' '),

@@ -81,7 +81,7 @@ async function checkBallot(
   const receipt = text === undefined ? undefined : orFail(verifyReceipt(text, trust))
   const { uuid, ballotId } = receipt === undefined ? nameOf(name, trust) : ballotOf(receipt)
   const [read, election] = await Promise.all([
-    asResult(client.standing(uuid, ballotId, receipt?.credential)),
+    asResult(client.ballotStatus(uuid, ballotId, receipt?.credential)),
     asResult(client.election(uuid)),
   ])
   const proved = orFail(read)

@@ -112,7 +112,7 @@ interface Check {
 export async function finishEarlier(check: Check, context: CommandContext): Promise<object | undefined> {
   const { client, uuid, openings } = check
   for (const tracker of (await openings.all()).keys()) {
-    if (!(await client.standing(uuid, fromBase64(tracker)!)).counts) continue
+    if (!(await client.ballotStatus(uuid, fromBase64(tracker)!)).counts) continue
     context.say(`Your earlier ballot counts, and no other one can. Its tracker:\n\n  ${tracker}`)
     const receipt = await saveReceipt(check, tracker, context)
     return {

@@ -24,13 +24,13 @@ export function quotaError(
   time: number,
 ): string | undefined {
   const needed = quotaCostOf(drafted)
-  if ((state.inside.usedPlaces.get(toHex(administrator)) ?? 0) + needed > limits.MAX_PLACES_EVER)
+  if ((state.inside.usedPlaces.get(toHex(administrator)) ?? 0) + needed > limits.MAX_QUOTA_EVER)
     return 'this administrator has drafted as much as one key ever may; ask the validators to admit a new key'
   const { own, all } = liveUsage(state, administrator)
   const share = Math.max(limits.MIN_LIVE_SHARE, limits.LIVE_SHARE * (limits.MAX_LIVE_ELECTIONS - all))
   if (own + needed > share)
     return `this administrator's elections that are under way use its share of the network; wait until some have ended`
-  if (usageSince(state, administrator, time - (time % DAY_MS)) + needed > limits.MAX_PLACES_PER_DAY)
+  if (usageSince(state, administrator, time - (time % DAY_MS)) + needed > limits.MAX_QUOTA_PER_DAY)
     return 'this administrator has drafted as much as it may in one day (UTC); draft this election tomorrow'
   return undefined
 }

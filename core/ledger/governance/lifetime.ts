@@ -1,6 +1,6 @@
 /** Measures how much a network has used of the limits that never free up (docs/reference/lifetime.md). */
 import { toHex } from '../../base/index.ts'
-import { MAX_AMENDMENTS, MAX_AMENDMENTS_EVER, MAX_PLACES_EVER } from '../limits.ts'
+import { MAX_AMENDMENTS, MAX_AMENDMENTS_EVER, MAX_QUOTA_EVER } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { genesisAt } from '../state/amendments.ts'
 import { nextBlock, type State } from '../state/state.ts'
@@ -28,7 +28,7 @@ export function lifetimeUsage(state: State): readonly LifetimeUsage[] {
       limit: 'places',
       name,
       used: usedPlaces.get(toHex(publicKey)) ?? 0,
-      max: MAX_PLACES_EVER,
+      max: MAX_QUOTA_EVER,
     }),
   )
   const max = maxAmendments(state)

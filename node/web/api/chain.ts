@@ -74,7 +74,7 @@ export async function ballotResponse(read: ApiReader, uuid: string, given: strin
   const cast =
     found.value.position === undefined
       ? undefined
-      : await read((client) => asResult(client.standing(uuid, id)))
+      : await read((client) => asResult(client.ballotStatus(uuid, id)))
   const { value, answerTo } = cast ?? found
   const { record } = (await read((client) => asResult(client.electionWithoutVotes(uuid)))).value
   return {

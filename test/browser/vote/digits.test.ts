@@ -276,7 +276,9 @@ describe('check numbers', () => {
         const { client } = stage.town
         const [{ tracker }] = JSON.parse((await inTab(page))!)
         await until('the first ballot', async () => {
-          const found = await asResult(client.standing(stage.votes[0]!.id, Buffer.from(tracker, 'base64')))
+          const found = await asResult(
+            client.ballotStatus(stage.votes[0]!.id, Buffer.from(tracker, 'base64')),
+          )
           return (found.ok && found.value.counts) || undefined
         })
         await page.unrouteAll()

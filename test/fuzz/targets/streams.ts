@@ -14,7 +14,7 @@ const LIMITS: ProtocolLimits = {
   requestBytes: 64,
   chunkBytes: 64,
   chunks: 4,
-  answerBytes: 150,
+  responseBytes: 150,
   isList: false,
   idleMs: 5000,
   streams: 1,

@@ -13,7 +13,7 @@ import { markRestored } from '../../../node/repair/restored-home.ts'
 import { storedHeight } from '../../../storage/index.ts'
 import { aBallot, anAct, cast } from '../../support/ledger/ledger-builders.ts'
 import { createDice } from '../dice.ts'
-import { remembering, withMemoized } from '../elections/world/memoized.ts'
+import { memoizeByKey, withMemoized } from '../elections/world/memoized.ts'
 import type { JudgedSeed } from '../workers.ts'
 import { hermetic } from '../world/hermetic.ts'
 import type { RollbackViolation } from './checkers.ts'
@@ -77,7 +77,7 @@ export function runRollback(options: Options): Promise<RollbackOutcome> {
   return withMemoized(() => hermetic(run))
 }
 
-const ballotOf = remembering(aBallot, (election, voter) => `${election.fingerprint} ${voter}`)
+const ballotOf = memoizeByKey(aBallot, (election, voter) => `${election.fingerprint} ${voter}`)
 
 function planBallots({ machines, clock, options: { dice } }: RollbackWorld, n: number): void {
   const election = choiceElectionOf(machines[0]!.election!)!

@@ -31,7 +31,7 @@ import { createMemoryHub, type MemoryHub } from '../../support/network/memory-hu
 import { nameOf, trusteeAt, trusteeSeedAt } from '../../support/node/node-network.ts'
 import { createInlineMixer } from '../../support/trustees/inline-mixer.ts'
 import { createDice } from '../dice.ts'
-import { remembering } from '../elections/world/memoized.ts'
+import { memoizeByKey } from '../elections/world/memoized.ts'
 import { VERIFIER } from '../elections/world/verifier.ts'
 import type { Dice } from '../types.ts'
 import { never, processClock, VirtualClock } from '../world/clock.ts'
@@ -46,7 +46,7 @@ export const OPEN_MS = 5000
 const BEGINS_AT = GENESIS_TIME + 5000
 const { uuid: UUID } = aDraft()
 
-const peerOf = remembering((name: string) => peerNameOf(sha256(name)))
+const peerOf = memoizeByKey((name: string) => peerNameOf(sha256(name)))
 
 export interface RollbackWorldOptions {
   readonly dice: Dice
@@ -230,7 +230,7 @@ export function addressOf({ peer }: RollbackMachine): string {
 }
 
 /** Holds the key ceremony of an election, once in a process, and returns the writes of all disks. */
-const prepared = remembering(async (n: number): Promise<readonly (readonly Write[])[]> => {
+const prepared = memoizeByKey(async (n: number): Promise<readonly (readonly Write[])[]> => {
   const world = new RollbackWorld(n, GENESIS_TIME + 1, { dice: createDice('preparation') })
   const [first] = world.machines as [RollbackMachine]
   const trustees = { mandatoryTrustees: [], trustees: world.genesis.trustees, trusteeThreshold: quorum(n) }

@@ -1,7 +1,7 @@
 /** Answers every query with an endless sequence of real elections. */
 import { encodeElectionProof, proveElection } from '../../../core/ledger/index.ts'
 import { sent } from '../client/certified-peers.ts'
-import { ASKED } from './mute.ts'
+import { QUERY_PROTOCOLS } from './mute.ts'
 import { type Liar, type LiarScene, uuid } from './scene.ts'
 
 export function endless({ view }: LiarScene): Liar {
@@ -9,7 +9,7 @@ export function endless({ view }: LiarScene): Liar {
   return {
     view,
     takeOver: (transport) => {
-      for (const protocol of ASKED)
+      for (const protocol of QUERY_PROTOCOLS)
         transport.handle(protocol, async function* () {
           for (;;) yield chunk
         })

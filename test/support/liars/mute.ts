@@ -1,7 +1,7 @@
 /** Accepts every query and never answers. */
 import type { Liar, LiarScene } from './scene.ts'
 
-export const ASKED = [
+export const QUERY_PROTOCOLS = [
   'election',
   'elections',
   'summary',
@@ -18,7 +18,7 @@ export function mute({ view }: LiarScene): Liar {
   return {
     view,
     takeOver: (transport) => {
-      for (const protocol of ASKED) transport.handle(protocol, async function* () {})
+      for (const protocol of QUERY_PROTOCOLS) transport.handle(protocol, async function* () {})
     },
   }
 }

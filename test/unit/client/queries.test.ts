@@ -84,7 +84,7 @@ describe('a query of a client', () => {
     const client = await aClient(open)
     const voter = await client.voter(id, ballot.credential)
     assert.ok(voter.isOnRoll && voter.isStruckOff && voter.tracker === undefined)
-    const standing = await client.standing(id, ballotId(ballot))
+    const standing = await client.ballotStatus(id, ballotId(ballot))
     assert.deepEqual(
       [standing.isOnBoard, standing.counts, standing.isStruckOff, standing.replacedBy],
       [true, false, true, undefined],

@@ -21,7 +21,7 @@ import {
 import {
   MAX_AMENDMENTS,
   MAX_AMENDMENTS_EVER,
-  MAX_PLACES_EVER,
+  MAX_QUOTA_EVER,
   MAX_VALIDATORS,
 } from '../../../core/ledger/limits.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
@@ -73,7 +73,7 @@ describe('an old network', () => {
 
   it('gives an administrator with a new key all places again', () => {
     const { name, publicKey } = aGenesis().administrators[0]!
-    const chain = anOldChain(6, { usedPlaces: new Map([[toHex(publicKey), MAX_PLACES_EVER]]) })
+    const chain = anOldChain(6, { usedPlaces: new Map([[toHex(publicKey), MAX_QUOTA_EVER]]) })
     assert.deepEqual(lifetimeUsage(chain.state)[0], { limit: 'places', name, used: 65_536, max: 65_536 })
     const changes = [aChange('administrator', { leaving: name, joining: 'new key' })]
     extend(chain, [aMotionFor(chain, ONE, { kind: 'offices', changes, from: 20 })])

@@ -18,8 +18,8 @@ import {
   MAX_BALLOTS_PER_MINUTE,
   MAX_ELECTIONS,
   MAX_LIVE_ELECTIONS,
-  MAX_PLACES_EVER,
-  MAX_PLACES_PER_DAY,
+  MAX_QUOTA_EVER,
+  MAX_QUOTA_PER_DAY,
   MAX_RECORD_BYTES,
   MAX_ROLL_CHUNKS,
 } from '../../../core/ledger/limits.ts'
@@ -128,8 +128,8 @@ describe('the ledger takes no more than its limit', () => {
       const sized = { ...state, inside: { ...state.inside, usedPlaces } }
       return codeOf(checkTransaction(sized, draftBy(chain, aDraft()), state.head.time))
     }
-    assert.equal(check(MAX_PLACES_EVER), 'ok')
-    assert.equal(check(MAX_PLACES_EVER + 1), 'draft-invalid')
+    assert.equal(check(MAX_QUOTA_EVER), 'ok')
+    assert.equal(check(MAX_QUOTA_EVER + 1), 'draft-invalid')
   })
 
   it('of places that an administrator drafts in a day', () => {
@@ -144,10 +144,10 @@ describe('the ledger takes no more than its limit', () => {
       const sized = withElection(chain.state, withRecord(ended, { pieces, administrator: keyOf(name) }))
       return codeOf(checkTransaction(sized, draftBy(chain, draft), time))
     }
-    assert.equal(check(MAX_PLACES_PER_DAY, midnight - 1), 'ok')
-    assert.equal(check(MAX_PLACES_PER_DAY + 1, midnight - 1), 'draft-invalid')
-    assert.equal(check(MAX_PLACES_PER_DAY + 1, midnight), 'ok')
-    assert.equal(check(MAX_PLACES_PER_DAY + 1, midnight - 1, 'administrator 2'), 'ok')
+    assert.equal(check(MAX_QUOTA_PER_DAY, midnight - 1), 'ok')
+    assert.equal(check(MAX_QUOTA_PER_DAY + 1, midnight - 1), 'draft-invalid')
+    assert.equal(check(MAX_QUOTA_PER_DAY + 1, midnight), 'ok')
+    assert.equal(check(MAX_QUOTA_PER_DAY + 1, midnight - 1, 'administrator 2'), 'ok')
   })
 
   for (const version of [3, 4])

@@ -7,7 +7,7 @@ const LIMITS: ProtocolLimits = {
   requestBytes: 10,
   chunkBytes: 8,
   chunks: 3,
-  answerBytes: 20,
+  responseBytes: 20,
   isList: false,
   idleMs: 1000,
   streams: 2,

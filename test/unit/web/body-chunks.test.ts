@@ -16,10 +16,10 @@ describe('a chunk of a file', () => {
       await allAsked
       yield Buffer.from('the piece')
     })
-    const questions = new WebRpc(bridge)
+    const rpc = new WebRpc(bridge)
     const listener = await listen('127.0.0.1:0', undefined, (call) => {
       if (++arrived > voters) release()
-      void questions.serve('transactions', 'the hall', call)
+      void rpc.serve('transactions', 'the hall', call)
     })
     const body = Buffer.from(encodeIds([new Uint8Array(32)]))
     const ask = async (): Promise<string> =>

@@ -79,9 +79,9 @@ describe('the download of an archive', () => {
 
   async function serving(answer: HttpResponder, use: (url: string) => Promise<void>): Promise<void> {
     const bridge = aBridge(answer)
-    const questions = new WebRpc(bridge)
+    const rpc = new WebRpc(bridge)
     const listener = await listen('127.0.0.1:0', undefined, (call) => {
-      sendArchive('11111111111111', 'visitor', call, questions).catch(call.abort)
+      sendArchive('11111111111111', 'visitor', call, rpc).catch(call.abort)
     })
     await use(`http://127.0.0.1:${listener.port}/`).finally(() => listener.close().finally(bridge.close))
   }

@@ -28,7 +28,7 @@ function aGathering(count: number): { readonly isFull: Promise<void>; arrive(): 
 describe("the queries of the pages' visitors", () => {
   let listener: Awaited<ReturnType<typeof listen>>
   let bridge: TestBridge
-  let questions: WebRpc
+  let rpc: WebRpc
   afterEach(async () => {
     await listener.close()
     bridge.close()
@@ -37,12 +37,12 @@ describe("the queries of the pages' visitors", () => {
   /** Serves these answers at `/PROTOCOL/HOST`. Returns a promise for the end of each response. */
   async function serve(answer: HttpResponder): Promise<Promise<unknown>[]> {
     bridge = aBridge(answer)
-    questions = new WebRpc(bridge)
+    rpc = new WebRpc(bridge)
     const closed: Promise<unknown>[] = []
     listener = await listen('127.0.0.1:0', undefined, (call) => {
       closed.push(new Promise<void>((resolve) => call.onClose(resolve)))
       const [, protocol, host] = call.url.split('/')
-      void questions.serve(protocol as Protocol, host!, call)
+      void rpc.serve(protocol as Protocol, host!, call)
     })
     return closed
   }
@@ -73,7 +73,7 @@ describe("the queries of the pages' visitors", () => {
     })
     const ask = async (): Promise<string> => (await post('election/visitor')).text()
     for (const answer of await Promise.all([ask(), ask()])) assert.match(answer, /answer 1/)
-    questions.afterCommit()
+    rpc.afterCommit()
     assert.match(await ask(), /answer 2/)
   })
 

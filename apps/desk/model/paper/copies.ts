@@ -67,7 +67,11 @@ export function undecidedIn(file: PaperFile, records: readonly ElectionRecord[])
 type Lineage = readonly [ElectionRecord, ...ElectionRecord[]]
 
 /** Writes the clerk's answer into the undecided lines. "Yes" passes on what holds for a copy's predecessor. */
-export function answered(file: PaperFile, lineages: readonly Lineage[], stillCount: boolean): PaperFile {
+export function withClerkDecision(
+  file: PaperFile,
+  lineages: readonly Lineage[],
+  stillCount: boolean,
+): PaperFile {
   const decide = (line: KnownVoter, isYes: boolean, isSigned = false): KnownVoter => {
     const copies = { ...line.copies }
     for (const [copy, ...originals] of lineages) {

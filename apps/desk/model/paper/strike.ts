@@ -25,7 +25,7 @@ import { votersHomeOf } from '../spares.ts'
 import { boxesOf } from './boxes.ts'
 import { uncarriedTicks } from './carried.ts'
 import { uncheckedAmong } from './checked.ts'
-import { answered, copiesAmong, namedIn, uncopiedVoters, undecidedIn } from './copies.ts'
+import { copiesAmong, namedIn, uncopiedVoters, undecidedIn, withClerkDecision } from './copies.ts'
 import { notStruck, unfinishedIn } from './late.ts'
 import { paperPeopleOf } from './people.ts'
 import { unlapsedIn } from './status.ts'
@@ -185,7 +185,7 @@ export async function carryOver(
   await paperFileOf(election.folder).change((before) => {
     const decided = { ...before, copies: [...(before.copies ?? []), ...Object.keys(uncopied.named)] }
     const file = withCarried(decided, uncopied.named, stillCount)
-    if (election.papers) return ticked(answered(file, lineages, stillCount), agreed)
+    if (election.papers) return ticked(withClerkDecision(file, lineages, stillCount), agreed)
     if (!stillCount) return file
     const names = new Set([...file.unclear, ...uncopied.unclear, ...unclear])
     return { ...ticked(file, [...found, ...agreed]), unclear: [...names] }
@@ -224,7 +224,7 @@ export async function settleEarlierPaper(
       { [uuid]: namedIn(originals[0]!) },
       stillCount,
     )
-    return home.papers && !stillCount ? answered(file, [[copy, ...originals]], false) : file
+    return home.papers && !stillCount ? withClerkDecision(file, [[copy, ...originals]], false) : file
   })
   if (!stillCount || !takesStrikes(copy)) return
   await carryOver(desk, home, true, uuid)

@@ -95,11 +95,11 @@ function paperField(texts: Texts, { draft, errors }: ProvisionsView): Html {
   const options = (['no', 'yes'] as const).map((one) => ({ value: one, text: t[one] }))
   return block({ class: 'option' }, [
     choices({ name: 'paper', legend: t.question, value, options }, errors),
-    block({ class: 'if-ticked' }, paperPlaceField(texts, draft.paperPlace ?? '')),
+    block({ class: 'if-ticked' }, paperLocationField(texts, draft.paperPlace ?? '')),
   ])
 }
 
-export function paperPlaceField({ draft: t }: Texts, value: string): Html {
+export function paperLocationField({ draft: t }: Texts, value: string): Html {
   const more = { maxlength: CONTACT_LENGTH_MAX }
   return field({ name: 'paperPlace', label: t.paperPlace, hint: t.paperHint, value, more })
 }

@@ -36,7 +36,7 @@ import {
   lotScreen,
   NONE_DRAWN,
   unansweredTies,
-  withAnswers,
+  withLotEntries,
 } from './lot.ts'
 import { contestsHtml } from './overview.ts'
 import { pendingRequestsFor, signedHtml, signingAt } from './parts.ts'
@@ -171,7 +171,7 @@ async function ownDeclaration(
   }
   const answered = unansweredTies(planWith(drawn).contests, drawn)
   if (isAbout(answered, form)) {
-    const next = withAnswers(drawn, answered, form)
+    const next = withLotEntries(drawn, answered, form)
     errors = Object.fromEntries(next.wrong.map((name) => [name, t.lot.wrong]))
     if (dueIn(family, next.drawn) === family && next.drawn.later.length > 0)
       errors = { 'place-1': t.lot.wrong }

@@ -75,7 +75,7 @@ export function isAbout(ties: readonly ContestTie[], form: SubmittedForm | undef
  * Adds the form's answers. The buttons `leave` and `later` apply to the ties without a choice. `wrong` has the
  * first field of each other tie whose places do not all have different answers.
  */
-export function withAnswers(
+export function withLotEntries(
   before: LotEntries,
   ties: readonly ContestTie[],
   form: SubmittedForm,

@@ -16,7 +16,7 @@ import { hasNoPaper } from '../../model/paper/strike.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
 import type { LetterSettings } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
-import { paperPlaceField } from '../draft/provision-fields.ts'
+import { paperLocationField } from '../draft/provision-fields.ts'
 import { isOutdated, type SubmittedForm } from '../forms.ts'
 import { actions } from '../frame/components.ts'
 import { button, checkbox, choices, electionForm, type FormField, field, hidden } from '../frame/fields.ts'
@@ -50,7 +50,7 @@ export function settingsForm(
     }),
     typed('page'),
     typed('contact', { more: { maxlength: CONTACT_LENGTH_MAX } }),
-    !hasNoPaper(election) && paperPlaceField(texts, textOf('paperPlace')),
+    !hasNoPaper(election) && paperLocationField(texts, textOf('paperPlace')),
     typed('sender'),
     checkbox(
       'preprinted',

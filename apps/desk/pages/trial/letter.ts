@@ -11,7 +11,7 @@ import { templateIn } from '../../../office/output/letters/letters.ts'
 import { loadOrganiser, ORGANISER } from '../../../office/output/letters/organiser.ts'
 import { LETTERS_END, type LetterContent, letter, lettersHead } from '../../../office/output/letters/page.ts'
 import { readTemplate, withoutLinesOf, withPaper } from '../../../office/output/letters/template.ts'
-import { paperPlaceOf } from '../../../office/reading/drafts/provisions.ts'
+import { paperLocationOf } from '../../../office/reading/drafts/provisions.ts'
 import { readPages } from '../../../office/register/codes/voters-page.ts'
 import { votersTexts } from '../../languages.ts'
 import type { DraftContent } from '../../store/draft.ts'
@@ -54,7 +54,7 @@ async function contentOf(
   const template = withPaper(
     orFail(readTemplate(templateIn(language, 'page'))),
     texts.tag,
-    paperPlaceOf(draft),
+    paperLocationOf(draft),
   )
   const writeTime = timeWriter(language, timeZone)
   return {

@@ -6,7 +6,7 @@ import { type AnyQuestion, exchangeIn } from '../../../../core/election/internal
 import { OfficeError } from '../../error.ts'
 import * as limits from '../../limits.ts'
 import { readTime } from '../../reading/drafts/draft-file.ts'
-import { isYes, paperPlaceOf } from '../../reading/drafts/provisions.ts'
+import { isYes, paperLocationOf } from '../../reading/drafts/provisions.ts'
 import { wholeIn } from '../../reading/drafts/shares.ts'
 import { loadShown } from '../../reading/tables/election-json.ts'
 import { ORGANISER, type WrittenOrganiser } from './organiser.ts'
@@ -86,7 +86,7 @@ export async function loadElection(path: string): Promise<
     hasReturnCodes: isYes(
       file.series ? file.returnCodes : (file.provisions?.returnCodes ?? file.returnCodes),
     ),
-    paperPlace: paperPlaceOf({ ...file, paper: file.provisions?.paper ?? file.paper }),
+    paperPlace: paperLocationOf({ ...file, paper: file.provisions?.paper ?? file.paper }),
     sheets: file.sheets,
     spares: wholeIn(file.provisions?.spares ?? file.spares ?? 0) ?? 0,
     isExchange: exchangeIn((file.questions ?? []) as unknown as readonly AnyQuestion[]) !== undefined,

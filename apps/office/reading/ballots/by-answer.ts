@@ -4,7 +4,7 @@ import { labelled, numberInName } from '../../../../client/counting/index.ts'
 import type { NumbersBallot } from '../../../../core/election/counting/index.ts'
 import { listText } from '../../terminal/figures.ts'
 import { columnsOption, optionText } from './advice.ts'
-import { isAmong, numberIn, placeIn, wordKey } from './cells.ts'
+import { isAmong, numberIn, rankIn, wordKey } from './cells.ts'
 import {
   type BallotColumn,
   type BallotTable,
@@ -58,7 +58,7 @@ export function byAnswer(
   )
   refuseCrosses(table, used)
   refuseOtherGrades(table, used, options)
-  const hasOrdinals = options.grades === undefined && used.some(({ texts }) => texts.some(placeIn))
+  const hasOrdinals = options.grades === undefined && used.some(({ texts }) => texts.some(rankIn))
   const isWord = (text: string): boolean => isAmong(text, options.grades) && !/^\d+$/.test(text)
   const entries = ballots.map((ballot, i) => ({ ballot, line: rows[i]!.number, count: counts[i]! }))
   const names = isUnnamed ? (options.answers ?? answers) : answers
@@ -120,7 +120,7 @@ function numberedGrades(
 ): readonly string[] {
   if (grades === undefined || headingRow?.cells[0] === OWN_HEADING) return []
   const [best = 0, worst = 0] = [grades[0], grades.at(-1)].map((name = '') =>
-    placeIn(name) ? Number.NaN : Number(numberInName(name)?.replace(',', '.')),
+    rankIn(name) ? Number.NaN : Number(numberInName(name)?.replace(',', '.')),
   )
   if (best < worst)
     return [

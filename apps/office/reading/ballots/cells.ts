@@ -62,7 +62,7 @@ export function numberIn(cell: string, grades: readonly string[] = []): number |
 }
 
 /** Returns the place that a heading such as "2nd choice" names, and the rest of the heading. */
-export function placeIn(heading: string): { readonly place: number; readonly rest: string } | undefined {
+export function rankIn(heading: string): { readonly place: number; readonly rest: string } | undefined {
   const [, before = '', inner = heading] = /^([^[]*)\[([^\]]+)\]$/.exec(heading) ?? []
   const key = withDigits(wordKey(inner.replace(/[_-]/g, ' ')))
   const found = PLACE_IN_HEADING.exec(key)
@@ -81,7 +81,7 @@ const HEADING_ORDINALS = [
 ].map((words) => new RegExp(words))
 
 /** Returns the last number in any heading, and the rest of the heading. "1 of 3" has the number 1. */
-export function numberedHeading(heading: string): ReturnType<typeof placeIn> {
+export function numberedHeading(heading: string): ReturnType<typeof rankIn> {
   const key = wordKey(heading).replace(/(?<=\d) (?:of|von|de|sur|из) \d+/, '')
   const text = /\d/.test(key)
     ? key
@@ -93,7 +93,7 @@ export function numberedHeading(heading: string): ReturnType<typeof placeIn> {
 const PLACE_WORD = new RegExp(`${CHOICE}|priori|приоритет|stimme|vot[eo]|vœu|voeu|escolha|خيار|اختيار`)
 
 /** Whether a heading such as "Priority 2" can stand for a place. */
-export function canBePlace(heading: string): boolean {
+export function canBeRank(heading: string): boolean {
   return PLACE_WORD.test(numberedHeading(heading)?.rest ?? '')
 }
 
@@ -114,7 +114,7 @@ export function isMark(text: string): boolean {
 }
 
 /** Whether a cell stands for a place without a mark. */
-export function isEmptyPlace(cell: string): boolean {
+export function isEmptyRank(cell: string): boolean {
   return EMPTY.test(wordKey(cell))
 }
 

@@ -4,7 +4,7 @@ import { count } from '../../format/text.ts'
 import { listText } from '../../terminal/figures.ts'
 import { isDitto } from '../tables/table.ts'
 import { optionText } from './advice.ts'
-import { isEmptyPlace, isInvalidWord, isOvervote, memoizeCells, placeIn, wordKey } from './cells.ts'
+import { isEmptyRank, isInvalidWord, isOvervote, memoizeCells, rankIn, wordKey } from './cells.ts'
 import { ballotsOf, checkSize, type FileRankings, quote, type RankGroup, rejectFile } from './rankings.ts'
 
 export interface NamedEntry {
@@ -101,7 +101,7 @@ function refuseUnclear(found: readonly Found[], rows: number): void {
       .join(),
   )
   for (const [i, { name, line }] of found.entries()) {
-    if (NOTATION.test(name) || isDitto(name) || placeIn(name)?.rest === '')
+    if (NOTATION.test(name) || isDitto(name) || rankIn(name)?.rest === '')
       rejectFile(`line ${line}: ${quote(name)} does not look like the name of an answer; ${remedy(found)}`)
     if (BLANK.test(name) || isInvalidWord(name))
       rejectFile(
@@ -145,7 +145,7 @@ function firstBlanks(entries: readonly NamedEntry[]): readonly string[] {
 }
 
 function isNoName(text: string): boolean {
-  return isEmptyPlace(text) || text.trim() === '0'
+  return isEmptyRank(text) || text.trim() === '0'
 }
 
 /** Refuses a sign for an empty place that can be a surname or an answer's number, if an answer follows it. */

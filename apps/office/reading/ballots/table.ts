@@ -1,7 +1,7 @@
 /**
  * Reads the ballots in a sheet's cells as a mapping says, and guesses no row or column. There are two layouts:
  * - Each column is an answer, and its cells contain places, grades or points (`by-answer.ts`).
- * - Each column is a place, or the whole ballot, and its cells contain answers (`by-place.ts`).
+ * - Each column is a place, or the whole ballot, and its cells contain answers (`by-rank.ts`).
  *
  * All other columns and lines are named as left out.
  */
@@ -11,8 +11,8 @@ import { kindOf } from '../tables/headings.ts'
 import { endRows } from '../tables/mapping.ts'
 import { commentedRows, extraCells, type TableRow, type TableSheet, unclearText } from '../tables/table.ts'
 import { byAnswer } from './by-answer.ts'
-import { byPlace } from './by-place.ts'
-import { isEmptyPlace, placeIn, wordKey } from './cells.ts'
+import { byRank } from './by-rank.ts'
+import { isEmptyRank, rankIn, wordKey } from './cells.ts'
 import { subjectOf } from './headings.ts'
 import {
   type BallotColumn,
@@ -46,7 +46,7 @@ export function mappedRankings(
       cell.fault === 'formula' && counted.has(cell.column) && cell.row >= top && !skipped.has(cell.row),
   )
   if (lost !== undefined) rejectFile(unclearText(lost))
-  const read = (role === 'place' ? byPlace : byAnswer)(table, parts, mapping, options)
+  const read = (role === 'place' ? byRank : byAnswer)(table, parts, mapping, options)
   const isOwn = table.columns[0]?.heading === OWN_HEADING
   const others = table.columns.slice(isOwn ? 1 : 0).filter(({ at }) => !counted.has(at))
   const cast = rows.filter((row) => copiesIn(row, parts, table) > 0)
@@ -59,7 +59,7 @@ export function mappedRankings(
   const start = [
     ...(sheet.name === undefined ? [] : [`only the sheet ${quote(sheet.name)} is counted`]),
     ...(headingRow ? [] : [`it has no heading, so ${rowText(rows[0]!)} counts as a ballot`]),
-    ...(headingRow && role === 'place' && !placeIn(used[0]!.heading)
+    ...(headingRow && role === 'place' && !rankIn(used[0]!.heading)
       ? [`${rowText(headingRow)} is the heading, and no ballot`]
       : []),
     ...(others.length === 0 ? [] : ['every row counts, whatever a column that is left out says']),
@@ -135,7 +135,7 @@ function shiftedRows({ rows, headingRow }: BallotTable, answers: readonly Ballot
   const shifted = rows.filter((row) => {
     const extra = extraCells(row, headingRow)
     const endsEarly = extra < 0 && answers.some(({ at }) => at >= row.width!)
-    return extra > 0 || (endsEarly && answers.some(({ at }) => !isEmptyPlace(row.cells[at] ?? '')))
+    return extra > 0 || (endsEarly && answers.some(({ at }) => !isEmptyRank(row.cells[at] ?? '')))
   })
   if (shifted.length === 0) return []
   return [

@@ -84,7 +84,7 @@ export function makerNameOf({ maker }: WrittenProvisions): string | undefined {
 /** Reads how the election ends. An election with paper waits for a release, unless it says no. */
 function endingIn(file: WrittenProvisions, draft: DraftField): Provisions {
   const paper = file.paper === undefined ? undefined : isSet(file, 'paper')
-  if (paper === false && paperPlaceOf({ ...file, paper: undefined }) !== undefined)
+  if (paper === false && paperLocationOf({ ...file, paper: undefined }) !== undefined)
     draft.at('paper').note('paper-contradicts')
   const needsRelease = file.release === undefined ? paper : isSet(file, 'release')
   const reconcile = isSet(file, 'reconcile')
@@ -188,7 +188,7 @@ function isNo(value: unknown): boolean {
 }
 
 /** Returns where and until when people vote on paper: empty if a draft does not say, undefined if they do not. */
-export function paperPlaceOf(file: {
+export function paperLocationOf(file: {
   paper?: unknown
   votingOnPaper?: unknown
   paperPlace?: string | undefined

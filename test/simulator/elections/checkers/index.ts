@@ -13,14 +13,14 @@ import { limits } from './limits.ts'
 import { once } from './once.ts'
 import { oneVote } from './one-vote.ts'
 import { release } from './release.ts'
-import { answers } from './responses.ts'
+import { responses } from './responses.ts'
 import { rests } from './rests.ts'
 import { result } from './result.ts'
 import { secrecy } from './secrecy.ts'
 import { together } from './together.ts'
 
 export const CHECKERS: Readonly<Record<string, CreateElectionChecker>> = {
-  answers,
+  answers: responses,
   once,
   limits,
   blame,

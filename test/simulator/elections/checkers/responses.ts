@@ -4,7 +4,7 @@ import type { CreateElectionChecker, Final } from '../types.ts'
 /** Maximum elections whose own addresses are asked. */
 const MAX_ASKED = 6
 
-export const answers: CreateElectionChecker = ({ ask, fail }) => {
+export const responses: CreateElectionChecker = ({ ask, fail }) => {
   const demand = async (addresses: readonly string[]): Promise<void> => {
     for (const address of addresses) {
       const { status, body } = await ask(address).catch((error: unknown) => ({

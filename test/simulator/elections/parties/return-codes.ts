@@ -15,7 +15,7 @@ import { RETURN_SECRET } from '../../../support/ledger/return-codes.ts'
 import { seedOf } from '../../../support/trustees/material.ts'
 import type { Glance, PartyStep, SimulatedCast } from '../types.ts'
 import { PRINTER, TRUSTEE_SETS } from '../world/cast.ts'
-import { remembering } from '../world/memoized.ts'
+import { memoizeByKey } from '../world/memoized.ts'
 import type { ElectionWorld } from '../world/world.ts'
 
 export function startReturnCodes(world: ElectionWorld): PartyStep | undefined {
@@ -106,7 +106,7 @@ function glanceAt(
   return { uuid, id, credential: ballot.credential, wanted, letter, shown, answering: [...answers.keys()] }
 }
 
-const printed = remembering(
+const printed = memoizeByKey(
   (sheet: codes.DigitsContext): Glance['letter'] => {
     const digits = codes.digitsOf(RETURN_SECRET, sheet)
     return codes.linesOf(sheet.questions).map((line, i) => ({ ...line, digits: digits[i]! }))
@@ -115,7 +115,7 @@ const printed = remembering(
 )
 
 /** Opens the envelopes of the wanted answers, whatever the ballot encrypts. */
-const opened = remembering(
+const opened = memoizeByKey(
   (
     asked: codes.EnvelopeSubject,
     answers: readonly Uint8Array[],

@@ -10,7 +10,7 @@ import { seededRandom } from '../../../support/basics/parties.ts'
 import { named } from '../../../support/ledger/replacements.ts'
 import type { Dice } from '../../types.ts'
 import type { AnswerRows, SimulatedContest, SimulatedPerson } from '../types.ts'
-import { remembering } from '../world/memoized.ts'
+import { memoizeByKey } from '../world/memoized.ts'
 import type { ElectionWorld } from '../world/world.ts'
 
 /** If the network rests, voters change their minds only after the first rest. */
@@ -55,7 +55,7 @@ export function exchangeBallotOf(
   return createExchangeBallot(exchange, ticket, credential, seededRandom(name))
 }
 
-const encrypted = remembering(
+const encrypted = memoizeByKey(
   (election: AnyElection, { name, secret }: SimulatedPerson, answers: AnswerRows, number: number) => {
     const { random, drawn } = recorded(seededRandom(`${name}, ballot ${number}, ${answers.join()}`))
     return { ballot: createAnyBallot(election, secret, answers, random), randomness: drawn() }

@@ -12,7 +12,7 @@ import { provideSecrets } from '../../../../core/crypto/secrets.ts'
 const MAX_REMEMBERED = 50_000
 
 /** Returns a function that computes each result once. Callers must not change the results. */
-export function remembering<A extends readonly unknown[], R>(
+export function memoizeByKey<A extends readonly unknown[], R>(
   compute: (...values: A) => R,
   keyOf: (...values: A) => string = (...values) => textOf(values),
 ): (...values: A) => R {
@@ -49,7 +49,7 @@ interface Replacement {
 
 function replacementOf<T extends object>(owner: T, names: readonly (keyof T & string)[]): Replacement {
   const all = names.map((name) => [name, (owner as Functions)[name]!] as const)
-  const quick = all.map(([name, compute]) => [name, remembering(compute.bind(owner))])
+  const quick = all.map(([name, compute]) => [name, memoizeByKey(compute.bind(owner))])
   return { owner, plain: Object.fromEntries(all), quick: Object.fromEntries(quick) }
 }
 
@@ -59,7 +59,7 @@ function prepare() {
     replacementOf(arithmetic(), ['decode', 'check', 'combination', 'sumOfMultiples']),
     ...(OPENSSL ? [replacementOf(OPENSSL, ['publicKeyOf', 'signerOf', 'verifyEquation'])] : []),
   ]
-  return { replacements, sums: sums && remembering(sums) }
+  return { replacements, sums: sums && memoizeByKey(sums) }
 }
 
 let prepared: ReturnType<typeof prepare> | undefined

@@ -14,9 +14,9 @@ import {
 } from '../../../../core/election/index.ts'
 import type { BallotJob, BallotVerifier } from '../../../../node/verifier/verifier.ts'
 import { seededRandom } from '../../../support/basics/parties.ts'
-import { remembering } from './memoized.ts'
+import { memoizeByKey } from './memoized.ts'
 
-const outcomeOf = remembering(
+const outcomeOf = memoizeByKey(
   ({ election, encoded, accelerator, wantsAccelerator = false }: BallotJob): BallotOutcome => {
     if (!isHomomorphic(election)) {
       const [verdict] = verifyAnyBallots(election, [unwrap(decodeAnyBallot(encoded))])

@@ -116,7 +116,7 @@ describe('the check of an export: one peer, in an election with paper voters', (
   it('is not needed to expose a receipt that joins a ballot to a struck-off credential', async () => {
     const { uuid, ballots, clientWith } = scene
     const said = await asResult(
-      (await clientWith({})).standing(uuid, ballotId(ballots[4]!), ballots[0]!.credential),
+      (await clientWith({})).ballotStatus(uuid, ballotId(ballots[4]!), ballots[0]!.credential),
     )
     assert.equal(said.ok || said.error.code, 'bad-proof')
   })

@@ -1,7 +1,7 @@
 /** What the desk keeps track of when elections are corrected, or ballot papers and registrars get out of step. */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
-import { answered, namedIn } from '../../../../apps/desk/model/paper/copies.ts'
+import { namedIn, withClerkDecision } from '../../../../apps/desk/model/paper/copies.ts'
 import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../../../apps/desk/store/paper.ts'
 import { isoTime, unwrap } from '../../../../core/base/index.ts'
@@ -541,13 +541,17 @@ describe("the clerk's answer on a corrected ballot paper", () => {
   })
 
   it('carries over only the voters who had its predecessor', () => {
-    const first = answered(aFile(aLine('Ada', {}), aLine('Ben', { one: 'yes' })), [[aCopy('one')]], false)
-    const { waiting } = answered(first, [[aCopy('two'), aCopy('one')]], true)
+    const first = withClerkDecision(
+      aFile(aLine('Ada', {}), aLine('Ben', { one: 'yes' })),
+      [[aCopy('one')]],
+      false,
+    )
+    const { waiting } = withClerkDecision(first, [[aCopy('two'), aCopy('one')]], true)
     assert.deepEqual(waiting, [aLine('Ben', { one: 'yes', two: 'yes' })])
   })
 
   it("exempts an older desk's strike only if it must be older than the copy", () => {
-    const { sent } = answered(aFile(aLine('Ada')), [[aCopy('unused')], [aCopy('used', 1)]], false)
+    const { sent } = withClerkDecision(aFile(aLine('Ada')), [[aCopy('unused')], [aCopy('used', 1)]], false)
     assert.deepEqual(sent, [aLine('Ada', { unused: 'no', used: 'unsure' })])
   })
 })

@@ -78,7 +78,7 @@ describe('why a node waits, in words', () => {
 
   it('blames the WAL only if that is ahead, and not each moment between two heights', () => {
     assert.deepEqual(situations({}, { report: undefined }), [])
-    const [found] = situations({}, { report: undefined, isBehindJournal: true })
+    const [found] = situations({}, { report: undefined, isBehindWal: true })
     assert.match(found?.text ?? '', /^the journal is ahead of the chain/)
   })
 

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { SlowHeights, type Slowness } from '../../../../node/health/heights.ts'
+import { type SlowHeightLevel, SlowHeights } from '../../../../node/health/heights.ts'
 import { SLOW_HEIGHTS_OVER_MS } from '../../../../node/health/limits.ts'
 import { aCollectedLog } from '../../../support/node/collected-log.ts'
 
@@ -11,7 +11,7 @@ interface Told {
 
 /** Takes heights, one a second, and gives what the log says. */
 function aTelling(): {
-  readonly pass: (heights: number, slowness?: Slowness, late?: readonly string[]) => void
+  readonly pass: (heights: number, slowness?: SlowHeightLevel, late?: readonly string[]) => void
   readonly told: () => readonly string[]
 } {
   const log = aCollectedLog()

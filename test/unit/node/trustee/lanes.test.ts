@@ -10,7 +10,7 @@ import { memoryDecryptions } from '../../../../node/home/trustee-decryptions.ts'
 import { SILENT } from '../../../../node/index.ts'
 import { JobLanes } from '../../../../node/trustee/lanes.ts'
 import { MAX_TRUSTEE_LANES, TRUSTEE_READ_WAIT_MS } from '../../../../node/trustee/limits.ts'
-import { Publications } from '../../../../node/trustee/publications.ts'
+import { MixnetPublications } from '../../../../node/trustee/publications.ts'
 import { TallyChecks } from '../../../../node/trustee/tally-checks.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import {
@@ -89,7 +89,7 @@ describe('the lanes of administrators: a trustee that one administrator keeps bu
 
   it('shuffles for another administrator while a shuffle does not end', async () => {
     const clock = createManualClock(0)
-    const made = new Publications(keyOf('trustee'), {
+    const made = new MixnetPublications(keyOf('trustee'), {
       clock,
       mixer: async ({ election }) => (election === HOSTILE ? never() : new Uint8Array(1)),
       onChange: () => {},

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { MAX_MIXING_PART_BYTES } from '../../../../core/ledger/limits.ts'
 import { SILENT } from '../../../../node/index.ts'
 import type { Mixer } from '../../../../node/trustee/mixer.ts'
-import { Publications } from '../../../../node/trustee/publications.ts'
+import { MixnetPublications } from '../../../../node/trustee/publications.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 import { keyOf } from '../../../support/ledger/ledger-builders.ts'
 
@@ -11,10 +11,12 @@ const JOB = { kind: 'shuffle', election: '{}', rows: [] } as const
 const WHOLE = new Uint8Array(2 * MAX_MIXING_PART_BYTES + 7).map((_, i) => i % 251)
 const DIGEST = new Uint8Array(32)
 
-async function begun(mixer: Mixer): Promise<{ readonly made: Publications; readonly changes: () => number }> {
+async function begun(
+  mixer: Mixer,
+): Promise<{ readonly made: MixnetPublications; readonly changes: () => number }> {
   const clock = createManualClock(0)
   let changes = 0
-  const made = new Publications(keyOf('trustee'), { mixer, clock, onChange: () => changes++ })
+  const made = new MixnetPublications(keyOf('trustee'), { mixer, clock, onChange: () => changes++ })
   made.begin('a', { uuid: 'uuid', administrator: '' }, JOB, SILENT)
   await clock.settle()
   return { made, changes: () => changes }

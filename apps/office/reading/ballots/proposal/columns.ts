@@ -12,15 +12,15 @@ import { listText } from '../../../terminal/figures.ts'
 import { columnsOption, optionText } from '../advice.ts'
 import {
   areSameNames,
-  canBePlace,
+  canBeRank,
   isAmong,
-  isEmptyPlace,
+  isEmptyRank,
   isInvalidWord,
   isStamp,
   isWholeNumber,
   memoizeCells,
   numberedHeading,
-  placeIn,
+  rankIn,
   wordKey,
 } from '../cells.ts'
 import { isLabel, subjectOf } from '../headings.ts'
@@ -28,7 +28,7 @@ import { isStrictRanking, KINDS } from '../kinds.ts'
 import { type BallotColumn, type BallotTable, columnNamed, columnText } from '../layout.ts'
 import { LISTED_MAX, neededKind, numbered, quote, type RankingOptions, rejectFile } from '../rankings.ts'
 import { isCounts } from './copies.ts'
-import { canBePlaces, hasNames, numbersRows, rolesOf } from './roles.ts'
+import { canBeRanks, hasNames, numbersRows, rolesOf } from './roles.ts'
 
 export interface ChosenColumns {
   readonly used: readonly BallotColumn[]
@@ -89,7 +89,7 @@ export function chooseColumns(table: BallotTable, options: RankingOptions): Chos
       asAnswers([...asked, ...strays]),
     )
     const names = asked.map((column) => answerOf(column))
-    if (canBePlaces(names, options)) refusePlacesOrAnswers(asked)
+    if (canBeRanks(names, options)) refusePlacesOrAnswers(asked)
     return { used: asked, answers: names }
   }
   refuseTurned(words, table, options)
@@ -120,8 +120,8 @@ export function chooseColumns(table: BallotTable, options: RankingOptions): Chos
  * such as "Why is that your first choice?", or if several columns have numbers, marks or grades.
  */
 function headedAsPlaces(columns: readonly BallotColumn[], { number }: BallotTable): readonly BallotColumn[] {
-  const headed = columns.filter(({ heading }) => placeIn(heading) !== undefined)
-  const places = headed.map(({ heading }) => placeIn(heading)!)
+  const headed = columns.filter(({ heading }) => rankIn(heading) !== undefined)
+  const places = headed.map(({ heading }) => rankIn(heading)!)
   if (new Set(places.map(({ place }) => place)).size > 1) return headed
   const votes = columns.filter(({ heading, texts }) => !isLabel(heading) && texts.some(number))
   return votes.length > 1 || places.some(({ rest }) => rest !== '') ? [] : headed
@@ -176,7 +176,7 @@ function inferredAnswers(
   const isLone = used.length === 1 && !options.grades && !first.texts.every((text) => /^[x0-]$/i.test(text))
   const isRepeated = used.some(({ heading, texts }) => texts.includes(heading) && number(heading) !== 1)
   const answers = used.map(({ heading }) => heading)
-  if (isLone || isRepeated || canBePlaces(answers, options)) refusePlacesOrAnswers(used)
+  if (isLone || isRepeated || canBeRanks(answers, options)) refusePlacesOrAnswers(used)
   const isRanking = (cells: readonly string[]): boolean =>
     isStrictRanking(cells.map((cell) => number(cell) ?? Infinity))
   if (rows.length > 2 && used.every(({ cells }) => isRanking(cells))) {
@@ -305,7 +305,7 @@ function headedPlaces(
   )
   const all = table.columns.filter((one) => headed.includes(one) || strays.includes(one))
   refuseStrays(strays, 'names answers, but no place', asPlaces(all))
-  const used = inOrder(headed, placeIn)
+  const used = inOrder(headed, rankIn)
   if (!isSettled(options)) refuseStrays(others.filter(isCounts), 'has numbers')
   return used
 }
@@ -340,7 +340,7 @@ function unheadedPlaces(
   // The only heading can stand for the whole ballot, whose names go on in the next cells.
   if (open.slice(1).every(({ heading }) => heading === ''))
     return table.columns.filter(
-      (column) => open.includes(column) || (column.heading === '' && column.texts.every(isEmptyPlace)),
+      (column) => open.includes(column) || (column.heading === '' && column.texts.every(isEmptyRank)),
     )
   if (/\bpoint|punkt|punto|\bpts?\b|балл|点/i.test(first.heading))
     rejectFile(
@@ -348,13 +348,13 @@ function unheadedPlaces(
         asPlaces([...inOrder(open, numberedHeading)].reverse()),
     )
   const sorted = inOrder(open, numberedHeading)
-  const namesPlace = canBePlace(first.heading) && !/vot|stimme/i.test(first.heading)
+  const namesPlace = canBeRank(first.heading) && !/vot|stimme/i.test(first.heading)
   if (sorted[0] !== first && !namesPlace)
     rejectFile(`the numbers in its headings can be places or points. ${asPlaces(open)}`)
   return sorted
 }
 
-function inOrder(columns: readonly BallotColumn[], read: typeof placeIn): readonly BallotColumn[] {
+function inOrder(columns: readonly BallotColumn[], read: typeof rankIn): readonly BallotColumn[] {
   const sorted = columns
     .map((column) => ({ column, place: 0, rest: '', ...read(column.heading) }))
     .sort((one, other) => one.place - other.place)
@@ -390,14 +390,14 @@ function namesAny({ texts }: BallotColumn, answers: readonly string[] = []): boo
 
 function sharesName(column: BallotColumn, columns: readonly BallotColumn[]): boolean {
   const keysOf = ({ texts }: BallotColumn): readonly string[] =>
-    texts.flatMap((text) => (isEmptyPlace(text) ? [] : text.split('=').map(wordKey)))
+    texts.flatMap((text) => (isEmptyRank(text) ? [] : text.split('=').map(wordKey)))
   const keys = new Set(keysOf(column))
   return columns.some((other) => other !== column && keysOf(other).some((key) => keys.has(key)))
 }
 
 /** Refuses words that many rows repeat. A ranking names each answer only once, so they can be grades. */
 function refuseGrades(columns: readonly BallotColumn[], { rows }: BallotTable): void {
-  const isWord = memoizeCells((cell: string) => !isEmptyPlace(cell))
+  const isWord = memoizeCells((cell: string) => !isEmptyRank(cell))
   const words = rows.map(({ cells }) => columns.map(({ at }) => cells[at] ?? '').filter(isWord))
   if (words.filter((row) => new Set(row).size < row.length).length <= rows.length / 4) return
   const grades = [...new Set(words.flat())].slice(0, LISTED_MAX)

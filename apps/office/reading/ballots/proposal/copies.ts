@@ -1,7 +1,7 @@
 /** Finds the column that says how many equal ballots each row stands for. */
 
 import { headingKey } from '../../tables/headings.ts'
-import { isAmong, isEmptyPlace, isStamp, isWholeNumber, memoizeCells, numberIn } from '../cells.ts'
+import { isAmong, isEmptyRank, isStamp, isWholeNumber, memoizeCells, numberIn } from '../cells.ts'
 import { isCopiesHeading, isLabel } from '../headings.ts'
 import type { BallotColumn, BallotTable } from '../layout.ts'
 import type { RankingOptions } from '../rankings.ts'
@@ -65,7 +65,7 @@ export function hasAmounts(column: BallotColumn): boolean {
 
 /** Whether a column has whole numbers, and otherwise only empty cells or signs such as "-". */
 function hasWholeNumbers({ texts }: BallotColumn): boolean {
-  return texts.some(isWholeNumber) && texts.every((text) => isWholeNumber(text) || isEmptyPlace(text))
+  return texts.some(isWholeNumber) && texts.every((text) => isWholeNumber(text) || isEmptyRank(text))
 }
 
 /** Whether numbers are consecutive once sorted. A few can be so by chance, so they must begin with 0 or 1. */

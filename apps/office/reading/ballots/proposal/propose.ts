@@ -6,8 +6,8 @@
 import { listText } from '../../../terminal/figures.ts'
 import { namedColumns } from '../../tables/mapping.ts'
 import { columnsOption, optionText, withSentence } from '../advice.ts'
-import { byPlace } from '../by-place.ts'
-import { isEmptyPlace, placeIn } from '../cells.ts'
+import { byRank } from '../by-rank.ts'
+import { isEmptyRank, rankIn } from '../cells.ts'
 import { isCopiesHeading, isLabel, isRankingHeading } from '../headings.ts'
 import {
   type BallotColumn,
@@ -202,7 +202,7 @@ function guessedNames(
 ): Pick<BallotMapping, 'nameSeparator' | 'namesAre'> {
   const { used } = parts
   const first = used[0]!
-  const place = options.places === undefined ? placeIn(first.heading) : undefined
+  const place = options.places === undefined ? rankIn(first.heading) : undefined
   const isHeaded = place !== undefined && (used.length > 1 || place.rest === '')
   const separator = used.length === 1 && !isHeaded ? separatorIn(first, options) : undefined
   const names = separator === undefined ? {} : { nameSeparator: separator }
@@ -211,7 +211,7 @@ function guessedNames(
     return { ...names, namesAre: 'places' }
   if (separator === undefined ? !first.heading.endsWith('?') : first.heading === '') return names
   // A form's ranking has all answers in each cell. Its check boxes have only some, in no order of preference.
-  const { ballots } = byPlace(table, parts, names, options)
+  const { ballots } = byRank(table, parts, names, options)
   const isPartial = ballots.some((ballot) => ballot.includes(0) && ballot.includes(1))
   return isPartial ? { ...names, namesAre: 'marks' } : names
 }
@@ -222,7 +222,7 @@ function separatorIn(column: BallotColumn, { answers }: RankingOptions): string 
   const separator = signs.find((sign) => !answers?.some((name) => name.includes(sign))) ?? signs[0]
   if (separator !== ',' || answers !== undefined) return separator
   // A comma can also be a part of a name, as in "Weiß, Jörg".
-  const cells = column.texts.filter((text) => !isEmptyPlace(text))
+  const cells = column.texts.filter((text) => !isEmptyRank(text))
   const parts = [...new Set(cells.flatMap((text) => text.split(/ *, */)))]
   return rejectFile(
     `${quote(column.texts.find((text) => text.includes(','))!)} can be one name or several. ` +

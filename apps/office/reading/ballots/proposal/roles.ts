@@ -4,9 +4,9 @@
  */
 
 import {
-  canBePlace,
+  canBeRank,
   isAmong,
-  isEmptyPlace,
+  isEmptyRank,
   isMark,
   isStamp,
   memoizeCells,
@@ -56,10 +56,10 @@ export function rolesOf(table: BallotTable, options: RankingOptions): readonly C
 }
 
 /** Whether headings such as "1, 2" or "Priority 1, Priority 2" can be places above the numbers of answers. */
-export function canBePlaces(headings: readonly string[], options: RankingOptions): boolean {
+export function canBeRanks(headings: readonly string[], options: RankingOptions): boolean {
   const hasOrder = new Set(headings.map((heading) => numberedHeading(heading)?.place)).size > 1
   const arePlaces = headings.every(
-    (heading, i) => heading.replace(/^#|\.$/, '') === `${i + 1}` || canBePlace(heading),
+    (heading, i) => heading.replace(/^#|\.$/, '') === `${i + 1}` || canBeRank(heading),
   )
   return neededKind(options) === 'places' && hasOrder && arePlaces
 }
@@ -185,7 +185,7 @@ export function isRising({ cells }: BallotColumn): boolean {
 /** Whether at least half of the filled cells of a column have words that are no votes, times or addresses. */
 export function hasNames({ cells, texts }: BallotColumn, { number }: BallotTable): boolean {
   if (texts.every((text) => number(text) !== undefined || isStamp(text))) return false
-  const written = cells.filter(memoizeCells((cell) => !isEmptyPlace(cell)))
+  const written = cells.filter(memoizeCells((cell) => !isEmptyRank(cell)))
   const isName = memoizeCells((cell: string) => number(cell) === undefined && /\p{L}/u.test(cell))
   return written.filter(isName).length * 2 >= written.length
 }

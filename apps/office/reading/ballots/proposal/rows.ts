@@ -3,7 +3,7 @@
 import { COLUMNS_MAX } from '../../../limits.ts'
 import type { TableRow } from '../../tables/table.ts'
 import { optionText } from '../advice.ts'
-import { areSameNames, isAmong, isEmptyPlace, isStamp, memoizeCells, placeIn, wordKey } from '../cells.ts'
+import { areSameNames, isAmong, isEmptyRank, isStamp, memoizeCells, rankIn, wordKey } from '../cells.ts'
 import { isBallotHeading, isLabel } from '../headings.ts'
 import { type BallotTable, filled, isLetter, numbersOf, type RowMapping, rowText } from '../layout.ts'
 import type { BallotMapping } from '../mapping.ts'
@@ -42,7 +42,7 @@ export function proposeRows(
     stated?.skippedRows === undefined &&
     cells.length === heading.length &&
     cells.every((cell, at) => cell === heading[at]) &&
-    cells.some((cell) => number(cell) === undefined || placeIn(cell) !== undefined)
+    cells.some((cell) => number(cell) === undefined || rankIn(cell) !== undefined)
   const skippedRows = all
     .filter((row) => row.number > headingRow && (skipped.has(row.number) || isRepeated(row)))
     .map((row) => row.number)
@@ -83,15 +83,15 @@ function headingIndex(
   if (wide !== -1 && isHeading(rows[wide]!, rows.slice(wide + 1), number, options)) return wide
   if (wide === 0) return -1
   const text = filled(first.cells)[0]!
-  if (isAmong(text, placeHeadings(options, below)) || placeIn(text) !== undefined) return 0
+  if (isAmong(text, placeHeadings(options, below)) || rankIn(text) !== undefined) return 0
   if (number(text) !== undefined || text.includes('>') || namesAgain(first, below)) return -1
-  const isVote = memoizeCells((cell: string) => isEmptyPlace(cell) || isAmong(cell, options.answers))
+  const isVote = memoizeCells((cell: string) => isEmptyRank(cell) || isAmong(cell, options.answers))
   if (rows.every(({ cells }) => filled(cells).every(isVote))) return -1
   if (below.every(({ cells }) => cells.every((cell) => number(cell) !== undefined))) return 0
   if (isAmong(text, options.answers)) return -1
   if (isBallotHeading(text)) return 0
   const names = new Set(rows.flatMap(({ cells }) => cells.flatMap((cell) => cell.split(/ *[>=;] */))))
-  const answers = [...names].filter((name) => !isEmptyPlace(name)).slice(0, COLUMNS_MAX)
+  const answers = [...names].filter((name) => !isEmptyRank(name)).slice(0, COLUMNS_MAX)
   return rejectFile(
     `${rowText(first)} can be a title or a ballot; delete a title. ` +
       `If it heads the only column, give ${optionText('--places', [text])}. ` +
@@ -113,7 +113,7 @@ function isHeading(
   options: RankingOptions,
 ): boolean {
   const cells = filled(row.cells)
-  if (cells.some((cell) => cell === OWN_HEADING || placeIn(cell) !== undefined)) return true
+  if (cells.some((cell) => cell === OWN_HEADING || rankIn(cell) !== undefined)) return true
   if (placeHeadings(options, below).some((name) => !/^\d+$/.test(name) && isAmong(name, cells))) return true
   const { places = [] } = options
   if (places.every(isLetter) && wordKey(places.join()) === wordKey(cells.join()))
@@ -144,7 +144,7 @@ function isHeading(
     if (isStamp(cell) || /^\P{L}*\p{Nd}\P{L}*$/u.test(cell.slice(0, 20))) return 'digits'
     return isNumber(cell) ? 'mark' : 'word'
   })
-  const isWritten = memoizeCells((cell: string) => !isEmptyPlace(cell))
+  const isWritten = memoizeCells((cell: string) => !isEmptyRank(cell))
   // A heading has another form than most cells below it, such as a word above digits.
   const standsOut = row.cells.some((cell, at) => {
     const under = below.map((one) => one.cells[at] ?? '').filter(isWritten)

@@ -10,7 +10,7 @@ import { namedBallots } from './names.ts'
 import { type FileRankings, type RankingOptions, someOf } from './rankings.ts'
 
 /** Reads the columns of the places. Without known answers, each name in them is an answer. */
-export function byPlace(
+export function byRank(
   table: BallotTable,
   parts: CountColumns,
   mapping: Omit<BallotMapping, 'columns'>,

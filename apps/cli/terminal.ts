@@ -42,7 +42,7 @@ function ask(
       resolve(line)
       close()
     })
-    // Ctrl-C and the end of the input both cancel the question.
+    // Ctrl+C and the end of the input both cancel the question.
     lines.once('SIGINT', close)
     signal?.addEventListener('abort', close, { once: true })
     lines.once('close', () => {

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { journey } from './support/journey.ts'
 
 describe('the demo and the desk', () => {
-  journey('demo', 'serve their pages until Ctrl-C, and the demo leaves nothing behind', async (visitor) => {
+  journey('demo', 'serve their pages until Ctrl+C, and the demo leaves nothing behind', async (visitor) => {
     const { terminal } = visitor
     terminal.type('psephos demo --open --validators 1 --voters 2 --minutes 60')
     const link = await visitor.sees(/your voting code: (http\S+) Watch/)

@@ -253,7 +253,7 @@ async function showLogInUrl(
       : `Log in with ${provider}: open this address in a browser on this machine.`,
   )
   progress(`\n  ${logInUrl}\n`)
-  progress(`You can do that until ${localTime(closesAt)}. Ctrl-C stops; the same command goes on later.`)
+  progress(`You can do that until ${localTime(closesAt)}. Ctrl+C stops; the same command goes on later.`)
 }
 
 /**

@@ -18,7 +18,7 @@ into the folder.
 Only the browser that opened the address can use the desk, and only on this machine. Do not give the address
 to others. Keys are locked with a passphrase, which unlocks them for 15 minutes, or for a meeting.
 
-You can close the desk at any time with Ctrl-C, or with the button below each page. It goes on where it was
+You can close the desk at any time with Ctrl+C, or with the button below each page. It goes on where it was
 when you start it again with the same folder. While a desk is open, the same command leads to it, and opens
 no second one.`)
     .examples('psephos desk', 'psephos desk --open ./school-elections')

@@ -44,7 +44,7 @@ async function tell(
 ): Promise<void> {
   const isShown = open && (await openBrowser(lockFileOf(folder)))
   const state = isOther ? 'is open already' : 'is open'
-  const ending = background || isOther ? 'The button "Close the desk" closes it.' : 'Ctrl-C closes the desk.'
+  const ending = background || isOther ? 'The button "Close the desk" closes it.' : 'Ctrl+C closes the desk.'
   context.say(
     isShown
       ? `Your desk ${state}, and your browser shows it. This is its address, which you should keep secret:`

@@ -79,7 +79,7 @@ export async function runLightWatch(options: LightOptions, context: CommandConte
   await withLight(options, context, async ({ trust, client }) => {
     const { network, validators } = trust.genesis
     const isTerminal = context.columns('stderr') !== undefined
-    if (isTerminal) context.progress(`following ${network}; Ctrl-C stops`)
+    if (isTerminal) context.progress(`following ${network}; Ctrl+C stops`)
     let last: TrustedHead | undefined
     let heads = 0
     let trouble = ''

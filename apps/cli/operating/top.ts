@@ -13,7 +13,7 @@ export interface TopOptions extends ConnectionOptions {
   readonly once?: boolean
 }
 
-/** The keys that end `top`. In raw mode, Ctrl-C arrives as the character 0x03 instead of a signal. */
+/** The keys that end `top`. In raw mode, Ctrl+C arrives as the character 0x03 instead of a signal. */
 const QUIT_KEYS: readonly string[] = ['q', 'Q', '\x03']
 
 interface Show {
@@ -22,7 +22,7 @@ interface Show {
 }
 
 /**
- * Keeps refreshing the report until the user presses `q` or Ctrl-C, or a signal arrives. Fails only if the
+ * Keeps refreshing the report until the user presses `q` or Ctrl+C, or a signal arrives. Fails only if the
  * node does not answer the first request.
  */
 export async function runTop(options: TopOptions, context: CommandContext): Promise<void> {

@@ -90,8 +90,8 @@ The ways:
   found   several institutions begin a network together, and send each other their cards
   join    the network exists, and one of its institutions has sent you an invitation
   alone   voters must trust your institution, and the pages tell them so; others can join later
-  copy    a live copy of the chain, without a vote. With --tls it also serves the pages, as the sentry of a
-          validator that was set up with --tls sentry
+  copy    a live copy of the chain, without a vote. With --tls it also serves the pages, as the
+          sentry of a validator that was set up with --tls sentry
 
 Setup shows what it will do, goes as far as it can, and says what comes next. Run it again with only --home to
 go on after a wait or a failure, or with --tls to change the certificate. It never replaces keys.`

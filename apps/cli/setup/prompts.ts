@@ -30,7 +30,7 @@ export async function promptFor(
   context.say('', text)
   for (;;) {
     const answer = (await context.terminal!.ask('> ', 'shown')).trim()
-    const fault = answer === '' ? 'type an answer, or stop with Ctrl-C' : await faultOf?.(answer)
+    const fault = answer === '' ? 'type an answer, or stop with Ctrl+C' : await faultOf?.(answer)
     if (fault === undefined) return answer
     context.warn(fault)
   }

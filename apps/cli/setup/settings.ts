@@ -196,7 +196,7 @@ async function askAcme(
   const consent: SetupPrompt = {
     option: '--agree-terms',
     text: `Do you agree to the certificate authority's terms of service? See ${terms}`,
-    faultOf: (answer) => (answer === 'yes' ? undefined : 'type yes, or stop with Ctrl-C'),
+    faultOf: (answer) => (answer === 'yes' ? undefined : 'type yes, or stop with Ctrl+C'),
   }
   if (agreeTerms !== true) await promptFor(consent, undefined, context)
   return {

@@ -336,7 +336,7 @@ async function isChallenged({ commitment }: PreparedBallot, { terminal }: Comman
   for (let question = `Write the commitment ${commitment} down. Then type cast or challenge: `; ; ) {
     const answer = (await terminal.ask(question, 'shown')).trim().toLowerCase()
     if (answer === 'cast' || answer === 'challenge') return answer === 'challenge'
-    question = 'Type cast or challenge (Ctrl-C: neither): '
+    question = 'Type cast or challenge (Ctrl+C: neither): '
   }
 }
 

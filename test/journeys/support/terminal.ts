@@ -140,7 +140,7 @@ export class JourneyTerminal {
     return this.text
   }
 
-  /** Presses Ctrl-C in a command that must still be running, and continues like {@link ends}. */
+  /** Presses Ctrl+C in a command that must still be running, and continues like {@link ends}. */
   interrupt(exitCode = 0): Promise<string> {
     if (this.#state !== 'runs') this.#fail('expected that the command keeps running')
     this.#unansweredRow = Number.POSITIVE_INFINITY

@@ -69,7 +69,7 @@ describe('a question at the terminal', () => {
     }
   })
 
-  it('is not answered by Ctrl-C, by Ctrl-D or by the end of the input', async () => {
+  it('is not answered by Ctrl+C, by Ctrl+D or by the end of the input', async () => {
     for (const keys of ['secret\u0003', '\u0004', undefined]) {
       const { terminal, strike, end, modes } = aTerminal()
       const answer = terminal.ask('? ', 'hidden')

@@ -1,14 +1,4 @@
-/**
- * Makes a network on disk without running it: the homes of its validators, and a chain with an open yes-or-no
- * election that may have a large roll and many ballots. A node's own code builds the blocks and stores them,
- * and the keys of all validators sign them.
- *
- * The ballots and credentials are made here, so they are known to be valid. The checks that a validator would
- * make (proofs, and that a credential is in the group) are recorded as done. Everything else is what a node
- * does.
- */
-import { existsSync } from 'node:fs'
-import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { purposeOf } from '../../apps/cli/load/prepare.ts'
@@ -83,11 +73,6 @@ export interface MadeNetworkPlan {
   readonly logLevel?: NodeSettings['logLevel']
   /** Where a node is, from 1 on, and its settings. By default, it is on a free port of this machine. */
   readonly placeOf?: (node: number) => Place
-  /**
-   * A file for the genesis. If it exists, the network is the same again, with the same ports and keys, so
-   * that its trustees make the same keys for elections.
-   */
-  readonly genesis?: string
   /** A new directory, which is kept. By default, a temporary one is removed afterwards. */
   readonly directory?: string
 }
@@ -158,14 +143,12 @@ async function makeHomes(
     validators,
     protocolVersion = NEWEST_VERSION,
     placeOf,
-    genesis: kept,
     parameters,
     history,
     logLevel = 'warn',
   }: MadeNetworkPlan,
 ): Promise<Homes> {
-  const known = kept !== undefined && existsSync(kept) ? new Uint8Array(await readFile(kept)) : undefined
-  const ports = known === undefined ? await freePorts(2 * validators) : portsIn(known)
+  const ports = await freePorts(2 * validators)
   const nodes = Array.from({ length: validators }, (_, i) => {
     const name = `validator ${i + 1}`
     const local = `/ip4/127.0.0.1/tcp/${ports[2 * i]}`
@@ -185,8 +168,7 @@ async function makeHomes(
     validators: nodes.map(({ name, address }) => ({ name, publicKey: keyOf(name), addresses: [address] })),
     parameters: { ...DEFAULT_PARAMETERS, ...parameters },
   }
-  const file = known ?? genesisFile(genesis)
-  if (kept !== undefined && known === undefined) await writeFile(kept, file)
+  const file = genesisFile(genesis)
   const genesisPath = join(directory, 'genesis.json')
   await writeFile(genesisPath, file)
   for (const { name, place, keys, home } of nodes) {
@@ -196,12 +178,6 @@ async function makeHomes(
   }
   const trust = { genesis: unwrap(parseGenesis(file)), networkId: networkIdOf(file) }
   return { directory, trust, genesisPath, nodes }
-}
-
-/** The ports of the validators, each where `makeHomes` looks for it. */
-function portsIn(genesis: Uint8Array): readonly number[] {
-  const addresses = unwrap(parseGenesis(genesis)).validators.map((validator) => validator.addresses[0] ?? '')
-  return addresses.flatMap((address) => [Number(/\/tcp\/(\d+)/.exec(address)?.[1]), 0])
 }
 
 async function makeChain(

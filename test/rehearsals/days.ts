@@ -9,9 +9,9 @@ import { dataPaths } from '../../node/home/home.ts'
 import { hashNatively } from '../../node/system/process/native-hasher.ts'
 import { type BenchDaemons, bytesIn, cast, draftFor, largestMemory, withDaemons } from '../bench/daemons.ts'
 import { fillingCredentials, withNetwork } from '../bench/made-network.ts'
-import { ballotsOf } from './ballot-cache.ts'
 import { prepare, reach } from './many-elections.ts'
 import { NewspaperChecks, numberText } from './newspaper.ts'
+import { ballotsOf } from './prepared-ballots.ts'
 import { say, slowness } from './steps.ts'
 import type { VerneuilSize } from './verneuil.ts'
 
@@ -141,7 +141,7 @@ async function holdOne(daemons: BenchDaemons, slow: number): Promise<boolean> {
   const voters = roll.map(({ credential }, voter) => {
     return { secret: BigInt(voter + 1), credential, isForIt: voter % 3 !== 2 }
   })
-  const ballots = await ballotsOf(daemons, { uuid, voters }, undefined)
+  const ballots = await ballotsOf(daemons, { uuid, voters })
   await reach(daemons, [uuid], 'open')
   const seconds = VOTING_S / 3
   const { fates } = await cast(daemons, { ballots, rate: VOTERS / seconds, warmUp: 0, seconds })

@@ -24,8 +24,6 @@ import { verneuil } from './verneuil.ts'
 interface Options extends CityOptions {
   readonly scale: number
   readonly minutes: number
-  readonly cache?: string | undefined
-  readonly prepare: boolean
   readonly way?: string | undefined
 }
 
@@ -100,12 +98,12 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
   },
   russia: {
     what: '1,700 elections at once, 500 ballots a second over ten minutes',
-    options: ['scale', 'cache'],
+    options: ['scale'],
     hold: russia,
   },
   million: {
     what: 'a million voters, 500,000 votes in an hour, the record audited, and a node that joins afterwards',
-    options: ['scale', 'minutes', 'cache', 'prepare'],
+    options: ['scale', 'minutes'],
     minutes: 60,
     hold: million,
   },
@@ -121,8 +119,6 @@ const OPTIONS: Readonly<Record<keyof Options, string>> = {
   minutes: '--minutes N      how long the network is away (default: 3) or people vote (60); at most 600',
   validators: '--validators N   daemons of the network. Default: 4',
   out: '--out DIR        keeps what people read, such as the report, the archive or the screens',
-  cache: '--cache DIR      keeps the ballots, so that the next run need not make them',
-  prepare: '--prepare        only makes the ballots for --cache',
   way: '--way WAY        found: all four begin together; alone: three join later. Default: both',
   rankings: '--rankings FILE  any file that psephos count reads. Default: invented rankings',
   ballots: '--ballots N      leaves out or repeats rankings to get this many',
@@ -134,7 +130,7 @@ const OPTIONS: Readonly<Record<keyof Options, string>> = {
 }
 
 /** The options that take no value. */
-const FLAGS: readonly (keyof Options)[] = ['prepare', 'stay-dead', 'meanwhile', 'no-tool']
+const FLAGS: readonly (keyof Options)[] = ['stay-dead', 'meanwhile', 'no-tool']
 
 const HELP = `usage: npm run scenario -- NAME [--OPTION VALUE]
 
@@ -176,13 +172,8 @@ function read(): { readonly scenario: Scenario; readonly options: Options } {
       const count = numberOf(option, 0, MAX_VOTERS)
       return Number.isInteger(count) ? count : fail(`--${option} takes a whole number`)
     }
-    const directory = (option: 'out' | 'cache'): string | undefined => {
-      const path = values[option]
-      if (typeof path !== 'string') return undefined
-      mkdirSync(path, { recursive: true })
-      return resolve(path)
-    }
-    if (values.prepare === true && values.cache === undefined) return fail('--prepare needs --cache DIR')
+    const out = typeof values.out === 'string' ? resolve(values.out) : undefined
+    if (out !== undefined) mkdirSync(out, { recursive: true })
     const way = WAYS.find((one) => one === values.way)
     if (way !== values.way) return fail(`--way takes ${WAYS.join(' or ')}`)
     const kill = KILLS.find((one) => one === values.kill)
@@ -193,9 +184,7 @@ function read(): { readonly scenario: Scenario; readonly options: Options } {
         scale: numberOf('scale', 1, 1),
         minutes: numberOf('minutes', scenario.minutes ?? 3, 600),
         validators: numberOf('validators', 4, 32),
-        out: directory('out'),
-        cache: directory('cache'),
-        prepare: values.prepare === true,
+        out,
         way,
         rankings: values.rankings?.toString(),
         ballots: countOf('ballots'),

@@ -3,7 +3,6 @@
  * observer exports and audits the record. Both use the commands of psephos. Then a fifth node joins with the
  * genesis file and one address.
  */
-import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { send } from '../../apps/office/network/transactions.ts'
@@ -27,9 +26,9 @@ import {
 import { fillingCredentials, withNetwork } from '../bench/made-network.ts'
 import { type Measured, measured } from '../bench/measured.ts'
 import { keyOf, seededRandom, signed } from '../support/basics/parties.ts'
-import { ballotsOf, hasBallots } from './ballot-cache.ts'
 import { publishRoll } from './city/office.ts'
 import { NewspaperChecks, numberText } from './newspaper.ts'
+import { ballotsOf } from './prepared-ballots.ts'
 import { say } from './steps.ts'
 
 const TITLE = 'A million voters'
@@ -60,10 +59,6 @@ export interface MillionOptions {
   readonly scale: number
   /** How long people vote at the whole scale. */
   readonly minutes: number
-  /** A directory that keeps the ballots. */
-  readonly cache?: string | undefined
-  /** Whether only the ballots are made, for the directory. */
-  readonly prepare?: boolean
 }
 
 interface Scene {
@@ -76,45 +71,29 @@ interface Scene {
   readonly voting: readonly number[]
   /** How long people vote. */
   readonly seconds: number
-  readonly folder: string | undefined
 }
 
 type Facts = readonly (readonly [string, string | number])[]
 
-export async function million({ scale, minutes, cache, prepare = false }: MillionOptions): Promise<void> {
+export async function million({ scale, minutes }: MillionOptions): Promise<void> {
   // As the daemons do.
   await hashNatively()
   const credentials = fillingCredentials(Math.max(VOTES, Math.round(VOTERS * scale)))
   const voting = Array.from({ length: Math.floor(credentials.length / VOTES) }, (_, i) => VOTES * i)
-  const folder = cache && join(cache, `million-${credentials.length}`)
-  if (folder !== undefined) await mkdir(folder, { recursive: true })
-  const genesis = folder && join(folder, 'genesis.json')
   const uuid = createUuid(seededRandom(TITLE))
   const seconds = Math.max(2, 60 * minutes * scale)
-  await withNetwork({ validators: 4, ...(genesis && { genesis }) }, (network) =>
-    withDaemons(network, (daemons) => {
-      const scene = { daemons, checks: new NewspaperChecks(), uuid, credentials, voting, seconds, folder }
-      return prepare ? makeBallots(scene) : hold(scene)
-    }),
+  await withNetwork({ validators: 4 }, (network) =>
+    withDaemons(network, (daemons) =>
+      hold({ daemons, checks: new NewspaperChecks(), uuid, credentials, voting, seconds }),
+    ),
   )
 }
 
 const isForIt = (place: number): boolean => place % 3 !== 2
 
-/**
- * Makes the ballots for the next run. They depend on the key of the election, but not on its roll, so one
- * voter is enough here.
- */
-async function makeBallots(scene: Scene): Promise<void> {
-  await publish({ ...scene, credentials: scene.credentials.slice(0, 1) }, scene.voting.length)
-  const { length } = await ballots(scene)
-  say(`${numberText(length)} ballots are kept for the next run`)
-}
-
 async function hold(scene: Scene): Promise<void> {
-  const { daemons, checks, uuid, credentials, voting, folder } = scene
-  const isMade = folder !== undefined && (await hasBallots(folder, uuid))
-  const { roll, opensAt, closesAt } = await publish(scene, isMade ? 0 : voting.length)
+  const { daemons, checks, uuid, credentials, voting } = scene
+  const { roll, opensAt, closesAt } = await publish(scene)
   const made = await ballots(scene)
   if (Date.now() > opensAt)
     throw new Error('the ballots were ready only after the opening: run it again on an idle machine')
@@ -143,14 +122,17 @@ const isIn =
  * Drafts the election and has a registrar publish the roll, while the trustees make the key. Returns when
  * both are there.
  */
-async function publish(
-  { daemons, uuid, credentials, voting, seconds }: Scene,
-  unmade: number,
-): Promise<{ readonly roll: Measured; readonly opensAt: number; readonly closesAt: number }> {
+async function publish({
+  daemons,
+  uuid,
+  credentials,
+  voting,
+  seconds,
+}: Scene): Promise<{ readonly roll: Measured; readonly opensAt: number; readonly closesAt: number }> {
   const { client, trust } = daemons
   const chunks = Math.ceil(credentials.length / CHUNK_ENTRIES)
   const slow = Math.max(1, daemons.startMs / START_MS)
-  const untilOpen = slow * (PREPARE_MS.key + chunks * PREPARE_MS.chunk + unmade * PREPARE_MS.ballot)
+  const untilOpen = slow * (PREPARE_MS.key + chunks * PREPARE_MS.chunk + voting.length * PREPARE_MS.ballot)
   const opensAt = Math.ceil(Date.now() + untilOpen)
   const settleMs = slow * (SETTLE_MS.base + voting.length * SETTLE_MS.ballot)
   const closesAt = Math.ceil(opensAt + 1000 * seconds + settleMs)
@@ -165,17 +147,11 @@ async function publish(
   return { roll: published, opensAt, closesAt }
 }
 
-function ballots({
-  daemons,
-  uuid,
-  credentials,
-  voting,
-  folder,
-}: Scene): Promise<readonly OfferedTransaction[]> {
+function ballots({ daemons, uuid, credentials, voting }: Scene): Promise<readonly OfferedTransaction[]> {
   const voters = voting.map((place) => {
     return { secret: BigInt(place + 1), credential: credentials[place]!, isForIt: isForIt(place) }
   })
-  return ballotsOf(daemons, { uuid, voters }, folder)
+  return ballotsOf(daemons, { uuid, voters })
 }
 
 /** People vote, one after the other. */

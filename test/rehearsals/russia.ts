@@ -1,11 +1,7 @@
 /**
  * 1,700 elections at once, each with its own roll and key, as Russian regions held them on one platform: 500
- * ballots a second over ten minutes. Most ballots of that size are made beforehand. A cache keeps them with
- * the genesis file of their network: its trustees make the same key for an election with the same id, so the
- * ballots fit again.
+ * ballots a second over ten minutes. The ballots are made beforehand.
  */
-import { mkdir } from 'node:fs/promises'
-import { join } from 'node:path'
 import { createUuid, type RollEntry } from '../../core/election/index.ts'
 import type { OfferedTransaction } from '../../network/index.ts'
 import { hashNatively } from '../../node/system/process/native-hasher.ts'
@@ -14,9 +10,9 @@ import { fillingCredentials, withNetwork } from '../bench/made-network.ts'
 import { skipToClosing } from '../e2e/town.ts'
 import { seededRandom } from '../support/basics/parties.ts'
 import { type SkipTo, withSkippingClock } from '../support/basics/shifted-clock.ts'
-import { ballotsOf } from './ballot-cache.ts'
 import { prepare, reach } from './many-elections.ts'
 import { NewspaperChecks } from './newspaper.ts'
+import { ballotsOf } from './prepared-ballots.ts'
 import { say } from './steps.ts'
 
 const ELECTIONS = 1700
@@ -31,8 +27,6 @@ const OFFICIAL = 3
 
 export interface RussiaOptions {
   readonly scale: number
-  /** A directory that keeps the ballots. */
-  readonly cache?: string | undefined
 }
 
 /** An election, and the place of its first voter among all voters. The secret of voter N is N + 1. */
@@ -42,18 +36,15 @@ interface Election {
   readonly roll: readonly RollEntry[]
 }
 
-export async function russia({ scale, cache }: RussiaOptions): Promise<void> {
+export async function russia({ scale }: RussiaOptions): Promise<void> {
   // As the daemons do.
   await hashNatively()
   const count = Math.max(2, Math.round(ELECTIONS * scale))
   const seconds = Math.max(2, Math.round(SECONDS * scale))
   const voters = Math.ceil((RATE * seconds) / count)
-  const folder = cache && join(cache, `russia-${count}-${voters}`)
-  if (folder !== undefined) await mkdir(folder, { recursive: true })
-  const genesis = folder && join(folder, 'genesis.json')
   await withSkippingClock((skipTo) =>
-    withNetwork({ validators: 4, ...(genesis && { genesis }) }, (network) =>
-      withDaemons(network, (daemons) => hold(daemons, { count, voters, folder }, skipTo)),
+    withNetwork({ validators: 4 }, (network) =>
+      withDaemons(network, (daemons) => hold(daemons, { count, voters }, skipTo)),
     ),
   )
 }
@@ -61,12 +52,11 @@ export async function russia({ scale, cache }: RussiaOptions): Promise<void> {
 interface Size {
   readonly count: number
   readonly voters: number
-  readonly folder: string | undefined
 }
 
 const isForIt = (voter: number): boolean => voter % 3 !== 2
 
-async function hold(daemons: BenchDaemons, { count, voters, folder }: Size, skipTo: SkipTo): Promise<void> {
+async function hold(daemons: BenchDaemons, { count, voters }: Size, skipTo: SkipTo): Promise<void> {
   const { client } = daemons
   const checks = new NewspaperChecks()
   const credentials = fillingCredentials(count * voters).map((credential) => ({ credential, weight: 1n }))
@@ -90,7 +80,7 @@ async function hold(daemons: BenchDaemons, { count, voters, folder }: Size, skip
     const own = roll.map(({ credential }, voter) => {
       return { secret: BigInt(from + voter + 1), credential, isForIt: isForIt(voter) }
     })
-    made.push(await ballotsOf(daemons, { uuid, voters: own }, folder))
+    made.push(await ballotsOf(daemons, { uuid, voters: own }))
   }
   say(`${count * voters} ballots are there`)
   skipTo(opensAt)

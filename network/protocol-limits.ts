@@ -191,7 +191,7 @@ export const TOPIC_LIMITS: Readonly<Record<Topic, TopicLimits>> = {
 }
 
 for (const bounds of Object.values(PROTOCOL_LIMITS)) {
-  assert(bounds.responseBytes >= bounds.chunkBytes, 'an answer holds its largest chunk')
+  assert(bounds.responseBytes >= bounds.chunkBytes, 'a response holds its largest chunk')
   assert(bounds.streams >= bounds.streamsPerPeer, 'the limit for one peer is within the limit for all')
 }
 for (const bounds of Object.values(TOPIC_LIMITS)) {

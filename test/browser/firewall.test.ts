@@ -119,7 +119,7 @@ describe('voters behind Apache with ModSecurity', () => {
       const page = await aPage()
       let isCut = false
       page.on('response', (one) => {
-        isCut ||= one.status() >= 500
+        isCut ||= one.url().includes('/watch/') && [502, 504].includes(one.status())
       })
       await enter(page, roster, credentials[0]!)
       // The page has come to rest when a node has held a request for a long time.

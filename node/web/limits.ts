@@ -195,9 +195,7 @@ export const MAX_COMPRESSED_CHUNKS = 1
 // ---- the thread -----------------------------------------------------------------------------------------------------
 /** How much the web server's thread lowers its priority, so that consensus gets the processor first. */
 export const THREAD_NICENESS = 5
-/**
- * Maximum size of the thread's young generation. Each collection copies all held requests, so it is large.
- */
+/** Maximum size of the thread's young generation. A larger one keeps ended streams in memory for longer. */
 export const THREAD_YOUNG_MIB = 24
 /**
  * Maximum size of the thread's old generation, far above its needs. With a larger one, V8 lets the heap grow

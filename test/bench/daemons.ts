@@ -110,7 +110,7 @@ export async function cast(
   daemons: NetworkConnection & {
     readonly network: { readonly nodes: readonly { readonly address: string }[] }
   },
-  load: Omit<LoadSettings, 'settle'>,
+  load: Omit<LoadSettings, 'settle'> & { readonly settle?: number },
   signal: AbortSignal = new AbortController().signal,
 ): Promise<LoadOutcome> {
   const { client, transport, trust, network } = daemons
@@ -119,7 +119,7 @@ export async function cast(
   const { height } = await client.validators()
   const { blockIntervalMs } = trust.genesis.parameters
   return runLoad(
-    { ...load, settle: SETTLE_S },
+    { settle: SETTLE_S, ...load },
     { client, takers, height, blockIntervalMs },
     { clock: steadyClock, signal },
     (book, due) => progress(`${due} ballots due, ${book.settled()} final or refused`),

@@ -20,6 +20,8 @@ const SECONDS = 600
 const RATE = 500
 /** How long preparing and voting may each take. The clock skips the rest. */
 const PHASE_MS = 6 * 3_600_000
+/** How long a slow machine may take for the remaining ballots. The expected results need all of them. */
+const SETTLE_S = 3600
 /** The goal: all results are there this long after the closing. */
 const TALLY_MS = 300_000
 /** Records that the official tool verifies. */
@@ -87,7 +89,7 @@ async function hold(daemons: BenchDaemons, { count, voters }: Size, skipTo: Skip
   await reach(daemons, uuids, 'open')
   // One voter of each election after the other, as people come.
   const ballots = Array.from({ length: voters }, (_, voter) => made.map((own) => own[voter]!)).flat()
-  const load = { ballots, rate: RATE, warmUp: 0, seconds: ballots.length / RATE }
+  const load = { ballots, rate: RATE, warmUp: 0, seconds: ballots.length / RATE, settle: SETTLE_S }
   const { fates, window } = await cast(daemons, load)
   say(`${fates.finalised} ballots are final`)
   checks.equal('every ballot became final', fates.finalised, ballots.length)
@@ -102,7 +104,7 @@ async function hold(daemons: BenchDaemons, { count, voters }: Size, skipTo: Skip
   const wrong: string[] = []
   for (const uuid of uuids)
     if ((await client.election(uuid)).record.result?.[0]?.[0] !== yes) wrong.push(uuid)
-  checks.equal('every result is right', wrong, [])
+  checks.add('every result is right', wrong[0] && `${wrong.length} differ, such as ${wrong[0]}`)
   const { peak } = await largestMemory(daemons)
   const archives: Uint8Array[] = []
   for (const uuid of uuids.slice(0, OFFICIAL)) archives.push((await client.export(uuid)).archive)

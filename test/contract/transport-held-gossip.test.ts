@@ -116,7 +116,7 @@ describe('gossip over libp2p, beside a stranger', () => {
   })
 
   it('closes a connection whose peer gossipsub has dropped for a broken frame', async () => {
-    const [node, peer] = [await host({ gossipCheckMs: 200 }), await gossiping()]
+    const [node, peer] = [await host({ gossipCheckMs: 1000 }), await gossiping()]
     const connection = await join(peer, node)
     const topic = topicName(NETWORK_ID, 'consensus')
     await eventually('gossip flows', () => peer.pubsub!.getSubscribers(topic).length === 1)

@@ -313,7 +313,8 @@ describe('libp2p transport, among peers that keep to no rule', () => {
     const node = await raw()
     await host({
       bootstrap: [String(node.libp2p.getMultiaddrs()[0])],
-      tuning: { gossipCheckMs: 50 },
+      // A stream that takes longer than this to open counts as broken.
+      tuning: { gossipCheckMs: 1000 },
       log,
     })
     const gossipStream = (): Stream | undefined =>

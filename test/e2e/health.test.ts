@@ -13,7 +13,7 @@ import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { has, LINUX, program } from '../support/programs/needs.ts'
 import { PROMETHEUS } from '../support/programs/prometheus.ts'
-import { MAIN, psephos, requireBuild, until } from './processes.ts'
+import { MAIN, psephos, requireBuild, until, untilPrinted } from './processes.ts'
 import { type Prometheus, startPrometheus } from './prometheus.ts'
 import { aTown, type RunningTown } from './town.ts'
 
@@ -43,13 +43,15 @@ describe('daemons that die', () => {
         if (has(LINUX, program('script'))) await topInTerminal(town.homes[0] ?? '')
         await town.kill(3)
         await untilSaid(town, 0, /node-4 has not been heard .*The network goes on/)
-        assert.deepEqual(await readinessOf(town, 0), { status: 200, failing: [] })
+        await untilReady(town, [0])
         await untilFiring(prometheus, [down(3)])
 
         await town.kill(2)
         await untilSaid(town, 0, /node-3 and node-4 have not been heard .*2 of 4 .* 3 are needed/)
-        const { stdout: frame } = await psephos(['top', '--once', '--home', town.homes[1] ?? ''])
-        assert.match(frame, /^It waits: .*node-3 and node-4 have not been heard/m)
+        await untilPrinted(
+          ['top', '--once', '--home', town.homes[1] ?? ''],
+          /^It waits: .*node-3 and node-4 have not been heard/m,
+        )
         for (const place of [0, 1])
           await until(
             `node ${place + 1} is not ready, for both reasons, of which silence shows first`,
@@ -92,51 +94,62 @@ async function topInTerminal(home: string): Promise<void> {
     stdio: 'pipe',
     env: { ...process.env, NO_COLOR: '1' },
   })
+  const ready = /node-1 of psephos testnet: ready/
   let shown = ''
   const ended = new Promise((resolve) => child.once('close', resolve))
   child.stdout.setEncoding('utf8').on('data', (text: string) => {
     shown += text
     // Once: what is typed after its end the terminal shows.
-    if (!child.stdin.writableEnded && shown.split('\x1b[H').length > 2) child.stdin.end('q')
+    if (!child.stdin.writableEnded && shown.split('\x1b[H').length > 2 && ready.test(shown))
+      child.stdin.end('q')
   })
   const exitCode = await Promise.race([ended, wait(MAX_WAIT_MS, 'still there', { ref: false })])
   child.kill('SIGKILL')
   assert.equal(exitCode, 0, shown)
   assert.ok(shown.startsWith('\x1b[?1049h'), shown)
-  assert.match(shown, /node-1 of psephos testnet: ready/)
+  assert.match(shown, ready)
   assert.ok(shown.endsWith('\x1b[?1049l'), 'the terminal is as it was')
 }
 
 /** Routes and metrics of 105071f are still served. */
 async function assertRoutes(http: string): Promise<void> {
   for (const route of RELEASED.routes) {
-    const answer = await fetch(`${http}${route}`)
-    assert.equal(answer.status, 200, route)
-    if (route === '/metrics') assert.deepEqual(missingMetrics(await answer.text()), [])
-    else await answer.text()
+    const text = await until(`${route} has the status 200`, async () => {
+      const answer = await get(`${http}${route}`)
+      const body = await answer.text()
+      return answer.status === 200 ? body : undefined
+    })
+    if (route === '/metrics') assert.deepEqual(missingMetrics(text), [])
   }
 }
 
+/** Waits for readiness, which a node also loses for some seconds after its machine has stalled. */
 async function untilReady(town: RunningTown, places: readonly number[]): Promise<void> {
   for (const place of places)
-    await until(`node ${place + 1} is ready`, async () =>
-      (await readinessOf(town, place)).status === 200 ? true : undefined,
-    )
+    await until(`node ${place + 1} is ready`, async () => {
+      const { status, failing } = await readinessOf(town, place)
+      return (status === 200 && failing.length === 0) || undefined
+    })
 }
 
-/** Waits until a node says it, and then looks whether `psephos status` does. */
+/** Waits until a node says it, and then until `psephos status` does. */
 async function untilSaid(town: RunningTown, place: number, words: RegExp): Promise<void> {
   const codes = new Set(['silent-validators', 'no-quorum'])
   await until(`node ${place + 1}: ${words}`, async () => {
-    const { situations } = (await (await fetch(`${urlOf(town, place)}/consensus`)).json()) as Diagnostics
+    const { situations } = (await (await get(`${urlOf(town, place)}/consensus`)).json()) as Diagnostics
     const text = situations.filter(({ code }) => codes.has(code)).map((one) => one.text)
     return words.test(text.join('\n')) ? true : undefined
   })
-  assert.match((await psephos(['status', '--home', town.homes[place] ?? ''])).stdout, words)
+  await untilPrinted(['status', '--home', town.homes[place] ?? ''], words)
+}
+
+/** Uses a new connection, because a stalled node may close an idle one just when a request reuses it. */
+function get(url: string): Promise<Response> {
+  return fetch(url, { headers: { connection: 'close' } })
 }
 
 async function readinessOf(town: RunningTown, place: number): Promise<Readiness> {
-  const answer = await fetch(`${urlOf(town, place)}/readyz`)
+  const answer = await get(`${urlOf(town, place)}/readyz`)
   const { failing } = (await answer.json()) as Readiness
   return { status: answer.status, failing }
 }

@@ -191,14 +191,15 @@ async function wake(town: RunningTown): Promise<void> {
 
 /** Two heads, a line each, and then an end in order. */
 async function watches(town: RunningTown, store: string): Promise<void> {
-  const line = /^\S.* {2}height (\d+) {2}\S+Z {2}[0-9a-f]{16} {2}by [2-4] peers$/gm
+  const line = /^\S.* {2}height (\d+) {2}\S+Z {2}[0-9a-f]{16} {2}by (?:one peer|[2-4] peers)$/gm
   const args = ['light', 'watch', '--genesis', town.genesis, '--store', store, '--json']
   let waking: Promise<void> | undefined
   const run = await psephos(args, {
     onStderr: (text, child) => {
       const lines = [...text.matchAll(line)].length
       if (lines >= 1) waking ??= wake(town)
-      if (lines >= 2) child.kill('SIGINT')
+      // The client does not wait for slow peers at each head. A second signal would end it at once.
+      if (lines >= 2 && /by [2-4] peers$/m.test(text) && !child.killed) child.kill('SIGINT')
     },
   })
   await waking

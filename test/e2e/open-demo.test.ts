@@ -72,7 +72,8 @@ describe('psephos demo --open', () => {
         process.kill(-demo.pid!, 'SIGINT')
       }
       assert.deepEqual(await ended, [0, null], stderr)
-      assert.doesNotMatch(stderr, /^(?:warning|error): /m)
+      // On a slow machine, the demo warns and repeats its election with more time.
+      assert.doesNotMatch(stderr, /^(?:warning: (?!the time ran out)|error: )/m)
       const pids = (/processes ([\d, ]+) started/.exec(stderr)?.[1] ?? '').split(', ').map(Number)
       assert.ok(pids.length === 1 && !pids.some(isAlive))
       assert.deepEqual(readdirSync(directory), [])

@@ -129,8 +129,8 @@ export interface NodeProcess {
   readonly pid: number
   /** The line of JSON with which it said that it is ready. */
   readonly ready: string
-  /** The end of what it wrote to stderr. */
-  log(): string
+  /** The end of what it wrote to stderr: by default, 10,000 characters. */
+  log(length?: number): string
   /** SIGTERM; resolves to the exit code. */
   stop(): Promise<number | null>
   /** SIGKILL. */
@@ -179,7 +179,7 @@ export async function startProcess(
   running.add(child)
   let log = ''
   child.stderr.setEncoding('utf8').on('data', (text: string) => {
-    log = (log + text).slice(-10_000)
+    log += text
   })
   const ended = new Promise<number | null>((resolve) => {
     child.once('exit', (code) => {
@@ -194,12 +194,12 @@ export async function startProcess(
     ended.then((code) => `ended with ${code}`),
     wait(MAX_WAIT_MS, 'not ready in time', { ref: false }),
   ])
-  assert.match(first, /"ready":true/, `${home}: ${first}\n${log}`)
+  assert.match(first, /"ready":true/, `${home}: ${first}\n${log.slice(-10_000)}`)
   return {
     home,
     pid: child.pid ?? 0,
     ready: first,
-    log: () => log,
+    log: (length = 10_000) => log.slice(-length),
     stop: () => {
       child.kill('SIGTERM')
       return ended
@@ -241,7 +241,7 @@ async function startHere(home: string, args: readonly string[]): Promise<NodePro
       return assert.fail(`${home} has no process of its own`)
     },
     ready,
-    log: () => log.slice(-10_000),
+    log: (length = 10_000) => log.slice(-length),
     stop,
     kill: async () => void (await stop()),
   }
@@ -261,6 +261,14 @@ export async function until<T>(
     assert.ok(performance.now() < deadline, `${what}: not within ${limitMs} ms`)
     await wait(everyMs)
   }
+}
+
+/** Repeats a command that changes nothing until it prints these words. */
+export async function untilPrinted(args: readonly string[], words: RegExp): Promise<void> {
+  await until(
+    `psephos ${args.join(' ')} prints ${words}`,
+    async () => words.test((await psephos(args)).stdout) || undefined,
+  )
 }
 
 /** Whether a process of this id exists. */

@@ -191,8 +191,13 @@ describe('an operator who has lost a machine', () => {
               await untilHeight(copy, (await statusOf(home)).height + 3)
               // A clone finds the running original before it opens any port.
               const clone = join(directory, 'clone')
-              cpSync(snapshot, clone, { recursive: true })
-              assert.equal((await run(`start --home ${clone}`)).error?.code, 'key-in-use')
+              const { error } = await until('the original answers the clone in time', async () => {
+                rmSync(clone, { recursive: true, force: true })
+                cpSync(snapshot, clone, { recursive: true })
+                const printed = await run(`start --home ${clone}`)
+                return printed.error?.code === 'address-in-use' ? undefined : printed
+              })
+              assert.equal(error?.code, 'key-in-use')
             })
             rmSync(home, { recursive: true })
             cpSync(snapshot, home, { recursive: true })

@@ -47,7 +47,12 @@ describe('a daemon at SIGHUP', () => {
           process.kill(one.pid, 'SIGHUP')
         }
         const logged = (pattern: RegExp): Promise<unknown> =>
-          until(`${pattern}`, async () => (pattern.test(one.log()) ? true : undefined), MAX_WAIT_MS, 50)
+          until(
+            `${pattern}`,
+            async () => (pattern.test(one.log(Infinity)) ? true : undefined),
+            MAX_WAIT_MS,
+            50,
+          )
 
         assert.doesNotMatch(one.log(), new RegExp(`"level":"debug"|${peerId}`))
         change(

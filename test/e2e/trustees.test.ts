@@ -24,6 +24,7 @@ import {
   requireBuild,
   startTrustee,
   until,
+  untilPrinted,
 } from './processes.ts'
 import {
   aRoll,
@@ -210,11 +211,8 @@ async function waitForThreshold(town: RunningTown, { homes }: Trustees, uuid: st
     [[uuid, 'decrypting', ['Paper', 'Notary']]],
   )
   const said = /^node-1 .*\nIt waits: election .* of: Paper, Notary/
-  assert.match(
-    (await psephos(['status', '--home', homes.City.home])).stdout,
-    said,
-    'a trustee asks the network',
-  )
+  // A trustee asks the network.
+  await untilPrinted(['status', '--home', homes.City.home], said)
   await expectFailure(['election', 'result', uuid, '--home', home], 'not-tallied', /of: Paper, Notary/)
   const later = await town.client.election(uuid)
   assert.equal(later.record.decryptions.length, 3, 'and nothing goes on without them')

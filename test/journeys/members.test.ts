@@ -78,7 +78,7 @@ async function takesEffect(city: TerminalUser): Promise<void> {
   const height = Number(await city.sees(/from height (\d+) on/))
   const { httpListen } = parse(city.computer.read('city/node.yaml'))
   await until('the decision takes effect', async () => {
-    const status = await fetch(`http://${httpListen}/status`)
+    const status = await fetch(`http://${httpListen}/status`, { headers: { connection: 'close' } })
     return JSON.parse(await status.text()).height > height
   })
 }

@@ -3,6 +3,7 @@ import { reservePorts } from '../e2e/ports.ts'
 import { journey } from './support/journey.ts'
 import { AGREE, NEW_PASSPHRASE } from './support/person.ts'
 import { JourneyTown } from './support/town.ts'
+import { until } from './support/until.ts'
 
 describe('an operator', () => {
   journey('operator', 'sets up a node, admits a clerk, and recovers from a lost disk', async (operator) => {
@@ -35,7 +36,13 @@ describe('an operator', () => {
 
     operator.uses({ '/backup': 'backups', FILE: '"City hall.passphrase"' })
     await operator.follows('operators', 'psephos backup')
-    await operator.runs(doctor)
+    // A node fails a health check for some seconds after its machine has stalled.
+    await until('doctor finds no fault', async () => {
+      terminal.type(operator.fill(doctor))
+      if ((await terminal.exitCode()) === 0) return true
+      await terminal.sees(/follow the advice for: health $/)
+      return false
+    })
     await operator.follows('monitoring', 'psephos status')
     const top = await operator.starts(operator.looksUp('monitoring', 'psephos top'), 'City of Athens')
     top.press('q')

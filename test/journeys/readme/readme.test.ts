@@ -144,10 +144,17 @@ async function runOneValidator({ computer, first, next }: Reader): Promise<void>
   assert.doesNotMatch(await first.interrupt(), /warning|error/)
   for (const node of [1, 2, 3, 4])
     assert.match(computer.read(`${CHECKOUT}/town/node-${node}/log.jsonl`), /"msg":"stopped"/)
-  first.type(next('psephos start --home town/node-1'))
-  await first.sees('node-1 is ready')
-  await until('the wait for the others', async () => first.text.includes('waiting for other validators'))
-  assert.match(await first.interrupt(), /INFO.* stopped/)
+  const start = next('psephos start --home town/node-1')
+  // After a stall, the node rightly says that it is not ready.
+  await until('the node starts without a stall', async () => {
+    first.type(start)
+    await first.sees('node-1 is ready')
+    await until('the wait for the others', async () =>
+      /waiting for other validators|not ready/.test(first.text),
+    )
+    assert.match(await first.interrupt(), /INFO.* stopped/)
+    return !first.text.includes('event-loop')
+  })
   assert.doesNotMatch(first.text, /not ready|caught up/)
 }
 

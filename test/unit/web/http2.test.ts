@@ -51,7 +51,11 @@ describe('HTTP/2 at the port of the pages', () => {
       if (call.url === '/long') void call.stream({}, Readable.from([FILE, FILE]))
       if (call.url === '/echo') void buffer(call.body).then((body) => call.send(200, {}, body))
     }
-    listener = await listen('127.0.0.1:0', LOCAL_CERTIFICATE, handler, { checkMs: MAX_WAIT_MS, ...limits })
+    listener = await listen('127.0.0.1:0', LOCAL_CERTIFICATE, handler, {
+      checkMs: MAX_WAIT_MS,
+      headersMs: MAX_WAIT_MS,
+      ...limits,
+    })
   }
 
   /** Opens a connection, and waits until the server has seen this many requests on it. */

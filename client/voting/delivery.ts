@@ -39,7 +39,7 @@ import {
 import { noResponseError, type PeerFailure, type PeerQuery } from '../rpc/peer-set.ts'
 import { forgetLookUp } from './look-up.ts'
 import { createReceipt } from './receipt.ts'
-import { agreedRejection, PROVABLE_REJECTIONS, provedRejection, reworded } from './rejections.ts'
+import { agreedRejection, PROVABLE_REJECTIONS, provedRejection, withOwnMessage } from './rejections.ts'
 import { type AttemptEnd, CastSchedule } from './schedule.ts'
 import type { SignedBallot } from './signed-ballot.ts'
 import { isTaken, outcomesIn, type PeerRejection, summariseSubmission } from './submit.ts'
@@ -248,7 +248,7 @@ class Delivery {
     const onOutcome = (peer: PeerName, outcome: SubmitOutcome): void => {
       asked.outcome = outcome
       end = isTaken(outcome) ? 'taken' : outcome.code === 'busy' ? 'busy' : 'refused'
-      this.#report(peer, reworded(outcome))
+      this.#report(peer, withOwnMessage(outcome))
     }
     const stop = new AbortController()
     const query = {

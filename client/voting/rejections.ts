@@ -109,8 +109,8 @@ export function agreedRejection({ code, detail, peer }: PeerRejection): PsephosE
     : new PsephosError('refused', `${code}: ${said}`)
 }
 
-/** Replaces a peer's words for `other-ballot`, because they advise clients that cannot name a ballot. */
-export function reworded(outcome: SubmitOutcome): SubmitOutcome {
+/** Replaces a peer's message for `other-ballot`, because it advises clients that cannot name a ballot. */
+export function withOwnMessage(outcome: SubmitOutcome): SubmitOutcome {
   if (outcome.code !== 'other-ballot') return outcome
   return { ...outcome, detail: 'this ballot does not name the one that counts' }
 }

@@ -143,7 +143,7 @@ export const MAX_ARCHIVE_TEXT_BYTES: number = 500 * 1024 * 1024
  * Maximum number of failures that an audit lists for one check. Further failures are only counted, so that a
  * million bad ballots do not produce a million lines.
  */
-export const MAX_AUDIT_FINDINGS = 100
+export const MAX_AUDIT_FAILURES = 100
 /**
  * Maximum number of differences listed in the comparison of two archives. Further differences are only
  * counted.

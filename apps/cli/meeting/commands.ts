@@ -90,7 +90,7 @@ function defineWording(meeting: Command): void {
       'psephos meeting word ID "Raise the dues?" --majority "at least 2/3 of valid votes" --key KEY --home HOME',
       'psephos meeting word ID "Treasurer" --seats 1 --answers Ada Ben --key KEY --home HOME',
     )
-    .runs(async () => (await import('./motions.ts')).runWord)
+    .runs(async () => (await import('./motions.ts')).runMotion)
 }
 
 function defineActs(meeting: Command): void {

@@ -54,7 +54,7 @@ const STAGES: Readonly<Record<MotionStage, string>> = {
   lapsed: 'has lapsed without a result',
 }
 
-export async function runWord(
+export async function runMotion(
   id: string,
   question: string,
   options: OfficeKeyOptions & Partial<MotionWording>,

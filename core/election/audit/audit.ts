@@ -27,9 +27,9 @@ import { type ByteSource, sourceOf } from '../archive/tar.ts'
 import { weightRejection } from '../voters/roll.ts'
 import { type BallotAudit, openBallots } from './ballots.ts'
 import { type BoardEnd, openBoard } from './board.ts'
+import { type AuditChecklist, CHECK_IDS, createChecklist } from './checklist.ts'
 import { type AuditVerifier, createExaminer } from './examine.ts'
 import type { FileLocation } from './files.ts'
-import { type AuditFindings, CHECK_IDS, createFindings } from './findings.ts'
 import { auditOutcome } from './outcome.ts'
 import { outcomesOf } from './question-outcomes.ts'
 import type { AuditReport } from './report.ts'
@@ -90,23 +90,23 @@ export function openAudit(
   archive: Uint8Array | ByteSource,
   { onWork, rollElsewhere = false }: AuditHelp = {},
 ): OpenAudit {
-  const findings = createFindings()
+  const checklist = createChecklist()
   const source = archive instanceof Uint8Array ? sourceOf(archive) : archive
-  const board = openBoard(source, findings)
+  const board = openBoard(source, checklist)
   if (board === undefined) {
     const work = ballotWork(source, undefined, 0, new Uint32Array(), false)
-    for (const id of CHECK_IDS) if (id !== 'A01') findings.unchecked(id, 'the archive cannot be read')
-    const report = (): AuditReport => reportOf(findings, {})
+    for (const id of CHECK_IDS) if (id !== 'A01') checklist.unchecked(id, 'the archive cannot be read')
+    const report = (): AuditReport => reportOf(checklist, {})
     return { work, head: undefined, done: 0, roll: undefined, take: () => {}, judgeRoll: () => {}, report }
   }
-  const setup = auditSetup(board, findings)
-  const ballots = openBallots(board, setup, findings)
+  const setup = auditSetup(board, checklist)
+  const ballots = openBallots(board, setup, checklist)
   onWork?.(ballots.work)
   const { roll } = setup
   const judgeRoll = (bad: BadCredential | undefined): void => {
     const refused = bad?.refused ?? (roll && weightRejection(roll.totalWeight))
     if (refused === undefined || refused.ok) return
-    failRoll(refused.error, findings)
+    failRoll(refused.error, checklist)
     ballots.dropRoll()
   }
   // Other threads can examine ballots while this thread checks the roll.
@@ -127,10 +127,10 @@ export function openAudit(
     report: (proofs) => {
       board.checkNames(run.from + 2 * run.headers.length, count)
       const counted = ballots.counted()
-      const { result, ...outcome } = auditOutcome(board, setup, counted, proofs, findings)
+      const { result, ...outcome } = auditOutcome(board, setup, counted, proofs, checklist)
       board.reportUnused()
       const { uuid: election = '', name = '', questions = [] } = setup.election ?? {}
-      return reportOf(findings, {
+      return reportOf(checklist, {
         election,
         name,
         ballots: ballotCount(ballots.work),
@@ -151,8 +151,8 @@ export function openAudit(
   }
 }
 
-function reportOf(findings: AuditFindings, found: Partial<AuditReport>): AuditReport {
-  const checks = findings.checks()
+function reportOf(checklist: AuditChecklist, found: Partial<AuditReport>): AuditReport {
+  const checks = checklist.checks()
   const ok = checks.every((check) => check.ok)
   return { ok, election: '', name: '', ballots: 0, counted: 0, questions: [], outcomes: [], ...found, checks }
 }

@@ -16,8 +16,8 @@ import { type AnyBallot, type AnyElection, isNumbers, isNumbersAnswer } from '..
 import { addBallots, emptyTally } from '../tally/encrypted-tally.ts'
 import type { EncryptedTally } from '../types.ts'
 import { type AuditedBoard, MISNAMED } from './board.ts'
+import type { AuditChecklist } from './checklist.ts'
 import { addSums, ballotParser, type ExaminedBallots } from './examine.ts'
-import type { AuditFindings } from './findings.ts'
 import { createOwners } from './owners.ts'
 import { type ArchivedRoll, rollAt } from './roll.ts'
 import type { SetupParts } from './setup.ts'
@@ -39,9 +39,9 @@ export interface CountedBallots {
 
 export interface BallotAudit {
   readonly work: BallotWork
-  /** Number of consecutive ballots, starting with the first, whose findings have been recorded. */
+  /** Number of consecutive ballots, starting with the first, whose results have been recorded. */
   readonly done: number
-  /** Records the findings for a range of ballots. Ranges may come in any order, but each ballot only once. */
+  /** Records the results for a range of ballots. Ranges may come in any order, but each ballot only once. */
   take(seen: ExaminedBallots): void
   /** Continues the audit without the roll, because the roll is invalid. Call this only before `take`. */
   dropRoll(): void
@@ -51,19 +51,19 @@ export interface BallotAudit {
 
 const [UNREADABLE, WRONG, GOOD] = [1, 2, 3] as const
 
-export function openBallots(board: AuditedBoard, setup: SetupParts, findings: AuditFindings): BallotAudit {
+export function openBallots(board: AuditedBoard, setup: SetupParts, checklist: AuditChecklist): BallotAudit {
   const { election } = setup
   let { roll } = setup
   const { archive, files, ballotCount } = board
-  if (election === undefined) findings.unchecked('A14', 'the election cannot be used')
+  if (election === undefined) checklist.unchecked('A14', 'the election cannot be used')
   const dropRoll = (): void => {
     roll = undefined
-    findings.unchecked('A12', 'the roll cannot be used')
+    checklist.unchecked('A12', 'the roll cannot be used')
   }
   if (roll === undefined) dropRoll()
   const isWeighted = roll?.weights !== undefined
   const work = ballotWork(archive, election, ballotCount, files.run.headers, isWeighted)
-  locateBallots(board, work, findings)
+  locateBallots(board, work, checklist)
   const voters = roll && findVoters(work, rollAt(archive, roll.place))
   if (roll !== undefined && voters !== undefined)
     for (const [voter, index] of lastOf(roll, voters, () => true).entries())
@@ -74,17 +74,17 @@ export function openBallots(board: AuditedBoard, setup: SetupParts, findings: Au
   let done = 0
   const report = ({ from, to, faults, misnamed, sums }: ExaminedBallots): void => {
     const placeOf = (index: number): string => board.eventOf(index).place
-    for (const name of misnamed) findings.fail('A02', `${name}: ${MISNAMED}`)
+    for (const name of misnamed) checklist.fail('A02', `${name}: ${MISNAMED}`)
     states.fill(election === undefined ? WRONG : GOOD, from, to)
     for (const { index, check, detail, isUnread } of faults) {
-      findings.fail(check, `${placeOf(index)}: ${detail}`)
+      checklist.fail(check, `${placeOf(index)}: ${detail}`)
       states[index] = isUnread ? UNREADABLE : WRONG
     }
     for (let index = from; index < to; index++)
       if (roll !== undefined && voters?.[index] === NONE && states[index] !== UNREADABLE) {
         const written = writtenCredential(ballotBytes(work, index)!)
         const credential = (written && fromUtf8(written)) ?? ''
-        findings.fail('A12', `${placeOf(index)}: credential ${credential} is not on the roll`)
+        checklist.fail('A12', `${placeOf(index)}: credential ${credential} is not on the roll`)
       }
     tally = sums.reduce(addSums, tally)
   }
@@ -172,7 +172,7 @@ function count(
 function locateBallots(
   { ballotCount, files, eventAt, eventOf, takeBallot, takeFile }: AuditedBoard,
   { headers }: BallotWork,
-  findings: AuditFindings,
+  checklist: AuditChecklist,
 ): void {
   /** For each data file, the first Ballot event that refers to it. */
   const firsts = createOwners(files)
@@ -189,7 +189,7 @@ function locateBallots(
     const file = files.dataOf(hash)
     const event = file === undefined ? undefined : firsts.get(file)
     const first = event === undefined ? missing.get(toHex(hash)) : eventAt(event).place
-    if (first !== undefined) findings.fail('A13', `${by.place}: the ballot of ${first} again`)
+    if (first !== undefined) checklist.fail('A13', `${by.place}: the ballot of ${first} again`)
     else if (file === undefined) missing.set(toHex(hash), by.place)
     else firsts.set(file, by.index)
     if (takeFile(hash, by, 'ballot') !== undefined && file !== undefined)

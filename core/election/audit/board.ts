@@ -16,14 +16,14 @@ import { type BoardEvent, hasPayload, parseEvent } from '../archive/events.ts'
 import type { ByteSource } from '../archive/tar.ts'
 import { MAX_ARCHIVE_TEXT_BYTES } from '../limits.ts'
 import type { EventType } from '../types.ts'
+import type { AuditCheckId, AuditChecklist } from './checklist.ts'
 import { type FileLocation, type FileTable, fileAt, readFiles } from './files.ts'
-import type { AuditCheckId, AuditFindings } from './findings.ts'
 import { createOwners } from './owners.ts'
 import { NOT_YET } from './report.ts'
 
 export interface LocatedEvent {
   readonly event: BoardEvent
-  /** The event's name in findings, such as "event 3 (Ballot)". */
+  /** The event's name in the report, such as "event 3 (Ballot)". */
   readonly place: string
   /** The event's index among the archive's files. */
   readonly index: number
@@ -68,10 +68,10 @@ export interface AuditedBoard {
   reportUnused(): void
 }
 
-export function openBoard(archive: ByteSource, findings: AuditFindings): AuditedBoard | undefined {
+export function openBoard(archive: ByteSource, checklist: AuditChecklist): AuditedBoard | undefined {
   const read = readFiles(archive)
   if (!read.ok) {
-    findings.fail('A01', read.error.detail)
+    checklist.fail('A01', read.error.detail)
     return undefined
   }
   const files = read.value
@@ -80,8 +80,8 @@ export function openBoard(archive: ByteSource, findings: AuditFindings): Audited
   const events: LocatedEvent[] = []
   /** The file indexes of the Ballot events outside the run (`ballot-run.ts`). Valid archives have none. */
   const others: number[] = []
-  const chain = checkChain(findings)
-  const order = checkOrder(findings)
+  const chain = checkChain(checklist)
+  const order = checkOrder(checklist)
   let head: BoardEnd | undefined
   const goOnTo = (hash: string, more: number): void => {
     head = { height: (head?.height ?? -1) + more, hash }
@@ -104,9 +104,9 @@ export function openBoard(archive: ByteSource, findings: AuditFindings): Audited
     if (files.isData(index)) continue
     const file = fileAt(archive, files, index)
     goOnTo(file.hash, 1)
-    const event = parseEvent(textOf(file, findings) ?? '')
+    const event = parseEvent(textOf(file, checklist) ?? '')
     if (!event.ok) {
-      findings.fail('A03', `${nameOf(file)}: ${event.error.detail}`)
+      checklist.fail('A03', `${nameOf(file)}: ${event.error.detail}`)
       continue
     }
     const placed = locatedEvent(event.value, index)
@@ -116,7 +116,7 @@ export function openBoard(archive: ByteSource, findings: AuditFindings): Audited
     order.next(placed)
   }
   order.end()
-  const data = dataFiles(archive, files, eventAt, findings)
+  const data = dataFiles(archive, files, eventAt, checklist)
   return {
     archive,
     files,
@@ -132,11 +132,11 @@ export function openBoard(archive: ByteSource, findings: AuditFindings): Audited
       const place = files.place(index)
       return place.length > CHUNK_BYTES
         ? textsAt(archive, place)
-        : [textOf(fileAt(archive, files, index), findings) ?? '']
+        : [textOf(fileAt(archive, files, index), checklist) ?? '']
     },
     takeText: (hash, by, what) => {
       const index = data.takeFile(hash, by, what)
-      return index === undefined ? undefined : textOf(fileAt(archive, files, index), findings)
+      return index === undefined ? undefined : textOf(fileAt(archive, files, index), checklist)
     },
   }
 }
@@ -150,11 +150,11 @@ export function payloadOf(board: AuditedBoard, by: LocatedEvent): string | undef
 }
 
 /** Decodes a file as text. Reports a failure of check A02 if the file is too long or not UTF-8. */
-export function textOf(file: ArchiveFile, findings: AuditFindings): string | undefined {
+export function textOf(file: ArchiveFile, checklist: AuditChecklist): string | undefined {
   if (file.content.length > MAX_ARCHIVE_TEXT_BYTES)
-    return void findings.fail('A02', `${nameOf(file)}: more than ${MAX_ARCHIVE_TEXT_BYTES} bytes`)
+    return void checklist.fail('A02', `${nameOf(file)}: more than ${MAX_ARCHIVE_TEXT_BYTES} bytes`)
   const text = fromUtf8(file.content)
-  if (text === undefined) findings.fail('A02', `${nameOf(file)}: not UTF-8`)
+  if (text === undefined) checklist.fail('A02', `${nameOf(file)}: not UTF-8`)
   return text
 }
 
@@ -167,7 +167,7 @@ interface Chain {
   follow(hash: string, events: number): void
 }
 
-function checkChain(findings: AuditFindings): Chain {
+function checkChain(checklist: AuditChecklist): Chain {
   let parent = ''
   let height = 0
   const follow = (hash: string, events: number): void => {
@@ -177,9 +177,9 @@ function checkChain(findings: AuditFindings): Chain {
   return {
     follow,
     next: ({ event, place }, hash) => {
-      if (event.height !== height) findings.fail('A04', `${place}: its height should be ${height}`)
+      if (event.height !== height) checklist.fail('A04', `${place}: its height should be ${height}`)
       if (toHex(event.parent ?? NO_PARENT) !== parent)
-        findings.fail('A04', `${place}: its parent is not the event before it`)
+        checklist.fail('A04', `${place}: its parent is not the event before it`)
       follow(hash, 1)
     },
   }
@@ -213,14 +213,14 @@ interface Order {
   end(): void
 }
 
-function checkOrder(findings: AuditFindings): Order {
+function checkOrder(checklist: AuditChecklist): Order {
   const seen = new Set<EventType>()
   let last: EventType | undefined
   return {
     next: ({ event, place }) => {
       const { type, payload } = event
-      const fail = (what: string): void => findings.fail('A05', `${place}: ${what}`)
-      if (last === undefined && type !== 'Setup') findings.fail('A05', NOT_SETUP)
+      const fail = (what: string): void => checklist.fail('A05', `${place}: ${what}`)
+      if (last === undefined && type !== 'Setup') checklist.fail('A05', NOT_SETUP)
       last ??= 'Setup'
       if (RANKS[type] < RANKS[last]) fail(`comes after ${last}`)
       else last = type
@@ -232,9 +232,9 @@ function checkOrder(findings: AuditFindings): Order {
       seen.add(type)
     },
     end: () => {
-      if (last === undefined) findings.fail('A05', NOT_SETUP)
+      if (last === undefined) checklist.fail('A05', NOT_SETUP)
       const missing = STAGES.filter((type) => !seen.has(type))
-      if (missing.length > 0) findings.note('A05', `${NOT_YET}: ${missing.join(', ')}`)
+      if (missing.length > 0) checklist.note('A05', `${NOT_YET}: ${missing.join(', ')}`)
     },
   }
 }
@@ -245,7 +245,7 @@ function dataFiles(
   archive: ByteSource,
   files: FileTable,
   eventAt: (index: number) => LocatedEvent,
-  findings: AuditFindings,
+  checklist: AuditChecklist,
 ): Pick<AuditedBoard, 'takeBallot' | 'takeFile' | 'checkNames' | 'reportUnused'> {
   const id: AuditCheckId = 'A06'
   const { from, headers } = files.run
@@ -264,7 +264,7 @@ function dataFiles(
     },
     takeFile: (hash, by, what) => {
       const index = files.dataOf(hash)
-      const fail = (how: string): void => findings.fail(id, `${by.place}: ${what} ${toHex(hash)} ${how}`)
+      const fail = (how: string): void => checklist.fail(id, `${by.place}: ${what} ${toHex(hash)} ${how}`)
       if (index === undefined) {
         fail('is missing')
         return undefined
@@ -282,7 +282,7 @@ function dataFiles(
         const hash = toHex(files.hash(index))
         if (contentHash(archive, files.place(index)) === hash) continue
         const kind = files.isData(index) ? 'data' : 'event'
-        findings.fail('A02', `${nameOf({ hash, kind })}: ${MISNAMED}`)
+        checklist.fail('A02', `${nameOf({ hash, kind })}: ${MISNAMED}`)
       }
     },
     reportUnused: () => {
@@ -292,16 +292,17 @@ function dataFiles(
         if (index === from) index += 2 * headers.length
         if (index === files.count || !files.isData(index) || owners.get(index) !== undefined) continue
         const hash = files.hash(index)
-        if (files.dataOf(hash) === index) findings.fail(id, `${toHex(hash)}.data.json: no event refers to it`)
+        if (files.dataOf(hash) === index)
+          checklist.fail(id, `${toHex(hash)}.data.json: no event refers to it`)
       }
       for (const [name, unused] of more)
         if (unused.length > 0)
-          findings.fail(id, `${name}.data.json: appears more often than events refer to it`)
+          checklist.fail(id, `${name}.data.json: appears more often than events refer to it`)
     },
   }
 }
 
-/** The finding for a file whose name is not the hash of its content. */
+/** The error for a file whose name is not the hash of its content. */
 export const MISNAMED = 'its content has another hash'
 
 /** Maximum number of bytes hashed or parsed at once. A roll or a shuffle can have a hundred megabytes. */

@@ -1,5 +1,5 @@
 /**
- * Parses, verifies and adds up the ballots for an audit. The findings are plain data, so they can be sent
+ * Parses, verifies and adds up the ballots for an audit. The results are plain data, so they can be sent
  * between threads.
  */
 import { assert, fromUtf8, type Result } from '../../base/index.ts'
@@ -11,10 +11,10 @@ import { type AnyBallot, type AnyElection, type AnyQuestion, isHomomorphic } fro
 import { addBallots, emptyTally, tallyOf, tallyPoints } from '../tally/encrypted-tally.ts'
 import type { Ballot, BallotRefusal, Election, EncryptedTally } from '../types.ts'
 import { type AuditHints, createBatchVerifier } from './batch-verify.ts'
-import type { AuditCheckId } from './findings.ts'
+import type { AuditCheckId } from './checklist.ts'
 import { type BallotWork, ballotWeight, readBallot } from './work.ts'
 
-export interface BallotFinding {
+export interface FailedBallotCheck {
   readonly index: number
   readonly check: Extract<AuditCheckId, 'A11' | 'A14'>
   readonly detail: string
@@ -24,7 +24,7 @@ export interface BallotFinding {
 export interface ExaminedBallots {
   readonly from: number
   readonly to: number
-  readonly faults: readonly BallotFinding[]
+  readonly faults: readonly FailedBallotCheck[]
   /** The names of these ballots' files that do not match the hash of their content. */
   readonly misnamed: readonly string[]
   /** The encrypted sums of the valid ballots that count, as input for {@link addSums}. */
@@ -55,7 +55,7 @@ export function createExaminer(
       from,
       ballots.map(({ json }) => json ?? NO_BYTES),
     )
-    const faults: BallotFinding[] = []
+    const faults: FailedBallotCheck[] = []
     const read: { readonly ballot: AnyBallot; readonly index: number }[] = []
     for (let index = from; index < to; index++) {
       if (proven?.isProven[index - from] === 1) continue
@@ -68,7 +68,7 @@ export function createExaminer(
       }
     }
     if (election === undefined) return { from, to, faults, misnamed, sums: [] }
-    const found = findingsOf(election, read, verify ?? verifyBallots)
+    const found = failuresOf(election, read, verify ?? verifyBallots)
     const counting = read.flatMap(({ ballot, index }, i) => {
       const weight = ballotWeight(work, index)
       return found[i]!.length === 0 && weight > 0n ? [{ ballot, weight }] : []
@@ -97,24 +97,24 @@ export function ballotParser(
 }
 
 /** Verifies parsed ballots, and returns each ballot's faults. */
-function findingsOf(
+function failuresOf(
   election: AnyElection,
   read: readonly { readonly ballot: AnyBallot; readonly index: number }[],
   verify: AuditVerifier,
-): readonly (readonly BallotFinding[])[] {
+): readonly (readonly FailedBallotCheck[])[] {
   const ballots = read.map(({ ballot }) => ballot)
   const problems = isHomomorphic(election)
-    ? ballots.map((ballot) => homomorphicFindings(election, ballot as Ballot, verify))
+    ? ballots.map((ballot) => homomorphicFailures(election, ballot as Ballot, verify))
     : anyBallotRejections(election, ballots)
   return problems.map((some, i) =>
-    some.map(({ code, detail }): BallotFinding => {
+    some.map(({ code, detail }): FailedBallotCheck => {
       const check = code === 'wrong-election' || code === 'wrong-shape' ? 'A11' : 'A14'
       return { index: read[i]!.index, check, detail: `${code}: ${detail}`, isUnread: false }
     }),
   )
 }
 
-function homomorphicFindings(
+function homomorphicFailures(
   election: Election,
   ballot: Ballot,
   verify: AuditVerifier,

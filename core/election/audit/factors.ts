@@ -13,7 +13,7 @@ import { countOf, type FlatTally } from '../mixnet/rows.ts'
 import { isEncodedNumbers } from '../numbers/points.ts'
 import { factorStatement, verifyStatement } from '../proofs/factor-proof.ts'
 import { type AnyElection, type AnyQuestion, isNumbers } from '../question-types.ts'
-import type { AuditFindings } from './findings.ts'
+import type { AuditChecklist } from './checklist.ts'
 import { decodeProofsFile, type OwnedFactorProof } from './proofs-file.ts'
 import type { AuditReport } from './report.ts'
 import type { SetupParts } from './setup.ts'
@@ -36,11 +36,11 @@ export interface FactorAuditInput extends Omit<SetupParts, 'roll'> {
 export function auditFactors(
   { election, trustees, tally, decryptions, points }: FactorAuditInput,
   file: Uint8Array | undefined,
-  findings: AuditFindings,
+  checklist: AuditChecklist,
 ): Pick<AuditReport, 'unproven' | 'irregular'> {
   if (election === undefined || trustees === undefined) return {}
   const read = file === undefined ? ok([]) : proofsFor(election, file)
-  if (!read.ok) findings.fail('A16', read.error.detail)
+  if (!read.ok) checklist.fail('A16', read.error.detail)
   const proofs = new Map(read.ok ? read.value.map(({ owner, proof }) => [owner, proof]) : [])
   if (tally === undefined) return {}
   const keys = verificationKeys(trustees)
@@ -52,7 +52,7 @@ export function auditFactors(
     else if (
       !verifyStatement(factorStatement(election, keys[owner - 1]!, lengths, alphas, decryption), proof)
     )
-      findings.fail(
+      checklist.fail(
         'A16',
         `trustee ${owner}: ` +
           'the proof of its factors does not verify, so its decryption is false or the file of proofs was forged',
@@ -62,17 +62,17 @@ export function auditFactors(
   // A proof without a matching decryption is a fault only if the archive has a result. Without a result, the
   // file of proofs may simply be newer than the archive.
   for (const owner of points === undefined ? [] : proofs.keys())
-    findings.fail(
+    checklist.fail(
       'A16',
       `the file of proofs names trustee ${owner}, but the result has no decryption of this trustee`,
     )
   if (unproven.length === 0) return {}
   unproven.sort((a, b) => a - b)
-  findings.note('A16', unprovenText(election.questions, unproven, file !== undefined))
+  checklist.note('A16', unprovenText(election.questions, unproven, file !== undefined))
   const isRanked = exchangeIn(election.questions) === undefined && election.questions.some(isNumbers)
   if (!isRanked || points === undefined) return { unproven }
   const irregular = countIrregular(election.questions, points)
-  findings.note('A16', irregularText(irregular))
+  checklist.note('A16', irregularText(irregular))
   return { unproven, irregular }
 }
 

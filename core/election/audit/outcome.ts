@@ -41,14 +41,14 @@ import { canCombine, missingDecryptions } from '../tally/result.ts'
 import type { EventType, TrusteeKind } from '../types.ts'
 import type { CountedBallots } from './ballots.ts'
 import { type AuditedBoard, type LocatedEvent, payloadOf } from './board.ts'
+import type { AuditChecklist } from './checklist.ts'
 import { auditFactors } from './factors.ts'
-import type { AuditFindings } from './findings.ts'
 import { formsOf } from './forms.ts'
 import { type AuditReport, NOT_YET } from './report.ts'
 import type { SetupParts } from './setup.ts'
 import { auditShuffles } from './shuffles.ts'
 
-/** The result that an archive claims, and the audit's findings about its decryption. */
+/** The result that an archive claims, and the audit's results about its decryption. */
 export interface AuditedOutcome extends Pick<AuditReport, 'unproven' | 'irregular'> {
   readonly result?: AnyResult
   /** The decrypted credentials, if the election is an exchange. */
@@ -64,14 +64,14 @@ export function auditOutcome(
   setup: SetupParts,
   counted: CountedBallots | undefined,
   proofs: Uint8Array | undefined,
-  findings: AuditFindings,
+  checklist: AuditChecklist,
 ): AuditedOutcome {
   const all = (type: EventType): readonly LocatedEvent[] =>
     board.events.filter(({ event }) => event.type === type)
   const tallies = all('EncryptedTally')
-  if (tallies.length === 0) findings.note('A15', NOT_YET)
-  const counting = tallies.map((event) => auditTally(board, event, setup, counted, findings))[0]
-  const tally = auditShuffles(board, setup, counting, findings)
+  if (tallies.length === 0) checklist.note('A15', NOT_YET)
+  const counting = tallies.map((event) => auditTally(board, event, setup, counted, checklist))[0]
+  const tally = auditShuffles(board, setup, counting, checklist)
   const results = all('Result')
   const isDecrypted = results.length > 0
   const { trustees } = setup
@@ -80,20 +80,20 @@ export function auditOutcome(
     all('PartialDecryption'),
     { ...setup, isDecrypted },
     tally,
-    findings,
+    checklist,
   )
   const owners = new Set(decryptions.map(({ owner }) => owner))
-  if (trustees === undefined && isDecrypted) findings.unchecked('A17', 'the trustees cannot be used')
-  else if (trustees === undefined) findings.note('A17', NOT_YET)
+  if (trustees === undefined && isDecrypted) checklist.unchecked('A17', 'the trustees cannot be used')
+  else if (trustees === undefined) checklist.note('A17', NOT_YET)
   else
     for (const missing of missingDecryptions(trustees, owners))
-      if (isDecrypted) findings.fail('A17', missing)
-      else findings.note('A17', `${NOT_YET}: ${missing}`)
-  if (!isDecrypted) findings.note('A18', NOT_YET)
+      if (isDecrypted) checklist.fail('A17', missing)
+      else checklist.note('A17', `${NOT_YET}: ${missing}`)
+  if (!isDecrypted) checklist.note('A18', NOT_YET)
   const canDecrypt = isDecrypted && trustees !== undefined && canCombine(trustees, owners)
   const points = canDecrypt ? tally && plaintextsOf(trustees, tally, decryptions) : undefined
-  const [claimed] = results.map((event) => auditResult(board, event, setup, points, findings))
-  return { ...claimed, ...auditFactors({ ...setup, tally, decryptions, points }, proofs, findings) }
+  const [claimed] = results.map((event) => auditResult(board, event, setup, points, checklist))
+  return { ...claimed, ...auditFactors({ ...setup, tally, decryptions, points }, proofs, checklist) }
 }
 
 function auditTally(
@@ -101,9 +101,9 @@ function auditTally(
   by: LocatedEvent,
   { election }: SetupParts,
   counted: CountedBallots | undefined,
-  findings: AuditFindings,
+  checklist: AuditChecklist,
 ): FlatTally | undefined {
-  const fail = (what: string): void => findings.fail('A15', `${by.place}: ${what}`)
+  const fail = (what: string): void => checklist.fail('A15', `${by.place}: ${what}`)
   const sized = parseSizedTally(payloadOf(board, by) ?? '')
   if (!sized.ok) {
     fail(sized.error.detail)
@@ -114,7 +114,7 @@ function auditTally(
   const tally = parsed.ok ? parsed.value : undefined
   if (!parsed.ok) fail(parsed.error.detail)
   if (counted === undefined) {
-    findings.unchecked('A15', 'the ballots cannot be counted')
+    checklist.unchecked('A15', 'the ballots cannot be counted')
     return tally
   }
   if (numTallied !== counted.count) fail(`num_tallied is ${numTallied}, ${counted.count} ballots count`)
@@ -173,14 +173,14 @@ function auditDecryptions(
   events: readonly LocatedEvent[],
   { election, trustees, isDecrypted }: SetupParts & { readonly isDecrypted: boolean },
   tally: FlatTally | undefined,
-  findings: AuditFindings,
+  checklist: AuditChecklist,
 ): readonly FlatDecryption[] {
   const good: FlatDecryption[] = []
   const wrong: WrongDecryption[] = []
   const firsts = new Map<number, string>()
   const keys = trustees === undefined ? undefined : verificationKeys(trustees)
   for (const by of events) {
-    const fail = (what: string): void => findings.fail('A16', `${by.place}: ${what}`)
+    const fail = (what: string): void => checklist.fail('A16', `${by.place}: ${what}`)
     const owned = parseOwned(payloadOf(board, by) ?? '')
     if (!owned.ok) {
       fail(owned.error.detail)
@@ -195,14 +195,14 @@ function auditDecryptions(
     const key = keys?.[owner - 1]
     if (keys !== undefined && key === undefined) fail(`there is no trustee ${owner}`)
     if (election === undefined || keys === undefined || tally === undefined)
-      findings.unchecked('A16', `${by.place}: the election, the trustees or the tally cannot be used`)
+      checklist.unchecked('A16', `${by.place}: the election, the trustees or the tally cannot be used`)
     else if (decryption.ok && key !== undefined) {
       const problems = [...decryptionRejections(election, key, stated(tally, decryption.value))]
       if (problems.length > 0) wrong.push({ owner, place: by.place, problems })
       else if (first === undefined) good.push({ owner, decryption: joined(decryption.value.factors) })
     }
   }
-  if (trustees !== undefined) reportWrong(trustees, good, wrong, isDecrypted, findings)
+  if (trustees !== undefined) reportWrong(trustees, good, wrong, isDecrypted, checklist)
   return good
 }
 
@@ -220,7 +220,7 @@ function reportWrong(
   good: readonly FlatDecryption[],
   wrong: readonly WrongDecryption[],
   isDecrypted: boolean,
-  findings: AuditFindings,
+  checklist: AuditChecklist,
 ): void {
   // Until there is a result, assume that every trustee will send a correct decryption, unless it has already
   // sent a wrong one.
@@ -229,11 +229,11 @@ function reportWrong(
   const isEnough = canCombine(trustees, new Set(isDecrypted ? good.map(({ owner }) => owner) : others))
   for (const { owner, place, problems } of wrong)
     if (isEnough && problems.every(({ code }) => code !== 'wrong-shape'))
-      findings.note(
+      checklist.note(
         'A16',
         `${place}: trustee ${owner} sent wrong proofs; the result does without this decryption`,
       )
-    else for (const { detail } of problems) findings.fail('A16', `${place}: trustee ${owner}: ${detail}`)
+    else for (const { detail } of problems) checklist.fail('A16', `${place}: trustee ${owner}: ${detail}`)
 }
 
 function auditResult(
@@ -241,9 +241,9 @@ function auditResult(
   by: LocatedEvent,
   { election }: SetupParts,
   points: readonly Uint8Array[] | undefined,
-  findings: AuditFindings,
+  checklist: AuditChecklist,
 ): AuditedOutcome {
-  const fail = (what: string): void => findings.fail('A18', `${by.place}: ${what}`)
+  const fail = (what: string): void => checklist.fail('A18', `${by.place}: ${what}`)
   const result = formsOf(election).result(payloadOf(board, by) ?? '')
   if (!result.ok) {
     fail(result.error.detail)
@@ -251,7 +251,7 @@ function auditResult(
   }
   const counts = result.value
   if (points === undefined) {
-    findings.unchecked('A18', 'the trustees, the tally or enough good decryptions are missing')
+    checklist.unchecked('A18', 'the trustees, the tally or enough good decryptions are missing')
     return { result: counts }
   }
   const [found, expected] = [counts.map(({ length }) => length).join(), lengthsOf(points, 1).join()]

@@ -91,7 +91,7 @@ export interface AuditReport {
   readonly irregular?: number
   /**
    * Every check in order. A failing check appears once for each location where it fails, up to
-   * MAX_AUDIT_FINDINGS times. One more entry then counts the remaining failures.
+   * MAX_AUDIT_FAILURES times. One more entry then counts the remaining failures.
    */
   readonly checks: readonly AuditCheck[]
 }

@@ -10,8 +10,8 @@ import type { AnyElection } from '../question-types.ts'
 import type { TrusteeKind } from '../types.ts'
 import type { RollRejection } from '../voters/roll-stream.ts'
 import { type AuditedBoard, type LocatedEvent, textOf } from './board.ts'
+import type { AuditCheckId, AuditChecklist } from './checklist.ts'
 import { fileAt } from './files.ts'
-import type { AuditCheckId, AuditFindings } from './findings.ts'
 import { type ArchivedRoll, readRoll } from './roll.ts'
 
 export interface SetupParts {
@@ -21,39 +21,39 @@ export interface SetupParts {
   readonly trustees: readonly TrusteeKind[] | undefined
 }
 
-export function auditSetup(board: AuditedBoard, findings: AuditFindings): SetupParts {
+export function auditSetup(board: AuditedBoard, checklist: AuditChecklist): SetupParts {
   const placed = board.events.find(({ event }) => event.type === 'Setup')
   const json =
     placed?.event.payload === undefined ? undefined : board.takeText(placed.event.payload, placed, 'payload')
   const setup = parseSetup(json ?? '')
   if (placed === undefined || !setup.ok) {
-    findings.fail('A07', `the setup: ${setup.ok || json === undefined ? 'missing' : setup.error.detail}`)
-    for (const id of ['A08', 'A09', 'A10'] as const) findings.unchecked(id, 'no setup')
+    checklist.fail('A07', `the setup: ${setup.ok || json === undefined ? 'missing' : setup.error.detail}`)
+    for (const id of ['A08', 'A09', 'A10'] as const) checklist.unchecked(id, 'no setup')
     return { election: undefined, roll: undefined, trustees: undefined }
   }
   const failMissing = (what: string, id: AuditCheckId): void =>
-    findings.fail(id, `${placed.place}: ${what} is missing`)
+    checklist.fail(id, `${placed.place}: ${what} is missing`)
   const file = (hash: Uint8Array, what: string, id: AuditCheckId): string | undefined => {
     const text = board.takeText(hash, placed, what)
     if (text === undefined) failMissing(what, id)
     return text
   }
-  const election = readElection(file(setup.value.election, 'the election', 'A07'), findings)
-  const roll = auditRoll(board, setup.value.credentials, placed, findings)
+  const election = readElection(file(setup.value.election, 'the election', 'A07'), checklist)
+  const roll = auditRoll(board, setup.value.credentials, placed, checklist)
   if (roll === undefined) failMissing('the roll', 'A08')
-  const trustees = readTrustees(file(setup.value.trustees, 'the trustees', 'A09'), findings)
+  const trustees = readTrustees(file(setup.value.trustees, 'the trustees', 'A09'), checklist)
   const { credentials_certificate: certificate } = setup.value
   // Verifying this certificate requires the secret seed of Belenios' credential server, which an auditor does
   // not have. The official Belenios tool does not read the certificate either.
   if (certificate !== undefined && file(certificate, "the roll's certificate", 'A08') !== undefined)
-    findings.note(
+    checklist.note(
       'A08',
       "the credential server's certificate is there, but only the credential authority can check it",
     )
   if (trustees === undefined || election === undefined)
-    findings.unchecked('A10', 'the trustees or the election cannot be used')
+    checklist.unchecked('A10', 'the trustees or the election cannot be used')
   else if (!electionKey(trustees).equals(election.publicKey))
-    findings.fail('A10', "the election's public_key is another one")
+    checklist.fail('A10', "the election's public_key is another one")
   return {
     election,
     roll: roll?.ok === true ? roll.value : undefined,
@@ -61,11 +61,11 @@ export function auditSetup(board: AuditedBoard, findings: AuditFindings): SetupP
   }
 }
 
-function readElection(json: string | undefined, findings: AuditFindings): AnyElection | undefined {
+function readElection(json: string | undefined, checklist: AuditChecklist): AnyElection | undefined {
   if (json === undefined) return undefined
   const election = parseAnyElection(json)
   if (election.ok) return election.value
-  findings.fail('A07', `the election: ${election.error.code}: ${election.error.detail}`)
+  checklist.fail('A07', `the election: ${election.error.code}: ${election.error.detail}`)
   return undefined
 }
 
@@ -74,28 +74,31 @@ function auditRoll(
   board: AuditedBoard,
   hash: Uint8Array,
   by: LocatedEvent,
-  findings: AuditFindings,
+  checklist: AuditChecklist,
 ): Result<ArchivedRoll, RollRejection> | undefined {
   const index = board.takeFile(hash, by, 'the roll')
   if (index === undefined) return undefined
   const roll = readRoll(board.archive, board.files.place(index))
-  if (!roll.ok && textOf(fileAt(board.archive, board.files, index), findings) === undefined) return undefined
-  if (!roll.ok) failRoll(roll.error, findings)
+  if (!roll.ok && textOf(fileAt(board.archive, board.files, index), checklist) === undefined) return undefined
+  if (!roll.ok) failRoll(roll.error, checklist)
   return roll
 }
 
-export function failRoll({ code, detail }: RollRejection, findings: AuditFindings): void {
-  findings.fail('A08', `${code}: ${detail}`)
+export function failRoll({ code, detail }: RollRejection, checklist: AuditChecklist): void {
+  checklist.fail('A08', `${code}: ${detail}`)
 }
 
-function readTrustees(json: string | undefined, findings: AuditFindings): readonly TrusteeKind[] | undefined {
+function readTrustees(
+  json: string | undefined,
+  checklist: AuditChecklist,
+): readonly TrusteeKind[] | undefined {
   if (json === undefined) return undefined
   const trustees = parseTrustees(json)
   if (!trustees.ok) {
-    findings.fail('A09', `the trustees: ${trustees.error.detail}`)
+    checklist.fail('A09', `the trustees: ${trustees.error.detail}`)
     return undefined
   }
   const problems = trusteesErrors(trustees.value)
-  for (const error of problems) findings.fail('A09', error)
+  for (const error of problems) checklist.fail('A09', error)
   return problems.length === 0 ? trustees.value : undefined
 }

@@ -23,7 +23,7 @@ import { type AnyElection, isNumbers } from '../question-types.ts'
 import { missingDecryptions } from '../tally/result.ts'
 import type { TrusteeKind } from '../types.ts'
 import { type AuditedBoard, type LocatedEvent, payloadOf } from './board.ts'
-import type { AuditFindings } from './findings.ts'
+import type { AuditChecklist } from './checklist.ts'
 import { NOT_YET } from './report.ts'
 import type { SetupParts } from './setup.ts'
 
@@ -37,39 +37,40 @@ export function auditShuffles(
   board: AuditedBoard,
   { election, trustees }: SetupParts,
   tally: FlatTally | undefined,
-  findings: AuditFindings,
+  checklist: AuditChecklist,
 ): FlatTally | undefined {
   const events = board.events.filter(({ event: { type } }) => type === 'Shuffle' || type === 'EndShuffles')
   if (election === undefined) {
-    for (const { place } of events) findings.unchecked('A05', `${place}: the election cannot be used`)
+    for (const { place } of events) checklist.unchecked('A05', `${place}: the election cannot be used`)
     return tally
   }
   if (!election.questions.some(isNumbers)) {
-    for (const { place } of events) findings.fail('A05', `${place}: no question of this election is shuffled`)
+    for (const { place } of events)
+      checklist.fail('A05', `${place}: no question of this election is shuffled`)
     return tally
   }
-  findings.withShuffles()
+  checklist.withShuffles()
   const shuffles = events.filter(({ event }) => event.type === 'Shuffle')
   const isOver = shuffles.length < events.length
   if (!isOver) {
     const early = board.events.find(
       ({ event: { type } }) => type === 'PartialDecryption' || type === 'Result',
     )
-    if (early !== undefined) findings.fail('A05', `${early.place}: comes before EndShuffles`)
-    findings.note('A19', NOT_YET)
+    if (early !== undefined) checklist.fail('A05', `${early.place}: comes before EndShuffles`)
+    checklist.note('A19', NOT_YET)
   }
   const owners = new Map<number, string>()
   let rows: Rows | undefined = tally?.filter((_, i) => isNumbers(election.questions[i]!))
   let isVerified = true
   for (const by of shuffles) {
-    const shuffle = readShuffle(board, by, trustees, owners, findings)
-    if (rows === undefined) findings.unchecked('A19', `${by.place}: what it shuffles cannot be used`)
-    const faults = rows && shuffle && findingsOf(election, rows, shuffle)
-    for (const fault of faults ?? []) findings.fail('A19', `${by.place}: ${fault}`)
+    const shuffle = readShuffle(board, by, trustees, owners, checklist)
+    if (rows === undefined) checklist.unchecked('A19', `${by.place}: what it shuffles cannot be used`)
+    const faults = rows && shuffle && failuresOf(election, rows, shuffle)
+    for (const fault of faults ?? []) checklist.fail('A19', `${by.place}: ${fault}`)
     isVerified = faults?.length === 0
     rows = shuffle?.ciphertexts
   }
-  checkShufflers(trustees, new Set(owners.keys()), isOver, findings)
+  checkShufflers(trustees, new Set(owners.keys()), isOver, checklist)
   const mixed = tally && rows && withRows(election, tally, rows)
   return isVerified || mixed?.every(hasValidPoints) ? mixed : undefined
 }
@@ -86,9 +87,9 @@ function readShuffle(
   by: LocatedEvent,
   trustees: readonly TrusteeKind[] | undefined,
   owners: Map<number, string>,
-  findings: AuditFindings,
+  checklist: AuditChecklist,
 ): ListedShuffle | undefined {
-  const fail = (what: string): void => findings.fail('A19', `${by.place}: ${what}`)
+  const fail = (what: string): void => checklist.fail('A19', `${by.place}: ${what}`)
   const owned = parseOwned(payloadOf(board, by) ?? '')
   if (!owned.ok) {
     fail(owned.error.detail)
@@ -105,7 +106,7 @@ function readShuffle(
   return shuffle.ok ? shuffle.value : undefined
 }
 
-function findingsOf(election: AnyElection, before: Rows, shuffle: ListedShuffle): readonly string[] {
+function failuresOf(election: AnyElection, before: Rows, shuffle: ListedShuffle): readonly string[] {
   const rows = compactRows(shuffle, before)
   if (!rows.ok) return [rows.error.detail]
   return rows.value.flatMap((row, i) => {
@@ -118,15 +119,15 @@ function checkShufflers(
   trustees: readonly TrusteeKind[] | undefined,
   owners: ReadonlySet<number>,
   isOver: boolean,
-  findings: AuditFindings,
+  checklist: AuditChecklist,
 ): void {
-  if (!isOver) findings.note('A20', NOT_YET)
-  else if (owners.size === 0) findings.fail('A20', 'nobody shuffled the ballots')
-  else if (trustees === undefined) findings.unchecked('A20', 'the trustees cannot be used')
+  if (!isOver) checklist.note('A20', NOT_YET)
+  else if (owners.size === 0) checklist.fail('A20', 'nobody shuffled the ballots')
+  else if (trustees === undefined) checklist.unchecked('A20', 'the trustees cannot be used')
   else if (missingDecryptions(trustees, owners).length > 0) {
     const some = [...owners].sort((a, b) => a - b).map(String)
     const who = some.length === 1 ? `trustee ${some[0]}` : `trustees ${listText(some)}`
-    findings.note(
+    checklist.note(
       'A20',
       `only ${who} shuffled, and could find out who voted what; to decrypt, more trustees are needed`,
     )

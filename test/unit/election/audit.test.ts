@@ -22,7 +22,7 @@ import {
   trusteesJson,
   writeArchive,
 } from '../../../core/election/index.ts'
-import { MAX_AUDIT_FINDINGS } from '../../../core/election/limits.ts'
+import { MAX_AUDIT_FAILURES } from '../../../core/election/limits.ts'
 import {
   type LooseFile,
   pack,
@@ -284,10 +284,10 @@ describe('the audit', () => {
         ...loose,
         ...Array.from({ length: extras }, (_, index): LooseFile => ({ kind: 'data', text: `${index}` })),
       ])
-    assert.equal(places(MAX_AUDIT_FINDINGS).length, MAX_AUDIT_FINDINGS)
-    assert.match(places(MAX_AUDIT_FINDINGS).at(-1) ?? '', /no event refers to it/)
-    assert.equal(places(MAX_AUDIT_FINDINGS + 3).length, MAX_AUDIT_FINDINGS + 1)
-    assert.equal(places(MAX_AUDIT_FINDINGS + 3).at(-1), 'A06 and 3 more')
+    assert.equal(places(MAX_AUDIT_FAILURES).length, MAX_AUDIT_FAILURES)
+    assert.match(places(MAX_AUDIT_FAILURES).at(-1) ?? '', /no event refers to it/)
+    assert.equal(places(MAX_AUDIT_FAILURES + 3).length, MAX_AUDIT_FAILURES + 1)
+    assert.equal(places(MAX_AUDIT_FAILURES + 3).at(-1), 'A06 and 3 more')
   })
 })
 

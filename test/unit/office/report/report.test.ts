@@ -9,7 +9,7 @@ import { loadReportLocale } from '../../../../apps/office/output/report/locale.t
 import { reportPage } from '../../../../apps/office/output/report/page.ts'
 import { pollPage } from '../../../../apps/office/output/report/poll-page.ts'
 import { condenseActs } from '../../../../client/index.ts'
-import { AUDIT_CHECKS } from '../../../../core/election/audit/findings.ts'
+import { AUDIT_CHECKS } from '../../../../core/election/audit/checklist.ts'
 import { auditArchive, choiceNames } from '../../../../core/election/index.ts'
 import { aHub, aPeer, aSleepClock, viewOf } from '../../../support/client/certified-peers.ts'
 import { createClient } from '../../../support/client/client.ts'

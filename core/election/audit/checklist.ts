@@ -1,8 +1,8 @@
 /**
- * Defines the numbers and names of the audit's checks, and collects the findings for each check. The meaning
+ * Defines the numbers and names of the audit's checks, and collects the results for each check. The meaning
  * of a check number never changes.
  */
-import { MAX_AUDIT_FINDINGS } from '../limits.ts'
+import { MAX_AUDIT_FAILURES } from '../limits.ts'
 import type { AuditCheck } from './report.ts'
 
 export const AUDIT_CHECKS = {
@@ -38,7 +38,7 @@ export const CHECK_IDS: readonly AuditCheckId[] = (Object.keys(AUDIT_CHECKS) as 
   (id) => !OF_SHUFFLES.includes(id),
 )
 
-export interface AuditFindings {
+export interface AuditChecklist {
   fail(id: AuditCheckId, detail: string): void
   unchecked(id: AuditCheckId, why: string): void
   /** Adds a note to a check. The report shows the note only if the check passes. */
@@ -47,12 +47,12 @@ export interface AuditFindings {
   withShuffles(): void
   /**
    * Returns every check in order. A failing check appears once for each location where it fails, up to
-   * MAX_AUDIT_FINDINGS times.
+   * MAX_AUDIT_FAILURES times.
    */
   checks(): readonly AuditCheck[]
 }
 
-export function createFindings(): AuditFindings {
+export function createChecklist(): AuditChecklist {
   const failures = new Map<AuditCheckId, { readonly details: string[]; count: number }>()
   const notes = new Map<AuditCheckId, readonly string[]>()
   let ids = CHECK_IDS
@@ -60,7 +60,7 @@ export function createFindings(): AuditFindings {
     const known = failures.get(id) ?? { details: [], count: 0 }
     failures.set(id, known)
     known.count += 1
-    if (known.details.length < MAX_AUDIT_FINDINGS) known.details.push(detail)
+    if (known.details.length < MAX_AUDIT_FAILURES) known.details.push(detail)
   }
   const checksOf = (id: AuditCheckId): readonly AuditCheck[] => {
     const name = AUDIT_CHECKS[id]

@@ -14,6 +14,7 @@ import { HERE, type NodeProcess, psephos, psephosJson, startNode, until } from '
 import { aStartedTown, type OpenTownElection, type RunningTown, someOffices, statusOf } from '../e2e/town.ts'
 import type { SkipTo } from '../support/basics/shifted-clock.ts'
 import { startChromium } from './chromium.ts'
+import { extendTimeouts } from './clock.ts'
 import { anHourAgo, openAtPresent } from './past.ts'
 import { aroundTests } from './suite.ts'
 import { freePorts } from './town.ts'
@@ -118,15 +119,20 @@ describe('a network that has grown from one validator to four', () => {
     await atHeading(page, 'You have voted')
     codes.pop()
     const list = ['election', 'list', '--home', scene.homes[2]!]
-    const { elections } = await psephosJson<{ elections: readonly { voted: number }[] }>(list)
-    assert.equal(elections[0]!.voted, scene.open.credentials.length - codes.length)
+    await until('the third validator has the ballot', async () => {
+      const { elections } = await psephosJson<{ elections: readonly { voted: number }[] }>(list)
+      return elections[0]!.voted === scene.open.credentials.length - codes.length || undefined
+    })
   }
 
   describe('while the founder is down', () => {
     it('lets a voter vote with the usual questions, and one more file', async () => {
       const { page } = await aBrowser(scene)
       const paths: string[] = []
-      page.on('request', (request) => paths.push(new URL(request.url()).pathname))
+      page.on('request', (request) => {
+        // If an answer is slow, the page also asks the founder, and then tries the requests of older nodes there.
+        if (!request.url().startsWith(scene.pages[0]!)) paths.push(new URL(request.url()).pathname)
+      })
       await vote(page)
       assert.equal(paths.filter((path) => path === '/checkpoint.json').length, 1)
       const protocols = paths.flatMap((path) => /\/(\w+)\/\d+$/.exec(path)?.[1] ?? [])
@@ -189,14 +195,16 @@ describe('a network that has grown from one validator to four', () => {
 
     it('heals a browser that the founder has locked while the site had no checkpoint', async () => {
       const { page } = await aBrowser(scene)
+      // The page sees the second chain only if it waits for the founder.
+      await extendTimeouts(page)
       await page.route('**/site.json', async (route) => {
         const { hasCheckpoint: _, ...json } = await (await route.fetch()).json()
         await route.fulfill({ json })
       })
       await visit(page)
       await page.getByText('have signed two versions').waitFor()
-      await page.unroute('**/site.json')
-      await vote(page)
+      await page.goto('about:blank')
+      await vote(await page.context().newPage())
       await page.context().close()
     })
 

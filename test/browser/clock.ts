@@ -1,5 +1,7 @@
 /** Lets the pages of a browser follow the clock of `test/support/basics/shifted-clock.ts`. */
-import type { Browser, BrowserContext, BrowserContextOptions } from 'playwright-core'
+import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
+import { GRACE_MS } from '../../client/limits.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import type { SkipTo } from '../support/basics/shifted-clock.ts'
 
 /** Sets the clock of all processes and pages forward to a time in Unix milliseconds. */
@@ -31,6 +33,19 @@ export async function aContext(
   const shiftMs = shifts.get(browser)
   if (shiftMs !== undefined) await context.addInitScript(shiftNow, shiftMs)
   return context
+}
+
+/**
+ * Makes a page wait as long as the test does, so that it never gives up on a slow server. Short pauses and
+ * intervals keep their length. Call this before the page loads.
+ */
+export async function extendTimeouts(page: Page): Promise<void> {
+  await page.addInitScript(`{
+    const extended = (ms) => (ms >= ${GRACE_MS} ? ms + ${MAX_WAIT_MS} : ms)
+    const [start, timeout] = [setTimeout, AbortSignal.timeout.bind(AbortSignal)]
+    globalThis.setTimeout = (callback, ms, ...args) => start(callback, extended(ms), ...args)
+    AbortSignal.timeout = (ms) => timeout(extended(ms))
+  }`)
 }
 
 /** Runs in a page. Our pages read the time only with `Date.now`. */

@@ -9,6 +9,7 @@ import { toHex } from '../../core/base/index.ts'
 import { genesisFile, networkIdOf } from '../../core/ledger/index.ts'
 import { siteFiles } from '../../node/web/index.ts'
 import { requireBuild } from '../e2e/processes.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { aGenesis } from '../support/ledger/ledger-builders.ts'
 import { type CommandRun, runCommand } from '../unit/cli/command-line.ts'
 import { findChromium, requireChromium } from './chromium.ts'
@@ -66,6 +67,7 @@ async function visit(address: string): Promise<void> {
   const browser = await chromium.launch({ ...options, args: ['--disable-gpu'] })
   try {
     const page = await browser.newPage()
+    page.setDefaultTimeout(MAX_WAIT_MS)
     for (const file of ['', 'results.html']) {
       await page.goto(address + file)
       await page.locator('h1').first().waitFor()

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import type { Browser, Page } from 'playwright-core'
+import { eventually } from '../contract/transport-suite.ts'
 import { startChromium } from './chromium.ts'
 import type { ContractPage } from './contract-page.ts'
 import { callsOf, filesOf } from './pages.ts'
@@ -39,6 +40,6 @@ describe('IndexedDB in Chromium', () => {
     assert.equal(await second.hold('one'), 'locked')
     assert.equal(await second.hold('other'), undefined)
     await first.close()
-    assert.equal(await second.hold('one'), undefined)
+    await eventually('the lock is free', async () => (await second.hold('one')) === undefined)
   })
 })

@@ -22,6 +22,8 @@ describe('a clerk who changes the language', () => {
         await page.getByLabel('Language').selectOption('de')
         await page.getByRole('button', { name: 'Choose' }).click()
         await page.locator('html[lang=de]').waitFor()
+        // The page's script fills the form again.
+        await page.waitForLoadState()
         assert.equal(await page.locator('#name').inputValue(), 'Town hall <b>')
         assert.equal(await page.locator('#passphrase').inputValue(), '')
         assert.equal(await page.evaluate(() => sessionStorage.length), 0)

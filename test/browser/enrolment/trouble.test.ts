@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { psephosJson, until } from '../../e2e/processes.ts'
 import { anAbandonedElection } from '../../e2e/town.ts'
-import type { SkipPagesTo } from '../clock.ts'
+import { extendTimeouts, type SkipPagesTo } from '../clock.ts'
 import { codesOf } from '../scanner.ts'
 import { assertScreen, assertVotersScreen, atHeading } from '../vote/screen.ts'
 import { aBrowser, savedWith } from '../vote/stage.ts'
@@ -139,6 +139,7 @@ describe('enrolment in trouble', () => {
 
   it('asks for a new log-in if the page was closed before a server had the entry, and makes a new key', async () => {
     const { page } = await aBrowser(stage)
+    await extendTimeouts(page)
     await page.route(ENTRIES, () => new Promise(() => undefined))
     await page.goto(election.address)
     await logIn(page, 'bo')

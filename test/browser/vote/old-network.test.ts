@@ -20,6 +20,7 @@ describe('the pages of an old network', () => {
       })
       await open()
       await page.locator('#start').waitFor()
+      await page.unrouteAll({ behavior: 'wait' })
       assert.deepEqual(hasOld, [false, false])
       await page.getByRole('link', { name: 'All votes' }).click()
       const old = page.getByRole('link', { name: 'Old vote' })

@@ -14,6 +14,7 @@ import { startChromium } from '../chromium.ts'
 import { anHourAgo, openAtPresent } from '../past.ts'
 import { aroundTests } from '../suite.ts'
 import { aTownWithPages } from '../town.ts'
+import { assertAlreadyCast } from './imitation.ts'
 import { atHeading } from './screen.ts'
 import { aBrowser, type VoteStage } from './stage.ts'
 
@@ -80,7 +81,7 @@ for (const [kind, file] of [
       const end = await new PageSession(device, { networkId, nodes })
         .vote(ballot)
         .finally(() => device.close())
-      assert.equal(end, 'known', 'the page has cast this ballot')
+      assertAlreadyCast(end, device.noted)
       assert.deepEqual(distinct(device.noted), distinct(asked))
       assert.equal(device.noted[0]!.node, asked.find(({ body }) => body !== undefined)!.node)
     })

@@ -24,10 +24,17 @@ import { aStartedTown, DRAFT, someOffices } from '../../e2e/town.ts'
 import { anHourAgo, openAtPresent } from '../past.ts'
 import { aroundTests } from '../suite.ts'
 import { freePorts } from '../town.ts'
+import { assertAlreadyCast } from './imitation.ts'
 
 /** Maximum bytes that the node sends for a visit in English, and for the texts of another language. */
 const BYTES_MAX = 160_000
 const LANGUAGE_BYTES_MAX = 8000
+
+/** Slows the clock by which the page repeats an unanswered `cast`, because a second receipt costs more bytes. */
+const SLOW_CLOCK = `{
+  const now = performance.now.bind(performance)
+  performance.now = () => now() / 10
+}`
 
 /** Returns each path once, because a slow machine makes the page ask again for its receipt. */
 const pathsOf = (requests: readonly CrowdRequest[]): readonly string[] =>
@@ -62,6 +69,7 @@ describe("a voter's whole visit", () => {
           offices.homes.map(() => HERE),
         ),
       ])
+      browser.on('context', (context) => void context.addInitScript(SLOW_CLOCK))
       try {
         const { uuid, credentials } = await openAtPresent(town, skipTo, 3, DRAFT)
         const networkId = networkIdOf(readFileSync(join(home, 'genesis.json')))
@@ -93,7 +101,7 @@ describe("a voter's whole visit", () => {
         device.close(),
       ),
     )
-    assert.equal(end, 'known', 'the page has cast this ballot')
+    assertAlreadyCast(end, device.noted)
     assert.deepEqual(pathsOf(device.noted), pathsOf(asked))
     assert.deepEqual([real.connections, imitated.connections], [2, 2])
     assert.ok(Math.abs(imitated.bytes / real.bytes - 1) < 0.05, `${imitated.bytes} and ${real.bytes} bytes`)

@@ -7,7 +7,7 @@ import { skipToResult } from '../../e2e/town.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { skippingPages } from '../clock.ts'
 import { press, tabTo } from './keyboard.ts'
-import { assertScreen, assertVotersScreen, atHeading } from './screen.ts'
+import { assertScreen, assertTree, assertVotersScreen, atHeading } from './screen.ts'
 import {
   aBrowser,
   aLateVoter,
@@ -104,8 +104,12 @@ describe("the voters' page in trouble", () => {
     // This also loads the other languages, which are missing offline.
     await assertVotersScreen(page, 'check')
     await page.context().setOffline(true)
+    // The first text lasts only ten seconds. The clock can only pause in the future, and axe needs it to run.
+    await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 60_000)
     await page.getByRole('button', CAST).click()
-    await assertScreen(page, 'Your ballot is being cast', 'casting')
+    await assertTree(page, 'casting')
+    await page.clock.resume()
+    await assertVotersScreen(page, 'casting')
     await page.clock.fastForward(11_000)
     await page.getByRole('status').filter({ hasText: 'not connected to the internet' }).waitFor()
     await page.clock.fastForward(60_000)

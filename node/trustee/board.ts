@@ -16,6 +16,7 @@ import {
   hasEnded,
   hasLeft,
   isLastCounting,
+  liveCeremonies,
   liveElections,
   rowsToShuffle,
   statusOf,
@@ -101,13 +102,8 @@ export function createChainBoard({
   readonly reviewer?: Pick<CountReviewer, 'rows'>
 }): TrusteeBoard {
   const areVerified = (): boolean => chain.proofsVerifiedTo() >= chain.state().head.height
-  const withStatus = (statuses: readonly ElectionStatus[]): readonly ElectionWithCeremony[] => {
-    const state = chain.state()
-    return liveElections(state).flatMap((record) => {
-      const ceremony = statuses.includes(statusOf(record)) && electionCeremony(state, record.draft.uuid)
-      return ceremony ? [{ record, ceremony }] : []
-    })
-  }
+  const withStatus = (statuses: readonly ElectionStatus[]): readonly ElectionWithCeremony[] =>
+    liveCeremonies(chain.state()).filter(({ record }) => statuses.includes(statusOf(record)))
   return {
     isExecuted: true,
     elections: async () =>

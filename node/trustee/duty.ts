@@ -8,6 +8,7 @@ import {
   awaitsFindings,
   type CeremonyStep,
   isDraft,
+  memberNumber,
   neededOwners,
   ownerOf,
   type Publication,
@@ -72,6 +73,16 @@ export function owedDutyOf(
   if (turn === 0) return isNeeded ? { kind: 'decryption', index, mixing } : undefined
   const mayShuffle = turn === owner || shuffles.every((one) => one.owner !== owner)
   return mayShuffle ? { kind: 'shuffle', index, mixing } : undefined
+}
+
+/**
+ * Whether the duty is a decryption that is only needed if another trustee fails. Each election picks a
+ * threshold of its members by its hash, and the others stand by.
+ */
+export function isStandby({ record, ceremony }: ElectionWithCeremony, duty: TrusteeDuty): boolean {
+  const member = memberNumber(ceremony, duty.index)
+  if (duty.kind !== 'decryption' || duty.mixing !== undefined || member === undefined) return false
+  return (member + (record.electionHash?.[0] ?? 0)) % ceremony.members.length >= record.draft.trusteeThreshold
 }
 
 /** Whether the work for this duty is final, and waits for the validators' findings. */

@@ -1,5 +1,5 @@
 /** Limits and delays for a trustee, whether it runs inside a validator or standalone. */
-import { MIB } from '../limits.ts'
+import { KIB, MIB } from '../limits.ts'
 
 /** How long the trustee waits for its transaction to become final before it submits the transaction again. */
 export const TRUSTEE_RETRY_MS = 5000
@@ -52,8 +52,11 @@ export const MAX_SETTLED_ELECTIONS = 65_536
 export const LIGHT_SYNC_MS = 60_000
 /** Maximum value of the setting `trusteeMinVoters`. It equals the maximum number of voters on a roll. */
 export const MAX_TRUSTEE_MIN_VOTERS: number = 2 ** 20
-/** Maximum bytes of `decrypted.json`, which all elections share: enough for about 10,000 elections. */
-export const MAX_SHARED_RECORD_BYTES: number = 4 * MIB
+/**
+ * Maximum bytes of `decrypted.json`, which about 160 elections share. It is small, because each decryption
+ * reads and rewrites the whole file.
+ */
+export const MAX_SHARED_RECORD_BYTES: number = 64 * KIB
 /**
  * Maximum size of each of a trustee's record files, in bytes. The limit exceeds `MAX_SHARED_RECORD_BYTES`,
  * because older releases let `decrypted.json` grow just past 32 MiB.

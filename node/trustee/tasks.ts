@@ -8,7 +8,7 @@ import type { Logger } from '../system/log/logger.ts'
 import type { OpenBatch, TrusteeBoard } from './board.ts'
 import type { DecryptionGate } from './decryption-gate.ts'
 import type { DkgGuard } from './dkg-guard.ts'
-import { dutyOf, isSentForReview, owedDutyOf, type TrusteeDuty } from './duty.ts'
+import { dutyOf, isSentForReview, isStandby, owedDutyOf, type TrusteeDuty } from './duty.ts'
 import { type MixnetPublications, mixingJob } from './publications.ts'
 import type { TicketOpener } from './tickets.ts'
 import { type DutyResult, performDuty, type TrusteeIdentity } from './transactions.ts'
@@ -19,6 +19,8 @@ export interface TrusteeTask {
   /** Identifies the task: a hash of all data that its transaction depends on. */
   readonly key: string
   readonly administrator: string
+  /** In a backlog, this task comes last, because other trustees will probably make it needless. */
+  readonly isStandby?: boolean
   /** Fields for the log. */
   readonly fields: { readonly election: string; readonly [name: string]: unknown }
   readonly create: (actor: TrusteeIdentity, logger: Logger) => Promise<DutyResult | undefined>
@@ -83,37 +85,43 @@ export class TrusteeTasks {
     return [{ election, work, isSent: isSentForReview(election, duty) }]
   })
 
-  /** Returns the current duty with the hash of its work and the key of its task, or false if there is none. */
+  /** Returns the current duty with its task and the hash of its work, or false if there is none. */
   readonly #currentWork = memoizeByElection((election) => {
     const duty = dutyOf(election, this.#publicKey)
     if (duty === undefined) return false
-    const { mixing, index } = duty
+    const { kind, mixing, index } = duty
     const work = workView(this.#actor.networkId, duty, election)
     // Each part of a shuffle or decryption is a separate transaction, whose signature covers the trustee's
     // step counter. So the key includes that counter, and the digest of the parts that are already final.
     const step = mixing && (election.record.safeguards?.mixingSteps[index] ?? 0)
-    return { duty, work, key: hashOf(work, mixing?.before?.digest, step) }
+    const { record, ceremony } = election
+    const isCeremony = isDraft(record)
+    const task: TrusteeTask = {
+      key: hashOf(work, mixing?.before?.digest, step),
+      administrator: toHex(record.administrator),
+      isStandby: isStandby(election, duty),
+      fields: { election: record.draft.uuid, duty: kind, attempt: ceremony.attempt },
+      create: (actor, logger) =>
+        isCeremony ? this.#answer(actor, duty, election) : this.#count(actor, work, duty, election, logger),
+    }
+    return { duty, work, task }
   })
 
   #tasksOf(election: ElectionWithCeremony): readonly TrusteeTask[] {
     const current = this.#currentWork(election)
     if (!current) return []
-    const { duty, work, key } = current
+    const { duty, work, task } = current
     const { record, ceremony } = election
-    const { kind, mixing } = duty
-    const isCeremony = isDraft(record)
-    const task: TrusteeTask = {
-      key,
-      administrator: toHex(record.administrator),
-      fields: { election: record.draft.uuid, duty: kind, attempt: ceremony.attempt },
-      create: (actor, logger) =>
-        isCeremony ? this.#answer(actor, duty, election) : this.#count(actor, work, duty, election, logger),
-    }
+    const { mixing } = duty
     const pieces = this.#publications.pieces(work, record)
     // A pause forbids only a new announcement. The pieces of the latest one are still due.
     const mustWait = mixing !== undefined && isPaused(record, ownerOf(record.draft, ceremony, duty.index)!)
     if (pieces === undefined) return mustWait ? [] : [task]
-    return pieces.map((piece) => ({ ...task, key: hashOf(key, piece.index), create: async () => ok(piece) }))
+    return pieces.map((piece) => ({
+      ...task,
+      key: hashOf(task.key, piece.index),
+      create: async () => ok(piece),
+    }))
   }
 
   #ticketTaskOf(open: OpenBatch): TrusteeTask | undefined {

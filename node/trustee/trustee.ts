@@ -198,32 +198,49 @@ export class Trustee {
 
   /**
    * Makes one pass over the duties in an administrator's elections. Submits at most
-   * `MAX_ACTS_PER_ADMINISTRATOR` transactions.
+   * `MAX_ACTS_PER_ADMINISTRATOR` transactions. If more tasks wait, it submits these together at the end, so
+   * that they share blocks, because each block makes every node visit all live elections.
    */
   async #pass(administrator: string, tasks: TrusteeTask[]): Promise<void> {
     const since = ({ key }: TrusteeTask): number => this.#offered.get(key)?.at ?? this.#refused.get(key) ?? -1
-    let acts = 0
+    const hasBacklog = tasks.length > MAX_ACTS_PER_ADMINISTRATOR
+    const rank = ({ isStandby }: TrusteeTask): number => (hasBacklog && isStandby ? 1 : 0)
+    const batch: (readonly [TrusteeTask, Offered])[] = []
     this.#gate.begin(administrator)
-    for (const task of tasks.sort((a, b) => since(a) - since(b))) {
+    for (const task of tasks.sort((a, b) => since(a) - since(b) || rank(a) - rank(b))) {
       if (!this.#isActive()) return
-      if (acts >= MAX_ACTS_PER_ADMINISTRATOR) this.look()
-      else if (await this.#lanes.run(administrator, () => this.#offer(task))) acts++
+      if (batch.length === MAX_ACTS_PER_ADMINISTRATOR) {
+        this.#outdated.add(administrator)
+        break
+      }
+      await this.#lanes.run(administrator, async () => {
+        const offered = await this.#transactionOf(task)
+        if (offered === undefined || this.#isStopped) return
+        if (hasBacklog) batch.push([task, offered])
+        else await this.#submit(task, offered)
+      })
     }
+    for (const [task, offered] of batch)
+      await this.#lanes.run(administrator, async () => this.#isDue(task) && this.#submit(task, offered))
     await this.#gate.end(administrator)
   }
 
-  /**
-   * Submits the transaction for a duty, unless an earlier submission may still succeed. Returns whether the
-   * transaction was submitted.
-   */
-  async #offer({ key, fields, create }: TrusteeTask): Promise<boolean> {
+  #isDue({ key }: TrusteeTask): boolean {
+    return this.#isActive() && this.#present.has(key)
+  }
+
+  /** Returns the transaction for a duty, unless it must wait or an earlier submission may still succeed. */
+  async #transactionOf(task: TrusteeTask): Promise<Offered | undefined> {
+    const { clock, board, logger } = this.#dependencies
+    if (!this.#isDue(task)) return undefined
+    const known = this.#offered.get(task.key)
+    if (known === undefined) return await this.#make(task.key, logger.child(task.fields), task.create)
+    return board.isWaiting(known.id) || clock.monotonic() - known.at < TRUSTEE_RETRY_MS ? undefined : known
+  }
+
+  async #submit({ key, fields }: TrusteeTask, offered: Offered): Promise<void> {
     const { clock, board } = this.#dependencies
-    if (!this.#isActive() || !this.#present.has(key)) return false
-    const known = this.#offered.get(key)
-    if (known && (board.isWaiting(known.id) || clock.monotonic() - known.at < TRUSTEE_RETRY_MS)) return false
     const logger = this.#dependencies.logger.child(fields)
-    const offered = known ?? (await this.#make(key, logger, create))
-    if (offered === undefined || this.#isStopped) return false
     this.#offered.set(key, { ...offered, at: clock.monotonic() })
     const { code, detail: reason } = await board.submit(offered.bytes)
     if (code === 'accepted' || code === 'known') logger.info('trustee: submitted its transaction', { code })
@@ -233,7 +250,6 @@ export class Trustee {
       this.#refused.set(key, Number.POSITIVE_INFINITY)
       logger.warn('trustee: the validators have removed its key, so it takes no part in this key ceremony')
     } else logger.warn('trustee: its transaction was refused; submits it again', { code, reason })
-    return true
   }
 
   async #make(key: string, logger: Logger, create: TrusteeTask['create']): Promise<Offered | undefined> {

@@ -48,10 +48,14 @@ export function draftHash(
 export function memoizeByElection<V>(
   compute: (election: ElectionWithCeremony) => V,
 ): (election: ElectionWithCeremony) => V {
-  const known = memoize((ceremony: Ceremony) =>
-    memoize((record: ElectionRecord) => compute({ record, ceremony })),
-  )
-  return ({ record, ceremony }) => known(ceremony)(record)
+  const results = new WeakMap<ElectionRecord, { readonly ceremony: Ceremony; readonly value: V }>()
+  return ({ record, ceremony }) => {
+    const known = results.get(record)
+    if (known?.ceremony === ceremony) return known.value
+    const value = compute({ record, ceremony })
+    results.set(record, { ceremony, value })
+    return value
+  }
 }
 
 type Value = Uint8Array | string | number | bigint | boolean | undefined | readonly Value[]

@@ -23,6 +23,8 @@ export const COMMITMENTS_AT_ONCE = 1024
  * inversion.
  */
 export const STRIDE_PAIRS = 512
+/** Maximum bound of the logarithms that share one table. It covers the voters of a district. */
+export const MAX_SHARED_LOGARITHM = 16_384n
 
 /**
  * Maximum number of tables in the kernel for secrets: one for the generator, the rest for the most recently

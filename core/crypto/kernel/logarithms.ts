@@ -3,30 +3,39 @@
  * `assembly/logarithm.ts`.
  *
  * The table of baby steps is kept in a separate instance of the kernel, so that its memory can be freed after
- * the search.
+ * the search. Searches with small bounds share one instance, because each new one hastens a full garbage
+ * collection.
  */
+import { memoize } from '../../base/index.ts'
 import type { DiscreteLogs } from '../arithmetic.ts'
 import { GENERATOR, type Point, writeCoordinates } from '../group.ts'
 import { type LogarithmPlan, planLogarithms } from '../logarithm-plan.ts'
-import { STRIDE_PAIRS } from './limits.ts'
+import { MAX_SHARED_LOGARITHM, STRIDE_PAIRS } from './limits.ts'
 import type { KernelMemory } from './memory.ts'
 
 const SCALAR_BYTES = 32
 const KEY_BYTES = 8
 const SLOT_BYTES = 8
 const NEW_CURSOR = new Uint8Array(12)
+/** The shared table is planned for this many logarithms. */
+const SHARED_COUNT = 128
 
-/**
- * Prepares the search for `count` logarithms in 0..bound. The first search creates a separate kernel instance
- * and the table of baby steps.
- */
+const sharedSearch = memoize((kernel: KernelMemory) =>
+  createSearch(createWalker(kernel.sibling()), planLogarithms(MAX_SHARED_LOGARITHM, SHARED_COUNT)),
+)
+
+/** Prepares the search for `count` logarithms in 0..bound. The first search creates the table of baby steps. */
 export function createKernelLogarithms(kernel: KernelMemory, bound: bigint, count: number): DiscreteLogs {
   const plan = planLogarithms(bound, count)
   let find: DiscreteLogs['find'] | undefined
   return {
     find: (point) => {
-      find ??= createSearch(createWalker(kernel.sibling()), plan)
-      return find(point)
+      find ??=
+        bound <= MAX_SHARED_LOGARITHM
+          ? sharedSearch(kernel)
+          : createSearch(createWalker(kernel.sibling()), plan)
+      const found = find(point)
+      return found !== undefined && found <= bound ? found : undefined
     },
   }
 }

@@ -70,6 +70,12 @@ function checkDecryption(
       )
 }
 
+/**
+ * What a transaction's proofs were last found valid for. The mempool and the block each verify a decryption,
+ * usually against the same objects, which never change.
+ */
+const verifiedFor = new WeakMap<TransactionOf<'partialDecryption'>, readonly object[]>()
+
 function verifyDecryption(transaction: TransactionOf<'partialDecryption'>, { find }: StateContext): Checked {
   const entry = find(transaction.uuid)
   const found = entry && asLoaded(entry)
@@ -80,20 +86,23 @@ function verifyDecryption(transaction: TransactionOf<'partialDecryption'>, { fin
   const owner = place === undefined ? undefined : ownerOf(record.draft, ceremony, place)
   if (place === undefined || owner === undefined)
     return refuse('unknown-trustee', `the election has no trustee ${toHex(transaction.trustee)}`)
+  const key = verificationKeyOf(record.draft, ceremony, owner)
+  const statement = [found.election, found.tally, key]
+  if (verifiedFor.get(transaction)?.every((part, i) => part === statement[i])) return ok(undefined)
   const author = trusteeName(record.draft, place)
   const decoded = decodePartialDecryption(transaction.decryption)
   if (!decoded.ok) return refuse('decryption-invalid', `of ${author}: ${decoded.error.detail}`)
-  const key = verificationKeyOf(record.draft, ceremony, owner)
   const verified = verifyPartialDecryption(found.election, found.tally, key, decoded.value)
   if (!verified.ok) {
     const { code, detail, place: where } = verified.error
     return refuse('decryption-invalid', `of ${author}: ${code}: ${detail}${locationText(where)}`)
   }
   const { factorProof } = transaction
-  return factorProof === undefined ||
-    verifyCheckedFactors(found.election, found.tally, key, decoded.value.factors, factorProof)
-    ? ok(undefined)
-    : refuse('decryption-invalid', `of ${author}: the proof of its factors does not verify`)
+  const { factors } = decoded.value
+  if (factorProof && !verifyCheckedFactors(found.election, found.tally, key, factors, factorProof))
+    return refuse('decryption-invalid', `of ${author}: the proof of its factors does not verify`)
+  verifiedFor.set(transaction, statement)
+  return ok(undefined)
 }
 
 function applyDecryption(

@@ -19,6 +19,7 @@ import {
   type Point,
   type PointValidity,
 } from '../../core/crypto/index.ts'
+import { MAX_SHARED_LOGARITHM } from '../../core/crypto/kernel/limits.ts'
 import { TORSION_POINTS } from '../support/election/builders.ts'
 import { aSpoiler } from '../support/election/spoiler.ts'
 
@@ -324,6 +325,10 @@ export function arithmeticSuite(name: string, create: () => GroupArithmetic, sha
         [1n, 1],
         [25n, 2],
         [10_000n, 1],
+        [MAX_SHARED_LOGARITHM, 1],
+        [MAX_SHARED_LOGARITHM + 1n, 1],
+        // A small bound still holds after a larger one has used the shared table.
+        [3n, 1],
         [123_456n, 7],
       ] as const) {
         const logarithms = arithmetic.logarithms(bound, count)

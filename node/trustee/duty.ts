@@ -75,13 +75,18 @@ export function owedDutyOf(
   return mayShuffle ? { kind: 'shuffle', index, mixing } : undefined
 }
 
+/** Whether the duty is a decryption without shuffles. It has no step or turn that a trustee could miss. */
+export function isPlainDecryption({ kind, mixing }: TrusteeDuty): boolean {
+  return kind === 'decryption' && mixing === undefined
+}
+
 /**
  * Whether the duty is a decryption that is only needed if another trustee fails. Each election picks a
  * threshold of its members by its hash, and the others stand by.
  */
 export function isStandby({ record, ceremony }: ElectionWithCeremony, duty: TrusteeDuty): boolean {
   const member = memberNumber(ceremony, duty.index)
-  if (duty.kind !== 'decryption' || duty.mixing !== undefined || member === undefined) return false
+  if (!isPlainDecryption(duty) || member === undefined) return false
   return (member + (record.electionHash?.[0] ?? 0)) % ceremony.members.length >= record.draft.trusteeThreshold
 }
 

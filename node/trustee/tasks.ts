@@ -8,7 +8,14 @@ import type { Logger } from '../system/log/logger.ts'
 import type { OpenBatch, TrusteeBoard } from './board.ts'
 import type { DecryptionGate } from './decryption-gate.ts'
 import type { DkgGuard } from './dkg-guard.ts'
-import { dutyOf, isSentForReview, isStandby, owedDutyOf, type TrusteeDuty } from './duty.ts'
+import {
+  dutyOf,
+  isPlainDecryption,
+  isSentForReview,
+  isStandby,
+  owedDutyOf,
+  type TrusteeDuty,
+} from './duty.ts'
 import { type MixnetPublications, mixingJob } from './publications.ts'
 import type { TicketOpener } from './tickets.ts'
 import { type DutyResult, performDuty, type TrusteeIdentity } from './transactions.ts'
@@ -19,7 +26,9 @@ export interface TrusteeTask {
   /** Identifies the task: a hash of all data that its transaction depends on. */
   readonly key: string
   readonly administrator: string
-  /** In a backlog, this task comes last, because other trustees will probably make it needless. */
+  /** In a backlog, the finished transaction may wait for others. */
+  readonly canWait?: boolean
+  /** In a backlog, other new tasks come first, because other trustees will probably make this one needless. */
   readonly isStandby?: boolean
   /** Fields for the log. */
   readonly fields: { readonly election: string; readonly [name: string]: unknown }
@@ -99,6 +108,7 @@ export class TrusteeTasks {
     const task: TrusteeTask = {
       key: hashOf(work, mixing?.before?.digest, step),
       administrator: toHex(record.administrator),
+      canWait: isPlainDecryption(duty),
       isStandby: isStandby(election, duty),
       fields: { election: record.draft.uuid, duty: kind, attempt: ceremony.attempt },
       create: (actor, logger) =>

@@ -198,25 +198,27 @@ export class Trustee {
 
   /**
    * Makes one pass over the duties in an administrator's elections. Submits at most
-   * `MAX_ACTS_PER_ADMINISTRATOR` transactions. If more tasks wait, it submits these together at the end, so
-   * that they share blocks, because each block makes every node visit all live elections.
+   * `MAX_ACTS_PER_ADMINISTRATOR` transactions. In a backlog, it submits those that can wait together at the
+   * end. They then share blocks, and each block makes every node read all live elections.
    */
   async #pass(administrator: string, tasks: TrusteeTask[]): Promise<void> {
     const since = ({ key }: TrusteeTask): number => this.#offered.get(key)?.at ?? this.#refused.get(key) ?? -1
     const hasBacklog = tasks.length > MAX_ACTS_PER_ADMINISTRATOR
     const rank = ({ isStandby }: TrusteeTask): number => (hasBacklog && isStandby ? 1 : 0)
     const batch: (readonly [TrusteeTask, Offered])[] = []
+    let acts = 0
     this.#gate.begin(administrator)
     for (const task of tasks.sort((a, b) => since(a) - since(b) || rank(a) - rank(b))) {
       if (!this.#isActive()) return
-      if (batch.length === MAX_ACTS_PER_ADMINISTRATOR) {
+      if (acts === MAX_ACTS_PER_ADMINISTRATOR) {
         this.#outdated.add(administrator)
         break
       }
       await this.#lanes.run(administrator, async () => {
         const offered = await this.#transactionOf(task)
         if (offered === undefined || this.#isStopped) return
-        if (hasBacklog) batch.push([task, offered])
+        acts++
+        if (hasBacklog && task.canWait) batch.push([task, offered])
         else await this.#submit(task, offered)
       })
     }

@@ -82,3 +82,18 @@ describe('a trustee with a backlog of decryptions', () => {
     assertCounted(on)
   })
 })
+
+describe('a trustee with a backlog of key ceremonies', () => {
+  it('sends each answer at once, although a later one does not end', async () => {
+    const on = await aNodeChain()
+    const times = { opensAt: on.clock.now() + 600_000, closesAt: on.clock.now() + 1_200_000 }
+    for (const uuid of UUIDS) await aDraftOn(on, { uuid, ...heldBy(1, ['A']), ...times })
+    const decryptions = memoryDecryptions()
+    const record = decryptions.recordAnswers.bind(decryptions)
+    decryptions.recordAnswers = (file, answers) =>
+      answers.election === UUIDS[2] ? new Promise(() => {}) : record(file, answers)
+    startTrusteeOn(on, 'A', { decryptions })
+    await on.clock.settle()
+    assert.equal(waitingOn(on).length, 2)
+  })
+})

@@ -9,7 +9,6 @@ import { MAX_VOTERS } from '../../core/ledger/limits.ts'
 import { away } from './away.ts'
 import { type CityOptions, city } from './city/city.ts'
 import { KILLS } from './city/count.ts'
-import { days } from './days.ts'
 import { hosts, WAYS } from './hosts/hosts.ts'
 import { logIn } from './log-in.ts'
 import { meeting } from './meeting.ts'
@@ -107,15 +106,10 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     minutes: 60,
     hold: million,
   },
-  days: {
-    what: 'the blocks of three days within a few hours, with one election after the other',
-    options: ['scale', 'validators'],
-    hold: days,
-  },
 }
 
 const OPTIONS: Readonly<Record<keyof Options, string>> = {
-  scale: '--scale N        a part of the voters or days, such as 0.1. Default: 1',
+  scale: '--scale N        a part of the voters, such as 0.1. Default: 1',
   minutes: '--minutes N      how long the network is away (default: 3) or people vote (60); at most 600',
   validators: '--validators N   daemons of the network. Default: 4',
   out: '--out DIR        keeps what people read, such as the report, the archive or the screens',

@@ -11,14 +11,6 @@ export { bringVoters as bringList } from '../browser/desk/clerk.ts'
 
 const started = performance.now()
 
-/**
- * How many times longer this machine has needed until now than a quiet one, at least 1. The dates of an
- * election must allow for that.
- */
-export function slowness(quietS: number): number {
-  return Math.max(1, (performance.now() - started) / 1000 / quietS)
-}
-
 /** Prints a line with the seconds since the beginning. */
 export function say(text: string): void {
   process.stdout.write(`${((performance.now() - started) / 1000).toFixed(0).padStart(5)} s  ${text}\n`)

@@ -38,10 +38,7 @@ export interface SiteFile {
   readonly headers: HttpHeaders
   /** A weak entity tag (RFC 9110, 8.8.3). It is weak because compressed and uncompressed content share it. */
   readonly etag: string
-  /**
-   * The content, compressed with Brotli (RFC 7932) at build time. Absent if the build produced no copy that
-   * is smaller than the original.
-   */
+  /** The content, compressed with Brotli (RFC 7932), if the build made such a copy. */
   readonly brotli?: Uint8Array | undefined
 }
 

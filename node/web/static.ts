@@ -11,12 +11,12 @@ import { GENESIS_FILE, type SiteFile } from './files.ts'
 /** The files that a client on another site needs before it can ask this node. */
 const OPEN_FILES: readonly string[] = [GENESIS_FILE, CHECKPOINT_FILE]
 
-/** A file with its `gzip` content, for clients that do not accept Brotli. */
+/** A file with its `gzip` content, which is sent if the file or the client lacks Brotli. */
 export interface ReadyFile extends SiteFile {
   readonly gzip?: Uint8Array | undefined
 }
 
-/** Gives each file a `gzip` content, which is made when a client first needs it. Nearly all accept Brotli. */
+/** Gives each file a `gzip` content, which is made when a client first needs it. */
 export function readyFiles(files: ReadonlyMap<string, SiteFile>): ReadonlyMap<string, ReadyFile> {
   const ready = (file: SiteFile): ReadyFile => {
     let compressed: Uint8Array | undefined

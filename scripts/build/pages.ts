@@ -203,9 +203,13 @@ async function writeManifest(): Promise<void> {
 /**
  * Writes a Brotli-compressed copy (`.br`) of each file of `dist/pages/`, if the copy is smaller. The copies
  * are not in the manifest.
+ *
+ * HTML files get no copy, so a node sends them with gzip. ModSecurity searches HTML responses without
+ * decompressing them. Rule 953120 of the OWASP Core Rule Set 3 refuses a body with the bytes `<?`, unless the
+ * body is gzip. Compressed data has these bytes by chance.
  */
 export async function compressPages(): Promise<void> {
-  const names = (await readdir(TARGET)).filter((name) => !name.endsWith('.br'))
+  const names = (await readdir(TARGET)).filter((name) => !/\.(?:br|html)$/.test(name))
   const write = async (name: string): Promise<void> => {
     const content = await readFile(join(TARGET, name))
     const compressed = await promisify(brotliCompress)(content)

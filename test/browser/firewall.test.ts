@@ -101,6 +101,13 @@ describe('voters behind Apache with ModSecurity', () => {
     await town.client.waitFor(open.uuid, ({ voted }) => voted === VOTERS, MAX_WAIT_MS)
   })
 
+  it('get HTML with gzip, because the rules refuse other compressed bytes by chance', async () => {
+    for (const path of ['', 'results.html']) {
+      const { status, headers } = await fetch(at.plain + path, { headers: { 'accept-encoding': 'br, gzip' } })
+      assert.deepEqual([status, headers.get('content-encoding')], [200, 'gzip'], path)
+    }
+  })
+
   it('wait in a meeting with at most eight requests a minute', async () => {
     const file = join(town.directory, 'meeting.yaml')
     writeFileSync(file, 'name: Assembly\nopensAt: +20m\nclosesAt: +3h\nmotions: 1\n')

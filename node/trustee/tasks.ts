@@ -26,7 +26,7 @@ export interface TrusteeTask {
   /** Identifies the task: a hash of all data that its transaction depends on. */
   readonly key: string
   readonly administrator: string
-  /** In a backlog, the finished transaction may wait for others. */
+  /** In a backlog, the task comes after those with short deadlines, and its transaction joins a batch. */
   readonly canWait?: boolean
   /** In a backlog, other new tasks come first, because other trustees will probably make this one needless. */
   readonly isStandby?: boolean

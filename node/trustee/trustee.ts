@@ -198,17 +198,19 @@ export class Trustee {
 
   /**
    * Makes one pass over the duties in an administrator's elections. Submits at most
-   * `MAX_ACTS_PER_ADMINISTRATOR` transactions. In a backlog, it submits those that can wait together at the
-   * end. They then share blocks, and each block makes every node read all live elections.
+   * `MAX_ACTS_PER_ADMINISTRATOR` transactions. In a backlog, it makes those that can wait last, and submits
+   * them together. They then share blocks, and each block makes every node read all live elections.
    */
   async #pass(administrator: string, tasks: TrusteeTask[]): Promise<void> {
     const since = ({ key }: TrusteeTask): number => this.#offered.get(key)?.at ?? this.#refused.get(key) ?? -1
     const hasBacklog = tasks.length > MAX_ACTS_PER_ADMINISTRATOR
-    const rank = ({ isStandby }: TrusteeTask): number => (hasBacklog && isStandby ? 1 : 0)
+    const rank = (isDeferred: boolean | undefined): number => (hasBacklog && isDeferred ? 1 : 0)
+    const byUrgency = (a: TrusteeTask, b: TrusteeTask): number =>
+      rank(a.canWait) - rank(b.canWait) || since(a) - since(b) || rank(a.isStandby) - rank(b.isStandby)
     const batch: (readonly [TrusteeTask, Offered])[] = []
     let acts = 0
     this.#gate.begin(administrator)
-    for (const task of tasks.sort((a, b) => since(a) - since(b) || rank(a) - rank(b))) {
+    for (const task of tasks.sort(byUrgency)) {
       if (!this.#isActive()) return
       if (acts === MAX_ACTS_PER_ADMINISTRATOR) {
         this.#outdated.add(administrator)

@@ -62,6 +62,19 @@ describe('a trustee with a backlog of decryptions', () => {
     assertCounted(on)
   })
 
+  it('first takes the step of a later election that has a deadline', async () => {
+    const on = await aBacklog(['A'])
+    const uuid = createUuid(seededRandom('motion'))
+    const times = { opensAt: on.clock.now() + 600_000, closesAt: on.clock.now() + 1_200_000 }
+    await aDraftOn(on, { uuid, ...heldBy(1, ['A']), ...times })
+    startTrusteeOn(on, 'A')
+    await on.clock.settle()
+    assert.deepEqual(
+      waitingOn(on).map((one) => 'uuid' in one && one.uuid),
+      [uuid, ...UUIDS],
+    )
+  })
+
   it('sends no prepared decryption while it may not act, and counts all elections afterwards', async () => {
     const on = await aBacklog(['A'])
     const decryptions = memoryDecryptions()

@@ -11,8 +11,8 @@ import { join } from 'node:path'
 import type { Browser, Page, ViewportSize } from 'playwright-core'
 import { TEXTS as DESK } from '../apps/locales/compiled/desk.ts'
 import { TEXTS } from '../apps/locales/compiled/vote.ts'
-import { startChromium } from '../test/browser/chromium.ts'
-import { close, openDesk } from '../test/browser/desk/clerk.ts'
+import { startChromium } from '../test/support/browser/chromium.ts'
+import { close, openDesk } from '../test/support/browser/clerk.ts'
 import { ROOT } from './build/settings.ts'
 
 /** Maximum bytes of a picture, so that the README loads quickly. */

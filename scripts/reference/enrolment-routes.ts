@@ -1,6 +1,6 @@
 /**
  * Describes the routes of `apps/enrolment/server.ts`, with the types, statuses and limits of its handlers.
- * `test/unit/enrolment/openapi.test.ts` compares them with the answers of a server. The greeting at `/` is
+ * `test/integration/enrolment/openapi.test.ts` compares them with the answers of a server. The greeting at `/` is
  * left out, because OpenAPI allows a path only once and the pages have this one.
  */
 import { STATUS } from '../../apps/enrolment/error.ts'

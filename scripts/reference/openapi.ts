@@ -1,6 +1,6 @@
 /**
  * Generates `openapi.json`. The API's and the operator's routes come from the types that bind their handlers.
- * `test/unit/web/openapi.test.ts` compares statuses and the other routes with the answers of a node.
+ * `test/integration/web/openapi.test.ts` compares statuses and the other routes with the answers of a node.
  */
 import { CHECKPOINT_FILE, GENESIS_FILE, SITE_FILE } from '../../node/web/index.ts'
 import { API_SECONDS } from '../../node/web/limits.ts'

@@ -8,17 +8,30 @@ import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { letterLink } from '../../client/index.ts'
 import { LightClient } from '../../client/programs.ts'
-import { decide } from '../e2e/decide.ts'
-import { reservePorts } from '../e2e/ports.ts'
-import { HERE, type NodeProcess, psephos, psephosJson, startNode, until } from '../e2e/processes.ts'
-import { aStartedTown, type OpenTownElection, type RunningTown, someOffices, statusOf } from '../e2e/town.ts'
 import type { SkipTo } from '../support/basics/shifted-clock.ts'
-import { startChromium } from './chromium.ts'
-import { extendTimeouts } from './clock.ts'
-import { anHourAgo, openAtPresent } from './past.ts'
+import { startChromium } from '../support/browser/chromium.ts'
+import { extendTimeouts } from '../support/browser/clock.ts'
+import { anHourAgo, openAtPresent } from '../support/browser/past.ts'
+import { atHeading } from '../support/browser/screen.ts'
+import { freePorts } from '../support/browser/town.ts'
+import { decide } from '../support/processes/decide.ts'
+import { reservePorts } from '../support/processes/ports.ts'
+import {
+  HERE,
+  type NodeProcess,
+  psephos,
+  psephosJson,
+  startNode,
+  until,
+} from '../support/processes/processes.ts'
+import {
+  aStartedTown,
+  type OpenTownElection,
+  type RunningTown,
+  someOffices,
+  statusOf,
+} from '../support/processes/town.ts'
 import { aroundTests } from './suite.ts'
-import { freePorts } from './town.ts'
-import { atHeading } from './vote/screen.ts'
 import { aBrowser } from './vote/stage.ts'
 
 interface Scene {

@@ -1,6 +1,6 @@
 /** The Database's contract, on the IndexedDB of a real browser. */
 import { type Database, openIndexedDatabase, type StorageError } from '../../storage/browser.ts'
-import { databaseSuite } from '../contract/database-suite.ts'
+import { databaseSuite } from '../support/contract/database-suite.ts'
 
 /** A behaviour of the suite, and why it is missing. */
 export interface ContractOutcome {

@@ -8,13 +8,20 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { letterLink } from '../../client/index.ts'
 import { Voter } from '../../client/programs.ts'
-import { requireBuild } from '../e2e/processes.ts'
-import { aRoll, DRAFT, draft, type PreparedTownElection, skipToOpening, skipToResult } from '../e2e/town.ts'
+import { requireChromium } from '../support/browser/chromium.ts'
+import { anHourAgo, openAtPresent } from '../support/browser/past.ts'
+import { aTownWithLiar, aTownWithTls, type PagesTown } from '../support/browser/town.ts'
+import { requireBuild } from '../support/processes/processes.ts'
+import {
+  aRoll,
+  DRAFT,
+  draft,
+  type PreparedTownElection,
+  skipToOpening,
+  skipToResult,
+} from '../support/processes/town.ts'
 import { program, skipWithout } from '../support/programs/needs.ts'
-import { requireChromium } from './chromium.ts'
 import { type BrowserEngine, firefox, olderChromium, webKit } from './engines.ts'
-import { anHourAgo, openAtPresent } from './past.ts'
-import { aTownWithLiar, aTownWithTls, type PagesTown } from './town.ts'
 import type { DriverPage } from './web-driver.ts'
 
 const ENGINES: Readonly<Record<string, BrowserEngine>> = {

@@ -10,12 +10,12 @@ import { connect } from 'node:net'
 import { delimiter, join } from 'node:path'
 import type { Readable } from 'node:stream'
 import type { Locator } from 'playwright-core'
-import { until } from '../e2e/processes.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { startChromium } from './chromium.ts'
+import { startChromium } from '../support/browser/chromium.ts'
+import { freePorts } from '../support/browser/town.ts'
+import { until } from '../support/processes/processes.ts'
 import { olderBrowser } from './older-browser.ts'
-import { freePorts } from './town.ts'
 import {
   type AriaRole,
   COMMANDS,

@@ -9,10 +9,10 @@ import { PAGE_LENGTH_MAX, SENDER_LENGTH_MAX, VOTER_NAME_LENGTH_MAX } from '../..
 import { templatesWith } from '../../apps/office/output/letters/texts.ts'
 import { MAX_LABEL_LENGTH } from '../../core/election/rules/index.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { requireChromium, startChromium } from '../support/browser/chromium.ts'
 import { aLogo } from '../support/ledger/appearance.ts'
 import { aPrinter, CONTACT, YES_NO } from '../support/office/check-numbers.ts'
-import { runCommand } from '../unit/cli/command-line.ts'
-import { requireChromium, startChromium } from './chromium.ts'
+import { runCommand } from '../support/processes/command-line.ts'
 import { codesOf } from './scanner.ts'
 
 const UUID = 'TheBridgeVote27'

@@ -5,13 +5,13 @@
 import assert from 'node:assert/strict'
 import type { Browser as Chromium, Page } from 'playwright-core'
 import { readAsset } from '../../apps/desk/assets.ts'
+import { requireChromium, startChromium } from '../support/browser/chromium.ts'
+import { newViolationsOf } from '../support/browser/kinds.ts'
 import type { DeskBrowser } from '../support/desk/desk.ts'
 import { PASSPHRASE } from '../support/desk/desk.ts'
 import { ELECTION as election, settingsOf, withMail } from '../support/desk/mail-desk.ts'
 import { smtpRejection } from '../support/office/mail-server.ts'
 import { withTokenIssuer } from '../support/office/oauth-mail.ts'
-import { requireChromium, startChromium } from './chromium.ts'
-import { newViolationsOf } from './desk/kinds.ts'
 import { tabTo } from './vote/keyboard.ts'
 
 const LIST = `Name;E-mail\n${Array.from({ length: 15 }, (_, i) => `Voter ${i + 1};v${i + 1}@athens.example\n`).join('')}`

@@ -8,11 +8,11 @@ import { chromium } from 'playwright-core'
 import { toHex } from '../../core/base/index.ts'
 import { genesisFile, networkIdOf } from '../../core/ledger/index.ts'
 import { siteFiles } from '../../node/web/index.ts'
-import { requireBuild } from '../e2e/processes.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
+import { findChromium, requireChromium } from '../support/browser/chromium.ts'
 import { aGenesis } from '../support/ledger/ledger-builders.ts'
-import { type CommandRun, runCommand } from '../unit/cli/command-line.ts'
-import { findChromium, requireChromium } from './chromium.ts'
+import { type CommandRun, runCommand } from '../support/processes/command-line.ts'
+import { requireBuild } from '../support/processes/processes.ts'
 
 type Requests = ReadonlyMap<string, IncomingHttpHeaders>
 

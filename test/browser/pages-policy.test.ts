@@ -8,9 +8,9 @@ import { genesisFile, networkIdOf } from '../../core/ledger/index.ts'
 import { NetworkError } from '../../network/index.ts'
 import { startThread } from '../../node/system/threads/start-thread.ts'
 import { type RunningWeb, startWeb } from '../../node/web/index.ts'
-import { requireBuild } from '../e2e/processes.ts'
+import { startChromium } from '../support/browser/chromium.ts'
 import { aGenesis } from '../support/ledger/ledger-builders.ts'
-import { startChromium } from './chromium.ts'
+import { requireBuild } from '../support/processes/processes.ts'
 import { type LoopbackSite, serve } from './site.ts'
 
 describe('the headers of the pages', () => {

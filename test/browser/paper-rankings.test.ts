@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict'
 import type { Page } from 'playwright-core'
 import { agreedTotals } from '../../core/ledger/index.ts'
+import { requireChromium, startChromium } from '../support/browser/chromium.ts'
+import { newViolationsOf } from '../support/browser/kinds.ts'
 import { atADesk, PASSPHRASE } from '../support/desk/desk.ts'
 import { aPaperElection, MAYOR_TOTALS, ONE_SIGNER } from '../support/desk/paper-ballots.ts'
 import { recordOf } from '../support/ledger/ledger-builders.ts'
-import { requireChromium, startChromium } from './chromium.ts'
-import { newViolationsOf } from './desk/kinds.ts'
 
 async function type(page: Page, person: string, lines: string): Promise<void> {
   const done = page.getByRole('button', { name: `The ${person} person is done` })

@@ -5,12 +5,12 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Browser } from 'playwright-core'
 import { LANGUAGES } from '../../apps/locales/index.ts'
-import { HERE, psephosJson, requireBuild, startNode } from '../e2e/processes.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { requireChromium, startChromium } from '../support/browser/chromium.ts'
 import { withChainCommands } from '../support/client/chain-commands.ts'
 import { aDeclaredMayor } from '../support/client/declared.ts'
 import { htmlErrors } from '../support/desk/html.ts'
-import { requireChromium, startChromium } from './chromium.ts'
+import { HERE, psephosJson, requireBuild, startNode } from '../support/processes/processes.ts'
 
 interface Demo {
   readonly election: string

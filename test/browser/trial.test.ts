@@ -4,11 +4,11 @@
  */
 import assert from 'node:assert/strict'
 import type { Browser, BrowserContext, Page, Route } from 'playwright-core'
-import { requireBuild } from '../e2e/processes.ts'
+import { requireChromium, startChromium } from '../support/browser/chromium.ts'
+import { atHeading, axeViolations } from '../support/browser/screen.ts'
 import { atADesk, type DeskScene } from '../support/desk/desk.ts'
 import { aDraftAtTheDesk, beginDraft } from '../support/desk/desk-drafts.ts'
-import { requireChromium, startChromium } from './chromium.ts'
-import { atHeading, axeViolations } from './vote/screen.ts'
+import { requireBuild } from '../support/processes/processes.ts'
 
 const MARK = 'Trial. Nothing here counts.'
 

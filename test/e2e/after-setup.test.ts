@@ -7,10 +7,8 @@ import { requireRunnable } from '../../apps/cli/setup/systemd.ts'
 import { readHome, readSettings } from '../../node/home/home.ts'
 import { loadNote } from '../../node/home/notes.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { instructionsOf } from '../support/source/dockerfile-rules.ts'
-import { ROOT } from '../support/source/source-files.ts'
-import { aPerson, runCommand } from '../unit/cli/command-line.ts'
-import { reservePorts } from './ports.ts'
+import { aPerson, runCommand } from '../support/processes/command-line.ts'
+import { reservePorts } from '../support/processes/ports.ts'
 import {
   HERE,
   MAIN,
@@ -20,8 +18,10 @@ import {
   startNode,
   startProcess,
   until,
-} from './processes.ts'
-import { statusOf } from './town.ts'
+} from '../support/processes/processes.ts'
+import { statusOf } from '../support/processes/town.ts'
+import { instructionsOf } from '../support/source/dockerfile-rules.ts'
+import { ROOT } from '../support/source/source-files.ts'
 
 const CERTIFICATES = join(ROOT, 'test/fixtures/certificates')
 

@@ -6,11 +6,11 @@ import { MAX_DOCUMENT_BYTES } from '../../core/election/rules/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { aCouncil, aDocument, aPublishedPortrait, saveCouncilFiles } from '../support/ledger/appearance.ts'
+import { officialRejections } from '../support/processes/official-tool.ts'
+import { psephosJson, requireBuild, until } from '../support/processes/processes.ts'
+import { aRoll, aTownHere, draft, skipToClosing, statusOf, untilFrozen } from '../support/processes/town.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 import { ROOT } from '../support/source/source-files.ts'
-import { officialRejections } from './official-tool.ts'
-import { psephosJson, requireBuild, until } from './processes.ts'
-import { aRoll, aTownHere, draft, skipToClosing, statusOf, untilFrozen } from './town.ts'
 
 describe('an election with files', () => {
   before(requireBuild)

@@ -4,12 +4,12 @@
  */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
-import { judgeStatements } from '../chaos/judges/statements.ts'
-import { Statements, startEavesdropper } from '../chaos/statements.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
-import { HERE, psephosJson, requireBuild, startNode, until } from './processes.ts'
-import { anElectionOpenAtOnce, aTownHere, statusOf, untilBlocksOrRest } from './town.ts'
+import { HERE, psephosJson, requireBuild, startNode, until } from '../support/processes/processes.ts'
+import { anElectionOpenAtOnce, aTownHere, statusOf, untilBlocksOrRest } from '../support/processes/town.ts'
+import { judgeStatements } from '../tools/chaos/judges/statements.ts'
+import { Statements, startEavesdropper } from '../tools/chaos/statements.ts'
 
 const LOST = 3
 const VOTERS = 64

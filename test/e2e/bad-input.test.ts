@@ -10,8 +10,8 @@ import { decodeOutcomes, encodeTransactionBatch } from '../../network/index.ts'
 import { systemRandom } from '../../node/index.ts'
 import { openLevelDatabase } from '../../storage/index.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
-import { expectFailure, psephos, psephosJson } from './processes.ts'
-import { aroundSuite } from './suite.ts'
+import { expectFailure, psephos, psephosJson } from '../support/processes/processes.ts'
+import { aroundSuite } from '../support/processes/suite.ts'
 import {
   anAbandonedElection,
   anElectionOpenAtOnce,
@@ -21,7 +21,7 @@ import {
   type PreparedTownElection,
   type RunningTown,
   statusOf,
-} from './town.ts'
+} from '../support/processes/town.ts'
 
 describe('bad input', () => {
   let town: RunningTown

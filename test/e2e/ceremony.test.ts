@@ -1,7 +1,7 @@
 /**
  * T23 Processes that are killed by SIGKILL during a key ceremony, and started again at once: a validator's
  * daemon, a trustee that runs alone, and a mandatory one. What comes out is compared with what their seeds
- * determine. `test/scenarios/ceremony-restarts.test.ts` kills trustees in every step.
+ * determine. `test/simulation/scenarios/ceremony-restarts.test.ts` kills trustees in every step.
  */
 import { strict as assert } from 'node:assert'
 import { readFile } from 'node:fs/promises'
@@ -12,11 +12,8 @@ import { auditArchive } from '../../core/election/index.ts'
 import { allTrustees, networkIdOf } from '../../core/ledger/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
-import { BELENIOS_TOOL } from '../support/programs/belenios-tool.ts'
-import { has } from '../support/programs/needs.ts'
-import { materialFromSeeds, materialOnChain } from '../support/trustees/material.ts'
-import { officialRejections } from './official-tool.ts'
-import { type NodeProcess, requireBuild, startTrustee, until } from './processes.ts'
+import { officialRejections } from '../support/processes/official-tool.ts'
+import { type NodeProcess, requireBuild, startTrustee, until } from '../support/processes/processes.ts'
 import {
   aRoll,
   aTownHere,
@@ -28,7 +25,10 @@ import {
   skipToOpening,
   skipToResult,
   untilFrozen,
-} from './town.ts'
+} from '../support/processes/town.ts'
+import { BELENIOS_TOOL } from '../support/programs/belenios-tool.ts'
+import { has } from '../support/programs/needs.ts'
+import { materialFromSeeds, materialOnChain } from '../support/trustees/material.ts'
 
 const VALIDATORS = 2
 /** The registrars work through the other validator. */

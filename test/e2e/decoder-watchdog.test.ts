@@ -1,12 +1,12 @@
 /** The watchdog that the fuzzer's processes run under, with decoders that hang, die and grow. */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
-import type { FuzzReport } from '../fuzz/types.ts'
-import { watch } from '../fuzz/watchdog.ts'
 import { ROOT } from '../support/source/source-files.ts'
+import type { FuzzReport } from '../tools/fuzz/types.ts'
+import { watch } from '../tools/fuzz/watchdog.ts'
 
 const PLAN = { seed: 7, inputs: 200 }
-const CHILD = join(ROOT, 'test/support/fuzz/bad-child.ts')
+const CHILD = join(ROOT, 'test/tools/fuzz/planted/bad-child.ts')
 
 describe('the watchdog of decoders', () => {
   it('convicts whoever hangs, dies or grows, and goes on with the decoders after it', async () => {

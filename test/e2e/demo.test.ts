@@ -4,9 +4,9 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { officialDiffAccepts, officialRejections } from '../support/processes/official-tool.ts'
+import { isAlive, psephos, requireBuild } from '../support/processes/processes.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
-import { officialDiffAccepts, officialRejections } from './official-tool.ts'
-import { isAlive, psephos, requireBuild } from './processes.ts'
 
 interface DemoResult {
   readonly ok: boolean

@@ -15,8 +15,8 @@ import { SYSTEMS } from '../../scripts/desk-archive/systems.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { aBrowser, requestPage } from '../support/desk/desk.ts'
 import { modesIn, unpack } from '../support/desk/unpack.ts'
+import { requireBuild, until } from '../support/processes/processes.ts'
 import { LINUX, skipWithout } from '../support/programs/needs.ts'
-import { requireBuild, until } from './processes.ts'
 
 const NOTHING = { node: new Uint8Array(1), licence: new Uint8Array(1) }
 

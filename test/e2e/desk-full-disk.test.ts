@@ -6,10 +6,10 @@ import { strict as assert } from 'node:assert'
 import { readdir } from 'node:fs/promises'
 import { atADesk, type DeskBrowser, type DeskReply } from '../support/desk/desk.ts'
 import { aMortalDesk } from '../support/desk/mortal-desk.ts'
+import { requireBuild } from '../support/processes/processes.ts'
 import { LINUX, program, skipWithout } from '../support/programs/needs.ts'
 import { aFullDisk } from '../support/storage/full-disk.ts'
 import { prepare, STEPS } from './desk-steps.ts'
-import { requireBuild } from './processes.ts'
 
 /** Ends a step at the first page that says that there is no room. */
 class NoRoom extends Error {}

@@ -7,8 +7,8 @@ import { strict as assert } from 'node:assert'
 import { atADesk } from '../support/desk/desk.ts'
 import { aMortalDesk, type MortalDesk } from '../support/desk/mortal-desk.ts'
 import { withSimulatedDesk } from '../support/desk/simulated-death.ts'
+import { requireBuild } from '../support/processes/processes.ts'
 import { prepare, STEPS } from './desk-steps.ts'
-import { requireBuild } from './processes.ts'
 
 describe('a desk that is killed', () => {
   before(requireBuild)

@@ -28,7 +28,7 @@ import {
   seededRandom,
   signed,
 } from '../support/ledger/ledger-builders.ts'
-import { until } from './processes.ts'
+import { until } from '../support/processes/processes.ts'
 
 /** What all steps share. */
 export interface StepScene extends DeskScene {

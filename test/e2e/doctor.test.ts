@@ -7,10 +7,10 @@ import { checkClock, publishedAddresses } from '../../apps/cli/doctor/peer.ts'
 import { plainText } from '../../apps/cli/layout/layout.ts'
 import { toHex } from '../../core/base/index.ts'
 import { listen } from '../../node/web/listener.ts'
-import { aTownWithPages } from '../browser/town.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { aTownWithPages } from '../support/browser/town.ts'
+import { expectFailure, psephos, psephosJson, requireBuild } from '../support/processes/processes.ts'
 import { SERVER_CERTIFICATE, SERVER_KEY } from '../support/programs/pebble.ts'
-import { expectFailure, psephos, psephosJson, requireBuild } from './processes.ts'
 
 /** Runs the command, and expects findings that begin with these texts: "CHECK STATE BASIS: TEXT". */
 async function expectFindings(args: readonly string[], ...expected: readonly string[]): Promise<void> {

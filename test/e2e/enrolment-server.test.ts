@@ -4,7 +4,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { text } from 'node:stream/consumers'
 import { inLogInTown, LOG_IN_ELECTION, untilOpen } from '../support/enrolment/log-in-town.ts'
-import { MAIN, requireBuild } from './processes.ts'
+import { MAIN, requireBuild } from '../support/processes/processes.ts'
 
 describe('the process of an enrolment server', () => {
   before(() => requireBuild())

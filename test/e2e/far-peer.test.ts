@@ -7,8 +7,8 @@ import dns from 'node:dns'
 import { once } from 'node:events'
 import { createServer } from 'node:net'
 import { createLibp2pTransport } from '../../network/index.ts'
-import { reservePorts } from './ports.ts'
-import { until } from './processes.ts'
+import { reservePorts } from '../support/processes/ports.ts'
+import { until } from '../support/processes/processes.ts'
 
 /** Longer than any version of Node.js waits by default before it tries the next address. */
 const HANDSHAKE_MS = 600

@@ -8,10 +8,8 @@ import { sha256 } from '../../core/crypto/index.ts'
 import { auditArchive, readArchive, tracker } from '../../core/election/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
-import { BELENIOS_TOOL } from '../support/programs/belenios-tool.ts'
-import { has } from '../support/programs/needs.ts'
-import { officialRejections } from './official-tool.ts'
-import { requireBuild, until } from './processes.ts'
+import { officialRejections } from '../support/processes/official-tool.ts'
+import { requireBuild, until } from '../support/processes/processes.ts'
 import {
   anElectionOpenAtOnce,
   aTown,
@@ -19,7 +17,9 @@ import {
   type RunningTown,
   skipToClosing,
   statusOf,
-} from './town.ts'
+} from '../support/processes/town.ts'
+import { BELENIOS_TOOL } from '../support/programs/belenios-tool.ts'
+import { has } from '../support/programs/needs.ts'
 
 const VALIDATORS = 4
 /** Longer than a height takes with every round's timer running out once. */

@@ -18,6 +18,23 @@ import {
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import {
+  expectFailure,
+  HERE,
+  MAIN,
+  psephosJson,
+  requireBuild,
+  startTrustee,
+  until,
+} from '../support/processes/processes.ts'
+import {
+  anElectionOpenAtOnce,
+  aStartedTown,
+  type RunningTown,
+  skipToResult,
+  someOffices,
+  statusOf,
+} from '../support/processes/town.ts'
+import {
   countOn,
   keysIn,
   openOn,
@@ -30,15 +47,6 @@ import {
 } from '../support/trustees/forgetting.ts'
 import { heldBy } from '../support/trustees/material.ts'
 import { recoverKey } from '../support/trustees/old-keys.ts'
-import { expectFailure, HERE, MAIN, psephosJson, requireBuild, startTrustee, until } from './processes.ts'
-import {
-  anElectionOpenAtOnce,
-  aStartedTown,
-  type RunningTown,
-  skipToResult,
-  someOffices,
-  statusOf,
-} from './town.ts'
 
 const MORTAL = fileURLToPath(new URL('../support/desk/mortal-process.mjs', import.meta.url))
 

@@ -4,9 +4,9 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { fetchToken } from '../../client/enrolment/requests.ts'
 import { anOpenEntry } from '../support/enrolment/log-in-entries.ts'
 import { inLogInTown, LOG_IN_ELECTION } from '../support/enrolment/log-in-town.ts'
+import { runCommand } from '../support/processes/command-line.ts'
 import { redirectOf, withGlewlwyd } from '../support/programs/glewlwyd.ts'
 import { program, skipWithout } from '../support/programs/needs.ts'
-import { runCommand } from '../unit/cli/command-line.ts'
 
 describe('a log-in at glewlwyd', () => {
   before(function () {

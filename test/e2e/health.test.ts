@@ -8,14 +8,14 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { type Diagnostics, parseSettings } from '../../node/index.ts'
-import { missingMetrics, RELEASED } from '../promises/released.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { MAIN, psephos, requireBuild, until, untilPrinted } from '../support/processes/processes.ts'
+import { type Prometheus, startPrometheus } from '../support/processes/prometheus.ts'
+import { aTown, type RunningTown } from '../support/processes/town.ts'
 import { has, LINUX, program } from '../support/programs/needs.ts'
 import { PROMETHEUS } from '../support/programs/prometheus.ts'
-import { MAIN, psephos, requireBuild, until, untilPrinted } from './processes.ts'
-import { type Prometheus, startPrometheus } from './prometheus.ts'
-import { aTown, type RunningTown } from './town.ts'
+import { missingMetrics, RELEASED } from '../support/promises/released.ts'
 
 const VALIDATORS = 4
 

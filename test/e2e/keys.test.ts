@@ -6,8 +6,16 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { toHex } from '../../core/base/index.ts'
 import { openHome, type TrusteeCard } from '../../node/index.ts'
-import { expectFailure, HERE, psephos, psephosJson, requireBuild, startNode, until } from './processes.ts'
-import { statusOf, testnet } from './town.ts'
+import {
+  expectFailure,
+  HERE,
+  psephos,
+  psephosJson,
+  requireBuild,
+  startNode,
+  until,
+} from '../support/processes/processes.ts'
+import { statusOf, testnet } from '../support/processes/town.ts'
 
 const PASSPHRASE = 'the passphrase of the town'
 const OTHER = 'the passphrase of the safe'

@@ -12,9 +12,9 @@ import { build } from 'esbuild'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { psephosJson, requireBuild } from '../support/processes/processes.ts'
+import { anElectionOpenAtOnce, aTownHere } from '../support/processes/town.ts'
 import { ROOT } from '../support/source/source-files.ts'
-import { psephosJson, requireBuild } from './processes.ts'
-import { anElectionOpenAtOnce, aTownHere } from './town.ts'
 
 const run = promisify(execFile)
 const LIMIT = { timeout: MAX_WAIT_MS }

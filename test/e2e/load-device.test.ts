@@ -9,8 +9,8 @@ import type { AddressInfo, Server } from 'node:net'
 import { buffer } from 'node:stream/consumers'
 import { createSecureContext } from 'node:tls'
 import { SimulatedBrowser } from '../../apps/cli/load/device.ts'
-import { deviceOf } from '../bench/crowd/devices.ts'
 import { LOCAL_CERTIFICATE } from '../support/node/tls-server.ts'
+import { deviceOf } from '../tools/bench/crowd/devices.ts'
 
 const LARGE = randomBytes(200_000)
 

@@ -7,12 +7,12 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { OutcomeCounts, WindowFigures } from '../../apps/cli/load/recorder.ts'
 import type { PeerSubmitCounts } from '../../apps/cli/load/submit.ts'
-import { aTownWithPages, type PagesTown } from '../browser/town.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
-import { expectFailure, HERE, MAIN, psephos, psephosJson } from './processes.ts'
-import { aroundSuite } from './suite.ts'
-import { anElectionOpenAtOnce, type PreparedTownElection } from './town.ts'
+import { aTownWithPages, type PagesTown } from '../support/browser/town.ts'
+import { expectFailure, HERE, MAIN, psephos, psephosJson } from '../support/processes/processes.ts'
+import { aroundSuite } from '../support/processes/suite.ts'
+import { anElectionOpenAtOnce, type PreparedTownElection } from '../support/processes/town.ts'
 
 type Report = OutcomeCounts & {
   readonly ok: boolean

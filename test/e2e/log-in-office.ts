@@ -18,9 +18,14 @@ import {
   type IdentityProvider,
   logInByForm,
 } from '../support/enrolment/identity-provider.ts'
-import { officialRejections } from './official-tool.ts'
-import { type NodeProcess, type ProcessRun, psephosJson, spawnEnrolmentServer } from './processes.ts'
-import { DRAFT, type RunningTown } from './town.ts'
+import { officialRejections } from '../support/processes/official-tool.ts'
+import {
+  type NodeProcess,
+  type ProcessRun,
+  psephosJson,
+  spawnEnrolmentServer,
+} from '../support/processes/processes.ts'
+import { DRAFT, type RunningTown } from '../support/processes/town.ts'
 
 const DESKS: readonly number[] = [1, 2, 3]
 

@@ -10,6 +10,9 @@ import type { Entry } from '../../client/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import type { LoggedVoter } from '../support/enrolment/forbidden-in-logs.ts'
+import { reservePorts } from '../support/processes/ports.ts'
+import { type ProcessRun, psephos, psephosJson, requireBuild } from '../support/processes/processes.ts'
+import { aTownHere, skipToClosing, untilFrozen } from '../support/processes/town.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 import {
   aLogInOffice,
@@ -26,9 +29,6 @@ import {
   settled,
   signRoll,
 } from './log-in-office.ts'
-import { reservePorts } from './ports.ts'
-import { type ProcessRun, psephos, psephosJson, requireBuild } from './processes.ts'
-import { aTownHere, skipToClosing, untilFrozen } from './town.ts'
 
 const VOTERS: readonly string[] = ['ada', 'ben', 'cleo', 'dora']
 const TIMES: LogInTimes = { enrolled: 3600, exchange: [7200, 10_800], vote: [14_400, 18_000] }

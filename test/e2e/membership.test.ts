@@ -6,10 +6,17 @@ import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
 import { asResult } from '../../client/index.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
-import { decide } from './decide.ts'
-import { reservePorts } from './ports.ts'
-import { HERE, type NodeProcess, psephosJson, requireBuild, startNode, until } from './processes.ts'
-import { anElectionOpenAtOnce, aTownHere, statusOf } from './town.ts'
+import { decide } from '../support/processes/decide.ts'
+import { reservePorts } from '../support/processes/ports.ts'
+import {
+  HERE,
+  type NodeProcess,
+  psephosJson,
+  requireBuild,
+  startNode,
+  until,
+} from '../support/processes/processes.ts'
+import { anElectionOpenAtOnce, aTownHere, statusOf } from '../support/processes/town.ts'
 
 describe('institutions that join and leave', () => {
   before(requireBuild)

@@ -7,9 +7,9 @@ import { noticeBlocks } from '../../core/ledger/index.ts'
 import { encodeCard } from '../../node/index.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { anOffice } from '../support/node/founders.ts'
-import { reservePorts } from './ports.ts'
-import { psephos, psephosJson, until } from './processes.ts'
-import { aTownHere, type RunningTown } from './town.ts'
+import { reservePorts } from '../support/processes/ports.ts'
+import { psephos, psephosJson, until } from '../support/processes/processes.ts'
+import { aTownHere, type RunningTown } from '../support/processes/town.ts'
 
 interface Decisions {
   readonly decided: boolean

@@ -7,10 +7,18 @@ import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'no
 import { join } from 'node:path'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
-import { reservePorts } from './ports.ts'
-import { expectFailure, HERE, type NodeProcess, psephos, psephosJson, startNode, until } from './processes.ts'
-import { aroundSuite } from './suite.ts'
-import { anElectionOpenAtOnce, aTownHere, type RunningTown, statusOf } from './town.ts'
+import { reservePorts } from '../support/processes/ports.ts'
+import {
+  expectFailure,
+  HERE,
+  type NodeProcess,
+  psephos,
+  psephosJson,
+  startNode,
+  until,
+} from '../support/processes/processes.ts'
+import { aroundSuite } from '../support/processes/suite.ts'
+import { anElectionOpenAtOnce, aTownHere, type RunningTown, statusOf } from '../support/processes/town.ts'
 
 interface Head {
   readonly height: number

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { spawnSync } from 'node:child_process'
 import { ROOT } from '../../scripts/build/settings.ts'
-import { MAIN, requireBuild } from './processes.ts'
+import { MAIN, requireBuild } from '../support/processes/processes.ts'
 
 const env = {
   ...process.env,

@@ -10,7 +10,7 @@ import { parseLetterLink } from '../../client/index.ts'
 import { Voter } from '../../client/programs.ts'
 import { unwrap } from '../../core/base/index.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { isAlive, MAIN, requireBuild, until } from './processes.ts'
+import { isAlive, MAIN, requireBuild, until } from '../support/processes/processes.ts'
 
 interface OpenDemo {
   readonly ok: boolean

@@ -5,7 +5,7 @@ import { mkdtemp } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { expectFailure, psephos, psephosJson, requireBuild } from './processes.ts'
+import { expectFailure, psephos, psephosJson, requireBuild } from '../support/processes/processes.ts'
 import { type StaticResponse, type StaticSite, serveFolder } from './static-site.ts'
 
 interface Exported {

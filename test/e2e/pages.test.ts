@@ -9,13 +9,13 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { loadNote } from '../../node/home/notes.ts'
-import { aTownWithPages } from '../browser/town.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { aTownWithPages } from '../support/browser/town.ts'
+import { HERE, psephos, requireBuild, startNode, until } from '../support/processes/processes.ts'
+import { anElectionOpenAtOnce, skipToClosing, someOffices } from '../support/processes/town.ts'
 import { ROOT } from '../support/source/source-files.ts'
-import { HERE, psephos, requireBuild, startNode, until } from './processes.ts'
-import { anElectionOpenAtOnce, skipToClosing, someOffices } from './town.ts'
 
 const run = promisify(execFile)
 

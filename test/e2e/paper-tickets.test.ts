@@ -9,8 +9,16 @@ import { exchangeUuid } from '../../core/election/internal.ts'
 import type { ElectionRecord } from '../../core/ledger/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
-import { psephos, psephosJson, requireBuild } from './processes.ts'
-import { aTownHere, DRAFT, draft, publish, type RunningTown, skipToClosing, untilFrozen } from './town.ts'
+import { psephos, psephosJson, requireBuild } from '../support/processes/processes.ts'
+import {
+  aTownHere,
+  DRAFT,
+  draft,
+  publish,
+  type RunningTown,
+  skipToClosing,
+  untilFrozen,
+} from '../support/processes/town.ts'
 
 /** Waits until voting begins, or for the result. Fails if the election was abandoned, or is already over. */
 async function reaches(

@@ -11,9 +11,9 @@ import { buffer } from 'node:stream/consumers'
 import { Voter } from '../../client/programs.ts'
 import { type Fetch, webPath } from '../../network/index.ts'
 import * as limits from '../../node/web/limits.ts'
-import { anHourAgo, openAtPresent } from '../browser/past.ts'
-import { aTownWithTls, type PagesTown } from '../browser/town.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
+import { anHourAgo, openAtPresent } from '../support/browser/past.ts'
+import { aTownWithTls, type PagesTown } from '../support/browser/town.ts'
 import {
   cancelFrame,
   FRAME,
@@ -23,8 +23,8 @@ import {
   requestFrame,
 } from '../support/node/http2-frames.ts'
 import { LOCAL_CERTIFICATE } from '../support/node/tls-server.ts'
+import { MAIN, requireBuild, until } from '../support/processes/processes.ts'
 import { LINUX, skipWithout } from '../support/programs/needs.ts'
-import { MAIN, requireBuild, until } from './processes.ts'
 
 const SECONDS = Number(process.env.PSEPHOS_EXCESS_S ?? 0)
 const MAX_MEGABYTES = 500

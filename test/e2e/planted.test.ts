@@ -8,10 +8,10 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { readdir } from 'node:fs/promises'
 import { setTimeout as pause } from 'node:timers/promises'
-import { runPlanted } from '../simulator/planted/run.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { WITH_LOADER } from '../support/source/loader.ts'
 import { ROOT } from '../support/source/source-files.ts'
+import { runPlanted } from '../tools/simulate/planted/run.ts'
 
 describe('a planted bug', () => {
   it('is convicted by a checker that is there for it', () =>
@@ -32,7 +32,7 @@ describe('a planted bug', () => {
 
   it('leaves nothing behind when it is interrupted', () =>
     inTemporaryDirectory(async (directory) => {
-      const args = [WITH_LOADER, 'test/simulator/main.ts', '--planted', 'torn-end-is-damage']
+      const args = [WITH_LOADER, 'test/tools/simulate/main.ts', '--planted', 'torn-end-is-damage']
       const env = { ...process.env, TMPDIR: directory }
       const child = spawn(process.execPath, args, { cwd: ROOT, env, stdio: 'ignore' })
       const exit = once(child, 'exit')

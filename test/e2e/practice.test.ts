@@ -11,14 +11,14 @@ import { Voter } from '../../client/programs.ts'
 import { toHex, utf8 } from '../../core/base/index.ts'
 import { networkIdOf } from '../../core/ledger/index.ts'
 import { loadKey } from '../../node/keys/keys.ts'
-import { close, openDesk } from '../browser/desk/clerk.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { close, openDesk } from '../support/browser/clerk.ts'
 import { aBrowser, type DeskBrowser } from '../support/desk/desk.ts'
 import { aDraftAtTheDesk, formFields } from '../support/desk/desk-drafts.ts'
 import { previewList } from '../support/desk/lists.ts'
 import { settingsOf } from '../support/desk/mail-desk.ts'
 import { aMailServer } from '../support/office/mail-server.ts'
-import { requireBuild } from './processes.ts'
+import { requireBuild } from '../support/processes/processes.ts'
 
 function inPractice(browser: DeskBrowser): DeskBrowser {
   return {

@@ -7,9 +7,9 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { NEWEST_VERSION } from '../../core/ledger/index.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { decide } from './decide.ts'
-import { expectFailure, psephos, psephosJson, requireBuild, until } from './processes.ts'
-import { someOffices, statusOf, untilBlocksOrRest } from './town.ts'
+import { decide } from '../support/processes/decide.ts'
+import { expectFailure, psephos, psephosJson, requireBuild, until } from '../support/processes/processes.ts'
+import { someOffices, statusOf, untilBlocksOrRest } from '../support/processes/town.ts'
 
 /** Enough for two more commands before the effect. */
 const BLOCKS_FOR_COMMANDS = 20

@@ -7,11 +7,16 @@ import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs
 import { join } from 'node:path'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { commandsOf } from '../support/source/document-commands.ts'
-import { ROOT } from '../support/source/source-files.ts'
-import { decide } from './decide.ts'
-import { reservePorts } from './ports.ts'
-import { HERE, type NodeProcess, psephos, psephosJson, startProcess, until } from './processes.ts'
+import { decide } from '../support/processes/decide.ts'
+import { reservePorts } from '../support/processes/ports.ts'
+import {
+  HERE,
+  type NodeProcess,
+  psephos,
+  psephosJson,
+  startProcess,
+  until,
+} from '../support/processes/processes.ts'
 import {
   anElectionOpenAtOnce,
   aTownHere,
@@ -19,7 +24,9 @@ import {
   type RunningTown,
   skipToResult,
   statusOf,
-} from './town.ts'
+} from '../support/processes/town.ts'
+import { commandsOf } from '../support/source/document-commands.ts'
+import { ROOT } from '../support/source/source-files.ts'
 
 interface Printed {
   readonly ok: boolean

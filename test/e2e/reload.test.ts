@@ -4,9 +4,17 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { reservePorts } from './ports.ts'
-import { HERE, MAIN, type NodeProcess, psephosJson, requireBuild, startNode, until } from './processes.ts'
-import { testnet } from './town.ts'
+import { reservePorts } from '../support/processes/ports.ts'
+import {
+  HERE,
+  MAIN,
+  type NodeProcess,
+  psephosJson,
+  requireBuild,
+  startNode,
+  until,
+} from '../support/processes/processes.ts'
+import { testnet } from '../support/processes/town.ts'
 
 interface Status {
   readonly addresses: readonly string[]

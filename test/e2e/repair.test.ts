@@ -8,8 +8,16 @@ import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { expectFailure, HERE, psephos, psephosJson, requireBuild, startNode, until } from './processes.ts'
-import { aTownHere, type RunningTown, statusOf, untilBlocksOrRest } from './town.ts'
+import {
+  expectFailure,
+  HERE,
+  psephos,
+  psephosJson,
+  requireBuild,
+  startNode,
+  until,
+} from '../support/processes/processes.ts'
+import { aTownHere, type RunningTown, statusOf, untilBlocksOrRest } from '../support/processes/town.ts'
 
 const VICTIM = 3
 const OTHER = 0

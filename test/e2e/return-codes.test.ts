@@ -8,9 +8,9 @@ import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { succeeded } from '../support/desk/ballot-papers.ts'
 import { codesIn } from '../support/desk/spares.ts'
 import { CONTACT, rowsIn, YES_NO } from '../support/office/check-numbers.ts'
-import { runCommand } from '../unit/cli/command-line.ts'
-import { HERE, psephosJson, requireBuild, until } from './processes.ts'
-import { aStartedTown, draft, publish, someOffices } from './town.ts'
+import { runCommand } from '../support/processes/command-line.ts'
+import { HERE, psephosJson, requireBuild, until } from '../support/processes/processes.ts'
+import { aStartedTown, draft, publish, someOffices } from '../support/processes/town.ts'
 
 const COUNCIL = { question: 'Who?', answers: ['Ada', 'Bo', 'Cy'], blank: true, min: 0, max: 2 }
 

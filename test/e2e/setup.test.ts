@@ -7,8 +7,8 @@ import type { Custody } from '../../client/index.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { aBrowser, type DeskBrowser, PASSPHRASE } from '../support/desk/desk.ts'
 import { aDraftAtTheDesk } from '../support/desk/desk-drafts.ts'
-import { reservePorts } from './ports.ts'
-import { isAlive, MAIN, psephos, psephosJson, requireBuild, until } from './processes.ts'
+import { reservePorts } from '../support/processes/ports.ts'
+import { isAlive, MAIN, psephos, psephosJson, requireBuild, until } from '../support/processes/processes.ts'
 
 interface Institution
   extends Record<'home' | 'page' | 'network' | 'invitation' | 'cardFile' | 'check', string> {

@@ -8,12 +8,12 @@ import type { OperatorTask } from '../../node/health/operator-tasks.ts'
 import { saveNote } from '../../node/home/notes.ts'
 import { createLogger, openHome } from '../../node/index.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { aPerson, runCommand } from '../support/processes/command-line.ts'
+import { psephos, psephosJson, until } from '../support/processes/processes.ts'
+import { firingTasks, startPrometheus } from '../support/processes/prometheus.ts'
+import { aTownHere, someOffices, statusOf } from '../support/processes/town.ts'
 import { has } from '../support/programs/needs.ts'
 import { PROMETHEUS } from '../support/programs/prometheus.ts'
-import { aPerson, runCommand } from '../unit/cli/command-line.ts'
-import { psephos, psephosJson, until } from './processes.ts'
-import { firingTasks, startPrometheus } from './prometheus.ts'
-import { aTownHere, someOffices, statusOf } from './town.ts'
 
 const DAMAGE = { failed: { at: 0, isDamage: true, reason: 'block 7 is unreadable' } }
 

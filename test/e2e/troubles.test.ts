@@ -7,11 +7,11 @@ import type { OperatorTask } from '../../node/health/operator-tasks.ts'
 import type { Diagnostics } from '../../node/index.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { reservePorts } from '../support/processes/ports.ts'
+import { psephos, psephosJson, requireBuild, until } from '../support/processes/processes.ts'
+import { anElectionOpenAtOnce, draft, someOffices, statusOf } from '../support/processes/town.ts'
+import { occupy, startTroubledNode, withVisitors } from '../support/processes/troubled-node.ts'
 import { LINUX, skipWithout } from '../support/programs/needs.ts'
-import { reservePorts } from './ports.ts'
-import { psephos, psephosJson, requireBuild, until } from './processes.ts'
-import { anElectionOpenAtOnce, draft, someOffices, statusOf } from './town.ts'
-import { occupy, startTroubledNode, withVisitors } from './troubled-node.ts'
 
 const HOUR_MS = 3_600_000
 

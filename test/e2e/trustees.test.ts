@@ -12,8 +12,7 @@ import { readHome } from '../../node/index.ts'
 import { openLevelDatabase } from '../../storage/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
-import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
-import { officialRejections } from './official-tool.ts'
+import { officialRejections } from '../support/processes/official-tool.ts'
 import {
   expectFailure,
   HERE,
@@ -25,7 +24,7 @@ import {
   startTrustee,
   until,
   untilPrinted,
-} from './processes.ts'
+} from '../support/processes/processes.ts'
 import {
   aRoll,
   aTownHere,
@@ -39,7 +38,8 @@ import {
   statusOf,
   type TrusteeHome,
   untilFrozen,
-} from './town.ts'
+} from '../support/processes/town.ts'
+import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 
 const NAMES = ['City', 'Bar', 'Paper', 'Notary'] as const
 type Name = (typeof NAMES)[number]

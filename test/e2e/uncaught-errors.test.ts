@@ -10,8 +10,8 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { MAIN, psephosJson, requireBuild } from './processes.ts'
-import { testnet } from './town.ts'
+import { MAIN, psephosJson, requireBuild } from '../support/processes/processes.ts'
+import { testnet } from '../support/processes/town.ts'
 
 /** A defect for each signal, loaded into the daemon before its own code. */
 const DEFECTS = `

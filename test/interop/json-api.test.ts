@@ -38,7 +38,6 @@ import type {
 } from '../../node/web/api/chain-types.ts'
 import type { ApiFailure, ElectionDetails } from '../../node/web/api/types.ts'
 import { startWeb } from '../../node/web/index.ts'
-import { officialRejections } from '../e2e/official-tool.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { flipped } from '../support/client/certified-peers.ts'
 import { createClient } from '../support/client/client.ts'
@@ -55,9 +54,10 @@ import {
   nameOf,
 } from '../support/node/node-network.ts'
 import { assertDocumented } from '../support/node/openapi.ts'
+import { runCommand } from '../support/processes/command-line.ts'
+import { officialRejections } from '../support/processes/official-tool.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 import { ROOT } from '../support/source/source-files.ts'
-import { runCommand } from '../unit/cli/command-line.ts'
 
 const [YES, NO] = [[[1, 0]], [[0, 1]]]
 const PROGRAM = `

@@ -21,8 +21,6 @@ import {
   transactionsRoot,
 } from '../../core/ledger/index.ts'
 import { type CertifiedHead, encodeCertifiedBlock } from '../../network/index.ts'
-import { VerificationError } from '../plain-verifier/basics.ts'
-import { type PlainEvidence, verify } from '../plain-verifier/verify.ts'
 import { aCertifiedBlock, certify, flipped, sent } from '../support/client/certified-peers.ts'
 import { rehashed, unpack } from '../support/election/archive-files.ts'
 import { aFalseDecryption } from '../support/election/false-factors.ts'
@@ -52,6 +50,8 @@ import {
 } from '../support/ledger/plain-evidence.ts'
 import { aCountedElectionWithReturnCodes, returnKeyBy } from '../support/ledger/return-codes.ts'
 import { aClosedCount, workInTurn } from '../support/ledger/review-builders.ts'
+import { VerificationError } from '../support/plain-verifier/basics.ts'
+import { type PlainEvidence, verify } from '../support/plain-verifier/verify.ts'
 import { importsOf } from '../support/source/architecture-rules.ts'
 import { sourceFiles } from '../support/source/source-files.ts'
 import { aDeclaredElection, anOlderElection, LOT, PAPER } from './ended-elections.ts'
@@ -538,7 +538,7 @@ function itRefuses(falsifications: readonly Falsification[], held: () => HeldEle
 
 describe('the plain verifier', () => {
   it('imports only @noble/* and its own files', () => {
-    const specifiers = sourceFiles(['test/plain-verifier'])
+    const specifiers = sourceFiles(['test/support/plain-verifier'])
       .flatMap(importsOf)
       .map(({ specifier }) => specifier)
     assert.ok(specifiers.length > 0)

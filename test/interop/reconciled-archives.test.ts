@@ -1,7 +1,6 @@
 /** Shows sealed ballots, reversed strikes and voided results to the verifiers that are not the product's. */
 import { strict as assert } from 'node:assert'
 import type { Reconciliation } from '../../core/ledger/index.ts'
-import { verify } from '../plain-verifier/verify.ts'
 import { refusedByTool } from '../support/election/oracle.ts'
 import * as end from '../support/ledger/endings.ts'
 import { aChange, changeOffices } from '../support/ledger/governance-builders.ts'
@@ -15,6 +14,7 @@ import {
 } from '../support/ledger/ledger-builders.ts'
 import { type HeldElection, queryPeer, withRecord } from '../support/ledger/plain-evidence.ts'
 import { RECONCILED, type ReconciledElection, SEALED, UNSTRUCK } from '../support/ledger/reconciled.ts'
+import { verify } from '../support/plain-verifier/verify.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 
 function hold({ play }: ReconciledElection): Promise<HeldElection> {

@@ -1,7 +1,7 @@
 /** Simulated elections whose plans change, before the official tool and the plain verifier. */
 import { strict as assert } from 'node:assert'
-import { planOf } from '../simulator/elections/plan.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
+import { planOf } from '../tools/simulate/elections/plan.ts'
 import { judgeArchives } from './simulated-archives.ts'
 
 const PROFILE = 'thief@6'

@@ -1,12 +1,12 @@
 /** Gives the elections of a simulated run to the official tool and to the plain verifier. */
 import { statusOf } from '../../core/ledger/index.ts'
-import { verify } from '../plain-verifier/verify.ts'
-import { type ElectionRunOptions, runElection } from '../simulator/elections/run.ts'
-import { SAFE_VERSION } from '../simulator/elections/world/cast.ts'
-import { exchangesIn } from '../simulator/elections/world/contests.ts'
-import type { ElectionWorld } from '../simulator/elections/world/world.ts'
 import { refusedByTool } from '../support/election/oracle.ts'
 import { evidenceOf } from '../support/ledger/plain-evidence.ts'
+import { verify } from '../support/plain-verifier/verify.ts'
+import { type ElectionRunOptions, runElection } from '../tools/simulate/elections/run.ts'
+import { SAFE_VERSION } from '../tools/simulate/elections/world/cast.ts'
+import { exchangesIn } from '../tools/simulate/elections/world/contests.ts'
+import type { ElectionWorld } from '../tools/simulate/elections/world/world.ts'
 
 /** What the verifiers say of one archive. */
 export interface JudgedArchive {

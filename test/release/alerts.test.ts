@@ -5,9 +5,18 @@ import { join } from 'node:path'
 import { NEWEST_VERSION } from '../../core/ledger/index.ts'
 import type { OperatorTaskCode } from '../../node/health/operator-tasks.ts'
 import { saveNote } from '../../node/home/notes.ts'
-import { reservePorts } from '../e2e/ports.ts'
-import { HERE, type NodeProcess, psephosJson, requireBuild, startNode, until } from '../e2e/processes.ts'
-import { firingTasks, type Prometheus, startPrometheus } from '../e2e/prometheus.ts'
+import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { reservePorts } from '../support/processes/ports.ts'
+import {
+  HERE,
+  type NodeProcess,
+  psephosJson,
+  requireBuild,
+  startNode,
+  until,
+} from '../support/processes/processes.ts'
+import { firingTasks, type Prometheus, startPrometheus } from '../support/processes/prometheus.ts'
 import {
   anElectionOpenAtOnce,
   aStartedTown,
@@ -16,10 +25,13 @@ import {
   skipToClosing,
   someOffices,
   type TownOffices,
-} from '../e2e/town.ts'
-import { occupy, startTroubledNode, type TroubledNode, withVisitors } from '../e2e/troubled-node.ts'
-import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
-import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+} from '../support/processes/town.ts'
+import {
+  occupy,
+  startTroubledNode,
+  type TroubledNode,
+  withVisitors,
+} from '../support/processes/troubled-node.ts'
 import { LINUX, skipWithout } from '../support/programs/needs.ts'
 import { SERVER_CERTIFICATE, SERVER_KEY } from '../support/programs/pebble.ts'
 import { PROMETHEUS } from '../support/programs/prometheus.ts'

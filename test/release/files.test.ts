@@ -9,7 +9,7 @@ import { BILL, type BomComponent, manifestIn } from '../../scripts/build/package
 import { ROOT } from '../../scripts/build/settings.ts'
 import { canMakeDebianPackage } from '../../scripts/release/debian.ts'
 import { writeRelease } from '../../scripts/release/files.ts'
-import { requireBuild } from '../e2e/processes.ts'
+import { requireBuild } from '../support/processes/processes.ts'
 import { skipWithout } from '../support/programs/needs.ts'
 
 const { version } = manifestIn('.')

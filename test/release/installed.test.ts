@@ -9,9 +9,15 @@ import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Voter } from '../../client/programs.ts'
-import { psephosJson, until } from '../e2e/processes.ts'
-import { aStartedTown, type RunningTown, skipToClosing, skipToOpening, someOffices } from '../e2e/town.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
+import { psephosJson, until } from '../support/processes/processes.ts'
+import {
+  aStartedTown,
+  type RunningTown,
+  skipToClosing,
+  skipToOpening,
+  someOffices,
+} from '../support/processes/town.ts'
 import { compile, install, pack, run } from '../support/releases/package.ts'
 import { ROOT } from '../support/source/source-files.ts'
 

@@ -6,9 +6,9 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { brotliDecompressSync } from 'node:zlib'
-import { requireBuild } from '../e2e/processes.ts'
 import { MAX_BUILD_MS } from '../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { requireBuild } from '../support/processes/processes.ts'
 import { ROOT, SOURCE_FOLDERS } from '../support/source/source-files.ts'
 
 const BUILD = `

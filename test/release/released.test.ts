@@ -5,7 +5,9 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { MAIN, psephosJson, requireBuild } from '../e2e/processes.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
+import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
+import { MAIN, psephosJson, requireBuild } from '../support/processes/processes.ts'
 import {
   anElectionOpenAtOnce,
   aStartedTown,
@@ -14,9 +16,7 @@ import {
   type RunningTown,
   skipToClosing,
   someOffices,
-} from '../e2e/town.ts'
-import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
-import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
+} from '../support/processes/town.ts'
 import { requireReleased } from '../support/releases/released.ts'
 
 /** A client's program, and the only peers that it asks. */

@@ -1,14 +1,14 @@
 /**
  * This release in the town of `town/stories.ts`. It goes on with all files that an earlier release left there,
  * and every command and route answers with the fields, columns and metrics that it had in that release
- * (`test/fixtures/make-town.ts`).
+ * (`test/tools/pin/make-town.ts`).
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { MAIN, requireBuild } from '../e2e/processes.ts'
-import { missingParts } from '../promises/responses.ts'
 import { withShiftedClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { MAIN, requireBuild } from '../support/processes/processes.ts'
+import { missingParts } from '../support/promises/responses.ts'
 import { releasedFiles } from '../support/releases/old-database.ts'
 import { ReleaseStage, type StageObserver } from './town/stage.ts'
 import { STORIES, type TownRelease } from './town/stories.ts'
@@ -17,7 +17,7 @@ import { STORIES, type TownRelease } from './town/stories.ts'
 function play(release: TownRelease, half: 'before' | 'after'): Promise<void> {
   const story = STORIES[release]
   const promised: Readonly<Record<string, readonly string[]>> = JSON.parse(
-    readFileSync(new URL(`../promises/${release}-answers.json`, import.meta.url), 'utf8'),
+    readFileSync(new URL(`../fixtures/promises/${release}-answers.json`, import.meta.url), 'utf8'),
   )
   const missing = new Set<string>()
   const observe: StageObserver = (name, answer) => {

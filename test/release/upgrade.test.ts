@@ -4,12 +4,19 @@
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { officialRejections } from '../e2e/official-tool.ts'
-import { isAlive, MAIN, type NodeProcess, psephos, requireBuild, until } from '../e2e/processes.ts'
-import { statusOf, testnet } from '../e2e/town.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { atHour, type SetHour, withShiftedClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { officialRejections } from '../support/processes/official-tool.ts'
+import {
+  isAlive,
+  MAIN,
+  type NodeProcess,
+  psephos,
+  requireBuild,
+  until,
+} from '../support/processes/processes.ts'
+import { statusOf, testnet } from '../support/processes/town.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 import { requireReleased } from '../support/releases/released.ts'
 import { DRAFTS, HOME, letterOf, REGISTRAR, voting } from './town/plan.ts'

@@ -19,8 +19,8 @@ import { loadKey } from '../../node/keys/keys.ts'
 import { openGuards, openLevelDatabase } from '../../storage/index.ts'
 import { createManualClock } from '../support/basics/manual-clock.ts'
 import { createInlineVerifier } from '../support/node/inline-verifier.ts'
+import { runCommand } from '../support/processes/command-line.ts'
 import { releasedFiles } from '../support/releases/old-database.ts'
-import { runCommand } from './cli/command-line.ts'
 
 describe('what the released version wrote', () => {
   let directory: string

@@ -2,13 +2,13 @@
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import type { Page } from 'playwright-core'
+import { requireChromium, startChromium } from '../../support/browser/chromium.ts'
+import { openTab } from '../../support/browser/clerk.ts'
+import { axeViolations } from '../../support/browser/screen.ts'
 import { atADesk, PASSPHRASE } from '../../support/desk/desk.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { aDeskDraft } from '../../support/desk/registrar.ts'
 import { aPreparation, aRoll, extend, keyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
-import { requireChromium, startChromium } from '../chromium.ts'
-import { axeViolations } from '../vote/screen.ts'
-import { openTab } from './clerk.ts'
 
 const NAMES = [
   'Pia Rook',

@@ -8,13 +8,13 @@ import { writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
-import { requireBuild } from '../../e2e/processes.ts'
-import { saveHandover } from '../../rehearsals/steps.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { requireChromium, startChromium } from '../../support/browser/chromium.ts'
+import { aClerk, bringVoters, close, NAME, openDesk, publish, settle } from '../../support/browser/clerk.ts'
+import { aTownWithPages } from '../../support/browser/town.ts'
 import { anXlsx } from '../../support/office/workbooks.ts'
-import { requireChromium, startChromium } from '../chromium.ts'
-import { aTownWithPages } from '../town.ts'
-import { aClerk, bringVoters, close, NAME, openDesk, publish, settle } from './clerk.ts'
+import { requireBuild } from '../../support/processes/processes.ts'
+import { saveHandover } from '../../tools/rehearse/steps.ts'
 
 describe('a clerk at the desk', () => {
   before(function () {

@@ -3,12 +3,12 @@ import assert from 'node:assert/strict'
 import type { Page } from 'playwright-core'
 import { profileOf } from '../../../apps/desk/store/draft.ts'
 import { utf8 } from '../../../core/base/index.ts'
+import { requireChromium, startChromium } from '../../support/browser/chromium.ts'
+import { openTab } from '../../support/browser/clerk.ts'
+import { newViolationsOf } from '../../support/browser/kinds.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { anEditor } from '../../support/desk/draft-editor.ts'
 import { aDocument, aLogo, aPortrait } from '../../support/ledger/appearance.ts'
-import { requireChromium, startChromium } from '../chromium.ts'
-import { openTab } from './clerk.ts'
-import { newViolationsOf } from './kinds.ts'
 
 const NAMES = Array.from({ length: 30 }, (_, i) => `Candidate ${i + 1}`)
 

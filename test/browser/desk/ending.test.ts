@@ -4,8 +4,12 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { verifyDeclaration } from '../../../apps/office/output/report/declaration.ts'
 import { awaitsCount, hasResult } from '../../../core/ledger/index.ts'
-import { requireBuild } from '../../e2e/processes.ts'
-import { skipToClosing, skipToOpening } from '../../e2e/town.ts'
+import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
+import { requireChromium } from '../../support/browser/chromium.ts'
+import { answerOnPaper } from '../../support/browser/clerk.ts'
+import { axeViolations } from '../../support/browser/screen.ts'
+import { requireBuild } from '../../support/processes/processes.ts'
+import { skipToClosing, skipToOpening } from '../../support/processes/town.ts'
 import {
   countPaper,
   saved,
@@ -13,11 +17,7 @@ import {
   signTask,
   strikeFromFile,
   strikeTicked,
-} from '../../rehearsals/steps.ts'
-import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
-import { requireChromium } from '../chromium.ts'
-import { axeViolations } from '../vote/screen.ts'
-import { answerOnPaper } from './clerk.ts'
+} from '../../tools/rehearse/steps.ts'
 import { aPlainElection, CANDIDATES, VOTERS } from './plain-election.ts'
 import { bothSign, doTask, findDue, recordOnce, sitting, type TownScene, withScene } from './scene.ts'
 

@@ -3,9 +3,9 @@ import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
+import { startChromium } from '../../support/browser/chromium.ts'
 import { atADesk, type DeskBrowser, PASSPHRASE } from '../../support/desk/desk.ts'
 import { anXlsx } from '../../support/office/workbooks.ts'
-import { startChromium } from '../chromium.ts'
 import { press, tabTo } from '../vote/keyboard.ts'
 
 /** Opens the desk in a real browser, with the cookie of the other one. */

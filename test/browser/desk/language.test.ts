@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict'
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
+import { requireChromium, startChromium } from '../../support/browser/chromium.ts'
+import { openTab } from '../../support/browser/clerk.ts'
 import { atADesk } from '../../support/desk/desk.ts'
-import { requireChromium, startChromium } from '../chromium.ts'
-import { openTab } from './clerk.ts'
 
 describe('a clerk who changes the language', () => {
   before(function () {

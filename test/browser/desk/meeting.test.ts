@@ -1,7 +1,7 @@
-import { requireBuild } from '../../e2e/processes.ts'
-import { meeting } from '../../rehearsals/meeting.ts'
+import { requireChromium } from '../../support/browser/chromium.ts'
+import { requireBuild } from '../../support/processes/processes.ts'
 import { requireBeleniosTool } from '../../support/programs/belenios-tool.ts'
-import { requireChromium } from '../chromium.ts'
+import { meeting } from '../../tools/rehearse/meeting.ts'
 
 describe('a meeting by clicks', () => {
   it('takes a reworded motion and a choice of persons to their verdicts in the hall', async function () {

@@ -1,5 +1,5 @@
 /**
- * Every page of the desk, in the states that the tests of `test/unit/desk` pass: axe finds no fault, and the
+ * Every page of the desk, in the states that the tests of `test/integration/desk` pass: axe finds no fault, and the
  * page is no wider than a telephone. So a new page is checked as soon as it has a test.
  * (`test/support/desk/desk.ts` has checked the HTML already.) The longest pages are also opened in all other
  * languages, and axe checks the texts of one of them there.
@@ -14,12 +14,12 @@ import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { isAsset, readAsset } from '../../../apps/desk/assets.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { requireChromium, startChromium } from '../chromium.ts'
-import { axeViolations } from '../vote/screen.ts'
-import { type SavedPage, savedIn } from './kinds.ts'
+import { requireChromium, startChromium } from '../../support/browser/chromium.ts'
+import { type SavedPage, savedIn } from '../../support/browser/kinds.ts'
+import { axeViolations } from '../../support/browser/screen.ts'
 
 const MOCHA = join(import.meta.dirname, '../../../node_modules/mocha/bin/mocha.js')
-const TESTS = 'test/unit/desk/**/*.test.ts'
+const TESTS = 'test/integration/desk/**/*.test.ts'
 
 /** Pages that are opened in each other language. */
 const LONGEST = 6

@@ -1,8 +1,15 @@
 /** Two clerks prepare an election with one question and five voters. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { compareAndSign, printLetters, saveHandover } from '../../rehearsals/steps.ts'
-import { type BrowserClerk, bringVoters, continueTo, dayIn, importList, typeTime } from './clerk.ts'
+import {
+  type BrowserClerk,
+  bringVoters,
+  continueTo,
+  dayIn,
+  importList,
+  typeTime,
+} from '../../support/browser/clerk.ts'
+import { compareAndSign, printLetters, saveHandover } from '../../tools/rehearse/steps.ts'
 import { findDue, NAME, type TownScene } from './scene.ts'
 
 export const CANDIDATES = ['Katherine Voss', 'Omar Haddad', 'Mei Tanaka'] as const

@@ -1,7 +1,7 @@
 /** Checks the screens of a story as the browser draws them, and can save pictures of them. */
 import { basename, join } from 'node:path'
 import { errors, type Page, type Request } from 'playwright-core'
-import { axeViolations } from '../vote/screen.ts'
+import { axeViolations } from '../../support/browser/screen.ts'
 
 const COMPUTER = { width: 1366, height: 768 }
 export const TELEPHONE = { width: 375, height: 667 }

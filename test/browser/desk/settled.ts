@@ -7,8 +7,8 @@ import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { publicKeyOf, sha256 } from '../../../core/crypto/index.ts'
 import { loadKey } from '../../../node/keys/keys.ts'
 import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
-import type { PagesTown } from '../town.ts'
-import { close, openDesk, PASSPHRASE } from './clerk.ts'
+import { close, openDesk, PASSPHRASE } from '../../support/browser/clerk.ts'
+import type { PagesTown } from '../../support/browser/town.ts'
 
 export type SettledDesk = Pick<RunningDesk, 'url' | 'stop'>
 type Start = (options: { readonly folder: string }) => Promise<SettledDesk>

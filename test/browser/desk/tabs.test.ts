@@ -5,12 +5,12 @@ import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { startDesk } from '../../../apps/desk/index.ts'
 import { elections } from '../../../core/ledger/state/state.ts'
+import { requireChromium, startChromium } from '../../support/browser/chromium.ts'
+import { openTab } from '../../support/browser/clerk.ts'
+import { newViolationsOf } from '../../support/browser/kinds.ts'
 import { aBrowser, atADesk, PASSPHRASE } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { recordOf } from '../../support/ledger/ledger-builders.ts'
-import { requireChromium, startChromium } from '../chromium.ts'
-import { openTab } from './clerk.ts'
-import { newViolationsOf } from './kinds.ts'
 
 const press = (page: Page, name: string | RegExp): Promise<void> =>
   page.getByRole('button', { name }).first().click()

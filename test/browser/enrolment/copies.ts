@@ -1,9 +1,9 @@
 /** The last step of enrolling, in which a voter copies the key, and the loss of the browser's data. */
 import assert from 'node:assert/strict'
 import type { Page } from 'playwright-core'
-import { until } from '../../e2e/processes.ts'
+import { atHeading } from '../../support/browser/screen.ts'
+import { until } from '../../support/processes/processes.ts'
 import { codesOf } from '../scanner.ts'
-import { atHeading } from '../vote/screen.ts'
 import { savedWith } from '../vote/stage.ts'
 
 export const LAST_STEP = 'Last step: keep a copy of your key'

@@ -11,19 +11,19 @@ import type { HandedTicket } from '../../../client/index.ts'
 import { fromHex } from '../../../core/base/index.ts'
 import { publicCredentialsJson } from '../../../core/election/index.ts'
 import { loadKey } from '../../../node/keys/keys.ts'
-import { psephosJson, requireBuild, until } from '../../e2e/processes.ts'
-import { DRAFT, draft, publish } from '../../e2e/town.ts'
 import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
+import { startChromium } from '../../support/browser/chromium.ts'
+import { type SkipPagesTo, skippingPages } from '../../support/browser/clock.ts'
+import { aTownWithPages, freePorts, type PagesTown } from '../../support/browser/town.ts'
 import { anEnrolmentServer, type TestEnrolmentServer } from '../../support/enrolment/enrolment-server.ts'
 import {
   anIdentityProvider,
   type IdentityProvider,
   type ProviderAccounts,
 } from '../../support/enrolment/identity-provider.ts'
-import { startChromium } from '../chromium.ts'
-import { type SkipPagesTo, skippingPages } from '../clock.ts'
+import { psephosJson, requireBuild, until } from '../../support/processes/processes.ts'
+import { DRAFT, draft, publish } from '../../support/processes/town.ts'
 import { aroundTests } from '../suite.ts'
-import { aTownWithPages, freePorts, type PagesTown } from '../town.ts'
 
 /**
  * Names of people at the provider. `eve` is not on the list of voters, and two voters share the address of

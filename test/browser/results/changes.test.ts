@@ -2,7 +2,8 @@
 import assert from 'node:assert/strict'
 import type { Browser, Page } from 'playwright-core'
 import { companionOf, memberUuid } from '../../../core/ledger/index.ts'
-import { requireBuild } from '../../e2e/processes.ts'
+import { requireChromium, startChromium } from '../../support/browser/chromium.ts'
+import { assertEveryLanguage } from '../../support/browser/screen.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'
 import {
   aClosedMayor,
@@ -36,8 +37,7 @@ import {
   recordOf,
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
-import { requireChromium, startChromium } from '../chromium.ts'
-import { assertEveryLanguage } from '../vote/screen.ts'
+import { requireBuild } from '../../support/processes/processes.ts'
 import { aBrowser } from '../vote/stage.ts'
 import { servePages } from './chain-site.ts'
 import { unfoldAll } from './unfold.ts'

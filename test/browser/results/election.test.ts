@@ -7,21 +7,21 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { auditArchive } from '../../../core/election/index.ts'
-import { psephosJson } from '../../e2e/processes.ts'
+import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
+import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
+import { startChromium } from '../../support/browser/chromium.ts'
+import { aContext, type SkipPagesTo, skippingPages } from '../../support/browser/clock.ts'
+import { assertEveryLanguage, assertTree } from '../../support/browser/screen.ts'
+import { aTownWithPages, type PagesTown } from '../../support/browser/town.ts'
+import { psephosJson } from '../../support/processes/processes.ts'
 import {
   anElectionOpenAtOnce,
   DRAFT,
   draft,
   type PreparedTownElection,
   skipToClosing,
-} from '../../e2e/town.ts'
-import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
-import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
-import { startChromium } from '../chromium.ts'
-import { aContext, type SkipPagesTo, skippingPages } from '../clock.ts'
+} from '../../support/processes/town.ts'
 import { aroundTests } from '../suite.ts'
-import { aTownWithPages, type PagesTown } from '../town.ts'
-import { assertEveryLanguage, assertTree } from '../vote/screen.ts'
 import { unfoldAll } from './unfold.ts'
 
 /** Drafts a poll over two electorates, and returns its id. */

@@ -4,6 +4,7 @@
  */
 import assert from 'node:assert/strict'
 import type { Browser, Page } from 'playwright-core'
+import { requireChromium, startChromium } from '../../support/browser/chromium.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'
 import { aWebPeer, type WebPeer } from '../../support/client/web-peers.ts'
 import {
@@ -14,7 +15,6 @@ import {
   type TestExchanges,
 } from '../../support/ledger/exchanges.ts'
 import { aChain, aGenesis } from '../../support/ledger/ledger-builders.ts'
-import { requireChromium, startChromium } from '../chromium.ts'
 import type { LoopbackSite } from '../site.ts'
 import { servePages } from './chain-site.ts'
 

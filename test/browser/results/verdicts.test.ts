@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import type { Browser, Page } from 'playwright-core'
+import { requireChromium, startChromium } from '../../support/browser/chromium.ts'
+import { assertEveryLanguage } from '../../support/browser/screen.ts'
 import { archiveOf, type PeerView, viewOf } from '../../support/client/certified-peers.ts'
 import { aWebPeer, type WebPeer } from '../../support/client/web-peers.ts'
 import {
@@ -12,9 +14,7 @@ import {
   RULED_QUESTIONS,
 } from '../../support/ledger/companions.ts'
 import { extend } from '../../support/ledger/ledger-builders.ts'
-import { requireChromium, startChromium } from '../chromium.ts'
 import type { LoopbackSite } from '../site.ts'
-import { assertEveryLanguage } from '../vote/screen.ts'
 import { servePages } from './chain-site.ts'
 import { serveOffline } from './offline-site.ts'
 import { unfoldAll } from './unfold.ts'

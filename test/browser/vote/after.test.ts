@@ -5,7 +5,7 @@ import type { Page } from 'playwright-core'
 import { verifyChallenge } from '../../../client/index.ts'
 import { Voter } from '../../../client/programs.ts'
 import { unwrap } from '../../../core/base/index.ts'
-import { assertScreen, atHeading } from './screen.ts'
+import { assertScreen, atHeading } from '../../support/browser/screen.ts'
 import { aBrowser, onStage, savedWith, toCheck, type VoteStage } from './stage.ts'
 
 const CAST = { name: 'Cast my ballot' }

@@ -1,6 +1,7 @@
 /** Changed plans and a meeting, on a telephone. Peers answer from the test's chain. */
 import assert from 'node:assert/strict'
 import type { Page } from 'playwright-core'
+import { assertVotersScreen, atHeading } from '../../support/browser/screen.ts'
 import { aClosedMayor, aFailedCount, countMayor, declareMayor } from '../../support/client/declared.ts'
 import {
   ADA,
@@ -20,7 +21,6 @@ import { RULED_QUESTIONS } from '../../support/ledger/companions.ts'
 import { releaseAndCount } from '../../support/ledger/endings.ts'
 import { aChainOfVersion, closeElection, extend } from '../../support/ledger/ledger-builders.ts'
 import { chooseYes, onTestChains, press, sees, start, textOf } from './on-chain.ts'
-import { assertVotersScreen, atHeading } from './screen.ts'
 
 const REASON = 'The reason: The board has decided so'
 const RULES = 'Rules and security of this vote'

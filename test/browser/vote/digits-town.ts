@@ -5,12 +5,12 @@
 import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { psephos, psephosJson, requireBuild, until } from '../../e2e/processes.ts'
-import { draft } from '../../e2e/town.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
-import type { LyingProxy } from '../liar.ts'
-import { aTownWithLiar, type PagesTown } from '../town.ts'
+import type { LyingProxy } from '../../support/browser/liar.ts'
+import { aTownWithLiar, type PagesTown } from '../../support/browser/town.ts'
+import { psephos, psephosJson, requireBuild, until } from '../../support/processes/processes.ts'
+import { draft } from '../../support/processes/town.ts'
 
 /** A voter's letter, as it is printed. */
 export interface DigitsLetter {

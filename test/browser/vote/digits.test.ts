@@ -6,9 +6,10 @@ import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { DIGITS_WAIT_MS } from '../../../apps/pages/vote/return-codes/digits.ts'
 import { asResult } from '../../../client/index.ts'
-import { psephos, psephosJson, until } from '../../e2e/processes.ts'
-import { DRAFT } from '../../e2e/town.ts'
-import { startChromium } from '../chromium.ts'
+import { startChromium } from '../../support/browser/chromium.ts'
+import { assertVotersScreen, atHeading } from '../../support/browser/screen.ts'
+import { psephos, psephosJson, until } from '../../support/processes/processes.ts'
+import { DRAFT } from '../../support/processes/town.ts'
 import { aroundTests } from '../suite.ts'
 import { CLUB, LETTER } from './club.ts'
 import {
@@ -18,7 +19,6 @@ import {
   ENVELOPES,
   withDigitsTown,
 } from './digits-town.ts'
-import { assertVotersScreen, atHeading } from './screen.ts'
 import { aBrowser, savedWith } from './stage.ts'
 import { serveTrial } from './trial-site.ts'
 

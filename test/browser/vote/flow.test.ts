@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict'
 import { verifyReceipt } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
+import { assertScreen, assertVotersScreen, atHeading } from '../../support/browser/screen.ts'
 import { press, tabTo } from './keyboard.ts'
-import { assertScreen, assertVotersScreen, atHeading } from './screen.ts'
 import { aBrowser, onStage, savedWith, toCheck, type VoteStage } from './stage.ts'
 
 describe("the voters' page", () => {

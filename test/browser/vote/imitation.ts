@@ -1,6 +1,6 @@
 /** Checks a load test's imitation of a vote that a real page has cast before. */
 import assert from 'node:assert/strict'
-import type { CrowdRequest } from '../../bench/crowd/browser.ts'
+import type { CrowdRequest } from '../../tools/bench/crowd/browser.ts'
 
 /**
  * Checks that the network has the ballot. If an answer is slow, `PageSession` sends the ballot again. It then

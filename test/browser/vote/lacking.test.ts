@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict'
 import type { Browser } from 'playwright-core'
 import { LANGUAGES } from '../../../apps/locales/index.ts'
-import { startChromium } from '../chromium.ts'
+import { startChromium } from '../../support/browser/chromium.ts'
+import { atHeading } from '../../support/browser/screen.ts'
 import { INDEXED_DB, LOCKDOWN, takeAway } from '../lockdown.ts'
-import { atHeading } from './screen.ts'
 import { aBrowser, onStage, toCheck, type VoteStage } from './stage.ts'
 
 describe('a browser that lacks functions', () => {

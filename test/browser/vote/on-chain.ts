@@ -1,12 +1,12 @@
 /** The voters' page on a telephone, with peers that answer from a test's chain. */
 import assert from 'node:assert/strict'
 import type { Browser, Page } from 'playwright-core'
-import { requireBuild } from '../../e2e/processes.ts'
+import { requireChromium, startChromium } from '../../support/browser/chromium.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'
 import { including } from '../../support/client/voters-with-codes.ts'
 import { aWebPeer } from '../../support/client/web-peers.ts'
 import { aChain, type TestChain } from '../../support/ledger/ledger-builders.ts'
-import { requireChromium, startChromium } from '../chromium.ts'
+import { requireBuild } from '../../support/processes/processes.ts'
 import { servePages } from '../results/chain-site.ts'
 import { aBrowser } from './stage.ts'
 

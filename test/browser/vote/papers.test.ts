@@ -5,6 +5,7 @@ import { IDLE_MS } from '../../../apps/pages/vote/series/guide.ts'
 import { CAST_TIMEOUT_MS, splitReceipts, verifyChallenge, verifyReceipt } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { memberUuid } from '../../../core/ledger/index.ts'
+import { assertVotersScreen, atHeading } from '../../support/browser/screen.ts'
 import {
   ADA,
   aVoterOn,
@@ -16,7 +17,6 @@ import {
 } from '../../support/client/voters-with-codes.ts'
 import { recordOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
 import { chooseYes, onTestChains, press, sees, start, textOf } from './on-chain.ts'
-import { assertVotersScreen, atHeading } from './screen.ts'
 import { savedWith } from './stage.ts'
 
 const PARTLY = 'Only some of your ballots have arrived'

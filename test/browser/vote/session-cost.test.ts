@@ -10,20 +10,20 @@ import { join } from 'node:path'
 import type { Browser } from 'playwright-core'
 import type { Language } from '../../../apps/locales/index.ts'
 import { networkIdOf } from '../../../core/ledger/index.ts'
-import { NotingDevice } from '../../bench/crowd/bare.ts'
+import { anHourAgo, openAtPresent } from '../../support/browser/past.ts'
+import { freePorts } from '../../support/browser/town.ts'
+import { HERE } from '../../support/processes/processes.ts'
+import { aStartedTown, DRAFT, someOffices } from '../../support/processes/town.ts'
+import { NotingDevice } from '../../tools/bench/crowd/bare.ts'
 import {
   ballotIn,
   type CrowdRequest,
   requestsOfVote,
   startTrustingChromium,
-} from '../../bench/crowd/browser.ts'
-import { deviceOf, TLS_FILES } from '../../bench/crowd/devices.ts'
-import { filesIn, wholeVisit } from '../../bench/crowd/whole-visit.ts'
-import { HERE } from '../../e2e/processes.ts'
-import { aStartedTown, DRAFT, someOffices } from '../../e2e/town.ts'
-import { anHourAgo, openAtPresent } from '../past.ts'
+} from '../../tools/bench/crowd/browser.ts'
+import { deviceOf, TLS_FILES } from '../../tools/bench/crowd/devices.ts'
+import { filesIn, wholeVisit } from '../../tools/bench/crowd/whole-visit.ts'
 import { aroundTests } from '../suite.ts'
-import { freePorts } from '../town.ts'
 import { assertAlreadyCast } from './imitation.ts'
 
 /** Maximum bytes that the node sends for a visit in English, and for the texts of another language. */

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import type { Page } from 'playwright-core'
 import { letterLink } from '../../../client/index.ts'
-import { atHeading } from './screen.ts'
+import { atHeading } from '../../support/browser/screen.ts'
 import { aBrowser, onStage, toCheck, type VoteStage } from './stage.ts'
 
 const START = { name: 'Start', exact: true }

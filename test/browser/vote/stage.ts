@@ -9,6 +9,12 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core'
 import { letterLink } from '../../../client/index.ts'
+import type { SkipTo } from '../../support/basics/shifted-clock.ts'
+import { startChromium } from '../../support/browser/chromium.ts'
+import { aContext } from '../../support/browser/clock.ts'
+import { anHourAgo, openAtPresent } from '../../support/browser/past.ts'
+import { assertScreen, atHeading } from '../../support/browser/screen.ts'
+import { aTownWithPages, type PagesTown } from '../../support/browser/town.ts'
 import {
   anAbandonedElection,
   aRoll,
@@ -16,14 +22,8 @@ import {
   draft,
   type PreparedTownElection,
   untilFrozen,
-} from '../../e2e/town.ts'
-import type { SkipTo } from '../../support/basics/shifted-clock.ts'
-import { startChromium } from '../chromium.ts'
-import { aContext } from '../clock.ts'
-import { anHourAgo, openAtPresent } from '../past.ts'
+} from '../../support/processes/town.ts'
 import { aroundTests } from '../suite.ts'
-import { aTownWithPages, type PagesTown } from '../town.ts'
-import { assertScreen, atHeading } from './screen.ts'
 
 /** What the tests vote in, and with. */
 export interface VoteStage {

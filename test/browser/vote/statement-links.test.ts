@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net'
 import { build } from 'esbuild'
 import { chromium } from 'playwright-core'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
-import { findChromium, requireChromium } from '../chromium.ts'
+import { findChromium, requireChromium } from '../../support/browser/chromium.ts'
 
 /** Returns a script that draws one answer with this statement. */
 async function scriptFor(statement: string): Promise<string> {

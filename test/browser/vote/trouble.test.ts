@@ -3,11 +3,11 @@ import assert from 'node:assert/strict'
 import type { Page } from 'playwright-core'
 import { asResult, verifyReceipt } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
-import { skipToResult } from '../../e2e/town.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
-import { skippingPages } from '../clock.ts'
+import { skippingPages } from '../../support/browser/clock.ts'
+import { assertScreen, assertTree, assertVotersScreen, atHeading } from '../../support/browser/screen.ts'
+import { skipToResult } from '../../support/processes/town.ts'
 import { press, tabTo } from './keyboard.ts'
-import { assertScreen, assertTree, assertVotersScreen, atHeading } from './screen.ts'
 import {
   aBrowser,
   aLateVoter,

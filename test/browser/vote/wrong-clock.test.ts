@@ -1,16 +1,16 @@
 /** The pages on a device whose clock is wrong. Peers answer from the test's chain. */
 import assert from 'node:assert/strict'
 import type { Browser, Page } from 'playwright-core'
-import { requireBuild } from '../../e2e/processes.ts'
+import { requireChromium, startChromium } from '../../support/browser/chromium.ts'
+import { shiftNow } from '../../support/browser/clock.ts'
+import { atHeading } from '../../support/browser/screen.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'
 import { aLongElection } from '../../support/client/long-election.ts'
 import { ADA, aMeetingWithCodes, change, including } from '../../support/client/voters-with-codes.ts'
 import { aWebPeer } from '../../support/client/web-peers.ts'
 import { aChain, type TestChain } from '../../support/ledger/ledger-builders.ts'
-import { requireChromium, startChromium } from '../chromium.ts'
-import { shiftNow } from '../clock.ts'
+import { requireBuild } from '../../support/processes/processes.ts'
 import { servePages } from '../results/chain-site.ts'
-import { atHeading } from './screen.ts'
 import { aBrowser } from './stage.ts'
 
 const MINUTE_MS = 60_000

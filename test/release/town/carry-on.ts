@@ -1,9 +1,9 @@
 /** Opens everything that `prepare.ts` left, and leads all elections of the town to their results. */
 import { strict as assert } from 'node:assert'
 import { readdirSync } from 'node:fs'
-import { until } from '../../e2e/processes.ts'
 import type { SetHour } from '../../support/basics/shifted-clock.ts'
 import type { DeskBrowser } from '../../support/desk/desk.ts'
+import { until } from '../../support/processes/processes.ts'
 import { ANSWERS, addressOf, HOME, letterOf, REGISTRAR, START_NOTARY, type TownIds, voting } from './plan.ts'
 import { theDesk, theProvider, untilReady } from './prepare.ts'
 import type { ReleaseStage } from './stage.ts'

@@ -2,7 +2,6 @@
 
 import { strict as assert } from 'node:assert'
 import { mkdirSync, readFileSync } from 'node:fs'
-import { psephos, until } from '../../e2e/processes.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { atHour, type SetHour } from '../../support/basics/shifted-clock.ts'
 import { aBrowser, type DeskBrowser } from '../../support/desk/desk.ts'
@@ -14,6 +13,7 @@ import {
   type IdentityProvider,
   logInByForm,
 } from '../../support/enrolment/identity-provider.ts'
+import { psephos, until } from '../../support/processes/processes.ts'
 import {
   ANSWERS,
   addressOf,

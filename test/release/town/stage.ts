@@ -6,8 +6,15 @@ import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ElectionStatus } from '../../../core/ledger/index.ts'
-import { HERE, MAIN, type NodeProcess, psephosJson, startProcess, until } from '../../e2e/processes.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
+import {
+  HERE,
+  MAIN,
+  type NodeProcess,
+  psephosJson,
+  startProcess,
+  until,
+} from '../../support/processes/processes.ts'
 
 /** Gets the name of a command or a route, and its answer: an object for JSON, otherwise the text. */
 export type StageObserver = (name: string, answer: unknown) => void

@@ -1,7 +1,7 @@
 /** A neighbouring village begins alone with `psephos setup`, and invites a clerk and a school. */
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { until } from '../../e2e/processes.ts'
+import { until } from '../../support/processes/processes.ts'
 import { PASSPHRASE, PORTS } from './plan.ts'
 import { theDesk } from './prepare.ts'
 import type { ReleaseStage } from './stage.ts'

@@ -1,7 +1,7 @@
 /**
  * A wall clock that a test shares with all its processes and can set forward. Elections can then last for
  * hours, so no command is late on a slow machine, and the test never has to wait. A jump is a standstill
- * for the network, so reach a closing with `skipToClosing` of `test/e2e/town.ts`.
+ * for the network, so reach a closing with `skipToClosing` of `test/support/processes/town.ts`.
  */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'

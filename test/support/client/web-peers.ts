@@ -80,7 +80,7 @@ export interface PeersOfCommands {
 
 /**
  * Starts the peers that commands ask in most unit tests. HTTP takes less processor time than libp2p, which
- * commands use in `test/e2e` and in `test/unit/cli/voter-commands.test.ts`.
+ * commands use in `test/e2e` and in `test/integration/cli/voter-commands.test.ts`.
  */
 export async function peersOfCommands(
   networkId: Uint8Array,

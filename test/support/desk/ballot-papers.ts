@@ -6,7 +6,6 @@ import { saveOfficeKey } from '../../../apps/office/signing/keys.ts'
 import { isoTime, unwrap } from '../../../core/base/index.ts'
 import { createBallot, credentialSecret } from '../../../core/election/index.ts'
 import { type ElectionRecord, memberUuid } from '../../../core/ledger/index.ts'
-import { type CommandRun, runCommand } from '../../unit/cli/command-line.ts'
 import {
   aDecryption,
   aPreparation,
@@ -20,6 +19,7 @@ import {
   recordOf,
   seededRandom,
 } from '../ledger/ledger-builders.ts'
+import { type CommandRun, runCommand } from '../processes/command-line.ts'
 import { atADesk, type DeskScene, type DeskSceneOptions } from './desk.ts'
 
 export const WARD_LIST = 'Name,Number,Ward\nAda,11,1\nAda,12,2\nBen,13,1\nCy,14,2\nDora,15,2\n'

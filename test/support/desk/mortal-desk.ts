@@ -4,7 +4,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
-import { MAIN } from '../../e2e/processes.ts'
+import { MAIN } from '../processes/processes.ts'
 import type { DeskSceneOptions } from './desk.ts'
 
 const MORTAL = fileURLToPath(new URL('mortal-process.mjs', import.meta.url))

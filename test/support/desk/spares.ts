@@ -4,7 +4,6 @@ import { dirname, join } from 'node:path'
 import { isoTime, unwrap } from '../../../core/base/index.ts'
 import { createBallot, credentialSecret } from '../../../core/election/index.ts'
 import { type ElectionRecord, provisionsOf } from '../../../core/ledger/index.ts'
-import { type CommandRun, runCommand } from '../../unit/cli/command-line.ts'
 import {
   beleniosOf,
   cast,
@@ -13,6 +12,7 @@ import {
   recordOf,
   seededRandom,
 } from '../ledger/ledger-builders.ts'
+import { type CommandRun, runCommand } from '../processes/command-line.ts'
 import { openPapers, type PapersScene, succeeded, withPapers } from './ballot-papers.ts'
 import type { DeskSceneOptions } from './desk.ts'
 

@@ -9,11 +9,11 @@ import { freePorts } from '../../../apps/cli/ports.ts'
 import type { Entry } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { genesisFile } from '../../../core/ledger/index.ts'
-import { type CommandRun, runCommand } from '../../unit/cli/command-line.ts'
 import { inTemporaryDirectory } from '../basics/temporary-directory.ts'
 import { viewOf } from '../client/certified-peers.ts'
 import { aWebPeer } from '../client/web-peers.ts'
 import { aChain, aDraft, aGenesis, extend, keyOf, privateKeyOf, signed } from '../ledger/ledger-builders.ts'
+import { type CommandRun, runCommand } from '../processes/command-line.ts'
 import {
   anIdentityProvider,
   CLIENT_SECRET,

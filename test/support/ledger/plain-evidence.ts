@@ -22,9 +22,9 @@ import {
   encodeLightRequest,
   type Protocol,
 } from '../../../network/index.ts'
-import type { PlainEvidence } from '../../plain-verifier/verify.ts'
 import { aHub, aPeer, certify, sent, viewOf } from '../client/certified-peers.ts'
 import { type LooseFile, pack, rechained } from '../election/archive-files.ts'
+import type { PlainEvidence } from '../plain-verifier/verify.ts'
 import { aChange, aMotionFor, anAcceptance, anApproval } from './governance-builders.ts'
 import {
   aBallot,

@@ -4,7 +4,7 @@
  */
 import { connect, createServer, type Socket } from 'node:net'
 import { createLibp2pTransport, type Topic, type Transport } from '../../../network/index.ts'
-import { eventually } from '../../contract/transport-suite.ts'
+import { eventually } from '../contract/transport-suite.ts'
 
 export interface WatchedPair {
   readonly author: Transport

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Question } from '../../../core/election/index.ts'
-import { runCommand } from '../../unit/cli/command-line.ts'
+import { runCommand } from '../processes/command-line.ts'
 
 export const YES_NO: Question = {
   question: 'Shall the bridge be built?',

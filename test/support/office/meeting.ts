@@ -13,7 +13,6 @@ import {
   rollEntries,
 } from '../../../core/election/index.ts'
 import { checkTransaction, closingOf, type ElectionRecord, memberUuid } from '../../../core/ledger/index.ts'
-import { type CommandRun, runCommand } from '../../unit/cli/command-line.ts'
 import { type ChainCommands, withChainCommands } from '../client/chain-commands.ts'
 import { aCouncil, saveCouncilFiles } from '../ledger/appearance.ts'
 import { aCeremonyRun } from '../ledger/ceremony-builders.ts'
@@ -29,6 +28,7 @@ import {
   signed,
   type TestChain,
 } from '../ledger/ledger-builders.ts'
+import { type CommandRun, runCommand } from '../processes/command-line.ts'
 
 /** The members 0 to 3 have these weights, and the last code is a spare. */
 const WEIGHTS = [1, 1, 1, 2, 1]

@@ -1,8 +1,8 @@
 /** Runs the commands of an administrator and of registrars against a chain in memory. */
 import { strict as assert } from 'node:assert'
-import type { CommandRun } from '../../unit/cli/command-line.ts'
 import { type ChainCommands, withChainCommands } from '../client/chain-commands.ts'
 import { aChain, type TestChain } from '../ledger/ledger-builders.ts'
+import type { CommandRun } from '../processes/command-line.ts'
 
 type Seat = 1 | 2 | 3 | 4
 

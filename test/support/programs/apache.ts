@@ -8,7 +8,7 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { until } from '../../e2e/processes.ts'
+import { until } from '../processes/processes.ts'
 import { findProgram, type MachineRequirement } from './needs.ts'
 import { SERVER_CERTIFICATE, SERVER_KEY } from './pebble.ts'
 

@@ -5,9 +5,9 @@ import { generateKeyPairSync } from 'node:crypto'
 import { once } from 'node:events'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { reservePorts } from '../../e2e/ports.ts'
-import { until } from '../../e2e/processes.ts'
 import { CLIENT_SECRET } from '../enrolment/identity-provider.ts'
+import { reservePorts } from '../processes/ports.ts'
+import { until } from '../processes/processes.ts'
 
 const SCHEMA = '/usr/share/dbconfig-common/data/glewlwyd/install/sqlite3'
 /** The account that the schema creates in every new database. */

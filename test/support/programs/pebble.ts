@@ -9,8 +9,8 @@ import { get } from 'node:https'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import type { AcmeSettings } from '../../../node/web/index.ts'
-import { reservePorts } from '../../e2e/ports.ts'
-import { until } from '../../e2e/processes.ts'
+import { reservePorts } from '../processes/ports.ts'
+import { until } from '../processes/processes.ts'
 import { ROOT } from '../source/source-files.ts'
 
 /** The certificate of pebble's own server, for 127.0.0.1 and vote.town.example. It is its own root. */

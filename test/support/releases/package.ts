@@ -4,7 +4,7 @@ import { execFile } from 'node:child_process'
 import { readdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { requireBuild } from '../../e2e/processes.ts'
+import { requireBuild } from '../processes/processes.ts'
 import { ROOT } from '../source/source-files.ts'
 
 export const NPM_FLAGS: readonly string[] = [

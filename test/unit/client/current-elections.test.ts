@@ -13,7 +13,7 @@ import { ADA, aVoterOn, aVotingDay, COPY, change, correct } from '../../support/
 import { peersOfCommands } from '../../support/client/web-peers.ts'
 import { aChain, extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
 import { addOldElections, fill, numberedDrafts } from '../../support/ledger/many-drafts.ts'
-import { runCommand } from '../cli/command-line.ts'
+import { runCommand } from '../../support/processes/command-line.ts'
 
 const OLD = 60
 const HIDING: PeerLies = {

@@ -11,8 +11,8 @@ import {
   type Transport,
 } from '../../../network/index.ts'
 import { createAdmission } from '../../../network/rpc/admission.ts'
-import { libp2p } from '../../contract/transport-libp2p.ts'
-import { eventually } from '../../contract/transport-suite.ts'
+import { libp2p } from '../../support/contract/transport-libp2p.ts'
+import { eventually } from '../../support/contract/transport-suite.ts'
 import { LINUX, skipWithout } from '../../support/programs/needs.ts'
 
 const STRANGERS = Array.from({ length: MAX_CONNECTIONS }, (_, i) => `stranger ${i}`)

@@ -10,7 +10,7 @@ import { multiaddr } from '@multiformats/multiaddr'
 import { createLibp2p } from 'libp2p'
 import type { Libp2pNode } from '../../../network/hosts/libp2p-node.ts'
 import { MAX_IDENTITY_BYTES } from '../../../network/wire-limits.ts'
-import { eventually } from '../../contract/transport-suite.ts'
+import { eventually } from '../../support/contract/transport-suite.ts'
 import { LOOPBACK, localNodes } from '../../support/network/local-nodes.ts'
 import { field, sized } from '../../support/network/protobuf.ts'
 

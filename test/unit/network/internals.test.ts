@@ -8,7 +8,7 @@ import { createHost } from '../../../network/hosts/libp2p-host.ts'
 import { createLibp2pTransport } from '../../../network/index.ts'
 import { internalsOf } from '../../../network/patches/internals.ts'
 import { ROOT } from '../../../scripts/build/settings.ts'
-import { eventually } from '../../contract/transport-suite.ts'
+import { eventually } from '../../support/contract/transport-suite.ts'
 import { PATCHES } from '../../support/network/patches.ts'
 
 const OPTIONS = { networkId: new Uint8Array(32).fill(5), listen: [], bootstrap: [], gossip: true }

@@ -11,7 +11,7 @@ import { paced, pacerOf } from '../../../network/patches/connection-pacing.ts'
 import { networkTag } from '../../../network/protocol-ids.ts'
 import { bytesOf } from '../../../network/rpc/stream-bytes.ts'
 import { CONNECTIONS_PER_SLICE, SLICE_WORK } from '../../../network/wire-limits.ts'
-import { eventually } from '../../contract/transport-suite.ts'
+import { eventually } from '../../support/contract/transport-suite.ts'
 import { LOOPBACK, localNodes, NETWORK_ID } from '../../support/network/local-nodes.ts'
 
 const [DATA, WINDOW, PING] = [0, 1, 2]

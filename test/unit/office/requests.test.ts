@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { isoTime } from '../../../core/base/index.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { withSpares } from '../../support/desk/spares.ts'
-import { runCommand } from '../cli/command-line.ts'
+import { runCommand } from '../../support/processes/command-line.ts'
 
 describe('the requests of an election', () => {
   it('say who has signed, who must sign, and by when', () =>

@@ -1,7 +1,7 @@
 /**
  * The fields of draft files, as clerks write them. docs/reference/draft.schema.json is generated from these
  * types and their comments. The readers name these types with `satisfies`, so that a field cannot be added
- * without its description. `test/unit/reference/schemas.test.ts` gives the same files to both.
+ * without its description. `test/unit/repository/reference/schemas.test.ts` gives the same files to both.
  */
 import type { CountingMethod, MistakeRule } from '../../../../core/election/counting/index.ts'
 import type { BudgetRule, ListsRule, Translations } from '../../../../core/election/rules/index.ts'

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict'
 import { verifyDeclaration } from '../../../../apps/office/output/report/declaration.ts'
-import { reloadUntil } from '../../../rehearsals/steps.ts'
+import { reloadUntil } from '../../../tools/rehearse/steps.ts'
 import { scan, type TownScene } from '../scene.ts'
 import { TELEPHONE } from '../screens.ts'
 import { choose, opened, resume } from './clicks.ts'

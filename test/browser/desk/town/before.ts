@@ -1,8 +1,15 @@
 /** The clerks' work before people vote. */
 import assert from 'node:assert/strict'
-import { openMailOffice } from '../../../rehearsals/mail-office.ts'
-import { codesIn, openHandover, saved, saveHandover, setUpMail } from '../../../rehearsals/steps.ts'
-import { answerOnPaper, type BrowserClerk, continueTo, dayIn, importList, typeTime } from '../clerk.ts'
+import {
+  answerOnPaper,
+  type BrowserClerk,
+  continueTo,
+  dayIn,
+  importList,
+  typeTime,
+} from '../../../support/browser/clerk.ts'
+import { openMailOffice } from '../../../tools/rehearse/mail-office.ts'
+import { codesIn, openHandover, saved, saveHandover, setUpMail } from '../../../tools/rehearse/steps.ts'
 import { NAME, type TownScene } from '../scene.ts'
 import { choose, opened, resume, tick } from './clicks.ts'
 import { EMAILS, MISSPELT, PAPERS, VOSS, VOTERS } from './millbrook.ts'

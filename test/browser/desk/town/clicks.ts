@@ -4,9 +4,9 @@
  */
 
 import type { Locator, Page } from 'playwright-core'
-import { until } from '../../../e2e/processes.ts'
-import { untilFresh } from '../../../rehearsals/steps.ts'
-import type { BrowserClerk } from '../clerk.ts'
+import type { BrowserClerk } from '../../../support/browser/clerk.ts'
+import { until } from '../../../support/processes/processes.ts'
+import { untilFresh } from '../../../tools/rehearse/steps.ts'
 
 export async function tick(clerk: BrowserClerk, box: Locator): Promise<void> {
   clerk.effort.clicks++

@@ -34,7 +34,7 @@ import {
   type TestChain,
 } from '../../../support/ledger/ledger-builders.ts'
 import { aClientOf } from '../../../support/liars/scene.ts'
-import { runCommand } from '../../cli/command-line.ts'
+import { runCommand } from '../../../support/processes/command-line.ts'
 
 interface Scene {
   readonly chain: TestChain

@@ -8,7 +8,7 @@ import { inTemporaryDirectory } from '../../../support/basics/temporary-director
 import { viewOf } from '../../../support/client/certified-peers.ts'
 import { peersOfCommands } from '../../../support/client/web-peers.ts'
 import { aRuledElection, COMPANION } from '../../../support/ledger/companions.ts'
-import { runCommand } from '../../cli/command-line.ts'
+import { runCommand } from '../../../support/processes/command-line.ts'
 
 interface Exported {
   readonly archive: string

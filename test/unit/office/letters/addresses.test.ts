@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { addressLines } from '../../../../apps/office/reading/voters/addresses/address.ts'
 import { ADDRESS_PARTS } from '../../../../apps/office/reading/voters/addresses/address-roles.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
-import { runCommand } from '../../cli/command-line.ts'
+import { runCommand } from '../../../support/processes/command-line.ts'
 
 const DRAFT = {
   uuid: 'TheBridgeVote27',

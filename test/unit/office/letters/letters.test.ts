@@ -21,7 +21,7 @@ import { unwrap } from '../../../../core/base/index.ts'
 import { publicCredentialsJson } from '../../../../core/election/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { htmlErrors, tagsOf } from '../../../support/desk/html.ts'
-import { aPerson, type CommandRun, runCommand } from '../../cli/command-line.ts'
+import { aPerson, type CommandRun, runCommand } from '../../../support/processes/command-line.ts'
 
 const UUID = 'TheBridgeVote27'
 const CREDENTIAL = 'L3ZAs-KRownQ-HAFQG-wxSFgx'

@@ -12,7 +12,7 @@ import { readPages } from '../../../../apps/office/register/codes/voters-page.ts
 import { unwrap } from '../../../../core/base/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { htmlErrors, tagsOf } from '../../../support/desk/html.ts'
-import { type CommandRun, runCommand } from '../../cli/command-line.ts'
+import { type CommandRun, runCommand } from '../../../support/processes/command-line.ts'
 
 const UUID = 'TheBridgeVote27'
 const HOSTILE = '</bdi></p><script>alert(1)</script>\'"><img src=https://example.org/x>\u202e'

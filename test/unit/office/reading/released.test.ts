@@ -1,4 +1,4 @@
-/** Holds the readers of lists and ballots to the outcomes of releases (`test/promises/readings.ts`). */
+/** Holds the readers of lists and ballots to the outcomes of releases (`test/support/promises/readings.ts`). */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { isDeepStrictEqual } from 'node:util'
@@ -14,7 +14,7 @@ import {
   type RecordedReading,
   type ReleaseReaders,
   readingsFile,
-} from '../../../promises/readings.ts'
+} from '../../../support/promises/readings.ts'
 
 const READERS: ReleaseReaders = {
   readVoterList,

@@ -49,7 +49,7 @@ import {
   openElection,
   openTickets,
 } from '../../../support/ledger/ticket-builders.ts'
-import { runCommand } from '../../cli/command-line.ts'
+import { runCommand } from '../../../support/processes/command-line.ts'
 
 describe('an open election in which a voter who has cast a ballot is struck off', () => {
   it('passes `verify`, which does not count that ballot', async () => {

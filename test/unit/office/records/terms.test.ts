@@ -40,7 +40,7 @@ import { draftBy } from '../../../support/ledger/offices.ts'
 import { assertRefused } from '../../../support/ledger/rejections.ts'
 import { aNodeNetwork, type NodeNetwork } from '../../../support/node/node-network.ts'
 import { throughOlderNode } from '../../../support/node/older-node.ts'
-import { runCommand } from '../../cli/command-line.ts'
+import { runCommand } from '../../../support/processes/command-line.ts'
 
 const DAY_MS = 86_400_000
 const opensAt = GENESIS_TIME + 10 * DAY_MS

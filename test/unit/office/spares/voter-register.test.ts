@@ -9,7 +9,7 @@ import { generated, type PapersScene, succeeded, withPapers } from '../../../sup
 import { codesIn, LIST, type SparesScene, withSpares } from '../../../support/desk/spares.ts'
 import { aSignature } from '../../../support/ledger/changes.ts'
 import { aPreparation, aRoll, extend, QUESTIONS, recordOf } from '../../../support/ledger/ledger-builders.ts'
-import { type CommandRun, runCommand } from '../../cli/command-line.ts'
+import { type CommandRun, runCommand } from '../../../support/processes/command-line.ts'
 
 interface Town extends PapersScene {
   /** Returns a path in the directory of the codes. */

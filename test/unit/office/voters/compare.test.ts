@@ -39,7 +39,7 @@ import {
   seededRandom,
 } from '../../../support/ledger/ledger-builders.ts'
 import { signRollAs } from '../../../support/ledger/offices.ts'
-import type { CommandRun } from '../../cli/command-line.ts'
+import type { CommandRun } from '../../../support/processes/command-line.ts'
 
 const [ONE, TWO] = [new Uint8Array(32).fill(1), new Uint8Array(32).fill(2)]
 

@@ -11,7 +11,7 @@ import { sharedEnrolment } from '../../../support/enrolment/evidence-files.ts'
 import type { TestEnrolment } from '../../../support/enrolment/merged-servers.ts'
 import { aDraft, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 import { aPrompter } from '../../../support/office/prompter.ts'
-import { runCommand } from '../../cli/command-line.ts'
+import { runCommand } from '../../../support/processes/command-line.ts'
 
 describe('letters for an election that lacks a group of its exchange', () => {
   it('are refused, because some voters would get none', () =>

@@ -1,0 +1,90 @@
+import { parse, stringify } from 'yaml'
+import { journey } from '../../support/journeys/journey.ts'
+import {
+  AGREE,
+  CONFIRM,
+  NEW_PASSPHRASE,
+  PASSPHRASE,
+  type TerminalUser,
+} from '../../support/journeys/person.ts'
+import { DRAFT, DRAFTED } from '../../support/journeys/town.ts'
+import { until } from '../../support/journeys/until.ts'
+import { reservePorts } from '../../support/processes/ports.ts'
+
+describe('an institution', () => {
+  journey('members', 'founds a network, replaces a registrar, and decides with a newcomer', async (city) => {
+    const port = await reservePorts(4)
+    await found(city, port)
+    city.uses({ DIR: 'city' })
+    await city.runs('psephos election draft election.yaml --key clerk.key --home city', PASSPHRASE, CONFIRM)
+    city.uses({ UUID: await city.sees(DRAFTED) })
+
+    await city.runs('psephos keys create --office registrar --name Notary --out notary.key --unencrypted')
+    await city.runs(
+      'psephos governance propose join notary.card.json --in-place-of "District court" --home DIR',
+    )
+    await takesEffect(city)
+    city.uses({ 'registrar-1.key': 'registry.key' })
+    await city.follows('changes', 'change successor', AGREE)
+    await city.runs('psephos election show UUID --home DIR')
+    await city.sees('Notary')
+
+    await admitUniversity(city)
+    await city.runs(`${city.looksUp('validators', 'propose parameter')} --at 50000`)
+    await city.follows('validators', 'governance list')
+    const id = await city.sees(/approve ([0-9a-f]{12})/)
+    await city.runs(`psephos governance approve ${id} --home university`, PASSPHRASE, AGREE, CONFIRM)
+    await city.sees('Decided:')
+    await city.runs('psephos governance propose leave Notary --at 50000 --home DIR')
+    await city.runs('psephos governance propose upgrade --protocol 7 --home DIR', CONFIRM)
+    await city.runs(`sed -i s,tcp/${port},tcp/${port + 2}, city/node.yaml`)
+    await city.runs(`${city.looksUp('validators', 'propose address')} /ip4/127.0.0.1/tcp/${port + 2}`, AGREE)
+    await city.sees(`tcp/${port + 2}`)
+  })
+})
+
+async function found(founder: TerminalUser, port: number): Promise<void> {
+  const { computer } = founder
+  founder.uses({
+    7001: `${port}`,
+    7002: `${port + 1}`,
+    'university/card.json bar/card.json paper/card.json': '',
+  })
+  await founder.runs(
+    `${founder.looksUp('validators', 'init --home city')} --http-listen 127.0.0.1:${port + 3}`,
+  )
+  for (const key of ['clerk', 'registry', 'court']) await founder.follows('validators', `--out ${key}.key`)
+  await founder.runs('psephos keys protect --key clerk.key --office administrator', ...NEW_PASSPHRASE)
+  await founder.runs('cp -p clerk.key spare.key')
+  await founder.runs('psephos keys unprotect --key spare.key --office administrator', PASSPHRASE)
+  await founder.follows('validators', 'genesis create')
+  // By default, a decision applies only after 3,600 blocks.
+  const genesis = JSON.parse(computer.read('genesis.json'))
+  computer.write(
+    'genesis.json',
+    JSON.stringify({ ...genesis, parameters: { ...genesis.parameters, noticeBlocks: 2, heartbeatMs: 250 } }),
+  )
+  await founder.follows('validators', 'join --home city')
+  await founder.starts(founder.terminal.advice('psephos start'), 'is ready')
+  await founder.follows('validators', 'until psephos governance show')
+  computer.write('election.yaml', stringify(DRAFT))
+}
+
+async function admitUniversity(city: TerminalUser): Promise<void> {
+  const init = city.looksUp('validators', 'init --home university')
+  await city.runs(init.replace('--unencrypted', ''), ...NEW_PASSPHRASE)
+  await city.runs('psephos genesis join --newcomer --home university genesis.json')
+  await city.starts(city.terminal.advice('psephos start'), 'is ready', PASSPHRASE)
+  await city.runs('psephos governance propose join university/card.json --home DIR')
+  await takesEffect(city)
+}
+
+/** Waits for the height of the decision on the screen. */
+async function takesEffect(city: TerminalUser): Promise<void> {
+  const height = Number(await city.sees(/from height (\d+) on/))
+  const { httpListen } = parse(city.computer.read('city/node.yaml'))
+  await until('the decision takes effect', async () => {
+    const status = await fetch(`http://${httpListen}/status`, { headers: { connection: 'close' } })
+    return JSON.parse(await status.text()).height > height
+  })
+}

@@ -1,0 +1,34 @@
+import { strict as assert } from 'node:assert'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { encodeProofsFile } from '../../../core/election/index.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { aDecryptedRanking, proofsOf } from '../../support/election/false-factors.ts'
+import { runCommand } from '../../support/processes/command-line.ts'
+
+describe('psephos audit with a file of factor proofs', () => {
+  it('finds the file beside the archive or by an option, and warns without it', () =>
+    inTemporaryDirectory(async (directory) => {
+      const [archive, beside, other, html] = ['a.bel', 'a.proofs', 'other', 'a.html'].map((name) =>
+        join(directory, name),
+      ) as [string, string, string, string]
+      const forged = aDecryptedRanking(2)
+      writeFileSync(archive, forged.archive)
+      const alone = await runCommand(['audit', archive, '--html', html])
+      assert.equal(alone.exitCode, 0)
+      assert.match(alone.stdout, /Note on A16: the archive alone.*Not every decryption is fully proven/s)
+      assert.match(readFileSync(html, 'utf8'), /Not every decryption is fully proven.*the archive alone/s)
+      const { unproven, irregular } = JSON.parse((await runCommand(['audit', archive, '--json'])).stdout)
+      assert.deepEqual([unproven, irregular], [[1, 2], 3])
+      assert.match((await runCommand(['audit', archive, '--proofs', other])).stderr, /there is no file/)
+      for (const [path, options] of [
+        [other, ['--proofs', other]],
+        [beside, []],
+      ] as const) {
+        writeFileSync(path, encodeProofsFile(proofsOf(forged)))
+        const run = await runCommand(['audit', archive, ...options])
+        assert.equal(run.exitCode, 1)
+        assert.match(run.stderr, /trustee 2: the proof of its factors/)
+      }
+    }))
+})

@@ -1,0 +1,183 @@
+import { strict as assert } from 'node:assert'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { withCompanionLine } from '../../../core/election/rules/index.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { aDescribedArchive, aRankedArchive } from '../../support/counting/ranked-archive.ts'
+import { anOds } from '../../support/office/workbooks.ts'
+import { runCommand } from '../../support/processes/command-line.ts'
+
+/** Runs `psephos count` among these files. Returns its JSON, with the text of the file that it wrote. */
+function count(files: Readonly<Record<string, string | Uint8Array>>, line: string) {
+  return inTemporaryDirectory(async (directory) => {
+    for (const [name, content] of Object.entries(files)) writeFileSync(join(directory, name), content)
+    const args = line.split(' ').map((word) => (word.includes('.') ? join(directory, word) : word))
+    const json = JSON.parse((await runCommand(['count', ...args, '--json', '--yes'])).stdout)
+    return { ...json, written: json.out && readFileSync(json.out, 'utf8') }
+  })
+}
+
+const CHAIR = {
+  question: 'Chair',
+  answers: ['Cy', 'Ann', 'Bob'],
+  extra: { type: 'PreferentialVoting', method: 'InstantRunoff' },
+  rows: [
+    [0, 1, 2],
+    [1, 3, 0],
+    [1, 3, 0],
+  ],
+}
+const FILES = {
+  'a.bel': aRankedArchive(CHAIR),
+  'copy.bel': aRankedArchive(CHAIR),
+  'paper.csv': 'Ward,1st,2nd\nHill,bob,Ann\nHill,Bob,\nHill,overvote,Ann\n',
+  'typo.csv': '1st\nBop\n',
+  'ward.csv': 'Ward,Ann,Bob\n1,1,2\n1,2,1\n',
+  'yes.csv': 'Ann,Bob\nYes,No\nYes,No\nNo,Yes\n',
+  'gone.blt': '2 1\n-1\n1 1 2 0\n0\n"Ann"\n"Bob"\n"Chair"\n',
+  'rows.json': '[[1,0,0],[1,0,0]]',
+  'town.pb':
+    'META\nkey;value\nbudget;10\nvote_type;approval\nrule;greedy\n' +
+    'PROJECTS\nproject_id;cost\n1;8\n2;7\nVOTES\nvoter_id;vote\n1;2\n2;1,2\n',
+}
+
+describe('psephos count with several files and options', () => {
+  it('adds paper ballots to an archive by name, and tells programs what it left out', async () => {
+    const { answers, winners, ballots, files } = await count(FILES, 'paper.csv a.bel')
+    assert.deepEqual([answers, winners], [CHAIR.answers, ['Bob']])
+    assert.deepEqual(ballots, { all: 6, valid: 3, blank: 0, invalid: 3 })
+    assert.deepEqual([files[1].ballots, files[1].leftOut], [3, ['column "Ward"']])
+    assert.deepEqual((await count(FILES, 'a.bel rows.json --answers Bob,Ann,Cy')).winners, ['Bob'])
+  })
+
+  it('asks about a column that only a later file has, and takes an option for it', async () => {
+    const files = { 'a.csv': 'Ann,Bob\n1,2\n', 'b.csv': 'Qty,Ann,Bob\n3,2,1\n' }
+    const line = 'a.csv b.csv --method stv'
+    assert.match((await count(files, line)).error.detail, /--leave-out "Qty".*--copies "Qty"/)
+    assert.equal((await count(files, `${line} --leave-out Qty`)).ballots.all, 2)
+    const json = await count(files, `${line} --copies Qty`)
+    assert.deepEqual([json.ballots.all, json.files[0].warnings], [4, ['it has no column "Qty"']])
+  })
+
+  it('withdraws answers, and counts a ballot up to its mistake', async () => {
+    assert.deepEqual((await count(FILES, 'a.bel --withdraw ann --tie-order Cy,Bob --withdraw Cy')).winners, [
+      'Bob',
+    ])
+    assert.deepEqual((await count(FILES, 'a.bel --mistakes count-until')).winners, ['Cy'])
+  })
+
+  it('withdraws only one of two namesakes', async () => {
+    const files = { 'a.blt': '3 1\n-2\n2 2 3 0\n1 1 0\n0\nAnn\nAnn\nCy\nChair' }
+    const { answers, winners } = await count(files, 'a.blt --method stv')
+    assert.deepEqual([answers, winners], [['Ann', 'Cy'], ['Cy']])
+  })
+
+  it('finds the same mistakes as if a withdrawn answer were not on the ballot', async () => {
+    for (const rule of ['invalid', 'count-until', 'skip-empty --skip-at-most 1', 'skip-all'])
+      for (const row of [
+        'Bob,Bob,Ann',
+        'Bob=Ann,Cy,Cy',
+        'Bob,overvote,Ann',
+        ',Bob,,Ann',
+        'Bob,,Ann',
+        'Bob,Bob,-',
+      ]) {
+        const counted = async (ballot: string) => {
+          const line = `a.csv --method stv --answers Ann,Bob,Cy --withdraw Bob --mistakes ${rule}`
+          const { ballots, winners } = await count({ 'a.csv': `1st,2nd,3rd,4th\n${ballot}\n` }, line)
+          assert.equal(ballots.all, 1)
+          return { ballots, winners }
+        }
+        assert.deepEqual(await counted(row), await counted(row.replace(/Bob[,=]/g, '')), `${rule}: ${row}`)
+      }
+  })
+
+  it('names the sheet that it counts', async () => {
+    const { files } = await count({ 'a.ods': anOds([['1st'], ['Ann']]) }, 'a.ods --method stv')
+    assert.ok(files[0].understood.includes('only the sheet "Liste" is counted'))
+  })
+
+  it("takes the rule for mistakes from an archive's companion, and does not count without it", async () => {
+    const questions = [{ kind: 'none' }, { kind: 'ranked', mistakes: 'count-until' }]
+    const companion = JSON.stringify({ format: 1, rules: { questions } })
+    const files = { 'a.bel': aDescribedArchive(withCompanionLine('', companion), CHAIR) }
+    assert.deepEqual((await count({ ...files, 'a.companion': companion }, 'a.bel')).winners, ['Cy'])
+    assert.match((await count(files, 'a.bel')).error.detail, /is missing.*--mistakes/)
+    assert.deepEqual((await count(files, 'a.bel --mistakes invalid')).winners, ['Ann'])
+  })
+
+  it('asks who has withdrawn if the election of an archive allowed that', async () => {
+    const companion = JSON.stringify({ format: 1, provisions: { withdrawals: true } })
+    const files = {
+      'a.bel': aDescribedArchive(withCompanionLine('', companion), CHAIR),
+      'a.companion': companion,
+    }
+    assert.match((await count(files, 'a.bel')).error.detail, /could withdraw.*--none-withdrawn/)
+    assert.deepEqual((await count(files, 'a.bel --none-withdrawn')).winners, ['Ann'])
+    assert.ok(!(await count(files, 'a.bel --withdraw Ann')).winners.includes('Ann'))
+    assert.match((await count(files, 'a.bel --withdraw Ann --none-withdrawn')).error.detail, /either/)
+  })
+
+  it('gives programs the same lists as if a withdrawn answer had never stood', async () => {
+    const files = {
+      'with.blt': '3 2\n-2\n3 2 1 3 0\n2 3 1 0\n0\nAnn\nBob\nCy\nChair',
+      'without.blt': '2 2\n3 1 2 0\n2 2 1 0\n0\nAnn\nCy\nChair',
+    }
+    for (const method of ['instant-runoff', 'stv', 'schulze', 'borda']) {
+      const json = await count(files, `with.blt --method ${method}`)
+      const plain = await count(files, `without.blt --method ${method}`)
+      assert.deepEqual(json, { ...plain, withdrawn: ['Bob'], files: json.files })
+    }
+  })
+
+  it('writes the ballots for a recount', async () => {
+    const blt = await count(FILES, 'a.bel --mistakes skip-empty --withdraw Bob --out all.blt')
+    assert.equal(blt.written, '3 1\n-3\n2 1 2 0\n1 2 0\n0\n"Cy"\n"Ann"\n"Bob"\n"Chair"\n')
+    const csv = await count(FILES, 'a.bel --out all.csv')
+    assert.equal(csv.written, '"psephos ballot",Cy,Ann,Bob\r\n1,,1,2\r\n2,1,3,\r\n3,1,3,\r\n')
+    assert.match((await count(FILES, 'town.pb --out all.pb')).written, /^META.*selected/s)
+  })
+
+  it('names each option that it does not use', async () => {
+    const unused = async (line: string): Promise<string> =>
+      (await count(FILES, line)).files[0].warnings
+        .join()
+        .match(/--[a-z-]+(?= is not used)/g)
+        ?.join(' ') ?? ''
+    for (const [line, flags] of [
+      ['yes.csv --method approval --marks Yes --points 2 --ties earlier-rounds', '--marks --points --ties'],
+      ['yes.csv --method approval --question 2 --sheet Votes --encoding utf-8', '--question --sheet'],
+      ['yes.csv --method approval --grades Yes,No --marks No --ties order', ''],
+      ['a.bel --answers Ann,Bob --encoding utf-8 --question 2 --ties earlier-rounds', '--answers --encoding'],
+      ['gone.blt --method scottish-stv --ties order --none-withdrawn', '--ties --none-withdrawn'],
+      ['rows.json --method approval --grades Yes,Maybe,No --marks Yes,Maybe', '--marks --grades'],
+      ['rows.json --method borda --grades 3,2,1', '--grades'],
+    ] as const)
+      assert.equal(await unused(line), flags, line)
+  })
+
+  for (const [line, cause] of [
+    ['a.bel typo.csv', /typo.csv: line 2: "Bop" is none of the answers Cy, Ann and Bob/],
+    ['a.bel paper.csv paper.csv', /given twice/],
+    ['a.bel copy.bel', /the same election/],
+    ['a.bel rows.json', /without names; name them with --answers/],
+    ['ward.csv --method schulze', /--leave-out "Ward"/],
+    ['a.bel --method score', /it has places/],
+    ['a.bel --seats 2', /fills one seat/],
+    ['a.bel --withdraw Di', /there is no answer "Di"/],
+    ['a.bel --leave-out Ann', /use --withdraw/],
+    ['a.bel --method borda --mistakes skip-all', /only for instant-runoff/],
+    ['a.bel --method borda --points 3', /borda counts places, not points.*--method score/],
+    ['rows.json --method score --grades 5,4,3,2,1', /the highest number is best; leave out --grades/],
+    ['yes.csv --method approval --marks No', /--marks chooses among grades.*--grades "Yes, No"/],
+    ['a.bel --skip-at-most 1', /needs --mistakes/],
+    ['a.bel --out paper.csv', /exists/],
+    ['a.bel --out all.txt', /must end in .blt or .csv/],
+    ['rows.json --method approval --out all.blt', /only rankings/],
+    ['a.bel --minimum-votes 1', /--minimum-votes is only for a budget/],
+    ['town.pb --seats 2', /--seats is not for a budget/],
+  ] as const)
+    it(`refuses ${line}, also for a program`, async () => {
+      assert.match((await count(FILES, line)).error.detail, cause)
+    })
+})

@@ -1,0 +1,327 @@
+/** The end of an election in `records`, `export` and `verify`: the declaration, the report, and failed counts. */
+import { strict as assert } from 'node:assert'
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { LANGUAGES } from '../../../apps/locales/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { genesisFile, memberUuid, pollDrafts, statusOf } from '../../../core/ledger/index.ts'
+import { type ChainCommands, withChainCommands } from '../../support/client/chain-commands.ts'
+import {
+  aClosedMayor,
+  aDeclaredMayor,
+  countMayor,
+  declareAll,
+  declareMayor,
+  decrypt,
+} from '../../support/client/declared.ts'
+import {
+  ADA,
+  aMeetingWithCodes,
+  aVoterOn,
+  BEN,
+  COPY,
+  CY,
+  change,
+} from '../../support/client/voters-with-codes.ts'
+import { htmlErrors } from '../../support/desk/html.ts'
+import { atSecond, aVote, frozenPoll, frozenWith } from '../../support/ledger/changes.ts'
+import { aDraftWith } from '../../support/ledger/companions.ts'
+import { aChange, aMotionFor, anApproval } from '../../support/ledger/governance-builders.ts'
+import {
+  aChain,
+  aChainOfVersion,
+  aGenesis,
+  anAct,
+  anOpenElection,
+  closeElection,
+  extend,
+  keyOf,
+  recordOf,
+  runUntil,
+  type TestChain,
+} from '../../support/ledger/ledger-builders.ts'
+import { aTalliedPoll } from '../../support/ledger/polls.ts'
+import { aClosedCount, workInTurn } from '../../support/ledger/review-builders.ts'
+import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
+
+/** Returns the text that a reader of the file sees. */
+function textOf(file: string): string {
+  const page = readFileSync(file, 'utf8')
+  return page
+    .slice(page.indexOf('<body>'))
+    .replace(/<\/?bdi>/g, '')
+    .replace(/<[^>]*>/g, ' ')
+    .replace(/\s+/g, ' ')
+}
+
+/** Writes a declaration, and returns its path. */
+async function written({ run, path }: ChainCommands, id: string, language = 'en'): Promise<string> {
+  const file = path(`${id}-${language}.html`)
+  const { exitCode, stderr } = await run('records', id, '--declaration', file, '--language', language)
+  assert.equal(exitCode, 0, stderr)
+  return file
+}
+
+/** Verifies a file. The command gets no peer. */
+function offline({ path }: ChainCommands, file: string, ...more: readonly string[]): Promise<CommandRun> {
+  return runCommand(['verify', file, '--genesis', path('genesis.json'), ...more])
+}
+
+async function succeeds(running: Promise<CommandRun>): Promise<string> {
+  const { exitCode, stdout, stderr } = await running
+  assert.equal(exitCode, 0, stderr)
+  return stdout
+}
+
+async function fails(running: Promise<CommandRun>, message: RegExp): Promise<string> {
+  const { exitCode, stdout, stderr } = await running
+  assert.equal(exitCode, 1, stdout)
+  assert.match(stderr, message)
+  return stdout
+}
+
+const PROOF = /<!--(.*)-->/
+
+describe('the declaration of a result', () => {
+  it('has verdict, figures, lot and signers, is verified offline, and cannot be changed', () => {
+    const { chain, uuid } = aDeclaredMayor()
+    return withChainCommands(chain, async (commands) => {
+      const file = await written(commands, uuid)
+      const text = textOf(file)
+      for (const part of [
+        /Declaration of the result Mayor Voting from 2025-01-01 02:00 \(Europe\/Athens\)/,
+        /The lot decides for Ben.*The lot gave this order: Ben, Ada\./,
+        /Ada 2 0 2 .*Ben elected 1 1 2 /,
+        /Electronic ballots that count 3 Voters struck off 2 .*Paper ballots 2 /,
+        /declared this result on 2025-01-01 02:00.*One &lt;b&gt;voter.*registrars: registrar 1, registrar 2 /,
+        new RegExp(
+          `${uuid}.*${toHex(recordOf(chain, uuid).board!.hash)} Block ${chain.blocks.length},.*Annex`,
+        ),
+      ])
+        assert.match(text, part)
+      assert.match(await succeeds(offline(commands, file)), /The lot decides for Ben.*Every word and figure/s)
+      const page = readFileSync(file, 'utf8')
+      const forged = (from: string | RegExp, to: string): Promise<CommandRun> => {
+        assert.notEqual(page.replace(from, to), page)
+        return offline(commands, commands.write('forged.html', page.replace(from, to)))
+      }
+      const proved = await fails(
+        forged('decides for <bdi>Ben', 'decides for <bdi>Ada'),
+        /it says "[^"]*decides for Ada\.", but its proof gives "[^"]*decides for Ben\."/,
+      )
+      assert.match(proved, /decides for Ben/)
+      assert.doesNotMatch(proved, /Every word/)
+      await fails(forged('<dd>2</dd>', '<dd>3</dd>'), /it says "3", but its proof gives "2"/)
+      await fails(forged('.headline {', '.headline { display: none;'), /markup or style differs/)
+      await fails(forged(/$/, '<p>Ada is mayor</p>'), /differs from its proof/)
+      await fails(forged(PROOF, ''), /it has no proof/)
+      await succeeds(forged(/\n/g, '\r\n'))
+    })
+  })
+
+  it('is refused with a forged proof, or the genesis file of another network', () => {
+    const { chain, uuid } = aDeclaredMayor()
+    return withChainCommands(chain, async (commands) => {
+      const file = await written(commands, uuid)
+      const page = readFileSync(file, 'utf8')
+      const flipped = (text: string, at: number): string =>
+        text.slice(0, at) + (text[at] === 'A' ? 'B' : 'A') + text.slice(at + 1)
+      for (const [part, field, message] of [
+        ['election', 'certificate', /certificate/],
+        ['election', 'proof', /record/],
+        ['offices', 'certificate', /certificate/],
+        ['offices', 'proof', /offices/],
+      ] as const) {
+        const stated = JSON.parse(PROOF.exec(page)![1]!)
+        const certified = part === 'offices' ? stated.proof.offices : stated.proof.elections[0]
+        certified[field] = flipped(certified[field], certified[field].length - 20)
+        const forged = commands.write('forged.html', page.replace(PROOF, `<!--${JSON.stringify(stated)}-->`))
+        assert.equal(await fails(offline(commands, forged), message), '')
+      }
+      writeFileSync(commands.path('genesis.json'), genesisFile(aGenesis({ validators: 4 })))
+      await fails(offline(commands, file), /the genesis file of another/)
+    })
+  })
+
+  it('is valid HTML in every language', () => {
+    const { chain, uuid } = aDeclaredMayor()
+    return withChainCommands(chain, async (commands) => {
+      for (const language of Object.keys(LANGUAGES)) {
+        const file = await written(commands, uuid, language)
+        assert.deepEqual(await htmlErrors(readFileSync(file, 'utf8')), [], language)
+        assert.equal(/Declaration of|Voters struck off|It is final/.test(textOf(file)), language === 'en')
+        assert.doesNotMatch(textOf(file), /\ufffd|undefined/)
+        await succeeds(offline(commands, file))
+      }
+    })
+  })
+
+  it('belongs to one archive, and follows a report that calls the result provisional', () => {
+    const { chain, uuid } = aClosedMayor()
+    return withChainCommands(chain, async (commands) => {
+      const { run, path } = commands
+      const report = async (name: string): Promise<string> => {
+        await succeeds(run('records', uuid, '--html', path(name)))
+        return textOf(path(name))
+      }
+      await fails(
+        run('election', 'result', uuid),
+        /until the registrars release.*ends by itself.*election release/s,
+      )
+      assert.match(await report('closed.html'), /Voting has closed\. The count waits until the registrars/)
+      await fails(run('records', uuid, '--declaration', path('early.html')), /it has no result/)
+      await succeeds(run('export', uuid, '--out', path('early.bel')))
+      countMayor(chain, uuid)
+      assert.match(await report('provisional.html'), /This result is provisional/)
+      await fails(run('records', uuid, '--declaration', path('early.html')), /provisional.*election declare/)
+      declareMayor(chain, uuid)
+      const declared = await report('declared.html')
+      assert.match(
+        declared,
+        /It is final.*Release of the count\. Signed by: registrar 1.*Declaration of the result/,
+      )
+      assert.doesNotMatch(declared, /provisional|can still/)
+      assert.match(await succeeds(run('verify', uuid)), /have signed the declaration/)
+      await succeeds(run('export', uuid, '--out', path('all.bel')))
+      const file = await written(commands, uuid)
+      assert.match(
+        await succeeds(offline(commands, file, '--archive', path('all.bel'))),
+        /all.bel belongs to it/,
+      )
+      await fails(offline(commands, file, '--archive', path('early.bel')), /is not the archive of this/)
+      const archive = readFileSync(path('all.bel'), 'latin1')
+      writeFileSync(path('forged.bel'), archive.replace('"result":[[2,1]]', '"result":[[1,2]]'), 'latin1')
+      await fails(offline(commands, file, '--archive', path('forged.bel')), /is not its hash/)
+    })
+  })
+
+  it('does not exist before protocol version 5', () => {
+    const chain = aChainOfVersion(4)
+    const { id } = aTalliedPoll(chain)
+    return withChainCommands(chain, async ({ run, path }) => {
+      await fails(run('records', id, '--declaration', path('old.html')), /drafted before protocol version 5/)
+    })
+  })
+
+  it('carries the votes of a large count', async () => {
+    const { chain, uuid } = await workInTurn(aClosedCount(), [1, 2, 3, 1])
+    declareAll(chain, [uuid])
+    await withChainCommands(chain, async (commands) => {
+      const file = await written(commands, uuid)
+      await succeeds(offline(commands, file))
+      const page = readFileSync(file, 'utf8').replace(/"votes":\[[^\]]+\]/, '"votes":[]')
+      await fails(offline(commands, commands.write('forged.html', page)), /lacks certified votes/)
+    })
+  })
+
+  it('has the sum of a poll, with the copy of an electorate in its place', () => {
+    const chain = aChain()
+    const names = { poll: 'The bridge', electorates: ['North', 'South'] }
+    const rules = { questions: [{ kind: 'seats', seats: 1 }] } as const
+    const draft = aDraftWith({ rules })
+    const { id, drafts } = pollDrafts(chain.networkId, keyOf('administrator 1'), names, [draft, draft])
+    const [north, south] = frozenPoll(chain, drafts) as [string, string]
+    extend(chain, [], draft.opensAt)
+    extend(chain, [aVote(chain, north, 0), aVote(chain, south, 0)])
+    change(chain, south, { kind: 'cancel' })
+    frozenWith(chain, aDraftWith({ rules, corrects: south }, { uuid: COPY, opensAt: atSecond(14) }))
+    extend(chain, [], atSecond(14))
+    extend(chain, [aVote(chain, COPY, 0, 'No'), aVote(chain, COPY, 1, 'No')])
+    closeElection(chain, north)
+    for (const uuid of [north, COPY]) decrypt(chain, uuid)
+    declareAll(chain, [north, COPY])
+    return withChainCommands(chain, async (commands) => {
+      const { run, path } = commands
+      for (const command of [['verify'], ['export', '--out', path('all')]]) {
+        const { members, archives } = JSON.parse(await succeeds(run(...command, id, '--json')))
+        const uuids = (members ?? archives).map(({ election }: { election: string }) => election)
+        assert.deepEqual(uuids, [north, south, COPY])
+      }
+      await succeeds(run('records', id, '--html', path('report.html')))
+      assert.match(textOf(path('report.html')), /result of every electorate\. The registrars declared/)
+      const file = await written(commands, id)
+      assert.match(textOf(file), /No elected 2 .*Yes 1 .*ballots that count 3 .*North: \w{64} South: \w{64}/)
+      const { archives } = JSON.parse(
+        await succeeds(offline(commands, file, '--archive', path('all'), '--json')),
+      )
+      assert.equal(archives.length, 2)
+      rmSync(archives[1].archive)
+      await fails(offline(commands, file, '--archive', path('all')), /has no archive of/)
+      const page = readFileSync(file, 'utf8')
+      const stated = JSON.parse(PROOF.exec(page)![1]!)
+      stated.proof.elections.pop()
+      const forged = commands.write('forged.html', page.replace(PROOF, `<!--${JSON.stringify(stated)}-->`))
+      await fails(offline(commands, forged), /proves no declared result/)
+    })
+  })
+
+  it('has a page for each declared motion of a meeting, and names a successor who signed', async () => {
+    const chain = aChain(aGenesis({ noticeBlocks: 2 }))
+    const { id, word, count } = aMeetingWithCodes(chain)
+    const motions = [1, 2, 3].map(word)
+    const voter = await aVoterOn(chain)
+    for (const election of motions) {
+      change(chain, election, { kind: 'open' })
+      for (const credential of [ADA, BEN, CY]) await voter.cast({ election, credential, answers: [[1, 0]] })
+      count(election)
+    }
+    await voter.close()
+    replaceRegistrar(chain, [memberUuid(id, 0), ...motions])
+    declareAll(chain, motions.slice(0, 2), { signers: ['registrar 1', 'Zoe'] })
+    return withChainCommands(chain, async (commands) => {
+      const { run, path } = commands
+      const { stderr } = await run('records', id, '--declaration', path('all.html'))
+      assert.match(stderr, /Motion 3 has no page/)
+      const sheets = textOf(path('all.html')).split('Declaration of the result').slice(1)
+      assert.equal(sheets.length, 3)
+      assert.match(sheets[2]!, /General meeting Motion 2 .*registrars: registrar 1, Zoe /)
+      await succeeds(run('export', id, '--out', path('all')))
+      await succeeds(offline(commands, path('all.html'), '--archive', path('all')))
+      assert.match(await succeeds(run('verify', id)), /3 of 3 parts are verified/)
+      await succeeds(run('records', id, '--html', path('report.html')))
+      assert.match(
+        textOf(path('report.html')),
+        /Signed by: registrar 1, Zoe .*For all motions .*Signed by: registrar 1, registrar 2 .*Zoe takes the seat of registrar 2\./,
+      )
+    })
+  })
+})
+
+/** Lets the validators replace registrar 2 by Zoe, who then gets its seat in these elections. */
+function replaceRegistrar(chain: TestChain, uuids: readonly string[]): void {
+  const changes = [aChange('registrar', { leaving: 'registrar 2', joining: 'Zoe' })]
+  const motion = aMotionFor(chain, 'validator 1', { kind: 'offices', from: chain.blocks.length + 4, changes })
+  extend(chain, [motion, anApproval(chain, 'validator 2', motion)])
+  for (let block = 0; block < 4; block++) extend(chain, [])
+  const act = {
+    kind: 'succeed',
+    office: 'registrar',
+    leaving: keyOf('registrar 2'),
+    joining: keyOf('Zoe'),
+  } as const
+  for (const uuid of uuids)
+    for (const name of ['registrar 1', 'registrar 3']) extend(chain, [anAct(chain, uuid, name, act)])
+}
+
+describe('a failed count', () => {
+  for (const [cause, provisions, said] of [
+    ['too few ballots', { leastBallots: 2, releaseMs: 60_000 }, /too few ballots were cast/],
+    ['silent trustees', { countMs: 3_600_000 }, /did not finish the count in time/],
+  ] as const)
+    it(`is exported, verified and reported after ${cause}`, () => {
+      const chain = aChain()
+      const uuid = anOpenElection(chain, { draft: aDraftWith({ provisions }) })
+      extend(chain, [aVote(chain, uuid, 0)])
+      closeElection(chain, uuid)
+      while (statusOf(recordOf(chain, uuid)) !== 'failed') runUntil(chain, chain.state.head.time + 60_000)
+      return withChainCommands(chain, async ({ run, path }) => {
+        assert.match(await succeeds(run('export', uuid, '--out', path('one.bel'))), /1 ballots, phase failed/)
+        const verified = await succeeds(run('verify', uuid))
+        assert.match(verified, /1 ballot, none counted/)
+        assert.match(verified, said)
+        await succeeds(run('records', uuid, '--html', path('report.html')))
+        assert.match(textOf(path('report.html')), said)
+        assert.match(await succeeds(run('election', 'show', uuid)), /phase +failed: /)
+        await fails(run('election', 'result', uuid), /has failed and has no result/)
+      })
+    })
+})

@@ -1,0 +1,333 @@
+/** The release of a count, the declaration of a result, and retractions, by the commands of registrars. */
+
+import { strict as assert } from 'node:assert'
+import { execFileSync } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { toHex } from '../../../core/base/index.ts'
+import type { Companion } from '../../../core/election/rules/index.ts'
+import {
+  type ElectionDraft,
+  isVoided,
+  pollDrafts,
+  provisionsOf,
+  resultFigures,
+  statusOf,
+  undecidedStrikes,
+  withdrawalsOf,
+} from '../../../core/ledger/index.ts'
+import * as c from '../../support/ledger/changes.ts'
+import { aDraftWith } from '../../support/ledger/companions.ts'
+import { decryptBy } from '../../support/ledger/endings.ts'
+import * as b from '../../support/ledger/ledger-builders.ts'
+import { idIn, inTown, says } from '../../support/office/town.ts'
+import { runCommand } from '../../support/processes/command-line.ts'
+import { program, skipWithout } from '../../support/programs/needs.ts'
+
+const MAYOR = { question: 'Mayor?', answers: ['Ada', 'Ben', 'Cy'], blank: false, min: 1, max: 1 }
+const ONE_SEAT = { questions: [{ kind: 'seats', seats: 1 }] } as const
+const WHY = ['--reason', 'Decided']
+
+function anOpenOne(chain: b.TestChain, companion: Companion, more: Partial<ElectionDraft> = {}): string {
+  const uuid = c.frozenWith(chain, aDraftWith(companion, more))
+  b.extend(chain, [], c.atSecond(10))
+  return uuid
+}
+
+/** Casts a ballot of each of the first voters for the answer with that number. */
+function voteFor(chain: b.TestChain, uuid: string, answers: readonly number[]): void {
+  const rows = answers.map((answer) => [0, 1, 2].map((one) => Number(one === answer)))
+  b.extend(
+    chain,
+    rows.map((row, voter) => b.cast(b.aBallot(b.beleniosOf(chain, uuid), voter, [row]))),
+  )
+}
+
+function decrypt(chain: b.TestChain, uuid: string): void {
+  while (b.recordOf(chain, uuid).phase === 'sorting') b.extend(chain, [])
+  b.extend(
+    chain,
+    ['validator 1', 'validator 2'].map((name) => b.aDecryption(chain, uuid, name)),
+  )
+}
+
+/** Returns a counted election in which the first two answers are tied for the one seat. */
+function aTie(chain: b.TestChain, answers = MAYOR.answers): string {
+  const uuid = anOpenOne(chain, { rules: ONE_SEAT }, { questions: [{ ...MAYOR, answers }] })
+  voteFor(chain, uuid, [0, 1])
+  b.closeElection(chain, uuid)
+  decrypt(chain, uuid)
+  return uuid
+}
+
+/** Opens a poll of a town and a village. Ada has all six votes. */
+function aPoll(chain: b.TestChain): { readonly id: string; readonly uuids: readonly [string, string] } {
+  const provisions = { closing: { ...c.RANGE, reopenMs: 0 }, withdrawals: true } as const
+  const draft = aDraftWith({ rules: ONE_SEAT, provisions }, { questions: [MAYOR] })
+  const names = { poll: 'District', electorates: ['Town', 'Village'] }
+  const { id, drafts } = pollDrafts(chain.networkId, b.keyOf('administrator 1'), names, [draft, draft])
+  const uuids = c.frozenPoll(chain, drafts) as [string, string]
+  b.extend(chain, [], c.atSecond(10))
+  for (const uuid of uuids) voteFor(chain, uuid, [0, 0, 0])
+  return { id, uuids }
+}
+
+function closeEarly(chain: b.TestChain, uuid: string): void {
+  b.extend(chain, c.agreed(chain, uuid, { kind: 'close' }), c.atSecond(15))
+  b.extend(chain, [], c.atSecond(17))
+}
+
+describe('psephos election release', () => {
+  it('shows the reconciliation, and counts only signatures under the present figures', () =>
+    inTown(async ({ chain, as }) => {
+      const uuid = anOpenOne(chain, { provisions: { paper: true, release: true } })
+      b.extend(
+        chain,
+        [0, 1, 2].map((voter) => c.aVote(chain, uuid, voter)),
+      )
+      await says(as(1, 'election', 'release', uuid), /the voting is running/, 1)
+      b.closeElection(chain, uuid)
+      b.extend(chain, [b.aStrike(chain, uuid, 'registrar 1', [0])])
+      await says(
+        as(1, 'election', 'release', uuid),
+        /that count +3\n.*lack signatures +1\n.*NOT MADE.*may count twice/s,
+      )
+      b.extend(chain, [b.aStrike(chain, uuid, 'registrar 2', [0])])
+      await says(as(2, 'election', 'release', uuid), /that count +2\n.*struck off +1\n.*NOT MADE/s)
+      await says(as(1, 'election', 'release', uuid, '--json'), /"made":true.*"counting":2/)
+      b.extend(chain, [])
+      assert.notEqual(b.recordOf(chain, uuid).phase, 'open')
+    }))
+
+  it('refuses too few ballots in protocol version 5, and the failed election can be held again', () =>
+    inTown(async ({ chain, as, run, path, write, administer }) => {
+      const provisions = { paper: true, leastBallots: 3, releaseMs: 2000, countMs: 7_200_000 } as const
+      const uuid = anOpenOne(chain, { provisions })
+      b.extend(chain, [c.aVote(chain, uuid, 0)])
+      b.closeElection(chain, uuid)
+      await says(as(1, 'election', 'release', uuid), /needs 3 ballots/, 1)
+      b.runUntil(chain, c.atSecond(23))
+      await says(run('election', 'result', uuid, '--wait'), /has failed/, 1)
+      await says(run('election', 'copy', uuid, '--out', path('a.json')), /opensAt has passed/)
+      const file = { ...JSON.parse(readFileSync(path('a.json'), 'utf8')), opensAt: '+1h', closesAt: '+2h' }
+      const drafted = await says(
+        administer('draft', write('b.json', JSON.stringify(file)), '--json'),
+        /"ok":true/,
+      )
+      const copy: string = JSON.parse(drafted).election
+      assert.deepEqual(provisionsOf(b.recordOf(chain, copy)), provisions)
+      const voters = write('voters.csv', 'name\nAda\nBen\n')
+      const publish = async (id: string): ReturnType<typeof as> => {
+        await runCommand(['credentials', 'generate', '--voters', voters, '--election', id, '--out', path(id)])
+        return as(1, 'roll', 'publish', id, path(`${id}/roll.json`))
+      }
+      // The voters on paper need the election even if its roll is too short for an electronic count.
+      await says(publish(copy), /2 voters/)
+      const plain = write(
+        'c.json',
+        JSON.stringify({ ...file, corrects: undefined, uuid: undefined, paper: false }),
+      )
+      const { election } = JSON.parse(await says(administer('draft', plain, '--json'), /"ok":true/))
+      await says(publish(election), /2 voters, but .* at least 3/, 1)
+    }, b.aChainOfVersion(5)))
+})
+
+describe('psephos election declare', () => {
+  it('needs a lot that fits the tie, and makes it decide', () =>
+    inTown(async ({ chain, as, run }) => {
+      const uuid = aTie(chain)
+      const declare = ['election', 'declare', uuid]
+      await says(run('election', 'result', uuid), /psephos election declare \w+ --key REGISTRAR.key --/)
+      await says(as(1, ...declare), /tie-open.*--leave-tie.*--lot "Ada" "Ben"$/m, 1)
+      await says(as(1, ...declare, '--lot', 'Cy', 'Ada'), /lot-unfit/, 1)
+      const id = idIn(
+        await says(as(1, ...declare, '--lot', 'Ben', 'Ada'), /lot decides for .?Ben.*NOT MADE/s),
+      )
+      await says(as(2, 'change', 'sign', uuid, id), /winning: Ben, Ada.*lot decides for .?Ben.*is made/s)
+      await says(
+        run('election', 'result', uuid, '--wait'),
+        /lot decides for .?Ben.*It is final|It is final.*lot decides for .?Ben/s,
+      )
+      await says(as(3, ...declare, '--lot', 'Ben', 'Ada'), /The result is declared/)
+      await says(as(3, ...declare, '--lot', 'Ada', 'Ben'), /declared already.* with --lot "Ben" "Ada"/, 1)
+    }))
+
+  it('prints a lot that works in a shell, whatever the candidates are called', function () {
+    skipWithout(this, program('sh'))
+    return inTown(async ({ chain, as }) => {
+      const names = ['Rob "Bo" Mül\u00adler,\t$(echo ran)', '--leave-tie', 'Cy']
+      const declare = ['election', 'declare', aTie(chain, names)]
+      const [, lot] = /such as (.*)/.exec((await as(1, ...declare)).stderr)!
+      const words = execFileSync('sh', ['-c', `printf '%s\\0' ${lot}`], { encoding: 'utf8' })
+      await says(as(1, ...declare, ...words.split('\0').slice(0, -1)), /lot decides for .?Rob/)
+    })
+  })
+
+  it('adds up only equal lots, signs no false one, and leaves a tie open on request', () =>
+    inTown(async ({ chain, as, run }) => {
+      const uuid = aTie(chain)
+      const declare = ['election', 'declare', uuid]
+      const figures = resultFigures(b.recordOf(chain, uuid))
+      const lots = [{ question: 0, order: [2, 0, 1] }]
+      b.extend(chain, [b.anAct(chain, uuid, 'registrar 3', { kind: 'declare', figures, lots })])
+      const unfit = idIn(await says(run('change', 'list', uuid), /Declaration.*Cy, Ada, Ben/s))
+      await says(as(1, 'change', 'sign', uuid, unfit), /lot-unfit/, 1)
+      for (const names of [['Ben'], ['Ben', 'Ben'], ['Ben', 'Ada', 'Cy']])
+        await says(as(1, ...declare, '--lot', ...names), /lot-unfit/, 1)
+      const own = idIn(await says(as(1, ...declare, '--lot', 'Ben', 'Ada'), /NOT MADE/))
+      await says(as(2, ...declare, '--leave-tie'), /NOT MADE.*a tie stays open/s)
+      await says(as(1, 'change', 'retract', uuid, own), /no longer counts/)
+      await says(as(1, ...declare, '--leave-tie', '--json'), /"made":true/)
+      assert.deepEqual(b.recordOf(chain, uuid).ending?.declaration?.lots, [])
+      await says(as(3, ...declare), /Nothing is left to sign/)
+    }))
+
+  it('waits for the paper totals, which a registrar can sign by their id', () =>
+    inTown(async ({ chain, as, run, write }) => {
+      const uuid = anOpenOne(chain, { provisions: { paper: true } })
+      b.closeElection(chain, uuid)
+      decrypt(chain, uuid)
+      await says(as(1, 'election', 'declare', uuid), /first agree on the paper totals/, 1)
+      await as(1, 'election', 'paper', uuid, write('count.json', '{"ballots": 0, "result": [[0, 0]]}'))
+      await says(
+        run('election', 'show', uuid, '--json'),
+        /"kind":"totals","id":"\w{40}","signed":\["registrar 1"\]/,
+      )
+      const id = idIn(await says(run('change', 'list', uuid), /Paper ballots: 0/))
+      await says(as(2, 'change', 'sign', uuid, id), /Yes: 0.*is made/s)
+      await says(run('election', 'show', uuid, '--json'), /"kind":"declare"/)
+      for (const registrar of [1, 2] as const) await as(registrar, 'election', 'declare', uuid)
+      assert.equal(statusOf(b.recordOf(chain, uuid)), 'declared')
+    }))
+})
+
+describe('a poll of which one electorate has closed early', () => {
+  it('loses a candidate everywhere, keeps its verdict, and is declared as a whole', () =>
+    inTown(async ({ chain, as, change, run }) => {
+      const { id, uuids } = aPoll(chain)
+      closeEarly(chain, uuids[1])
+      await says(change(1, 'withdraw', id, 'Cy', ...WHY), /NOT MADE/)
+      await says(change(2, 'withdraw', uuids[0], 'Cy', '--json'), /"made":true/)
+      assert.deepEqual(
+        uuids.map((uuid) => withdrawalsOf(b.recordOf(chain, uuid)).length),
+        [1, 1],
+      )
+      b.closeElection(chain, uuids[0])
+      decrypt(chain, uuids[0])
+      await says(as(1, 'election', 'declare', id), /Village.*the count has begun/, 1)
+      decrypt(chain, uuids[1])
+      await says(run('election', 'result', id, '--json'), /"status":"elected"/)
+      await as(1, 'election', 'declare', id)
+      await says(as(2, 'election', 'declare', uuids[1]), /all 2 electorates.*is made/s)
+      assert.deepEqual(
+        uuids.map((uuid) => statusOf(b.recordOf(chain, uuid))),
+        ['declared', 'declared'],
+      )
+    }))
+
+  it('loses a candidate nowhere in protocol version 4', () =>
+    inTown(async ({ chain, change }) => {
+      const { id, uuids } = aPoll(chain)
+      const request = c.aRequest({ kind: 'withdraw', question: 0, answer: 2 })
+      b.extend(
+        chain,
+        uuids.map((uuid) => c.aSignature(chain, uuid, 1, request)),
+      )
+      const asked = idIn(await says(change(1, 'withdraw', id, 'Cy'), /NOT MADE/))
+      closeEarly(chain, uuids[1])
+      for (const named of [id, uuids[0]]) {
+        await says(change(2, 'withdraw', named, 'Cy'), /Village.*none of the elections was changed/, 1)
+        await says(change(2, 'sign', named, asked), /reopen it first/, 1)
+      }
+      assert.deepEqual(withdrawalsOf(b.recordOf(chain, uuids[0])), [])
+    }, b.aChainOfVersion(4)))
+
+  it('is cancelled in protocol version 4 before any part is counted', () =>
+    inTown(async ({ chain, change }) => {
+      const { id, uuids } = aPoll(chain)
+      closeEarly(chain, uuids[1])
+      await change(1, 'cancel', id, ...WHY)
+      await says(change(2, 'cancel', id, '--json'), /"made":true/)
+      assert.deepEqual(
+        uuids.map((uuid) => statusOf(b.recordOf(chain, uuid))),
+        ['cancelled', 'cancelled'],
+      )
+    }, b.aChainOfVersion(4)))
+})
+
+describe('the copy of one electorate', () => {
+  it('takes its place in the changes of the poll', () =>
+    inTown(async ({ chain, change, run, path, write, administer }) => {
+      const { id, uuids } = aPoll(chain)
+      b.extend(chain, c.agreed(chain, uuids[1], { kind: 'cancel' }))
+      await says(run('election', 'copy', uuids[1], '--out', path('a.json')), /fits the poll/)
+      const {
+        earliestClosing: _,
+        leastVoters: __,
+        ...written
+      } = JSON.parse(readFileSync(path('a.json'), 'utf8'))
+      const file = write('b.json', JSON.stringify({ ...written, opensAt: '+1m', closesAt: '+2m' }))
+      const copy: string = JSON.parse(await says(administer('draft', file, '--json'), /"ok":true/)).election
+      const { keys, chunks, signatures } = b.aPreparation(
+        chain.networkId,
+        b.recordOf(chain, copy).draft,
+        b.aRoll(3),
+      )
+      b.extend(chain, [...keys, ...chunks, ...signatures])
+      await change(1, 'withdraw', id, 'Cy', ...WHY)
+      await says(change(2, 'withdraw', copy, 'Cy', '--json'), /"made":true/)
+      assert.deepEqual(
+        [uuids[0], copy].map((uuid) => withdrawalsOf(b.recordOf(chain, uuid)).length),
+        [1, 1],
+      )
+    }))
+})
+
+describe('a retraction', () => {
+  it('takes back a strike that lacks signatures, so that no other registrar completes it', () =>
+    inTown(async ({ chain, as, write }) => {
+      const uuid = anOpenOne(chain, {})
+      const strike = ['roll', 'strike', uuid, write('paper.csv', `${toHex(c.credentialOf(0))}\n`)]
+      await as(1, ...strike)
+      await says(as(1, ...strike, '--retract'), /no longer count/)
+      assert.equal(undecidedStrikes(b.recordOf(chain, uuid)), 0)
+      await as(2, ...strike)
+      assert.equal(b.recordOf(chain, uuid).paper?.struck, 0)
+      await as(1, ...strike)
+      await says(as(1, ...strike, '--retract'), /nothing-to-retract/, 1)
+      assert.equal(b.recordOf(chain, uuid).paper?.struck, 1)
+    }))
+
+  it('takes back the signature under a roll', () =>
+    inTown(async ({ chain, change, run }) => {
+      const { uuid } = b.aDraft()
+      const signature = c.published(chain, b.aDraft())
+      b.extend(chain, [signature(1)])
+      await says(run('change', 'list', uuid), /The roll needs 1 more signature.*change retract \w+ roll/s)
+      await says(change(2, 'retract', uuid, 'roll'), /no roll has a signature of yours/, 1)
+      await says(change(1, 'retract', uuid, 'roll'), /no longer counts/)
+      b.extend(chain, [signature(2)])
+      assert.equal(b.recordOf(chain, uuid).roll, undefined)
+    }))
+})
+
+describe('psephos change cancel after the count', () => {
+  it('voids a whole poll if its sealed ballots could decide, even if it names one electorate', () =>
+    inTown(async ({ chain, as, change }) => {
+      const draft = aDraftWith({ rules: ONE_SEAT, provisions: { leastBallots: 2 } }, { questions: [MAYOR] })
+      const names = { poll: 'Mayor', electorates: ['North', 'South'] }
+      const { drafts } = pollDrafts(chain.networkId, b.keyOf('administrator 1'), names, [draft, draft])
+      const [north = '', south = ''] = c.frozenPoll(chain, drafts)
+      b.extend(chain, [], c.atSecond(10))
+      voteFor(chain, north, [0, 1])
+      voteFor(chain, south, [0])
+      b.closeElection(chain, north)
+      for (const seat of [1, 2] as const) await says(as(seat, 'election', 'release', south), /stay sealed/)
+      for (const uuid of [north, south]) {
+        b.extend(chain, [])
+        decryptBy(chain, uuid)
+      }
+      const asked = await says(change(1, 'cancel', north, ...WHY), /This voids the result/)
+      await says(change(2, 'sign', south, idIn(asked)), /The change is made/)
+      assert.ok([north, south].every((uuid) => isVoided(b.recordOf(chain, uuid))))
+    }))
+})

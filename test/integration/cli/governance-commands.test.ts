@@ -1,0 +1,450 @@
+/** What validators decide by commands, against peers on real connections whose chain is the test's. */
+import { strict as assert } from 'node:assert'
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { toHex, utf8 } from '../../../core/base/index.ts'
+import {
+  checkTransaction,
+  genesisAt,
+  genesisFile,
+  governance,
+  NEWEST_VERSION,
+  OLDEST_VERSION,
+  type RejectionCode,
+  transactionId,
+  verifyTransaction,
+} from '../../../core/ledger/index.ts'
+import { peerNameOf } from '../../../network/index.ts'
+import { createHome, encodeCard } from '../../../node/index.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
+import { peersOfCommands } from '../../support/client/web-peers.ts'
+import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
+import {
+  aChange,
+  aMotionFor,
+  anAcceptance,
+  anApproval,
+  withAddresses,
+} from '../../support/ledger/governance-builders.ts'
+import {
+  aChain,
+  aGenesis,
+  anOpenElection,
+  extend,
+  keyOf,
+  privateKeyOf,
+  type TestChain,
+} from '../../support/ledger/ledger-builders.ts'
+import { anInstitution, anOffice } from '../../support/node/founders.ts'
+import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
+
+interface Town {
+  readonly chain: TestChain
+  /** Writes a file, and tells its path. */
+  file(name: string, content: Uint8Array): string
+  /** Runs a command of `governance` in the home of a named party, or without a home. */
+  run(name: string | undefined, ...args: readonly string[]): Promise<CommandRun>
+}
+
+const peerOf = (name: string): string => `/p2p/${peerNameOf(privateKeyOf(`network of ${name}`))}`
+const ADDRESSES = ['7000', '443/https'].map((port) => `/dns4/old.example/tcp/${port}${peerOf('validator 1')}`)
+
+/** Four validators with homes, and two peers; what these take is in the next block. */
+function inTown(use: (town: Town) => Promise<void>, protocolVersion = NEWEST_VERSION): Promise<void> {
+  return inTemporaryDirectory(async (directory) => {
+    const chain = aChain(
+      withAddresses(aGenesis({ validators: 4, noticeBlocks: 10, protocolVersion }), ADDRESSES),
+    )
+    extend(chain, [])
+    const { networkId } = chain
+    const taking: PeerLies = {
+      submit: (batch) =>
+        batch.map((one) => {
+          const time = chain.state.head.time + 1
+          const checked = checkTransaction(chain.state, one, time)
+          const judged = checked.ok ? verifyTransaction(chain.state, one) : checked
+          if (judged.ok) extend(chain, [one])
+          // The other peer has it from the first one.
+          const isKnown = !judged.ok && KNOWN.has(judged.error.code)
+          return judged.ok || isKnown ? { code: 'accepted', detail: '' } : judged.error
+        }),
+    }
+    const peers = await peersOfCommands(networkId, () => viewOf(chain), taking)
+    const file = genesisFile(chain.genesis)
+    writeFileSync(join(directory, 'genesis.json'), file)
+    const homes = new Map<string, string>()
+    for (const name of ['validator 1', 'validator 2', 'validator 3', 'stranger']) {
+      const home = join(directory, name.replace(' ', '-'))
+      const settings = { name, listen: ['/ip4/127.0.0.1/tcp/0'], peers: [], logLevel: 'info' } as const
+      const keys = { network: privateKeyOf(`network of ${name}`), validator: privateKeyOf(name) }
+      await createHome(home, { genesisFile: file, settings, keys })
+      homes.set(name, home)
+    }
+    try {
+      await use({
+        chain,
+        file: (name, content) => {
+          const path = join(directory, name)
+          writeFileSync(path, content)
+          return path
+        },
+        run: (name, ...args) => {
+          const place =
+            name === undefined ? ['--genesis', join(directory, 'genesis.json')] : ['--home', homes.get(name)!]
+          return runCommand(['governance', ...args, ...place, ...peers.options])
+        },
+      })
+    } finally {
+      await peers.stop()
+    }
+  })
+}
+
+/** When a card is made that is to be used now. */
+const justNow = (): string => new Date(Date.now() - 1000).toISOString()
+
+const KNOWN: ReadonlySet<RejectionCode> = new Set(['motion-exists', 'already-approved', 'stale-motion'])
+
+function approveAll(chain: TestChain): void {
+  const { id } = governance(chain.state).motions[0]!
+  extend(
+    chain,
+    ['validator 2', 'validator 3'].map((name) => anApproval(chain, name, id)),
+  )
+}
+
+const PROPOSE = ['propose', 'upgrade', '--protocol', '2', '--at', '500'] as const
+
+describe('psephos governance', () => {
+  it('shows the addresses in a motion, and approves none that nodes cannot use', () =>
+    inTown(async ({ chain, run }) => {
+      const good = `/ip4/127.0.0.1/tcp/1/p2p/${peerNameOf(privateKeyOf('new'))}`
+      const approve = (author: string, addresses: readonly string[]): Promise<CommandRun> => {
+        const joining = { name: 'new', publicKey: keyOf('new'), addresses }
+        const changes = [{ office: 'validator', joining }] as const
+        const motion = aMotionFor(chain, author, { kind: 'offices', from: 100, changes })
+        extend(chain, [motion])
+        return run('validator 1', 'approve', toHex(transactionId(motion)))
+      }
+      const refused = await approve('validator 4', [good, good.slice(0, -1)])
+      assert.match(refused.stderr, /measure-invalid: nodes cannot use the address /)
+      assert.equal(governance(chain.state).motions[0]!.approvals.length, 1)
+      const approved = await approve('validator 3', [good])
+      assert.equal(approved.exitCode, 0, approved.stderr)
+      for (const text of [approved.stderr, (await run(undefined, 'list')).stdout])
+        assert.ok(text.includes(`address of new: ${good}`), text)
+    }))
+
+  it('takes an upgrade from a proposal over approvals to a decision, and lists who is missing on the way', () =>
+    inTown(async ({ chain, run }) => {
+      const nothing = await run(undefined, 'list')
+      assert.match(
+        nothing.stdout,
+        /^Protocol version 1 holds at height 1\.\n\nNothing waits for approvals\.\n$/,
+      )
+      const unknown = await run('validator 1', 'propose', 'upgrade', '--protocol', '99')
+      assert.match(
+        unknown.stderr,
+        /this release knows the protocol up to version \d: install one that knows version 99.*measure-invalid/s,
+      )
+      const proposed = await run('validator 1', ...PROPOSE)
+      assert.equal(proposed.exitCode, 0, proposed.stderr)
+      assert.doesNotMatch(proposed.stderr, /install/)
+      const id = toHex(governance(chain.state).motions[0]!.id)
+      assert.match(
+        proposed.stdout,
+        /^Proposed: protocol version 2, from height 500 on, in 498 blocks, 8 min at most\.\nThat is about .*\n2 more validators have to approve it, up to height 490, /,
+      )
+      assert.ok(proposed.stdout.includes(`psephos governance approve ${id} --home DIR`))
+
+      const approved = await run('validator 2', 'approve', id.slice(0, 8))
+      assert.match(approved.stdout, /One more validator has to approve it/, approved.stderr)
+      const list = await run('validator 3', 'list', '--json')
+      assert.deepEqual(JSON.parse(list.stdout), {
+        ok: true,
+        height: 3,
+        protocol: 1,
+        knownTo: NEWEST_VERSION,
+        coming: [],
+        convicted: [],
+        needed: 3,
+        motions: [
+          {
+            id,
+            what: 'upgrade',
+            measure: 'protocol version 2',
+            from: 500,
+            until: 490,
+            approved: ['validator 1', 'validator 2'],
+            missing: ['validator 3', 'validator 4'],
+          },
+        ],
+      })
+      assert.match(
+        (await run('validator 3', 'list')).stdout,
+        /approved by validator 1 and validator 2; 1 more needed of validator 3 and validator 4\n/,
+      )
+
+      const decided = await run('validator 3', 'approve', id)
+      assert.match(
+        decided.stdout,
+        /^Decided: protocol version 2, from height 500 on\. Every node needs/,
+        decided.stderr,
+      )
+      assert.match(
+        (await run(undefined, 'list')).stdout,
+        /Version 2 holds from height 500 on, in 496 blocks, 8 min at most; decided at height 4\.\n\nNothing waits/,
+      )
+    }, OLDEST_VERSION))
+
+  it('refuses in one line whoever is no validator, what cannot be decided, and what is not there', () =>
+    inTown(async ({ run }) => {
+      const refusals: readonly (readonly [string | undefined, readonly string[], RegExp])[] = [
+        [
+          'stranger',
+          PROPOSE,
+          /^error: unknown-validator: .* is not the home of a validator of this network\n$/,
+        ],
+        [undefined, PROPOSE, /^error: usage: .*give --home DIR\n$/],
+        [
+          'validator 1',
+          [...PROPOSE.slice(0, -1), '5'],
+          /error: measure-invalid: height 5 is too early; the first possible is 12/,
+        ],
+        [
+          'validator 1',
+          ['propose', 'upgrade', '--protocol', '3', '--at', '500'],
+          /measure-invalid: .*does not follow/,
+        ],
+        [
+          'validator 1',
+          ['approve', '0123456789'],
+          /^error: unknown-motion: there is no open motion whose id begins with 0123456789/,
+        ],
+        [
+          'validator 1',
+          ['approve', '0123456'],
+          /^error: usage: give the id of a motion, or its first digits: 8 to 64/,
+        ],
+        [
+          'validator 1',
+          ['propose', 'coup', '--protocol', '2', '--at', '9'],
+          /^error: usage: .*unknown command 'coup'/,
+        ],
+        [
+          'validator 1',
+          ['propose', 'upgrade', '--at', '9'],
+          /^error: usage: required option '--protocol <version>'/,
+        ],
+      ]
+      for (const [name, args, expected] of refusals) {
+        const refused = await run(name, ...args)
+        assert.notEqual(refused.exitCode, 0)
+        assert.match(refused.stderr.replace(/^warning: .*\n/, ''), expected)
+      }
+    }, OLDEST_VERSION))
+
+  it('takes in an institution by its card: proposed, compared, approved, and accepted by its own node', () =>
+    inTown(async ({ chain, file, run }) => {
+      const card = file('theatre.json', encodeCard(anInstitution('Theatre', { made: justNow() })))
+      const proposed = await run('validator 1', 'propose', 'join', card)
+      assert.equal(proposed.exitCode, 0, proposed.stderr)
+      // Ten blocks of notice, and 24 times as many to approve.
+      assert.match(
+        proposed.stdout,
+        /^Proposed: Theatre joins as validator and trustee, from height 252 on, .*\n2 more .* up to height 242, in 240 blocks, 4 min at most:\n/,
+      )
+      const again = await run('validator 2', 'propose', 'join', card)
+      assert.match(
+        again.stderr,
+        /^error: motion-exists: this is already proposed, from height 252 on; .* psephos governance approve/,
+      )
+      const list = await run(undefined, 'list')
+      assert.ok(list.stdout.includes(`key of Theatre as validator: ${toHex(keyOf('Theatre'))}\n`))
+      assert.ok(list.stdout.includes(`key of Theatre as trustee: ${toHex(keyOf('trustee of Theatre'))}\n`))
+      const id = toHex(governance(chain.state).motions[0]!.id)
+      await run('validator 2', 'approve', id)
+      const decided = await run('validator 3', 'approve', id)
+      const awaited = 'Theatre must accept up to height 250, in 246 blocks, 4 min at most. Its node does so'
+      assert.match(decided.stdout, /^Decided: Theatre joins .*, from height 252 on\.\n/, decided.stderr)
+      assert.ok(decided.stdout.includes(awaited))
+      assert.ok((await run(undefined, 'list')).stdout.includes(awaited))
+      extend(chain, [anAcceptance(chain, 'Theatre', 4)])
+      const { stdout } = await run(undefined, 'list')
+      assert.match(
+        stdout,
+        /not in force yet:\n\n {2}Theatre joins .* from height 252 on, .*at height 4\n\nNo/,
+      )
+
+      const another = file('opera.json', encodeCard(anInstitution('Opera', { made: justNow() })))
+      const early = await run('validator 1', 'propose', 'join', another)
+      assert.match(
+        early.stderr,
+        /^error: measure-invalid: only one validator .* from height 252 on, in .* at most; .*--at, or propose this again then\n$/,
+      )
+    }))
+
+  it('names validators that were convicted, with the evidence that a proposal to remove them rests on', () =>
+    inTown(async ({ chain, run }) => {
+      const evidence = evidenceAgainst(chain.networkId, 'validator 4')
+      extend(chain, [evidence])
+      const id = toHex(transactionId(evidence))
+      const list = await run(undefined, 'list')
+      assert.match(list.stdout, /validator 4 contradicted itself at height 7:/)
+      assert.ok(list.stdout.includes(`transaction ${id} in block 2.`))
+      assert.match(list.stdout, /psephos governance propose leave --home \S+ "validator 4"/)
+      const proposed = await run('validator 1', 'propose', 'leave', 'validator 4')
+      const reason = `(the old key contradicted itself at height 7: evidence ${id})`
+      assert.ok(
+        proposed.stdout.startsWith(`Proposed: validator 4 leaves as validator ${reason}, from height`),
+      )
+      const motions = await run(undefined, 'list')
+      assert.match(motions.stdout, /2 more needed of validator 2 and validator 3\n/)
+    }))
+
+  it('lets a validator that joined later propose, and no more whom it replaced', () =>
+    inTown(async ({ chain, run }) => {
+      const change = aChange('validator', { leaving: 'validator 3', joining: 'stranger' })
+      const motion = aMotionFor(chain, 'validator 1', { kind: 'offices', changes: [change], from: 12 })
+      extend(chain, [
+        motion,
+        ...['validator 2', 'validator 3'].map((name) => anApproval(chain, name, motion)),
+      ])
+      extend(chain, [anAcceptance(chain, 'stranger', 2)])
+      while (chain.state.head.height < 12) extend(chain, [])
+      const late = await run('stranger', 'propose', 'leave', 'registrar 1')
+      assert.match(late.stdout, /^Proposed: registrar 1 leaves as registrar/, late.stderr)
+      const list = await run('validator 3', 'list')
+      assert.match(
+        list.stdout,
+        /approved by stranger; 2 more needed of validator 1, validator 2 and validator 4/,
+      )
+      const show = await run(undefined, 'show')
+      assert.match(show.stdout, /^validators +4, of which 3 decide/m)
+      assert.match(show.stdout, /^validator 2 .*\nstranger /m)
+      const gone = await run('validator 3', 'propose', 'leave', 'registrar 2')
+      assert.match(gone.stderr, /^error: unknown-validator: .* is not the home of a validator/)
+    }))
+
+  it('chooses the height of an upgrade, says when it comes, and does not move a decided one', () =>
+    inTown(async ({ chain, run }) => {
+      const propose = () => run('validator 1', 'propose', 'upgrade', '--protocol', '6')
+      assert.match((await propose()).stdout, /from height 252 on, .*\nThat is about \w+day.* \d\d:\d\d /)
+      approveAll(chain)
+      assert.match((await propose()).stderr, /already decided, from height 252 on/)
+    }, 5))
+
+  it('removes a stolen key before its planned retirement, and names the dropped decision', () =>
+    inTown(async ({ chain, run }) => {
+      const leave = (at: string) => run('validator 1', 'propose', 'leave', 'registrar 3', '--at', at)
+      assert.match((await leave('2592000')).stderr, /too far away/)
+      await leave('9000')
+      approveAll(chain)
+      assert.match((await leave('9001')).stderr, /decided already .*an earlier height/)
+      const dropped = /This drops the decision: registrar 3 leaves as registrar, from height 9000 on/
+      assert.match((await leave('20')).stderr, dropped)
+      assert.match((await run(undefined, 'list')).stdout, dropped)
+      approveAll(chain)
+      assert.equal(genesisAt(chain.state, 20).registrars.length, 2)
+    }))
+
+  for (const version of [5, 6])
+    it(`keeps an admitted registrar from taking office, in version ${version}`, () =>
+      inTown(async ({ chain, run }) => {
+        const changes = [aChange('registrar', { joining: 'registrar 4' })]
+        extend(chain, [aMotionFor(chain, 'validator 1', { kind: 'offices', changes, from: 9000 })])
+        approveAll(chain)
+        await run('validator 1', 'propose', 'leave', 'registrar 4', '--at', '20')
+        approveAll(chain)
+        assert.equal(genesisAt(chain.state, 9000).registrars.length, 3)
+      }, version))
+
+  it("plans no departure of an election's last registrar in version 5, but removes a stolen key", () =>
+    inTown(async ({ chain, run }) => {
+      anOpenElection(chain, { draft: { registrars: [keyOf('registrar 1')], registrarThreshold: 1 } })
+      const leave = (...more: readonly string[]) =>
+        run('validator 1', 'propose', 'leave', 'registrar 1', ...more)
+      assert.match((await leave()).stderr, /measure-invalid: too few registrars would remain/)
+      const { stderr, stdout } = await leave('--at', '30')
+      assert.match(stderr + stdout, /can hand over its seat.*Proposed: /s)
+    }, 5))
+
+  it('changes a parameter, from a height of the proposer’s choice', () =>
+    inTown(async ({ run }) => {
+      const proposed = await run('validator 1', 'propose', 'parameter', 'heartbeatMs', '500', '--at', '20')
+      assert.match(proposed.stdout, /^Proposed: heartbeatMs 500, from height 20 on/, proposed.stderr)
+      const unknown = await run('validator 1', 'propose', 'parameter', 'heartbeat', '500')
+      assert.match(
+        unknown.stderr,
+        /^error: usage: there is no parameter "heartbeat"; there are blockIntervalMs/,
+      )
+    }))
+
+  it('refuses cards that are none, altered or too old before it asks anybody', () =>
+    inTown(async ({ file, run }) => {
+      const refused = async (content: Uint8Array, expected: RegExp): Promise<void> => {
+        const { exitCode, stderr } = await run('validator 1', 'propose', 'join', file('x', content))
+        assert.equal(exitCode, 1)
+        assert.match(stderr, expected)
+      }
+      const card = anInstitution('Theatre', { made: justNow() })
+      await refused(utf8('{}'), /^error: card-invalid: .*not a card/)
+      await refused(encodeCard({ ...card, name: 'Opera' }), /^error: card-forged: .*ask for it again/)
+      const old = anOffice('registrar', 'Court', '2024-01-01T00:00:00.000Z')
+      await refused(encodeCard(old), /^error: card-expired: .*ask for a new one/)
+    }))
+})
+
+describe('psephos governance propose address', () => {
+  const NODE = '/dns4/new.example/tcp/7100'
+  const publishedIn = ({ state }: TestChain): readonly string[] =>
+    genesisAt(state, state.head.height + 1).validators[0]!.addresses
+
+  it('shows the change, publishes it without an approval, and keeps the address of the pages', () =>
+    inTown(async ({ chain, run }) => {
+      const preview = await run('validator 1', 'propose', 'address', NODE)
+      assert.match(preview.stdout + preview.stderr, /before +\/dns4\/old.*new +\/dns4\/new.*not-confirmed/s)
+      assert.doesNotMatch(preview.stdout + preview.stderr, /letters/)
+      assert.deepEqual(publishedIn(chain), ADDRESSES)
+      const sent = await run('validator 1', 'propose', 'address', NODE, '--yes')
+      assert.match(sent.stdout, /Published: the addresses of validator 1\./, sent.stderr)
+      assert.deepEqual(publishedIn(chain), [NODE + peerOf('validator 1'), ADDRESSES[1]])
+      const again = await run('validator 1', 'propose', 'address', NODE, '--yes')
+      assert.match(again.stderr, /changed at height 2; try again from height 32 on/)
+    }))
+
+  it('names the unfinished elections before the pages leave their domain', () =>
+    inTown(async ({ chain, run }) => {
+      anOpenElection(chain)
+      const { stdout, stderr } = await run(
+        'validator 1',
+        'propose',
+        'address',
+        NODE,
+        '/dns4/new.example/tcp/443/https',
+      )
+      assert.match(stdout + stderr, /leave https:\/\/old\.example\/.*letters.*unfinished:\n {2}\w+ {2}\w/s)
+    }))
+
+  it('refuses addresses that nodes cannot use', () =>
+    inTown(async ({ chain, run }) => {
+      const long = `/dns4/${'a'.repeat(170)}.example/tcp/1`
+      for (const [addresses, reason] of [
+        [[], /node.yaml has no pages.address/],
+        [['new.example'], /not a multiaddr/],
+        [['/dns4/new.example/tcp/443/https'], /the first needs a host and a TCP port/],
+        [['/ip4/0.0.0.0/tcp/7100'], /cannot connect/],
+        [[NODE + peerOf('validator 2')], /peer id of another node/],
+        [[long, long, long, long], /more than 1024 bytes/],
+      ] as const)
+        assert.match((await run('validator 1', 'propose', 'address', ...addresses, '--yes')).stderr, reason)
+      assert.deepEqual(publishedIn(chain), ADDRESSES)
+    }))
+
+  it('says what to do before protocol version 5', () =>
+    inTown(async ({ run }) => {
+      const { stderr } = await run('validator 1', 'propose', 'address', NODE, '--yes')
+      assert.match(stderr, /wrong-version: .*the network has 4.*peers in their node.yaml: \/dns4\/new/)
+    }, 4))
+})

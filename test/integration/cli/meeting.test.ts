@@ -1,0 +1,235 @@
+import { strict as assert } from 'node:assert'
+import { readFileSync } from 'node:fs'
+import { MOTION_CREDENTIALS_MAX, MOTION_REQUEST_MS } from '../../../apps/office/plans/meeting/limits.ts'
+import { requireRoom } from '../../../apps/office/plans/meeting/rolls.ts'
+import { requestId } from '../../../apps/office/reading/chain/request-status.ts'
+import { attachCompanion } from '../../../apps/office/reading/drafts/translations.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import {
+  companionOf,
+  memberUuid,
+  NEWEST_VERSION,
+  openRequests,
+  provisionsOf,
+  statusOf,
+} from '../../../core/ledger/index.ts'
+import {
+  aChain,
+  aGenesis,
+  aPreparation,
+  aRoll,
+  aTrustee,
+  extend,
+  type TestChain,
+} from '../../support/ledger/ledger-builders.ts'
+import { inAMeeting, SPARE, type TestMeeting } from '../../support/office/meeting.ts'
+import { runCommand } from '../../support/processes/command-line.ts'
+
+function meeting(use: (meeting: TestMeeting, chain: TestChain) => Promise<void>): () => Promise<void> {
+  return () => {
+    const chain = aChain(aGenesis({ registrars: 2, trustees: [aTrustee('trustee 1')] }))
+    return inAMeeting(chain, (made) => use(made, chain))
+  }
+}
+
+describe('psephos meeting', () => {
+  it(
+    'words a choice of persons with an answer that cannot win',
+    meeting(async ({ id, run, chairKey }) => {
+      const choice = ['--seats', '2', '--answers', 'Ada', 'Bo', 'Abstain', '--cannot-win', 'Abstain']
+      const ran = await run('meeting', 'word', id, 'Auditors', ...choice, '--key', chairKey)
+      assert.equal(ran.exitCode, 0, ran.stderr)
+      assert.match(ran.stderr, /Abstain cannot win\./)
+    }),
+  )
+
+  it(
+    'has letters that do not say that its end may be moved',
+    meeting(async ({ roster, run, write, path }) => {
+      const shown = write('show.json', (await run('election', 'show', roster, '--json')).stdout)
+      const options = ['--draft', shown, '--where', 'Hall', '--out', path('letters.html')]
+      await runCommand(['credentials', 'letters', path('letters'), ...options])
+      assert.doesNotMatch(readFileSync(path('letters.html'), 'utf8'), /may be moved/)
+    }),
+  )
+
+  it(
+    'takes a motion from its wording to its verdict, with both registrars at each step',
+    meeting(async ({ id, run, word, act, vote, count, record }) => {
+      await word('Raise the dues?')
+      assert.match((await act(1, 'sign', 1)).stderr, /Raise the dues\?.*Abstain/s)
+      assert.match((await act(2, 'open', 1)).stdout, /request to open it needs 1 more signature/)
+      assert.equal(vote(1, 0), false)
+      assert.match((await act(1, 'open', 1)).stdout, /0 of 4 members have voted/)
+      assert.deepEqual(
+        [0, 3, SPARE].map((member) => vote(1, member)),
+        [true, true, false],
+      )
+      assert.match((await act(1, 'close', 1)).stderr, /needs 3 ballots/)
+      vote(1, 1)
+      assert.match((await act(1, 'close', 1)).stdout, /Motion 1 is open/)
+      assert.match((await act(2, 'close', 1, '--timeout', '1')).stdout, /Motion 1 is being counted/)
+      count(1)
+      assert.equal(record(1).roll?.totalWeight, 5n)
+      assert.match((await run('meeting', 'show', id)).stdout, /The motion is carried/)
+    }),
+  )
+
+  it(
+    'does not open a motion that was signed before a code was replaced, but its rewording',
+    meeting(async ({ word, act, vote, replaceCode }) => {
+      await word('Raise the dues?')
+      for (const registrar of [1, 2] as const) await act(registrar, 'sign', 1)
+      replaceCode()
+      assert.match((await act(1, 'open', 1)).stderr, /does not have the codes that are valid now/)
+      await word('Raise the dues?')
+      assert.match((await act(1, 'open', 2)).stderr, /motion 1 is still on the floor/)
+      for (const registrar of [1, 2] as const) await act(registrar, 'cancel', 1, '--reason', 'A stolen code')
+      for (const registrar of [1, 2, 1] as const) await act(registrar, 'open', 2)
+      assert.deepEqual([vote(2, 0), vote(2, SPARE)], [false, true])
+    }),
+  )
+
+  it(
+    'neither strikes members off the roster nor lists its voters, because ballots are cast on motions',
+    meeting(async ({ roster, run, write, path, record }) => {
+      const register = ['--register', path('letters/register.csv')]
+      const strike = ['roll', 'strike', roster, write('paper.csv', 'name\nMember 0\n'), ...register]
+      const struck = await run(...strike, '--key', path('registrar 1.key'), '--yes')
+      assert.match(struck.stderr, /a meeting has no votes on paper/)
+      assert.equal(record(0).paper, undefined)
+      const listed = await run('roll', 'voted', roster, ...register, '--out', path('voted.csv'))
+      assert.match(listed.stderr, /roster does not show who has voted/)
+    }),
+  )
+
+  it(
+    'cannot be opened with change sign, which does not check the codes',
+    meeting(async ({ word, act, run, path, record, replaceCode }) => {
+      const second = path('registrar 2.key')
+      await word('Raise the dues?')
+      await act(2, 'sign', 1)
+      await act(1, 'open', 1)
+      replaceCode()
+      const request = requestId(openRequests(record(1), 0)[0]!.request)
+      const { stderr } = await run('change', 'sign', record(1).draft.uuid, request, '--key', second, '--yes')
+      assert.equal(record(1).phase, 'frozen')
+      assert.match(stderr, /psephos meeting open/)
+    }),
+  )
+
+  it(
+    'signs neither the false roll of another registrar, nor a motion with other terms',
+    meeting(async ({ id, word, act, record }, chain) => {
+      await word('Raise the dues?')
+      const { chunks, signatures } = aPreparation(chain.networkId, record(1).draft, aRoll(4))
+      extend(chain, [...chunks, signatures[0]!])
+      await act(2, 'sign', 1)
+      assert.deepEqual(
+        record(1).rolls.map(({ signers }) => signers.length),
+        [1, 1],
+      )
+      const { draft } = record(1)
+      const { series, provisions } = companionOf(record(1))
+      const rules = { ...companionOf(record(1)).rules!, eligible: { people: 900, weight: 900 } }
+      const early = { ...draft, uuid: memberUuid(id, 2), description: '', closesAt: draft.opensAt + 1000 }
+      const unusual = unwrap(
+        attachCompanion(early, { series, rules, provisions: { ...provisions, spares: 9 } }, NEWEST_VERSION),
+      )
+      extend(chain, [aPreparation(chain.networkId, unusual, aRoll(4)).draft])
+      assert.match(
+        (await act(2, 'sign', 2)).stderr,
+        /a name that differs.*another closing.*other provisions.*number of eligible voters/s,
+      )
+      assert.deepEqual(record(2).rolls, [])
+    }),
+  )
+
+  it(
+    'refuses a changed motions.json, and lets a request to open expire',
+    meeting(async ({ motions, write, word, act, record }, chain) => {
+      await word('Raise the dues?')
+      const { seal, codes } = JSON.parse(readFileSync(motions, 'utf8')) as {
+        seal: string
+        codes: unknown[][]
+      }
+      const signWith = async (lines: unknown): Promise<string> =>
+        (await act(1, 'sign', 1, '--motions', write('other.json', JSON.stringify({ seal, codes: lines }))))
+          .stderr
+      assert.match(
+        await signWith(codes.with(0, codes[0]!.with(2, codes[1]![2]))),
+        /changed after it was sealed/,
+      )
+      assert.match(await signWith(codes.with(0, codes[0]!.with(1, 9))), /is for another roll/)
+      assert.match(await signWith('none'), /another kind of file/)
+      await signWith([...codes.slice(1), codes[0]])
+      await act(2, 'open', 1)
+      extend(chain, [], chain.state.head.time + MOTION_REQUEST_MS)
+      await act(1, 'open', 1)
+      assert.equal(record(1).phase, 'frozen')
+    }),
+  )
+
+  it(
+    'withdraws an unsigned motion for the next one, until all numbers are used',
+    meeting(async ({ id, run, word }) => {
+      for (const question of ['One?', 'Two?', '🚣'.repeat(60)]) await word(question)
+      assert.match((await word('Four?')).stderr, /all 3 motions of this meeting are used/)
+      const { motions } = JSON.parse((await run('meeting', 'show', id, '--json')).stdout)
+      assert.deepEqual(
+        motions.map(({ stage }: { stage: string }) => stage),
+        ['cancelled', 'cancelled', 'unsigned'],
+      )
+      assert.match((await run('meeting', 'show', 'nonsense')).stderr, /not the id of a meeting/)
+    }),
+  )
+
+  it(
+    'gives a motion its own earliest closing, and signs none that could not be closed in time',
+    meeting(async ({ id, word, act, record }, chain) => {
+      extend(chain, [], chain.state.head.time + 10_000)
+      const { time } = chain.state.head
+      await word('Raise the dues?')
+      const { closing, paper, leastBallots } = provisionsOf(record(1))
+      assert.deepEqual([closing?.earliest, paper, leastBallots], [time, false, 3])
+      const { provisions, ...others } = companionOf(record(1))
+      const late = { ...provisions, closing: { ...closing!, earliest: time + 600_000 } }
+      const draft = {
+        ...record(1).draft,
+        uuid: memberUuid(id, 2),
+        name: '2. Raise the dues?',
+        description: '',
+      }
+      const slow = unwrap(attachCompanion(draft, { ...others, provisions: late }, NEWEST_VERSION))
+      extend(chain, [aPreparation(chain.networkId, slow, aRoll(4)).draft])
+      assert.match((await act(2, 'sign', 2)).stderr, /motion 2 has other provisions than the meeting;/)
+    }),
+  )
+
+  it(
+    'declares the results of all counted motions at once',
+    meeting(async ({ id, run, path, word, act, vote, count, record }) => {
+      for (const motion of [1, 2]) {
+        await word(`Motion ${motion}?`)
+        await act(2, 'sign', motion)
+        for (const registrar of [1, 2] as const) await act(registrar, 'open', motion)
+        for (const member of [0, 1, 2]) vote(motion, member)
+        await act(1, 'close', motion)
+        await act(2, 'close', motion, '--timeout', '1')
+        count(motion)
+      }
+      await word('Still open?')
+      for (const registrar of [1, 2])
+        await run('meeting', 'declare', id, '--yes', '--key', path(`registrar ${registrar}.key`))
+      assert.deepEqual(
+        [1, 2, 3].map((motion) => statusOf(record(motion))),
+        ['declared', 'declared', 'draft'],
+      )
+    }),
+  )
+
+  it('limits the number of codes times motions', () => {
+    requireRoom(MOTION_CREDENTIALS_MAX / 50, 50)
+    assert.throws(() => requireRoom(MOTION_CREDENTIALS_MAX / 50 + 1, 50), /allow 49 motions/)
+  })
+})

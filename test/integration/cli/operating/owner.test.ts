@@ -1,0 +1,54 @@
+import { strict as assert } from 'node:assert'
+import { chownSync, statSync } from 'node:fs'
+import { join } from 'node:path'
+import { readInput } from '../../../../apps/office/files/read-write.ts'
+import { asOwner } from '../../../../node/home/owner.ts'
+import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
+import { runCommand } from '../../../support/processes/command-line.ts'
+import { skipWithout } from '../../../support/programs/needs.ts'
+
+const NOBODY = 65_534
+
+describe('a home of another user', () => {
+  before(function () {
+    skipWithout(this, { name: 'the user root', isMet: process.getuid?.() === 0 })
+  })
+
+  const withHome = (use: (home: string, directory: string) => Promise<void>): Promise<void> =>
+    inTemporaryDirectory(async (directory) => {
+      assert.equal((await runCommand(['testnet', join(directory, 'town'), '--validators', '1'])).exitCode, 0)
+      await use(join(directory, 'town', 'node-1'), directory)
+    })
+
+  it('can be backed up by root, and a restored home belongs to the owner of its directory', () =>
+    withHome(async (home, directory) => {
+      chownSync(home, NOBODY, NOBODY)
+      const copy = join(directory, 'copy')
+      assert.equal((await runCommand(['backup', '--home', home, '--out', copy])).exitCode, 0)
+      chownSync(directory, NOBODY, NOBODY)
+      await runCommand(['restore', copy, '--home', join(directory, 'again')])
+      assert.equal(statSync(join(directory, 'again/keys/validator.key')).uid, NOBODY)
+    }))
+
+  it("leaves root's rights only to the files that root has named", () =>
+    withHome(async (home, directory) => {
+      const [named, other] = [join(home, 'node.yaml'), join(directory, 'town/genesis.json')]
+      await asOwner({ uid: NOBODY, gid: NOBODY }, [named], async () => {
+        assert.ok(!process.getgroups!().includes(0))
+        await readInput(named, 100_000)
+        await assert.rejects(readInput(other, 100_000), /may not read/)
+      })
+      await readInput(other, 100_000)
+    }))
+
+  it('is not said to be missing where it only may not be read', () =>
+    withHome(async (home) => {
+      process.seteuid?.(NOBODY)
+      try {
+        const { stderr } = await runCommand(['status', '--home', home])
+        assert.match(stderr, /^error: wrong-user: .*run this command as that user/)
+      } finally {
+        process.seteuid?.(0)
+      }
+    }))
+})

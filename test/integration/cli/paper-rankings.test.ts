@@ -1,0 +1,168 @@
+/** `psephos election paper` with rankings, invalid ballots and weights. */
+import { strict as assert } from 'node:assert'
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { rankingsText } from '../../../apps/office/output/text/paper-text.ts'
+import { readPaperRankings } from '../../../apps/office/reading/ballots/paper-files.ts'
+import { revealsVotes, statedTotals } from '../../../apps/office/reading/chain/totals-status.ts'
+import { utf8 } from '../../../core/base/index.ts'
+import { agreedTotals, type Changes, maxPaperPiles, NEWEST_VERSION } from '../../../core/ledger/index.ts'
+import { saveKey } from '../../../node/keys/keys.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { atADesk } from '../../support/desk/desk.ts'
+import { aPaperElection, MAYOR, MAYOR_CSV, MAYOR_TOTALS } from '../../support/desk/paper-ballots.ts'
+import { aDraftWith, COMPANION, DETAILED_TOTALS, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
+import * as b from '../../support/ledger/ledger-builders.ts'
+import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
+
+const { uuid } = b.aDraft()
+const MAYOR_COUNT = { ballots: 5, result: [[]], invalid: [1], rankings: { 1: 'ballots.csv' } }
+
+/** States a count as the first registrar. `ballots` is the content of `ballots.csv`. */
+type State = (count: object, ballots?: string, ...options: readonly string[]) => Promise<CommandRun>
+
+function counting(
+  options: b.ChainElectionOptions,
+  use: (state: State, chain: b.TestChain) => Promise<void>,
+  protocolVersion = NEWEST_VERSION,
+): Promise<void> {
+  return atADesk(
+    async ({ folder, peer, chain }) => {
+      aPaperElection(chain, options)
+      const [key, file] = [join(folder, 'plain.key'), join(folder, 'count.json')]
+      await saveKey(key, b.privateKeyOf('registrar 1'), 'registrar')
+      const network = ['--key', key, '--genesis', join(folder, 'genesis.json'), '--peer', peer]
+      await use(async (count, ballots = MAYOR_CSV, ...more) => {
+        await writeFile(file, JSON.stringify(count))
+        await writeFile(join(folder, 'ballots.csv'), ballots)
+        return runCommand(['election', 'paper', uuid, file, ...network, ...more])
+      }, chain)
+    },
+    { protocolVersion },
+  )
+}
+
+describe('psephos election paper, with details', () => {
+  it('shows the rankings of a file by name, with the differences to another registrar, and states them', () =>
+    counting({}, async (state, chain) => {
+      b.extend(chain, [b.aPaperCount(chain, uuid, 'registrar 2', MAYOR_TOTALS)])
+      const { stdout, stderr } = await state(MAYOR_COUNT, MAYOR_CSV.replace('1,2,', '2,1,'))
+      assert.match(stdout + stderr, /\(invalid\): 1.*question 1, 1 x 1\. Ben, 2\. Ada \(theirs: 2\).*public/s)
+      const { paper } = JSON.parse((await state(MAYOR_COUNT, MAYOR_CSV, '--json')).stdout)
+      assert.deepEqual([paper.invalid, paper.piles], [[1], MAYOR_TOTALS.details.numbers])
+      assert.deepEqual(agreedTotals(b.recordOf(chain, uuid)), MAYOR_TOTALS)
+      assert.match(rankingsText(b.recordOf(chain, uuid)).join(), /count with the electronic ones/)
+    }))
+
+  it('reads an unclear ballot file by the mapping that the count names', () =>
+    counting({}, (state) =>
+      inTemporaryDirectory(async (directory) => {
+        const file = join(directory, 'mapping.json')
+        await writeFile(file, '{"columns": {"place": ["Best", "Next"], "copies": ["Pile"]}}')
+        const ballots = 'Next,Pile,Best\nAda,3,Ben\nBen,1,Ada\n'
+        assert.match((await state(MAYOR_COUNT, ballots)).stderr, /a saved mapping/)
+        assert.match((await state({ ...MAYOR_COUNT, mappings: { 2: file } }, ballots)).stderr, /no such file/)
+        const { stdout, stderr } = await state({ ...MAYOR_COUNT, mappings: { 1: file } }, ballots)
+        assert.match(stdout + stderr, /3 x 1\. Ben, 2\. Ada/)
+      }),
+    ))
+
+  it('refuses a count that does not account for each ballot, but takes a released file', () =>
+    counting({}, async (state, chain) => {
+      for (const [change, reason] of [
+        [{ invalid: undefined }, /has 4 of the 5 ballots.*add "invalid"/],
+        [{ invalid: [0] }, /do not fit 5 ballots with 0 invalid/],
+        [{ invalid: [1, 0] }, /one entry for each question/],
+        [{ ballots: 3 }, /ballots.csv has 4/],
+        [{ weight: 6 }, /cannot have a weight of 6/],
+        [{ rankings: { 0: 'ballots.csv' } }, /count from 1/],
+        [{ rankings: undefined }, /add "rankings"/],
+      ] as const)
+        assert.match((await state({ ...MAYOR_COUNT, ...change })).stderr, reason)
+      assert.deepEqual(statedTotals(b.recordOf(chain, uuid), 0), [])
+      const released = await state({ ballots: 5, result: [[]] })
+      assert.equal(released.exitCode, 0)
+      assert.match(released.stderr, /lacks the rankings/)
+    }))
+
+  it('derives the invalid ballots of a motion, of lists, and of a scanner’s file', () =>
+    counting({ draft: aDraftWith(COMPANION, { questions: RULED_QUESTIONS }) }, async (state, chain) => {
+      const result = DETAILED_TOTALS.counts.map((row) => row.map(Number))
+      const scanned = 'Rank 1,Rank 2\nGreen,Blue\nRed,undervote\novervote,Red\nGreen,Blue\n'
+      const { stderr } = await state({ ballots: 4, result, rankings: { 3: 'ballots.csv' } }, scanned)
+      assert.deepEqual(statedTotals(b.recordOf(chain, uuid), 0)[0]?.totals, DETAILED_TOTALS, stderr)
+    }))
+
+  it('asks for a weight and for invalid ballots that do not follow', () => {
+    const questions = [{ question: 'Who?', answers: ['A', 'B', 'C'], blank: false, min: 1, max: 2 }]
+    const draft = aDraftWith({ rules: { questions: [{ kind: 'seats', seats: 2 }] } }, { questions })
+    return counting({ draft, weights: [2n, 2n, 2n, 2n, 2n, 2n] }, async (state) => {
+      const count = { ballots: 5, result: [[6, 4, 2]] }
+      assert.match((await state(count)).stderr, /add "weight"/)
+      assert.match((await state({ ...count, weight: 10 })).stderr, /add "invalid"/)
+      assert.equal((await state({ ...count, weight: 10, invalid: [2] })).exitCode, 0)
+    })
+  })
+
+  it('reads and shows grades by their names', () => {
+    const extra = '{"type":"ScoreVoting","method":"MajorityJudgment","grades":["Good","Poor"]}'
+    return counting({ draft: { questions: [{ ...MAYOR, extra }] } }, async (state) => {
+      const { stdout, stderr } = await state(MAYOR_COUNT, `Ben,Ada,<Cy>\n${'Poor,Good,Poor\n'.repeat(4)}`)
+      assert.match(stdout + stderr, /4 x Ada: Good, Ben: Poor, <Cy>: Poor/)
+    })
+  })
+
+  it('says that a network before version 4 takes no rankings', () =>
+    counting(
+      {},
+      async (state, chain) => {
+        assert.match((await state(MAYOR_COUNT)).stderr, /protocol version before 4/)
+        assert.match(rankingsText(b.recordOf(chain, uuid)).join(), /not counted in/)
+      },
+      3,
+    ))
+})
+
+describe('paper rankings', () => {
+  it('are read up to the number of piles and the number in a box that the ledger takes', () => {
+    const record = { draft: b.aDraft({ questions: [MAYOR] }) }
+    const isRead = (rows: readonly string[]): boolean =>
+      readPaperRankings(utf8(`Ada,Ben,<Cy>\n${rows.join('\n')}`), record, 0).ok
+    const rows = Array.from({ length: maxPaperPiles(MAYOR) + 1 }, (_, i) => `${i % 256},${i >> 8},1`)
+    assert.deepEqual([rows.slice(1), rows, ['1,2,3', '2,1,3', '1,2,256']].map(isRead), [true, false, false])
+  })
+
+  it('pass over a withdrawn answer, even if a ballot has it in several places', () => {
+    const change = { kind: 'withdraw', question: 0, answer: 1 }
+    const changes = { made: [{ request: { change } }] } as unknown as Changes
+    const file = utf8('1st,2nd,3rd\nBen,Ben,Ada\n')
+    const read = (question: number): unknown => {
+      const found = readPaperRankings(
+        file,
+        { draft: b.aDraft({ questions: [MAYOR, MAYOR] }), changes },
+        question,
+      )
+      return found.ok && found.value.piles.map(({ numbers }) => numbers)
+    }
+    assert.deepEqual([read(0), read(1)], [[[1, 0, 0]], [[3, 1, 0]]])
+  })
+
+  it('have warnings that say which command has the options that they name', () => {
+    const file = utf8('Pile,1st,2nd\n12x,Ada,Ben\n7x,Ben,Ada\n')
+    const read = readPaperRankings(file, { draft: b.aDraft({ questions: [MAYOR] }) }, 0)
+    assert.match(read.ok ? read.value.warnings.join() : '', /--copies "Pile"\. Only psephos count has/)
+  })
+
+  it('have refusals with one full stop before that note', () => {
+    const file = utf8('Ada,Ben,Di\n1,2,\n2,,1\n')
+    const read = readPaperRankings(file, { draft: b.aDraft({ questions: [MAYOR] }) }, 0)
+    assert.match(read.ok ? '' : read.error.detail, /[^.]\. Only psephos count has/)
+  })
+
+  it('reveal votes if all give one answer the same place', () => {
+    const piles = MAYOR_TOTALS.details.numbers[0]!
+    assert.equal(revealsVotes(MAYOR_TOTALS), false)
+    const details = { ...MAYOR_TOTALS.details, numbers: [piles.slice(1)] }
+    assert.equal(revealsVotes({ ...MAYOR_TOTALS, details }), true)
+  })
+})

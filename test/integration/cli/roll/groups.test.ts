@@ -1,0 +1,261 @@
+/** The comparison of registers across the groups and reserves of an exchange. */
+
+import { strict as assert } from 'node:assert'
+import { readFileSync, rmSync } from 'node:fs'
+import { toHex } from '../../../../core/base/index.ts'
+import {
+  compareCredentials,
+  publicCredential,
+  publicCredentialsJson,
+} from '../../../../core/election/index.ts'
+import { type ChainCommands, withChainCommands } from '../../../support/client/chain-commands.ts'
+import {
+  castInExchange,
+  decryptExchange,
+  draftExchanges,
+  exchangingVoters,
+  holdExchange,
+  openExchange,
+} from '../../../support/ledger/exchanges.ts'
+import { extend, recordOf } from '../../../support/ledger/ledger-builders.ts'
+import { aTicketChain } from '../../../support/ledger/ticket-builders.ts'
+import type { CommandRun } from '../../../support/processes/command-line.ts'
+
+interface Groups extends ChainCommands {
+  /** Signs as the second registrar. Exchanges 0 and 1 are the groups, 2 and 3 their reserves. */
+  sign(exchange: number, ...registers: readonly string[]): Promise<CommandRun>
+  /** Writes a register that gives the two tickets of an exchange to these people. */
+  register(exchange: number, ...names: readonly string[]): string
+  readonly uuids: readonly string[]
+  isAccepted(exchange: number): boolean
+  /** Holds the exchanges of both groups. Returns a function that publishes and signs the election's roll. */
+  hold(): Promise<(does: 'publish' | 'sign', key: string) => Promise<CommandRun>>
+}
+
+function withGroups(
+  use: (groups: Groups) => Promise<void>,
+  sizes = [{ weight: 1n, groups: 2 }],
+): Promise<void> {
+  const chain = aTicketChain()
+  const { election, exchanges } = draftExchanges(chain, sizes)
+  return withChainCommands(chain, async (commands) => {
+    const { run, write, key } = commands
+    const [maker, second] = [await key('registrar 1'), await key('registrar 2')]
+    const heavy = sizes.at(-1)!.weight
+    const list = write('voters.csv', `name,votes\nAda,1\nBen,1\nCy,${heavy}\nDora,${heavy}\n`)
+    const tickets = exchanges.map((one) =>
+      exchangingVoters(one, 2)
+        .map(({ ticket }) => publicCredential(ticket))
+        .sort(compareCredentials),
+    )
+    const rolls = tickets.map((keys, i) =>
+      write(
+        `roll-${i}.json`,
+        publicCredentialsJson(
+          keys.map((credential) => ({ credential, weight: 1n })),
+          false,
+        ),
+      ),
+    )
+    for (const [i, { uuid }] of exchanges.entries())
+      await run('roll', 'publish', uuid, rolls[i]!, '--key', maker)
+    await use({
+      ...commands,
+      sign: (i, ...registers) =>
+        run(
+          'roll',
+          'sign',
+          exchanges[i]!.uuid,
+          rolls[i]!,
+          '--key',
+          second,
+          '--voters',
+          list,
+          '--register',
+          ...registers,
+        ),
+      register: (i, ...names) =>
+        write(
+          `${i}.csv`,
+          `name,credential\n${names.map((name, n) => `${name},${toHex(tickets[i]![n]!)}\n`).join('')}`,
+        ),
+      hold: async () => {
+        extend(chain, [], exchanges[0]!.opensAt)
+        const [one, other] = [exchanges[0]!, exchanges[1]!]
+        castInExchange(chain, other, exchangingVoters(other, 2))
+        holdExchange(chain, one, exchangingVoters(one, 2))
+        decryptExchange(chain, other)
+        await run('roll', 'exchange', election.uuid, '--out', commands.path('out'))
+        return (does, by) => run('roll', does, election.uuid, commands.path('out/roll.json'), '--key', by)
+      },
+      uuids: exchanges.map(({ uuid }) => uuid),
+      isAccepted: (i) => recordOf(chain, exchanges[i]!.uuid).roll !== undefined,
+    })
+  })
+}
+
+describe('one group for each person: a registrar who signs the rolls of exchanges', () => {
+  it('refuses a person whom it has signed for in another group, but not in the reserve of the same group', () =>
+    withGroups(async ({ sign, register, isAccepted }) => {
+      assert.match((await sign(0, register(0, 'Ada', 'Ben'))).stderr, /NOT COMPARED: .* 2 other exchanges/)
+      for (const i of [1, 3]) {
+        assert.match((await sign(i, register(i, 'Cy', 'Ben'))).stderr, /people-differ.*vote twice: "Ben"/s)
+        assert.ok(!isAccepted(i))
+      }
+      await sign(2, register(2, 'Ada', 'Ben'))
+      assert.doesNotMatch((await sign(1, register(1, 'Cy', 'Dora'))).stderr, /NOT COMPARED/)
+      assert.ok(isAccepted(1) && isAccepted(2))
+    }))
+
+  it('refuses such a person also after a correction of their number', () =>
+    withGroups(async ({ sign, register, write }) => {
+      const listWith = (ben: number) => write('voters.csv', `name,number\nAda,1\nBen,${ben}\nCy,3\nDora,4\n`)
+      listWith(2)
+      await sign(0, register(0, 'Ada', 'Ben'))
+      listWith(9)
+      assert.match((await sign(1, register(1, 'Cy', 'Ben'))).stderr, /people-differ.*vote twice: "Ben/s)
+      assert.equal((await sign(1, register(1, 'Cy', 'Dora'))).exitCode, 0)
+    }))
+
+  it("demands a reserve's register at a terminal, and warns a script", () =>
+    withGroups(async ({ run, runAt, path, uuids, isAccepted }) => {
+      const sign = ['roll', 'sign', uuids[2]!, path('roll-2.json'), '--key', path('registrar 2.key')]
+      assert.match(
+        (await runAt({ ask: async () => 'yes' }, ...sign)).stderr,
+        /error: .*this reserve's register/,
+      )
+      assert.ok(!isAccepted(2))
+      assert.match((await run(...sign)).stderr, /warning: without this reserve's register/)
+      assert.ok(isAccepted(2))
+    }))
+
+  it('refuses a ticket that it has signed for another weight', () =>
+    withGroups(
+      async ({ sign, register, isAccepted }) => {
+        await sign(0, register(0, 'Ada', 'Ben'))
+        assert.match((await sign(1, register(1, 'Cy', 'Dora'))).stderr, /the ticket \w+ is on the rolls/)
+        assert.deepEqual([isAccepted(0), isAccepted(1)], [true, false])
+      },
+      [1n, 5n].map((weight) => ({ weight, groups: 1 })),
+    ))
+
+  it('compares the registers of all exchanges at once', () =>
+    withGroups(async ({ sign, register, isAccepted }) => {
+      // A group and its reserve have the same tickets here.
+      const own = register(0, 'Ada', 'Ben')
+      assert.match((await sign(0, own, register(1, 'Ada', 'Cy'))).stderr, /vote twice: "Ada"/)
+      assert.ok(!isAccepted(0))
+      const other = register(1, 'Cy', 'Dora')
+      for (const i of [1, 3]) await sign(i, other)
+      assert.doesNotMatch((await sign(0, own, other)).stderr, /NOT COMPARED/)
+      assert.ok(isAccepted(0))
+    }))
+
+  it('is warned of rolls that are not accepted, because their maker can still replace them', () =>
+    withGroups(async ({ sign, register }) => {
+      const { stderr } = await sign(0, register(0, 'Ada', 'Ben'), register(1, 'Cy', 'Dora'))
+      assert.match(stderr, /NOT COMPARED: .* 2 other exchanges.*can still be replaced/)
+    }))
+
+  it('refuses a register that has the name of another voter as an address', () =>
+    withGroups(async ({ sign, register, write, isAccepted }) => {
+      const [, ada, ben] = readFileSync(register(0, 'Ada', 'Ben'), 'utf8').split('\n')
+      const withAddress = (cell: string): string =>
+        write('marked.csv', `name,credential,number,email\n${ada},1,\n${ben},Ben,${cell}\n`)
+      assert.match((await sign(0, withAddress('ADA'))).stderr, /register-unfit.*another voter.*"Ben"/s)
+      assert.ok(!isAccepted(0))
+      await sign(0, withAddress('ben@example.org'))
+      assert.ok(isAccepted(0))
+    }))
+
+  it("is warned at the election's roll until it has compared the accepted rolls of all groups", () =>
+    withGroups(async ({ sign, register, hold, path }) => {
+      const registers = [register(0, 'Ada', 'Ben'), register(1, 'Cy', 'Dora')]
+      await sign(0, registers[0]!)
+      await sign(1, registers[1]!)
+      const second = path('registrar 2.key')
+      rmSync(`${second}.people`, { recursive: true })
+      const roll = await hold()
+      assert.match((await roll('publish', second)).stderr, /NOT COMPARED: .*vote twice.*psephos roll sign/)
+      assert.equal((await sign(0, ...registers)).exitCode, 0)
+      const again = await roll('sign', second)
+      assert.equal(again.exitCode, 0)
+      assert.doesNotMatch(again.stderr, /NOT COMPARED/)
+    }))
+
+  it('keeps the first register of a roll, and is warned of needlessly small groups', () =>
+    withGroups(async ({ sign, register }) => {
+      assert.match(
+        (await sign(0, register(0, 'Ada', 'Ben'))).stderr,
+        /only 2 tickets.*Fewer groups would do/s,
+      )
+      assert.match((await sign(0, register(0, 'Ben', 'Ada'))).stderr, /^error: register-differs/m)
+      assert.match((await sign(0, register(0, 'Ada', 'Ben'))).stdout, /is accepted/)
+    }))
+})
+
+function rollOf(keys: readonly Uint8Array[]): string {
+  const entries = [...keys].sort(compareCredentials).map((credential) => ({ credential, weight: 1n }))
+  return publicCredentialsJson(entries, false)
+}
+
+function registerOf(names: readonly string[], keys: readonly Uint8Array[]): string {
+  return `name,credential\n${names.map((name, i) => `${name},${toHex(keys[i]!)}\n`).join('')}`
+}
+
+describe('the register of an exchanged roll: a registrar of an election with exchanges', () => {
+  it('neither signs nor strikes with an invented register, and skips that of an unused reserve', async () => {
+    const chain = aTicketChain()
+    const { election, exchanges } = draftExchanges(chain)
+    const { uuid } = election
+    const voters = exchangingVoters(exchanges[0]!, 3)
+    const names = ['Ada', 'Ben', 'Cy']
+    const credentials = voters.map(({ credential }) => publicCredential(credential))
+    const tickets = voters.map(({ ticket }) => publicCredential(ticket))
+    const spare = [901n, 902n, 903n].map((secret) => publicCredential(secret))
+    await withChainCommands(chain, async ({ run, write, key }) => {
+      const [cheat, honest] = [await key('registrar 1'), await key('registrar 2')]
+      await run('roll', 'publish', exchanges[1]!.uuid, write('spare.json', rollOf(spare)), '--key', cheat)
+      openExchange(chain, exchanges[0]!, voters)
+      holdExchange(chain, exchanges[0]!, voters)
+      const roll = write('roll.json', rollOf(credentials))
+      const invented = write('invented.csv', registerOf(names, credentials))
+      const lists = ['--voters', write('voters.csv', 'name\nAda\nBen\nCy\n'), '--register', invented]
+      await run('roll', 'publish', uuid, roll, '--key', cheat)
+      for (const does of ['publish', 'sign'])
+        assert.match(
+          (await run('roll', does, uuid, roll, ...lists, '--key', honest)).stderr,
+          /register-unfit/,
+        )
+      assert.match((await run('roll', 'check', roll, '--election', uuid, ...lists)).stderr, /register-unfit/)
+      await run('roll', 'sign', uuid, roll, '--key', honest)
+      const strike = ['roll', 'strike', uuid, write('paper.csv', 'name\nAda\n'), '--key', honest, '--yes']
+      assert.match((await run(...strike, '--register', invented)).stderr, /unknown-ticket/)
+      assert.equal(recordOf(chain, uuid).paper?.named ?? 0, 0)
+      const registers = [spare, tickets].map((keys, i) => write(`${i}.csv`, registerOf(names, keys)))
+      assert.match((await run(...strike, '--register', ...registers)).stderr, /0\.csv is skipped/)
+      assert.equal(recordOf(chain, uuid).tickets?.named, 1)
+    })
+  })
+
+  it('signs a roll of which another registrar has published a copy in the reserve of another weight', async () => {
+    const chain = aTicketChain()
+    const sizes = [1n, 5n].map((weight) => ({ weight, groups: 1 }))
+    const { exchanges } = draftExchanges(chain, sizes)
+    const tickets = [901n, 903n].map((first) => [publicCredential(first), publicCredential(first + 1n)])
+    await withChainCommands(chain, async ({ run, write, key }) => {
+      const [cheat, honest] = [await key('registrar 1'), await key('registrar 2')]
+      const rolls = tickets.map((keys, i) => write(`${i}.json`, rollOf(keys)))
+      const registers = tickets.map((keys, i) => write(`${i}.csv`, registerOf([`Ada${i}`, `Ben${i}`], keys)))
+      const list = write('voters.csv', 'name,votes\nAda0,1\nBen0,1\nAda1,5\nBen1,5\n')
+      for (const i of [0, 1, 3])
+        await run('roll', 'publish', exchanges[i]!.uuid, rolls[i % 3]!, '--key', cheat)
+      for (const i of [1, 0]) {
+        const sign = ['roll', 'sign', exchanges[i]!.uuid, rolls[i]!, '--key', honest, '--voters', list]
+        const { exitCode, stderr } = await run(...sign, '--register', ...registers)
+        assert.equal(exitCode, 0, stderr)
+        assert.match(stderr, /NOT COMPARED/)
+      }
+    })
+  })
+})

@@ -1,0 +1,237 @@
+import assert from 'node:assert/strict'
+import { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { BACKUP_FOLDER_BYTES_MAX } from '../../../apps/cli/limits.ts'
+import { everywhere } from '../../../apps/cli/ports.ts'
+import { invitationOf } from '../../../apps/cli/setup/invite.ts'
+import { portOf } from '../../../apps/cli/setup/settings.ts'
+import { requireVersion, startBackups, stopBackups, writeUnit } from '../../../apps/cli/setup/systemd.ts'
+import { encodeReply, fingerprintOfCards } from '../../../apps/office/plans/founding/reply.ts'
+import { isVacancy } from '../../../apps/office/reading/drafts/vacancy.ts'
+import { createOfficeKey } from '../../../apps/office/signing/keys.ts'
+import { validatorAddresses, validatorPages } from '../../../client/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { isOfNoNetwork, readHome, readSettings } from '../../../node/home/home.ts'
+import { otherHosts } from '../../../node/web/hosts.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { aPerson, runCommand } from '../../support/processes/command-line.ts'
+import { reservePorts } from '../../support/processes/ports.ts'
+
+const setup = (home: string, words: string): ReturnType<typeof runCommand> =>
+  runCommand(['setup', ...words.split(' '), '--home', home, '--service', 'none', '--json'])
+
+const answers = async (name: string): Promise<string> =>
+  `--name ${name} --domain ${name}.example --port ${await reservePorts(1)} --tls proxy --yes`
+
+async function refuses(home: string, words: string, message: RegExp): Promise<void> {
+  const { exitCode, stderr } = await setup(home, words)
+  assert.notEqual(exitCode, 0, words)
+  assert.match(stderr, message)
+}
+
+describe('psephos setup', () => {
+  it('asks, repeats a question after a bad answer, and leaves the offices vacant', () =>
+    inTemporaryDirectory(async (directory) => {
+      const [home, nights] = [join(directory, 'node'), join(directory, '100% nights')]
+      const person = aPerson(
+        ...'alone Votes Athens https://a.example/ a.example proxy no'.split(' '),
+        nights,
+        'yes',
+      )
+      const words = ['setup', '--home', home, '--service', 'none', '--port', `${await reservePorts(1)}`]
+      const { stdout, stderr } = await runCommand(words, '', person)
+      assert.match(stderr, /without https.*give a whole path/s)
+      assert.match(stdout, /could read every ballot.*forge receipts.*psephos backup.*psephos start/s)
+      const daily = `backup --home ${home} --into "${nights}" --keep 7 --passphrase-file ${home}.passphrase`
+      assert.ok(stdout.includes(`  psephos ${daily}\n`))
+      assert.ok(stdout.includes(`  0 3 * * * psephos ${daily.replace('%', '\\%')}\n`))
+      assert.ok((await stat(nights)).isDirectory())
+      const again = await runCommand(['setup', '--home', home], '', aPerson())
+      assert.deepEqual([again.exitCode, again.stdout.includes('backup')], [0, false])
+      const { genesis, settings } = await readHome(home)
+      assert.deepEqual(settings.listen, everywhere(portOf(settings)).peers)
+      assert.match(genesis.validators[0]!.addresses[0]!, /^\/dns\/a\.example\/tcp\//)
+      assert.ok([...genesis.administrators, ...genesis.registrars].every(isVacancy))
+      assert.equal((await stat(`${home}.passphrase`)).mode & 0o777, 0o600)
+    }))
+
+  it('writes nothing for a preview or a bad answer', () =>
+    inTemporaryDirectory(async (directory) => {
+      const good = `alone --network Votes ${await answers('a')}`
+      const bad: readonly (readonly [string, RegExp])[] = [
+        [good.replace(' --yes', ''), /only a preview/],
+        ['alone --yes', /give --network/],
+        [`${good} --tls acme`, /give --agree-terms/],
+        [`${good} --tls none`, /has no TLS/],
+        [`${good} --email a@a.example`, /--email needs --tls acme/],
+        [`${good} --tls own --certificate missing --certificate-key missing`, /cannot be read/],
+        [`${good} --port 8080`, /port 8080 is also used/],
+        [`${good} --domain 0.0.0.0`, /that others can reach/],
+        [`${good} --tls acme --agree-terms --acme-trust missing`, /there is no file/],
+        [`${good} --card x`, /--card does not belong/],
+        [`${good} --notice 2000000`, /--notice/],
+        [`${good} --backup ${directory}/node/nights`, /would be lost with the home/],
+        [`${good} --backup ${directory}`, /holds .*node\.passphrase/],
+        [`${good} --backup ${directory}/a"b`, /without control characters/],
+        [
+          `${good} --backup ${`${directory}/`.padEnd(BACKUP_FOLDER_BYTES_MAX + 1, 'a/')}`,
+          /at most 1024 bytes/,
+        ],
+        [`${good} --live-copy /dns/copy.example/tcp/7000`, /with its peer id/],
+      ]
+      for (const [words, message] of bad) await refuses(join(directory, 'node'), words, message)
+      assert.deepEqual(await readdir(directory), [])
+    }))
+
+  it('keeps keys, card and network when it runs again, and stores only the right passphrase', () =>
+    inTemporaryDirectory(async (directory) => {
+      const [home, given] = [join(directory, 'node'), join(directory, 'given')]
+      const words = `alone --network Votes ${await answers('a')}`
+      await setup(home, words)
+      const key = await readFile(join(home, 'keys/validator.key'))
+      assert.equal((await setup(home, `${words} --pages-listen 127.0.0.1:8081`)).exitCode, 0)
+      assert.equal((await readSettings(home)).pages?.listen, '127.0.0.1:8081')
+      await refuses(home, '--domain b.example', /would change its card/)
+      await refuses(home, '--network Other', /already belongs/)
+      await refuses(home, 'join', /already belongs/)
+      const passphrase = await readFile(`${home}.passphrase`)
+      await writeFile(given, 'not the passphrase')
+      await refuses(home, `--passphrase-file ${given}`, /rename that file/)
+      await rm(`${home}.passphrase`)
+      await refuses(home, `--passphrase-file ${given}`, /passphrase-wrong/)
+      await writeFile(given, passphrase)
+      assert.equal((await setup(home, `--passphrase-file ${given}`)).exitCode, 0)
+      assert.deepEqual(await readFile(join(home, 'keys/validator.key')), key)
+    }))
+
+  it('lets founders and newcomers in only with the id that another institution has', () =>
+    inTemporaryDirectory(async (directory) => {
+      const [a, b, c] = [join(directory, 'a'), join(directory, 'b'), join(directory, 'c')]
+      await setup(a, `found --network Votes ${await answers('a')}`)
+      await setup(b, `found --network Votes ${await answers('b')}`)
+      const { network } = JSON.parse((await setup(a, `--card ${b}/card.json`)).stdout)
+      await refuses(b, `--card ${a}/card.json --id ${'0'.repeat(64)}`, /group \d+ differs/)
+      assert.ok((await isOfNoNetwork(a)) && (await isOfNoNetwork(b)))
+      await setup(b, `--card ${a}/card.json --id ${network}`)
+      const { genesis, settings } = await readHome(b)
+      assert.deepEqual(validatorPages(genesis.validators), ['https://a.example/', 'https://b.example/'])
+      assert.equal(validatorAddresses(genesis.validators).length, 2)
+      assert.deepEqual(otherHosts(settings.pages!, genesis), ['https://a.example/'])
+      assert.deepEqual(otherHosts({ hosts: [] }, genesis), [])
+
+      const file = join(directory, 'invitation.json')
+      const invitation = Buffer.from(await invitationOf(b, genesis)).toString()
+      const words = `join --invitation ${file} --id ${network} ${await answers('c')}`
+      await writeFile(file, invitation.replace('a.example/tcp/443', 'x.example/tcp/443'))
+      await refuses(c, words, /group \d+ differs/)
+      await writeFile(file, invitation)
+      assert.match((await setup(c, words)).stderr, /first validators can forge receipts/)
+      assert.equal(toHex((await readHome(c)).networkId), network)
+    }))
+
+  it('keeps a validator behind its sentry, and gives a copy no key to sign with', () =>
+    inTemporaryDirectory(async (directory) => {
+      const [home, copy, file] = [join(directory, 'node'), join(directory, 'copy'), join(directory, 'file')]
+      await setup(home, `alone --network Votes ${await answers('a')} --tls sentry`)
+      const { genesis, networkId } = await readHome(home)
+      await writeFile(file, await invitationOf(home, genesis))
+      assert.equal(JSON.parse(await readFile(file, 'utf8')).page, 'https://a.example/')
+      await setup(copy, `copy --invitation ${file} --id ${toHex(networkId)} ${await answers('a')}`)
+      assert.deepEqual(await readdir(join(copy, 'keys')), ['network.key'])
+      const address = `/dns/a.example/tcp/7000/p2p/${(await readHome(copy)).peerId}`
+      await setup(home, `--live-copy ${address} --yes`)
+      const settings = await readSettings(home)
+      const local = `/ip4/127.0.0.1/tcp/${portOf(settings)}`
+      assert.deepEqual([settings.pages, settings.listen, settings.peers], [undefined, [local], [address]])
+      await refuses(home, 'copy', /has a validator's key/)
+      await refuses(home, '--telephone 5550100', /serves no pages/)
+      await setup(home, '--live-copy none --tls proxy --yes')
+      const { listen, peers } = await readSettings(home)
+      assert.deepEqual([listen, peers], [everywhere(portOf(settings)).peers, []])
+    }))
+
+  it('offers a backup instead of asking for one if all is agreed in advance', () =>
+    inTemporaryDirectory(async (directory) => {
+      const words = `setup alone --network Votes ${await answers('a')} --service none --home ${directory}/node`
+      const { exitCode, stdout } = await runCommand(words.split(' '), '', aPerson())
+      assert.equal(exitCode, 0)
+      assert.match(stdout, /--backup FOLDER\nThe passphrase is in no backup/)
+    }))
+
+  it('does not take a backup as arranged if the run that chose it has failed', () =>
+    inTemporaryDirectory(async (directory) => {
+      const home = join(directory, 'node')
+      const words = `found --network Votes ${await answers('a')} --backup ${directory}/nights`
+      await refuses(home, `${words} --card ${home}/card.json`, /cards of the other institutions/)
+      assert.match((await runCommand(['setup', '--home', home])).stdout, /setup has arranged no backup/)
+    }))
+
+  it('switches the timer on and off, and makes a first backup only if the timer or its folder is new', () =>
+    inTemporaryDirectory(async (directory) => {
+      const [bin, calls, folder] = [
+        join(directory, 'bin'),
+        join(directory, 'calls'),
+        join(directory, 'nights'),
+      ]
+      await mkdir(bin)
+      // These stand-ins are the only programs in PATH. They note each call, and every backup fails.
+      const script = `#!/bin/sh\necho "\${0##*/} $*" >> '${calls}'\n[ "$1" != start ]\n`
+      for (const name of ['systemctl', 'install']) await writeFile(join(bin, name), script, { mode: 0o755 })
+      const warnings: string[] = []
+      const context = {
+        self: ['psephos'],
+        progress: () => {},
+        warn: (text: string) => void warnings.push(text),
+      }
+      const home = '/var/lib/psephos/city'
+      const { PATH } = process.env
+      process.env.PATH = bin
+      try {
+        await stopBackups(home, directory)
+        const results: boolean[] = []
+        for (const isChosen of [false, false, true])
+          results.push(await startBackups(home, folder, isChosen, context, directory))
+        assert.deepEqual([results, warnings.length], [[false, true, false], 2])
+        await stopBackups(home, directory)
+      } finally {
+        process.env.PATH = PATH
+      }
+      const enable = ['systemctl daemon-reload', 'systemctl enable --now psephos-backup@city.timer']
+      const start = 'systemctl start psephos-backup@city'
+      assert.deepEqual((await readFile(calls, 'utf8')).trim().split('\n'), [
+        ...[...enable, start],
+        ...enable,
+        ...[...enable, `install -d -o psephos -g psephos -m 700 ${folder}`, start],
+        'systemctl disable --now psephos-backup@city.timer',
+      ])
+    }))
+
+  it('refuses a systemd that cannot pass the passphrase to the node', () => {
+    assert.throws(() => requireVersion('systemd 246 (246.6-1)\n+PAM'), /246 is too old.*--service background/)
+    requireVersion('systemd 247 (247.3-7)\n+PAM')
+  })
+
+  it('writes a unit that starts this program', () =>
+    inTemporaryDirectory(async (units) => {
+      await writeUnit(units, '/var/lib/psephos/city', ['/opt/my node', '/opt/100%/main.js'])
+      const dropIn = await readFile(join(units, 'psephos@city.service.d/10-setup.conf'), 'utf8')
+      assert.match(
+        dropIn,
+        /^ExecStart=\nExecStart="\/opt\/my node" "\/opt\/100%%\/main.js" start --home \S+%i /m,
+      )
+      assert.match(await readFile(join(units, 'psephos@.service'), 'utf8'), /^User=psephos$/m)
+    }))
+})
+
+describe('psephos admit', () => {
+  it("refuses a reply with the clerk's name and another key", () =>
+    inTemporaryDirectory(async (directory) => {
+      const holder = { office: 'registrar', name: 'Clerk' } as const
+      const check = fingerprintOfCards([await createOfficeKey(join(directory, 'own.key'), holder)])
+      const file = join(directory, 'reply.json')
+      await writeFile(file, encodeReply([await createOfficeKey(join(directory, 'other.key'), holder)]))
+      const words = ['admit', file, '--home', directory, '--yes']
+      assert.match((await runCommand(words)).stderr, /give --check/)
+      assert.match((await runCommand([...words, '--check', check])).stderr, /number-differs/)
+    }))
+})

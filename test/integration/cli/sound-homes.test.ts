@@ -1,0 +1,322 @@
+/** One inventory and one check behind `backup`, `restore`, `repair`, `db check` and `doctor`. */
+import { strict as assert } from 'node:assert'
+import {
+  appendFileSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs'
+import { basename, dirname, join } from 'node:path'
+import type { CommandContext } from '../../../apps/cli/context.ts'
+import { checkBackup, checkHomeFiles } from '../../../apps/cli/doctor/files.ts'
+import { backupHome } from '../../../node/backup/backup.ts'
+import { encodeManifest, loadManifest, settleFiles } from '../../../node/backup/manifest.ts'
+import { datedName } from '../../../node/backup/rotation.ts'
+import { loadHomeFacts } from '../../../node/health/home-facts.ts'
+import { tasksOf } from '../../../node/health/operator-tasks.ts'
+import { dataPaths, readHome } from '../../../node/home/home.ts'
+import { loadNote } from '../../../node/home/notes.ts'
+import { openDecryptions } from '../../../node/home/trustee-decryptions.ts'
+import { BUCKET, keyIn, uint64 } from '../../../storage/buckets.ts'
+import { openLevelDatabase } from '../../../storage/index.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
+import { releasedFiles } from '../../support/releases/old-database.ts'
+import { aWorkingHome } from '../../support/storage/stored-home.ts'
+
+interface Scene {
+  readonly height: number
+  at(path: string): string
+  /** Runs a command line, in which `./` begins the paths of the scene. */
+  run(line: string): Promise<CommandRun>
+  /** The same for a command that must succeed. */
+  done(line: string): Promise<CommandRun>
+  write(path: string, text: string): void
+}
+
+function withScene(validators: number, use: (scene: Scene) => Promise<void>): Promise<void> {
+  return inTemporaryDirectory(async (directory) => {
+    const at = (path: string): string => join(directory, path)
+    const run: Scene['run'] = (line) =>
+      runCommand(line.split(' ').map((word) => word.replace(/^\.\//, at('/'))))
+    const done: Scene['done'] = async (line) => {
+      const ran = await run(line)
+      assert.equal(ran.exitCode, 0, `${line}: ${ran.stderr}`)
+      return ran
+    }
+    const write: Scene['write'] = (path, text) => {
+      mkdirSync(dirname(at(path)), { recursive: true })
+      writeFileSync(at(path), text, { mode: 0o600 })
+    }
+    await use({ height: (await aWorkingHome(at('home'), validators)).height, at, run, done, write })
+  })
+}
+
+/** Flips a bit of an old block's certificate, which a node does not read at its start. */
+async function rot(home: string): Promise<void> {
+  const database = await openLevelDatabase(dataPaths(home).database)
+  const key = keyIn(BUCKET.certificate, uint64(2))
+  const value = (await database.get(key))!.map((byte, at, all) => (at === all.length - 9 ? byte ^ 1 : byte))
+  await database.write([{ type: 'put', key, value }])
+  await database.close()
+  for (const name of ['LOG', 'LOG.old', 'LOCK']) rmSync(join(dataPaths(home).database, name), { force: true })
+}
+
+const DOCTOR = {
+  signal: () => new AbortController().signal,
+  progress: () => undefined,
+} as unknown as CommandContext
+const ANY_OWNER = { network: undefined, peerId: undefined }
+const DAY_MS = 86_400_000
+
+describe('the check of a home', () => {
+  it('finds one flipped bit of an old block in all five commands, and a restore still saves the keys', () =>
+    withScene(1, async ({ at, run, done, height }) => {
+      await done('backup --home ./home --out ./good')
+      assert.match((await checkBackup(at('good'), ANY_OWNER, DOCTOR)).text, /read back whole/)
+      // An earlier release made this backup of the damaged home.
+      cpSync(at('good'), at('bad'), { recursive: true })
+      rmSync(at('bad/backup.json'))
+      for (const home of ['home', 'bad']) await rot(at(home))
+      const manifest = { ...(await loadManifest(at('good'))), files: await settleFiles(at('bad')) }
+      writeFileSync(at('bad/backup.json'), encodeManifest(manifest))
+
+      const why = /no quorum signed block 2/
+      for (const line of [
+        'db check --home ./home',
+        'backup --home ./home --out ./next',
+        'restore ./bad --home ./new',
+      ]) {
+        const { exitCode, stderr } = await run(line)
+        assert.deepEqual([exitCode, why.test(stderr)], [1, true], stderr)
+      }
+      assert.match((await checkBackup(at('bad'), ANY_OWNER, DOCTOR)).text, why)
+      const repair = await run('repair --home ./home --yes')
+      assert.match(repair.stdout, /no quorum signed block 2.*psephos restore \S+good --home NEW/s)
+      assert.match(repair.stderr, /^error: only-copy: /m)
+      assert.deepEqual(readdirSync(at('.')).sort(), ['bad', 'good', 'home'])
+      const note = await loadNote(at('home'), 'backup')
+      assert.deepEqual(
+        [note?.good?.place, note?.good?.height, note?.failed?.isDamage],
+        [at('good'), height, true],
+      )
+
+      assert.match((await run('restore ./bad --home ./new')).stderr, /--without-chain/)
+      assert.match((await done('restore ./bad --home ./new --without-chain')).stdout, /--give-up-after 0/)
+      assert.deepEqual(readFileSync(at('new/keys/trustee.seed')), readFileSync(at('home/keys/trustee.seed')))
+    }))
+
+  for (const [what, damage] of [
+    ['cut short', (table: string) => truncateSync(table, 3000)],
+    ['overwritten', (table: string) => writeFileSync(table, readFileSync(table).fill(0))],
+  ] as const)
+    it(`stops a node for good whose table is ${what}, and repair mends it`, () =>
+      withScene(4, async ({ at, run, done }) => {
+        const table = readdirSync(at('home/data/chain')).find((name) => name.endsWith('.ldb'))
+        damage(at(`home/data/chain/${table}`))
+        const start = await run('start --home ./home --log-level silent')
+        assert.equal(start.exitCode, 1)
+        assert.match(start.stderr, /^error: storage-damaged: .*psephos repair --home/m)
+        assert.match((await run('backup --home ./home --out ./copy')).stderr, /the copy is damaged/)
+        assert.match((await done('repair --home ./home --yes')).stdout, /chain\.set-aside.*psephos start/s)
+        assert.equal((await loadNote(at('home'), 'backup'))?.failed, undefined)
+      }))
+
+  it('sees that a lone validator has lost its last blocks, and names a backup that has them', () =>
+    withScene(1, async ({ at, run, done, height }) => {
+      await done('backup --home ./home --out ./copy')
+      const log = readdirSync(at('home/data/chain')).find((name) => name.endsWith('.log'))
+      truncateSync(at(`home/data/chain/${log}`), 0)
+      assert.match(
+        (await run('db check --home ./home')).stderr,
+        new RegExp(`blocks ${height - 1} to ${height} are missing`),
+      )
+      const { loss, next } = JSON.parse((await run('repair --home ./home --alone --yes --json')).stdout)
+      assert.deepEqual([loss.after, loss.upTo], [height - 2, height])
+      assert.equal(next[0], `psephos restore ${at('copy')} --home NEW`)
+      rmSync(at('home/data'), { recursive: true })
+      await done('backup --home ./home --out ./next-night')
+      assert.match((await run('repair --home ./home')).stdout, /A backup has \d+ blocks, and this home 0/)
+    }))
+
+  it('T31 does not take one of four validators for a new one after it has lost data/', () =>
+    withScene(4, async ({ at, done }) => {
+      await done('backup --home ./home --out ./copy')
+      rmSync(at('home/data'), { recursive: true })
+      await done('repair --home ./home --yes')
+      assert.ok(existsSync(dataPaths(at('home')).restored))
+    }))
+
+  it('opens encrypted keys only with the passphrase, and takes a damaged one from a backup', () =>
+    withScene(4, async ({ at, run, done, write }) => {
+      write('home/secret', 'a passphrase for tests\n')
+      write('wrong', 'another long passphrase\n')
+      await done('keys protect --home ./home --new-passphrase-file ./home/secret')
+      const opened = '--passphrase-file ./home/secret'
+      assert.match(
+        (await run('backup --home ./home --into ./all --keep 1')).stderr,
+        /^error: passphrase-missing/,
+      )
+      assert.match(
+        (await run('backup --home ./home --out ./no --passphrase-file ./wrong')).stderr,
+        /^error: passphrase-wrong/,
+      )
+      await done(`backup --home ./home --out ./copy ${opened}`)
+      assert.ok(!existsSync(at('copy/secret')))
+      const key = readFileSync(at('home/keys/trustee.seed'), 'utf8')
+      write(
+        'home/keys/trustee.seed',
+        key.replace(/(?<="secret":")./, (digit) => (digit === '0' ? '1' : '0')),
+      )
+      assert.match((await done('repair --home ./home')).stdout, /The keys are encrypted; --passphrase-file/)
+      assert.match(
+        (await run(`backup --home ./home --out ./next ${opened}`)).stderr,
+        /trustee\.seed does not open/,
+      )
+      assert.match(
+        (await run(`repair --home ./home ${opened}`)).stderr,
+        /^error: file-damaged: .*--backup \S+copy$/m,
+      )
+
+      write('home/trustee/forgotten/2031-03.json', '{}')
+      const take = `repair --home ./home --backup ./copy --yes ${opened}`
+      assert.match((await run(take)).stderr, /^error: backup-invalid: .*has forgotten since/)
+      rmSync(at('home/trustee/forgotten'), { recursive: true })
+      assert.match((await done(take)).stdout, /Month keys made after/)
+      assert.equal(readFileSync(at('home/keys/trustee.seed'), 'utf8'), key)
+    }))
+
+  it('T22 finds a deleted record of the trustee by the last backup, after which the trustee asks', () =>
+    withScene(4, async ({ at, run, done }) => {
+      await done('backup --home ./home --out ./copy')
+      assert.deepEqual(await checkHomeFiles(await readHome(at('home'))), [])
+      rmSync(at('home/trustee/decrypted.json'))
+      const [finding] = await checkHomeFiles(await readHome(at('home')))
+      assert.deepEqual([finding?.check, finding?.state], ['health', 'fail'])
+      assert.match(
+        (await run('backup --home ./home --out ./next')).stderr,
+        /home\/trustee\/decrypted\.json is missing/,
+      )
+      await done('repair --home ./home --yes')
+      assert.notEqual(await openDecryptions(at('home')).restoredAt(), undefined)
+      await done('backup --home ./home --out ./next')
+    }))
+
+  for (const release of ['105071f', '30508cf', '48e3addb', 'ea5e889f9'] as const)
+    it(`passes a home of ${release}, and its backup`, () =>
+      inTemporaryDirectory(async (directory) => {
+        const [home, copy] = [
+          join(releasedFiles(directory, release), 'town', 'node-1'),
+          join(directory, 'copy'),
+        ]
+        for (const args of [
+          ['db', 'check', '--home', home],
+          ['backup', '--home', home, '--out', copy],
+        ])
+          assert.deepEqual(await runCommand(args).then(({ stderr, exitCode }) => exitCode && stderr), 0)
+        assert.match((await checkBackup(copy, ANY_OWNER, DOCTOR)).text, /read back whole/)
+      }))
+})
+
+describe('a backup', () => {
+  it('has all that a start needs, and names what it leaves out', () =>
+    withScene(4, async ({ at, done, write }) => {
+      const kept = ['tls/fullchain.pem', 'translations/a.json', 'setup.json']
+      const left = ['node.log', 'city.passphrase', 'trustee/allowed.json', 'keys/network.key.set-aside-1']
+      for (const path of [...kept, ...left]) write(`home/${path}`, '{}')
+      for (const path of ['private', 'privkey.pem', 'token']) write(path, 'sixteen letters or more')
+      symlinkSync(at('private'), at('home/link'))
+      symlinkSync(at('privkey.pem'), at('home/privkey.pem'))
+      const pages =
+        "{ listen: '127.0.0.1:8443', address: 'https://localhost:8443/', certificate: tls/fullchain.pem, key: privkey.pem }"
+      appendFileSync(
+        at('home/node.yaml'),
+        `pages: ${pages}\nhttpListen: 127.0.0.1:9000\nhttpTokenFile: ../token\n`,
+      )
+      const { skipped, out } = JSON.parse(
+        (await done('backup --home ./home --into ./home/copies --json')).stdout,
+      )
+      assert.deepEqual(skipped, [at('home/link'), at('token')])
+      await done('backup --home ./home --out ./second')
+      assert.ok(!existsSync(at('second/copies')))
+      const { stderr, stdout } = await done(`restore ${out} --home ./elsewhere/home`)
+      assert.match(stderr, /elsewhere\/token, which is missing here: make a new token/)
+      assert.match(stdout, /psephos setup --home \S+elsewhere\/home$/m)
+      for (const path of [...kept, 'privkey.pem']) assert.ok(existsSync(at(`elsewhere/home/${path}`)), path)
+      for (const path of [...left, 'link']) assert.ok(!existsSync(at(`elsewhere/home/${path}`)), path)
+    }))
+
+  it('stays the good one after a copy without a key, and the operator is told to take the key from it', () =>
+    withScene(4, async ({ at, run, done }) => {
+      const commands = async (): Promise<string> =>
+        tasksOf(undefined, await loadHomeFacts(await readHome(at('home'))), Date.now())
+          .map(({ command }) => command)
+          .join()
+      await done('backup --home ./home --out ./good')
+      rmSync(at('home/keys/trustee.seed'))
+      assert.match((await done('backup --home ./home --out ./keyless')).stdout, /The copy lacks a key/)
+      assert.match(await commands(), /repair --home \S+ --backup \S+good/)
+      assert.match((await run('repair --home ./home')).stderr, /--backup \S+good$/m)
+      await done('repair --home ./home --backup ./good --yes')
+      await done('backup --home ./home --out ./next')
+      assert.doesNotMatch(await commands(), /repair/)
+    }))
+
+  it('is made and used with the stored passphrase, which a restored home must be given', () =>
+    withScene(1, async ({ at, run, done, write, height }) => {
+      write('home.passphrase', 'a passphrase for tests\n')
+      write(
+        'home/setup.json',
+        JSON.stringify({ service: 'background', way: 'alone', network: 'Votes', backup: at('all') }),
+      )
+      await done('keys protect --home ./home --new-passphrase-file ./home.passphrase')
+      const { out } = JSON.parse((await done('backup --home ./home --into ./all --keep 1 --json')).stdout)
+      rmSync(at('home/keys/trustee.seed'))
+      await done(`repair --home ./home --backup ${out} --yes`)
+      assert.ok(existsSync(at('home/keys/trustee.seed')))
+
+      assert.ok((await run('restore ./all --home ./new')).stderr.includes(`The newest is ${out}`))
+      assert.match((await done(`restore ${out} --home ./new`)).stderr, /needs the old passphrase/)
+      const { stdout } = await done(`repair --home ./new --give-up-after ${height} --yes --json`)
+      assert.deepEqual(JSON.parse(stdout).next, [
+        `psephos setup --home ${at('new')} --passphrase-file FILE`,
+        `psephos backup --home ${at('new')} --into ${at('all')}`,
+      ])
+    }))
+
+  it('deletes only older backups of its own home that it replaces', () =>
+    withScene(1, async ({ at, done, write }) => {
+      const day = (number: number): string => datedName(number * DAY_MS)
+      const backUp = async (number: number, keep = 2): Promise<readonly string[]> => {
+        const options = {
+          home: at('home'),
+          out: at(`all/${day(number)}`),
+          keep,
+          now: number * DAY_MS,
+          release: '1',
+        }
+        return (await backupHome(options)).deleted.map((path) => basename(path))
+      }
+      for (const path of [`${day(0)}/notes`, `${day(0)}.new-abcdef/half`, 'mine/notes'])
+        write(`all/${path}`, '')
+      assert.deepEqual([await backUp(1), await backUp(2), await backUp(3)], [[], [], [day(1)]])
+      assert.deepEqual(readdirSync(at('all')).sort(), [day(0), day(2), day(3), 'mine'])
+
+      rmSync(at('home/data'), { recursive: true })
+      assert.deepEqual(await backUp(4, 1), [], 'the older ones have more blocks')
+      const { next } = JSON.parse((await done(`restore ./all/${day(4)} --home ./new --json`)).stdout)
+      assert.equal(next[0], `psephos restore ${at(`all/${day(3)}`)} --home NEW`)
+      rmSync(at('home/keys/trustee.seed'))
+      assert.deepEqual(await backUp(5, 1), [], 'the older ones have the seed')
+      assert.match(
+        (await done(`restore ./all/${day(5)} --home ./keyless`)).stderr,
+        /trustee\.seed is missing/,
+      )
+    }))
+})

@@ -1,0 +1,397 @@
+/** Spare codes, by the commands of two registrars who each have their own files. */
+import { strict as assert } from 'node:assert'
+import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { newSpares } from '../../../apps/office/register/codes/spare-lines.ts'
+import { isoTime } from '../../../core/base/index.ts'
+import { MAX_SPARES } from '../../../core/election/rules/index.ts'
+import { eligibleOf, memberUuid } from '../../../core/ledger/index.ts'
+import { generated, openPapers, succeeded, voteOn, withPapers } from '../../support/desk/ballot-papers.ts'
+import { codesIn, LIST, type SparesScene, withSpares } from '../../support/desk/spares.ts'
+import { aPreparation, aRoll, extend, QUESTIONS, recordOf } from '../../support/ledger/ledger-builders.ts'
+import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
+
+const told = ({ stdout, stderr }: CommandRun): string => stdout + stderr
+
+async function signed(scene: SparesScene): Promise<void> {
+  await scene.publish('registrar 1')
+  await scene.save('register.csv', readFileSync(scene.path('codes/register.csv')))
+  succeeded(await scene.cosign(scene.path('codes/roll.json')))
+  scene.open()
+}
+
+function run({ as, path }: SparesScene, registrar: 1 | 2, ...args: readonly string[]): Promise<CommandRun> {
+  const register = path(registrar === 1 ? 'codes/register.csv' : 'register.csv')
+  return as(`registrar ${registrar}`, ...args, '--register', register, '--yes')
+}
+
+async function agree(scene: SparesScene, kind: string, ...args: readonly string[]): Promise<string> {
+  const first = succeeded(await run(scene, 1, 'change', kind, scene.uuid, ...args, '--reason', 'Why'))
+  assert.match(first, /Hand out no letter yet/)
+  const second = await run(scene, 2, 'change', kind, scene.uuid, ...args)
+  return second.stderr + succeeded(second)
+}
+
+async function strikeOff(scene: SparesScene, name: string): Promise<void> {
+  const paper = await scene.save('paper.csv', `${name}\n`)
+  for (const one of [1, 2] as const) succeeded(await run(scene, one, 'roll', 'strike', scene.uuid, paper))
+}
+
+/** Cancels an election, and returns its frozen copy. `from` and `to` are the folders of their codes. */
+async function corrected(scene: SparesScene, uuid: string, from: string, to: string): Promise<string> {
+  const { as, path, save, chain } = scene
+  for (const name of ['registrar 1', 'registrar 2'])
+    await as(name, 'change', 'cancel', uuid, '--reason', 'Typo', '--yes')
+  const times = { opensAt: '+1h', closesAt: '+2h' }
+  const draft = { name: 'Again', questions: QUESTIONS, spares: 2, corrects: uuid, ...times }
+  const file = await save(`${to}.json`, JSON.stringify(draft))
+  const drafted = await as('administrator 1', 'election', 'draft', file, '--json')
+  const copy: string = JSON.parse(succeeded(drafted)).election
+  const options = ['--election', copy, '--voters', await save('again.csv', LIST), '--out', path(to)]
+  succeeded(await as('', 'credentials', 'copy', path(from), ...options))
+  succeeded(await as('registrar 1', 'roll', 'publish', copy, path(`${to}/roll.json`)))
+  succeeded(await as('registrar 2', 'roll', 'sign', copy, path(`${to}/roll.json`)))
+  extend(chain, aPreparation(chain.networkId, recordOf(chain, copy).draft, aRoll(1)).keys)
+  return copy
+}
+
+function carry(
+  { as, path }: SparesScene,
+  registrar: 1 | 2,
+  copy: string,
+  from: string,
+  to: string,
+): Promise<CommandRun> {
+  const files = ['--register', path(`${to}/register.csv`), '--old-register', path(`${from}/register.csv`)]
+  return as(`registrar ${registrar}`, 'roll', 'carry', copy, ...files, '--yes')
+}
+
+describe('spare codes by commands', () => {
+  it('are shared among the weights, up to their limit', () => {
+    const voters = [5n, 1n, 1n, 1n].map((weight) => ({ name: 'A', weight }))
+    assert.equal(
+      newSpares(voters, 6)
+        .map(({ weight }) => weight)
+        .join(),
+      '1,5,1,1,1,5',
+    )
+    assert.equal(newSpares(voters, MAX_SPARES).length, MAX_SPARES)
+    assert.throws(() => newSpares(voters, MAX_SPARES + 1), /at most/)
+  })
+
+  it("replace a stolen code by one of the same weight, and take the thief's ballot out", () =>
+    withSpares(async (scene) => {
+      await signed(scene)
+      scene.vote(codesIn(scene.path('codes/credentials.csv'))[2]!)
+      assert.match(await agree(scene, 'replace', 'Cy'), /It will not count.*Cy \(13\).*letter 2 to/s)
+      assert.equal(scene.record().voted, 0)
+      scene.vote(codesIn(scene.path('codes/spare-codes.csv'))[1]!)
+      assert.deepEqual([scene.record().voted, eligibleOf(scene.record())?.voters], [1, 5])
+    }))
+
+  it('are not given out after the closing, even where protocol version 5 would allow it', () =>
+    withSpares(
+      async (scene) => {
+        await signed(scene)
+        succeeded(await run(scene, 1, 'change', 'replace', scene.uuid, 'Ada', '--reason', 'Lost'))
+        extend(scene.chain, [], scene.record().draft.closesAt)
+        assert.match(
+          told(await run(scene, 2, 'change', 'replace', scene.uuid, 'Ada')),
+          /voting has not ended/,
+        )
+      },
+      { opensAt: '+100s', closesAt: '+110s' },
+      { protocolVersion: 5 },
+    ))
+
+  it('are not signed if the roll file marks others than the register', () =>
+    withSpares(async (scene) => {
+      await scene.publish('registrar 1')
+      await scene.save('register.csv', readFileSync(scene.path('codes/register.csv')))
+      const file = scene.path('codes/roll.json')
+      const { spares, roll } = JSON.parse(readFileSync(file, 'utf8')) as { spares: number[]; roll: string[] }
+      const voter = roll.findIndex((_, place) => !spares.includes(place))
+      for (const wrong of [spares.slice(1), [...spares.slice(1), voter].sort()]) {
+        writeFileSync(file, JSON.stringify({ spares: wrong, roll }))
+        assert.match(told(await scene.cosign(file)), /spare codes of the roll are not/)
+      }
+      assert.equal(scene.record().roll, undefined)
+    }))
+
+  it('are printed with numbers and the rules of the draft, and forgotten', () =>
+    withSpares(
+      async ({ publish, path, save, as, uuid }) => {
+        await publish('registrar 1')
+        const shown = await save('show.json', succeeded(await as('', 'election', 'show', uuid, '--json')))
+        const options = ['--draft', shown, '--where', 'Hall', '--out', path('spares.html'), '--spares']
+        succeeded(await runCommand(['credentials', 'letters', path('codes'), ...options]))
+        const letters = readFileSync(path('spares.html'), 'utf8')
+        assert.match(letters, /Spare letter no\. 4.*may be moved.*only once/s)
+        assert.doesNotMatch(letters, /vote again|>Ada</)
+        assert.deepEqual(codesIn(path('spares.html')), codesIn(path('codes/spare-codes.csv')))
+        succeeded(await runCommand(['credentials', 'forget', path('codes'), '--yes']))
+        assert.ok(!existsSync(path('codes/spare-codes.csv')))
+      },
+      { oneBallot: true, latestClosing: '+1h' },
+    ))
+
+  it('are followed by strikes and by the list of those who voted', () =>
+    withSpares(async (scene) => {
+      const { uuid, path } = scene
+      await signed(scene)
+      await agree(scene, 'add', 'Eve', '--number', '15')
+      await agree(scene, 'proxy', 'Ada')
+      await agree(scene, 'replace', 'Cy')
+      scene.vote(codesIn(path('codes/credentials.csv'))[1]!)
+      await agree(scene, 'remove', 'Ben')
+      for (const code of codesIn(path('codes/spare-codes.csv')).slice(0, 3)) scene.vote(code)
+      const paper = await scene.save('paper.csv', 'Name\nEve\nAda\nBen\n')
+      for (const one of [1, 2] as const)
+        assert.match(told(await run(scene, one, 'roll', 'strike', uuid, paper)), /"Ben" is not on the roll/)
+      assert.deepEqual([scene.record().voted, scene.record().paper?.struck], [1, 2])
+      succeeded(
+        await scene.as('', 'roll', 'voted', uuid, '--register', path('register.csv'), '--out', path('v.csv')),
+      )
+      const voted = readFileSync(path('v.csv'), 'utf8')
+      assert.match(voted, /Ada.*on paper.*\s+.*Cy.*electronically.*\s+.*Eve.*on paper/)
+      assert.doesNotMatch(voted, /Ben/)
+      for (const [kind, name, reason, refusal] of [
+        ['add', 'dora', 'Why', /Dora \(14\) is or was on the list/],
+        ['add', '14.00', 'Why', /Dora \(14\) is or was on the list/],
+        ['add', 'Ben', 'Why', /is or was on the list/],
+        ['replace', 'Ada', 'Why', /has voted on paper/],
+        ['replace', 'Dora', 'Dora lost it', /leave the voter's name out/],
+        ['replace', 'Cy', 'Why', /No spare code is free/],
+      ] as const)
+        assert.match(told(await run(scene, 1, 'change', kind, uuid, name, '--reason', reason)), refusal)
+    }))
+
+  it('stay valid in a corrected copy, and revoked codes do not come back', () =>
+    withSpares(async (scene) => {
+      const { path, as } = scene
+      await signed(scene)
+      await agree(scene, 'add', 'Eve')
+      await agree(scene, 'replace', 'Cy')
+      await agree(scene, 'remove', 'Ben')
+      const copy = await scene.correct()
+      const list = ['--voters', await scene.save('list.csv', LIST)]
+      succeeded(
+        await as(
+          '',
+          'credentials',
+          'copy',
+          path('codes'),
+          ...list,
+          '--election',
+          copy,
+          '--out',
+          path('copy'),
+        ),
+      )
+      const [old, spares] = [codesIn(path('codes/credentials.csv')), codesIn(path('codes/spare-codes.csv'))]
+      assert.deepEqual(codesIn(path('copy/credentials.csv')), [old[0], spares[1], old[3], old[4], spares[0]])
+      assert.deepEqual(codesIn(path('copy/spare-codes.csv')), spares.slice(2))
+      succeeded(await as('registrar 1', 'roll', 'publish', copy, path('copy/roll.json')))
+      const sign = [
+        'roll',
+        'sign',
+        copy,
+        path('copy/roll.json'),
+        ...list,
+        '--register',
+        path('copy/register.csv'),
+      ]
+      assert.match(told(await as('registrar 2', ...sign)), /Eve.*Ben/)
+      succeeded(await as('registrar 2', ...sign, '--old-register', path('register.csv')))
+      assert.equal(scene.record().course?.successor, copy)
+    }))
+
+  it('are not counted as voters when a second roll is refused', () =>
+    withSpares(async (scene) => {
+      await signed(scene)
+      const again = await scene.as(
+        'registrar 1',
+        'roll',
+        'publish',
+        scene.uuid,
+        scene.path('codes/roll.json'),
+      )
+      assert.match(again.stderr, /accepted roll of 5 voters/)
+    }))
+
+  it('serve all ballot papers of a voter with one letter', () =>
+    withPapers(
+      async (scene) => {
+        const { id, as, records } = scene
+        const zip = `${await generated(scene)}/registers.zip`
+        assert.match(succeeded(await as('registrar 1', 'roll', 'publish', id, zip)), /^Mayor +5 +1$/m)
+        succeeded(
+          await as(
+            'registrar 2',
+            'roll',
+            'sign',
+            id,
+            zip,
+            '--voters',
+            zip.replace('letters/registers.zip', 'voters.csv'),
+          ),
+        )
+        openPapers(scene)
+        const both = async (...args: readonly string[]): Promise<string> => {
+          succeeded(await as('registrar 1', ...args, '--register', zip, '--yes'))
+          return succeeded(await as('registrar 2', ...args, '--register', zip, '--yes'))
+        }
+        assert.match(await both('change', 'replace', id, 'Ben', '--reason', 'Lost'), /letter 1 to .*\n$/)
+        assert.match(
+          await both('change', 'add', id, 'Eve', '--paper', 'South', '--reason', 'New'),
+          /letter 2 to/,
+        )
+        await both('roll', 'strike', id, await scene.save('paper.csv', 'Name\nEve\nBen\n'))
+        assert.deepEqual(
+          records().map(
+            (one) => `${eligibleOf(one)?.voters} ${one.changes?.made.length} ${one.paper?.struck}`,
+          ),
+          ['5 1 1', '2 1 1', '4 1 1'],
+        )
+        const south = records()[2]!.draft.uuid
+        const beside = (name: string): string => join(zip, '..', name)
+        for (const one of [1, 2])
+          succeeded(await as(`registrar ${one}`, 'change', 'cancel', south, '--reason', 'Typo', '--yes'))
+        const file = {
+          name: 'South',
+          questions: QUESTIONS,
+          spares: 3,
+          corrects: south,
+          opensAt: '+1h',
+          closesAt: '+2h',
+        }
+        const draft = await scene.save('copy.json', JSON.stringify(file))
+        const { election } = JSON.parse(
+          succeeded(await as('administrator 1', 'election', 'draft', draft, '--json')),
+        )
+        const files = ['--voters', beside('../voters.csv'), '--out', beside('copy')]
+        assert.match(
+          succeeded(await as('', 'credentials', 'copy', beside(south), '--election', election, ...files)),
+          /4 of 4 voters keep/,
+        )
+        assert.match(readFileSync(beside('copy/register.csv'), 'utf8'), /Eve/)
+      },
+      { spares: 3 },
+    ))
+
+  it('reach the copy of a cancelled ballot paper by its codes, or else when they are repeated', () =>
+    withPapers(
+      async (scene) => {
+        const { id, as, save, chain } = scene
+        const out = await generated(scene)
+        const [zip, south, copied] = [join(out, 'registers.zip'), memberUuid(id, 2), join(out, 'copy')]
+        const list = ['--voters', join(out, '../voters.csv')]
+        const both = async (...args: readonly string[]): Promise<string> => {
+          succeeded(await as('registrar 1', ...args, '--yes'))
+          return succeeded(await as('registrar 2', ...args, '--yes'))
+        }
+        succeeded(await as('registrar 1', 'roll', 'publish', id, zip))
+        succeeded(await as('registrar 2', 'roll', 'sign', id, zip, ...list))
+        await both('change', 'cancel', south, '--reason', 'Typo')
+        const replace = ['change', 'replace', id, 'Cy', '--reason', 'Stolen', '--register', zip]
+        succeeded(await as('registrar 1', ...replace, '--yes'))
+        const { stdout, stderr } = await as('registrar 2', ...replace, '--yes')
+        assert.match(stdout, /Give spare letter 1 to Cy/)
+        assert.match(stderr, /"South" has ended.*repeat/)
+        const listed = await as('', 'change', 'voters', id, '--register', zip)
+        assert.match(told(listed), /"South" has ended/)
+
+        const file = { name: 'South', questions: QUESTIONS, spares: 3, opensAt: '+1h', closesAt: '+2h' }
+        const draft = await save('copy.json', JSON.stringify({ ...file, corrects: south }))
+        const drafted = succeeded(await as('administrator 1', 'election', 'draft', draft, '--json'))
+        const copy: string = JSON.parse(drafted).election
+        const from = [join(out, south), '--election', copy, ...list, '--out', copied]
+        const alone = join(out, '../alone/south')
+        cpSync(join(out, south), alone, { recursive: true })
+        assert.match(
+          (await as('', 'credentials', 'copy', ...from.with(0, alone))).stderr,
+          /--other-registers/,
+        )
+        succeeded(await as('', 'credentials', 'copy', ...from))
+        const copiedCodes = codesIn(join(copied, 'credentials.csv'))
+        assert.ok(copiedCodes.includes(codesIn(join(out, 'spare-codes.csv'))[0]!))
+        assert.ok(!copiedCodes.includes(codesIn(join(out, 'credentials.csv'))[3]!))
+        const late = replace.with(3, 'Dora')
+        await both(...late)
+        const [roll, register] = [join(copied, 'roll.json'), join(copied, 'register.csv')]
+        succeeded(await as('registrar 1', 'roll', 'publish', copy, roll))
+        const old = ['--register', register, '--old-register', join(out, south, 'register.csv')]
+        succeeded(await as('registrar 2', 'roll', 'sign', copy, roll, ...list, ...old))
+        assert.match(await both(...late, '--register', register), /letter 2 to Dora.*\n$/)
+        assert.equal(recordOf(chain, copy).changes?.made.length, 1)
+
+        for (const uuid of [memberUuid(id, 0), copy]) await both('change', 'cancel', uuid, '--reason', 'Typo')
+        const refused = await as('registrar 1', ...replace, '--register', register, '--yes')
+        assert.match(refused.stderr, /"Mayor" has ended.*"South" has ended/)
+      },
+      { spares: 3 },
+    ))
+
+  for (const [version, counted] of [
+    [5, [0, 0]],
+    [4, [1, 0]],
+  ] as const)
+    it(`revoke a stolen code while only one ballot paper still votes, in protocol version ${version}`, () =>
+      withPapers(
+        async (scene) => {
+          const { id, as, chain, records } = scene
+          const codes = await generated(scene)
+          const zip = join(codes, 'registers.zip')
+          succeeded(await as('registrar 1', 'roll', 'publish', id, zip))
+          succeeded(
+            await as('registrar 2', 'roll', 'sign', id, zip, '--voters', join(codes, '../voters.csv')),
+          )
+          openPapers(scene)
+          const both = async (...args: readonly string[]): Promise<string> => {
+            succeeded(await as('registrar 1', 'change', ...args, '--reason', 'Decided', '--yes'))
+            return told(await as('registrar 2', 'change', ...args, '--reason', 'Decided', '--yes'))
+          }
+          const { uuid: south, closesAt } = records()[2]!.draft
+          await both('closing', south, '--to', isoTime(closesAt + 3_600_000))
+          await voteOn(scene, codes, 3, 0)
+          extend(chain, [], closesAt)
+          await voteOn(scene, codes, 3, 2)
+          const said = await both('replace', id, 'Cy', '--register', zip)
+          assert.match(said, /Give spare letter 1 to Cy/)
+          assert.equal(/"Mayor" has ended, so this change misses it/.test(said), version === 4)
+          assert.deepEqual([records()[0]!.voted, records()[2]!.voted], counted)
+        },
+        { spares: 2, oneBallot: true, latestClosing: isoTime(Date.now() + 7_200_000) },
+        { protocolVersion: version },
+      ))
+
+  it('carry the strikes of a cancelled election into its copy', () =>
+    withSpares(async (scene) => {
+      await signed(scene)
+      await agree(scene, 'replace', 'Cy')
+      await strikeOff(scene, 'Cy')
+      const copy = await corrected(scene, scene.uuid, 'codes', 'copy')
+      for (const registrar of [1, 2] as const)
+        assert.match(
+          succeeded(await carry(scene, registrar, copy, 'codes', 'copy')),
+          /This voter voted on paper.*\n {2}Cy/,
+        )
+      assert.equal(recordOf(scene.chain, copy).paper?.struck, 1)
+    }))
+
+  it('carry the strikes of an earlier original past a copy that was cancelled without them', () =>
+    withSpares(async (scene) => {
+      await signed(scene)
+      await strikeOff(scene, 'Cy')
+      const first = await corrected(scene, scene.uuid, 'codes', 'first')
+      const second = await corrected(scene, first, 'first', 'second')
+      assert.match(succeeded(await carry(scene, 1, second, 'first', 'second')), /No voter of the copy/)
+      assert.match(told(await carry(scene, 1, second, 'second', 'second')), /is not the register/)
+      for (const registrar of [1, 2] as const)
+        assert.match(
+          succeeded(await carry(scene, registrar, second, 'codes', 'second')),
+          /This voter voted on paper.*\n {2}Cy/,
+        )
+      assert.equal(recordOf(scene.chain, second).paper?.struck, 1)
+    }))
+})

@@ -1,0 +1,36 @@
+import { strict as assert } from 'node:assert'
+import { createCredential } from '../../../core/election/index.ts'
+import { viewOf } from '../../support/client/certified-peers.ts'
+import { withChainCommands } from '../../support/client/chain-commands.ts'
+import { aWebPeer } from '../../support/client/web-peers.ts'
+import {
+  aChain,
+  aFrozenElection,
+  extend,
+  recordOf,
+  seededRandom,
+} from '../../support/ledger/ledger-builders.ts'
+import { runCommand } from '../../support/processes/command-line.ts'
+
+describe('a vote just after the opening', () => {
+  it('is asked for although a later answer is one block behind', () => {
+    const chain = aChain()
+    const code = createCredential(seededRandom('code'))
+    const uuid = aFrozenElection(chain, { code })
+    const { opensAt } = recordOf(chain, uuid).draft
+    extend(chain, [], opensAt - 1000)
+    const behind = viewOf(chain)
+    extend(chain, [], opensAt)
+    return withChainCommands(chain, async ({ path, write }) => {
+      const views = [viewOf(chain)]
+      const peer = await aWebPeer(chain.networkId, () => views.pop() ?? behind)
+      const network = ['--genesis', path('genesis.json'), '--peer', peer.address]
+      const { stderr } = await runCommand(
+        ['vote', uuid, '--credential', write('code.txt', code), ...network],
+        '',
+        { ask: async () => '1' },
+      ).finally(() => peer.stop())
+      assert.match(stderr, /^Your vote:/m)
+    })
+  })
+})

@@ -1,0 +1,111 @@
+/** The voters' commands after changes of plans, and with several ballot papers. */
+import { strict as assert } from 'node:assert'
+import { readFileSync } from 'node:fs'
+import { joinReceipts, RECEIPTS_MAX, splitReceipts } from '../../../client/index.ts'
+import { genesisFile, memberUuid } from '../../../core/ledger/index.ts'
+import { withChainCommands } from '../../support/client/chain-commands.ts'
+import {
+  ADA,
+  aVotingDay,
+  BEN,
+  COPY,
+  change,
+  correct,
+  openWithCodes,
+  replaceCode,
+} from '../../support/client/voters-with-codes.ts'
+import { aChain, recordOf } from '../../support/ledger/ledger-builders.ts'
+import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
+
+function assertRun({ exitCode, stdout, stderr }: CommandRun, expected: number, text: RegExp): void {
+  const said = `${stderr} ${stdout}`.replace(/\s+/g, ' ')
+  assert.match(said, text)
+  assert.equal(exitCode, expected, said)
+}
+
+describe("the voters' commands when plans change", () => {
+  it('give notice before the only ballot, say why it stops counting, and take the old link for the copy', () => {
+    const chain = aChain()
+    const uuid = openWithCodes(chain, { provisions: { oneBallot: true, withdrawals: true, spares: 1 } })
+    change(chain, uuid, { kind: 'withdraw', question: 0, answer: 1 })
+    return withChainCommands(chain, async ({ run, write, path }) => {
+      const options = [
+        '--credential',
+        write('link', `#${uuid}/${ADA}`),
+        '--answers',
+        '[[1,0]]',
+        '--keep',
+        path('kept'),
+      ]
+      const voted = await run('vote', uuid, ...options, '--receipt', path('receipt'))
+      assertRun(voted, 0, /“No”.*cannot elect.*only one ballot.*sent; its tracker/)
+      assert.doesNotMatch(voted.stdout, /vote again/)
+      assertRun(await run('vote', uuid, ...options), 1, /allows one ballot only/)
+      replaceCode(chain, uuid, ADA)
+      assertRun(await run('receipt', 'check', path('receipt')), 1, /replaced this voting code/)
+      change(chain, uuid, { kind: 'cancel' })
+      correct(chain, uuid, [ADA, BEN])
+      assertRun(await run('receipt', 'check', path('receipt')), 1, new RegExp(`cancelled.*copy, ${COPY}`))
+      assertRun(await run('vote', COPY, ...options), 0, /corrected copy.*is final/)
+    })
+  })
+
+  it('lead through the papers of a letter, and give --answers only to a paper that is named', () => {
+    const chain = aChain()
+    const id = aVotingDay(chain)
+    const [mayor, south] = [memberUuid(id, 0), memberUuid(id, 2)]
+    return withChainCommands(chain, async ({ run, runAt, write, path }) => {
+      const options = ['--credential', write('link', `#${id}/${BEN}`), '--keep', path('kept')]
+      assertRun(
+        await run('vote', id, ...options, '--answers', '[[1,0]]'),
+        2,
+        new RegExp(`${mayor}, ${south}`),
+      )
+      const typed = ['skip', '', '1', 'yes']
+      const person = { ask: async () => typed.shift() ?? assert.fail('one question too many') }
+      assertRun(await runAt(person, 'vote', id, ...options), 0, /2 of 2: South.*Still open for you: 1/)
+      assert.deepEqual([recordOf(chain, mayor).voted, recordOf(chain, south).voted], [0, 1])
+      assertRun(await run('vote', mayor, ...options, '--answers', '[[1,0]]'), 0, /is final/)
+    })
+  })
+
+  it('write one receipt file for all papers, and check each ballot in it', () => {
+    const chain = aChain()
+    const id = aVotingDay(chain)
+    return withChainCommands(chain, async ({ run, runAt, write, path }) => {
+      const file = path('receipt')
+      const typed = ['', '1', 'yes', '', '2', 'yes']
+      const options = ['--credential', write('code', BEN), '--keep', path('kept'), '--receipt', file]
+      assertRun(
+        await runAt({ ask: async () => typed.shift()! }, 'vote', id, ...options),
+        0,
+        /Ballots cast: 2/,
+      )
+      assertRun(await run('receipt', 'check', file), 0, /Mayor.*that counts.*South.*that counts/)
+      change(chain, memberUuid(id, 2), { kind: 'cancel' })
+      assertRun(await run('receipt', 'check', file), 1, /does not count for "South"/)
+
+      const genesis = write('own-genesis', Buffer.from(genesisFile(chain.genesis)).toString())
+      const verify = (text: string): Promise<CommandRun> =>
+        runCommand(['receipt', 'verify', write('copy', text), '--genesis', genesis, '--json'])
+      const text = readFileSync(file, 'utf8')
+      const [first = '', second = ''] = splitReceipts(text)
+      assert.equal(
+        JSON.parse((await verify(JSON.stringify(JSON.parse(text), null, 2))).stdout).receipts.length,
+        2,
+      )
+      const forged = second.replace(memberUuid(id, 2), memberUuid(id, 1))
+      for (const wrong of [
+        '[]',
+        `[${first},]`,
+        `[${text}]`,
+        text.slice(0, -2),
+        joinReceipts([first, forged]),
+      ])
+        assert.notEqual((await verify(wrong)).exitCode, 0)
+      const found = (count: number): number =>
+        splitReceipts(joinReceipts(Array(count).fill('{"psephos":0}'))).length
+      assert.deepEqual([RECEIPTS_MAX, RECEIPTS_MAX + 1].map(found), [RECEIPTS_MAX, 1])
+    })
+  })
+})

@@ -1,0 +1,64 @@
+import { join } from 'node:path'
+import { IDBFactory, IDBKeyRange } from 'fake-indexeddb'
+import { meteredDatabase } from '../../../node/metrics/events.ts'
+import { Instruments } from '../../../node/metrics/instruments.ts'
+import { openIndexedDatabase } from '../../../storage/browser.ts'
+import { type Database, openFileDatabase, openLevelDatabase } from '../../../storage/index.ts'
+import { memoryDatabase } from '../../../storage/memory-database.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { databaseSuite } from '../../support/contract/database-suite.ts'
+
+databaseSuite('in memory', {
+  isDurable: false,
+  with: (use) => use(memoryDatabase(), notDurable),
+})
+
+databaseSuite('with a counter in front', {
+  isDurable: false,
+  with: (use) => use(meteredDatabase(memoryDatabase(), new Instruments()), notDurable),
+})
+
+for (const [name, open] of [
+  ['LevelDB', openLevelDatabase],
+  ['one file', openFileDatabase],
+] as const)
+  databaseSuite(name, {
+    isDurable: true,
+    with: (use) =>
+      inTemporaryDirectory(async (directory) => {
+        const path = join(directory, 'database')
+        let database: Database = await open(path)
+        const reopen = async (): Promise<Database> => {
+          await database.close()
+          database = await open(path)
+          return database
+        }
+        try {
+          await use(database, reopen)
+        } finally {
+          await database.close()
+        }
+      }),
+  })
+
+databaseSuite('IndexedDB', {
+  isDurable: true,
+  with: async (use) => {
+    const browser = { indexedDB: new IDBFactory(), IDBKeyRange }
+    let database: Database = await openIndexedDatabase('test', browser)
+    const reopen = async (): Promise<Database> => {
+      await database.close()
+      database = await openIndexedDatabase('test', browser)
+      return database
+    }
+    try {
+      await use(database, reopen)
+    } finally {
+      await database.close()
+    }
+  },
+})
+
+function notDurable(): never {
+  throw new Error('it keeps nothing')
+}

@@ -1,0 +1,105 @@
+/** A desk in a network that began alone, beside a founder that signs a second chain. */
+import { strict as assert } from 'node:assert'
+import { existsSync } from 'node:fs'
+import { mkdir, writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { startDesk } from '../../../apps/desk/index.ts'
+import { idText } from '../../../apps/office/format/text.ts'
+import { readTrust } from '../../../apps/office/network/connection.ts'
+import { presentId } from '../../../apps/office/plans/founding/checkpoint.ts'
+import { encodeInvitation } from '../../../apps/office/plans/founding/invitation.ts'
+import { genesisFile } from '../../../core/ledger/index.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { viewOf } from '../../support/client/certified-peers.ts'
+import { aWebPeer } from '../../support/client/web-peers.ts'
+import { aBrowser, type DeskBrowser } from '../../support/desk/desk.ts'
+import type { TestChain } from '../../support/ledger/ledger-builders.ts'
+import { aPuppetChain, aTrueChain, checkpointOf } from '../../support/light/old-keys.ts'
+import { until } from '../../support/processes/processes.ts'
+
+const idOf = (chain: TestChain): string => idText(presentId({ ...chain, checkpoint: checkpointOf(chain) }))
+
+interface Scene {
+  readonly browser: DeskBrowser
+  readonly peers: readonly string[]
+  /** Returns the present id of the desk's folder. */
+  readonly storedId: () => Promise<string>
+  readonly folder: string
+}
+
+/** Calls `use` with a desk, and a peer for each chain. If `isConnected`, the desk knows genesis and peers. */
+function beside(
+  chains: readonly TestChain[],
+  isConnected: boolean,
+  use: (scene: Scene) => Promise<void>,
+): Promise<void> {
+  return inTemporaryDirectory(async (directory) => {
+    const nodes = await Promise.all(chains.map((chain) => aWebPeer(chain.networkId, () => viewOf(chain))))
+    const [folder, peers] = [join(directory, 'desk'), nodes.map(({ address }) => address)]
+    const genesis = join(folder, 'genesis.json')
+    if (isConnected) {
+      await mkdir(folder)
+      await writeFile(join(folder, 'desk.json'), JSON.stringify({ version: 1, peers }))
+      await writeFile(genesis, genesisFile(chains[0]!.genesis))
+    }
+    const desk = await startDesk({ folder })
+    try {
+      const storedId = async (): Promise<string> => idText(presentId(await readTrust(genesis)))
+      await use({ browser: await aBrowser(desk.url), peers, storedId, folder })
+    } finally {
+      await desk.stop()
+      await Promise.all(nodes.map((node) => node.stop()))
+    }
+  })
+}
+
+describe("the desk's checkpoint", () => {
+  let real: TestChain
+  let forged: TestChain
+  before(() => {
+    real = aTrueChain()
+    forged = aPuppetChain()
+  })
+
+  it('comes with an invitation, by the one id that the clerk hears', () =>
+    beside([forged, real], false, async ({ browser, peers, storedId }) => {
+      const send = (page: string | undefined, id: string) => {
+        const invitation = encodeInvitation({ genesis: genesisFile(real.genesis), page, peers: [] })
+        return browser.send('invitation', { invitation, id })
+      }
+      assert.match((await send(peers[0], idOf(real))).text, /does not match/)
+      const mistyped = idOf(real).replace(/.$/, (last) => (last === '0' ? '1' : '0'))
+      assert.match((await send(peers[1], mistyped)).text, /Group 16 of the id does not match/)
+      assert.equal((await send(peers[1], idOf(real))).page, 'reply')
+      assert.equal(await storedId(), idOf(real))
+    }))
+
+  it('follows the changes that two nodes show', () =>
+    beside([real, real], true, async ({ browser, storedId }) => {
+      await until(
+        'its id',
+        async () => (await browser.open('network')).text.includes(idOf(real)) || undefined,
+      )
+      assert.match((await browser.open('network')).text, /the desk has learnt it from the network/)
+      // The desk writes files only when a form is sent, or when it stops.
+      await browser.send('network', {})
+      assert.equal(await storedId(), idOf(real))
+    }))
+
+  it('heals a desk that the founder has stopped, once the clerk types the present id', () =>
+    beside([forged, real], true, async ({ browser, storedId, folder }) => {
+      assert.match((await browser.open('network')).text, /Check the institutions by telephone/)
+      assert.doesNotMatch((await browser.open('elections')).text, /True|FALSE/)
+      assert.match(
+        (await browser.send('network', { present: idText(real.networkId) })).text,
+        /This is the network id/,
+      )
+      assert.match((await browser.send('network', { present: '12' })).text, /You typed 2/)
+      assert.ok(!existsSync(join(folder, 'checkpoint.json')))
+      assert.match(
+        (await browser.send('network', { present: idOf(real) })).text,
+        /The network answers\..*validator 4/s,
+      )
+      assert.equal(await storedId(), idOf(real))
+    }))
+})

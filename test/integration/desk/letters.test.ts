@@ -1,0 +1,121 @@
+/** Letters with the town's letterhead and its own text, at the desk and by the command. */
+import { strict as assert } from 'node:assert'
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { LETTER_TEXT_LENGTH_MAX, SENDER_LENGTH_MAX } from '../../../apps/office/limits.ts'
+import { succeeded } from '../../support/desk/ballot-papers.ts'
+import { formFields } from '../../support/desk/desk-drafts.ts'
+import { plainCodes } from '../../support/desk/plain-codes.ts'
+import { codesIn } from '../../support/desk/spares.ts'
+import { withTownLetters } from '../../support/desk/town-letters.ts'
+import { runCommand } from '../../support/processes/command-line.ts'
+
+const LIST = 'Name,Street,City,Ward\nAda,Long Road 1,Athens,North\nBen,Hill 2,Athens,South\n'
+const SETTINGS = {
+  page: 'https://vote.example/',
+  contact: 'Town hall',
+  sender: 'Market 1',
+  date: '2027-04-19',
+}
+const lettersIn = (file: string): string => file.slice(file.indexOf('</header>'))
+
+describe('the letters of a town', () => {
+  it('have its letterhead with one copy of the logo, at the desk as by the command', () =>
+    withTownLetters(LIST, async ({ browser, uuid: election, folder, peer, save }) => {
+      const file = async (which = 'batch'): Promise<string> =>
+        (await browser.open(`letters-file?election=${election}&${which}=1`)).text
+      for (const wrong of [{ date: '2027-02-30' }, { sender: 'x'.repeat(SENDER_LENGTH_MAX + 1) }])
+        assert.equal((await browser.send('letters', { election, ...SETTINGS, ...wrong })).status, 422)
+      await browser.send('letters', { election, ...SETTINGS })
+      const letters = await file()
+      assert.match(
+        letters,
+        /#1d4f91.*Town of &lt;Athens&gt;.*Market 1.*19 April 2027.*Dear <bdi>Ada<\/bdi>,/s,
+      )
+      assert.deepEqual([letters.match(/data:image/g)?.length, letters.match(/<use /g)?.length], [1, 2])
+      assert.doesNotMatch(await file('spares'), /Dear/)
+
+      const network = ['--genesis', join(folder, 'genesis.json'), '--peer', peer]
+      const draft = await save(
+        'show.json',
+        succeeded(await runCommand(['election', 'show', election, '--json', ...network])),
+      )
+      const codes = plainCodes(folder, election)
+      const out = join(codes, 'letters.html')
+      const options = Object.entries({ ...SETTINGS, draft, out }).flatMap(([name, value]) => [
+        `--${name}`,
+        value,
+      ])
+      const write = (...more: string[]) => runCommand(['credentials', 'letters', codes, ...options, ...more])
+      assert.match((await write('--date', '19.4.')).stderr, /is no day/)
+      assert.match((await write('--no-letterhead')).stderr, /--sender is part of the letterhead/)
+      succeeded(await write())
+      assert.equal(lettersIn(readFileSync(out, 'utf8')), lettersIn(letters))
+
+      await browser.send('letters', { election, ...SETTINGS, preprinted: 'yes', paperPlace: 'Hall <1>' })
+      assert.match(await file(), /also vote on paper\. Hall &lt;1&gt;/)
+      assert.doesNotMatch(await file(), /Town of|Market|data:image/)
+      succeeded(await runCommand(['credentials', 'forget', codes, '--yes']))
+      assert.ok(!existsSync(out))
+    }))
+
+  it('take a text with which people can vote, and preview it with an invented code', () =>
+    withTownLetters(LIST, async ({ browser, uuid: election, folder }) => {
+      await browser.send('letters', { election, ...SETTINGS })
+      const write = async (text: string, more = {}): Promise<string> =>
+        (await browser.send('letter-text', { election, text, ...more })).text
+      const text = '<b>Hello</b> {voter} of {Ward}\n{credential}\n{page}\n'
+      assert.match(await write('My words {page}'), /Voters need \{credential\}.*My words/s)
+      assert.match(await write('{credential}'), /Voters need \{page\}/)
+      assert.match(await write(`${text}{Wart}`), /Correct this line: \{Wart\}/)
+      assert.match(await write(text.padEnd(LETTER_TEXT_LENGTH_MAX + 1, 'x')), /Shorten this/)
+      assert.match(await write(text.padEnd(LETTER_TEXT_LENGTH_MAX, 'x')), /may not fit on one page/)
+      assert.match(await write(text, { before: 'older' }), /changed in another window/)
+      assert.doesNotMatch(await write(text), /may not fit/)
+      assert.match(await write('', { does: 'reset' }), /# How to vote/)
+      const [code = ''] = codesIn(plainCodes(folder, election, 'credentials.csv'))
+      for (const which of ['sample', 'batch']) {
+        const file = await browser.open(`letters-file?election=${election}&${which}=1`)
+        assert.match(file.text, /&lt;b&gt;Hello&lt;\/b&gt; <bdi>Ada<\/bdi> of <bdi>North/)
+        assert.equal(file.text.includes(code), which === 'batch')
+      }
+    }))
+
+  it('tell a field from a column of the same name, and give no date to a copy', () =>
+    withTownLetters(
+      'Name,Contact,Greeting\nAda,555,Ms\nBen,556,Mr\n',
+      async ({ browser, uuid: election, folder }) => {
+        await browser.send('letters', { election, ...SETTINGS })
+        const text = '{greeting}\n{credential} {page}\nOurs: {contact}\nYours: {Contact}'
+        const next = await browser.send('letter-text', { election, text, does: 'continue' })
+        assert.match(next.text, /Reprint a letter/)
+        const printed = async (): Promise<string> =>
+          (await browser.open(`letters-file?election=${election}&batch=1`)).text
+        assert.match(await printed(), /Dear <bdi>Ada.*Ours: <bdi>Town hall.*Yours: <bdi>555/)
+        const copy = formFields((await browser.open(`new?from=${election}`)).text)
+        await browser.send('new', { ...copy, voters: 'yes' })
+        const { letters } = JSON.parse(
+          readFileSync(join(folder, 'elections', copy.election!, 'journal.json'), 'utf8'),
+        )
+        assert.deepEqual([letters.sender, letters.date], [SETTINGS.sender, ''])
+        await browser.send('letters', { election, ...SETTINGS, contact: '' })
+        assert.doesNotMatch(await printed(), /Ours/)
+      },
+    ))
+
+  it('let the clerk delete the codes, and only the codes, as soon as all are printed', () =>
+    withTownLetters(LIST, async ({ browser, uuid: election, folder }) => {
+      const leftAfterDeleting = async (): Promise<readonly string[]> => {
+        for (const what of ['codes', 'register']) await browser.send('destroy', { election, what })
+        return ['credentials.csv', 'register.csv'].filter((name) =>
+          existsSync(join(folder, 'elections', election, 'credentials', name)),
+        )
+      }
+      await browser.send('letters', { election, ...SETTINGS })
+      assert.equal((await leftAfterDeleting()).length, 2)
+      await browser.send('letters', { election, does: 'printed', batch: '1' })
+      assert.deepEqual(await leftAfterDeleting(), ['register.csv'])
+      assert.match((await browser.open(`letters?election=${election}`)).text, /codes are deleted/)
+      assert.match((await browser.open(`all-voters?election=${election}`)).text, /Letter printed \(2\)/)
+    }))
+})

@@ -1,0 +1,169 @@
+/** The review of a draft, a corrected copy's differences, and the one file of a meeting. */
+import { strict as assert } from 'node:assert'
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { elections, type Transaction } from '../../../core/ledger/index.ts'
+import { withChainCommands } from '../../support/client/chain-commands.ts'
+import { atADesk, type DeskReply, type DeskScene, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
+import { dayIn, formFields } from '../../support/desk/desk-drafts.ts'
+import { visibleHtml } from '../../support/desk/page-rules.ts'
+import { bringList, SECOND } from '../../support/desk/registrar.ts'
+import { problemCodes } from '../../support/desk/signing.ts'
+import { extend } from '../../support/ledger/ledger-builders.ts'
+import { until } from '../../support/processes/processes.ts'
+
+const [ORIGINAL, COPY] = ['A'.repeat(14), 'B'.repeat(14)]
+const LIST = 'name\nAda\nBen\nCy\n'
+const asking = (name: string): object => ({
+  questions: [{ question: 'Who?', answers: ['Ann', name, 'Cy'], min: 1, max: 2, blank: true, seats: 2 }],
+})
+
+/** Stores a draft that allows every kind of change, and opens its review. */
+function review({ folder, browser }: DeskScene, uuid: string, more: object = {}): Promise<DeskReply> {
+  const [opensAt, earliestClosing, closesAt, latestClosing] = [2, 3, 4, 5].map(
+    (days) => `${dayIn(days)} 10:00`,
+  )
+  const times = {
+    timeZone: 'Europe/London',
+    opensAt,
+    earliestClosing,
+    closesAt,
+    latestClosing,
+    reopenWithin: '2h',
+  }
+  const draft = {
+    uuid,
+    name: 'Council',
+    description: '',
+    ...asking('Kathrine'),
+    ...times,
+    spares: 5,
+    withdrawals: true,
+    paper: true,
+    reconcile: true,
+    leastBallots: 3,
+    ...more,
+  }
+  mkdirSync(join(folder, 'elections', uuid), { recursive: true })
+  writeFileSync(join(folder, 'elections', uuid, 'draft.json'), JSON.stringify(draft))
+  return browser.open(`publish?election=${uuid}`)
+}
+
+/** Runs `first` at the first desk, and then `second` at the second desk, on a chain with the same transactions. */
+async function atBothDesks(
+  first: (scene: DeskScene) => Promise<void>,
+  second: (scene: DeskScene) => Promise<void>,
+): Promise<void> {
+  const batches: (readonly Transaction[])[] = []
+  await atADesk(first, { sent: (batch) => void batches.push(batch) })
+  await atADesk((scene) => {
+    for (const batch of batches)
+      extend(scene.chain, batch, Math.max(Date.now(), scene.chain.state.head.time + 1))
+    return second(scene)
+  }, SECOND)
+}
+
+describe('the review of a draft', () => {
+  it('states the powers and a real risk to both clerks, and leads on to the codes', () => {
+    const powers = /Kathrine.*extended until.*end early.*reopen.*Spares.*may withdraw/s
+    let file: Uint8Array
+    return atBothDesks(
+      async (scene) => {
+        const { browser } = scene
+        await review(scene, ORIGINAL)
+        await bringList(browser, ORIGINAL, LIST)
+        const preview = await browser.open(`publish?election=${ORIGINAL}`)
+        assert.deepEqual(problemCodes(preview), ['lone-trustee'])
+        assert.match(visibleHtml(preview.text), powers)
+        const rules = await browser.open(`rules?election=${ORIGINAL}`)
+        assert.match(rules.text, /can extend voting.*Who can decrypt/s)
+        assert.doesNotMatch(preview.text + rules.text, /GMT|BST|Europe\/London/)
+        const codes = await browser.sign(preview)
+        assert.equal(codes.page, `codes?election=${ORIGINAL}`)
+        await browser.sign(codes, '')
+        file = (await browser.send('codes', { election: ORIGINAL, does: 'handover' })).bytes
+      },
+      async ({ browser }) => {
+        await bringList(browser, ORIGINAL, LIST)
+        const { text } = await browser.post('compare', { election: ORIGINAL, passphrase, file })
+        assert.match(visibleHtml(text), powers)
+      },
+    )
+  })
+
+  it("shows a copy's differences, and the whole ballot unless they speak for themselves", () =>
+    atADesk(async (scene) => {
+      const { browser, chain } = scene
+      await browser.sign(await review(scene, ORIGINAL))
+      await browser.send('change', { election: ORIGINAL, act: 'draft', reason: 'Typo', passphrase })
+      const corrected = { corrects: ORIGINAL, ...asking('Katherine') }
+      const ruled = await review(scene, COPY, { ...corrected, quorum: 'at least 3 voters' })
+      assert.match(visibleHtml(ruled.text), /Rules of the decision.*<ins>.*3 .*<\/ins>.*Ann/s)
+      const plain = await review(scene, COPY, corrected)
+      const difference = /original: 1.*<del>.*Kathrine.*<ins>.*Katherine/s
+      assert.match(visibleHtml(plain.text), difference)
+      assert.doesNotMatch(visibleHtml(plain.text), /Ann/)
+      await withChainCommands(chain, async ({ run, key }) => {
+        const file = join(scene.folder, 'elections', COPY, 'draft.json')
+        const { stderr } = await run(
+          'election',
+          'draft',
+          file,
+          '--dry-run',
+          '--key',
+          await key('administrator 1'),
+        )
+        assert.match(stderr, /DIFFERENCES.*: 1\n +questions 1 answers 2: "Kathrine" -> "Katherine"/)
+      })
+      await browser.sign(plain)
+      assert.match((await browser.open(`draft?election=${COPY}`)).text, difference)
+    }))
+})
+
+describe('a meeting of two registrars', () => {
+  it('needs only the file of its roll', () => {
+    let election: string
+    let file: Uint8Array
+    return atBothDesks(
+      async ({ browser, chain }) => {
+        extend(chain, [], Date.now())
+        const times = {
+          'opens-date': dayIn(3),
+          'opens-time': '18:00',
+          'closes-date': dayIn(3),
+          'closes-time': '23:00',
+        }
+        const empty = formFields((await browser.open('new-meeting')).text)
+        await browser.send('new-meeting', {
+          ...empty,
+          ...times,
+          name: 'Club',
+          motions: '2',
+          spares: '1',
+          passphrase,
+        })
+        election = elections(chain.state)[0]!.draft.uuid
+        await bringList(browser, election, LIST)
+        await browser.send('codes', { election, passphrase })
+        file = (await browser.send('codes', { election, does: 'handover' })).bytes
+      },
+      async ({ browser, chain }) => {
+        await bringList(browser, election, LIST)
+        await browser.sign(await browser.post('compare', { election, passphrase, file }))
+        await browser.post('meeting', { election, does: 'unlock', passphrase })
+        await browser.send('motion', {
+          election,
+          number: '1',
+          question: 'Chair',
+          'places-1': '1',
+          candidates: 'Ada',
+        })
+        await until(
+          'the motion is signed',
+          async () =>
+            elections(chain.state).find(({ draft }) => draft.uuid !== election)?.rolls[0]?.signers[0],
+        )
+      },
+    )
+  })
+})

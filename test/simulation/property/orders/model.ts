@@ -1,0 +1,134 @@
+/**
+ * Keeps an account of what people have done, by persons and signatures. It is told which transactions the
+ * ledger has taken, but never what the ledger made of them, and it uses no code of the product.
+ */
+import type { Request } from '../../../../core/ledger/index.ts'
+import { BALLOTS, CLOSING_HOUR, CODES, FIRST_BALLOTS, LATER_HOUR, type TestBallotName } from './poll.ts'
+
+export type ModelSubject =
+  | 'cancellation'
+  | 'later closing'
+  | 'new code'
+  | 'strike'
+  | 'strike by the spare code'
+  | 'totals'
+  | 'totals of Hill'
+  | 'release'
+  | 'declaration'
+  | 'succession'
+
+/** The subjects that make no sense once the count has begun. */
+export const BEFORE_COUNT: readonly ModelSubject[] = [
+  'cancellation',
+  'later closing',
+  'new code',
+  'strike',
+  'strike by the spare code',
+  'release',
+]
+
+export interface ModelSignature {
+  /**
+   * The registrars 1 to 3 are in the draft. Number 4 joins for the first that leaves, and 5 for the second.
+   */
+  readonly signer: number
+  readonly subject: ModelSubject
+  /** Signatures with the same id add up. */
+  readonly id: string
+  readonly request: Request
+  /** The facts that hold once two registrars have signed, such as `cancellation in Hill`. */
+  readonly effects: readonly string[]
+  readonly isRetraction: boolean
+}
+
+export interface OrderModel {
+  /** The ballots that were accepted. */
+  readonly cast: readonly TestBallotName[]
+  /** The ballots that must count, at most one for each person. */
+  readonly counting: readonly TestBallotName[]
+  /** The signatures that are neither retracted nor used. */
+  readonly standing: readonly ModelSignature[]
+  /** The effects on which two registrars have agreed. */
+  readonly agreed: readonly string[]
+  /** Whether the mempool has accepted enough signatures to cancel both electorates. */
+  readonly isCancelled: boolean
+  /** The registrars that the validators have removed, in order. */
+  readonly removed: readonly number[]
+  /** The hours for which the network has run since the last closing. */
+  readonly waited: number
+}
+
+export const FIRST_MODEL: OrderModel = {
+  cast: FIRST_BALLOTS,
+  counting: FIRST_BALLOTS,
+  standing: [],
+  agreed: [],
+  isCancelled: false,
+  removed: [],
+  waited: 0,
+}
+
+export const SEATS: readonly number[] = [1, 2, 3]
+export const FIRST_NEWCOMER = 4
+
+/** Returns the registrars whose signatures count. */
+export function officersOf({ removed, agreed }: OrderModel): readonly number[] {
+  const successors = agreed.includes('succession in Harbour') ? [FIRST_NEWCOMER] : []
+  return [...SEATS.filter((seat) => !removed.includes(seat)), ...successors]
+}
+
+export function lastClosingOf({ agreed }: OrderModel): number {
+  return agreed.includes('later closing in Harbour') ? LATER_HOUR : CLOSING_HOUR
+}
+
+export function withBallot(model: OrderModel, name: TestBallotName): OrderModel {
+  const { person, code } = BALLOTS[name]
+  const annsCode = model.agreed.includes('new code in Harbour') ? CODES.spare : CODES.ann
+  const isValid = person !== 'Ann' || (code === annsCode && !model.agreed.includes('strike in Harbour'))
+  const counting = isValid ? [...without(person, model.counting), name] : model.counting
+  return { ...model, cast: [...model.cast, name], counting }
+}
+
+function without(person: string, ballots: readonly TestBallotName[]): readonly TestBallotName[] {
+  return ballots.filter((name) => BALLOTS[name].person !== person)
+}
+
+/** A release does not hold for a list of strikes that its signers have not seen. */
+function withoutRelease(model: OrderModel, { subject, isRetraction }: ModelSignature): OrderModel {
+  if (isRetraction || !subject.startsWith('strike')) return model
+  return { ...model, agreed: model.agreed.filter((fact) => fact !== 'release in Harbour') }
+}
+
+export function withSignature(before: OrderModel, signature: ModelSignature): OrderModel {
+  const model = withoutRelease(before, signature)
+  const { id, signer, effects } = signature
+  const others = model.standing.filter((one) => one.id !== id || one.signer !== signer)
+  if (signature.isRetraction) return { ...model, standing: others }
+  const standing = [...others, signature]
+  const officers = officersOf(model)
+  if (standing.filter((one) => one.id === id && officers.includes(one.signer)).length < 2)
+    return { ...model, standing }
+  // A release is for the ballots and plans that its signers have seen.
+  const dropsRelease = BEFORE_COUNT.includes(signature.subject)
+  const isReplaced = (fact: string): boolean =>
+    effects.includes(fact) ||
+    (dropsRelease && fact.startsWith('release') && effects.some((one) => placeOf(one) === placeOf(fact)))
+  const voidsBallot = effects.includes('strike in Harbour') || effects.includes('new code in Harbour')
+  return {
+    ...model,
+    standing: standing.filter((one) => one.id !== id),
+    agreed: [...model.agreed.filter((fact) => !isReplaced(fact)), ...effects].sort(),
+    counting: voidsBallot ? without('Ann', model.counting) : model.counting,
+  }
+}
+
+const placeOf = (fact: string): string | undefined => fact.split(' ').at(-1)
+
+/**
+ * Notes whether these signatures in the mempool would cancel the poll, whatever the blocks then do with them.
+ */
+export function withMempool(model: OrderModel, signatures: readonly ModelSignature[]): OrderModel {
+  const { agreed } = signatures.reduce(withSignature, model)
+  const isCancelled = agreed.includes('cancellation in Harbour') && agreed.includes('cancellation in Hill')
+  return isCancelled ? { ...model, isCancelled } : model
+}

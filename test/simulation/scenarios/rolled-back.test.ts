@@ -1,0 +1,177 @@
+/** Machines that start with an old disk, beside a twin, or behind a sentry. */
+import { strict as assert } from 'node:assert'
+import { dataPaths } from '../../../node/home/home.ts'
+import { openDecryptions } from '../../../node/home/trustee-decryptions.ts'
+import { OperatorConsent } from '../../../node/repair/consent.ts'
+import { markRestored } from '../../../node/repair/restored-home.ts'
+import { createDice } from '../../tools/simulate/dice.ts'
+import { withMemoized } from '../../tools/simulate/elections/world/memoized.ts'
+import { PROFILES, runRollback } from '../../tools/simulate/rollbacks/run.ts'
+import {
+  addressOf,
+  aWorld,
+  HOME,
+  RollbackMachine,
+  type RollbackWorld,
+} from '../../tools/simulate/rollbacks/world.ts'
+
+/** Runs a test in a network with an open election. `second` is the live copy if `n` is 1. */
+function inWorld(
+  n: number,
+  test: (world: RollbackWorld, first: RollbackMachine, second: RollbackMachine) => Promise<void>,
+) {
+  return () =>
+    withMemoized(async () => {
+      const world = await aWorld(n, { dice: createDice('scenario') })
+      await test(world, world.machines[0]!, world.machines[1]!)
+      assert.deepEqual(world.checkers.violations, [])
+    })
+}
+
+const waitingOf = ({ node }: RollbackMachine): string => node?.diagnostics().waiting ?? ''
+
+async function reasonsOf({ files }: RollbackMachine): Promise<readonly string[]> {
+  return (await openDecryptions(HOME, files).waiting()).map(({ reason }) => reason)
+}
+
+describe('T31 a node whose disk was put back', () => {
+  for (const [seed, profile] of PROFILES.entries())
+    it(`returns with one chain and one tally: ${profile}`, async () => {
+      const { violations } = await runRollback({ seed })
+      assert.deepEqual(violations, [], `npm run simulate -- --rollbacks --seed ${seed}`)
+    })
+
+  for (const [checker, profile] of [
+    ['one-chain', 'copy-late'],
+    ['one-tally', 'copy-lost'],
+    ['return', 'four'],
+  ])
+    it(`would fail the check ${checker} if it trusted its disk`, async () => {
+      for (let seed = 1; seed <= 30; seed++) {
+        const { violations } = await runRollback({ seed, profile, isTrusting: true })
+        if (violations.some((one) => one.checker === checker)) return
+      }
+      assert.fail('no seed convicts it')
+    })
+
+  for (const n of [1, 2, 4])
+    it(
+      `stops for good, without a vote, beside a running twin: ${n} validators`,
+      inWorld(n, async (world, original) => {
+        const twin = new RollbackMachine(world, 'twin', 0)
+        twin.writes = [...original.writes]
+        twin.peers = original.peers
+        await world.run(2000)
+        twin.start()
+        await world.until(() => twin.failure !== undefined)
+        assert.match(`${twin.failure}`, /keep only one of them/)
+        assert.deepEqual([original.failure, world.checkers.votes.contradictions], [undefined, []])
+        original.kill()
+        twin.start()
+        await world.until(() => twin.failure !== undefined)
+        assert.match(`${twin.failure}`, /an earlier run/)
+      }),
+    )
+
+  it(
+    'returns through its sentry, although another validator is behind a sentry, too',
+    inWorld(4, async (world, first, second) => {
+      const snapshot = [...first.writes]
+      const sentries = ['first sentry', 'second sentry'].map((name) => new RollbackMachine(world, name))
+      for (const [index, hidden] of [first, second].entries()) {
+        const sentry = sentries[index]!
+        for (const other of [...world.machines, ...sentries])
+          if (other !== sentry) world.hub.cut(hidden.peer, other.peer)
+        sentry.peers = [addressOf(sentries[1 - index]!)]
+        sentry.start()
+      }
+      await world.run(4000)
+      first.kill()
+      first.writes = snapshot
+      first.start()
+      const { highest } = world.checkers
+      await world.until(() => (second.node!.vitals().validators[0]!.lastHeard?.height ?? 0) > highest + 1)
+    }),
+  )
+})
+
+describe('T22 the only validator, whose live copy is off', () => {
+  it(
+    'makes blocks, but decrypts only once the copy has them',
+    inWorld(1, async (world, validator, copy) => {
+      copy.kill()
+      await world.run(25_000)
+      assert.deepEqual(await reasonsOf(validator), ['no-copy'])
+      copy.start()
+      await world.until(() => validator.election?.phase === 'tallied')
+    }),
+  )
+
+  it(
+    'asks before it decrypts, if the copy comes back without its blocks',
+    inWorld(1, async (world, validator, copy) => {
+      copy.kill()
+      await world.run(7000)
+      validator.start()
+      await world.run(500)
+      copy.writes = []
+      copy.start()
+      await world.run(8000)
+      assert.deepEqual(await reasonsOf(validator), ['restored'])
+    }),
+  )
+
+  it(
+    'needs consent after a restore if the copy is older than the backup, also once the copy has caught up',
+    inWorld(1, async (world, validator, copy) => {
+      copy.kill()
+      await world.run(4000)
+      await markRestored(dataPaths(HOME), 'Restored.', validator.files)
+      const { height } = validator
+      for (let starts = 0; starts < 2; starts++) {
+        for (const machine of [validator, copy]) machine.start()
+        await world.run(15_000)
+        assert.deepEqual([validator.height, copy.height], [height, height])
+        assert.match(waitingOf(validator), /may have signed.*--without-copy$/)
+      }
+      const consent = new OperatorConsent(HOME, validator.files)
+      await consent.give((await consent.loadWait())!)
+      await world.until(() => copy.height > height)
+    }),
+  )
+
+  it(
+    'needs a new consent at each start, also if its disk has an old one',
+    inWorld(1, async (world, validator, copy) => {
+      copy.kill()
+      const { height } = validator
+      validator.start()
+      await world.until(() => waitingOf(validator).endsWith('--without-copy'))
+      const consent = new OperatorConsent(HOME, validator.files)
+      await consent.give((await consent.loadWait())!)
+      const snapshot = [...validator.writes]
+      await world.until(() => validator.height > height)
+      assert.ok(await openDecryptions(HOME, validator.files).restoredAt())
+      validator.kill()
+      validator.writes = snapshot
+      validator.start()
+      await world.run(60_000)
+      assert.equal(validator.height, height)
+    }),
+  )
+
+  it(
+    'asks before it decrypts, if the operator has taken the awaited copy out of the settings',
+    inWorld(1, async (world, validator, copy) => {
+      copy.kill()
+      await world.run(7000)
+      validator.start()
+      await world.run(1000)
+      validator.kill()
+      validator.peers = []
+      validator.start()
+      await world.run(6000)
+      assert.deepEqual(await reasonsOf(validator), ['restored'])
+    }),
+  )
+})

@@ -1,0 +1,105 @@
+/** When trustees decrypt an election whose closing the registrars have moved (T22). */
+import { strict as assert } from 'node:assert'
+import { choiceElectionOf, type PlanChange } from '../../../core/ledger/index.ts'
+import { memoryDecryptions } from '../../../node/home/trustee-decryptions.ts'
+import { SILENT } from '../../../node/index.ts'
+import { createManualClock } from '../../support/basics/manual-clock.ts'
+import { aRequest, aSignature, atSecond } from '../../support/ledger/changes.ts'
+import { aDraftWith } from '../../support/ledger/companions.ts'
+import {
+  aBallot,
+  aGenesis,
+  aPreparation,
+  aRoll,
+  aStrike,
+  cast,
+} from '../../support/ledger/ledger-builders.ts'
+import { aNodeChain, chainViewOf, type NodeChain } from '../../support/node/node-chain.ts'
+import { type AloneOptions, showChain, startAloneOn } from '../../support/trustees/alone.ts'
+import { heldBy } from '../../support/trustees/material.ts'
+import { finaliseWaiting, passTo, recordOn, startTrusteeOn } from '../../support/trustees/on-chain.ts'
+
+const [EARLIEST, EARLY, PLANNED, LATE] = [atSecond(600), atSecond(1200), atSecond(1800), atSecond(2400)]
+const MINUTE_MS = 60_000
+const REGISTRARS = ['registrar 1', 'registrar 2']
+const DRAFT = aDraftWith(
+  { provisions: { closing: { earliest: EARLIEST, latest: LATE, reopenMs: 0, leastVoters: 3 } } },
+  { ...heldBy(0, [], ['City']), opensAt: atSecond(60), closesAt: PLANNED },
+)
+const { uuid } = DRAFT
+
+/** Holds an election until it closes at `to`. Three voters vote, and some are struck off after the move. */
+async function closedAt(to: number, onPaper: readonly number[] = []): Promise<NodeChain> {
+  const genesis = aGenesis({ validators: 4 })
+  const on = await aNodeChain({ genesis, signers: [0, 1, 2] })
+  const trustee = startTrusteeOn(on, 'City')
+  const { draft, chunks, signatures } = aPreparation(on.networkId, DRAFT, aRoll(3))
+  await on.extend([draft])
+  await on.extend([...chunks, ...signatures])
+  for (let i = 0; i < 8 && recordOn(on, uuid).phase === 'draft'; i++) await finaliseWaiting(on)
+  await trustee.stop()
+  await passTo(on, DRAFT.opensAt)
+  const election = choiceElectionOf(recordOn(on, uuid))!
+  await on.extend([0, 1, 2].map((voter) => cast(aBallot(election, voter, [[1, 0]]))))
+  const move: PlanChange = { kind: 'move', from: PLANNED, to }
+  await on.extend([1, 2].map((registrar) => aSignature(chainViewOf(on), uuid, registrar, aRequest(move))))
+  if (onPaper.length > 0)
+    await on.extend(REGISTRARS.map((name) => aStrike(chainViewOf(on), uuid, name, onPaper)))
+  await passTo(on, to)
+  assert.equal(recordOn(on, uuid).phase, 'decrypting')
+  return on
+}
+
+/** Whether the trustee decrypts within some seconds, if its own clock shows `time`. */
+async function decryptsAt(
+  on: NodeChain,
+  time: number,
+  options: Partial<AloneOptions> = {},
+): Promise<boolean> {
+  const { genesis, networkId } = on
+  const [shown, clock] = [await showChain(on), createManualClock(time)]
+  const trustee = await startAloneOn(shown, 'City', { genesis, networkId, clock, logger: SILENT, ...options })
+  for (let i = 0; i < 8; i++) await clock.advance(1000)
+  await trustee.stop()
+  return shown.decryptions.length > 0
+}
+
+describe('a trustee of an election whose closing has moved', () => {
+  for (const [what, to] of Object.entries({ earlier: EARLY, later: LATE }))
+    it(`T22 waits for the ${what} closing by its own clock`, async () => {
+      const on = await closedAt(to)
+      assert.equal(await decryptsAt(on, to - MINUTE_MS), false)
+      assert.equal(await decryptsAt(on, to), true)
+    })
+
+  it('T22 waits for the earliest closing of the draft, whatever closing the validators certify', async () => {
+    const on = await closedAt(EARLY)
+    const certified: AloneOptions['certified'] = ({ record, ceremony }) => ({
+      ceremony,
+      record: { ...record, course: { closesAt: DRAFT.opensAt + 1 } },
+    })
+    assert.equal(await decryptsAt(on, EARLIEST - MINUTE_MS, { certified }), false)
+    assert.equal(await decryptsAt(on, EARLIEST, { certified }), true)
+  })
+
+  it('T22 takes no earliest closing from a companion that the draft does not name', async () => {
+    const on = await closedAt(EARLY)
+    const companion = DRAFT.companion.replace(`${EARLIEST}`, `${DRAFT.opensAt + 1}`)
+    const certified: AloneOptions['certified'] = ({ record, ceremony }) => ({
+      ceremony,
+      record: { ...record, companion, course: { closesAt: DRAFT.opensAt + 1 } },
+    })
+    assert.equal(await decryptsAt(on, EARLIEST - MINUTE_MS, { certified }), false)
+  })
+
+  it('T22 waits for its operator if strikes leave too few ballots after an early closing', async () => {
+    const on = await closedAt(EARLY, [0])
+    const decryptions = memoryDecryptions()
+    assert.equal(await decryptsAt(on, LATE, { decryptions }), false)
+    const [waiting] = await decryptions.waiting()
+    assert.ok(waiting)
+    assert.deepEqual([waiting.election, waiting.voters, waiting.reason], [uuid, 2, 'few-voters'])
+    await decryptions.allow(waiting, waiting.hash)
+    assert.equal(await decryptsAt(on, LATE, { decryptions }), true)
+  })
+})

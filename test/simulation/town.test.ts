@@ -1,0 +1,48 @@
+import { strict as assert } from 'node:assert'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { withMemoized } from '../tools/simulate/elections/world/memoized.ts'
+import { runTown, type TownRun } from '../tools/town/town.ts'
+
+/** Reading the task lists after each step takes longer than the rest of a seed. */
+const SEEDS_WITH_DESKS = 12
+
+function runAll(seeds: readonly number[], hasOldRules: boolean): Promise<readonly TownRun[]> {
+  return inTemporaryDirectory(async (folder) => {
+    const runs: TownRun[] = []
+    for (const seed of seeds)
+      runs.push(await withMemoized(() => runTown(seed, hasOldRules, folder, seed <= SEEDS_WITH_DESKS)))
+    return runs
+  })
+}
+
+describe('a town whose clerks make mistakes', () => {
+  it('gets the verdict of its people, or learns why there is none', async () => {
+    const seeds = Array.from({ length: 40 }, (_, i) => i + 1)
+    const runs = await runAll(seeds, false)
+    const faults = runs.flatMap(({ isFault, end }, i) =>
+      isFault ? `${end}: npm run town -- --seed ${i + 1}` : [],
+    )
+    assert.deepEqual(faults, [])
+    for (const way of ['right, despite uncertain ballots', 'withheld, then accepted', 'withheld, voided'])
+      assert.ok(
+        runs.some(({ end }) => end.startsWith(way)),
+        `no seed ends as "${way}"`,
+      )
+  })
+
+  it('shows that a late list, a copy and a small ward each spoil a result without reconciliation', async () => {
+    const seeds = [839, 1546, 1]
+    assert.deepEqual(
+      (await runAll(seeds, true)).map(({ end, town }) => [end, ...town.events]),
+      [
+        ['wrong verdict', 'a late list', 'slow clerks'],
+        ['wrong verdict', 'a corrected paper', 'paper ballots that a copy keeps'],
+        ['lost votes: a ward has no result'],
+      ],
+    )
+    assert.deepEqual(
+      (await runAll(seeds, false)).map(({ isFault }) => isFault),
+      [false, false, false],
+    )
+  })
+})

@@ -1,2 +1,0 @@
-/** Mocha's settings for `npm test`. */
-module.exports = require('./folders.cjs').quick

@@ -1,0 +1,8 @@
+/** Says how much the tests search. `.ci/run --deep` asks for the full depth. */
+
+export const IS_DEEP: boolean = process.env.PSEPHOS_DEEP === '1'
+
+/** Returns `usual`, or `deep` in a deep run: a number of seeds or steps, or a list of cases. */
+export function byDepth<T>(usual: T, deep: T): T {
+  return IS_DEEP ? deep : usual
+}

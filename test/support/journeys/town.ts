@@ -1,0 +1,116 @@
+import { parse, stringify } from 'yaml'
+import { reservePorts } from '../processes/ports.ts'
+import { CONFIRM, type TerminalUser } from './person.ts'
+import { until } from './until.ts'
+
+/** A draft's times are far apart, so that no command is late on a slow machine. */
+export const DRAFT: object = {
+  name: 'The bridge',
+  questions: [{ question: 'Shall it be built?', answers: ['Yes', 'No'], min: 1, max: 1 }],
+  opensAt: '+5h',
+  closesAt: '+10h',
+}
+
+export const DRAFTED: RegExp = /(?:Election|Meeting) (\w+) is drafted/
+
+/** How long before a closing the last block is made. A gap of this length is no standstill. */
+const BEFORE_CLOSING_MS = 6000
+
+/** Starts a network. The person uses its first node in place of each home that the guides name. */
+export async function aTown(
+  person: TerminalUser,
+  { folder = 'town', validators = 1, registrars = 1 } = {},
+): Promise<JourneyTown> {
+  const options = `--validators ${validators} --registrars ${registrars} --pages`
+  await person.runs(
+    `psephos testnet "${folder}" ${options} --base-port ${await reservePorts(3 * validators)}`,
+  )
+  for (let node = 1; node <= validators; node++)
+    await person.starts(`psephos start --home "${folder}/node-${node}"`, 'is ready')
+  const home = `"${folder}/node-1"`
+  const town = new JourneyTown(person, `${folder}/node-1`)
+  person.uses({ DIR: home, './town/node-1': home, './town/node-2': home, 'PEER PEER': town.page })
+  for (const file of ['administrator.key', 'registrar-1.key', 'registrar-2.key', 'genesis.json'])
+    person.uses({ [`town/${file}`]: `"${folder}/${file}"` })
+  await person.runs(`cp -p "${folder}"/*.key "${folder}"/genesis.json .`)
+  await town.hasBlock()
+  return town
+}
+
+/** The address of the pages, and a function that returns the text of a good answer. */
+interface Site {
+  readonly page: string
+  readonly get: (url: string) => Promise<string | undefined>
+}
+
+function localSite({ computer }: TerminalUser, home: string): Site {
+  return {
+    page: `http://${parse(computer.read(`${home}/node.yaml`)).pages.listen}/`,
+    get: (url) => fetch(url).then((answer) => (answer.ok ? answer.text() : undefined)),
+  }
+}
+
+export class JourneyTown {
+  /** The address of the voters' page. */
+  readonly page: string
+  readonly #person: TerminalUser
+  readonly #home: string
+  readonly #get: Site['get']
+
+  constructor(person: TerminalUser, home: string, site: Site = localSite(person, home)) {
+    this.page = site.page
+    this.#get = site.get
+    this.#person = person
+    this.#home = home
+  }
+
+  hasBlock(): Promise<void> {
+    return until(
+      'the network has a block',
+      async () => (await this.#get(`${this.page}api/elections.json`)) !== undefined,
+    )
+  }
+
+  /** Publishes {@link DRAFT} with other fields. */
+  async drafts(fields: object = {}): Promise<void> {
+    this.#person.computer.write('election.yaml', stringify({ ...DRAFT, ...fields }))
+    await this.#person.follows('elections', 'election draft', CONFIRM)
+    this.#person.uses({ UUID: await this.#person.sees(DRAFTED) })
+  }
+
+  /** Waits until the observers' page shows a status. */
+  reaches(status: string, election = 'UUID'): Promise<void> {
+    return until(`the election is ${status}`, async () => (await this.#read(election)).status === status)
+  }
+
+  /** Waits until key and roll are ready, and skips to the opening. */
+  async opens(election = 'UUID'): Promise<void> {
+    await this.reaches('frozen', election)
+    this.#person.computer.skipTo(Date.parse((await this.#read(election)).opensAt))
+    await this.reaches('open', election)
+  }
+
+  /** Skips to the closing. One jump would be a standstill, after which the count waits for the registrars. */
+  async closes(election = 'UUID'): Promise<void> {
+    const closing = Date.parse((await this.#read(election)).closesAt)
+    await this.skipsTo(closing - BEFORE_CLOSING_MS)
+    this.#person.computer.skipTo(closing)
+    await until('the election closes', async () => (await this.#read(election)).status !== 'open')
+  }
+
+  /** Holds the clock at a time until the network has a block of that time. */
+  async skipsTo(time: number): Promise<void> {
+    const hold = (): void => this.#person.computer.skipTo(time)
+    const holding = setInterval(hold, 1000)
+    hold()
+    await until('the network has a new block', async () => {
+      const shown = await this.#person.runs(`psephos election show UUID --json --home "${this.#home}"`)
+      return Date.parse(JSON.parse(shown.split('\n').at(-1)!).time) >= time
+    }).finally(() => clearInterval(holding))
+  }
+
+  async #read(election: string): Promise<Record<'status' | 'opensAt' | 'closesAt', string>> {
+    const answer = await this.#get(`${this.page}api/elections/${this.#person.fill(election)}.json`)
+    return JSON.parse(answer ?? '{}')
+  }
+}

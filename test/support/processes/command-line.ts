@@ -1,0 +1,64 @@
+/** Runs a command line in this process, with its streams in memory. */
+import type { PromptTerminal } from '../../../apps/cli/context.ts'
+import { runCommandLine } from '../../../apps/cli/run.ts'
+import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
+import { keepHeapSmall } from '../../../node/system/process/garbage-collection.ts'
+import { assertFields } from '../promises/json-fields.ts'
+
+/** What a run printed and how it ended. */
+export interface CommandRun {
+  readonly exitCode: number
+  readonly stdout: string
+  readonly stderr: string
+}
+
+/** Runs `psephos` with these arguments; `stdin` is what standard input holds. Keystores are made cheap. */
+export async function runCommand(
+  args: readonly string[],
+  stdin = '',
+  terminal?: PromptTerminal,
+  signal: AbortSignal = new AbortController().signal,
+): Promise<CommandRun> {
+  let stdout = ''
+  let stderr = ''
+  const exitCode = await runCommandLine(args, {
+    stdout: { write: (text) => (stdout += text) },
+    stderr: { write: (text) => (stderr += text) },
+    stdin: (async function* () {
+      yield stdin
+    })(),
+    ...(terminal === undefined ? {} : { terminal }),
+    scryptN: MIN_SCRYPT_N,
+    signal: () => signal,
+    self: ['psephos'],
+    version: '1.2.3',
+  })
+  // Some commands make V8 collect garbage sooner, which would slow down all later tests of this process.
+  keepHeapSmall(false)
+  if (exitCode === 0 && args.includes('--json')) checkFields(args, stdout)
+  return { exitCode, stdout, stderr }
+}
+
+function checkFields(args: readonly string[], stdout: string): void {
+  const printed = JSON.parse(stdout) as { readonly ok?: boolean }
+  if (printed.ok === true) assertFields(args, printed)
+}
+
+/** A person who gives these answers, one after the other, and writes down the questions. */
+export interface ScriptedPerson extends PromptTerminal {
+  readonly questions: string[]
+}
+
+/** A {@link Person}. */
+export function aPerson(...answers: readonly string[]): ScriptedPerson {
+  const questions: string[] = []
+  return {
+    questions,
+    ask: async (question, typing) => {
+      questions.push(`${question}(${typing})`)
+      const answer = answers[questions.length - 1]
+      if (answer === undefined) throw new Error(`no answer to: ${question}`)
+      return answer
+    },
+  }
+}

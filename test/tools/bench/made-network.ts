@@ -1,0 +1,316 @@
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { purposeOf } from '../../../apps/cli/load/prepare.ts'
+import { freePorts } from '../../../apps/cli/ports.ts'
+import { type Certificate, statementBytes } from '../../../consensus/index.ts'
+import { assert, fromHex, unwrap } from '../../../core/base/index.ts'
+import { createSigner, GENERATOR, type Point, pointsToHex } from '../../../core/crypto/index.ts'
+import type { Ballot, Election, Question } from '../../../core/election/index.ts'
+import {
+  accelerateBallot,
+  createBallot,
+  createCredential,
+  createUuid,
+  credentialSecret,
+  publicCredential,
+} from '../../../core/election/index.ts'
+import {
+  type AccompaniedDraft,
+  choiceElectionOf,
+  DEFAULT_PARAMETERS,
+  electionRecord,
+  encodeTransaction,
+  genesisFile,
+  identified,
+  NEWEST_VERSION,
+  networkIdOf,
+  type Parameters,
+  parseGenesis,
+  type Transaction,
+  type WholeBlock,
+} from '../../../core/ledger/index.ts'
+import { type OfferedTransaction, peerNameOf } from '../../../network/index.ts'
+import { createBallotArchive } from '../../../node/chain/ballot-archive.ts'
+import { Chain } from '../../../node/chain/chain.ts'
+import { dataPaths } from '../../../node/home/home.ts'
+import type { NodeSettings } from '../../../node/home/settings.ts'
+import { createHome, systemClock, systemRandom, trusteePublicKey } from '../../../node/index.ts'
+import { openChainStore, openLevelDatabase } from '../../../storage/index.ts'
+import { keyOf, privateKeyOf } from '../../support/basics/parties.ts'
+import { quickBallots } from '../../support/election/quick-ballots.ts'
+import { aDraft, aGenesis, aPreparation, aTrustee } from '../../support/ledger/ledger-builders.ts'
+import { createInlineVerifier } from '../../support/node/inline-verifier.ts'
+import { progress } from './report.ts'
+
+/** Yes or no: one ciphertext, the ballot that is cheapest to verify. */
+export const YES_OR_NO: readonly Question[] = [
+  { question: 'Shall it be built?', answers: ['Yes'], blank: false, min: 0, max: 1 },
+]
+
+export interface MadeNetworkPlan {
+  readonly validators: number
+  /** Ballots on the chain, and how many of them are in one block. */
+  readonly ballots?: number
+  readonly perBlock?: number
+  /** Ballots that are made and not on the chain yet. */
+  readonly spare?: number
+  readonly abstaining?: number
+  /** Changes the election's draft. Ballots can only be made for the default question. */
+  readonly draft?: (plain: AccompaniedDraft) => AccompaniedDraft
+  /**
+   * Whether each ballot has randomness of its own, as compression sees. By default, ballots are made much
+   * faster and share it.
+   */
+  readonly areDistinct?: boolean
+  /** Blocks before the election is drafted, and the time that they span. */
+  readonly history?: { readonly ms: number; write(chain: Chain, certify: Certify): Promise<void> }
+  /** The version with which the network begins. Default: the newest. */
+  readonly protocolVersion?: number
+  /** Instead of the default ones. */
+  readonly parameters?: Partial<Parameters>
+  /** `warn` by default. */
+  readonly logLevel?: NodeSettings['logLevel']
+  /** Where a node is, from 1 on, and its settings. By default, it is on a free port of this machine. */
+  readonly placeOf?: (node: number) => Place
+  /** A new directory, which is kept. By default, a temporary one is removed afterwards. */
+  readonly directory?: string
+}
+
+interface Place {
+  /** The address at which others dial the node, without its peer id. */
+  readonly address: string
+  readonly settings: Partial<NodeSettings>
+}
+
+/**
+ * The network. Its parties have the keys of `test/support/basics/parties.ts`: `validator 1`,
+ * `administrator 1`, `registrar 1`.
+ */
+export interface MadeNetwork {
+  readonly directory: string
+  readonly trust: { readonly genesis: ReturnType<typeof aGenesis>; readonly networkId: Uint8Array }
+  readonly genesisPath: string
+  readonly nodes: readonly { readonly name: string; readonly home: string; readonly address: string }[]
+  /** The last block. Only the first home has the chain. */
+  readonly head: { readonly height: number; readonly id: string }
+  readonly uuid: string
+  /** The hash of the election, which each ballot contains. */
+  readonly electionHash: Uint8Array
+  /** The voting code of one more voter, who has not voted. */
+  readonly code: string
+  readonly spare: readonly OfferedTransaction[]
+}
+
+const DAY_MS = 86_400_000
+const BLOCK_MS = 200
+/** As many as fit, because a block has at most 1,024 points. */
+const CHUNKS_A_BLOCK = 2
+const PROGRESS_MS = 5000
+
+/**
+ * Makes a network in a temporary directory, and removes it after `use`. Without voters, it has no election.
+ */
+export async function withNetwork<T>(
+  plan: MadeNetworkPlan,
+  use: (network: MadeNetwork) => Promise<T>,
+): Promise<T> {
+  const directory = plan.directory ?? (await mkdtemp(join(tmpdir(), 'psephos-bench-')))
+  try {
+    if (plan.directory !== undefined) await mkdir(directory)
+    const homes = await makeHomes(directory, plan)
+    const { ballots = 0, spare = 0, abstaining = 0 } = plan
+    const hasElection = ballots + spare + abstaining > 0
+    return await use({ ...homes, ...(hasElection ? await makeChain(homes, plan) : NO_CHAIN) })
+  } finally {
+    if (plan.directory === undefined) await rm(directory, { recursive: true, force: true })
+  }
+}
+
+const NO_CHAIN = {
+  head: { height: 0, id: '' },
+  uuid: '',
+  electionHash: new Uint8Array(),
+  code: '',
+  spare: [],
+}
+
+type Homes = Omit<MadeNetwork, keyof typeof NO_CHAIN>
+
+async function makeHomes(
+  directory: string,
+  {
+    validators,
+    protocolVersion = NEWEST_VERSION,
+    placeOf,
+    parameters,
+    history,
+    logLevel = 'warn',
+  }: MadeNetworkPlan,
+): Promise<Homes> {
+  const ports = await freePorts(2 * validators)
+  const nodes = Array.from({ length: validators }, (_, i) => {
+    const name = `validator ${i + 1}`
+    const local = `/ip4/127.0.0.1/tcp/${ports[2 * i]}`
+    const place = placeOf?.(i + 1) ?? { address: local, settings: { listen: [local] } }
+    const keys = {
+      network: privateKeyOf(`network of ${name}`),
+      validator: privateKeyOf(name),
+      trusteeSeed: privateKeyOf(`trustee of ${name}`),
+    }
+    const address = `${place.address}/p2p/${peerNameOf(keys.network)}`
+    return { name, place, keys, address, home: join(directory, `node-${i + 1}`) }
+  })
+  const trustees = nodes.map(({ name, keys }) => ({ name, publicKey: trusteePublicKey(keys.trusteeSeed) }))
+  const genesis = {
+    ...aGenesis({ network: 'bench', registrars: 1, trustees, protocolVersion }),
+    time: Date.now() - DAY_MS - (history?.ms ?? 0),
+    validators: nodes.map(({ name, address }) => ({ name, publicKey: keyOf(name), addresses: [address] })),
+    parameters: { ...DEFAULT_PARAMETERS, ...parameters },
+  }
+  const file = genesisFile(genesis)
+  const genesisPath = join(directory, 'genesis.json')
+  await writeFile(genesisPath, file)
+  for (const { name, place, keys, home } of nodes) {
+    const preset = { name, listen: [], peers: [], logLevel, verifierThreads: 1 } as const
+    const settings = { ...preset, ...place.settings }
+    await createHome(home, { genesisFile: file, settings, keys })
+  }
+  const trust = { genesis: unwrap(parseGenesis(file)), networkId: networkIdOf(file) }
+  return { directory, trust, genesisPath, nodes }
+}
+
+async function makeChain(
+  { trust, nodes }: Homes,
+  {
+    ballots = 0,
+    perBlock = 200,
+    spare = 0,
+    abstaining = 0,
+    history,
+    areDistinct = false,
+    draft: own,
+  }: MadeNetworkPlan,
+): Promise<Pick<MadeNetwork, keyof typeof NO_CHAIN>> {
+  const { networkId } = trust
+  const store = await openChainStore(await openLevelDatabase(dataPaths(nodes[0]!.home).database), networkId)
+  try {
+    const verifier = createInlineVerifier({ clock: systemClock })
+    const dependencies = { store, verifier, ballots: createBallotArchive(store), clock: systemClock }
+    const chain = await Chain.open(trust, dependencies)
+    const certify = certifier(networkId, nodes)
+    const extend = async (transactions: readonly Transaction[], time?: number): Promise<void> => {
+      const all = transactions.map(identified)
+      for (const { id } of all) chain.rememberVerified(id)
+      const { block, rejected } = await chain.build(all, time ?? chain.state().head.time + BLOCK_MS)
+      assert(rejected.size === 0, `the ledger takes what was made: ${[...rejected.values()][0]?.code}`)
+      assert(block.transactions.length === all.length, 'all of them fit into a block')
+      await chain.commit(block, certify(block))
+    }
+    await history?.write(chain, certify)
+    const credentials = fillingCredentials(ballots + spare + abstaining)
+    const opensAt = chain.state().head.time + DAY_MS / 2
+    const plain = aDraft({
+      uuid: createUuid(systemRandom),
+      questions: YES_OR_NO,
+      registrars: [keyOf('registrar 1')],
+      registrarThreshold: 1,
+      mandatoryTrustees: [aTrustee('trustee 1')],
+      opensAt,
+      closesAt: opensAt + 30 * DAY_MS,
+    })
+    const draft = own?.(plain) ?? plain
+    const code = createCredential(systemRandom)
+    const roll = [...credentials, publicCredential(credentialSecret(draft.uuid, code))].map((credential) => ({
+      credential,
+      weight: 1n,
+    }))
+    const prepared = aPreparation(networkId, draft, roll)
+    await extend([prepared.draft])
+    await extend(prepared.keys)
+    for (let at = 0; at < prepared.chunks.length; at += CHUNKS_A_BLOCK)
+      await extend(prepared.chunks.slice(at, at + CHUNKS_A_BLOCK))
+    await extend(prepared.signatures)
+    await extend([], opensAt)
+    const record = electionRecord(chain.state(), draft.uuid)
+    const election = record && choiceElectionOf(record)
+    assert(record?.phase === 'open' && election !== undefined, 'the election is open')
+    const { electionHash } = purposeOf(record, networkId)
+
+    const make = ballotMaker(election, credentials, areDistinct)
+    let toldAt = performance.now()
+    for (let at = 0; at < ballots; at += perBlock) {
+      const count = Math.min(perBlock, ballots - at)
+      await extend(Array.from({ length: count }, (_, i) => ({ kind: 'ballot', ballot: make(at + i) })))
+      if (performance.now() - toldAt < PROGRESS_MS) continue
+      toldAt = performance.now()
+      progress(`${at + count} of ${ballots} ballots on the chain`)
+    }
+    const offered = Array.from({ length: spare }, (_, i) => offer(election, make(ballots + i)))
+    const { height, id } = chain.state().head
+    return {
+      head: { height, id: Buffer.from(id).toString('hex') },
+      uuid: draft.uuid,
+      electionHash,
+      code,
+      spare: offered,
+    }
+  } finally {
+    await store.close()
+  }
+}
+
+export type Certify = (block: WholeBlock) => Certificate
+
+/** Returns a function that signs a block with the keys of all validators. */
+function certifier(networkId: Uint8Array, nodes: Homes['nodes']): Certify {
+  const signers = nodes.map(({ name }) => createSigner(privateKeyOf(name)))
+  return ({ header: { height }, id: blockId }) => {
+    const signed = statementBytes(networkId, { kind: 'commit', height, round: 0, blockId })
+    const signatures = signers.map(({ sign }, validator) => ({ validator, signature: sign(signed) }))
+    return { height, round: 0, blockId, signatures }
+  }
+}
+
+/** Adds a ballot's accelerator, as voters' devices do. */
+export function offer(election: Election, ballot: Ballot): OfferedTransaction {
+  const accelerator = unwrap(accelerateBallot(election, ballot))
+  return { bytes: encodeTransaction({ kind: 'ballot', ballot }), accelerator }
+}
+
+/** Returns a function that makes the ballot of a voter. Every second voter votes yes. */
+function ballotMaker(
+  election: Election,
+  credentials: readonly Uint8Array[],
+  areDistinct: boolean,
+): (voter: number) => Ballot {
+  let quick: ReturnType<typeof quickBallots> | undefined
+  return (voter) => {
+    quick ??= quickBallots(election, systemRandom)
+    const [secret, isYes] = [BigInt(voter + 1), voter % 2 === 1]
+    return areDistinct
+      ? unwrap(createBallot(election, secret, [[isYes ? 1 : 0]], systemRandom))
+      : quick(secret, credentials[voter]!, isYes)
+  }
+}
+
+/** Points that share one inversion. */
+const BATCH = 1000
+
+/**
+ * Returns this many public credentials, whose secrets are 1, 2, 3 and so on. Repeated addition makes a roll
+ * of a million in seconds.
+ */
+export function fillingCredentials(count: number): readonly Uint8Array[] {
+  const credentials: Uint8Array[] = []
+  let next = GENERATOR
+  while (credentials.length < count) {
+    const points: Point[] = []
+    for (let i = Math.min(BATCH, count - credentials.length); i > 0; i--) {
+      points.push(next)
+      next = next.add(GENERATOR)
+    }
+    for (const text of pointsToHex(points)) credentials.push(fromHex(text, text.length / 2)!)
+  }
+  return credentials
+}

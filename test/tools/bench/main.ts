@@ -1,0 +1,180 @@
+/**
+ * `npm run bench -- NAME`: measures one thing, or several. To add a measurement, write a file with a function
+ * `run` and add it to the table.
+ */
+import { hashNatively } from '../../../node/system/process/native-hasher.ts'
+import { type BenchOptions, type BenchReporter, createReport } from './report.ts'
+
+interface Measurement {
+  readonly what: string
+  /** The options that it takes, with their defaults. 0 means that the measurement chooses the value. */
+  readonly options?: Partial<BenchOptions>
+  readonly load: () => Promise<{ run(report: BenchReporter, options: BenchOptions): Promise<unknown> }>
+}
+
+const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
+  visit: {
+    what: 'whole visits with TLS, files and time to read, beside ea5e889f9 and a bare server',
+    options: { rate: 150, seconds: 60, reading: 15, idle: 10 },
+    load: () => import('./visit.ts'),
+  },
+  'visit-own': {
+    what: 'the same without ea5e889f9',
+    options: { rate: 150, seconds: 60, reading: 15, idle: 10 },
+    load: async () => ({ run: (await import('./visit.ts')).runOwn }),
+  },
+  'visit-released': {
+    what: 'only ea5e889f9',
+    options: { rate: 25, seconds: 20, reading: 6, idle: 10 },
+    load: async () => ({ run: (await import('./visit.ts')).runReleased }),
+  },
+  'visit-open': {
+    what: 'the memory of daemons while many voters have the page open',
+    options: { voters: 10_000, rate: 200 },
+    load: async () => ({ run: (await import('./visit.ts')).runOpen }),
+  },
+  crowd: {
+    what: "the page's questions without TLS and files, beside ea5e889f9 and a bare server",
+    options: { rate: 460, seconds: 60 },
+    load: () => import('./crowd.ts'),
+  },
+  'crowd-trickle': {
+    what: 'the cost of a few voters a second, and the wait of a lone one, beside ea5e889f9',
+    options: { rate: 5, seconds: 20 },
+    load: async () => ({ run: (await import('./crowd.ts')).runTrickle }),
+  },
+  'crowd-overload': {
+    what: 'three times as many voters as in crowd, beside the rate without overload',
+    options: { rate: 460, seconds: 60 },
+    load: async () => ({ run: (await import('./crowd.ts')).runOverload }),
+  },
+  hall: {
+    what: 'telephones that wait for a vote to open, and then cast together',
+    options: { voters: 2000 },
+    load: () => import('./hall.ts'),
+  },
+  'network-vs-etcd': {
+    what: 'ballots that four daemons finalise a second, beside writes that etcd commits',
+    options: { rate: 3100, seconds: 60 },
+    load: () => import('./network-vs-etcd.ts'),
+  },
+  age: {
+    what: 'start, memory, pages, old receipts and backups after ten years, beside a new network',
+    options: { scale: 100, seconds: 10 },
+    load: () => import('./age.ts'),
+  },
+  'age-no-backups': {
+    what: 'the same without the backups, which take longest',
+    options: { scale: 100, seconds: 10 },
+    load: async () => ({ run: (await import('./age.ts')).runWithoutBackups }),
+  },
+  validators: {
+    what: 'what a block costs each of many daemons, beside four daemons',
+    options: { validators: 10, seconds: 15 },
+    load: () => import('./validators.ts'),
+  },
+  'catch-up': {
+    what: 'how fast a new node reaches the head of the chain',
+    options: { ballots: 2000 },
+    load: () => import('./catch-up.ts'),
+  },
+  telephone: {
+    what: "how soon the voters' page is there on a slow telephone, beside ea5e889f9",
+    load: () => import('./telephone.ts'),
+  },
+  start: { what: 'how soon short commands are done, beside Node.js alone', load: () => import('./start.ts') },
+  storage: {
+    what: 'bytes of a ballot on disk, in memory, in messages and in proofs',
+    options: { ballots: 20_000 },
+    load: () => import('./storage.ts'),
+  },
+  light: { what: 'a light client on its way to the head, and a receipt', load: () => import('./light.ts') },
+  'audit-vs-belenios': {
+    what: 'an audit, beside one by the official tool',
+    options: { ballots: 1000 },
+    load: () => import('./audit-vs-belenios.ts'),
+  },
+  shuffle: {
+    what: 'shuffling and decrypting rankings and verifying both, beside the official tool',
+    options: { ballots: 1000 },
+    load: () => import('./shuffle.ts'),
+  },
+  batch: { what: 'verifying ballots by their accelerators', load: () => import('./batch.ts') },
+  ballot: { what: 'making a ballot on a device, also in Chromium', load: () => import('./ballot.ts') },
+  'return-codes': {
+    what: "a trustee's envelopes, the digits of letters, and a page that verifies and opens envelopes",
+    options: { voters: 1000 },
+    load: () => import('./return-codes.ts'),
+  },
+}
+
+const OPTIONS = ['ballots', 'validators', 'voters', 'rate', 'seconds', 'reading', 'idle', 'scale'] as const
+const OPTION_MAX = 1_000_000
+
+function help(): string {
+  const rows = Object.entries(MEASUREMENTS).map(([name, { what, options = {} }]) => {
+    const taken = Object.entries(options).map(([option, value]) => `--${option} ${value || 'N'}`)
+    return `  ${name.padEnd(18)} ${what}${taken.length === 0 ? '' : ` (${taken.join(' ')})`}`
+  })
+  return [
+    'usage: npm run bench -- NAME... [--OPTION N] [--json]',
+    '',
+    ...rows,
+    `  ${'all'.padEnd(18)} all of them, one after the other`,
+    '',
+    `Brackets show the options of each measurement and their defaults; N is from 1 to ${OPTION_MAX}.`,
+    'The head of test/tools/bench/NAME.ts says exactly what is measured; test/tools/bench/README.md has figures.',
+    '',
+  ].join('\n')
+}
+
+/** Parses the command line. Returns a message if it is invalid. */
+function read(
+  words: readonly string[],
+): string | { names: string[]; isJson: boolean; given: Partial<BenchOptions> } {
+  const names: string[] = []
+  const given: Partial<Record<keyof BenchOptions, number>> = {}
+  let isJson = false
+  for (let i = 0; i < words.length; i++) {
+    const word = words[i] ?? ''
+    const option = OPTIONS.find((name) => word === `--${name}`)
+    if (option !== undefined) {
+      const value = Number(/^[0-9]{1,7}$/.exec(words[++i] ?? '')?.[0])
+      if (!(value >= 1 && value <= OPTION_MAX)) return `${word} needs a number from 1 to ${OPTION_MAX}`
+      given[option] = value
+    } else if (word === '--json') isJson = true
+    else if (word === 'all') names.push(...Object.keys(MEASUREMENTS))
+    else if (Object.hasOwn(MEASUREMENTS, word)) names.push(word)
+    else return `there is no measurement or option ${word}`
+  }
+  if (names.length === 0) return 'name a measurement'
+  const unused = Object.keys(given).find((option) =>
+    names.every((name) => !Object.hasOwn(MEASUREMENTS[name]?.options ?? {}, option)),
+  )
+  return unused === undefined ? { names, isJson, given } : `${names.join(' ')} does not take --${unused}`
+}
+
+const words = process.argv.slice(2)
+const wanted = words.includes('--help') ? '' : read(words)
+if (typeof wanted === 'string') {
+  const stream = wanted === '' ? process.stdout : process.stderr
+  stream.write(`${wanted === '' ? '' : `error: ${wanted}\n\n`}${help()}`)
+  process.exit(wanted === '' ? 0 : 2)
+}
+const report = createReport(wanted.isJson)
+// As the daemons do.
+await hashNatively()
+const none: BenchOptions = {
+  ballots: 0,
+  validators: 0,
+  voters: 0,
+  rate: 0,
+  seconds: 0,
+  reading: 0,
+  idle: 0,
+  scale: 0,
+}
+for (const name of wanted.names) {
+  const { options, load } = MEASUREMENTS[name]!
+  await (await load()).run(report, { ...none, ...options, ...wanted.given })
+}

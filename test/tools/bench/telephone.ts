@@ -1,0 +1,145 @@
+/**
+ * How soon the voters' page is there on a slow telephone: Chromium with a processor slowed down four times,
+ * 1.6 Mbit/s, and 150 ms until an answer begins. A new browser follows the link of a letter to one of four
+ * daemons, which run on this machine. A script in the page presses each button as soon as it is there, so the
+ * times are those of the page and not of a voter. It alternates between this build and the last release.
+ */
+import { appendFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import type { Browser } from 'playwright-core'
+import { freePorts } from '../../../apps/cli/ports.ts'
+import { letterLink } from '../../../client/index.ts'
+import { startChromium } from '../../support/browser/chromium.ts'
+import { aCouncil, aCouncilDraft } from '../../support/ledger/appearance.ts'
+import { programOf, RELEASE } from './crowd/served.ts'
+import { withDaemons } from './daemons.ts'
+import { type MadeNetworkPlan, withNetwork } from './made-network.ts'
+import { type BenchReporter, median } from './report.ts'
+
+const ROUNDS = 5
+const SLOWER = 4
+const LATENCY_MS = 150
+const BYTES_PER_SECOND = 1_600_000 / 8
+
+/** When a part of the page was there, and what had been loaded by then. */
+interface Moment {
+  readonly ms: number
+  readonly bytes: number
+  readonly requests: number
+}
+
+type Times = Record<'screen' | 'question' | 'pictures', Moment>
+
+/** Measures a yes-or-no question, and then the council. */
+export async function run(report: BenchReporter): Promise<void> {
+  await measure(report, 'telephone', ['screen', 'question'], { validators: 4, spare: 1 })
+  await runCouncil(report)
+}
+
+/** Measures an election with a logo and 30 candidates, each with a picture and a statement. */
+function runCouncil(report: BenchReporter): Promise<void> {
+  return measure(report, 'telephone.council', ['question', 'pictures'], {
+    validators: 4,
+    abstaining: 1,
+    draft: ({ questions: _, ...plain }) => aCouncilDraft(aCouncil(30), plain),
+  })
+}
+
+async function measure(
+  report: BenchReporter,
+  bench: string,
+  parts: readonly (keyof Times)[],
+  plan: MadeNetworkPlan,
+): Promise<void> {
+  const [own, old]: [Times[], Times[]] = [[], []]
+  await withLink(plan, 'own', (link) =>
+    withLink(plan, 'released', async (releasedLink) => {
+      const browser = await startChromium()
+      try {
+        while (own.length < ROUNDS) {
+          own.push(await onTelephone(browser, link, pressOn))
+          old.push(await onTelephone(browser, releasedLink, pressOn))
+        }
+      } finally {
+        await browser.close()
+      }
+    }),
+  )
+  for (const part of parts) {
+    const middle = (key: keyof Moment, times = own): number => median(times.map((one) => one[part][key]))
+    const loaded = `${Math.round(middle('bytes') / 1000)} kB in ${middle('requests')} requests`
+    report(`${bench}.${part}`, middle('ms'), 'ms', {
+      against: [RELEASE, middle('ms', old)],
+      note: `after ${loaded}; median of ${ROUNDS}`,
+    })
+  }
+}
+
+/** Runs the daemons of a build, and gives `use` the link in a voter's letter. */
+function withLink(
+  plan: MadeNetworkPlan,
+  build: 'own' | 'released',
+  use: (link: string) => Promise<void>,
+): Promise<void> {
+  const { program, protocolVersion } = programOf(build)
+  return withNetwork({ ...plan, protocolVersion }, async (network) => {
+    const [port] = await freePorts(1)
+    const pages = { listen: `127.0.0.1:${port}`, hosts: [] }
+    await appendFile(join(network.nodes[0]!.home, 'node.yaml'), `\npages: ${JSON.stringify(pages)}\n`)
+    const link = letterLink(`http://${pages.listen}/`, network.uuid, network.code)
+    await withDaemons(network, () => use(link), program)
+  })
+}
+
+/**
+ * Opens a link on a new slow telephone, and runs `script` in the page. Returns the JSON value that the script
+ * passes to the global function `tell`.
+ */
+async function onTelephone<T>(browser: Browser, link: string, script: () => void): Promise<T> {
+  const context = await browser.newContext({ viewport: { width: 390, height: 844 } })
+  const page = await context.newPage()
+  const telephone = await context.newCDPSession(page)
+  await telephone.send('Emulation.setCPUThrottlingRate', { rate: SLOWER })
+  await telephone.send('Network.enable')
+  await telephone.send('Network.emulateNetworkConditions', {
+    offline: false,
+    latency: LATENCY_MS,
+    downloadThroughput: BYTES_PER_SECOND,
+    uploadThroughput: BYTES_PER_SECOND,
+  })
+  await telephone.send('Runtime.enable')
+  await telephone.send('Runtime.addBinding', { name: 'tell' })
+  // Waiting for a value in the page would load a large script of Playwright's, which costs this telephone 80
+  // ms.
+  const told = new Promise<T>((resolve) => {
+    telephone.on('Runtime.bindingCalled', ({ payload }) => resolve(JSON.parse(payload)))
+  })
+  await page.addInitScript(script)
+  await page.goto(link)
+  const value = await told
+  await context.close()
+  return value
+}
+
+/**
+ * Runs in the page: presses the button of each screen, and notes when the first screen, the first question
+ * and all its pictures were there.
+ */
+function pressOn(): void {
+  const times: Partial<Times> = {}
+  // A function with a name would not survive the way into the page.
+  const timer = setInterval(() => {
+    const loaded = performance.getEntriesByType('resource') as PerformanceResourceTiming[]
+    const bytes = loaded.reduce((sum, one) => sum + one.transferSize, 0)
+    const now = { ms: performance.now(), bytes, requests: loaded.length }
+    const button = document.querySelector<HTMLButtonElement>('main button:not([disabled])')
+    if (button !== null) times.screen ??= now
+    if (document.querySelector('main input[name=answer]') === null) return button?.click()
+    times.question ??= now
+    if (document.querySelector('canvas:not(.is-painted)') !== null) return
+    clearInterval(timer)
+    ;(globalThis as unknown as { tell(times: string): void }).tell(
+      JSON.stringify({ ...times, pictures: now }),
+    )
+  }, 20)
+}

@@ -1,0 +1,247 @@
+/**
+ * Every decoder of the product that takes foreign bytes or text. `test/unit/repository/decoders.test.ts` looks for exported
+ * functions whose names say that they decode, and fails for one that is neither here nor among the
+ * exceptions.
+ */
+
+import { accelerators } from './targets/accelerators.ts'
+import { archives } from './targets/boards.ts'
+import { ceremonyMessages } from './targets/ceremony.ts'
+import { companions } from './targets/companions.ts'
+import { boardFiles, compactForms } from './targets/election.ts'
+import { enrolmentDesks } from './targets/enrolment.ts'
+import { openedHomes } from './targets/homes.ts'
+import { chainDecoders, paperDecoders, stateDecoders } from './targets/ledger.ts'
+import { lightDecoders } from './targets/light.ts'
+import { peoplesLists } from './targets/lists.ts'
+import { logIns } from './targets/log-ins.ts'
+import { gossip, responses } from './targets/network.ts'
+import { commandFiles, homeFiles, preparedBallots, reports } from './targets/node.ts'
+import { baseDecoders, consensusDecoders, cryptoDecoders } from './targets/primitives.ts'
+import { questionTypes } from './targets/question-types.ts'
+import { repaired } from './targets/repair.ts'
+import { requestDecoders } from './targets/requests.ts'
+import { returnCodes } from './targets/return-codes.ts'
+import { signedThings } from './targets/signed.ts'
+import { databaseDecoders, walDecoders } from './targets/storage.ts'
+import { streams } from './targets/streams.ts'
+import { webInputs } from './targets/web.ts'
+import type { FuzzTarget } from './types.ts'
+
+/** Functions that are named like decoders and are exercised by the targets of others, and why. */
+export const EXCEPTIONS: Readonly<Record<string, string>> = {
+  'core/crypto/kernel/point-checks.ts decodeChecked': 'inside decodePoint and pointRejections',
+  'core/crypto/kernel/kernel-texts.ts readTexts': 'inside auditArchive',
+  'core/election/audit/plain-files.ts readPlainFiles': 'inside auditArchive',
+  'core/election/formats/json.ts decodeJson':
+    'the way into all JSON of the board: each of its shapes is a target',
+  'core/election/formats/json.ts parseJson': 'inside decodeJson, and for explanations after it',
+  'core/election/voters/roll.ts parseRoll': 'does the same as parsePublicCredentials, by the same code',
+  'core/election/setup/questions.ts readQuestions': 'inside parseElection, for archives',
+  'core/election/formats/questions-json.ts readAnyQuestions': 'inside parseAnyElection',
+  'apps/office/reading/drafts/rules.ts readRuled': 'inside readDraft',
+  'core/election/setup/election.ts parseElectionWith': 'inside parseElection and parseAnyElection',
+}
+
+/**
+ * Functions whose names begin as those of readers do, and that read nothing foreign themselves: they ask a
+ * peer or open a file and hand the bytes to a decoder that is a target.
+ */
+export const READERS: Readonly<Record<string, string>> = {
+  'core/election/dkg/share.ts openShare': 'shareWithin',
+  'core/election/return-codes/key.ts openReturnShare': 'decodeTransaction',
+  'core/election/return-codes/envelopes.ts openEnvelopes': 'verifyEnvelopes, parseOpeningText',
+  'apps/office/reading/archives/companion.ts readCompanion': 'decodeCompanion',
+  'apps/office/reading/archives/proofs.ts readProofs': 'decodeProofsFile',
+  'client/queries/series.ts readSeries': 'decodeElectionProof',
+  'client/queries/series.ts readMember': 'decodeElectionProof',
+  'client/archive/declaration.ts readDeclarationProof':
+    'decodeElectionProof, decodeGovernanceProof, decodeTransaction',
+  'client/queries/status.ts readElectionStatus': 'decodeElectionProof',
+  'client/verdict/lots.ts openTieOf': 'nothing: it finds a tie that is open',
+  'client/verdict/lots.ts openTies': 'nothing: it finds the ties that are open',
+  'apps/office/reading/voters/open-columns.ts openColumns':
+    'nothing: it finds the columns whose meaning is open',
+  'apps/office/reading/voters/open-columns.ts openColumnWarning': 'nothing: it words a doubt',
+  'node/system/log/writer.ts openStderr': 'nothing: it only writes',
+  'node/system/process/open-file-limit.ts readFileLimit': 'nothing foreign: one number from the kernel',
+  'apps/office/plans/changes/scope.ts readOrigin': 'decodeElectionProof',
+  'apps/office/plans/changes/scope.ts readFamily': 'decodeElectionProof',
+  'apps/office/plans/ending/release.ts readOriginals': 'decodeElectionProof',
+  'apps/office/plans/ending/succession.ts readDecisions': 'decodeGovernanceProof',
+  'apps/office/files/read-write.ts readAtMost': 'nothing: it only joins bytes',
+  'client/queries/blocks.ts readBlocks': 'decodeCertifiedBlock, decodeBlock',
+  'client/queries/blocks.ts readBlock': 'decodeCertifiedBlock, decodeBlock',
+  'client/queries/blocks.ts readHeader': 'decodeLightBlock',
+  'client/queries/blocks.ts readOldBlocks': 'decodeCertifiedBlock, decodeBlock',
+  'client/voter.ts openLightClient': 'parseGenesis, openLightStore',
+  'client/voter.ts openVoter': 'parseGenesis, openLightStore',
+  'client/queries/certified-reads.ts readElection': 'electionCheck',
+  'client/queries/certified-reads.ts readTransaction': 'decodeTransaction',
+  'client/queries/certified-reads.ts readBallot': 'decodeBallotProof, verifyBallot',
+  'client/queries/ballots.ts readVoter': 'readBallot',
+  'client/queries/ballots.ts readStatus': 'readBallot, readElection',
+  'client/queries/ballots.ts readBallotPosition': 'readBallot',
+  'client/queries/ballots.ts readBallotStatus': 'readTransaction, readBallot',
+  'client/queries/ballots.ts readCounting': 'readBallot, readTransaction',
+  'client/queries/exchanges.ts readExchanges': 'readElection',
+  'client/queries/exchanges.ts readIfThere': 'readElection',
+  'client/enrolment/open-exchanges.ts openExchanges': 'readElection',
+  'client/enrolment/requests.ts readDesk': 'parseNotice',
+  'client/queries/boards.ts readTurnout': 'decodeSummaryProof',
+  'client/queries/boards.ts readGrowth': 'decodeBoardGrowthProof',
+  'client/queries/offices.ts readValidators': 'decodeValidatorsProof',
+  'client/queries/offices.ts readGovernance': 'decodeGovernanceProof',
+  'client/queries/offices.ts readGenesis': 'readGovernance',
+  'client/queries/results.ts readResult': 'readElection',
+  'client/queries/results.ts readPoll': 'readElection, verifyPoll',
+  'client/queries/follow.ts readDecision': 'readPoll, readResult',
+  'client/archive/urn.ts readUrn': 'decodeIndexedBallot, decodeTransaction, readRecords',
+  'client/records/read.ts readRecords': 'decodeHeights, readOldBlocks, readElection',
+  'client/records/read.ts readActs': 'decodeHeights, readOldBlocks, readElection',
+  'client/records/read.ts readHeights': 'decodeHeights',
+  'client/records/motions.ts readMotionsLike': 'readHeights, readOldBlocks, decodeTransaction',
+  'client/records/struck-off.ts readStruckOff': 'readActs',
+  'client/records/opened-tickets.ts readOpened': 'readTransaction, readBallot',
+  'client/records/days.ts readDays': 'readBallot, readOldBlocks, decodeTransaction',
+  'apps/office/register/turnout/paper-voters.ts readPaperVoters':
+    'readVoterList, readEnrolments, readHolders',
+  'apps/office/register/turnout/scans.ts readScans': 'readWorkbook, parsePaperCode',
+  'apps/office/register/turnout/paper-codes.ts readPaperCode': 'parsePaperCode',
+  'apps/office/register/codes/register.ts readRegister': 'readEnrolments, readHolders',
+  'apps/office/register/codes/register.ts readRegisterFile':
+    'readEnrolments, readHolders, fromBase64, decodeProof',
+  'apps/office/register/turnout/participation.ts readParticipation': 'readRegister, archivedBallots',
+  'node/keys/keys.ts readKeyFile': 'openKey',
+  'node/keys/keys.ts readHttpToken': 'nothing: a line that is compared',
+  'node/home/home.ts readSettings': 'parseSettings',
+  'node/home/yaml-file.ts parseYaml': 'parseSettings, readStructured',
+  'node/home/home.ts readAnyHome': 'readHome',
+  'core/election/audit/audit.ts openAudit': 'auditArchive',
+  'core/election/audit/ballots.ts openBallots': 'auditArchive',
+  'core/election/audit/board.ts openBoard': 'auditArchive',
+  'core/election/audit/files.ts readFiles': 'auditArchive',
+  'core/election/audit/roll.ts readRoll': 'auditArchive',
+  'core/election/audit/work.ts readBallot': 'auditArchive',
+  'core/base/bytes.ts readBase64': 'a text that fromBase64 has checked',
+  'node/system/time/time-zones.ts readZoneData': "the system's own files about time zones",
+  'core/election/voters/roll-stream.ts readHex': 'parseRoll, auditArchive',
+  'apps/office/reading/archives/file-source.ts openShared': 'a file as it is; what is in it, auditArchive',
+  'node/home/trustee-decryptions.ts openDecryptions': 'nothing yet; each file is read under a schema of zod',
+  'core/ledger/blocks/execute.ts openWorkspace': 'nothing: a state that is there already',
+  'storage/file-database.ts openFileDatabase': 'decodeWal; what is in the file, openChainStore',
+  'storage/level-database.ts openLevelDatabase':
+    "LevelDB's own files, which it checks; what is in them, openChainStore",
+  'storage/indexed-database.ts openSharedDatabase': 'nothing: it calls openIndexedDatabase',
+  'storage/indexed-database.ts openIndexedDatabase':
+    "the browser's own files, which it checks; what is in them, openLightStore",
+  'node/chain/migration.ts openStoredChain': 'openChainStore, decodeBlock, decodeTransaction',
+  'node/home/home.ts openHome': 'readHome, openKey',
+  'node/repair/repair.ts openRepair': 'checkChain, signedAccordingTo, readLastSigned',
+  'apps/cli/operating/observe.ts openObserver': 'parseGenesis',
+  'apps/cli/governance/decisions.ts readGovernanceState': 'readGovernance, readValidators',
+  'apps/office/files/read-write.ts readInput': 'bytes with a limit, as they are',
+  'apps/office/files/read-write.ts readText': 'readTextBytes',
+  'apps/office/files/read-write.ts readBytesAs': 'each reader of a file',
+  'apps/office/files/read-write.ts readAs': 'readText, then each reader of a file',
+  'apps/cli/passphrase.ts readSecret': 'isCredential, openKey',
+  'apps/cli/founding/genesis.ts readCard': 'decodeCard',
+  'apps/office/register/codes/roll.ts readRoll': 'parsePublicCredentials',
+  'apps/office/network/connection.ts readTrust': 'parseGenesis',
+  'apps/office/network/connection.ts openClient': 'the readers of `client`',
+  'apps/office/library/officer.ts openOfficer': 'loadKey, readTrust, openClient',
+  'apps/office/library/administrator.ts openAdministrator': 'openOfficer',
+  'apps/office/library/registrar.ts openRegistrar': 'openOfficer',
+  'apps/office/network/site.ts readSite': 'parsePageAddress, parseSite',
+  'apps/office/output/letters/letters.ts readLetters': 'readCredentials, parseRoll',
+  'apps/office/output/mail/recipients.ts readRecipients': 'readHolders',
+  'apps/office/register/codes/voters-page.ts readPages': 'parsePageAddress',
+  'apps/cli/credential.ts readCredential': 'readSecret, parseLetterLink',
+  'apps/cli/credentials/enrolment-file.ts readEnrolmentFile': 'parseEnrolmentFile',
+  'apps/cli/credentials/redirect-server.ts openRedirectServer': 'nothing: it opens a server',
+  'apps/cli/browser.ts openBrowser': 'nothing: it starts a browser',
+  'core/ledger/changes/allowed.ts openRequests': 'nothing: it filters a record',
+  'apps/enrolment/serving/ballot-submitter.ts readCastStates': 'nothing: what the server itself has stored',
+  'apps/enrolment/evidence/lone-ballots.ts readLoneBallots':
+    'fromJson, and the form of a ticket in readEntry',
+  'apps/enrolment/evidence/file.ts readHead': 'parseHead',
+  'apps/enrolment/evidence/file.ts readEntries': 'parseHead, readEntry',
+  'apps/enrolment/serving/facts.ts readFacts': 'readElection of client/queries/certified-reads.ts',
+  'apps/enrolment/key.ts readEnrolmentKey': 'parseEnrolmentKey',
+  'apps/enrolment/entries/terms.ts parseExchange': 'parseAnyElection',
+  'apps/enrolment/rolls/letters.ts readLetters': 'readHolders, parsePublicCredentials',
+  'apps/enrolment/open.ts readServerFiles': 'parseGenesis, parseEnrolmentKey, readVoterList',
+  'apps/enrolment/open.ts readPeople': 'readVoterList',
+  'apps/enrolment/open.ts openEnrolmentServer': 'parseSettings, readServerFiles',
+  'apps/enrolment/entries/records.ts readStatus': 'nothing: what the server itself has stored',
+  'apps/enrolment/settings.ts readSettings': 'parseSettings',
+  'apps/office/signing/session.ts openSession': 'nothing: a key and a connection that are open',
+  'apps/office/plans/drafts/terms.ts readTerms': 'nothing: what the client has verified',
+  'apps/office/register/codes/register.ts readSpareCodes': 'readCredentials',
+  'apps/office/register/turnout/registered-list.ts readForRegisters': 'readVoterList',
+  'apps/office/register/turnout/registered-list.ts readPeople': 'readVoterList',
+  'apps/office/reading/voters/voters-file.ts readVoters': 'readVoterList',
+  'apps/desk/model/follow-ups.ts readFollowUps': 'nothing: what the desk itself has stored',
+  'apps/desk/model/voters/comparison.ts readPart': 'nothing: what the desk itself has stored',
+  'apps/desk/store/keys.ts openKey': 'loadKey',
+  'apps/desk/assets.ts readAsset': 'nothing: files of psephos itself',
+  'node/web/api/chain-reader.ts openApiReader': 'parseGenesis',
+  'node/web/tls-certificate.ts readCertificate': 'nothing: OpenSSL reads certificates and keys',
+  'apps/pages/parts/translation.ts openTranslation': "nothing: the page's own texts",
+  'apps/pages/results/network.ts openNetwork': 'parseGenesis',
+  'apps/pages/results/recount/page.ts openRecount': 'auditArchive',
+  'apps/pages/vote/network.ts openVoter': 'parseGenesis, openLightStore',
+  'apps/pages/vote/receipts.ts openOwnBallots': 'nothing: what the page itself has stored in this browser',
+  'apps/pages/vote/return-codes/tab.ts openTabBallots':
+    'nothing: what the page itself has stored in this tab',
+  'apps/pages/vote/enrolment/enrolment.ts openEnrolment': "nothing: the page's own texts",
+  'apps/pages/vote/enrolment/keys.ts openKeys': 'nothing: what the page itself has stored in this browser',
+  'apps/pages/vote/reading.ts readElection': 'readElection of client/queries/certified-reads.ts',
+  'apps/pages/vote/rules.ts openRules': "nothing: the page's own texts",
+  'apps/pages/vote/kinds/kinds.ts openKinds': "nothing: the page's own texts",
+}
+
+let made: Promise<readonly FuzzTarget[]> | undefined
+
+/** All targets, in the order of the folders; made once. */
+export function allTargets(): Promise<readonly FuzzTarget[]> {
+  made ??= make()
+  return made
+}
+
+async function make(): Promise<readonly FuzzTarget[]> {
+  return [
+    ...baseDecoders(),
+    ...cryptoDecoders(),
+    ...compactForms(),
+    ...accelerators(),
+    ...boardFiles(),
+    ...questionTypes(),
+    ...archives(),
+    ...ceremonyMessages(),
+    ...returnCodes(),
+    ...chainDecoders(),
+    ...stateDecoders(),
+    ...requestDecoders(),
+    ...paperDecoders(),
+    ...companions(),
+    ...consensusDecoders(),
+    ...gossip(),
+    ...responses(),
+    ...streams(),
+    ...signedThings(),
+    ...walDecoders(),
+    ...(await databaseDecoders()),
+    ...(await lightDecoders()),
+    ...(await repaired()),
+    ...homeFiles(),
+    ...(await openedHomes()),
+    ...commandFiles(),
+    ...enrolmentDesks(),
+    ...logIns(),
+    ...peoplesLists(),
+    ...webInputs(),
+    await preparedBallots(),
+    ...(await reports()),
+  ]
+}

@@ -1,0 +1,143 @@
+/** Decoders of rules, companions, and the transactions and records that carry them or paper details. */
+
+import { readFileSync } from 'node:fs'
+import { fromHex, unwrap } from '../../../../core/base/index.ts'
+import {
+  decodeBooklet,
+  decodePicture,
+  encodeBooklet,
+  fileAmong,
+} from '../../../../core/election/files/index.ts'
+import {
+  decodeCompanion,
+  type ElectionRules,
+  encodeCompanion,
+  parseRules,
+  withCompanionLine,
+} from '../../../../core/election/rules/index.ts'
+import * as ledger from '../../../../core/ledger/index.ts'
+import { aCouncil, aCouncilDraft, aLogo, aPortrait } from '../../../support/ledger/appearance.ts'
+import { COMPANION, RULED_QUESTIONS } from '../../../support/ledger/companions.ts'
+import { QUESTIONS } from '../../../support/ledger/ledger-builders.ts'
+import { ofBytes, ofJson, ofText } from '../target.ts'
+import type { FuzzTarget } from '../types.ts'
+
+const HALF = { comparison: 'more-than', numerator: 1, denominator: 2 } as const
+const RULES: ElectionRules = {
+  questions: [
+    ...COMPANION.rules.questions,
+    { kind: 'seats', seats: 1, majority: { ...HALF, base: 'ballots' }, tieOrder: [1, 0] },
+    { kind: 'budget', amount: 90, currency: 'zł', costs: [60, 50], tooCostly: 'skip', minimumVotes: 2 },
+  ],
+  quorum: { counts: 'weights', needs: HALF },
+  eligible: { people: 20, weight: 30 },
+}
+
+export function companions(): readonly FuzzTarget[] {
+  const questions = [...RULED_QUESTIONS, ...QUESTIONS, ...QUESTIONS]
+  const [vectors, changes, returnKey] = ['annex', 'changes', 'return-key'].map((name) =>
+    JSON.parse(readFileSync(new URL(`../../../vectors/ledger/${name}.json`, import.meta.url), 'utf8')),
+  )
+  const changed = unwrap(ledger.decodeRecord(fromHex(changes.record)!))
+  const pinned = (...names: readonly string[]): readonly Uint8Array[] =>
+    names.map((name) => fromHex(vectors[name])!)
+  const record = unwrap(ledger.decodeRecord(pinned('record with an annex')[0]!))
+  return [
+    ...files(),
+    ofJson({ name: 'rules', covers: 'core/election/rules/parse.ts parseRules', samples: [RULES] }, (json) =>
+      parseRules(json, questions),
+    ),
+    ofText(
+      {
+        name: 'companion',
+        covers: 'core/election/rules/companion.ts decodeCompanion',
+        samples: [
+          unwrap(encodeCompanion({ ...COMPANION, rules: RULES }, questions)),
+          changes.companion,
+          returnKey.companion,
+        ],
+      },
+      // The description names every input, so that the hash does not stop it.
+      (text) => decodeCompanion(text, { description: withCompanionLine('', text), questions }),
+      (companion) => unwrap(encodeCompanion(companion, questions)),
+    ),
+    ofBytes(
+      {
+        name: 'transaction with a companion or details',
+        covers: [],
+        samples: [
+          ...pinned(
+            'draft with a companion',
+            'paperTotals with details',
+            'filePiece',
+            'mixingPiece',
+            'finding',
+          ),
+          fromHex(returnKey.transaction)!,
+        ],
+      },
+      (bytes) => {
+        const decoded = ledger.decodeTransaction(bytes)
+        if (decoded.ok && decoded.value.kind === 'paperTotals')
+          ledger.faultOfTotals(record, decoded.value.totals)
+        return decoded
+      },
+      ledger.encodeTransaction,
+    ),
+    ofBytes(
+      {
+        name: 'change of plans',
+        covers: [],
+        samples: changes.transactions.map((hex: string) => fromHex(hex)),
+      },
+      (bytes) => {
+        const decoded = ledger.decodeTransaction(bytes)
+        if (decoded.ok && decoded.value.kind === 'change')
+          ledger.faultOfChange(changed, decoded.value.request.change, changed.draft.closesAt)
+        return decoded
+      },
+      ledger.encodeTransaction,
+    ),
+    ofBytes(
+      {
+        name: 'record with an annex',
+        covers: [],
+        samples: [
+          ...pinned('record with an annex', 'record with pieces', 'record with a review'),
+          fromHex(changes.record)!,
+          fromHex(returnKey.record)!,
+        ],
+      },
+      ledger.decodeRecord,
+      ledger.encodeRecord,
+    ),
+  ]
+}
+
+function files(): readonly FuzzTarget[] {
+  const draft = aCouncilDraft(aCouncil(1))
+  const { questions } = draft
+  const { appearance = {} } = ledger.companionOf({ ...draft, draft })
+  const booklet = fileAmong(draft.files!, appearance.booklet)!
+  return [
+    ofText(
+      { name: 'companion with an appearance', covers: [], samples: [draft.companion!] },
+      (text) => decodeCompanion(text, { description: withCompanionLine('', text), questions }),
+      (companion) => unwrap(encodeCompanion(companion, questions)),
+    ),
+    ofBytes(
+      { name: 'booklet', covers: 'core/election/files/booklet.ts decodeBooklet', samples: [booklet] },
+      (bytes) => decodeBooklet(bytes, appearance, questions),
+      encodeBooklet,
+    ),
+    ofBytes(
+      {
+        name: 'picture',
+        covers: 'core/election/files/picture.ts decodePicture',
+        samples: [aLogo(), aPortrait(1)],
+      },
+      decodePicture,
+      ({ bytes }) => bytes,
+    ),
+  ]
+}

@@ -1,0 +1,451 @@
+/** Decoders of the ledger: transactions, blocks, states, drafts, the genesis file. */
+import { concat, equalBytes, fromHex, toHex, unwrap } from '../../../../core/base/index.ts'
+import { anyQuestionsJson } from '../../../../core/election/index.ts'
+import * as ledger from '../../../../core/ledger/index.ts'
+import { ceremonyRoot, decodeCeremony, encodeCeremony } from '../../../../core/ledger/record/ceremony-ssz.ts'
+import { decodeAmendments, encodeAmendments } from '../../../../core/ledger/state/amendments.ts'
+import {
+  type Conviction,
+  decodeConviction,
+  decodeConvictions,
+  decodeEquivocation,
+  encodeConviction,
+  encodeConvictions,
+  encodeEquivocation,
+} from '../../../../core/ledger/state/evidence-ssz.ts'
+import { decodeGovernance, encodeGovernance } from '../../../../core/ledger/state/governance-ssz.ts'
+import { headCodec } from '../../../../core/ledger/state/image.ts'
+import { decodeMeasure, encodeMeasure } from '../../../../core/ledger/state/measure.ts'
+import { decodeNamedTicket, encodeNamedTicket } from '../../../../core/ledger/state/ticket-book.ts'
+import { stageCeremony, stageRecord } from '../../../support/ledger/ceremony-stage.ts'
+import { aChange, aMotion, anApproval, NEXT_RELEASE } from '../../../support/ledger/governance-builders.ts'
+import { aChain, aGenesis, aTrustee, extend } from '../../../support/ledger/ledger-builders.ts'
+import { aVoterOf, packedEntries, recordings, unpackedEntries } from '../recordings.ts'
+import { ofBytes, ofJson } from '../target.ts'
+import type { FuzzTarget } from '../types.ts'
+
+/** One measure of each kind that amends. */
+const AMENDING: readonly ledger.Amending[] = [
+  {
+    kind: 'offices',
+    changes: [
+      aChange('validator', { leaving: 'validator 1', joining: 'validator 9' }),
+      aChange('registrar', { leaving: 'registrar 1' }),
+    ],
+    from: 9,
+  },
+  { kind: 'parameters', values: { heartbeatMs: 500, noticeBlocks: 9 }, from: 9 },
+  { kind: 'offices', changes: [aChange('registrar', { joining: 'registrar 9' })], from: 9, isLatest: true },
+  { kind: 'addresses', validator: new Uint8Array(32), addresses: ['/dns4/a.example/tcp/1/p2p/A'], from: 9 },
+]
+
+/** No recording has this form. */
+const SEALED_SIGNATURE: ledger.Transaction = {
+  kind: 'rollSignature',
+  uuid: 'aaaaaaaaaaaaaa',
+  registrar: new Uint8Array(32).fill(1),
+  rollHash: new Uint8Array(32).fill(2),
+  spares: [3],
+  fingerprint: new Uint8Array(32).fill(4),
+  signature: new Uint8Array(64),
+}
+
+const unwrapHex = (id: string): Uint8Array => fromHex(id) ?? new Uint8Array(0)
+
+/** What is gossiped and finalised. */
+export function chainDecoders(): readonly FuzzTarget[] {
+  const { tallied, transactions: recorded } = recordings()
+  const transactions = [...recorded, ledger.encodeTransaction(SEALED_SIGNATURE)]
+  // The largest blocks show nothing that smaller ones do not.
+  const blocks = [...tallied.chain.blocks]
+    .map((block) => ({ block, bytes: ledger.encodeBlock(block) }))
+    .sort((a, b) => a.bytes.length - b.bytes.length)
+    .slice(0, 6)
+  return [
+    ofBytes(
+      {
+        name: 'transaction',
+        covers: 'core/ledger/transactions/transaction-ssz.ts decodeTransaction',
+        samples: transactions,
+      },
+      ledger.decodeTransaction,
+      ledger.encodeTransaction,
+    ),
+    ofBytes(
+      {
+        name: 'transaction with its id',
+        covers: 'core/ledger/transactions/decoded.ts decodeWithId',
+        samples: transactions,
+      },
+      ledger.decodeWithId,
+      ({ transaction }) => ledger.encodeTransaction(transaction),
+    ),
+    ofBytes(
+      {
+        name: 'transaction whose ballot stays in its bytes',
+        covers: [
+          'core/ledger/transactions/decoded.ts decodeSparing',
+          'core/ledger/transactions/decoded.ts decodeSparingWithId',
+        ],
+        samples: transactions,
+      },
+      (bytes) =>
+        ledger.decodeSparingWithId(bytes, (uuid) => ledger.beleniosElection(tallied.chain.state, uuid)),
+      ({ transaction }) => ledger.encodeTransaction(transaction),
+    ),
+    ofBytes(
+      {
+        name: 'block',
+        covers: 'core/ledger/blocks/block.ts decodeBlock',
+        samples: blocks.map(({ bytes }) => bytes),
+      },
+      ledger.decodeBlock,
+      ledger.encodeBlock,
+    ),
+    ofBytes(
+      {
+        name: 'whole block',
+        covers: 'core/ledger/blocks/whole-block.ts decodeWholeBlock',
+        samples: blocks.map(({ bytes }) => bytes),
+      },
+      ledger.decodeWholeBlock,
+      ({ header, transactions }) =>
+        ledger.encodeBlock({ header, transactions: transactions.map(({ bytes }) => bytes) }),
+    ),
+    ofBytes(
+      {
+        name: 'block by reference',
+        covers: 'core/ledger/blocks/compact-block.ts decodeReferring',
+        samples: blocks.map(({ bytes }, index) =>
+          index % 2 === 0 ? bytes : ledger.encodeReferring(unwrap(ledger.decodeWholeBlock(bytes))),
+        ),
+      },
+      ledger.decodeReferring,
+      ({ header, items }) =>
+        ledger.encodeBlock({
+          header,
+          transactions: items.map((item) => (typeof item === 'string' ? unwrapHex(item) : item.bytes)),
+        }),
+    ),
+    ofBytes(
+      {
+        name: 'header',
+        covers: 'core/ledger/blocks/block.ts decodeHeader',
+        form: 'bytes',
+        samples: blocks.map(({ block }) => ledger.encodeHeader(block.header)),
+      },
+      ledger.decodeHeader,
+      ledger.encodeHeader,
+    ),
+    ofBytes(
+      {
+        name: 'named ticket',
+        covers: 'core/ledger/state/ticket-book.ts decodeNamedTicket',
+        samples: ([0, 1, 2] as const).map((signers) =>
+          encodeNamedTicket({
+            ticket: new Uint8Array(32).fill(7),
+            exchange: signers,
+            standing: signers < 2 ? 'named' : 'waiting',
+            by: Array.from({ length: signers }, (_, registrar) => ({ registrar, list: new Uint8Array(32) })),
+            ...(signers === 1 && { waiting: { seats: 1, lapsesAt: 3_600_000, successions: 2 } }),
+          }),
+        ),
+      },
+      decodeNamedTicket,
+      encodeNamedTicket,
+    ),
+    ...convictionDecoders(),
+    ...governanceDecoders(),
+  ]
+}
+
+/** Evidence of equivocation, and the state's list of who was convicted. */
+function convictionDecoders(): readonly FuzzTarget[] {
+  const evidence = recordings()
+    .transactionsOf('evidence')
+    .map((transaction) => ledger.encodeTransaction(transaction).slice(1))
+  const conviction = (number: number): Conviction => ({
+    validator: new Uint8Array(32).fill(number),
+    slot: { kind: 'commit', height: 9, round: number },
+    height: 10,
+    evidence: new Uint8Array(32).fill(3),
+  })
+  return [
+    ofBytes(
+      {
+        name: 'evidence on the chain',
+        covers: 'core/ledger/state/evidence-ssz.ts decodeEquivocation',
+        form: 'bytes',
+        samples: evidence,
+      },
+      decodeEquivocation,
+      encodeEquivocation,
+    ),
+    ofBytes(
+      {
+        name: 'conviction',
+        covers: 'core/ledger/state/evidence-ssz.ts decodeConviction',
+        form: 'bytes',
+        samples: [1, 2].map((number) => encodeConviction(conviction(number))),
+      },
+      decodeConviction,
+      encodeConviction,
+    ),
+    ofBytes(
+      {
+        name: 'convictions',
+        covers: 'core/ledger/state/evidence-ssz.ts decodeConvictions',
+        form: 'bytes',
+        samples: [[], [conviction(1), conviction(2)]].map(encodeConvictions),
+      },
+      decodeConvictions,
+      encodeConvictions,
+    ),
+  ]
+}
+
+/** What validators decide together, and the first block of a version that they decided on. */
+function governanceDecoders(): readonly FuzzTarget[] {
+  const chain = aChain(aGenesis({ protocolVersion: 1, noticeBlocks: 2 }), NEXT_RELEASE)
+  const motion = aMotion(chain, 'validator 1', { from: 4 })
+  const states = [[motion], [anApproval(chain, 'validator 2', motion)], [], []].map(
+    (transactions) => extend(chain, transactions).state,
+  )
+  const block = ledger.encodeBlock(chain.blocks.at(-1)!)
+  return [
+    ofBytes(
+      {
+        name: 'measure',
+        covers: 'core/ledger/state/measure.ts decodeMeasure',
+        form: 'bytes',
+        samples: [motion.measure, ...AMENDING].map(encodeMeasure),
+      },
+      decodeMeasure,
+      encodeMeasure,
+    ),
+    ofBytes(
+      {
+        name: 'amendments',
+        covers: 'core/ledger/state/amendments.ts decodeAmendments',
+        samples: [
+          encodeAmendments(AMENDING.map((measure, i) => ({ measure, decided: i, isAccepted: i > 0 }))),
+        ],
+      },
+      decodeAmendments,
+      encodeAmendments,
+    ),
+    ofBytes(
+      {
+        name: 'governance',
+        covers: 'core/ledger/state/governance-ssz.ts decodeGovernance',
+        samples: states.map((state) => encodeGovernance(ledger.governance(state))),
+      },
+      decodeGovernance,
+      encodeGovernance,
+    ),
+    ofBytes(
+      {
+        name: 'proof of governance',
+        covers: 'core/ledger/proofs/queries-ssz.ts decodeGovernanceProof',
+        samples: states.map((state) => ledger.encodeGovernanceProof(ledger.proveGovernance(state))),
+      },
+      ledger.decodeGovernanceProof,
+      ledger.encodeGovernanceProof,
+    ),
+    ofBytes(
+      { name: 'block of a later version', covers: [], samples: [block] },
+      ledger.decodeBlock,
+      ledger.encodeBlock,
+    ),
+  ]
+}
+
+/** What is on disk, and certified parts of it. */
+export function stateDecoders(): readonly FuzzTarget[] {
+  const { tallied, decrypting, dealing } = recordings()
+  const stages = [tallied, decrypting, dealing]
+  const { chain } = tallied
+  const images = [chain, decrypting.chain, dealing.chain].map(({ image }) => packedEntries(image.values()))
+  const head = chain.image.get('68')
+  if (head === undefined) throw new Error('the image of a chain has a head')
+  const roots = stages.map((stage) => ceremonyRoot(stageCeremony(stage)))
+  return [
+    ofBytes(
+      {
+        name: 'record',
+        covers: 'core/ledger/record/record.ts decodeRecord',
+        samples: stages.map((stage) => ledger.encodeRecord(stageRecord(stage))),
+      },
+      ledger.decodeRecord,
+      ledger.encodeRecord,
+    ),
+    ...answerDecoders(),
+    ofBytes(
+      {
+        name: 'ceremony',
+        covers: 'core/ledger/record/ceremony-ssz.ts decodeCeremony',
+        samples: stages.map((stage) => encodeCeremony(stageCeremony(stage))),
+      },
+      decodeCeremony,
+      encodeCeremony,
+    ),
+    ofBytes(
+      {
+        name: 'ceremony under a root',
+        covers: 'core/ledger/proofs/proofs.ts verifyCeremony',
+        samples: stages.map((stage) => encodeCeremony(stageCeremony(stage))),
+      },
+      (bytes) => {
+        const decoded = decodeCeremony(bytes)
+        if (!decoded.ok) return decoded
+        // Whatever is decodable has a root, and another one than the recorded one unless it is that very
+        // ceremony.
+        const root = ceremonyRoot(decoded.value)
+        return roots.some((known) => equalBytes(known, root)) ? decoded : undefined
+      },
+    ),
+    ofBytes(
+      {
+        name: 'head of an image',
+        covers: 'core/ledger/state/image.ts headCodec',
+        form: 'bytes',
+        samples: [head[1]],
+      },
+      headCodec.decode,
+      headCodec.encode,
+    ),
+    ofBytes(
+      { name: 'image of a state', covers: 'core/ledger/loading/load.ts loadState', samples: images },
+      (bytes) => ledger.loadState(chain.genesis, chain.networkId, unpackedEntries(bytes)),
+    ),
+    ofBytes(
+      {
+        name: 'start cache',
+        covers: 'core/ledger/loading/start-cache.ts decodeStartCache',
+        form: 'bytes',
+        samples: [aStartCache()],
+      },
+      ledger.decodeStartCache,
+      ledger.encodeStartCache,
+    ),
+  ]
+}
+
+function aStartCache(): Uint8Array {
+  const { genesis, networkId, state } = recordings().tallied.chain
+  return ledger.encodeStartCache(
+    ledger.startCacheOf(ledger.evictEnded(ledger.genesisState(genesis, networkId), state).state),
+  )
+}
+
+/** Proofs that answer a client's questions, of what is there and of what is not. */
+function answerDecoders(): readonly FuzzTarget[] {
+  const { tallied } = recordings()
+  const { state } = tallied.chain
+  const { uuid, ballotId, credential } = aVoterOf(recordings())
+  const nobody = new Uint8Array(32).fill(9)
+  const uuids = [uuid, 'Nobody1Bridge3']
+  return [
+    ofBytes(
+      {
+        name: 'proof about an election',
+        covers: 'core/ledger/proofs/queries-ssz.ts decodeElectionProof',
+        samples: uuids.map((of) => ledger.encodeElectionProof(ledger.proveElection(state, of))),
+      },
+      ledger.decodeElectionProof,
+      ledger.encodeElectionProof,
+    ),
+    ofBytes(
+      {
+        name: 'proof of a summary',
+        covers: 'core/ledger/proofs/queries-ssz.ts decodeSummaryProof',
+        samples: uuids.map((of) => ledger.encodeSummaryProof(ledger.proveSummary(state, of))),
+      },
+      ledger.decodeSummaryProof,
+      ledger.encodeSummaryProof,
+    ),
+    ofBytes(
+      {
+        name: 'proof about a ballot',
+        covers: 'core/ledger/proofs/queries-ssz.ts decodeBallotProof',
+        samples: [
+          { uuid, ballotId, credential },
+          { uuid, ballotId: nobody, credential: nobody },
+        ].map((question) => ledger.encodeBallotProof(ledger.proveBallot(state, question))),
+      },
+      ledger.decodeBallotProof,
+      ledger.encodeBallotProof,
+    ),
+    ofBytes(
+      {
+        name: 'proof of the growth of a board',
+        covers: 'core/ledger/proofs/queries-ssz.ts decodeBoardGrowthProof',
+        samples: uuids.map((of) => ledger.encodeBoardGrowthProof(ledger.proveBoardGrowth(state, of, 0))),
+      },
+      ledger.decodeBoardGrowthProof,
+      ledger.encodeBoardGrowthProof,
+    ),
+    ofBytes(
+      {
+        name: 'proof of the validators',
+        covers: 'core/ledger/proofs/queries-ssz.ts decodeValidatorsProof',
+        samples: [ledger.encodeValidatorsProof(ledger.proveValidators(state))],
+      },
+      ledger.decodeValidatorsProof,
+      ledger.encodeValidatorsProof,
+    ),
+  ]
+}
+
+/** What people write and hand around. */
+export function paperDecoders(): readonly FuzzTarget[] {
+  const genesis = aGenesis({ validators: 4, trustees: [aTrustee('trustee 1')] })
+  const withAddresses = {
+    ...genesis,
+    validators: genesis.validators.map((one) => ({
+      ...one,
+      addresses: ['/ip4/127.0.0.1/tcp/7000/p2p/12D3KooW'],
+    })),
+  }
+  const drafts = recordings()
+    .transactionsOf('draft')
+    .map(({ draft }) => draftJson(draft))
+  return [
+    ofBytes(
+      {
+        name: 'genesis file',
+        covers: 'core/ledger/genesis.ts parseGenesis',
+        form: 'json',
+        samples: [genesis, withAddresses].map(ledger.genesisFile),
+      },
+      (bytes) => {
+        const parsed = ledger.parseGenesis(bytes)
+        // Its form is free, what it says is not: what was read is written, read and written again as the
+        // same.
+        if (parsed.ok) {
+          const file = ledger.genesisFile(parsed.value)
+          if (!equalBytes(ledger.genesisFile(unwrap(ledger.parseGenesis(file))), file))
+            throw new Error('another genesis')
+          ledger.genesisState(parsed.value, ledger.networkIdOf(concat(bytes)))
+        }
+        return parsed
+      },
+    ),
+    ofJson(
+      { name: 'draft', covers: 'core/ledger/drafts/draft.ts parseDraft', samples: drafts },
+      ledger.parseDraft,
+    ),
+  ]
+}
+
+/** A draft as `parseDraft` reads it. */
+function draftJson(draft: ledger.ElectionDraft): unknown {
+  const party = ({ name, publicKey }: ledger.Party): unknown => ({ name, publicKey: toHex(publicKey) })
+  return {
+    ...draft,
+    questions: JSON.parse(anyQuestionsJson(draft.questions)),
+    registrars: draft.registrars.map(toHex),
+    mandatoryTrustees: draft.mandatoryTrustees.map(party),
+    trustees: draft.trustees.map(party),
+  }
+}

@@ -1,0 +1,178 @@
+/** Lists of voters as people bring them: texts in any encoding, and workbooks. */
+
+import {
+  readCandidates,
+  readChoice,
+  readGrade,
+  readRanking,
+} from '../../../../apps/cli/voting/typed-answers.ts'
+import { readKnownBallots } from '../../../../apps/office/reading/ballots/known.ts'
+import { readRankings } from '../../../../apps/office/reading/ballots/read.ts'
+import { readPabulib } from '../../../../apps/office/reading/budgets/read.ts'
+import { readTime } from '../../../../apps/office/reading/tables/times.ts'
+import { readStructured } from '../../../../apps/office/reading/tables/yaml-or-json.ts'
+import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
+import { readWeights, weightIn } from '../../../../apps/office/reading/voters/weights.ts'
+import { ok, type Result, refuse } from '../../../../core/base/index.ts'
+import { aRankedArchive } from '../../../support/counting/ranked-archive.ts'
+import { anOds, anXlsx } from '../../../support/office/workbooks.ts'
+import { ofText } from '../target.ts'
+import type { DecodeOutcome, FuzzTarget } from '../types.ts'
+
+/** The readers of `apps/office/reading` and what makes voters of their cells. */
+export function peoplesLists(): readonly FuzzTarget[] {
+  const said = (read: Result<unknown, { readonly code: string; readonly detail: string }>): DecodeOutcome =>
+    read.ok ? { isTaken: true } : { isTaken: false, why: read.error.detail }
+  const rows = [
+    ['Name', 'Stimmen'],
+    ['Jörg Weiß', '2'],
+    ['Mia Rot', '1'],
+  ]
+  const text = rows.map((cells) => cells.join(';')).join('\r\n')
+  return [
+    {
+      name: 'list of voters in a text',
+      covers: [
+        'apps/office/reading/tables/read.ts readList',
+        'apps/office/encodings/decode-text.ts readTextBytes',
+        'apps/office/reading/tables/delimited.ts readDelimited',
+        'apps/office/reading/voters/voter-list.ts readVoterList',
+      ],
+      form: 'text',
+      samples: [
+        Buffer.from(text, 'utf8'),
+        Buffer.from(text, 'latin1'),
+        Buffer.from(`\ufeff${text}`, 'utf16le'),
+      ],
+      take: (input) => said(readVoterList(input)),
+    },
+    {
+      name: 'list of voters in a workbook',
+      covers: [
+        'apps/office/reading/tables/workbook.ts readWorkbook',
+        'apps/office/reading/tables/xlsx.ts readXlsx',
+        'apps/office/reading/tables/ods.ts readOds',
+        'apps/office/reading/tables/xml.ts readXml',
+      ],
+      form: 'bytes',
+      samples: [anXlsx([{ name: 'A', rows }]), anOds(rows)],
+      take: (input) => said(readVoterList(input)),
+    },
+    {
+      name: 'list of ballots',
+      covers: [
+        'apps/office/reading/ballots/read.ts readRankings',
+        'apps/office/reading/ballots/known.ts readKnownBallots',
+      ],
+      form: 'text',
+      samples: [
+        'Ann,Bob\n1,2\n2,\n',
+        '1st,2nd\nAnn,Bob\nBob,Ann\n',
+        '2 1\n3 1 2 0\n0\n"Ann"\n"Bob"\n',
+        '# ALTERNATIVE NAME 1: Ann\n2: 1\n',
+        '[[1,2],[2,1]]',
+        'V: 21 a0\n',
+        '#/Candidates: Ann; Bob\nAnn > Bob * 2\n',
+        'Id,Votes,1st,2nd\n1,2,overvote,Bob\n2,1,Ann,Ann\n',
+      ].map((text) => new TextEncoder().encode(text)),
+      take: (input) => {
+        readKnownBallots(input, { answers: ['Ann', 'Bob'], method: 'stv', mistakes: 'skip-empty' })
+        return said(readRankings(input))
+      },
+    },
+    {
+      name: 'ranked question of an archive',
+      covers: ['apps/office/reading/ballots/archive.ts readArchivedRankings'],
+      form: 'bytes',
+      samples: [aRankedArchive({ question: 'Who?', answers: ['Ann', 'Bob'], rows: [[1, 2]] })],
+      take: (input) => said(readRankings(input)),
+    },
+    ofText(
+      {
+        name: 'budget of Pabulib',
+        covers: 'apps/office/reading/budgets/read.ts readPabulib',
+        form: 'text',
+        samples: [
+          'META\nkey;value\nbudget;9.5\nvote_type;cumulative\nmax_length;2\n' +
+            'PROJECTS\nproject_id;cost;score\na;4;3\nb;7;1\nVOTES\nvoter_id;vote;points\n1;a,b;3,1\n',
+        ],
+      },
+      (text) => said(readPabulib(text)),
+    ),
+    ofText(
+      {
+        name: 'answer that a voter types',
+        covers: 'apps/cli/voting/typed-answers.ts readChoice',
+        form: 'text',
+        samples: ['1, 3', 'Ada; Ben', 'blank', '２'],
+      },
+      (text) => {
+        const choice = readChoice(
+          { question: 'Who?', answers: ['Ada', 'Ben', 'Cy'], min: 1, max: 2, blank: true },
+          text,
+        )
+        return typeof choice === 'string' ? refuse('answers-invalid', choice) : ok(choice)
+      },
+    ),
+    ofText(
+      {
+        name: 'ranking, grade or candidates that a voter types',
+        covers: ['readCandidates', 'readRanking', 'readGrade'].map(
+          (name) => `apps/cli/voting/typed-answers.ts ${name}`,
+        ),
+        form: 'text',
+        samples: ['3, 1 = 2', 'Ada > Ben', '2 1', 'Masons, Cy', 'Good', '７'],
+      },
+      (text) => {
+        const names = ['Ada', 'Ben', 'Good']
+        const grading = { hasEqualPlaces: true, isBlankAllowed: true, grades: names, most: 255 }
+        const lists = { answers: [['Masons', 'Ada', 'Cy'], names] }
+        const read = [
+          readRanking(names, grading, text),
+          readCandidates(lists, text),
+          readGrade(grading, text),
+          readGrade({ ...grading, grades: [] }, text),
+        ]
+        return read.some((one) => typeof one !== 'string')
+          ? ok(read)
+          : refuse('answers-invalid', read.join(' '))
+      },
+    ),
+    ofText(
+      {
+        name: 'number of votes',
+        covers: 'apps/office/reading/voters/weights.ts weightIn',
+        form: 'text',
+        samples: ['1', '1 204', '2,0', '１２', '2E+00'],
+      },
+      (text) => weightIn(text, 100),
+    ),
+    ofText(
+      {
+        name: 'column of weights',
+        covers: 'apps/office/reading/voters/weights.ts readWeights',
+        form: 'text',
+        samples: ['125,50;1.204,5', '0.333;2', '1/3;2/3', '12.5%;87.5%'],
+      },
+      (text) => readWeights(text.split(';')),
+    ),
+    {
+      name: 'fields that a person writes',
+      covers: ['apps/office/reading/tables/yaml-or-json.ts readStructured'],
+      form: 'text',
+      samples: ['{“name”: “Pool”}', 'name: Pool\nanswers: [Yes, 2027]\n'].map((text) =>
+        new TextEncoder().encode(text),
+      ),
+      take: (input) => said(readStructured(input)),
+    },
+    ofText(
+      {
+        name: 'time that a person types',
+        covers: 'apps/office/reading/tables/times.ts readTime',
+        form: 'text',
+        samples: ['2 May 2027, 8 am', '2.5.2027 18:00', '2027年5月2日 8時', '+10m'],
+      },
+      (text) => readTime(text, 0, 'Europe/Athens'),
+    ),
+  ]
+}

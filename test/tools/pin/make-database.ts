@@ -1,0 +1,35 @@
+/**
+ * Writes a chain database as the present code lays it out: one election from its draft to its result. Before
+ * the schema version rises, `npx tsx test/tools/pin/make-database.ts` keeps the last one of the old layout
+ * here, for the tests of migrations.
+ */
+import { execFileSync } from 'node:child_process'
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { genesisFile } from '../../../core/ledger/index.ts'
+import { SCHEMA_VERSION } from '../../../storage/buckets.ts'
+import { openChainStore, openLevelDatabase } from '../../../storage/index.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { aGenesis } from '../../support/ledger/ledger-builders.ts'
+import { aTalliedElection, storeBlocks } from '../../support/storage/stored-chain.ts'
+
+const genesis = aGenesis({ protocolVersion: 1 })
+const file = join(import.meta.dirname, '../../fixtures', `schema-${SCHEMA_VERSION}.tar.gz`)
+await inTemporaryDirectory(async (directory) => {
+  const { chain } = aTalliedElection(genesis)
+  const store = await openChainStore(await openLevelDatabase(join(directory, 'chain')), chain.networkId)
+  await storeBlocks(store, genesis, chain.networkId, chain.blocks)
+  await store.close()
+  await writeFile(join(directory, 'genesis.json'), genesisFile(genesis))
+  execFileSync('tar', [
+    '-C',
+    directory,
+    '-czf',
+    file,
+    '--exclude=LOG',
+    '--exclude=LOCK',
+    'genesis.json',
+    'chain',
+  ])
+})
+process.stdout.write(`${file}\n`)

@@ -1,0 +1,60 @@
+/** Signs the registrars' acts in the form that the run's elections take. */
+import * as ledger from '../../../../../core/ledger/index.ts'
+import { GENESIS_TIME, keyOf } from '../../../../support/ledger/ledger-builders.ts'
+import type { ElectionWorld } from '../world/world.ts'
+
+/**
+ * All registrars name this time, so that those who want the same sign the same request. No run reaches it.
+ */
+const EXPIRES_AT = GENESIS_TIME + 86_400_000
+
+/** Returns the request that a registrar signs for these acts. */
+export function requestFor(
+  world: ElectionWorld,
+  name: string,
+  parts: readonly ledger.RequestPart[],
+): ledger.Request {
+  const records = parts.map(({ uuid }) => world.record(uuid)!)
+  const reason = parts.some(({ act }) => ledger.needsReason(act)) ? 'Too few voted online' : ''
+  const wanted = { parts, reason, expiresAt: EXPIRES_AT }
+  return ledger.requestToSign(records, wanted, keyOf(name), world.clock.now())
+}
+
+export function signedRequest(
+  world: ElectionWorld,
+  name: string,
+  request: ledger.Request,
+  isRetraction = false,
+): ledger.Transaction {
+  return world.sign(name, { kind: 'request', registrar: keyOf(name), request, isRetraction })
+}
+
+/** Signs a list of voters on paper. Only elections of protocol version 5 take a retraction. */
+export function signedStrike(
+  world: ElectionWorld,
+  name: string,
+  uuid: string,
+  kind: ledger.Strike['kind'],
+  voters: readonly Uint8Array[],
+  isRetraction = false,
+): ledger.Transaction {
+  if (!world.plan.hasEndings) {
+    const split = kind === 'strike' ? ledger.splitStrikes : ledger.splitTicketStrikes
+    return world.sign(name, split(uuid, keyOf(name), voters)[0]!)
+  }
+  const act = ledger.strikeActs(world.record(uuid)!, keyOf(name), kind, voters)[0]!
+  return signedRequest(world, name, requestFor(world, name, [{ uuid, act }]), isRetraction)
+}
+
+/** Signs paper totals. Before protocol version 5, `number` counts the registrar's statements from 1. */
+export function signedTotals(
+  world: ElectionWorld,
+  name: string,
+  uuid: string,
+  totals: ledger.PaperTotals,
+  number: number,
+): ledger.Transaction {
+  return world.plan.hasEndings
+    ? signedRequest(world, name, requestFor(world, name, [{ uuid, act: { kind: 'totals', totals } }]))
+    : world.sign(name, { kind: 'paperTotals', uuid, registrar: keyOf(name), number, totals })
+}

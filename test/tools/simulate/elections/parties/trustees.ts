@@ -1,0 +1,139 @@
+/** The trustees run the product's `Trustee`: in a node, or as a client if they have no validator. */
+
+import { createClientBoard } from '../../../../../apps/office/plans/trustee/client-board.ts'
+import { createRecount, type ElectionWithCeremony } from '../../../../../client/index.ts'
+import { toHex, unwrap } from '../../../../../core/base/index.ts'
+import { decodeTransaction, type TransactionOf } from '../../../../../core/ledger/index.ts'
+import type { HttpResponder } from '../../../../../network/index.ts'
+import { CountReviewer } from '../../../../../node/chain/count-reviewer.ts'
+import { memoryDecryptions } from '../../../../../node/home/trustee-decryptions.ts'
+import { SILENT } from '../../../../../node/index.ts'
+import { memoryScratch } from '../../../../../node/system/files/scratch.ts'
+import { createChainBoard, type TrusteeBoard } from '../../../../../node/trustee/board.ts'
+import { shuffleCheck } from '../../../../../node/trustee/mixer.ts'
+import type { TrusteeIdentity } from '../../../../../node/trustee/transactions.ts'
+import { Trustee } from '../../../../../node/trustee/trustee.ts'
+import { privateKeyOf, seededRandom } from '../../../../support/basics/parties.ts'
+import { createInlineMixer } from '../../../../support/trustees/inline-mixer.ts'
+import { seedOf, trusteeNamed } from '../../../../support/trustees/material.ts'
+import type { Dice } from '../../types.ts'
+import type { PartyStep } from '../types.ts'
+import { TRUSTEE_SETS, TRUSTEES, VALIDATORS } from '../world/cast.ts'
+import { NODE, type SimulatedSite, transportTo } from '../world/site.ts'
+import { VERIFIER } from '../world/verifier.ts'
+import type { ElectionWorld } from '../world/world.ts'
+
+export function startTrustees(world: ElectionWorld, dice: Dice): PartyStep {
+  const { mandatory, members } = TRUSTEE_SETS[world.plan.trustees]
+  const reviewers = world.plan.isReviewed ? VALIDATORS.map((name) => startReviewer(world, name)) : []
+  const trustees = [...mandatory, ...members].map((name) => startTrustee(world, name, reviewers[0]))
+  return () => {
+    for (const reviewer of reviewers) reviewer.allow(true)
+    // The order decides whose decryptions are needed.
+    const first = dice.between(0, trustees.length - 1)
+    for (const trustee of [...trustees.slice(first), ...trustees.slice(0, first)]) trustee.look()
+  }
+}
+
+/** Runs the part of a validator's daemon that verifies the trustees' work and signs findings. */
+function startReviewer(world: ElectionWorld, name: string): CountReviewer {
+  const { node, final } = world.site
+  const piece = async (id: Uint8Array): Promise<Uint8Array> =>
+    (final.get(toHex(id))!.transaction as TransactionOf<'mixingPiece'>).content
+  return new CountReviewer(privateKeyOf(name), {
+    clock: { ...world.clock, setTimer: () => ({ cancel: () => undefined }) },
+    chain: node.chain,
+    mempool: { add: (bytes) => world.send(name, unwrap(decodeTransaction(bytes))) },
+    ballots: { piece },
+    scratch: memoryScratch,
+    mixer: createInlineMixer(name),
+    logger: SILENT,
+    onChange: () => undefined,
+    onFailure: (error) => world.crash(error),
+  })
+}
+
+function startTrustee(world: ElectionWorld, name: string, reviewer: CountReviewer | undefined): Trustee {
+  const isOutside = world.plan.hasOutsideTrustee && name === TRUSTEES[0]
+  const own = isOutside ? clientBoard(world, name) : boardOf(world.site, reviewer)
+  const present = (): TrusteeBoard => ({ ...own, ...world.madeUp.get(name) })
+  let shown: readonly ElectionWithCeremony[] = []
+  const board: TrusteeBoard = {
+    ...own,
+    // A quorum can only mislead a trustee that does not execute the chain itself.
+    isExecuted: own.isExecuted === true && !world.plan.faulty.has('quorum'),
+    elections: async () => {
+      shown = await present().elections()
+      return shown
+    },
+    checkTally: (election, options) => present().checkTally(election, options),
+    transaction: (id) => present().transaction(id),
+    submit: (bytes) => {
+      const transaction = unwrap(decodeTransaction(bytes))
+      const election = shown.find(
+        ({ record }) => 'uuid' in transaction && record.draft.uuid === transaction.uuid,
+      )
+      if (!world.isFaulty(name))
+        world.onAct({ trustee: name, transaction, shown: election, time: world.clock.now() })
+      return world.madeUp.get(name)?.submit?.(bytes) ?? world.send(name, transaction)
+    },
+  }
+  return new Trustee(
+    { networkId: world.site.networkId, seed: seedOf(name), minVoters: world.minVoters },
+    {
+      clock: world.clock,
+      random: seededRandom(name),
+      board,
+      decryptions: memoryDecryptions(),
+      mixer: createInlineMixer(name),
+      logger: SILENT,
+      onFailure: (error) => world.crash(error),
+    },
+  )
+}
+
+/** Returns the board of a trustee in the daemon of this node. */
+export function boardOf(
+  { node: { chain, mempool }, final }: SimulatedSite,
+  reviewer?: CountReviewer,
+): TrusteeBoard {
+  const ballots = {
+    transaction: async (id: Uint8Array) => final.get(Buffer.from(id).toString('hex'))?.bytes,
+    ballot: () => Promise.reject(new Error('a trustee loads no ballot')),
+  }
+  return createChainBoard({ chain, mempool, ballots, ...(reviewer && { reviewer }) })
+}
+
+/** Returns what `node/trustee/transactions.ts` needs to act for a trustee on this node. */
+export function actorOn(site: SimulatedSite, name: string): TrusteeIdentity {
+  const { transaction } = boardOf(site)
+  const random = seededRandom(`trick of ${name}`)
+  return { networkId: site.networkId, seed: seedOf(name), random, transaction, pause: async () => undefined }
+}
+
+function clientBoard(world: ElectionWorld, name: string): TrusteeBoard {
+  const { client, clock } = world
+  const checkTally = recountFrom(world, world.site.answer)
+  return createClientBoard(trusteeNamed(name).publicKey, {
+    client,
+    clock,
+    checkTally,
+    onPeers: () => undefined,
+  })
+}
+
+/** Returns the check of a trustee without a validator, which recounts the archive that a peer sends. */
+export function recountFrom(
+  { site, client, clock }: ElectionWorld,
+  answer: HttpResponder,
+): TrusteeBoard['checkTally'] {
+  return createRecount({
+    networkId: site.networkId,
+    transport: transportTo(answer),
+    peers: [NODE],
+    client,
+    clock,
+    startVerifier: () => VERIFIER,
+    checkShuffle: shuffleCheck(createInlineMixer('recount')),
+  })
+}

@@ -1,0 +1,88 @@
+import { unwrap } from '../../../../../core/base/index.ts'
+import {
+  encodePoint,
+  GENERATOR,
+  hashToScalar,
+  modOrder,
+  multiplySecret,
+  ORDER,
+  pointsToHex,
+  pointToHex,
+  randomScalar,
+  sha256,
+} from '../../../../../core/crypto/index.ts'
+import {
+  decodeTally,
+  type EncryptedTally,
+  encodePartialDecryption,
+  type PartialDecryption,
+  proveFactors,
+} from '../../../../../core/election/index.ts'
+import { encodeLongDecryption } from '../../../../../core/election/internal.ts'
+import { invert } from '../../../../../core/election/tally/result.ts'
+import { electionOf, mixedTallyOf } from '../../../../../core/ledger/index.ts'
+import { dutyOf } from '../../../../../node/trustee/duty.ts'
+import { decryptionKey } from '../../../../../node/trustee/transactions.ts'
+import { seededRandom } from '../../../../support/basics/parties.ts'
+import { actorOn } from '../parties/trustees.ts'
+import type { Trick } from './trick.ts'
+
+export const falseFactor: Trick = {
+  describe: "decrypts with false factors, for which Belenios' proofs verify",
+  roles: ['trustee'],
+  weight: 2,
+  play: ({ world, party, tried }) => {
+    let isPlayed = false
+    return {
+      sends: async (transaction) => {
+        if (transaction.kind !== 'partialDecryption' && transaction.kind !== 'mixingPart')
+          return [transaction]
+        const election = world.election(transaction.uuid)
+        const duty = election && dutyOf(election, transaction.trustee)
+        if (isPlayed || election === undefined || duty?.kind !== 'decryption') return [transaction]
+        isPlayed = true
+        tried()
+        const { record } = election
+        const actor = actorOn(world.site, party)
+        const key = unwrap(await decryptionKey(actor, duty, election))
+        const belenios = electionOf(record)!
+        const tally = record.mixing
+          ? mixedTallyOf(world.state, record.draft.uuid)!
+          : unwrap(decodeTally(record.draft.questions, record.tally!))
+        const decryption = forged(belenios.fingerprint, tally, key)
+        const factorProof = proveFactors(belenios, tally, decryption.factors, key, actor.random)
+        if (transaction.kind === 'partialDecryption')
+          return [
+            world.sign(party, {
+              ...transaction,
+              decryption: encodePartialDecryption(decryption),
+              factorProof,
+            }),
+          ]
+        const content = encodeLongDecryption(decryption)
+        return [world.sign(party, { ...transaction, content, hash: sha256(content), factorProof })]
+      },
+    }
+  },
+}
+
+/** Belenios' challenge does not hash the factor, so the factor can be chosen after it. */
+function forged(fingerprint: string, { ciphertexts }: EncryptedTally, key: bigint): PartialDecryption {
+  const random = seededRandom('false factors')
+  const prefix = `decrypt|${fingerprint}|${pointToHex(multiplySecret(GENERATOR, key))}|`
+  const rows = ciphertexts.map((row) =>
+    row.map(({ alpha }) => {
+      const w = randomScalar(random)
+      const commitments = pointsToHex([multiplySecret(GENERATOR, w), multiplySecret(alpha, w).add(GENERATOR)])
+      const challenge = hashToScalar(prefix + commitments.join(','))
+      const factor = encodePoint(
+        multiplySecret(alpha, key).add(multiplySecret(GENERATOR, invert(challenge, ORDER))),
+      )
+      return { factor, proof: { challenge, response: modOrder(w - key * challenge) } }
+    }),
+  )
+  return {
+    factors: rows.map((row) => row.map(({ factor }) => factor)),
+    proofs: rows.map((row) => row.map(({ proof }) => proof)),
+  }
+}

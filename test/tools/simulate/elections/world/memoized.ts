@@ -1,0 +1,79 @@
+/**
+ * Lets the runs of a process share the results of group operations and signatures. Each result depends only
+ * on its arguments, so a run is the same without this, only slower. The product's code still decides what is
+ * computed.
+ */
+import { arithmetic, GENERATOR, type Point } from '../../../../../core/crypto/index.ts'
+import { startSecretSums } from '../../../../../core/crypto/kernel/start.ts'
+import { OPENSSL } from '../../../../../core/crypto/openssl.ts'
+import { provideSecrets } from '../../../../../core/crypto/secrets.ts'
+
+/** Maximum results of one function. They take some dozen megabytes. */
+const MAX_REMEMBERED = 50_000
+
+/** Returns a function that computes each result once. Callers must not change the results. */
+export function memoizeByKey<A extends readonly unknown[], R>(
+  compute: (...values: A) => R,
+  keyOf: (...values: A) => string = (...values) => textOf(values),
+): (...values: A) => R {
+  const known = new Map<string, R>()
+  return (...values) => {
+    const key = keyOf(...values)
+    if (known.has(key)) return known.get(key) as R
+    const result = compute(...values)
+    if (known.size >= MAX_REMEMBERED) known.clear()
+    known.set(key, result)
+    return result
+  }
+}
+
+function textOf(value: unknown): string {
+  if (typeof value === 'bigint') return value.toString(32)
+  if (value instanceof Uint8Array)
+    return `${value.length}:${Buffer.from(value.buffer, value.byteOffset, value.length).toString('latin1')}`
+  if (Array.isArray(value)) return `[${value.map(textOf).join()}]`
+  if (value === GENERATOR) return 'g'
+  if (typeof value !== 'object' || value === null) return String(value)
+  const { X, Y, Z } = value as Point
+  return `(${textOf(X === undefined ? Object.values(value) : [X, Y, Z])})`
+}
+
+type Functions = Record<string, (...values: readonly unknown[]) => unknown>
+
+/** Some functions of an object, as they are and as they remember. */
+interface Replacement {
+  readonly owner: object
+  readonly plain: Functions
+  readonly quick: Functions
+}
+
+function replacementOf<T extends object>(owner: T, names: readonly (keyof T & string)[]): Replacement {
+  const all = names.map((name) => [name, (owner as Functions)[name]!] as const)
+  const quick = all.map(([name, compute]) => [name, memoizeByKey(compute.bind(owner))])
+  return { owner, plain: Object.fromEntries(all), quick: Object.fromEntries(quick) }
+}
+
+function prepare() {
+  const sums = startSecretSums()
+  const replacements = [
+    replacementOf(arithmetic(), ['decode', 'check', 'combination', 'sumOfMultiples']),
+    ...(OPENSSL ? [replacementOf(OPENSSL, ['publicKeyOf', 'signerOf', 'verifyEquation'])] : []),
+  ]
+  return { replacements, sums: sums && memoizeByKey(sums) }
+}
+
+let prepared: ReturnType<typeof prepare> | undefined
+
+/** Does some work with the functions that remember. */
+export async function withMemoized<T>(work: () => Promise<T>): Promise<T> {
+  prepared ??= prepare()
+  const { replacements, sums } = prepared
+  for (const { owner, quick } of replacements) Object.assign(owner, quick)
+  provideSecrets(() => sums)
+  try {
+    return await work()
+  } finally {
+    for (const { owner, plain } of replacements) Object.assign(owner, plain)
+    provideSecrets(startSecretSums)
+  }
+}

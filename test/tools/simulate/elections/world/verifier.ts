@@ -1,0 +1,46 @@
+/**
+ * Verifies ballots as the threads of a node do: in their bytes, and with accelerators. Each verdict is
+ * computed once in a process.
+ */
+import { toHex, unwrap } from '../../../../../core/base/index.ts'
+import { arithmetic } from '../../../../../core/crypto/index.ts'
+import {
+  type BallotOutcome,
+  decodeAnyBallot,
+  isHomomorphic,
+  verifyAnyBallots,
+  verifyReplacement,
+  verifySentBallots,
+} from '../../../../../core/election/index.ts'
+import type { BallotJob, BallotVerifier } from '../../../../../node/verifier/verifier.ts'
+import { seededRandom } from '../../../../support/basics/parties.ts'
+import { memoizeByKey } from './memoized.ts'
+
+const outcomeOf = memoizeByKey(
+  ({ election, encoded, accelerator, wantsAccelerator = false }: BallotJob): BallotOutcome => {
+    if (!isHomomorphic(election)) {
+      const [verdict] = verifyAnyBallots(election, [unwrap(decodeAnyBallot(encoded))])
+      return { verdict: verdict!, accelerator: 'none' }
+    }
+    const sent = { election, encoded, wantsAccelerator, ...(accelerator && { accelerator }) }
+    return verifySentBallots([sent], {
+      withBatch: arithmetic().withBatch,
+      random: seededRandom('weights'),
+    })[0]!
+  },
+  ({ election, encoded, accelerator, wantsAccelerator }) =>
+    [election.fingerprint, toHex(encoded), accelerator && toHex(accelerator), wantsAccelerator].join(),
+)
+
+function withReplacement(job: BallotJob): BallotOutcome {
+  const outcome = outcomeOf(job)
+  if (!outcome.verdict.ok || job.replacement === undefined) return outcome
+  return { ...outcome, verdict: verifyReplacement(job.ballot, job.replacement) }
+}
+
+export const VERIFIER: BallotVerifier = {
+  verify: async (jobs) => jobs.map(withReplacement),
+  pending: () => 0,
+  room: async () => undefined,
+  stop: async () => undefined,
+}

@@ -1,0 +1,297 @@
+/** Lets the town's two honest registrars act through the office's plans, as the commands and the desk do. */
+
+import { strict as assert } from 'node:assert'
+import type { TaskId } from '../../../apps/desk/model/tasks/task.ts'
+import { isFailure } from '../../../apps/office/error.ts'
+import type { NetworkConnection } from '../../../apps/office/network/connection.ts'
+import { type AnyPlan, planChange, signChange } from '../../../apps/office/plans/changes/plan.ts'
+import { contestsOf, planDeclaration } from '../../../apps/office/plans/ending/declaration.ts'
+import { planRelease, readOriginals } from '../../../apps/office/plans/ending/release.ts'
+import { planSuccession, readDecisions } from '../../../apps/office/plans/ending/succession.ts'
+import { planTotals, signTotals } from '../../../apps/office/plans/paper/paper-count.ts'
+import { planRolls, signRolls } from '../../../apps/office/plans/rolls/roll-signing.ts'
+import { paperVotersOf } from '../../../apps/office/plans/voters/carried-strikes.ts'
+import { planVoterChange } from '../../../apps/office/plans/voters/code-change.ts'
+import { planStrikes, requireAllStruck, signStrikes } from '../../../apps/office/plans/voters/strike.ts'
+import { planUnstrike } from '../../../apps/office/plans/voters/unstrike.ts'
+import { singleRegister } from '../../../apps/office/register/codes/changes/added.ts'
+import { loadVoterRegister } from '../../../apps/office/register/codes/voter-register.ts'
+import { type ActPlan, type ApprovedPlan, approve, hashOfPlan } from '../../../apps/office/signing/plan.ts'
+import { openSession, type SigningSession } from '../../../apps/office/signing/session.ts'
+import { type ElectionRecord, type PaperTotals, pilesOf, seatOf } from '../../../core/ledger/index.ts'
+import { aChange, changeOffices } from '../../support/ledger/governance-builders.ts'
+import { keyOf, privateKeyOf } from '../../support/ledger/ledger-builders.ts'
+import type { ReadTasks } from './desks.ts'
+import { CHOICES, type PersonVote, sums, type TownContest, type Townsperson } from './people.ts'
+import { credentialOf, type DraftingContext, marksOf, type TownWard } from './ward.ts'
+
+export interface TownOffice extends DraftingContext {
+  readonly connection: NetworkConnection
+  /** Writes a line into the story of the seed. */
+  readonly tell: (line: string) => void
+  /** Runs before each signature, so that others can interfere. */
+  readonly meanwhile: () => void
+  /** Undefined if the run leaves the desks out. */
+  readonly tasksOf: ReadTasks | undefined
+}
+
+const REASON = 'The board has decided so'
+const REPORTER = { progress: () => {}, warn: () => {}, signal: () => new AbortController().signal }
+
+/**
+ * The tasks that can lead to each act, by its first word. A clerk thinks of an act that is not `isDue`
+ * without the desk, so only the second signature needs a task. The desk asks for totals and strikes before a
+ * release.
+ */
+const TASKS: Readonly<Record<string, { readonly ids: readonly TaskId[]; readonly isDue?: true }>> = {
+  strike: { ids: ['paper'] },
+  take: { ids: ['requests'] },
+  replace: { ids: ['requests'] },
+  remove: { ids: ['requests'] },
+  cancel: { ids: ['correction', 'requests'] },
+  sign: { ids: ['correction'], isDue: true },
+  carry: { ids: ['paper'], isDue: true },
+  state: { ids: ['totals'], isDue: true },
+  restate: { ids: ['totals'] },
+  release: { ids: ['release', 'totals', 'paper'], isDue: true },
+  declare: { ids: ['declare', 'lot'], isDue: true },
+  seat: { ids: ['successor'], isDue: true },
+}
+
+/** Each act returns whether psephos took the signatures. */
+export class TownClerks {
+  readonly #office: TownOffice
+  readonly #sessions = new Map<string, SigningSession>()
+  #names: readonly string[] = ['registrar 1', 'registrar 2']
+
+  constructor(office: TownOffice) {
+    this.#office = office
+  }
+
+  async #session(name: string): Promise<SigningSession> {
+    const key = { office: 'registrar', privateKey: privateKeyOf(name), path: name } as const
+    const session =
+      this.#sessions.get(name) ??
+      (await openSession(this.#office.connection, key, { timeoutS: 0, reporter: REPORTER }))
+    this.#sessions.set(name, session)
+    return session
+  }
+
+  async #each(
+    act: string,
+    sign: (session: SigningSession, index: number) => Promise<unknown>,
+    names = this.#names,
+  ): Promise<boolean> {
+    const { tell, meanwhile, network, tasksOf } = this.#office
+    const { ids = [], isDue } = TASKS[act.split(' ')[0]!] ?? {}
+    try {
+      for (const [index, name] of names.entries()) {
+        meanwhile()
+        const [tasks, before] = [await tasksOf?.(name), network.time]
+        await sign(await this.#session(name), index)
+        if (tasks && network.time > before && (isDue || index > 0))
+          assert.ok(
+            ids.some((id) => tasks.includes(id)),
+            `no task: ${name} can ${act}, but has only [${tasks}]`,
+          )
+      }
+      tell(`The clerks ${act}.`)
+      return true
+    } catch (error) {
+      if (!isFailure(error)) throw error
+      tell(`The clerks cannot ${act}: ${error.message}`)
+      return false
+    }
+  }
+
+  #request(
+    act: string,
+    plan: (session: SigningSession) => AnyPlan | Promise<AnyPlan>,
+    names?: readonly string[],
+  ): Promise<boolean> {
+    return this.#each(act, async (session) => signChange(approved(await plan(session)), session), names)
+  }
+
+  #records(wards: readonly TownWard[]): readonly ElectionRecord[] {
+    return wards.map(({ uuid }) => this.#office.network.record(uuid))
+  }
+
+  async strike(ward: TownWard, people: readonly Townsperson[]): Promise<void> {
+    if (people.length === 0) return
+    const isSigned = await this.#each(`strike off ${namesOf(ward, people)}`, async (session) => {
+      const boxes = [{ read: await session.client.election(ward.uuid) }]
+      const plan = await planStrikes(session, boxes, linesOf(ward, people))
+      requireAllStruck(await signStrikes(approved(plan), session))
+    })
+    if (isSigned) for (const person of people) ward.struck.add(person)
+  }
+
+  async takeBack(ward: TownWard, people: readonly Townsperson[]): Promise<void> {
+    if (people.length === 0) return
+    const isSigned = await this.#request(
+      `take back the strikes of ${namesOf(ward, people)}`,
+      async (session) => {
+        const boxes = [{ read: await session.client.election(ward.uuid) }]
+        return planUnstrike(session, boxes, linesOf(ward, people), session.key, { reason: REASON })
+      },
+    )
+    if (isSigned) for (const person of people) ward.struck.delete(person)
+  }
+
+  /** Replaces or removes a code. `signers` are the places of the clerks who sign now. */
+  async revoke(
+    ward: TownWard,
+    person: Townsperson,
+    kind: 'replace' | 'remove',
+    signers = [0, 1],
+  ): Promise<boolean> {
+    let spare: number | undefined
+    const plan = async ({ client, key }: SigningSession): Promise<AnyPlan> => {
+      const register = await loadVoterRegister(singleRegister(this.#records([ward])[0]!, ward.codes.register))
+      const planned = await planVoterChange(client, register, { kind, person, reason: REASON }, key)
+      spare = planned.spare
+      return planned
+    }
+    const names = signers.map((index) => this.#names[index]!)
+    const isSigned = await this.#request(`${kind} the code of ${namesOf(ward, [person])}`, plan, names)
+    if (isSigned && spare !== undefined && signers.includes(1)) ward.letters.set(person, spare)
+    return isSigned
+  }
+
+  async stateTotals(ward: TownWard, votes: readonly PersonVote[]): Promise<void> {
+    const { network, setting } = this.#office
+    const totals = totalsOf(setting.contest, votes)
+    const isSigned = await this.#each(
+      `${ward.stated ? 'restate' : 'state'} ${votes.length} paper ballots in ${ward.uuid}`,
+      (session) => {
+        const plan = planTotals(network.record(ward.uuid), session.key.publicKey, totals, network.time)
+        return signTotals(approved(plan), session)
+      },
+    )
+    if (isSigned) ward.stated = votes
+  }
+
+  async #planRelease(wards: readonly TownWard[], { client, key }: SigningSession): Promise<AnyPlan> {
+    const records = this.#records(wards)
+    return planRelease(records, key, { originals: await readOriginals(client, records) })
+  }
+
+  /** Looks at the plan of the release, and says whether it shows a problem. */
+  async doubtRelease(wards: readonly TownWard[]): Promise<boolean> {
+    let problems: readonly unknown[] = []
+    const look = async (session: SigningSession): Promise<void> => {
+      problems = (await this.#planRelease(wards, session)).problems
+    }
+    await this.#each('look at the release', look, this.#names.slice(0, 1))
+    return problems.length > 0
+  }
+
+  release(wards: readonly TownWard[]): Promise<boolean> {
+    return this.#request('release the count', (session) => this.#planRelease(wards, session))
+  }
+
+  /** Cancels elections, or voids their result. */
+  cancel(wards: readonly TownWard[], reason: string = REASON): Promise<boolean> {
+    return this.#request(`cancel ${wards.map(({ uuid }) => uuid).join(', ')}`, ({ key }) =>
+      planChange(this.#records(wards), { kind: 'cancel' }, reason, key),
+    )
+  }
+
+  /** Fails unless the administrator's desk asks for the copy of a cancelled election. */
+  async expectCorrection(): Promise<void> {
+    const tasks = await this.#office.tasksOf?.(this.#names[0]!)
+    assert.ok(tasks?.includes('correction') ?? true, 'no task: the administrator can publish a copy')
+  }
+
+  /** Publishes and signs the roll of a corrected copy. */
+  signCopy(copy: TownWard): Promise<boolean> {
+    const { roll, register, voters } = copy.codes
+    return this.#each(`sign the roll of the copy ${copy.uuid}`, async (session, index) => {
+      const input = {
+        list: { path: 'voters.csv', voters, otherColumns: [] },
+        register: [register],
+        oldRegister: copy.original!.codes.register,
+        registrar: session.key.publicKey,
+        publishes: index === 0,
+      }
+      await signRolls(approved(await planRolls(session.client, copy.uuid, roll, input, REPORTER)), session)
+    })
+  }
+
+  /** Repeats the original's strikes in a copy. psephos finds the people. */
+  async carry(copy: TownWard): Promise<void> {
+    const original = copy.original!
+    const files = { register: copy.codes.register, oldRegister: original.codes.register }
+    const isSigned = await this.#each(`carry the strikes over to ${copy.uuid}`, async (session) => {
+      const read = await session.client.election(copy.uuid)
+      const { voters } = await paperVotersOf(session.client, read.record, files)
+      if (voters.length > 0)
+        await signStrikes(approved(await planStrikes(session, [{ read }], voters)), session)
+    })
+    if (isSigned) for (const person of original.struck) copy.struck.add(person)
+  }
+
+  /** Returns the answers between which the declaration needs a lot, once any difference is accepted. */
+  tiedAnswers(wards: readonly TownWard[]): readonly number[] {
+    const all = this.#records(wards)
+    return contestsOf({ all, isPoll: wards.length > 1 }, {}, all)[0]?.ties[0]?.answers ?? []
+  }
+
+  declare(
+    wards: readonly TownWard[],
+    order: readonly number[],
+    acceptsDifference: boolean,
+  ): Promise<boolean> {
+    const lots = order.length === 0 ? {} : { [wards[0]!.uuid]: [{ question: 0, order }] }
+    return this.#request('declare the result', ({ key }) =>
+      planDeclaration({ all: this.#records(wards), isPoll: wards.length > 1 }, key, {
+        lots,
+        acceptsDifference,
+        reason: REASON,
+      }),
+    )
+  }
+
+  /** The second clerk loses the key. The validators admit a new one, and remove a cheat who signs nothing. */
+  async replaceKey(wards: readonly TownWard[]): Promise<boolean> {
+    const { network, setting } = this.#office
+    const [leaving, joining] = ['registrar 2', 'registrar 4']
+    const cheat = setting.hasCheat ? [aChange('registrar', { leaving: 'registrar 3' })] : []
+    changeOffices(network.chain, aChange('registrar', { leaving, joining }), ...cheat)
+    this.#names = ['registrar 1', joining]
+    const seat = { office: 'registrar', leaving: keyOf(leaving), joining: keyOf(joining) } as const
+    await this.#request(
+      'seat a successor',
+      async (session) =>
+        planSuccession(this.#records(wards), seat, await readDecisions(session), session.key),
+      setting.registrars === 3 && !setting.hasCheat ? ['registrar 1', 'registrar 3'] : ['registrar 1'],
+    )
+    return this.#records(wards).every((record) => seatOf(record, seat.joining) >= 0)
+  }
+}
+
+function approved<P extends ActPlan>(plan: P): ApprovedPlan<P> {
+  return approve(plan, hashOfPlan(plan))
+}
+
+function linesOf(ward: TownWard, people: readonly Townsperson[]) {
+  return people.map((person) => ({ name: person.name, credential: credentialOf(ward, person) }))
+}
+
+function namesOf({ uuid }: TownWard, people: readonly Townsperson[]): string {
+  return `${people.map(({ name }) => name).join(', ')} in ${uuid}`
+}
+
+export function totalsOf(contest: TownContest, votes: readonly PersonVote[]): PaperTotals {
+  const isRanked = contest === 'ranking'
+  const piles = pilesOf(votes.map(({ choice }) => ({ numbers: marksOf(contest, choice), count: 1 })))
+  return {
+    ballots: votes.length,
+    counts: [isRanked ? [] : sums(votes, CHOICES[contest].flat()).map(BigInt)],
+    details: {
+      weight: BigInt(votes.reduce((sum, { weight }) => sum + weight, 0)),
+      invalid: [0n],
+      numbers: [isRanked ? piles : []],
+    },
+  }
+}

@@ -1,0 +1,56 @@
+/** `npm run town`: runs seeds of the town's model, and counts how they end. */
+import { parseArgs } from 'node:util'
+import { groupBy } from '../../../core/base/index.ts'
+import { hashNatively } from '../../../node/system/process/native-hasher.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { withMemoized } from '../simulate/elections/world/memoized.ts'
+import { runTown, type TownRun } from './town.ts'
+
+const { values } = parseArgs({
+  options: {
+    seeds: { type: 'string', default: '200' },
+    seed: { type: 'string' },
+    'old-rules': { type: 'boolean', default: false },
+  },
+})
+const seeds = values.seed
+  ? [Number(values.seed)]
+  : Array.from({ length: Number(values.seeds) }, (_, i) => i + 1)
+const ends: string[] = []
+const events: string[] = []
+
+function print(line: string): void {
+  process.stdout.write(`${line}\n`)
+}
+
+function printStory({ town, story }: TownRun): void {
+  print(JSON.stringify(town.setting))
+  print(story.join('\n'))
+  for (const { uuid, people, struck } of town.wards) {
+    print(`\n${uuid}`)
+    for (const person of people) print(JSON.stringify({ ...person, isStruck: struck.has(person) }))
+  }
+}
+
+function printCounts(heading: string, lines: readonly string[]): void {
+  print(`\n${heading}`)
+  for (const [line, { length }] of groupBy(lines.toSorted(), (one) => one))
+    print(`${String(length).padStart(6)}  ${line}`)
+}
+
+await hashNatively()
+await inTemporaryDirectory(async (folder) => {
+  for (const seed of seeds) {
+    const run = await withMemoized(() => runTown(seed, values['old-rules'], folder))
+    ends.push(run.isFault ? `FAULT: ${run.end}` : run.end)
+    events.push(...run.town.events)
+    if (values.seed) printStory(run)
+    if (seed % 100 === 0) print(`${seed} seeds`)
+    if (!run.isFault) continue
+    process.exitCode = 1
+    print(`${run.end} (${[...run.town.events].join(', ')})`)
+    print(`  npm run town -- --seed ${seed}${values['old-rules'] ? ' --old-rules' : ''}`)
+  }
+})
+printCounts('Seeds with', events)
+printCounts('Ends', ends)

@@ -1,0 +1,112 @@
+/** Runs the real ledger for the town, with a trustee, and serves it to the real client. */
+import type { NetworkConnection } from '../../../apps/office/network/connection.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import {
+  type Block,
+  buildBlock,
+  checkTransaction,
+  type ElectionRecord,
+  type ExecutionInputs,
+  evictEnded,
+  executeBlock,
+  genesisState,
+  type Transaction,
+} from '../../../core/ledger/index.ts'
+import type { SubmitOutcome } from '../../../network/index.ts'
+import { aHub, aPeer, type PeerView, viewOf } from '../../support/client/certified-peers.ts'
+import { createClient } from '../../support/client/client.ts'
+import * as ledger from '../../support/ledger/ledger-builders.ts'
+import { aLongDecryption, aShuffle } from '../../support/ledger/mixing-builders.ts'
+import { memoizeByKey } from '../simulate/elections/world/memoized.ts'
+
+export const MINUTE_MS = 60_000
+export const TRUSTEE = 'validator 1'
+const BLOCK_MS = 100
+
+export class TownNetwork {
+  readonly chain: ledger.TestChain
+  /** The registrars' transactions, also refused ones. A cheat can send them again. */
+  readonly overheard: Transaction[] = []
+  #view: PeerView | undefined
+
+  constructor(protocolVersion: number) {
+    const genesis = ledger.aGenesis({ protocolVersion, noticeBlocks: 2, heartbeatMs: 10 * MINUTE_MS })
+    this.chain = ledger.aChain(genesis)
+  }
+
+  get time(): number {
+    return this.chain.state.head.time
+  }
+
+  record(uuid: string): ElectionRecord {
+    return ledger.recordOf(this.chain, uuid)
+  }
+
+  /** Adds a block with those transactions that the ledger takes. Proofs count as verified by a mempool. */
+  block(transactions: readonly Transaction[], time = this.time + BLOCK_MS): readonly string[] {
+    const inputs = ledger.inputsOf(this.chain, transactions, () => true)
+    const { block, execution, rejected } = buildBlock(this.chain.state, transactions, time, inputs)
+    this.#executeEvicted(block, inputs)
+    ledger.commit(this.chain, block, execution, transactions)
+    return rejected.map(({ rejection }) => rejection.detail)
+  }
+
+  /** Fails unless the block has the same state root on a node, which lacks the lists of ended elections. */
+  #executeEvicted(block: Block, inputs: ExecutionInputs): void {
+    const { genesis, networkId, state } = this.chain
+    const node = evictEnded(genesisState(genesis, networkId), state)
+    if (node.evicted.length > 0) unwrap(executeBlock(node.state, block, inputs))
+  }
+
+  /** Says what a mempool would answer. */
+  check(transaction: Transaction): SubmitOutcome {
+    const checked = checkTransaction(this.chain.state, transaction, this.time + BLOCK_MS)
+    return checked.ok ? { code: 'accepted', detail: '' } : checked.error
+  }
+
+  submit(transaction: Transaction): SubmitOutcome {
+    const outcome = this.check(transaction)
+    const [detail] = outcome.code === 'accepted' ? this.block([transaction]) : []
+    return detail === undefined ? outcome : { code: 'wrong-phase', detail }
+  }
+
+  runUntil(time: number): void {
+    while (this.time < time) this.block([], Math.min(time, this.time + 10 * MINUTE_MS))
+  }
+
+  /** Lets the network stand still. Its nodes then load their state from their disks. */
+  outage(durationMs: number): void {
+    ledger.restart(this.chain)
+    this.block([], this.time + durationMs)
+  }
+
+  /** Lets the trustee decrypt whatever the ledger hands to it, without checks of its own. */
+  decrypt(uuid: string): void {
+    const { chain } = this
+    const isDue = (): boolean => this.record(uuid).phase === 'decrypting'
+    if (!isDue()) return
+    if (this.record(uuid).mixing === undefined) this.block([ledger.aDecryption(chain, uuid, TRUSTEE)])
+    for (const work of [aShuffle, aLongDecryption]) if (isDue()) this.block(work(chain, uuid, TRUSTEE))
+  }
+
+  async connect(): Promise<NetworkConnection> {
+    const { hub, transport } = await aHub()
+    const view = (): PeerView => {
+      if (this.#view?.state !== this.chain.state) this.#view = viewOf(this.chain)
+      return this.#view
+    }
+    const submit = (all: readonly Transaction[]): readonly SubmitOutcome[] => {
+      this.overheard.push(...all)
+      return all.map((one) => this.submit(one))
+    }
+    const peer = await aPeer(hub, 'node', view, { submit })
+    const trust = { genesis: this.chain.genesis, networkId: this.chain.networkId }
+    const client = createClient({ trust, peers: [peer.address] }, { transport })
+    // Reads take most of a seed's time. A transaction is final at once here, so nothing has to be awaited.
+    const election = memoizeByKey(
+      (uuid: string) => client.election(uuid),
+      (uuid) => `${uuid} ${this.time}`,
+    )
+    return { trust, transport, client: { ...client, election, waitFor: election } }
+  }
+}

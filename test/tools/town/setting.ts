@@ -1,0 +1,42 @@
+/** Draws the town of a seed: its contest, wards and clerks. */
+import type { Dice } from '../simulate/types.ts'
+import type { TownContest } from './people.ts'
+
+/**
+ * `careful` clerks put all their mistakes right before the release. `heedful` ones do so if the plan of the
+ * release shows a problem. `hasty` ones sign whatever psephos lets them sign.
+ */
+export type ClerkTemper = 'careful' | 'heedful' | 'hasty'
+
+export interface TownSetting {
+  /**
+   * Whether the town works without reconciliation: in protocol version 5, with the verdict that a declaration
+   * has there, and without being asked about a copy's paper voters. The checks must then find faults.
+   */
+  readonly hasOldRules: boolean
+  readonly contest: TownContest
+  readonly wards: number
+  readonly isWeighted: boolean
+  /** Whether the draft is the desk's, or a file with `paper: true`, whose count has a deadline. */
+  readonly draftedBy: 'desk' | 'file'
+  /** Two registrars must sign. */
+  readonly registrars: 2 | 3
+  /** Whether the third registrar works against the others. */
+  readonly hasCheat: boolean
+  readonly temper: ClerkTemper
+}
+
+export function drawSetting(dice: Dice, hasOldRules: boolean): TownSetting {
+  const contest = dice.chance(0.1) ? 'ranking' : dice.pick(['motion', 'mayor'] as const)
+  const registrars = dice.pick([2, 3] as const)
+  return {
+    hasOldRules,
+    contest,
+    wards: dice.pick([1, 2, 2, 3]),
+    isWeighted: contest !== 'ranking' && dice.chance(0.2),
+    draftedBy: dice.chance(0.75) ? 'desk' : 'file',
+    registrars,
+    hasCheat: registrars === 3 && dice.chance(0.5),
+    temper: dice.pick(['careful', 'heedful', 'hasty'] as const),
+  }
+}

@@ -1,0 +1,399 @@
+/**
+ * The import rule and the purity of the pure folders, checked on the source itself; first the checks are
+ * checked.
+ */
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { EXTERNAL } from '../../../scripts/build/settings.ts'
+import {
+  checkCircles,
+  checkDeskLayers,
+  checkFolders,
+  checkIndexes,
+  checkLedgerLayers,
+  checkListTypes,
+  checkOfficeLayers,
+  checkPackages,
+  checkPurity,
+  checkUnused,
+  importsOf,
+} from '../../support/source/architecture-rules.ts'
+import {
+  aSourceFile,
+  ROOT,
+  SOURCE_FOLDERS,
+  type SourceFile,
+  sourceFiles,
+} from '../../support/source/source-files.ts'
+
+const PRODUCT: readonly SourceFile[] = sourceFiles(SOURCE_FOLDERS)
+/** Packages that make or test psephos, and are in no program of it. */
+const TOOLS: ReadonlySet<string> = new Set([
+  '@biomejs/biome',
+  '@cyclonedx/cyclonedx-library',
+  '@messageformat/core',
+  '@messageformat/parser',
+  '@oazapfts/runtime',
+  '@types/mocha',
+  '@types/node',
+  '@types/oidc-provider',
+  '@types/ws',
+  '@xterm/headless',
+  'ajv',
+  'assemblyscript',
+  'axe-core',
+  'esbuild',
+  'fake-indexeddb',
+  'fast-check',
+  'html-validate',
+  'mocha',
+  'node-api-headers',
+  'oazapfts',
+  'oidc-provider',
+  'playwright-core',
+  'smtp-server',
+  'tsx',
+  'typescript',
+])
+/** Files that no other file imports, because a process, a thread or a package starts with them. */
+const ENTRIES: readonly string[] = [
+  'node/trustee/mixer-worker.ts',
+  'node/trustee/sealer-worker.ts',
+  'apps/cli/main.ts',
+  'apps/office/reading/archives/audit-worker.ts',
+  'apps/office/register/codes/issue-worker.ts',
+  'apps/office/reading/drafts/appearance/picture-worker.ts',
+  'node/web/web-worker.ts',
+  'apps/office/library/office.ts',
+  'client/programs.ts',
+  'client/browsers.ts',
+  'core/crypto/kernel/start-in-pages.ts',
+  'core/crypto/kernel/load-eagerly.ts',
+  'apps/pages/vote/main.ts',
+  'apps/pages/results/main.ts',
+  'apps/pages/trial/main.ts',
+  'apps/desk/script.ts',
+]
+
+describe('the architecture', () => {
+  it('has source in every folder', () => {
+    for (const folder of SOURCE_FOLDERS) {
+      assert.ok(
+        PRODUCT.some(({ path }) => path.startsWith(`${folder}/`)),
+        folder,
+      )
+    }
+  })
+
+  it('imports across folders in the allowed direction, and only through index.ts', () => {
+    assert.deepEqual(checkFolders(PRODUCT), [])
+  })
+
+  it('keeps the folders of the ledger in layers', () => {
+    const planted = [
+      aSourceFile(
+        'core/ledger/state/a.ts',
+        "import type { B } from '../roll/b.ts'\nimport { b } from '../roll/b.ts'",
+      ),
+      aSourceFile('core/ledger/new/a.ts', ''),
+    ]
+    assert.deepEqual(checkLedgerLayers([...PRODUCT, ...planted]), [
+      'core/ledger/state/a.ts:2: imports ../roll/b.ts from a higher layer',
+      'core/ledger/new/a.ts: its folder has no layer',
+    ])
+  })
+
+  it('keeps the office in layers: reading, register, plans, output', () => {
+    const planted = [
+      aSourceFile('apps/office/register/codes/a.ts', "import type { B } from '../../plans/rolls/b.ts'"),
+      aSourceFile('apps/office/a.ts', "import { b } from './reading/tables/b.ts'"),
+      aSourceFile('apps/office/new/a.ts', ''),
+    ]
+    assert.deepEqual(checkOfficeLayers(PRODUCT), [])
+    assert.equal(checkOfficeLayers(planted).length, planted.length)
+  })
+
+  it('lets only the signing frames, and the practice, approve a plan', () => {
+    const approving = PRODUCT.filter(({ text }) => /import \{[^}]*\bapprove\b|as ApprovedPlan</.test(text))
+    assert.deepEqual(
+      approving
+        .map(({ path }) => path)
+        .filter((path) => path.startsWith('apps/'))
+        .sort(),
+      [
+        'apps/cli/confirm.ts',
+        'apps/desk/model/practice/sample.ts',
+        'apps/desk/pages/frame/signing.ts',
+        'apps/desk/pages/meeting/meeting-page.ts',
+        'apps/office/library/officer.ts',
+        'apps/office/signing/plan.ts',
+      ],
+    )
+  })
+
+  it('lets only the register know how spare codes work', () => {
+    const internals = [
+      /\/spare-lines\.ts'/,
+      /import (?:type )?\{[^}]*\b(?:SpareLine|rollParts|numberOn|isUnusedOn|tagOf)\b[^}]*\} from '.*\/register\//,
+      /import \{[^}]*\b(?:isUnusedSpare|issueOf|isMakersRegister)\b/,
+      /\bunusedSpares\b|\b(?:roll|register|codes)\.spares\b/,
+    ]
+    const knowing = (files: readonly SourceFile[]): readonly string[] =>
+      files
+        .filter(({ text }) => internals.some((one) => one.test(text)))
+        .map(({ path }) => path)
+        .filter((path) => /^apps\/(?!office\/register\/)/.test(path))
+    const planted = [
+      "import { spareIn } from '../office/register/codes/spare-lines.ts'",
+      "import { numberOn } from '../office/register/codes/voter-register.ts'",
+      "import { issueOf } from '../../core/ledger/index.ts'",
+      'const people = roll.voters - roll.spares.length',
+    ].map((text) => aSourceFile('apps/desk/a.ts', text))
+    assert.deepEqual(knowing(PRODUCT), [])
+    assert.equal(knowing(planted).length, planted.length)
+  })
+
+  it('keeps the desk in layers: store, model, pages', () => {
+    const planted = [
+      aSourceFile('apps/desk/store/a.ts', "import type { B } from '../model/b.ts'"),
+      aSourceFile('apps/desk/model/a.ts', "import { b } from '../pages/b.ts'"),
+      aSourceFile('apps/desk/pages/a.ts', "import { rm } from 'node:fs/promises'"),
+    ]
+    assert.deepEqual(checkDeskLayers(PRODUCT), [])
+    assert.equal(checkDeskLayers(planted).length, planted.length)
+  })
+
+  it('asks only through `applies` which rules of the protocol apply', () => {
+    const other = /safeguards [=!]== undefined|\?\.(?:draftedAt\b|has(?:Safeguards|LeastSteps|AllQuestions))/
+    const files = PRODUCT.filter(({ code }) => other.test(code)).map(({ path }) => path)
+    assert.deepEqual(files.sort(), [
+      // These files give a record its safeguards, and read times from them.
+      'core/ledger/drafts/draft-quota.ts',
+      'core/ledger/drafts/safeguards.ts',
+      'core/ledger/protocol-version.ts',
+    ])
+  })
+
+  it('keeps clocks, chance, sockets, disks and processes out of the pure folders, and Node out of the client', () => {
+    assert.deepEqual(checkPurity(PRODUCT), [])
+  })
+
+  it('makes lists of SSZ in a way that pages have as well', () => {
+    assert.deepEqual(checkListTypes(PRODUCT), [])
+  })
+
+  it('has an index.ts in every folder that re-exports and does nothing else', () => {
+    // Nothing imports the command line.
+    const folders = SOURCE_FOLDERS.filter((folder) => folder !== 'apps/cli')
+    assert.deepEqual(checkIndexes(PRODUCT, folders), [])
+  })
+
+  it('has no files that import each other in a circle, also among tests and scripts', () => {
+    assert.deepEqual(checkCircles([...PRODUCT, ...sourceFiles(['test', 'scripts'])]), [])
+  })
+
+  it('has no file that nothing imports', () => {
+    assert.deepEqual(checkUnused(PRODUCT, ENTRIES), [])
+  })
+
+  it('declares the packages that it imports, and no others', () => {
+    const { dependencies, devDependencies } = JSON.parse(
+      readFileSync(join(ROOT, 'package.json'), 'utf8'),
+    ) as Readonly<Record<string, Readonly<Record<string, string>>>>
+    const declared = Object.keys({ ...dependencies, ...devDependencies })
+    assert.deepEqual(
+      checkPackages(
+        PRODUCT,
+        declared.filter((name) => !TOOLS.has(name)),
+      ),
+      [],
+    )
+    assert.deepEqual(Object.keys(dependencies ?? {}).sort(), [...EXTERNAL].sort(), 'all others are bundled')
+  })
+})
+
+describe('the check of imports', () => {
+  it('finds every kind of import, and none in comments and texts', () => {
+    const file = aSourceFile(
+      'node/x.ts',
+      [
+        "import { a } from './a.ts'",
+        "import type { B } from './b.ts'",
+        "export { c, d as e } from './c.ts'",
+        "export type * from './d.ts'",
+        "import './e.ts'",
+        "const f = await import('./f.ts')",
+        'import {',
+        '  g,',
+        '} from "./g.ts"',
+        "// import { no } from './no.ts'",
+        "const text = `import { no } from './no.ts'`",
+        "const pattern = /import '.\\/no.ts'/",
+      ].join('\n'),
+    )
+    assert.deepEqual(
+      importsOf(file).map(({ specifier, line }) => [specifier, line]),
+      [
+        ['./a.ts', 1],
+        ['./b.ts', 2],
+        ['./c.ts', 3],
+        ['./d.ts', 4],
+        ['./e.ts', 5],
+        ['./f.ts', 6],
+        ['./g.ts', 7],
+      ],
+    )
+  })
+
+  it('convicts an import against the direction', () => {
+    const found = checkFolders([
+      aSourceFile('core/ledger/a.ts', "import { step } from '../../consensus/index.ts'"),
+      aSourceFile('core/crypto/a.ts', "import type { Ballot } from '../election/index.ts'"),
+      aSourceFile('storage/a.ts', "\nexport * from '../../../network/index.ts'"),
+      aSourceFile('client/a.ts', "const x = await import('../../../node/index.ts')"),
+      aSourceFile('core/base/a.ts', "import { x } from '../../test/support/x.ts'"),
+    ])
+    assert.deepEqual(found, [
+      'core/ledger/a.ts:1: core/ledger may not import consensus',
+      'core/crypto/a.ts:1: core/crypto may not import core/election',
+      'storage/a.ts:2: storage may not import network',
+      'client/a.ts:1: client may not import node',
+      'core/base/a.ts:1: imports test/support/x.ts, outside the product',
+    ])
+  })
+
+  it('convicts an import past an index.ts, and acquits what is allowed', () => {
+    const found = checkFolders([
+      aSourceFile('core/ledger/a.ts', "import { x } from '../election/ballots/tracker.ts'"),
+      aSourceFile(
+        'apps/cli/a.ts',
+        "import { x } from '../../client/voter.ts'\nimport { y } from '../../node/daemon.ts'",
+      ),
+      aSourceFile('core/ledger/b.ts', "import { x } from '../election/index.ts'\nimport { y } from './a.ts'"),
+      aSourceFile('client/b.ts', "import { x } from '../../../network/browser.ts'"),
+      aSourceFile('client/pages.ts', "import { x } from '../../../network/browser.ts'"),
+      aSourceFile('core/ledger/c.ts', "import { x } from '../base/ssz/index.ts'"),
+      aSourceFile('apps/cli/b.ts', "import { x } from '../../node/home/index.ts'"),
+    ])
+    assert.deepEqual(found, [
+      'core/ledger/a.ts:1: imports core/election/ballots/tracker.ts past core/election/index.ts',
+      'apps/cli/a.ts:1: imports client/voter.ts past client/index.ts',
+      'apps/cli/a.ts:2: imports node/daemon.ts past node/index.ts',
+      'client/b.ts:1: imports network/browser.ts past network/index.ts',
+    ])
+  })
+
+  it('convicts circles, also those of types', () => {
+    const files = [
+      aSourceFile('core/base/a.ts', "import { b } from './b.ts'"),
+      aSourceFile('core/base/b.ts', "import { c } from './c.ts'"),
+      aSourceFile('core/base/c.ts', "import { b } from './b.ts'\nimport type { A } from './a.ts'"),
+      aSourceFile('core/base/d.ts', "import type { A } from './a.ts'"),
+    ]
+    assert.deepEqual(checkCircles(files), [
+      'core/base/b.ts -> core/base/c.ts -> core/base/b.ts',
+      'core/base/a.ts -> core/base/b.ts -> core/base/c.ts -> core/base/a.ts',
+    ])
+  })
+
+  it('convicts files that nothing imports', () => {
+    const files = [
+      aSourceFile('core/base/index.ts', "export { a } from './a.ts'"),
+      aSourceFile('core/base/a.ts', ''),
+      aSourceFile('core/base/b.ts', "import { c } from './c.ts'"),
+      aSourceFile('core/base/c.ts', "import { b } from './b.ts'"),
+      aSourceFile('apps/cli/main.ts', "import { start } from '../../node/start.ts'"),
+      aSourceFile('node/start.ts', ''),
+    ]
+    assert.deepEqual(checkUnused(files, ['apps/cli/main.ts']), [
+      'core/base/b.ts: nothing imports it',
+      'core/base/c.ts: nothing imports it',
+    ])
+  })
+
+  it('convicts packages that are missing or idle in package.json', () => {
+    const files = [
+      aSourceFile('core/base/a.ts', "import { x } from '@a/b/c.js'\nimport 'd/auto'\nimport 'node:fs'"),
+    ]
+    assert.deepEqual(checkPackages(files, ['@a/b', 'e']), [
+      'core/base/a.ts:2: d is not among the dependencies',
+      'package.json: nothing imports e',
+    ])
+  })
+})
+
+describe('the check of purity', () => {
+  it('convicts clocks, timers, chance, processes and modules of Node in a pure folder', () => {
+    for (const line of [
+      'const now = Date.now()',
+      'const now = new Date()',
+      'const now = performance.now()',
+      'setTimeout(f, 1)',
+      'const x = Math.random()',
+      'const x = process.env.HOME',
+      'const x = Buffer.from(y)',
+      'const x = globalThis.crypto',
+      'crypto.getRandomValues(x)',
+      "import { readFile } from 'node:fs/promises'",
+      "import { readFile } from 'fs'",
+      // biome-ignore lint/suspicious/noTemplateCurlyInString: source as text
+      'const x = `${Date.now()}`',
+    ]) {
+      assert.equal(checkPurity([aSourceFile('core/ledger/a.ts', line)]).length, 1, line)
+    }
+  })
+
+  it('acquits names that only look alike', () => {
+    const file = aSourceFile(
+      'core/ledger/a.ts',
+      [
+        '// Date.now() is not for us; nor is process',
+        "const text = 'Date'",
+        'const closingDate = block.process',
+        "import { hash } from '../crypto/index.ts'",
+        'function f(options: { readonly process: boolean }): void {}',
+      ].join('\n'),
+    )
+    assert.deepEqual(checkPurity([file]), [])
+  })
+
+  it('lets the client have a clock but nothing of Node, and lets node have everything', () => {
+    const text = "const now = Date.now()\nconst x = process.env\nimport 'node:fs'"
+    assert.deepEqual(checkPurity([aSourceFile('client/a.ts', text)]), [
+      'client/a.ts:3: client may not import node:fs',
+      'client/a.ts:2: process is out of reach here',
+    ])
+    assert.deepEqual(checkPurity([aSourceFile('node/a.ts', text)]), [])
+  })
+})
+
+describe('the check of list types', () => {
+  it('convicts those that come from the library, and acquits types and what else comes from there', () => {
+    const files = [
+      aSourceFile('core/ledger/a.ts', "import { ContainerType, ListBasicType } from '@chainsafe/ssz'"),
+      aSourceFile(
+        'core/ledger/b.ts',
+        "import { ByteVectorType, type ListCompositeType } from '@chainsafe/ssz'",
+      ),
+    ]
+    assert.deepEqual(checkListTypes(files), [
+      'core/ledger/a.ts:1: ListBasicType comes from core/base/ssz/index.ts',
+    ])
+  })
+})
+
+describe('the check of index files', () => {
+  it('convicts a missing index.ts, and logic in one', () => {
+    const files = [
+      aSourceFile('core/base/index.ts', "/** Doc. */\nexport { a } from './a.ts'\nexport const b = 1"),
+      aSourceFile('core/crypto/index.ts', "export { a, type B } from './a.ts'\nexport type * from './b.ts'"),
+      aSourceFile('core/crypto/browser.ts', "import './a.ts'"),
+    ]
+    assert.deepEqual(checkIndexes(files, ['core/base', 'core/crypto', 'core/ledger']), [
+      'core/base/index.ts:3: something else than a re-export',
+      'core/crypto/browser.ts:1: something else than a re-export',
+      'core/ledger/: has no index.ts',
+    ])
+  })
+})

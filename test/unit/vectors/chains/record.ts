@@ -1,0 +1,39 @@
+/**
+ * Records the chains of a new protocol version: `npx tsx test/unit/vectors/chains/record.ts VERSION`. First add a
+ * story for each new rule to `stories.ts`. Never record a released version again, because its chains exist in
+ * real networks.
+ */
+import { strict as assert } from 'node:assert'
+import { encodeBlock, genesisFile, RELEASE, rulesOf } from '../../../../core/ledger/index.ts'
+import { aChain, aGenesis } from '../../../support/ledger/ledger-builders.ts'
+import { ALWAYS_REVIEWING } from '../../../support/ledger/review-builders.ts'
+import { ENDING_STORIES } from './ending-stories.ts'
+import { RECONCILING_STORIES } from './reconciling-stories.ts'
+import { type RecordedChain, saveChains } from './recording.ts'
+import { STORIES } from './stories.ts'
+
+const version = Number(process.argv[2])
+assert.ok(rulesOf(RELEASE, version), 'name a protocol version that this release knows')
+
+const chains: RecordedChain[] = []
+for (const { name, from = 1, until = version, isUpgraded, begins, isReviewed, play } of [
+  ...STORIES,
+  ...ENDING_STORIES,
+  ...RECONCILING_STORIES,
+]) {
+  if (version < from || version > until) continue
+  const protocolVersion = begins ?? (isUpgraded ? version - 1 : version)
+  const genesis = aGenesis({ validators: 4, noticeBlocks: 2, protocolVersion })
+  const chain = aChain(genesis, isReviewed ? ALWAYS_REVIEWING : RELEASE)
+  await play(chain, version)
+  chains.push({
+    name: `version ${version}: ${name}`,
+    genesis: Buffer.from(genesisFile(genesis)).toString(),
+    ...(isReviewed && { maxBlockMixed: 0 }),
+    blocks: chain.blocks.map((block) => ({
+      block: Buffer.from(encodeBlock(block)).toString('base64'),
+      facts: {},
+    })),
+  })
+}
+saveChains(`version-${version}`, chains)

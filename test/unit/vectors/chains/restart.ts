@@ -1,0 +1,43 @@
+/** Loads the state of a replayed chain as a node does when it starts, and then each evicted election. */
+import { strict as assert } from 'node:assert'
+import { compareBytes, equalBytes, unwrap } from '../../../../core/base/index.ts'
+import {
+  changedElections,
+  decodeStartCache,
+  electionRecord,
+  encodeStartCache,
+  evictedUuids,
+  hasEnded,
+  loadLists,
+  loadLiveState,
+  type ReadImage,
+  type StartCacheItem,
+  startCacheOf,
+} from '../../../../core/ledger/index.ts'
+import { keepChanges, type TestChain } from '../../../support/ledger/ledger-builders.ts'
+import type { ReplayedBlock } from './recording.ts'
+
+/** Checks a restart after each block that changes an ended election, on the branch of the last block. */
+export async function assertRestarts(blocks: readonly ReplayedBlock[]): Promise<void> {
+  const branch: ReplayedBlock[] = []
+  for (const one of blocks.toReversed())
+    if (branch[0] === undefined || equalBytes(branch[0].header.parent, one.after.head.id)) branch.unshift(one)
+  const image: TestChain['image'] = new Map()
+  // Each start finds the cache of the previous one, in which the block's elections are outdated.
+  let cache: readonly StartCacheItem[] = []
+  const read: ReadImage = async function* ({ from, to }) {
+    for (const entry of image.values())
+      if (compareBytes(entry[0], from) >= 0 && (to === undefined || compareBytes(entry[0], to) < 0))
+        yield entry
+  }
+  for (const { before, after, changes } of branch) {
+    keepChanges(image, changes)
+    const changed = changedElections(before, after).map(({ uuid }) => uuid)
+    if (!changed.some((uuid) => hasEnded(electionRecord(after, uuid)))) continue
+    const state = unwrap(await loadLiveState(after.genesis, after.networkId, read, after.release, cache))
+    assert.deepEqual(startCacheOf(state), startCacheOf(after))
+    cache = unwrap(decodeStartCache(encodeStartCache(startCacheOf(after))))
+    assert.deepEqual(evictedUuids(state), evictedUuids(after))
+    for (const uuid of evictedUuids(state)) unwrap(await loadLists(state, uuid, read))
+  }
+}

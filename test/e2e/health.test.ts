@@ -111,7 +111,7 @@ async function topInTerminal(home: string): Promise<void> {
   assert.ok(shown.endsWith('\x1b[?1049l'), 'the terminal is as it was')
 }
 
-/** Routes and metrics of 105071f are still served. */
+/** Routes and metrics of release 0.4 are still served. */
 async function assertRoutes(http: string): Promise<void> {
   for (const route of RELEASED.routes) {
     const text = await until(`${route} has the status 200`, async () => {

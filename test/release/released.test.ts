@@ -25,11 +25,11 @@ interface Caller {
   readonly peers: readonly string[]
 }
 
-describe('105071f and this release', () => {
+describe('release 0.4 and this one', () => {
   before(requireBuild)
 
   it("hold an election in one network, from its draft to its result, and serve each other's clients", function () {
-    const released = requireReleased(this, '105071f')
+    const released = requireReleased(this, '0.4')
     return withDirectoryAndClock(async (directory, skipTo) => {
       const offices = await someOffices(join(directory, 'town'), 2, [], { program: released })
       const town = await aStartedTown(offices, [released, MAIN])
@@ -58,7 +58,7 @@ describe('105071f and this release', () => {
   })
 
   it('take over from each other in a home whose election is open, which has its result in the end', function () {
-    const released = requireReleased(this, '105071f')
+    const released = requireReleased(this, '0.4')
     return withDirectoryAndClock(async (directory, skipTo) => {
       const offices = await someOffices(join(directory, 'town'), 1, [], { program: released })
       const before = await aStartedTown(offices, [released])

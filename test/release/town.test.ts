@@ -39,26 +39,25 @@ function play(release: TownRelease, half: 'before' | 'after'): Promise<void> {
   )
 }
 
-describe('the town of 30508cf', () => {
+describe('the town of release 0.5', () => {
   before(requireBuild)
 
   it('comes to the results of its open elections, with its old homes, desks, letters and evidence', () =>
-    play('30508cf', 'after'))
+    play('0.5', 'after'))
 
-  it('can be founded and led to open elections by the same commands and forms', () =>
-    play('30508cf', 'before'))
+  it('can be founded and led to open elections by the same commands and forms', () => play('0.5', 'before'))
 })
 
-describe('the town of 48e3addb', () => {
+describe('the town of release 0.5-late', () => {
   before(requireBuild)
 
   it('goes on with its old homes, desks, registers, spares, secrets of return codes and invitations', () =>
-    play('48e3addb', 'after'))
+    play('0.5-late', 'after'))
 })
 
-describe('the town of ea5e889f9', () => {
+describe('the town of release 0.6', () => {
   before(requireBuild)
 
   it('goes on with its checkpoint, month keys, mappings, scaled roll, files between desks and copies of keys', () =>
-    play('ea5e889f9', 'after'))
+    play('0.6', 'after'))
 })

@@ -37,12 +37,12 @@ interface Releases {
 /** The elections of the test. `early` ends before the upgrade. */
 type Ids = Readonly<Record<'early' | 'ranked' | 'exchanged' | 'exchange', string>>
 
-describe('30508cf and this release', () => {
+describe('release 0.5 and this one', () => {
   let released: string
   before(function () {
     requireBuild()
     requireBeleniosTool(this)
-    released = requireReleased(this, '30508cf')
+    released = requireReleased(this, '0.5')
   })
 
   it('hold an election together, and this release ends a ranking and an exchange that span the upgrade', () =>
@@ -83,12 +83,12 @@ describe('30508cf and this release', () => {
     }))
 })
 
-describe('48e3addb, then ea5e889f9, beside this release', () => {
+describe('0.5-late, then release 0.6, beside this release', () => {
   it('hold elections together, and end those that span the switches to versions 5 and 6', function () {
     requireBuild()
     requireBeleniosTool(this)
-    const released = requireReleased(this, '48e3addb')
-    const next = requireReleased(this, 'ea5e889f9')
+    const released = requireReleased(this, '0.5-late')
+    const next = requireReleased(this, '0.6')
     return inTemporaryDirectory((directory) =>
       withShiftedClock(0, async (setHour) => {
         const both = {

@@ -208,8 +208,8 @@ describe('the check of a home', () => {
       await done('backup --home ./home --out ./next')
     }))
 
-  for (const release of ['105071f', '30508cf', '48e3addb', 'ea5e889f9'] as const)
-    it(`passes a home of ${release}, and its backup`, () =>
+  for (const release of ['0.4', '0.5', '0.5-late', '0.6'] as const)
+    it(`passes a home of release ${release}, and its backup`, () =>
       inTemporaryDirectory(async (directory) => {
         const [home, copy] = [
           join(releasedFiles(directory, release), 'town', 'node-1'),

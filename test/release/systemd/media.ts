@@ -21,7 +21,7 @@ export function makeMedia(directory: string): InstallMedia {
   const media = { debian: join(directory, 'debian'), packages: join(directory, 'packages') }
   if (!existsSync(join(media.debian, 'ready'))) bootstrap(media.debian)
   const old = join(media.packages, 'old')
-  if (!existsSync(old)) pack(buildWhole('ea5e889f9', join(directory, 'release')), old)
+  if (!existsSync(old)) pack(buildWhole('0.6', join(directory, 'release')), old)
   pack(ROOT, join(media.packages, 'new'))
   return media
 }

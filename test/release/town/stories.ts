@@ -16,14 +16,14 @@ export interface ReleaseStory {
   readonly after: readonly StoryPart[]
 }
 
-export type TownRelease = '30508cf' | '48e3addb' | 'ea5e889f9'
+export type TownRelease = '0.5' | '0.5-late' | '0.6'
 
 export const STORIES: Readonly<Record<TownRelease, ReleaseStory>> = {
-  '30508cf': { before: [prepare], hour: 4.5, after: [carryOn] },
-  '48e3addb': {
+  '0.5': { before: [prepare], hour: 4.5, after: [carryOn] },
+  '0.5-late': {
     before: [prepareVersion4, prepareVillage],
     hour: 6,
     after: [carryOnVersion4, carryOnVillage],
   },
-  ea5e889f9: { before: [prepareVersion5], hour: 5, after: [carryOnVersion5] },
+  '0.6': { before: [prepareVersion5], hour: 5, after: [carryOnVersion5] },
 }

@@ -106,7 +106,7 @@ export function anApproval(
 
 const [VERSION_1, VERSION_2] = RELEASE.versions as [VersionRules, VersionRules]
 
-/** A release that knows only the first protocol version, like that of commit 105071f. */
+/** A release that knows only the first protocol version, like release 0.4. */
 export const OLD_RELEASE: Release = { ...RELEASE, versions: [VERSION_1] }
 
 /** A release whose version 2 visibly changes blocks: it refuses evidence, which version 1 always accepts. */

@@ -34,14 +34,14 @@ const listsOf = (name: ReleaseName): ReleasedSurface =>
   ) as ReleasedSurface
 
 export const RELEASES: Readonly<Record<ReleaseName, ReleasedSurface>> = {
-  '105071f': listsOf('105071f'),
-  '30508cf': listsOf('30508cf'),
-  '48e3addb': listsOf('48e3addb'),
-  ea5e889f9: listsOf('ea5e889f9'),
+  '0.4': listsOf('0.4'),
+  '0.5': listsOf('0.5'),
+  '0.5-late': listsOf('0.5-late'),
+  '0.6': listsOf('0.6'),
 }
 
 /** The first release. Every node serves its routes and metrics. */
-export const RELEASED: ReleasedSurface = RELEASES['105071f']
+export const RELEASED: ReleasedSurface = RELEASES['0.4']
 
 /**
  * Metrics and labels that the text of `/metrics` lacks. Series that come only with certain events are not

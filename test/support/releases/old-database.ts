@@ -22,9 +22,9 @@ export async function anOldDatabase(
 
 /**
  * Unpacks a release's sample files, one for each format, and returns the directory.
- * `test/tools/pin/make-105071f.ts` and `make-town.ts` describe the contents.
+ * `test/tools/pin/make-0.4.ts` and `make-town.ts` describe the contents.
  */
-export function releasedFiles(directory: string, release: ReleaseName = '105071f'): string {
+export function releasedFiles(directory: string, release: ReleaseName = '0.4'): string {
   execFileSync('tar', ['-C', directory, '-xzf', join(ROOT, 'test', 'fixtures', `released-${release}.tar.gz`)])
   return directory
 }

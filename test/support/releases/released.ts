@@ -10,7 +10,7 @@ import { MAX_BUILD_MS } from '../basics/max-wait.ts'
 import { skipWithout } from '../programs/needs.ts'
 import { ROOT } from '../source/source-files.ts'
 
-export type ReleaseName = '105071f' | '30508cf' | '48e3addb' | 'ea5e889f9'
+export type ReleaseName = '0.4' | '0.5' | '0.5-late' | '0.6'
 
 interface Recipe {
   readonly commit: string
@@ -34,7 +34,7 @@ const WITH_LOCALES: Omit<Recipe, 'commit'> = {
 }
 
 const RECIPES: Readonly<Record<ReleaseName, Recipe>> = {
-  '105071f': {
+  '0.4': {
     commit: '105071fdeabc4081a32d813dd3af2fccbc6f0be6',
     parts: [
       'base',
@@ -55,7 +55,7 @@ const RECIPES: Readonly<Record<ReleaseName, Recipe>> = {
     install: ['--omit=dev'],
     script: ['scripts/build-program.ts'],
   },
-  '30508cf': {
+  '0.5': {
     commit: '30508cf01e845464402f048199b69da67da7254c',
     parts: ['.', ':!test', ':!bench'],
     install: [],
@@ -65,8 +65,8 @@ const RECIPES: Readonly<Record<ReleaseName, Recipe>> = {
       "await (await import('./scripts/build/program.ts')).buildProgram()",
     ],
   },
-  '48e3addb': { commit: '48e3addb8958bbd7156dc9cb4add63eba662907e', ...WITH_LOCALES },
-  ea5e889f9: { commit: 'ea5e889f95e084c1f39995826c27623f1a515b3a', ...WITH_LOCALES },
+  '0.5-late': { commit: '48e3addb8958bbd7156dc9cb4add63eba662907e', ...WITH_LOCALES },
+  '0.6': { commit: 'ea5e889f95e084c1f39995826c27623f1a515b3a', ...WITH_LOCALES },
 }
 
 /** Returns the directory with the source and the build of a release. */

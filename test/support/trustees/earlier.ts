@@ -1,5 +1,5 @@
 /**
- * The parts of a ceremony as 105071f and 30508cf made them, with secrets that cover only network, uuid and
+ * The parts of a ceremony as releases 0.4 and 0.5 made them, with secrets that cover only network, uuid and
  * attempt.
  */
 import {

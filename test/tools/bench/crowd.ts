@@ -4,9 +4,9 @@
  * (`apps/cli/load/page-session.ts`). The four daemons share this machine with the imitated voters. The election
  * has one yes-or-no question. There is no TLS and no file; `visit.ts` measures those.
  *
- * - `crowd` measures this build, a bare Node.js server that gives the same answers, and the last release.
+ * - `crowd` measures this build, a bare Node.js server that gives the same answers, and release 0.6.
  *   The two builds alternate, because a shared machine's speed changes within a minute.
- * - `crowd-trickle` measures a few voters a second and then lone voters, in this build and the last release.
+ * - `crowd-trickle` measures a few voters a second and then lone voters, in this build and release 0.6.
  * - `crowd-overload` offers `--rate`, and then three times as much.
  */
 import type { CrowdOptions } from '../../../apps/cli/load/crowd.ts'

@@ -14,17 +14,17 @@ interface Measurement {
 
 const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
   visit: {
-    what: 'whole visits with TLS, files and time to read, beside ea5e889f9 and a bare server',
+    what: 'whole visits with TLS, files and time to read, beside release 0.6 and a bare server',
     options: { rate: 150, seconds: 60, reading: 15, idle: 10 },
     load: () => import('./visit.ts'),
   },
   'visit-own': {
-    what: 'the same without ea5e889f9',
+    what: 'the same without release 0.6',
     options: { rate: 150, seconds: 60, reading: 15, idle: 10 },
     load: async () => ({ run: (await import('./visit.ts')).runOwn }),
   },
   'visit-released': {
-    what: 'only ea5e889f9',
+    what: 'only release 0.6',
     options: { rate: 25, seconds: 20, reading: 6, idle: 10 },
     load: async () => ({ run: (await import('./visit.ts')).runReleased }),
   },
@@ -34,12 +34,12 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     load: async () => ({ run: (await import('./visit.ts')).runOpen }),
   },
   crowd: {
-    what: "the page's questions without TLS and files, beside ea5e889f9 and a bare server",
+    what: "the page's questions without TLS and files, beside release 0.6 and a bare server",
     options: { rate: 460, seconds: 60 },
     load: () => import('./crowd.ts'),
   },
   'crowd-trickle': {
-    what: 'the cost of a few voters a second, and the wait of a lone one, beside ea5e889f9',
+    what: 'the cost of a few voters a second, and the wait of a lone one, beside release 0.6',
     options: { rate: 5, seconds: 20 },
     load: async () => ({ run: (await import('./crowd.ts')).runTrickle }),
   },
@@ -79,7 +79,7 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     load: () => import('./catch-up.ts'),
   },
   telephone: {
-    what: "how soon the voters' page is there on a slow telephone, beside ea5e889f9",
+    what: "how soon the voters' page is there on a slow telephone, beside release 0.6",
     load: () => import('./telephone.ts'),
   },
   start: { what: 'how soon short commands are done, beside Node.js alone', load: () => import('./start.ts') },

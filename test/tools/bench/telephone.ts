@@ -2,7 +2,7 @@
  * How soon the voters' page is there on a slow telephone: Chromium with a processor slowed down four times,
  * 1.6 Mbit/s, and 150 ms until an answer begins. A new browser follows the link of a letter to one of four
  * daemons, which run on this machine. A script in the page presses each button as soon as it is there, so the
- * times are those of the page and not of a voter. It alternates between this build and the last release.
+ * times are those of the page and not of a voter. It alternates between this build and release 0.6.
  */
 import { appendFile } from 'node:fs/promises'
 import { join } from 'node:path'

@@ -7,7 +7,7 @@
  *
  * `visit` measures, in this order:
  * 1. this build, and a bare HTTP/2 server that gives the same answers. `visit-own` measures only these.
- * 2. the last release with its own page, at a quarter of the rate, which keeps it busy. So only the
+ * 2. release 0.6 with its own page, at a quarter of the rate, which keeps it busy. So only the
  *    processor times are compared. `visit-released` measures only this.
  *
  * `visit-open` measures the daemons' memory while `--voters` have the page open.

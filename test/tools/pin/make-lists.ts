@@ -1,6 +1,6 @@
 /**
  * Writes the commands, exports and settings of the newest release into its file in this folder:
- * `npx tsx test/tools/pin/make-lists.ts ea5e889f9`. Then empty the lists of `exports.ts`. Routes, metrics and
+ * `npx tsx test/tools/pin/make-lists.ts 0.6`. Then empty the lists of `exports.ts`. Routes, metrics and
  * fields need a running network, and come from `test/tools/pin/make-town.ts`.
  */
 import { strict as assert } from 'node:assert'

@@ -1,6 +1,6 @@
 /**
  * Runs the tests of the newest release that are about lists and sheets, notes each input of its readers, and writes the
- * file of `readings.ts`: `npx tsx test/tools/pin/make-readings.ts ea5e889f9`.
+ * file of `readings.ts`: `npx tsx test/tools/pin/make-readings.ts 0.6`.
  */
 import { execFileSync } from 'node:child_process'
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs'

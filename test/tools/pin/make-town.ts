@@ -1,5 +1,5 @@
 /**
- * Has a release play its story in `test/release/town/`: `npx tsx test/tools/pin/make-town.ts ea5e889f9`. Packs
+ * Has a release play its story in `test/release/town/`: `npx tsx test/tools/pin/make-town.ts 0.6`. Packs
  * all its files halfway into `released-NAME.tar.gz`, and writes the parts of its answers into `test/fixtures/promises`.
  */
 import { execFileSync } from 'node:child_process'
@@ -62,7 +62,7 @@ await inTemporaryDirectory((directory) =>
     try {
       for (const part of before) await part(stage, setHour)
       await stage.stop()
-      if (RELEASE === '30508cf') await keepInBrowser(stage)
+      if (RELEASE === '0.5') await keepInBrowser(stage)
       const without = ['LOG*', 'LOCK', 'owner*'].map((pattern) => `--exclude=${pattern}`)
       const file = join(import.meta.dirname, '../../fixtures', `released-${RELEASE}.tar.gz`)
       execFileSync('tar', ['-C', directory, '-czf', file, ...without, '.'])

@@ -33,7 +33,7 @@ function commandNamed(program: Command, name: string): Command | undefined {
 }
 
 for (const [name, released] of Object.entries(RELEASES))
-  describe(`what ${name} offered`, () => offers(released))
+  describe(`what release ${name} offered`, () => offers(released))
 
 function offers(released: ReleasedSurface): void {
   const program = createProgram('1', () => assert.fail('no command runs'))
@@ -65,7 +65,7 @@ function offers(released: ReleasedSurface): void {
 
   for (const entry of Object.keys(released.exports) as readonly LibraryEntry[])
     it(`is there: the exports of psephos/${entry}`, async () => {
-      const today = await import(`../${LIBRARY_ENTRIES[entry]}`)
+      const today = await import(sourceOf(entry))
       const names = released.exports[entry]!
       assert.ok(names.length > 0)
       assert.deepEqual(
@@ -94,9 +94,9 @@ describe('the entries of the package', () => {
     })
 })
 
-describe('what people wrote for 30508cf, or its pages kept', () => {
+describe('what people wrote for release 0.5, or its pages kept', () => {
   const fileOf = (name: string): string =>
-    join(import.meta.dirname, '../../fixtures/promises', `30508cf-${name}.yaml`)
+    join(import.meta.dirname, '../../fixtures/promises', `0.5-${name}.yaml`)
 
   it('is read: every setting of a node, of its pages and of an enrolment server', async () => {
     assert.deepEqual(checkSettings(readFileSync(fileOf('node'))).faults, [])
@@ -105,7 +105,7 @@ describe('what people wrote for 30508cf, or its pages kept', () => {
 
   it("is read: a voter's key and receipt in a browser", () =>
     inTemporaryDirectory(async (directory) => {
-      releasedFiles(directory, '30508cf')
+      releasedFiles(directory, '0.5')
       const read = (name: string): string => readFileSync(join(directory, name), 'utf8')
       const items = JSON.parse(read('local-storage.json'))
       const storage = { getItem: (name: string) => items[name] ?? null } as Storage
@@ -116,9 +116,9 @@ describe('what people wrote for 30508cf, or its pages kept', () => {
     }))
 })
 
-describe('what people wrote for 48e3addb', () => {
+describe('what people wrote for release 0.5-late', () => {
   const fileOf = (name: string): string =>
-    join(import.meta.dirname, '../../fixtures/promises', `48e3addb-${name}.yaml`)
+    join(import.meta.dirname, '../../fixtures/promises', `0.5-late-${name}.yaml`)
 
   it('is read: the new settings of the pages and of an enrolment server', async () => {
     assert.deepEqual(checkSettings(readFileSync(fileOf('node'))).faults, [])
@@ -131,10 +131,10 @@ describe('what people wrote for 48e3addb', () => {
   })
 })
 
-describe('what people wrote for ea5e889f9', () => {
+describe('what people wrote for release 0.6', () => {
   it('is read: the new settings of an enrolment server', async () => {
     const { provider } = await readSettings(
-      join(import.meta.dirname, '../../fixtures/promises', 'ea5e889f9-enrolment.yaml'),
+      join(import.meta.dirname, '../../fixtures/promises', '0.6-enrolment.yaml'),
     )
     assert.equal(provider.assignsNames, true)
   })

@@ -1,5 +1,5 @@
 /**
- * The declarations that ea5e889f9 wrote (`test/release/town/declared.ts`) must verify for ever. If a test
+ * The declarations that release 0.6 wrote (`test/release/town/declared.ts`) must verify for ever. If a test
  * here fails, undo the change or give it a new layout.
  */
 import { strict as assert } from 'node:assert'
@@ -20,12 +20,12 @@ import { releasedFiles } from '../../support/releases/old-database.ts'
 const LANGUAGES = ['ar', 'de', 'en', 'es', 'fr', 'ja', 'ru'] as const
 const SHAPES = 'simple poll papers meeting lot paper rankings budgets lists weights'.split(' ')
 
-describe('the declarations of ea5e889f9', () => {
+describe('the declarations of release 0.6', () => {
   const files = new Map<string, string>()
   let trust: TrustRoot
   before(() =>
     inTemporaryDirectory(async (directory) => {
-      const folder = join(releasedFiles(directory, 'ea5e889f9'), 'declarations')
+      const folder = join(releasedFiles(directory, '0.6'), 'declarations')
       for (const name of readdirSync(folder)) files.set(name, readFileSync(join(folder, name), 'utf8'))
       trust = await trustOf({ genesis: join(directory, 'town', 'genesis.json') })
     }),

@@ -19,8 +19,9 @@ import type { MadeNetwork } from '../made-network.ts'
 import { progress } from '../report.ts'
 import { deviceOf, TLS_FILES } from './devices.ts'
 
-/** The last release, and the newest protocol version that it knows. */
-export const RELEASE = 'ea5e889f9'
+/** The release that the benchmarks compare with, and the newest protocol version that it knows. */
+const COMPARED = '0.6'
+export const RELEASE: string = `release ${COMPARED}`
 const RELEASED_VERSION = 5
 /** How long voters may wait after the last one has come: as long as the page does. */
 const SETTLE_S = 600
@@ -63,17 +64,17 @@ export async function withServedPages<T>(
   return withDaemons(network, withElection, program)
 }
 
-/** Returns the command of this build or of the last release, and the newest protocol version that it knows. */
+/** Returns the command of this build or of release 0.6, and the newest protocol version that it knows. */
 export function programOf(build: 'own' | 'released'): {
   readonly program: readonly string[]
   readonly protocolVersion: number
 } {
   return build === 'own'
     ? { program: PSEPHOS, protocolVersion: NEWEST_VERSION }
-    : { program: [process.execPath, wholeRelease(RELEASE)], protocolVersion: RELEASED_VERSION }
+    : { program: [process.execPath, wholeRelease(COMPARED)], protocolVersion: RELEASED_VERSION }
 }
 
-/** Runs `use` with four new daemons of this build or of the last release, and with this many ballots. */
+/** Runs `use` with four new daemons of this build or of release 0.6, and with this many ballots. */
 export function onNewDaemons<T>(
   ballots: number,
   { build, hasTls = false }: { readonly build: 'own' | 'released'; readonly hasTls?: boolean },

@@ -37,14 +37,14 @@ function assertUnchanged(readings: readonly RecordedReading[]): void {
   assert.deepEqual(changed, [])
 }
 
-describe('the lists and sheets in the tests of ea5e889f9', () => {
-  it('are read or refused as in that release', () => assertUnchanged(loadReadings('ea5e889f9')))
+describe('the lists and sheets in the tests of release 0.6', () => {
+  it('are read or refused as in that release', () => assertUnchanged(loadReadings('0.6')))
 })
 
-describe('the lists and sheets in the tests of 48e3addb', () => {
+describe('the lists and sheets in the tests of release 0.5-late', () => {
   let readings: readonly RecordedReading[] = []
   before(() => {
-    readings = loadReadings('48e3addb')
+    readings = loadReadings('0.5-late')
   })
 
   const lists = (): readonly RecordedReading[] => readings.filter(({ reader }) => reader === 'readVoterList')

@@ -100,7 +100,7 @@ describe('the schema of node.yaml', () => {
   const errorsIn = editor('node.schema.json')
 
   it('accepts the files that releases wrote', () => {
-    for (const name of ['30508cf-node', '48e3addb-node', '48e3addb-testnet'])
+    for (const name of ['0.5-node', '0.5-late-node', '0.5-late-testnet'])
       assert.equal(errorsIn(read(`test/fixtures/promises/${name}.yaml`)), undefined)
   })
 

@@ -1,7 +1,7 @@
 /**
- * Writes `released-105071f.tar.gz`: something in every format that the released version stores, made by its
+ * Writes `released-0.4.tar.gz`: something in every format that the released version stores, made by its
  * own program in a network of two validators whose election is open. The second one has stopped, so that the
- * first has a journal of a height under way. `npx tsx test/tools/pin/make-105071f.ts` makes it anew;
+ * first has a journal of a height under way. `npx tsx test/tools/pin/make-0.4.ts` makes it anew;
  * `test/unit/released-formats.test.ts` opens it with the present code.
  */
 import { strict as assert } from 'node:assert'
@@ -12,8 +12,8 @@ import { inTemporaryDirectory } from '../../support/basics/temporary-directory.t
 import { psephosJson, startNode, until } from '../../support/processes/processes.ts'
 import { releasedProgram } from '../../support/releases/released.ts'
 
-const file = join(import.meta.dirname, '../../fixtures', 'released-105071f.tar.gz')
-const program = releasedProgram('105071f')
+const file = join(import.meta.dirname, '../../fixtures', 'released-0.4.tar.gz')
+const program = releasedProgram('0.4')
 assert.ok(program !== undefined, 'the released version is built from the history of a whole checkout')
 
 /** A journal is larger with a block in it that waits for the other validator. */

@@ -250,8 +250,8 @@ describe('the check of imports', () => {
     const found = checkFolders([
       aSourceFile('core/ledger/a.ts', "import { step } from '../../consensus/index.ts'"),
       aSourceFile('core/crypto/a.ts', "import type { Ballot } from '../election/index.ts'"),
-      aSourceFile('storage/a.ts', "\nexport * from '../../../network/index.ts'"),
-      aSourceFile('client/a.ts', "const x = await import('../../../node/index.ts')"),
+      aSourceFile('storage/a.ts', "\nexport * from '../network/index.ts'"),
+      aSourceFile('client/a.ts', "const x = await import('../node/index.ts')"),
       aSourceFile('core/base/a.ts', "import { x } from '../../test/support/x.ts'"),
     ])
     assert.deepEqual(found, [
@@ -271,8 +271,8 @@ describe('the check of imports', () => {
         "import { x } from '../../client/voter.ts'\nimport { y } from '../../node/daemon.ts'",
       ),
       aSourceFile('core/ledger/b.ts', "import { x } from '../election/index.ts'\nimport { y } from './a.ts'"),
-      aSourceFile('client/b.ts', "import { x } from '../../../network/browser.ts'"),
-      aSourceFile('client/pages.ts', "import { x } from '../../../network/browser.ts'"),
+      aSourceFile('client/b.ts', "import { x } from '../network/browser.ts'"),
+      aSourceFile('client/pages.ts', "import { x } from '../network/browser.ts'"),
       aSourceFile('core/ledger/c.ts', "import { x } from '../base/ssz/index.ts'"),
       aSourceFile('apps/cli/b.ts', "import { x } from '../../node/home/index.ts'"),
     ])

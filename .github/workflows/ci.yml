@@ -1,0 +1,33 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  schedule:
+    - cron: '17 2 * * 0'
+
+permissions:
+  contents: read
+
+jobs:
+  suite:
+    name: ${{ matrix.suite }}
+    runs-on: ubuntu-24.04
+    container:
+      # The oldest supported Node.js. `.ci/run` installs the others.
+      image: node:20-bookworm
+      # The tests of the Debian package boot systemd.
+      options: ${{ matrix.suite == 'release' && '--init --privileged' || '--init' }}
+    strategy:
+      fail-fast: false
+      matrix:
+        suite: [check, unit, e2e, integration, simulation, browser, interop, release, newest-node]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          # Earlier releases are built from the history.
+          fetch-depth: 0
+      - uses: mamba-org/setup-micromamba@v2
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: .ci/run ${{ github.event_name == 'schedule' && '--deep' || '' }} ${{ matrix.suite }}

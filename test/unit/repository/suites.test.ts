@@ -1,0 +1,46 @@
+/** The layout of `test/` against the commands, the steps of CI and the README that name its folders. */
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { join, posix } from 'node:path'
+import manifest from '../../../package.json' with { type: 'json' }
+import { importsOf } from '../../support/source/architecture-rules.ts'
+import { filesBelow, ROOT, sourceFiles } from '../../support/source/source-files.ts'
+
+const read = (path: string): string => readFileSync(join(ROOT, path), 'utf8')
+const folderOf = (path: string): string => path.split('/')[1] ?? ''
+const matchesIn = (text: string, pattern: RegExp): string[] => [...(text.match(pattern) ?? [])].sort()
+
+const TEST_FILES = filesBelow('test').filter((path) => path.endsWith('.test.ts'))
+const SUITES = [...new Set(TEST_FILES.map(folderOf))].sort()
+
+describe('each folder with tests', () => {
+  it('has the command of its name, which runs all its files', () => {
+    const commands = Object.entries(manifest.scripts).filter(([name]) => name.startsWith('test:'))
+    assert.deepEqual(commands.map(([name]) => name.slice('test:'.length)).sort(), SUITES)
+    for (const [name, command] of commands)
+      assert.ok(command.endsWith(` "${name.replace(':', '/')}/**/*.test.ts"`), name)
+  })
+
+  it('has a row in the README', () => {
+    assert.deepEqual(matchesIn(read('test/README.md'), /(?<=^\| `)\w+(?=\/` \| `npm )/gm), SUITES)
+  })
+
+  it('is a step of CI, also on GitHub', () => {
+    const steps = [...SUITES, 'check', 'newest-node'].sort()
+    assert.deepEqual(matchesIn(read('.ci/run'), /(?<=^all_suites=\([^)\n]*)[\w-]+/gm), steps)
+    assert.deepEqual(matchesIn(read('.github/workflows/ci.yml'), /(?<=suite: \[[^\]\n]*)[\w-]+/g), steps)
+  })
+
+  it('is imported by no other suite, and support/ imports no tool either', () => {
+    const wrong = sourceFiles(['test']).flatMap((file) => {
+      const own = folderOf(file.path)
+      if (own === 'tools') return []
+      const forbidden = own === 'support' ? [...SUITES, 'tools'] : SUITES.filter((suite) => suite !== own)
+      return importsOf(file)
+        .map(({ specifier }) => posix.join(posix.dirname(file.path), specifier))
+        .filter((target) => target.startsWith('test/') && forbidden.includes(folderOf(target)))
+        .map((target) => `${file.path} imports ${target}`)
+    })
+    assert.deepEqual(wrong, [])
+  })
+})

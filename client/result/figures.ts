@@ -53,6 +53,11 @@ export interface ElectionFigures {
   readonly isAccepted?: true
   /** Set for a result of protocol version 6 or later, to which `former-rule.ts` does not apply. */
   readonly isReconciled?: true
+  /**
+   * Repeats a fault of the releases up to 0.7, whose quorum of people counts strikes instead of paper ballots.
+   * Set it only to verify a declaration that they printed.
+   */
+  readonly hasQuorumByStrikes?: true
 }
 
 /** Whether a result can still change. `remark` is the registrars' own text, and may be empty. */
@@ -107,6 +112,15 @@ export function hasPaperBallots({ paper }: WithPaper): boolean {
 export function lacksPaperTotals(figures: WithPaper): boolean {
   const { isExpected = false, totals } = figures.paper ?? {}
   return (isExpected || hasPaperBallots(figures)) && totals === undefined
+}
+
+/**
+ * Whether the turnout counts the paper ballots, and not the struck-off voters. A quorum of people is measured
+ * against the turnout, and must count the same ballots as the votes do.
+ */
+export function isTurnoutByBallots({ rules, paper, hasQuorumByStrikes }: ElectionFigures): boolean {
+  const isCounted = paper?.totals !== undefined && !paper.isUnfinished
+  return isCounted && rules?.quorum?.counts === 'people' && !hasQuorumByStrikes
 }
 
 /** Says what a poll's sum lacks of one electorate; undefined if it has all its votes. */

@@ -7,7 +7,13 @@
 import type { Question } from '../../core/election/index.ts'
 import type { ListsQuestion, NumbersQuestion } from '../../core/election/internal.ts'
 import type { DecryptedNumbers } from '../counting/count-numbers.ts'
-import { type ElectionFigures, lacksPaperDetails, lacksPaperTotals, statedEligible } from './figures.ts'
+import {
+  type ElectionFigures,
+  isTurnoutByBallots,
+  lacksPaperDetails,
+  lacksPaperTotals,
+  statedEligible,
+} from './figures.ts'
 import { amountsOf, type ResultRow, type VoteAmounts, voteRows } from './rows.ts'
 
 /** The result of an election, or the summed result of a poll's electorates. */
@@ -70,8 +76,15 @@ export interface ResultTurnout {
   readonly mayHaveSpares?: true
   /** The base of the turnout: the voters on the roll, or the greater number that the rules state. */
   readonly eligible?: number
-  /** Voters who voted, also by a sealed ballot. A struck-off voter counts only as having voted on paper. */
+  /**
+   * Voters who voted, also by a sealed ballot. Those on paper are the struck-off voters, or the paper ballots
+   * if {@link isTurnoutByBallots}.
+   */
   readonly voters: VoteAmounts
+  /** Voters who are struck off because they voted on paper. */
+  readonly struck: bigint
+  /** Whether `voters` counts the paper ballots. */
+  readonly isByBallots: boolean
   /** Ballots, including replaced ones, but not the electronic ballots of voters who are struck off. */
   readonly ballots: VoteAmounts
   /** All electronic ballots that were cast. */
@@ -147,10 +160,14 @@ export function turnoutOf(figures: ElectionFigures): ResultTurnout {
   const sealed = parts.reduce((sum, one) => sum + one.sealed, 0)
   const sealedWeight = parts.reduce((sum, one) => sum + one.sealedWeight, 0n)
   const hasWeights = roll?.isWeighted === true && votedWeight !== undefined
+  const isByBallots = isTurnoutByBallots(figures)
+  const onPaper = isByBallots ? totals?.ballots : struck
   return {
     ...(roll && { roll: roll.voters, eligible: Math.max(roll.voters, stated) }),
     ...(mayHaveSpares && { mayHaveSpares }),
-    voters: amountsOf(voted + sealed, struck > 0 || totals !== undefined ? struck : undefined),
+    voters: amountsOf(voted + sealed, struck > 0 || totals !== undefined ? onPaper : undefined),
+    struck: BigInt(struck),
+    isByBallots,
     ballots: amountsOf(ballots - leftOut, totals?.ballots),
     cast: ballots,
     replaced: ballots - leftOut - voted - sealed,

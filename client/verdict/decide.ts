@@ -76,7 +76,7 @@ export function decide(figures: ElectionFigures, source: 'network' | 'archive' =
   const gap = gapOf(figures, result, quorum)
   const obstacle = result.isTallied ? obstacleOf(gap, quorum) : NO_VERDICT
   const isAccepted = bounds?.uncertainty.isAccepted
-  const isQuorumUncertain = gap === undefined && quorum && bounds && canChangeQuorum(quorum, bounds)
+  const isQuorumUncertain = gap === undefined && quorum && bounds && canChangeQuorum(quorum, bounds, figures)
   const questions = result.questions.map((question, i): DecidedQuestion => {
     const setting: Setting = {
       index: i,
@@ -102,7 +102,8 @@ export function decide(figures: ElectionFigures, source: 'network' | 'archive' =
     isPaperUnfinished: paper?.isUnfinished === true,
     isPaperRestated: paper?.isRestated === true,
     undecidedStrikes: paper?.undecided ?? 0,
-    offRoll: BigInt(paper?.offRoll ?? 0),
+    // A turnout by ballots can have fewer voters on paper than were struck off.
+    offRoll: BigInt(Math.min(paper?.offRoll ?? 0, Number(result.turnout.voters.paper ?? 0n))),
     isWeightUnderstated: gap === undefined && (isWeightUnderstated(figures) || hasUncountedVoters(figures)),
   }
 }
@@ -154,7 +155,9 @@ function gapOf(
   if (former !== undefined || figures.rules === undefined) return former
   if (lacksPaperDetails(figures)) return 'paper'
   if (figures.roll === undefined || result.base === undefined) return 'unverified'
-  return quorum !== undefined && isQuorumUncertain(quorum, figures) ? 'paper-turnout' : undefined
+  return quorum !== undefined && isQuorumUncertain(quorum, figures, result.turnout)
+    ? 'paper-turnout'
+    : undefined
 }
 
 function obstacleOf(gap: VerdictGap | undefined, quorum: QuorumFigures | undefined): NoDecision | undefined {

@@ -82,7 +82,7 @@ export function overviewRows(
 }
 
 function turnoutText(decision: DecidedElection, { verdict: t, format }: VerdictLocale): string | undefined {
-  const { eligible, voters, ballots } = decision.turnout
+  const { eligible, voters, ballots, struck, isByBallots } = decision.turnout
   if (!eligible) return undefined
   const { share, offRoll } = turnoutShare(decision, format)
   const turnout = t.overview.turnout({
@@ -90,8 +90,9 @@ function turnoutText(decision: DecidedElection, { verdict: t, format }: VerdictL
     voted: format.number(voters.sum - offRoll),
     all: format.number(eligible),
   })
+  if (isByBallots) return turnout
   // A paper ballot without a strike may be a voter's second ballot, so it stands beside the share.
-  const surplus = decision.uncertain?.surplus ?? (ballots.paper ?? 0n) - (voters.paper ?? 0n)
+  const surplus = decision.uncertain?.surplus ?? (ballots.paper ?? 0n) - struck
   return surplus > 0 ? t.overview.unmatched({ turnout, number: format.number(surplus) }) : turnout
 }
 

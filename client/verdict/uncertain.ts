@@ -82,14 +82,16 @@ function paperWeights(figures: ElectionFigures): Weights {
   return difference > 0n ? { tooMany: difference, tooFew: 0n } : { tooMany: 0n, tooFew: -difference }
 }
 
-/** Whether the uncertain ballots can decide the quorum. People count by their strikes, weights by ballots. */
+/** Whether the uncertain ballots can decide the quorum. */
 export function canChangeQuorum(
   { counts, needed, reached }: QuorumFigures,
   bounds: UncertaintyBounds,
+  { hasQuorumByStrikes }: ElectionFigures,
 ): boolean {
   const { surplus, missing } = bounds.uncertainty
+  const [extra, lacking] = hasQuorumByStrikes ? [missing, surplus] : [surplus, missing]
   const { mixUps, tooMany, tooFew, sealedWeight } = bounds
   const [fewer, more] =
-    counts === 'people' ? [missing + mixUps, surplus + mixUps] : [tooMany, tooFew - sealedWeight]
+    counts === 'people' ? [extra + mixUps, lacking + mixUps] : [tooMany, tooFew - sealedWeight]
   return reached - BigInt(fewer) < needed && reached + BigInt(more) >= needed
 }

@@ -212,7 +212,7 @@ export function paperWarnings(decision: DecidedElection, locale: VerdictLocale):
   const { turnout, isPaperUnfinished, isPaperRestated, undecidedStrikes } = decision
   const { verdict: t, format } = locale
   const ballots = turnout.ballots.paper
-  const voters = turnout.voters.paper ?? 0n
+  const voters = turnout.struck
   const others = isPaperRestated ? [t.paperRestated] : []
   if (undecidedStrikes > 0) others.push(t.undecidedStrikes({ voters: format.number(undecidedStrikes) }))
   if (decision.uncertain !== undefined) return [...others, ...uncertainLines(decision, locale)]

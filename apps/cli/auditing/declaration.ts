@@ -1,6 +1,12 @@
 /** Implements `psephos verify DECLARATION.html`. */
 
-import { decide } from '../../../client/verdict/index.ts'
+import {
+  type DecidedElection,
+  decide,
+  decisionJson,
+  ENGLISH_VERDICTS,
+  resultView,
+} from '../../../client/verdict/index.ts'
 import { isoTime, shell } from '../../../core/base/index.ts'
 import { hasResult } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
@@ -9,7 +15,7 @@ import { oneLine } from '../../office/format/text.ts'
 import { DECLARATION_BYTES_MAX } from '../../office/limits.ts'
 import { type ConnectionOptions, trustOf } from '../../office/network/connection.ts'
 import { verifyDeclaration } from '../../office/output/report/declaration.ts'
-import { declaredFigures } from '../../office/output/report/declaration-layout.ts'
+import { type DeclaredResult, declaredFigures } from '../../office/output/report/declaration-layout.ts'
 import { checkArchives } from '../../office/output/report/declared-archives.ts'
 import { soundDecision } from '../../office/output/text/records-text.ts'
 import { resultText } from '../../office/output/text/result-text.ts'
@@ -37,23 +43,70 @@ export async function runVerifyDeclaration(
     const blocks = result.parts.map(({ record, block: { height, time, blockId, signers } }) => {
       return { election: record.draft.uuid, height, time: isoTime(time), id: blockId, signers }
     })
-    return { id: result.id, name: result.name, ...soundDecision(figures), blocks }
+    const printedDecision =
+      difference === undefined && result.misprint ? decisionJson(result.misprint) : undefined
+    return { id: result.id, name: result.name, ...soundDecision(figures), printedDecision, blocks }
   })
+  const corrections = difference === undefined ? results.flatMap(describeMisprint) : []
+  const isVerdictCorrected = corrections.some(({ hasOtherVerdict }) => hasOtherVerdict)
   context.say(
     `A quorum of the validators of "${oneLine(trust.genesis.network)}" certified the above as declared.`,
   )
   if (difference === undefined)
     context.say(
-      `Every word and figure in ${file} follows from that. No network was needed.`,
+      ...(corrections.length === 0
+        ? [`Every word and figure in ${file} follows from that. No network was needed.`]
+        : [
+            `${file} is genuine, but its ${isVerdictCorrected ? 'verdict' : 'turnout'} is wrong. Rely on the ` +
+              'result above. Releases up to 0.7 counted struck-off voters for a quorum, instead of paper ballots.',
+            ...corrections.flatMap(({ lines }) => lines),
+            `To print the corrected declaration: ${shell`psephos records ${id} --declaration NEW.html --home DIR`}`,
+          ]),
       ...archives.map(
         ({ archive }) => `${archive} belongs to it. To recount it: ${shell`psephos audit ${archive}`}`,
       ),
       ...(archives.length === 0 ? ['No archive was checked; name one with --archive.'] : []),
     )
-  context.end({ ok: difference === undefined, declaration: file, id, results: views, archives })
+  context.end({
+    ok: difference === undefined,
+    declaration: file,
+    id,
+    isVerdictCorrected,
+    results: views,
+    archives,
+  })
   if (difference === undefined) return
   throw new OfficeError(
     'declaration-differs',
     `${file} differs from its proof: ${difference}. Rely only on the result above`,
   )
+}
+
+interface Correction {
+  readonly hasOtherVerdict: boolean
+  readonly lines: readonly string[]
+}
+
+/** Compares the decision that a page prints with the right one. Returns nothing if the page is right. */
+function describeMisprint(result: DeclaredResult): readonly Correction[] {
+  const { name, misprint } = result
+  if (misprint === undefined) return []
+  const decision = decide(declaredFigures(result))
+  const [printed, corrected] = [headlinesOf(misprint), headlinesOf(decision)]
+  const verdicts = decision.questions.flatMap(({ question }, i) =>
+    printed[i] === corrected[i]
+      ? []
+      : [`  ${oneLine(question.question)}`, `    Printed: ${printed[i]}`, `    Corrected: ${corrected[i]}`],
+  )
+
+  const hasOtherVerdict = verdicts.length > 0
+  const turnout =
+    `${oneLine(name)}: the page counts ${misprint.turnout.voters.sum} voters. By the ballots, there are ` +
+    `${decision.turnout.voters.sum}. The verdict ${hasOtherVerdict ? 'changes:' : 'stays the same.'}`
+  return [{ hasOtherVerdict, lines: [turnout, ...verdicts] }]
+}
+
+function headlinesOf(decision: DecidedElection): readonly string[] {
+  const { questions } = resultView(decision, ENGLISH_VERDICTS)
+  return questions.map(({ headline }) => oneLine(headline.join(' ')) || 'Only the votes, without a verdict.')
 }

@@ -4,7 +4,14 @@ import * as z from 'zod'
 import { type ElectionFigures, shownFigures } from '../../../client/index.ts'
 import { isoTime, toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
-import { agreedTotals, closingOf, type ElectionRecord, statusOf } from '../../../core/ledger/index.ts'
+import {
+  agreedTotals,
+  closingOf,
+  companionOf,
+  type ElectionRecord,
+  statusOf,
+  votersOnPaper,
+} from '../../../core/ledger/index.ts'
 import { deletePrivate } from '../../office/register/codes/forget.ts'
 import { CONTEST_MS } from '../limits.ts'
 import { ElectionFolder } from './election.ts'
@@ -58,10 +65,20 @@ export function stateOf(record: ElectionRecord): string {
   const agreed = agreedTotals(record)
   const phase = statusOf(record) === 'declared' ? 'declared' : record.phase
   if (agreed === undefined) return phase
-  const state = `${phase} ${agreed.ballots}:${agreed.counts.join('|')}`
+  const rule = mayBeMiscounted(record, agreed.ballots) ? ' by ballots' : ''
+  const state = `${phase}${rule} ${agreed.ballots}:${agreed.counts.join('|')}`
   if (agreed.details === undefined) return state
   const { weight, invalid, numbers } = agreed.details
   return `${state} ${weight}:${invalid}:${toHex(sha256(JSON.stringify(numbers)))}`
+}
+
+/**
+ * Whether the stored reports of release 0.7 may be wrong, because its quorum of people counted strikes. The
+ * declaration of an electorate is that of its whole poll.
+ */
+function mayBeMiscounted(record: ElectionRecord, paperBallots: number): boolean {
+  if (companionOf(record).rules?.quorum?.counts !== 'people') return false
+  return paperBallots !== votersOnPaper(record) || record.ending?.electorates !== undefined
 }
 
 /** Whether the last recount and its report are up to date. */

@@ -9,9 +9,19 @@ import { MOTION } from './ending-scenes.ts'
 const provisions = { paper: true, release: true, leastBallots: 2 } as const
 type YesAndNo = readonly [number, number]
 
-/** Counts a motion of seven voters. The first ones vote online, and the last `struck` are struck off. */
-export function aCountedMotion(chain: TestChain, online: YesAndNo, paper: YesAndNo, struck: number): string {
-  const draft = aDraftWith({ rules: { questions: [MOTION] }, provisions }, soon(chain))
+/**
+ * Counts a motion of seven voters. The first ones vote online, and the last `struck` are struck off. `needs`
+ * is a quorum of people.
+ */
+export function aCountedMotion(
+  chain: TestChain,
+  online: YesAndNo,
+  paper: YesAndNo,
+  struck: number,
+  needs?: number,
+): string {
+  const quorum = needs === undefined ? {} : { quorum: { counts: 'people', needs } as const }
+  const draft = aDraftWith({ rules: { questions: [MOTION], ...quorum }, provisions }, soon(chain))
   const { uuid } = draft
   voted(chain, [draft], ...online)
   if (struck > 0) strikeOff(chain, uuid, ...Array.from({ length: struck }, (_, i) => 6 - i))

@@ -1,12 +1,15 @@
 /** Defines a layout of a declaration, and the proved results that it draws. */
+import { isDeepStrictEqual } from 'node:util'
 import {
   addFigures,
   type CertifiedGenesis,
   type ElectionFigures,
+  isTurnoutByBallots,
   type ProvedElection,
   recordFigures,
   type TrustRoot,
 } from '../../../../client/index.ts'
+import { type DecidedElection, decide, decisionJson } from '../../../../client/verdict/index.ts'
 
 export interface DeclarationLayout {
   hasLanguage(tag: string): boolean
@@ -29,6 +32,8 @@ export interface DeclaredResult {
   readonly absent?: readonly string[]
   /** The election, or all electorates of the poll. Some of those may be void. */
   readonly parts: readonly (ProvedElection & { readonly electorate?: string })[]
+  /** The wrong decision that the file's layout prints ({@link decisionByStrikes}). Missing if it is right. */
+  readonly misprint?: DecidedElection | undefined
 }
 
 export interface DeclaringNetwork {
@@ -40,4 +45,20 @@ export interface DeclaringNetwork {
 export function declaredFigures({ parts }: DeclaredResult): ElectionFigures {
   const all = parts.map(({ record }) => recordFigures(record))
   return parts[0]!.electorate === undefined ? all[0]! : addFigures(all)!
+}
+
+/** Returns the decision that a result's page shows. */
+export function printedDecision(result: DeclaredResult): DecidedElection {
+  return result.misprint ?? decide(declaredFigures(result))
+}
+
+/**
+ * Returns the decision of layouts 1 and 2, whose quorum of people counts strikes instead of paper ballots.
+ * Undefined if that changes no verdict and no figure.
+ */
+export function decisionByStrikes(result: DeclaredResult): DecidedElection | undefined {
+  const figures = declaredFigures(result)
+  if (!isTurnoutByBallots(figures)) return undefined
+  const former = decide({ ...figures, hasQuorumByStrikes: true })
+  return isDeepStrictEqual(decisionJson(former), decisionJson(decide(figures))) ? undefined : former
 }

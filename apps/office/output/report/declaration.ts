@@ -6,6 +6,8 @@
  * the whole file. So it notices a changed word, a changed figure, and a style that hides either.
  *
  * The comment's `version` is the number of the layout. A released layout never changes, and stays for ever.
+ * Layout 3 draws like layout 2, but its quorum of people counts paper ballots. The earlier layouts count
+ * strikes, so a result gets one of them only if that makes no difference, and a verifier reports a `misprint`.
  */
 
 import {
@@ -51,12 +53,14 @@ import { requireSameQuestions } from '../../reading/chain/other-questions.ts'
 import { statusText } from '../../reading/chain/request-status.ts'
 import { wholePoll, wholeSeries } from '../../reading/chain/series.ts'
 import { describeDifference } from './declaration-difference.ts'
-import type { DeclarationLayout, DeclaredResult } from './declaration-layout.ts'
+import { type DeclarationLayout, type DeclaredResult, decisionByStrikes } from './declaration-layout.ts'
 import { LAYOUT_1 } from './layout-1/page.ts'
 import { LAYOUT_2 } from './layout-2/page.ts'
 
 /** The layouts in the order of their numbers, from 1. */
-const LAYOUTS: readonly DeclarationLayout[] = [LAYOUT_1, LAYOUT_2]
+const LAYOUTS: readonly DeclarationLayout[] = [LAYOUT_1, LAYOUT_2, LAYOUT_2]
+/** The number of the first layout whose quorum of people counts paper ballots. */
+const QUORUM_BY_BALLOTS = 3
 
 const FILE = objectShape({
   psephos: literalShape('declaration'),
@@ -93,7 +97,9 @@ export async function declarationPage(
   const proof = await client.declarationProof(needed.map(({ draft }) => draft.uuid))
   const own = companionOf(first).timeZone
   const timeZone = own !== undefined && canShowTimesIn(own) ? own : machineTimeZone()
-  const version = oldestLayoutFor(needed)
+  const proved = orFail(verifyDeclarationProof(proof, trust))
+  const needsBallots = resultsOf(id, proved.elections, trust).some(decisionByStrikes)
+  const version = needsBallots ? QUORUM_BY_BALLOTS : oldestLayoutFor(needed)
   const shown = LAYOUTS[version - 1]!.hasLanguage(language) ? language : 'en'
   const stated = { version, network: trust.networkId, id, language: shown, timeZone, proof }
   return fileOf({ psephos: 'declaration', ...stated }, trust).text
@@ -170,7 +176,9 @@ function fileOf(
   const { elections, genesis } = orFail(verifyDeclarationProof(proof, trust))
   if (version < oldestLayoutFor(elections.map(({ record }) => record)))
     throw malformed('layout 1 would hide the uncertain ballots of an election of protocol version 6')
-  const results = resultsOf(id, elections, trust)
+  const results = resultsOf(id, elections, trust).map((result) =>
+    version < QUORUM_BY_BALLOTS ? { ...result, misprint: decisionByStrikes(result) } : result,
+  )
   if (results.length === 0) throw new OfficeError('bad-proof', `the file proves no declared result of ${id}`)
   const pages = layout.draw(results, { trust, genesis }, language, timeZone)
   return { text: `${pages}<!--${FILE.write(stated)}${CLOSING}\n`, results }

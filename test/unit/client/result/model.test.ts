@@ -67,6 +67,8 @@ describe('the model of a result', () => {
       ballots: { electronic: 9n, paper: 4n, sum: 13n },
       cast: 10,
       replaced: 2,
+      struck: 3n,
+      isByBallots: false,
     })
   })
 

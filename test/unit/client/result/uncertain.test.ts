@@ -1,7 +1,7 @@
 /** Uncertain ballots with weights, a quorum, or several electorates. */
 import { strict as assert } from 'node:assert'
 import { addFigures, type ElectionFigures, turnoutOf } from '../../../../client/index.ts'
-import { decide } from '../../../../client/verdict/index.ts'
+import { decide, ENGLISH_VERDICTS, overviewRows } from '../../../../client/verdict/index.ts'
 import type { UncertainBallots } from '../../../../core/ledger/index.ts'
 import { MOTION } from '../../../support/client/ending-scenes.ts'
 
@@ -52,6 +52,24 @@ describe('uncertain ballots', () => {
         [0, 1, 2, 3].map((more) => outcomeOf(ward(90n, doubt, fewest + more))),
         ['carried', 'uncertain', 'uncertain', 'no-quorum'],
       )
+  })
+
+  it('leave a quorum of people to the counted ballots if they are accepted', () => {
+    const accepted = (needs: number, ...doubts: readonly Partial<UncertainBallots>[]): string =>
+      outcomeOf(...doubts.map((doubt) => ({ ...ward(90n, doubt, needs), isAccepted: true }) as const))
+    for (const doubt of [{ surplus: 2 }, { missing: 2 }])
+      assert.deepEqual([accepted(9, doubt), accepted(10, doubt)], ['carried', 'no-quorum'])
+    assert.deepEqual(
+      [18, 19].map((needs) => accepted(needs, { surplus: 3 }, { missing: 1 })),
+      ['carried', 'no-quorum'],
+    )
+  })
+
+  it('are in the turnout that a quorum of people counts, and otherwise stand beside it', () => {
+    const turnoutText = (quorum?: number): string | undefined =>
+      overviewRows({ decision: decide(ward(90n, { surplus: 2 }, quorum)) }, ENGLISH_VERDICTS)[0]!.turnout
+    assert.match(turnoutText(5)!, /9 of 20[^,]*$/)
+    assert.match(turnoutText()!, /7 of 20.*, plus unmatched paper ballots: 2$/)
   })
 
   it('count towards a quorum if they are sealed, because their voters took part', () => {

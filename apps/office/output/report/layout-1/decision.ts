@@ -125,7 +125,7 @@ function paperDoubts(
   { verdict: t, format }: Layout1Locale,
 ): readonly string[] {
   const ballots = turnout.ballots.paper
-  const voters = turnout.voters.paper ?? 0n
+  const voters = turnout.struck
   const others = isPaperRestated ? [t.paperRestated] : []
   if (undecidedStrikes > 0) others.push(t.undecidedStrikes({ voters: format.number(undecidedStrikes) }))
   if (ballots === undefined || ballots === voters || isPaperUnfinished) return others

@@ -14,7 +14,7 @@ import {
   type TrustRoot,
 } from '../../../../../client/index.ts'
 import { answerNames } from '../../../../../client/rules/index.ts'
-import { type DecidedElection, type DecidedQuestion, decide } from '../../../../../client/verdict/index.ts'
+import type { DecidedElection, DecidedQuestion } from '../../../../../client/verdict/index.ts'
 import { toBase64, toHex } from '../../../../../core/base/index.ts'
 import { sha256 } from '../../../../../core/crypto/index.ts'
 import {
@@ -29,6 +29,7 @@ import {
   type DeclaredResult,
   type DeclaringNetwork,
   declaredFigures,
+  printedDecision,
 } from '../declaration-layout.ts'
 import { drawQuestion, finalityLines, questionSentences, turnoutLines } from './decision.ts'
 import type { Layout1Language } from './format.ts'
@@ -87,7 +88,7 @@ ${sheets}</main>
 export function sheetHtml(
   result: DeclaredResult,
   { trust, genesis }: DeclaringNetwork,
-  { sentencesOf, figuresOf, signatures, decision = decide(declaredFigures(result)) }: SheetParts,
+  { sentencesOf, figuresOf, signatures, decision = printedDecision(result) }: SheetParts,
   locale: Layout1Locale,
 ): Layout1Html {
   const { page: t, time } = locale

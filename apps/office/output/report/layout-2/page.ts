@@ -4,14 +4,13 @@
  *
  * What this folder draws must never change, either. So it does not use the table that other screens share.
  */
-import { decide } from '../../../../../client/verdict/index.ts'
 import { toHex } from '../../../../../core/base/index.ts'
 import { registrarsOf } from '../../../../../core/ledger/index.ts'
 import {
   type DeclarationLayout,
   type DeclaredResult,
   type DeclaringNetwork,
-  declaredFigures,
+  printedDecision,
 } from '../declaration-layout.ts'
 import type { Layout1Language } from '../layout-1/format.ts'
 import { hasLanguage, type Layout1Locale, layoutLocale } from '../layout-1/locale.ts'
@@ -44,7 +43,7 @@ export const LAYOUT_2: DeclarationLayout = {
   hasLanguage,
   draw: (results, network, language, timeZone) => {
     const locale = layoutLocale(language as Layout1Language, timeZone)
-    const decided = results.map((result) => ({ ...result, decision: decide(declaredFigures(result)) }))
+    const decided = results.map((result) => ({ ...result, decision: printedDecision(result) }))
     const sheets = decided.map(({ decision, ...result }) => {
       const signatures = signaturesHtml([result], network, locale)
       return sheetHtml(result, network, { sentencesOf, figuresOf, signatures, decision }, locale)

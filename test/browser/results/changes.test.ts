@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import type { Browser, Page } from 'playwright-core'
 import { companionOf, memberUuid } from '../../../core/ledger/index.ts'
 import { requireChromium, startChromium } from '../../support/browser/chromium.ts'
-import { assertEveryLanguage } from '../../support/browser/screen.ts'
+import { assertLanguages } from '../../support/browser/screen.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'
 import {
   aClosedMayor,
@@ -90,7 +90,7 @@ describe("the observers' page when plans change", () => {
         assert.match(held, /Voters on the list\s+3.*Replacement.*decided so”\s+Signed by [^\n]+ and /s)
         assert.doesNotMatch(held, /Voting is open/)
         assert.equal(await page.locator('main .button').count(), 0)
-        await assertEveryLanguage(page, 'held')
+        await assertLanguages(page, 'held')
         change(chain, uuid, { kind: 'move', from: atSecond(20), to: atSecond(200) })
         await follow(page, 'All elections')
         await follow(page, 'Pool')
@@ -133,7 +133,7 @@ describe("the observers' page when plans change", () => {
       await again('Result declared')
       const declared = await sees(page, 'The lot decides for', 'It is final', 'One <b>voter</b> was missed')
       assert.match(declared, /Decisions of the registrars.*Release of the count.*Declaration of the result/s)
-      await assertEveryLanguage(page, 'declared')
+      await assertLanguages(page, 'declared')
     })
   })
 
@@ -148,13 +148,13 @@ describe("the observers' page when plans change", () => {
         return (await page.locator('.call').allInnerTexts()).join().replace(/[\u2068\u2069]/g, '')
       }
       assert.match(await firstScreen(), /Haddad Tie.*Cole Tie.*Frost Leading.*carried\. Provisional/)
-      await assertEveryLanguage(page, 'latest')
+      await assertLanguages(page, 'latest')
       declareTown(chain, town)
       await page.goto(new URL(`#${town.uuids[1]}`, page.url()).href)
       await page.getByRole('heading', { level: 1, name: 'Eastmere' }).waitFor()
       assert.match(await firstScreen(), /Voss Elected,Ada Birch Elected,Eva Frost Elected/)
       assert.equal(await page.locator('.decision:visible').count(), 0)
-      await assertEveryLanguage(page, 'night')
+      await assertLanguages(page, 'night')
     })
   })
 
@@ -177,7 +177,7 @@ describe("the observers' page when plans change", () => {
       await sees(page, 'The vote at a glance')
       const titles = await page.locator('.overview .title').allInnerTexts()
       assert.deepEqual(titles.join().match(/\w+/g), ['Mayor', 'Corrected', 'South', 'Referendum'])
-      await assertEveryLanguage(page, 'papers')
+      await assertLanguages(page, 'papers')
       await follow(page, 'This vote was corrected')
       assert.doesNotMatch(
         await sees(page, 'The registrars cancelled', 'paper 2 of 4'),

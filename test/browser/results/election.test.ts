@@ -11,7 +11,7 @@ import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
 import { startChromium } from '../../support/browser/chromium.ts'
 import { aContext, type SkipPagesTo, skippingPages } from '../../support/browser/clock.ts'
-import { assertEveryLanguage, assertTree } from '../../support/browser/screen.ts'
+import { assertLanguages, assertTree } from '../../support/browser/screen.ts'
 import { aTownWithPages, type PagesTown } from '../../support/browser/town.ts'
 import { psephosJson } from '../../support/processes/processes.ts'
 import {
@@ -72,7 +72,7 @@ describe('the observers’ pages of an election', () => {
     await page.locator('.waiting').first().waitFor({ state: 'detached' })
     await assertTree(page, tree)
     await unfoldAll(page)
-    await assertEveryLanguage(page, tree)
+    await assertLanguages(page, tree)
     return page.locator('main').innerText()
   }
 

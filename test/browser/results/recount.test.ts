@@ -11,7 +11,7 @@ import { concat } from '../../../core/base/index.ts'
 import { createHintMaker, openAudit } from '../../../core/election/audit/index.ts'
 import { encodeProofsFile } from '../../../core/election/index.ts'
 import { startChromium } from '../../support/browser/chromium.ts'
-import { assertEveryLanguage } from '../../support/browser/screen.ts'
+import { assertLanguages } from '../../support/browser/screen.ts'
 import { pack, rehashed, unpack } from '../../support/election/archive-files.ts'
 import { aQuestion } from '../../support/election/builders.ts'
 import { aCountedArchive } from '../../support/election/counted-election.ts'
@@ -73,7 +73,7 @@ describe('the recount of a file in a page', () => {
     await page.locator('#file').setInputFiles(other === undefined ? path : [beside, path])
     await use(page)
     assert.deepEqual(complaints, [])
-    await assertEveryLanguage(page, 'the recount')
+    await assertLanguages(page, 'the recount')
     await page.close()
   }
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import type { Browser, Page } from 'playwright-core'
 import { requireChromium, startChromium } from '../../support/browser/chromium.ts'
-import { assertEveryLanguage } from '../../support/browser/screen.ts'
+import { assertLanguages } from '../../support/browser/screen.ts'
 import { archiveOf, type PeerView, viewOf } from '../../support/client/certified-peers.ts'
 import { aWebPeer, type WebPeer } from '../../support/client/web-peers.ts'
 import {
@@ -84,7 +84,7 @@ describe('verdicts on the observers’ page', () => {
     )
     for (const picture of ['.votes', '.rounds'])
       assert.ok((await page.locator(`${picture} .filled`).first().boundingBox())!.width > 100, picture)
-    await assertEveryLanguage(page, 'verdicts')
+    await assertLanguages(page, 'verdicts')
   })
 
   it('follow from a recount, which also saves the companion', async () => {

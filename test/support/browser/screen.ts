@@ -10,9 +10,9 @@ import { setTimeout } from 'node:timers/promises'
 import type axe from 'axe-core'
 import type { CDPSession, Page } from 'playwright-core'
 import { LANGUAGES } from '../../../apps/locales/index.ts'
+import { byDepth } from '../basics/depth.ts'
 import { MAX_WAIT_MS } from '../basics/max-wait.ts'
-import { htmlErrors } from '../desk/html.ts'
-import { kindsIn } from '../desk/saved-pages.ts'
+import { htmlErrors, tagsOf } from '../desk/html.ts'
 
 const TREES = join(import.meta.dirname, '../../browser/trees')
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
@@ -75,12 +75,12 @@ export async function assertScreen(page: Page, heading: string, tree: string): P
   await assertVotersScreen(page, tree)
 }
 
-/** Checks a voter's screen in every language, and that at most one notice precedes its button. */
+/** Checks a voter's screen in several languages, and that at most one notice precedes its button. */
 export async function assertVotersScreen(page: Page, state: string): Promise<void> {
   const parts = page.locator('main :is([data-rank], .actions):visible')
   const above = await parts.evaluateAll((all) => all.findIndex((one) => one.matches('.actions')))
   assert.ok(above <= 1, `${state} has ${above} notices above its button`)
-  await assertEveryLanguage(page, state)
+  await assertLanguages(page, state)
 }
 
 /**
@@ -107,25 +107,31 @@ async function treeOf(page: Page): Promise<string> {
   return `${tree}\n`
 }
 
-/**
- * Shows the current state in each language and then in the first one again. All of them must fit into the
- * window. Each language has the same elements, so axe checks the first language fully, and the texts of one
- * other, which differs from state to state. With `PSEPHOS_EVERY_LANGUAGE=1` it checks all fully. The focus
- * stays where it is.
- */
-export async function assertEveryLanguage(page: Page, state: string): Promise<void> {
-  const own = await page.locator('#language').inputValue()
+/** Returns the other languages for a state: one that differs from state to state, or all in a deep run. */
+function otherLanguages(own: string, state: string): readonly string[] {
   const others = Object.keys(LANGUAGES).filter((other) => other !== own)
-  const second = others[Buffer.from(state).reduce((sum, byte) => sum + byte, 0) % others.length]
-  for (const language of [...others, own]) {
+  const sum = Buffer.from(state).reduce((sum, byte) => sum + byte, 0)
+  return byDepth([others[sum % others.length]!], others)
+}
+
+/** Loads the languages in which a state will be checked, for a test that goes offline before that. */
+export async function loadLanguages(page: Page, state: string): Promise<void> {
+  const own = await page.locator('#language').inputValue()
+  for (const language of [...otherLanguages(own, state), own])
+    await page.evaluate(overflowIn, [language, MAX_WAIT_MS] as const)
+}
+
+/**
+ * Shows the current state in other languages and then in the first one again. All of them must fit into the
+ * window. Each language has the same elements, so axe checks the first language fully, and only the texts of
+ * the others. The focus stays where it is.
+ */
+export async function assertLanguages(page: Page, state: string): Promise<void> {
+  const own = await page.locator('#language').inputValue()
+  for (const language of [...otherLanguages(own, state), own]) {
     const width = await page.evaluate(overflowIn, [language, MAX_WAIT_MS] as const)
-    const isFull = language === own || process.env.PSEPHOS_EVERY_LANGUAGE === '1'
-    if (isFull || language === second)
-      assert.deepEqual(
-        await axeViolations(page, isFull ? 'all' : 'texts'),
-        [],
-        `${state} in ${language}: faults that axe finds`,
-      )
+    const faults = await axeViolations(page, language === own ? 'all' : 'texts')
+    assert.deepEqual(faults, [], `${state} in ${language}: faults that axe finds`)
     assert.ok(width <= 0, `${state} in ${language} is ${width} px wider than the window`)
   }
   await page.evaluate(() => {
@@ -154,6 +160,25 @@ async function overflowIn([language, limitMs]: readonly [string, number]): Promi
 export async function atHeading(page: Page, heading: string): Promise<void> {
   await page.getByRole('heading', { level: 1, name: heading }).waitFor()
 }
+
+/** Returns the kinds of tags in a page, each with its parent. Ignores texts, ids and the number of rows. */
+export function kindsIn(html: string): readonly string[] {
+  const kinds = new Set<string>()
+  const around: string[] = []
+  for (const tag of tagsOf(html)) {
+    const [, end, name = ''] = /^<(\/?)([a-z]\w*)/.exec(tag) ?? []
+    if (end === '/') around.length = Math.max(0, around.lastIndexOf(name))
+    else if (name !== '') {
+      const parts = tag.match(/ (?:class|type|role|open|hidden|aria-invalid)(?:="[^"]*")?/g) ?? []
+      kinds.add(`${around.at(-1)} ${name}${parts.join('')}`)
+      if (!EMPTY_TAGS.includes(name)) around.push(name)
+    }
+  }
+  return [...kinds].sort()
+}
+
+/** Tags without an end. */
+const EMPTY_TAGS: readonly string[] = ['br', 'hr', 'img', 'input', 'link', 'meta']
 
 /** Pages without a finding: their server, the rules, their language, and their kinds of tags. */
 const accessible = new Set<string>()

@@ -25,7 +25,6 @@ import {
 import { FolderWatch, type WatchedDesk } from './folder-watch.ts'
 import { htmlErrors } from './html.ts'
 import { ruleViolations } from './page-rules.ts'
-import { savePage } from './saved-pages.ts'
 import { signingForm } from './signing-form.ts'
 
 /** The passphrase of all keys of a test's desk. */
@@ -93,11 +92,7 @@ export async function aBrowser(url: string, watched?: WatchedDesk, unlocks = tru
   const opened = await requestPage(url)
   const cookie = /^[^;]+/.exec(opened.headers['set-cookie']?.[0] ?? '')?.[0] ?? ''
   const place = /url=\/([\w-]+)\//.exec(opened.text)?.[1] ?? ''
-  const follow = async (
-    reply: Omit<DeskReply, 'page'>,
-    page: string,
-    translated?: (language: string) => Promise<string | undefined>,
-  ): Promise<DeskReply> => {
+  const follow = async (reply: Omit<DeskReply, 'page'>, page: string): Promise<DeskReply> => {
     const { location } = reply.headers
     if (location !== undefined) return open(location.slice(place.length + 2))
     if (
@@ -105,10 +100,7 @@ export async function aBrowser(url: string, watched?: WatchedDesk, unlocks = tru
       !/^(?:letters|declaration)-file/.test(page)
     ) {
       assert.deepEqual(await htmlErrors(reply.text), [], page)
-      if (!DOCUMENTS.test(page)) {
-        assert.deepEqual(ruleViolations(page, reply.text), [], page)
-        await savePage(page, reply.text, translated)
-      }
+      if (!DOCUMENTS.test(page)) assert.deepEqual(ruleViolations(page, reply.text), [], page)
     }
     if (!unlocks || reply.status !== 200 || !reply.text.includes('action="unlock"')) return { ...reply, page }
     const hidden = (name: string): string =>
@@ -117,12 +109,8 @@ export async function aBrowser(url: string, watched?: WatchedDesk, unlocks = tru
     return next.page === 'unlock' ? { ...next, page } : next
   }
   const open = async (page: string): Promise<DeskReply> => {
-    const get = (headers = {}): ReturnType<typeof requestPage> =>
-      requestPage(`${origin}/${place}/${page}`, { cookie, ...headers })
-    const reply = await follow(await watch.get(page, get), page, async (language) => {
-      const { status, text } = await get({ 'accept-language': language })
-      return status === 200 ? text : undefined
-    })
+    const get = (): ReturnType<typeof requestPage> => requestPage(`${origin}/${place}/${page}`, { cookie })
+    const reply = await follow(await watch.get(page, get), page)
     if (reply.status !== 202) return reply
     await wait(LOOK_MS)
     return open(page)

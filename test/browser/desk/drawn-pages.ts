@@ -1,0 +1,188 @@
+/** Draws the pages of the desk on chains in memory, in all phases of an election. */
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { PAGES } from '../../../apps/desk/pages/index.ts'
+import { TEMPLATES } from '../../../apps/desk/store/draft.ts'
+import { LANGUAGES } from '../../../apps/locales/index.ts'
+import { byDepth } from '../../support/basics/depth.ts'
+import { kindsIn } from '../../support/browser/screen.ts'
+import {
+  countPapers,
+  generated,
+  openPapers,
+  succeeded,
+  voteOn,
+  WARD_LIST,
+  withPapers,
+} from '../../support/desk/ballot-papers.ts'
+import { atADesk, type DeskBrowser, PASSPHRASE as passphrase, requestPage } from '../../support/desk/desk.ts'
+import { aDraftAtTheDesk, FORM_STEPS, formFields } from '../../support/desk/desk-drafts.ts'
+import { anEditor } from '../../support/desk/draft-editor.ts'
+import { withEnrolmentClerk } from '../../support/desk/enrolment-clerk.ts'
+import { examplesPage } from '../../support/desk/examples-page.ts'
+import { bringList } from '../../support/desk/registrar.ts'
+import { LIST, withSpares } from '../../support/desk/spares.ts'
+import { agreeOn, declaring } from '../../support/ledger/endings.ts'
+import { aDecryption, closeElection, extend } from '../../support/ledger/ledger-builders.ts'
+import { inAMeeting } from '../../support/office/meeting.ts'
+
+export interface DrawnPage {
+  readonly path: string
+  readonly html: string
+  /** Its path, and its kinds of tags. */
+  readonly kinds: readonly string[]
+  /** The HTML by language, if the page is long and can be opened again. */
+  readonly translations: Readonly<Record<string, string>>
+}
+
+/** German has the longest words, and Arabic runs from right to left. */
+const OTHER_LANGUAGES = byDepth(
+  ['de', 'ar'],
+  Object.keys(LANGUAGES).filter((language) => language !== 'en'),
+)
+
+/** Pages with fewer characters are drawn only in English. */
+const TRANSLATED_FROM = 8000
+
+/** Leaves out the voters' page, and documents to print. */
+const PATHS = PAGES.map(({ path }) => path).filter(
+  (path) => !/^(?:vote|kept|trial-letter|letters-file|declaration-file)\b/.test(path),
+)
+
+/** Paths that only redirect or send a file, or whose state no scene here reaches. */
+const NOT_DRAWN =
+  'publish-files copy correction recover return-key letter-text calls strike paper-file language lock invitation reply-file card key-file'
+
+/** Keeps each page that has a new path or a new kind of tag. */
+class Album {
+  readonly pages: DrawnPage[] = []
+  readonly #seen = new Set<string>()
+
+  async add(address: string, html: string, translate?: (language: string) => Promise<string>): Promise<void> {
+    if (!html.includes('<main id="main"')) return
+    const path = address.split('?')[0]!
+    const kinds = [path, ...kindsIn(html)]
+    if (kinds.every((kind) => this.#seen.has(kind))) return
+    for (const kind of kinds) this.#seen.add(kind)
+
+    const translations: Record<string, string> = {}
+    if (translate !== undefined && html.length >= TRANSLATED_FROM)
+      for (const language of OTHER_LANGUAGES) translations[language] = await translate(language)
+    this.pages.push({ path, html, kinds, translations })
+  }
+
+  async open({ host, place, cookie }: DeskBrowser, address: string): Promise<void> {
+    const draw = async (language: string): Promise<string> => {
+      const headers = { cookie, 'accept-language': language }
+      return (await requestPage(`http://${host}/${place}/${address}`, headers)).text
+    }
+    await this.add(address, await draw('en'), draw)
+  }
+
+  /** Opens every page of an election, with unlocked keys. */
+  async openAll(browser: DeskBrowser, election: string): Promise<void> {
+    await browser.open(`unlock?next=${encodeURIComponent(`election?election=${election}`)}`)
+    const query = `election=${election}&what=codes&mailing=notice&act=cancel&office=registrar`
+    for (const path of PATHS) await this.open(browser, `${path}?${query}`)
+  }
+
+  /** Sends a form, and keeps the page that follows. */
+  async post(browser: DeskBrowser, path: string, fields: Parameters<DeskBrowser['post']>[1]): Promise<void> {
+    const { page, text } = await browser.post(path, fields)
+    await this.add(page, text)
+  }
+}
+
+function drawDrafts(album: Album): Promise<void> {
+  return atADesk(async (scene) => {
+    const { browser } = scene
+    await album.open(browser, 'unlock?next=keys')
+    await album.openAll(browser, await aDraftAtTheDesk(browser))
+    for (const template of TEMPLATES) {
+      const { election } = await anEditor(scene, template)
+      for (const step of FORM_STEPS) await album.open(browser, `draft?election=${election}&step=${step}`)
+      await album.open(browser, `publish?election=${election}`)
+    }
+
+    // Mistakes in forms.
+    await album.post(browser, 'new-meeting', formFields((await browser.open('new-meeting')).text))
+    for (const path of ['key', 'invitation', 'restore', 'unlock'])
+      await album.post(browser, path, { office: 'registrar' })
+  })
+}
+
+function drawOneElection(album: Album): Promise<void> {
+  return withSpares(
+    async (scene) => {
+      const { uuid: election, browser, save, chain } = scene
+      await album.openAll(browser, election)
+      await album.post(browser, 'voters', { election, pasted: 'A;B\nAda;1\nBen;2\nCy;3' })
+      await bringList(browser, election, LIST)
+      await album.openAll(browser, election)
+      await browser.send('codes', { election, passphrase })
+      await save('register.csv', (await browser.open(`roll?election=${election}&register=1`)).bytes)
+      const roll = await save('roll.json', (await browser.open(`roll?election=${election}`)).bytes)
+      succeeded(await scene.cosign(roll))
+
+      scene.open()
+      const voting = await scene.restart()
+      await album.openAll(voting, election)
+      for (const path of ['voting', 'paper'])
+        await album.post(voting, path, { election, does: 'find', name: 'a' })
+      await album.post(voting, 'mail-server', { election })
+
+      closeElection(chain, election)
+      for (const { name } of scene.record().draft.trustees)
+        extend(chain, [aDecryption(chain, election, name)])
+      await album.openAll(await scene.restart(), election)
+
+      agreeOn(chain, election, declaring())
+      await album.openAll(await scene.restart(), election)
+    },
+    { closesAt: new Date(Date.now() + 400_000).toISOString() },
+  )
+}
+
+function drawBallotPapers(album: Album): Promise<void> {
+  return withPapers(async (scene) => {
+    const letters = await generated(scene)
+    const file = `${letters}/registers.zip`
+    const list = ['--voters', await scene.save('wards.csv', WARD_LIST)]
+    succeeded(await scene.as('registrar 1', 'roll', 'publish', scene.id, file, ...list))
+    succeeded(await scene.as('registrar 2', 'roll', 'sign', scene.id, file, ...list))
+    openPapers(scene)
+    await voteOn(scene, letters, 0, 0)
+    await album.openAll(await scene.restart(), scene.id)
+
+    countPapers(scene)
+    await album.openAll(await scene.restart(), scene.id)
+  })
+}
+
+function drawMeeting(album: Album): Promise<void> {
+  return atADesk(
+    ({ browser, chain }) =>
+      inAMeeting(chain, async ({ roster: election, motions }) => {
+        await album.openAll(browser, election)
+        await album.post(browser, 'meeting', { election, does: 'unlock', passphrase })
+        await album.post(browser, 'meeting', { election, does: 'bring', motions: readFileSync(motions) })
+        await album.open(browser, `motion?election=${election}`)
+      }),
+    { registrar: 'registrar 2' },
+  )
+}
+
+/** Returns every page of the desk, in each state that adds a kind of tag. Fails if a page is missing. */
+export async function drawPages(): Promise<readonly DrawnPage[]> {
+  const album = new Album()
+  const examples = (language: string): Promise<string> => examplesPage(language, 'An example')
+  await album.add('components', await examples('en'), examples)
+  for (const draw of [drawDrafts, drawOneElection, drawBallotPapers, drawMeeting]) await draw(album)
+  await withEnrolmentClerk({ access: 'hidden' }, ({ browser, place }) =>
+    album.openAll(browser, place.election),
+  )
+
+  const missing = PATHS.filter((path) => !album.pages.some((page) => page.path === path))
+  assert.deepEqual(missing, NOT_DRAWN.split(' '), 'no scene draws these pages')
+  return album.pages
+}

@@ -9,17 +9,17 @@
  * The file's name does not begin with a dot, because sandboxed browsers (snap packages) cannot read hidden
  * files.
  */
-import { randomUUID } from 'node:crypto'
-import { readFile, rename, unlink, writeFile } from 'node:fs/promises'
+import { readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { setTimeout as wait } from 'node:timers/promises'
 import type { Texts } from '../locales/compiled/desk.ts'
+import { changeFile } from '../office/files/change-file.ts'
 import { unwritable } from '../office/files/read-write.ts'
 import { html } from '../office/format/html.ts'
 import { languageOf } from './languages.ts'
-import { LOCK_WRITING_MS, OTHER_DESK_WAIT_MS } from './limits.ts'
+import { OTHER_DESK_WAIT_MS } from './limits.ts'
 
 const ADDRESS = /http:\/\/127\.0\.0\.1:\d{1,5}\/\?key=([\w-]+)/
+const PROCESS_ID = /<meta name="pid" content="([1-9]\d{0,9})">/
 
 /** Returns the path of the lock file in a desk's folder. */
 export function lockFileOf(folder: string): string {
@@ -28,75 +28,68 @@ export function lockFileOf(folder: string): string {
 
 /**
  * Locks the folder for the desk at `url`, and returns `url`. If another desk holds the lock, returns that
- * desk's URL instead.
+ * desk's URL instead. `waitMs` is how long to wait for its answer.
  */
-export async function takeLock(folder: string, url: string, texts: Texts): Promise<string> {
+export async function takeLock(
+  folder: string,
+  url: string,
+  texts: Texts,
+  waitMs: number = OTHER_DESK_WAIT_MS,
+): Promise<string> {
   const lockFile = lockFileOf(folder)
-  for (;;) {
-    try {
-      await writeFile(lockFile, pageTo(url, texts), { flag: 'wx', mode: 0o600 })
-      return url
-    } catch (error) {
-      if (!hasCode(error, 'EEXIST')) unwritable(lockFile)(error)
-    }
-    const other = await addressAt(lockFile)
-    if (other !== undefined && (await isOpen(other))) return other
-    // The lock is stale: the desk that wrote the file was killed.
-    await releaseLock(folder, other)
-  }
+  let holder = url
+  await changeFile(lockFile, async () => {
+    holder = (await findRunningDesk(await readPage(lockFile), waitMs)) ?? url
+    return holder === url ? pageTo(url, texts) : undefined
+  })
+  return holder
 }
 
 /** Removes the lock file if it belongs to the desk at `url`. */
-export async function releaseLock(folder: string, url: string | undefined): Promise<void> {
+export async function releaseLock(folder: string, url: string): Promise<void> {
   const lockFile = lockFileOf(folder)
-  const aside = `${lockFile}.${randomUUID()}`
-  try {
-    // Rename the lock file before reading it. Otherwise another desk could write a new lock file after we
-    // read the old one, and we would delete the new one.
-    await rename(lockFile, aside)
-    if ((await addressIn(aside)) === url) await unlink(aside)
-    else await rename(aside, lockFile)
-  } catch (error) {
-    // Another desk may already have removed the lock file.
-    if (!hasCode(error, 'ENOENT')) unwritable(lockFile)(error)
-  }
-}
-
-function hasCode(error: unknown, code: string): boolean {
-  return error instanceof Error && 'code' in error && error.code === code
+  await changeFile(lockFile, async () => {
+    if (ADDRESS.exec(await readPage(lockFile))?.[0] === url) await rm(lockFile).catch(unwritable(lockFile))
+    return undefined
+  })
 }
 
 function pageTo(url: string, texts: Texts): string {
   return html`<!DOCTYPE html>
 <html${languageOf(texts)}><head><meta charset="utf-8"><meta name="referrer" content="no-referrer">
+<meta name="pid" content="${String(process.pid)}">
 <meta http-equiv="refresh" content="0; url=${url}"><title>${texts.desk}</title></head>
 <body><p><a href="${url}">${texts.continue}</a></p></body></html>
 `.text
 }
 
-async function addressIn(path: string): Promise<string | undefined> {
-  return ADDRESS.exec(await readFile(path, 'utf8').catch(() => ''))?.[0]
+function readPage(path: string): Promise<string> {
+  return readFile(path, 'utf8').catch(() => '')
 }
 
 /**
- * Reads the desk's URL from a lock file. If the file contains no URL, waits and tries once more, because the
- * file might be only half written.
+ * Returns the URL of the desk that wrote a lock file; undefined if that desk was killed. Another program might
+ * have taken over the port, so the response must set a cookie with the URL's secret. If the port is open but
+ * silent, the desk counts as busy or suspended while its process exists.
  */
-async function addressAt(path: string): Promise<string | undefined> {
-  const address = await addressIn(path)
-  if (address !== undefined) return address
-  await wait(LOCK_WRITING_MS)
-  return addressIn(path)
-}
+async function findRunningDesk(page: string, waitMs: number): Promise<string | undefined> {
+  const [url, secret] = ADDRESS.exec(page) ?? []
+  if (url === undefined) return undefined
 
-/**
- * Whether a desk is running at `url`. Another program might have taken over the port, so the response must
- * set a cookie with the secret from `url`.
- */
-async function isOpen(url: string): Promise<boolean> {
-  const secret = ADDRESS.exec(url)?.[1] ?? ''
-  const signal = AbortSignal.timeout(OTHER_DESK_WAIT_MS)
+  const signal = AbortSignal.timeout(waitMs)
   const answer = await fetch(url, { signal, redirect: 'manual' }).catch(() => undefined)
-  await answer?.body?.cancel()
-  return answer?.headers.getSetCookie().some((cookie) => cookie.includes(`=${secret};`)) ?? false
+  if (answer === undefined) return signal.aborted && hasProcess(page) ? url : undefined
+
+  await answer.body?.cancel().catch(() => {})
+  return answer.headers.getSetCookie().some((cookie) => cookie.includes(`=${secret};`)) ? url : undefined
+}
+
+/** Whether the process that wrote a lock file exists. The files of earlier releases name none. */
+function hasProcess(page: string): boolean {
+  const id = PROCESS_ID.exec(page)?.[1]
+  try {
+    return id !== undefined && process.kill(Number(id), 0)
+  } catch {
+    return false
+  }
 }

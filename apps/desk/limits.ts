@@ -34,8 +34,6 @@ export const CONTEST_MS: number = 30 * 86_400_000
  * long list of voters.
  */
 export const OTHER_DESK_WAIT_MS = 5_000
-/** How long to wait for another desk to finish writing its lock file. */
-export const LOCK_WRITING_MS = 500
 /**
  * How long the desk keeps its peers after it has dropped some, unless they fall silent. Each new list takes a
  * new connection, which does not know which peers have lied.

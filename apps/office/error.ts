@@ -11,7 +11,7 @@ export type OfficeErrorCode =
   | 'not-accepted'
   /** The chain has changed since the plan was made. Plan again. */
   | 'plan-changed'
-  /** The peers are too busy, or `close` has ended the work. Try again. */
+  /** The peers or a file are too busy, or `close` has ended the work. Try again. */
   | ('busy' | 'interrupted')
   /** A file cannot be used. */
   | ('file-not-found' | 'file-unreadable' | 'file-unwritable' | 'file-malformed' | 'file-too-large')

@@ -173,3 +173,15 @@ export const OFFERED_VALUES_MAX = 50
 
 /** Maximum length of an e-mail address (RFC 5321, 4.5.3.1.3). */
 export const ADDRESS_LENGTH_MAX = 254
+
+/**
+ * How long a killed process can hold up the next change of a file. It can be short, because a change that takes
+ * longer is only repeated (`files/change-file.ts`).
+ */
+export const CLAIM_LEASE_MS = 500
+/** Maximum number of times that a slow writer doubles its lease: to about a minute. */
+export const MAX_LEASE_DOUBLINGS = 7
+/** Maximum pause between two looks at the claims of a file. */
+export const CLAIM_POLL_MS = 20
+/** How long a change of a file waits for other processes. It outlasts all leases of one slow writer. */
+export const FILE_BUSY_MS: number = 3 * CLAIM_LEASE_MS * 2 ** MAX_LEASE_DOUBLINGS

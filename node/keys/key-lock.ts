@@ -1,10 +1,13 @@
 /** Lets only one command at a time rewrite the key files of a home. */
-import { mkdir, readdir, unlink } from 'node:fs/promises'
+import { mkdir, readdir, realpath, unlink } from 'node:fs/promises'
 import { join } from 'node:path'
 import { openLevelDatabase, StorageError } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'
 import { dataPaths } from '../home/home.ts'
 import { syncDirectory, TEMPORARY_NAME } from '../system/files/durable-writes.ts'
+
+/** The locks that this process holds. If LevelDB itself refused a second lock here, it would release the first. */
+const held = new Set<string>()
 
 /**
  * Runs `change` while no other command can rewrite the home's keys. Otherwise a change of passphrase could
@@ -16,15 +19,29 @@ import { syncDirectory, TEMPORARY_NAME } from '../system/files/durable-writes.ts
 export async function withKeyLock<T>(directory: string, change: () => Promise<T>): Promise<T> {
   const { data, keyLock } = dataPaths(directory)
   await mkdir(data, { recursive: true, mode: 0o700 })
-  const lock = await openLevelDatabase(keyLock).catch((error: unknown) => {
-    throw error instanceof StorageError && error.code === 'locked'
-      ? new NodeError('home-in-use', `another command changes the keys in ${directory}: wait for it`, error)
-      : new NodeError('storage-failed', `${keyLock} cannot be locked; it holds no data, so delete it`, error)
-  })
+  const inUse = (cause?: unknown): NodeError =>
+    new NodeError('home-in-use', `another command changes the keys in ${directory}: wait for it`, cause)
+  const place = await realpath(data)
+  if (held.has(place)) throw inUse()
+
+  held.add(place)
   try {
-    return await change()
+    const lock = await openLevelDatabase(keyLock).catch((error: unknown) => {
+      throw error instanceof StorageError && error.code === 'locked'
+        ? inUse(error)
+        : new NodeError(
+            'storage-failed',
+            `${keyLock} cannot be locked; it holds no data, so delete it`,
+            error,
+          )
+    })
+    try {
+      return await change()
+    } finally {
+      await lock.close()
+    }
   } finally {
-    await lock.close()
+    held.delete(place)
   }
 }
 

@@ -9,6 +9,7 @@ export {
   type PendingFile,
   replaceFile,
   syncDirectory,
+  TEMPORARY_NAME,
   writeAtomically,
   writeDirectly,
   writerOf,

@@ -3,10 +3,9 @@
  * holds the reason for making the list, and the day on which the list must be deleted.
  */
 
-import { rm } from 'node:fs/promises'
 import * as z from 'zod'
 import { exists } from '../../../node/home/index.ts'
-import { moveDurably } from '../../../node/system/index.ts'
+import { changeFile, findClaims } from '../../office/files/change-file.ts'
 import { deletePrivate } from '../../office/register/codes/forget.ts'
 import { ElectionFolder, electionsIn } from './election.ts'
 import { fileIn } from './files.ts'
@@ -43,25 +42,20 @@ export async function attendanceUntil(folder: Folder): Promise<string | undefine
   return (await attendanceFile(folder).read()).until
 }
 
-/**
- * Creates the list. Calls `write` with a temporary path, and gives the file its final name only once it is
- * complete.
- */
+/** Creates the list. `make` returns its workbook. */
 export async function makeAttendance(
   folder: Folder,
   about: Pick<Attendance, 'reason' | 'until'>,
-  write: (path: string) => Promise<unknown>,
+  make: () => Promise<Uint8Array>,
 ): Promise<void> {
   // Store the day of deletion first, because a list without that day would never be deleted.
   await attendanceFile(folder).change((before) => ({ ...before, ...about, deletedAt: undefined }))
-  const draft = fileIn(folder.path, 'who-voted.new.xlsx')
-  await rm(draft, { force: true })
-  await write(draft)
-  await moveDurably(draft, attendancePath(folder))
+  const list = await make()
+  await changeFile(attendancePath(folder), async () => list)
 }
 
 export async function deleteAttendance(folder: Folder, now: number): Promise<void> {
-  await deletePrivate([attendancePath(folder)])
+  await deletePrivate([...(await findClaims(attendancePath(folder))), attendancePath(folder)])
   await attendanceFile(folder).change((before) => ({ ...before, deletedAt: now }))
 }
 

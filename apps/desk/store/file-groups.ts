@@ -5,8 +5,9 @@
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { exists } from '../../../node/home/index.ts'
+import { findClaims } from '../../office/files/change-file.ts'
 import { codeDirectories, codesIn, registerFilesIn } from '../../office/register/codes/forget.ts'
-import { attendanceUntil, deleteAttendance } from './attendance.ts'
+import { attendancePath, attendanceUntil, deleteAttendance } from './attendance.ts'
 import type { ElectionFolder } from './election.ts'
 import { type FileGroupId, groupOfFile } from './files.ts'
 
@@ -28,13 +29,16 @@ export interface FileGroup {
 }
 
 export const FILE_GROUPS: Readonly<Record<FileGroupId, FileGroup>> = {
-  codes: { find: finder('codes', inCredentials(codesIn)), isEvidence: false },
-  register: { find: finder('register', inCredentials(registerFilesIn)), isEvidence: true },
+  codes: { find: finder('codes', inCredentials(codesIn, 'credentials.csv')), isEvidence: false },
+  register: {
+    find: finder('register', inCredentials(registerFilesIn, 'register-for-mails.csv')),
+    isEvidence: true,
+  },
   lists: { find: finder('lists', leftBehind), isEvidence: true },
   mails: { find: finder('mails'), isEvidence: false },
   paper: { find: finder('paper'), isEvidence: true },
   attendance: {
-    find: finder('attendance'),
+    find: finder('attendance', (path) => findClaims(attendancePath({ path }))),
     isEvidence: true,
     until: attendanceUntil,
     destroy: deleteAttendance,
@@ -66,11 +70,15 @@ async function leftBehind(folder: string): Promise<readonly string[]> {
   return drafts.filter((_, i) => (ages[i]?.mtimeMs ?? Infinity) < Date.now() - LEFT_MS)
 }
 
-/** Searches the directory of the codes, and those of its ballot papers. */
-function inCredentials(find: FileGroup['find']): FileGroup['find'] {
+/**
+ * Searches the directory of the codes, and those of its ballot papers. Also finds what a killed desk has left of
+ * its change of the file `changed`.
+ */
+function inCredentials(find: FileGroup['find'], changed: string): FileGroup['find'] {
   return async (folder) => {
     const directory = join(folder, 'credentials')
     const folders = (await exists(directory)) ? await codeDirectories(directory) : []
-    return (await Promise.all(folders.map(find))).flat()
+    const claims = folders.map((one) => findClaims(join(one, changed)))
+    return (await Promise.all([...claims, ...folders.map(find)])).flat()
   }
 }

@@ -13,9 +13,10 @@
 import { readdir, rm } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import * as z from 'zod'
-import type { TrustRoot } from '../../../client/index.ts'
-import { checkpointPath, exists, saveCheckpoint } from '../../../node/home/index.ts'
+import { checkpointFile, type TrustRoot } from '../../../client/index.ts'
+import { checkpointPath, exists } from '../../../node/home/index.ts'
 import { OfficeError } from '../../office/error.ts'
+import { changeFile } from '../../office/files/change-file.ts'
 import { makePrivateDirectory, readInput, replaceFile } from '../../office/files/read-write.ts'
 import { readTrust } from '../../office/network/connection.ts'
 import { JsonFile } from './json-file.ts'
@@ -92,7 +93,9 @@ export class DeskFolder {
   saveCheckpoint({ networkId, checkpoint }: TrustRoot): Promise<void> {
     return checkpoint === undefined
       ? rm(checkpointPath(this.path), { force: true })
-      : saveCheckpoint(this.path, networkId, checkpoint)
+      : changeFile(checkpointPath(this.path), async () => checkpointFile(networkId, checkpoint), {
+          mode: 0o644,
+        })
   }
 
   /** Reads a file in the desk's folder. `parts` are the segments of its relative path. */

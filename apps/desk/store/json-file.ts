@@ -1,18 +1,12 @@
 /** A small JSON file that several pages read and change. */
 import { createHash } from 'node:crypto'
-import { dirname } from 'node:path'
 import type * as z from 'zod'
-import { Mutex, unicodeJson, utf8 } from '../../../core/base/index.ts'
+import { assert, unicodeJson, utf8 } from '../../../core/base/index.ts'
 import { exists } from '../../../node/home/index.ts'
 import { OfficeError } from '../../office/error.ts'
-import { makePrivateDirectory, readInput, replaceFile } from '../../office/files/read-write.ts'
+import { changeFile } from '../../office/files/change-file.ts'
+import { readInput } from '../../office/files/read-write.ts'
 import { FORM_BYTES_MAX } from '../limits.ts'
-
-/**
- * The queue of changes for each path. The queues are global, because several `JsonFile` objects can refer to
- * one file.
- */
-const turns = new Map<string, Mutex>()
 
 export class JsonFile<T extends object> {
   readonly path: string
@@ -41,17 +35,15 @@ export class JsonFile<T extends object> {
     )
   }
 
-  /** Replaces the content with the result of `update`. Changes run one after the other, so none is lost. */
-  change(update: (content: T) => T): Promise<T> {
-    const queue = turns.get(this.path) ?? new Mutex()
-    turns.set(this.path, queue)
-    return queue.runExclusive(async () => {
-      const next = update(await this.read())
-      const bytes = this.#readable(next)
-      await makePrivateDirectory(dirname(this.path))
-      await replaceFile(this.path, bytes, 0o600)
-      return next
+  /** Replaces the content with the result of `update`, and returns it. `update` can be called again. */
+  async change(update: (content: T) => T): Promise<T> {
+    let next: T | undefined
+    await changeFile(this.path, async () => {
+      next = update(await this.read())
+      return this.#readable(next)
     })
+    assert(next !== undefined, 'a change that succeeds has called its update')
+    return next
   }
 
   /**

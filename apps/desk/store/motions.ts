@@ -2,7 +2,7 @@
 
 import { toHex } from '../../../core/base/index.ts'
 import { exists } from '../../../node/home/index.ts'
-import { makePrivateDirectory, replaceFile } from '../../office/files/read-write.ts'
+import { changeFile } from '../../office/files/change-file.ts'
 import type { ElectionFolder } from './election.ts'
 import { fileIn } from './files.ts'
 
@@ -18,7 +18,6 @@ export async function findMotions(folder: ElectionFolder, roll: Uint8Array): Pro
 
 /** Saves the file, for the accepted roll by default. The first one stays, so that its author cannot swap codes later. */
 export async function saveMotions(folder: ElectionFolder, text: string, roll?: Uint8Array): Promise<void> {
-  if (await exists(pathIn(folder, roll))) return
-  await makePrivateDirectory(folder.path)
-  await replaceFile(pathIn(folder, roll), text, 0o600)
+  const path = pathIn(folder, roll)
+  await changeFile(path, async () => ((await exists(path)) ? undefined : text))
 }

@@ -1,7 +1,7 @@
 /**
  * Reads and writes the files that users specify. Reads have a size limit, and each error message is one line.
- * Only the `replaceFile` functions overwrite an existing file. In a desk's folder, codes and registers are
- * encrypted (`encryption.ts`).
+ * Only the `replaceFile` functions overwrite an existing file. If the new content depends on the old, use
+ * `change-file.ts`. In a desk's folder, codes and registers are encrypted (`encryption.ts`).
  */
 import { type FileHandle, mkdir, open, stat, unlink } from 'node:fs/promises'
 import { join, parse } from 'node:path'

@@ -32,14 +32,16 @@ export async function writeTable(
   mode: number,
   cover?: CoverSheet,
 ): Promise<void> {
-  const chunks = tableFormatOf(path) === 'csv' ? csv(heading, rows) : [await workbook(heading, rows, cover)]
+  const chunks =
+    tableFormatOf(path) === 'csv' ? csvChunks(heading, rows) : [await workbook(heading, rows, cover)]
   await writeNewFileOf(path, chunks, mode)
 }
 
 /** The number of characters that are written at a time. */
 const PIECE_LENGTH = 1 << 16
 
-function* csv(heading: Cells, rows: Iterable<Cells>): Generator<string> {
+/** Returns the text of a CSV file, in pieces. */
+export function* csvChunks(heading: Cells, rows: Iterable<Cells>): Generator<string> {
   // Without a byte-order mark, Excel reads the text in the local code page.
   let chunk = `\ufeff${csvLine(heading)}\n`
   for (const row of rows) {

@@ -5,6 +5,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { lockFileOf, startDesk } from '../../../apps/desk/index.ts'
+import { takeLock } from '../../../apps/desk/instance-lock.ts'
 import { BackgroundWork } from '../../../apps/desk/model/background-work.ts'
 import { closePage } from '../../../apps/desk/pages/closing/page.ts'
 import { formOf } from '../../../apps/desk/pages/forms.ts'
@@ -44,6 +45,23 @@ describe('a desk', () => {
       }
       server.closeAllConnections()
       server.close()
+    }))
+
+  it('leaves the folder to a desk that is too busy to answer, but only while its process exists', () =>
+    inTemporaryDirectory(async (folder) => {
+      const silent = createServer(() => {})
+      await new Promise<void>((resolve) => silent.listen(0, '127.0.0.1', resolve))
+      const address = `http://127.0.0.1:${(silent.address() as AddressInfo).port}`
+      const [busy, own] = [`${address}/?key=busy`, `${address}/?key=own`]
+      await takeLock(folder, busy, TEXTS)
+      assert.equal(await takeLock(folder, own, TEXTS, 10), busy)
+
+      // No system gives a process this id.
+      const page = readFileSync(lockFileOf(folder), 'utf8').replace(`"${process.pid}"`, `"${2 ** 31 - 1}"`)
+      writeFileSync(lockFileOf(folder), page)
+      assert.equal(await takeLock(folder, own, TEXTS, 10), own)
+      silent.closeAllConnections()
+      silent.close()
     }))
 
   it('ends by the button below its pages, and leaves a page that says so', () =>

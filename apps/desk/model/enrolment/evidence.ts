@@ -33,6 +33,7 @@ import {
   type WarningValues,
 } from '../../store/enrolment.ts'
 import { versionOf } from '../../store/json-file.ts'
+import { inLongTurn } from '../../store/turns.ts'
 import type { DeskElection } from '../load-election.ts'
 import { enrolledIn } from '../tasks/enrolment.ts'
 import { hasOwnKey } from '../tasks/task.ts'
@@ -92,7 +93,16 @@ interface Choice {
  * registrar's older files, unless they were exported after enrolment ended. A file is stored even if it
  * contradicts the other servers' files, because later evidence might show that it is the honest one.
  */
-export async function importEvidence(
+export function importEvidence(
+  folder: ElectionFolder,
+  bytes: Uint8Array,
+  expected: EvidenceInputs,
+  reporter: Reporter,
+): Promise<void> {
+  return inLongTurn(folder, () => addFile(folder, bytes, expected, reporter))
+}
+
+async function addFile(
   folder: ElectionFolder,
   bytes: Uint8Array,
   expected: EvidenceInputs,
@@ -146,14 +156,16 @@ export async function importEvidence(
 }
 
 /** Counts the stored evidence files again. */
-export async function countAgain(
+export function countAgain(
   folder: ElectionFolder,
   expected: EvidenceInputs,
   reporter: Reporter,
 ): Promise<CountedEvidence> {
-  const counted = await countAll(folder, await storedFiles(folder, expected), expected, reporter)
-  await storeEnrolmentRegisters(folder, await keepCount(folder, counted), expected)
-  return counted
+  return inLongTurn(folder, async () => {
+    const counted = await countAll(folder, await storedFiles(folder, expected), expected, reporter)
+    await storeEnrolmentRegisters(folder, await keepCount(folder, counted), expected)
+    return counted
+  })
 }
 
 /**
@@ -161,7 +173,16 @@ export async function countAgain(
  * when a file makes every count fail and no newer file can replace it. The function does not read the entries
  * in the files that it deletes.
  */
-export async function removeEvidence(
+export function removeEvidence(
+  folder: ElectionFolder,
+  registrar: string,
+  expected: EvidenceInputs,
+  reporter: Reporter,
+): Promise<void> {
+  return inLongTurn(folder, () => removeFiles(folder, registrar, expected, reporter))
+}
+
+async function removeFiles(
   folder: ElectionFolder,
   registrar: string,
   expected: EvidenceInputs,

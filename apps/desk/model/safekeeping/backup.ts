@@ -9,7 +9,8 @@ import { toHex } from '../../../../core/base/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
 import { exists } from '../../../../node/home/index.ts'
 import { isFailure, OfficeError } from '../../../office/error.ts'
-import { makePrivateDirectory, readInput, replaceFile } from '../../../office/files/read-write.ts'
+import { changeFile } from '../../../office/files/change-file.ts'
+import { readInput } from '../../../office/files/read-write.ts'
 import { HANDOVER_BYTES_MAX } from '../../../office/limits.ts'
 import { ADDED_FILE, mergeNotes } from '../../../office/register/codes/changes/added.ts'
 import { CODE_FILES } from '../../../office/register/codes/codes-folder.ts'
@@ -20,6 +21,7 @@ import { type HandoverFiles, sealHandover } from '../../../office/signing/handov
 import type { SigningKey } from '../../../office/signing/session.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { groupOfFile } from '../../store/files.ts'
+import { inCodesTurn, inLongTurn } from '../../store/turns.ts'
 import type { Desk } from '../desk.ts'
 import { type PublishedElection, recordsOf, resolveElection, voteUuids } from '../members.ts'
 import { settleCodes } from '../voters/code-sets.ts'
@@ -105,7 +107,8 @@ export async function restoreBackup(
       .map(([name, bytes]) => [name.slice(id.length + 1), bytes] as const)
       .filter(([name]) => isBackedUp(name) && (takesCodes || !CODES.includes(basename(name))))
       .sort(([a], [b]) => LAST.indexOf(a) - LAST.indexOf(b))
-    await restoreFolder(desk, new ElectionFolder(desk.folder, id), new Map(files))
+    const folder = new ElectionFolder(desk.folder, id)
+    await inLongTurn(folder, () => inCodesTurn(folder, () => restoreFolder(desk, folder, new Map(files))))
   }
 }
 
@@ -114,6 +117,8 @@ async function restoreFolder(
   folder: ElectionFolder,
   files: ReadonlyMap<string, Uint8Array>,
 ): Promise<void> {
+  // The work before this turn may have published the roll of the codes that lie here.
+  network!.forget(folder.uuid)
   const edition = await resolveElection(network!, folder)
   if (edition.members.length === 0 || edition.reading.problem)
     throw new OfficeError('no-peer', `no peer shows election ${folder.uuid}; try again`)
@@ -130,10 +135,10 @@ async function restoreFolder(
   const added = await addedIn(edition)
   for (const [name, bytes] of files) {
     const path = join(folder.path, name)
-    await makePrivateDirectory(dirname(path))
+    const replaces = isLost && OF_ROLL.test(name)
     if (basename(name) === ADDED_FILE) await mergeNotes(dirname(path), bytes)
-    else if ((isLost && OF_ROLL.test(name)) || (await isMissingOrDamaged(path)))
-      await replaceFile(path, bytes, 0o600)
+    else
+      await changeFile(path, async () => (replaces || (await isMissingOrDamaged(path)) ? bytes : undefined))
   }
   if (isLost) await noteSaved(await resolveElection(network!, folder))
   if (added && (await folder.roll())) await mergeNotes(folder.credentials, added)

@@ -9,6 +9,7 @@ import { equalBytes, fromHex, toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, isRoster } from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/index.ts'
 import { isFailure, OfficeError } from '../../../office/error.ts'
+import { changeFile } from '../../../office/files/change-file.ts'
 import { makePrivateDirectory, readInput, replaceFile } from '../../../office/files/read-write.ts'
 import { REGISTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { MOTIONS_FILE, motionRollsIn } from '../../../office/plans/meeting/rolls.ts'
@@ -104,7 +105,7 @@ export async function storeParts(
   const { folder, papers, members } = edition
   for (const name of partNames(edition)) {
     const path = receivedPath(folder, toHex(roll.hash), name)
-    if (replaces || !(await exists(path))) await replaceFile(path, parts[name]!, 0o600)
+    await changeFile(path, async () => (replaces || !(await exists(path)) ? parts[name] : undefined))
   }
   if (!papers) await replaceFile(fileIn(folder.path, 'roll-of-others.json'), parts['roll.json']!)
   const { record } = members[0]!

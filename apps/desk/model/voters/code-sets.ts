@@ -7,7 +7,6 @@
 
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { Mutex } from '../../../../core/base/index.ts'
 import { exists } from '../../../../node/home/index.ts'
 import { moveDurably } from '../../../../node/system/index.ts'
 import { readText } from '../../../office/files/read-write.ts'
@@ -18,6 +17,7 @@ import type { ElectionFolder, ElectionProgress, StoredList } from '../../store/e
 import { fileIn } from '../../store/files.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { rollHash } from '../../store/roll-hash.ts'
+import { inCodesTurn } from '../../store/turns.ts'
 import { votersOf } from './list.ts'
 import { useAddresses, useMailAddresses } from './newer-addresses.ts'
 
@@ -27,22 +27,19 @@ import { useAddresses, useMailAddresses } from './newer-addresses.ts'
  */
 const NAME_DIGITS = 16
 
-/** Serialises all changes, because a page can call `settleCodes` while a roll is being replaced. */
-const turns = new Mutex()
-
 /**
  * Makes `voters` the election's list of voters. Existing codes stay linked to the list from which they were
  * made, because their roll can still be accepted. Their postal addresses can be overwritten only once, so
  * that waits for {@link settleCodes}, which runs before the settings of the letters are saved.
  */
 export function useList(folder: ElectionFolder, voters: StoredList): Promise<void> {
-  return turns.runExclusive(async () => {
+  return inCodesTurn(folder, async () => {
     const { voters: earlier } = await folder.progress.read()
     const hash = await hashInUse(folder)
     if (hash !== undefined && earlier !== undefined) await noteSet(folder, hash, earlier)
     const { codeSets = {} } = await folder.progress.read()
     for (const set of Object.keys(codeSets))
-      await useMailAddresses(folder, await placeOf(folder, set), tableOf(await votersOf(folder, voters)))
+      await useMailAddresses(await placeOf(folder, set), tableOf(await votersOf(folder, voters)))
     await folder.progress.change((before) => ({ ...before, voters, offered: undefined }))
   })
 }
@@ -54,7 +51,7 @@ export function storeCodes(
   hash: string,
   voters: StoredList,
 ): Promise<void> {
-  return turns.runExclusive(async () => {
+  return inCodesTurn(folder, async () => {
     await noteSet(folder, hash, voters)
     await moveDurably(directory, directoryOf(folder, hash))
   })
@@ -62,7 +59,7 @@ export function storeCodes(
 
 /** Switches to the stored set of codes whose roll has this hash, and to that set's list of voters. */
 export function useCodes(folder: ElectionFolder, hash: string): Promise<void> {
-  return turns.runExclusive(() => switchTo(folder, hash))
+  return inCodesTurn(folder, () => switchTo(folder, hash))
 }
 
 /**
@@ -72,7 +69,7 @@ export function acceptedCodes(
   folder: ElectionFolder,
   acceptedHash: string,
 ): Promise<{ readonly folder: ElectionFolder; readonly progress: ElectionProgress }> {
-  return turns.runExclusive(async () => {
+  return inCodesTurn(folder, async () => {
     const set = await setOf(folder, acceptedHash)
     const progress = withAcceptedList(await folder.progress.read(), acceptedHash, set)
     return { folder: set === undefined ? folder : folder.withCodes(await placeOf(folder, set)), progress }
@@ -84,14 +81,14 @@ export function acceptedCodes(
  * nothing is deleted, because that roll may still contain credentials from one of the sets.
  */
 export function settleCodes(folder: ElectionFolder, acceptedHash: string): Promise<void> {
-  return turns.runExclusive(async () => {
+  return inCodesTurn(folder, async () => {
     const set = await setOf(folder, acceptedHash)
     const settle = (before: ElectionProgress): ElectionProgress => withAcceptedList(before, acceptedHash, set)
     const stored = await folder.progress.read()
     const { newerVoters } = settle(stored) === stored ? stored : await folder.progress.change(settle)
     if (set === undefined) return
     if (newerVoters !== undefined)
-      await useAddresses(folder, await placeOf(folder, set), tableOf(await votersOf(folder, newerVoters)))
+      await useAddresses(await placeOf(folder, set), tableOf(await votersOf(folder, newerVoters)))
     await switchTo(folder, set)
     const { codeSets = {} } = await folder.progress.read()
     for (const hash of Object.keys(codeSets))

@@ -30,6 +30,7 @@ import { ElectionFolder, type StoredList } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { mailsSent } from '../../store/mail.ts'
 import { saveMotions } from '../../store/motions.ts'
+import { inLongTurn } from '../../store/turns.ts'
 import { type Desk, presentSettings } from '../desk.ts'
 import type { DeskElection } from '../load-election.ts'
 import { noteRolls, ownRecord } from '../members.ts'
@@ -80,7 +81,9 @@ export function publishCodes(
   voters: StoredList,
   session: ApprovedSession,
 ): Promise<void> {
-  return desk.keyring.holding(session.key, () => publish(desk, election, voters, session))
+  return desk.keyring.holding(session.key, () =>
+    inLongTurn(election.folder, () => publish(desk, election, voters, session)),
+  )
 }
 
 async function publish(

@@ -1,7 +1,7 @@
 /** Carries the list of voters over from an earlier election. */
 
 import { join } from 'node:path'
-import { Mutex, utf8 } from '../../../../core/base/index.ts'
+import { utf8 } from '../../../../core/base/index.ts'
 import type { Membership } from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/index.ts'
 import { readInput } from '../../../office/files/read-write.ts'
@@ -11,10 +11,8 @@ import { readVoterList, type VoterOptions } from '../../../office/reading/voters
 import { tableOf } from '../../../office/register/codes/credentials.ts'
 import { allot } from '../../../office/register/rolls/series/allot.ts'
 import type { ElectionFolder, ElectionProgress, StoredList } from '../../store/election.ts'
+import { inCodesTurn } from '../../store/turns.ts'
 import { differencesOf, storeList } from './list.ts'
-
-/** Two windows can open a corrected copy at the same time. */
-const turns = new Mutex()
 
 /** Returns an earlier election's list and its settings of the letters. A ballot paper's list is a part of its series' list. */
 export async function inheritedVoters(
@@ -35,7 +33,7 @@ export function copyVoters(
   election: ElectionFolder,
   paper?: Membership,
 ): Promise<void> {
-  return turns.runExclusive(async () => {
+  return inCodesTurn(election, async () => {
     if ((await election.progress.read()).voters !== undefined) return
     const inherited = await inheritedVoters(earlier, await earlier.progress.read(), paper)
     if (inherited === undefined) return

@@ -1,10 +1,9 @@
 /** Copies the addresses from a newer list of voters to the voting codes that were made from an older list. */
-import { rm } from 'node:fs/promises'
-import { basename, dirname, join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { exists } from '../../../../node/home/index.ts'
-import { moveDurably } from '../../../../node/system/index.ts'
+import { changeFile } from '../../../office/files/change-file.ts'
 import { readBytesAs } from '../../../office/files/read-write.ts'
-import { writeTable } from '../../../office/files/spreadsheet.ts'
+import { csvChunks } from '../../../office/files/spreadsheet.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'
 import { addressOfCodes, saveAddress } from '../../../office/output/letters/address-file.ts'
 import { readRecipients } from '../../../office/output/mail/recipients.ts'
@@ -32,39 +31,27 @@ type Named = Pick<ListedVoter, 'name'>
  * E-mail addresses go into `register-for-mails.csv`, because changing `register.csv` would break its seal.
  * Names, voter numbers, weights and codes stay the same. It is safe to repeat the call.
  */
-export async function useAddresses(
-  folder: ElectionFolder,
-  directory: string,
-  table: VoterTable,
-): Promise<void> {
+export async function useAddresses(directory: string, table: VoterTable): Promise<void> {
   const path = join(directory, 'credentials.csv')
-  const address = await rewrite(folder, path, path, table)
+  const address = await rewrite(path, path, table)
   if (address) await saveAddress(directory, address)
-  await useMailAddresses(folder, directory, table)
+  await useMailAddresses(directory, table)
 }
 
 /** Updates only the e-mail addresses. Nothing is left of an earlier call. */
-export async function useMailAddresses(
-  folder: ElectionFolder,
-  directory: string,
-  table: VoterTable,
-): Promise<void> {
+export async function useMailAddresses(directory: string, table: VoterTable): Promise<void> {
   const to = join(directory, 'register-for-mails.csv')
-  await rewrite(folder, join(directory, 'register.csv'), to, { ...table, otherColumns: [], address: {} })
+  await rewrite(join(directory, 'register.csv'), to, { ...table, otherColumns: [], address: {} })
 }
 
-async function rewrite(
-  folder: ElectionFolder,
-  from: string,
-  to: string,
-  table: VoterTable,
-): Promise<AddressColumns | undefined> {
+async function rewrite(from: string, to: string, table: VoterTable): Promise<AddressColumns | undefined> {
   if (!(await exists(from))) return undefined
-  // The name of this temporary file is chosen so that it is encrypted, and deleted with the codes.
-  const draft = `${folder.credentials}.new-${basename(to)}`
-  await rm(draft, { force: true })
-  const address = await writeMerged(from, table, draft)
-  await moveDurably(draft, to)
+  let address: AddressColumns | undefined
+  await changeFile(to, async () => {
+    const merged = await readMerged(from, table)
+    address = merged.address
+    return merged.text
+  })
   return address
 }
 
@@ -93,8 +80,8 @@ export async function inheritAddresses(
     const due = [...matches].flatMap(([before, after]) => (isDue(before, after) ? [after] : []))
     if (due.length === 0) continue
     for (const voter of due) moved.set(nameKey(voter.name), voter)
-    await useAddresses(folder, directory, { ...newer, voters: due })
-    await useMailAddresses(folder, directory, { ...newer, voters: [...moved.values()] })
+    await useAddresses(directory, { ...newer, voters: due })
+    await useMailAddresses(directory, { ...newer, voters: [...moved.values()] })
   }
   const last = originals.at(-1)!
   const { addresses } = await mailLogOf(last).read()
@@ -108,12 +95,15 @@ export async function inheritAddresses(
 }
 
 /**
- * Reads the people from the file at `path`, updates their details from `table`, and writes them to `out`. A
+ * Reads the people from the file at `path`, and updates their details from `table`. A
  * person who is not found in `table` keeps their old e-mail and postal address, and their old values in the
  * columns that both lists share. If `table` has no postal addresses, all people keep their old ones.
- * Returns the roles of the address columns of `out`.
+ * Returns the new text of the file, and the roles of its address columns.
  */
-async function writeMerged(path: string, table: VoterTable, out: string): Promise<AddressColumns> {
+async function readMerged(
+  path: string,
+  table: VoterTable,
+): Promise<{ readonly text: Generator<string>; readonly address: AddressColumns }> {
   const holders = await readBytesAs(path, CREDENTIALS_BYTES_MAX, readHolders)
   const columns = Object.keys(holders[0]?.columns ?? {})
   const [before, after] = [await addressOfCodes(dirname(path), columns), table.address ?? {}]
@@ -147,8 +137,7 @@ async function writeMerged(path: string, table: VoterTable, out: string): Promis
     ]
   })
   const heading = ['name', 'credential', ...kept, table.headings.email ?? 'email']
-  await writeTable(out, [...heading, ...others], rows, 0o600)
-  return address
+  return { text: csvChunks([...heading, ...others], rows), address }
 }
 
 /** Whether all people keep their old postal address, because only the older list has columns for one. */

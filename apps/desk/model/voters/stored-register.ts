@@ -4,18 +4,16 @@
  * against this register before they are struck off.
  */
 
-import { rm } from 'node:fs/promises'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { exists } from '../../../../node/home/index.ts'
-import { moveDurably } from '../../../../node/system/index.ts'
 import { OfficeError } from '../../../office/error.ts'
-import { writeTable } from '../../../office/files/spreadsheet.ts'
+import { changeFile } from '../../../office/files/change-file.ts'
+import { csvChunks } from '../../../office/files/spreadsheet.ts'
 import { readingsOf } from '../../../office/reading/voters/directory.ts'
 import type { ListedVoter } from '../../../office/reading/voters/voter-list.ts'
 import { type ComparedVoter, finderOf, labelOf, quotedNames } from '../../../office/register/codes/compare.ts'
 import { type RegisterEntry, readRegister } from '../../../office/register/codes/register.ts'
 import { type ElectionFolder, type StoredList, storedRegisterPath } from '../../store/election.ts'
-import { fileIn } from '../../store/files.ts'
 import type { PublishedElection } from '../members.ts'
 
 type KeptLine = Pick<ComparedVoter, 'name' | 'id' | 'email' | 'earlier' | 'credential'>
@@ -31,12 +29,14 @@ export async function storeRegister(
   replaces = false,
 ): Promise<void> {
   const path = storedRegisterPath(folder, rollHash)
-  if (!replaces && (await exists(path))) return requireSame(path, voters)
-  const draft = fileIn(folder.path, 'register-new.csv')
-  await rm(draft, { force: true })
-  const rows = voters.map(({ name, credential, id = '', email = '' }) => [name, credential, id, email])
-  await writeTable(draft, ['name', 'credential', 'number', 'email'], rows, 0o600)
-  await moveDurably(draft, path)
+  await changeFile(path, async () => {
+    if (!replaces && (await exists(path))) {
+      await requireSame(path, voters)
+      return undefined
+    }
+    const rows = voters.map(({ name, credential, id = '', email = '' }) => [name, credential, id, email])
+    return csvChunks(['name', 'credential', 'number', 'email'], rows)
+  })
 }
 
 async function requireSame(path: string, voters: readonly KeptLine[]): Promise<void> {

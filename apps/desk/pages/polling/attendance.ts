@@ -9,7 +9,7 @@ import { type Html, html, pageHead, userText } from '../../../office/format/html
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { BASE_STYLE } from '../../../office/output/report/style.ts'
 import { readList } from '../../../office/reading/tables/read.ts'
-import { saveAttendance } from '../../../office/register/turnout/attendance.ts'
+import { attendanceWorkbook } from '../../../office/register/turnout/attendance.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { participationIn } from '../../model/paper/boxes.ts'
 import { registerOf } from '../../model/paper/people.ts'
@@ -213,8 +213,8 @@ async function make(
   const { voters, voting } = texts
   const words = { name: voters.name, number: voters.id, email: voters.email, way: t.wayColumn, ways: voting }
   await work.begin(pageUrl, (reporter) =>
-    makeAttendance(folder, { reason, until }, async (out) =>
-      saveAttendance(out, await participationIn(client, election, reporter), words),
+    makeAttendance(folder, { reason, until }, async () =>
+      attendanceWorkbook(await participationIn(client, election, reporter), words),
     ),
   )
   return { goTo: pageUrl }

@@ -3,8 +3,8 @@
  * the same totals. A registrar sees the figures of the others only after typing its own.
  */
 
-import { Mutex } from '../../../../core/base/index.ts'
 import { agreedTotals, statusOf } from '../../../../core/ledger/index.ts'
+import { inTurn } from '../../../office/files/change-file.ts'
 import { readPaperRankings } from '../../../office/reading/ballots/paper-files.ts'
 import { lastTotals } from '../../../office/reading/chain/totals-status.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
@@ -44,7 +44,9 @@ export const totalsPage: DeskPage = electionPage({
 })
 
 /** An autosave and a button can send the form at the same time, and it changes a file for each paper. */
-const mutex = new Mutex()
+function inFormTurn<T>({ path }: DeskPageRequest['folder'], work: () => Promise<T>): Promise<T> {
+  return inTurn(path, work)
+}
 
 async function screenOf(
   request: DeskPageRequest,
@@ -88,7 +90,7 @@ async function screenOf(
 }
 
 function restart({ folder }: DeskPageRequest, { snapshot }: DeskElection, form: SubmittedForm): FormOutcome {
-  return mutex.runExclusive(async () => {
+  return inFormTurn(folder, async () => {
     const counting = (await countingsOf(folder, snapshot)).find(({ prefix }) => prefix === form.text('paper'))
     if (counting === undefined) return undefined
     const after = lastTotals(counting.record, counting.registrar, snapshot.now)?.number
@@ -114,7 +116,7 @@ function fieldsOf({ sheet, typed, prefix }: TotalsProgress, form: SubmittedForm)
 
 /** Saves the form while a person types. The answer has no version if another window has saved since. */
 function quietly(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
-  return mutex.runExclusive(async () => {
+  return inFormTurn(request.folder, async () => {
     const open = await papersSeen(request, election, form)
     if (open.length === 0 || form.text('version') !== formVersions(open).version) return autosaveResponse()
     const saved = open.map(async (one) => {
@@ -127,7 +129,7 @@ function quietly(request: DeskPageRequest, election: DeskElection, form: Submitt
 }
 
 async function takeTyped(request: DeskPageRequest, election: DeskElection, form: SubmittedForm): FormOutcome {
-  const errors = await mutex.runExclusive(async () =>
+  const errors = await inFormTurn(request.folder, async () =>
     saveForm(request, await papersSeen(request, election, form), form),
   )
   return Object.keys(errors).length === 0 ? undefined : screenOf(request, election, errors)

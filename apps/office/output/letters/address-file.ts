@@ -1,8 +1,7 @@
 /** Keeps the roles of the address columns of `credentials.csv` in the mapping beside that file. */
 import { join } from 'node:path'
-import { utf8 } from '../../../../core/base/index.ts'
 import { exists } from '../../../../node/home/index.ts'
-import { replaceFile } from '../../../../node/system/index.ts'
+import { changeFile } from '../../files/change-file.ts'
 import { loadMapping } from '../../reading/tables/mapping-file.ts'
 import { headingsOf } from '../../reading/voters/addresses/address.ts'
 import { type AddressColumns, proposeAddress } from '../../reading/voters/addresses/address-roles.ts'
@@ -17,6 +16,8 @@ export async function addressOfCodes(directory: string, columns: readonly string
 /** Replaces the stored roles, and keeps the rest of the mapping. */
 export async function saveAddress(directory: string, addressHeadings: AddressColumns): Promise<void> {
   const path = join(directory, MAPPING_FILE)
-  const mapping = (await exists(path)) ? await loadMapping(path, VOTER_MAPPING) : { columns: {} }
-  await replaceFile(path, utf8(`${JSON.stringify({ ...mapping, addressHeadings }, undefined, 2)}\n`), 0o600)
+  await changeFile(path, async () => {
+    const mapping = (await exists(path)) ? await loadMapping(path, VOTER_MAPPING) : { columns: {} }
+    return `${JSON.stringify({ ...mapping, addressHeadings }, undefined, 2)}\n`
+  })
 }

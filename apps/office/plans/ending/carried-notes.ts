@@ -3,6 +3,7 @@
  * check them by person without a register. `KEY.carried` has a line for each copy: its uuid, and the public
  * credentials that must be struck off in it. The strikes make these credentials public in any case.
  */
+
 import { type Client, reconciliationOf } from '../../../../client/index.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import {
@@ -14,7 +15,8 @@ import {
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/index.ts'
-import { readText, replaceFile } from '../../files/read-write.ts'
+import { changeFile } from '../../files/change-file.ts'
+import { readText } from '../../files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../limits.ts'
 import { canNote } from '../../register/codes/fixed-registers.ts'
 import { struckKeys, takenBackKeys } from '../../register/turnout/double-votes.ts'
@@ -39,9 +41,11 @@ export async function noteCarried(
 ): Promise<void> {
   const { keyFile } = session
   if (keyFile === undefined || !(await canNote(keyFile))) return
-  const others = (await notesOf(session)).filter(([copy]) => copy !== uuid)
-  const lines = [...others, [uuid, ...voters.map(({ credential }) => toHex(credential))]]
-  await replaceFile(`${keyFile}.carried`, lines.map((words) => `${words.join(' ')}\n`).join(''), 0o600)
+  await changeFile(`${keyFile}.carried`, async () => {
+    const others = (await notesOf(session)).filter(([copy]) => copy !== uuid)
+    const lines = [...others, [uuid, ...voters.map(({ credential }) => toHex(credential))]]
+    return lines.map((words) => `${words.join(' ')}\n`).join('')
+  })
 }
 
 /** Returns those of the voters who lack a strike in a copy, unless they are removed or it was taken back. */

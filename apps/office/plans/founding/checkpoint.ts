@@ -11,6 +11,7 @@
 import {
   asResult,
   type Checkpoint,
+  checkpointFile,
   compareCheckpoints,
   floorOf,
   NO_CHANGES,
@@ -20,8 +21,9 @@ import {
 import { fromHex, toHex, utf8 } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import { type Genesis, validatorsRoot } from '../../../../core/ledger/index.ts'
-import { checkpointPath, saveCheckpoint, trustIn } from '../../../../node/home/index.ts'
+import { checkpointPath, trustIn } from '../../../../node/home/index.ts'
 import { NodeError } from '../../../../node/system/index.ts'
+import { changeFile } from '../../files/change-file.ts'
 import { idText, indent } from '../../format/text.ts'
 import { SITE_TIMEOUT_MS } from '../../limits.ts'
 import { type NetworkConnection, withClient } from '../../network/connection.ts'
@@ -105,15 +107,18 @@ export async function newerCheckpoint({
 export async function giveCheckpoint(home: string, trust: TrustRoot): Promise<void> {
   const { networkId, checkpoint } = trust
   if (checkpoint === undefined || checkpoint.changes.length === 0) return
-  const own = await trustIn(home, trust).catch(() => undefined)
-  const relation = compareCheckpoints(checkpoint, own?.checkpoint ?? NO_CHANGES)
-  if (relation === 'conflicting')
-    throw new NodeError(
-      'checkpoint-conflict',
-      `${checkpointPath(home)} contradicts the given checkpoint, so one is false; compare the present id ` +
-        'with other institutions, and remove the false file',
-    )
-  if (relation === 'newer') await saveCheckpoint(home, networkId, checkpoint)
+  const ifNewer = async (): Promise<Uint8Array | undefined> => {
+    const own = await trustIn(home, trust).catch(() => undefined)
+    const relation = compareCheckpoints(checkpoint, own?.checkpoint ?? NO_CHANGES)
+    if (relation === 'conflicting')
+      throw new NodeError(
+        'checkpoint-conflict',
+        `${checkpointPath(home)} contradicts the given checkpoint, so one is false; compare the present id ` +
+          'with other institutions, and remove the false file',
+      )
+    return relation === 'newer' ? checkpointFile(networkId, checkpoint) : undefined
+  }
+  await changeFile(checkpointPath(home), ifNewer, { mode: 0o644 })
 }
 
 /** Asks the reader to compare the present id. Returns no lines if the validators have never changed. */

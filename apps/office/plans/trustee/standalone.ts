@@ -31,7 +31,6 @@ import {
   homeKeyFiles,
   inForce,
   openDecryptions,
-  saveCheckpoint,
   trusteePublicKey,
   trustIn,
 } from '../../../../node/home/index.ts'
@@ -50,7 +49,7 @@ import {
 } from '../../../../node/system/index.ts'
 import { LIGHT_SYNC_MS, mixOnThread, shuffleCheck, Trustee } from '../../../../node/trustee/index.ts'
 import { type Database, openLevelDatabase } from '../../../../storage/index.ts'
-import { hasOtherValidators, newerCheckpoint } from '../founding/checkpoint.ts'
+import { giveCheckpoint, hasOtherValidators, newerCheckpoint } from '../founding/checkpoint.ts'
 import { createClientBoard } from './client-board.ts'
 
 interface Options {
@@ -206,7 +205,7 @@ function chainFollower(client: Client, given: TrustRoot, directory: string): () 
       compareCheckpoints(checkpoint, saved.checkpoint ?? NO_CHANGES) !== 'newer'
     )
       return
-    await saveCheckpoint(directory, given.networkId, checkpoint)
+    await giveCheckpoint(directory, { ...given, checkpoint })
     saved = { ...given, checkpoint }
   }
 }

@@ -23,7 +23,8 @@ import { exists } from '../../../../node/home/index.ts'
 import { warn } from '../../diagnostics/message.ts'
 import type { Reporter } from '../../diagnostics/reporter.ts'
 import { OfficeError } from '../../error.ts'
-import { readText, replaceFile } from '../../files/read-write.ts'
+import { changeFile } from '../../files/change-file.ts'
+import { readText } from '../../files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../limits.ts'
 import { personKey } from '../../reading/voters/directory.ts'
 import type { SigningKey } from '../../signing/session.ts'
@@ -78,19 +79,23 @@ export async function fixRegisters(
 ): Promise<void> {
   const roll = `${record.draft.uuid} ${toHex(rollHash)} `
   const added = fingerprints.map((fingerprint) => `${roll}${fingerprint}`)
-  const notes = await notesOf(key)
-  const first = new Set(notes.filter((note) => note.startsWith(roll)))
-  if (added.every((note) => first.has(note))) return
-  if (first.size > 0)
-    throw new OfficeError(
-      'register-differs',
-      'you have already compared this roll with another register, and the first one stays. Give that one. ' +
-        'A later register could give one voter the credential of another, so ask its maker why it differs',
-    )
+  const withAdded = async (): Promise<string | undefined> => {
+    const notes = await notesOf(key)
+    const first = new Set(notes.filter((note) => note.startsWith(roll)))
+    if (added.every((note) => first.has(note))) return undefined
+    if (first.size > 0)
+      throw new OfficeError(
+        'register-differs',
+        'you have already compared this roll with another register, and the first one stays. Give that one. ' +
+          'A later register could give one voter the credential of another, so ask its maker why it differs',
+      )
+    return `${[...notes, ...added].join('\n')}\n`
+  }
+
+  const file = `${key}.registers`
   const isLate = !mayFixRegister(record)
-  if (isLate || !(await canNote(key)))
-    warn(reporter, (t) => t.registerNotNoted({ isLate, file: `${key}.registers` }))
-  else await replaceFile(`${key}.registers`, `${[...notes, ...added].join('\n')}\n`, 0o600)
+  if (!isLate && (await canNote(key))) await changeFile(file, withAdded)
+  else if ((await withAdded()) !== undefined) warn(reporter, (t) => t.registerNotNoted({ isLate, file }))
 }
 
 /**

@@ -7,7 +7,7 @@
 import type { Client } from '../../../../client/index.ts'
 import type { Reporter } from '../../diagnostics/reporter.ts'
 import { requireFree } from '../../files/read-write.ts'
-import { writeTable } from '../../files/spreadsheet.ts'
+import { workbook, writeTable } from '../../files/spreadsheet.ts'
 import { tableFormatOf } from '../../files/table-format.ts'
 import { type Participant, readParticipation } from './participation.ts'
 
@@ -54,19 +54,20 @@ export async function writeAttendance(
 ): Promise<AttendanceCounts> {
   tableFormatOf(out)
   await requireFree(out)
-  return saveAttendance(out, await readParticipation(client, uuid, register, reporter, otherRegisters))
-}
-
-/** Like {@link writeAttendance}, for voters whose participation is known. */
-export async function saveAttendance(
-  out: string,
-  voters: readonly Participant[],
-  texts: AttendanceTexts = ENGLISH,
-): Promise<AttendanceCounts> {
-  const { heading, rows } = attendanceTable(voters, texts)
+  const voters = await readParticipation(client, uuid, register, reporter, otherRegisters)
+  const { heading, rows } = attendanceTable(voters, ENGLISH)
   await writeTable(out, heading, rows, 0o600)
   const count = (wanted: Participant['way']): number => voters.filter(({ way }) => way === wanted).length
   return { voters: voters.length, electronic: count('electronic'), paper: count('paper') }
+}
+
+/** Returns the list as an .xlsx file, for voters whose participation is known. */
+export function attendanceWorkbook(
+  voters: readonly Participant[],
+  texts: AttendanceTexts,
+): Promise<Uint8Array> {
+  const { heading, rows } = attendanceTable(voters, texts)
+  return workbook(heading, rows)
 }
 
 /**

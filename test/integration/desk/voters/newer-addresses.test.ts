@@ -3,7 +3,6 @@ import { strict as assert } from 'node:assert'
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { useAddresses } from '../../../../apps/desk/model/voters/newer-addresses.ts'
-import type { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { addressOfCodes } from '../../../../apps/office/output/letters/address-file.ts'
 import { addressLines } from '../../../../apps/office/reading/voters/addresses/address.ts'
 import type { MappingOptions } from '../../../../apps/office/reading/voters/mapping.ts'
@@ -37,7 +36,7 @@ describe('the addresses of a newer list', () => {
         })
         await writeIssued(credentials, old, issueHere({ uuid: 'TheBridgeVote27', count: 2 }))
         for (const time of ['first', 'repeated']) {
-          await useAddresses({ credentials } as ElectionFolder, credentials, aTable(list, options))
+          await useAddresses(credentials, aTable(list, options))
           const voters = unwrap(readCredentials(await readFile(join(credentials, 'credentials.csv'))))
           const address = await addressOfCodes(credentials, Object.keys(voters[0]!.columns))
           const printed = voters.map(({ name, columns }) =>

@@ -10,7 +10,8 @@ import { toHex, unicodeJson } from '../../../../../core/base/index.ts'
 import { type ElectionRecord, issueOf, madeChanges, seriesIdIn } from '../../../../../core/ledger/index.ts'
 import { exists } from '../../../../../node/home/index.ts'
 import { OfficeError } from '../../../error.ts'
-import { readText, replaceFile } from '../../../files/read-write.ts'
+import { changeFile } from '../../../files/change-file.ts'
+import { readText } from '../../../files/read-write.ts'
 import { VOTERS_BYTES_MAX } from '../../../limits.ts'
 import { type ListedPerson, personKey } from '../../../reading/voters/directory.ts'
 import { numberKey } from '../../../reading/voters/names.ts'
@@ -91,15 +92,20 @@ export async function notePerson(
   { all, origin = all }: SharedRegisters,
   { name, id = '' }: ListedPerson,
 ): Promise<void> {
-  const others = (await notesIn(dirname(origin))).filter((one) => personKey(one) !== personKey({ name, id }))
-  await replaceFile(join(dirname(origin), ADDED_FILE), JSON.stringify([...others, { name, id }]), 0o600)
+  const directory = dirname(origin)
+  await changeFile(join(directory, ADDED_FILE), async () => {
+    const others = (await notesIn(directory)).filter((one) => personKey(one) !== personKey({ name, id }))
+    return JSON.stringify([...others, { name, id }])
+  })
 }
 
 /** Adds the people in another copy of the notes. A damaged copy adds none, because they can be typed again. */
 export async function mergeNotes(directory: string, copy: Uint8Array): Promise<void> {
-  const all = [...(NOTES.safeParse(unicodeJson(copy)).data ?? []), ...(await notesIn(directory))]
-  const text = JSON.stringify([...new Map(all.map((one) => [personKey(one), one])).values()])
-  if (Buffer.byteLength(text) <= VOTERS_BYTES_MAX) await replaceFile(join(directory, ADDED_FILE), text, 0o600)
+  await changeFile(join(directory, ADDED_FILE), async () => {
+    const all = [...(NOTES.safeParse(unicodeJson(copy)).data ?? []), ...(await notesIn(directory))]
+    const text = JSON.stringify([...new Map(all.map((one) => [personKey(one), one])).values()])
+    return Buffer.byteLength(text) <= VOTERS_BYTES_MAX ? text : undefined
+  })
 }
 
 /** An added voter, with the spare's credential in the register of all voters. */

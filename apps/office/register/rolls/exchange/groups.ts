@@ -29,6 +29,7 @@ import { exists } from '../../../../../node/home/index.ts'
 import { warn } from '../../../diagnostics/message.ts'
 import type { Reporter } from '../../../diagnostics/reporter.ts'
 import { OfficeError } from '../../../error.ts'
+import { changeFile } from '../../../files/change-file.ts'
 import { makePrivateDirectory, readText, replaceFile } from '../../../files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../../limits.ts'
 import { byReadings, type ListedPerson, personKey } from '../../../reading/voters/directory.ts'
@@ -186,8 +187,8 @@ export async function noteHolders(
   await replaceFile(notePath(signer, uuid, hash), marks.join('\n'), 0o600)
   await replaceFile(`${notePath(signer, uuid, hash)}.tickets`, tickets.join('\n'), 0o600)
   if (compared.length < 2) return
-  const lines = new Set([...(await linesOf(comparedPath(signer.key))), compared.join(' ')])
-  await replaceFile(comparedPath(signer.key), [...lines].join('\n'), 0o600)
+  const path = comparedPath(signer.key)
+  await changeFile(path, async () => [...new Set([...(await linesOf(path)), compared.join(' ')])].join('\n'))
 }
 
 /**

@@ -41,7 +41,8 @@ export function withComputer(test: Mocha.Context, use: (computer: Computer) => P
     const hook = join(root, 'shifted-date.mjs')
     writeFileSync(shiftFile, Float64Array.of(0))
     copyFileSync(new URL('../basics/shifted-date.mjs', import.meta.url), hook)
-    const installation = await install(root)
+    const { bin, folder: installation } = await install()
+    for (const path of [root, shiftFile, hook]) chmodSync(path, 0o755)
     for (const folder of [home, join(root, 'tmp')]) {
       mkdirSync(folder)
       if (USER !== undefined) chownSync(folder, USER.uid, USER.gid)
@@ -52,7 +53,7 @@ export function withComputer(test: Mocha.Context, use: (computer: Computer) => P
       TMPDIR: join(root, 'tmp'),
       LANG: 'C.UTF-8',
       TZ: 'UTC',
-      PATH: [join(root, 'bin'), folderOfNode(join(root, 'bin')), process.env.PATH].join(delimiter),
+      PATH: [bin, folderOfNode(bin), process.env.PATH].join(delimiter),
       NODE_OPTIONS: `--import=${pathToFileURL(hook)}?sleep=${encodeURIComponent(shiftFile)}`,
     }
     const makeFolder = (path: string) => execFileSync('mkdir', ['-p', path], { ...USER, env, cwd: home })

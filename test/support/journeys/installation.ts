@@ -4,8 +4,9 @@
  */
 import { strict as assert } from 'node:assert'
 import { execFile } from 'node:child_process'
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { chmod, cp, mkdir, symlink } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { ROOT } from '../source/source-files.ts'
@@ -17,9 +18,25 @@ const CACHE = join(ROOT, 'node_modules/.cache/journeys')
 const PACK = `[ "$1/packed.tgz" -nt dist/program/main.js ] && [ "$1/packed.tgz" -nt package.json ] ||
   { npm pack --ignore-scripts --offline --loglevel=error --pack-destination "$1" && mv "$1"/psephos-*.tgz "$1/packed.tgz"; }`
 
-/** Installs psephos as `prefix/bin/psephos`, and returns the folder of the package. */
-export async function install(prefix: string): Promise<string> {
+export interface Installation {
+  /** The folder with the executable `psephos`. */
+  readonly bin: string
+  /** The folder of the package. */
+  readonly folder: string
+}
+
+let installation: Promise<Installation> | undefined
+
+/** Installs psephos once for all tests of this process, which must not change its files. */
+export function install(): Promise<Installation> {
+  installation ??= unpack()
+  return installation
+}
+
+async function unpack(): Promise<Installation> {
   assert.ok(existsSync(join(ROOT, 'dist/program/main.js')), 'journeys need the build: run `npm run build`')
+  const prefix = mkdtempSync(join(tmpdir(), 'psephos-installation-'))
+  process.on('exit', () => rmSync(prefix, { recursive: true, force: true }))
   const folder = join(prefix, 'lib/psephos')
   for (const path of [CACHE, folder, join(prefix, 'bin')]) await mkdir(path, { recursive: true })
   await run('flock', [CACHE, 'bash', '-c', PACK, 'pack', CACHE], { cwd: ROOT })
@@ -33,5 +50,5 @@ export async function install(prefix: string): Promise<string> {
   await chmod(main, 0o755)
   await symlink(main, join(prefix, 'bin/psephos'))
   await run('chmod', ['-R', 'a+rX', prefix])
-  return folder
+  return { bin: join(prefix, 'bin'), folder }
 }

@@ -54,14 +54,12 @@ export class JourneyTown {
   /** The address of the voters' page. */
   readonly page: string
   readonly #person: TerminalUser
-  readonly #home: string
   readonly #get: Site['get']
 
   constructor(person: TerminalUser, home: string, site: Site = localSite(person, home)) {
     this.page = site.page
     this.#get = site.get
     this.#person = person
-    this.#home = home
   }
 
   hasBlock(): Promise<void> {
@@ -104,8 +102,8 @@ export class JourneyTown {
     const holding = setInterval(hold, 1000)
     hold()
     await until('the network has a new block', async () => {
-      const shown = await this.#person.runs(`psephos election show UUID --json --home "${this.#home}"`)
-      return Date.parse(JSON.parse(shown.split('\n').at(-1)!).time) >= time
+      const head = await this.#get(`${this.page}api/head.json`)
+      return head !== undefined && Date.parse(JSON.parse(head).time) >= time
     }).finally(() => clearInterval(holding))
   }
 

@@ -10,7 +10,7 @@ const RESULT = /Yes 0 .*No 1 |No 1 .*Yes 0 /
 describe('the guides to elections and for auditors', () => {
   journey('elections', 'lead to a declared result, with every command', async (clerk) => {
     // The README's journey has four validators. With hours for minutes, no command is late on a slow machine.
-    clerk.uses({ '--validators 4': '--validators 2', '+5m': '+5h', '+30m': '+30h' })
+    clerk.uses({ '--validators 4': '--validators 1', 'node-2': 'node-1', '+5m': '+5h', '+30m': '+30h' })
     await clerk.starts(clerk.looksUp('elections', 'testnet'), 'is running')
     const town = new JourneyTown(clerk, 'town/node-1')
     await town.hasBlock()

@@ -3,10 +3,12 @@ import { reservePorts } from '../processes/ports.ts'
 import { CONFIRM, type TerminalUser } from './person.ts'
 import { until } from './until.ts'
 
+export const BRIDGE: object = { question: 'Shall it be built?', answers: ['Yes', 'No'], min: 1, max: 1 }
+
 /** A draft's times are far apart, so that no command is late on a slow machine. */
 export const DRAFT: object = {
   name: 'The bridge',
-  questions: [{ question: 'Shall it be built?', answers: ['Yes', 'No'], min: 1, max: 1 }],
+  questions: [BRIDGE],
   opensAt: '+5h',
   closesAt: '+10h',
 }

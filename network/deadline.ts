@@ -36,9 +36,9 @@ export type CreateDeadline = (
   ...parents: readonly (AbortSignal | undefined)[]
 ) => RestartableDeadline
 
-export const createDeadline: CreateDeadline = deadlinesBy(systemTimer)
+export const createDeadline: CreateDeadline = deadlinesBy()
 
-export function deadlinesBy(setTimer: DeadlineTimer): CreateDeadline {
+export function deadlinesBy(setTimer: DeadlineTimer = systemTimer): CreateDeadline {
   return (ms, what, ...parents) => startDeadline(setTimer, ms, what, parents)
 }
 
@@ -119,16 +119,16 @@ export async function* untilAborted<T>(source: AsyncIterable<T>, signal: AbortSi
   }
 }
 
-export function sleep(ms: number, signal: AbortSignal): Promise<void> {
+export function sleep(ms: number, signal: AbortSignal, setTimer: DeadlineTimer = systemTimer): Promise<void> {
   return new Promise((resolve, reject) => {
     const onAbort = (): void => {
-      clearTimeout(timer)
+      timer.cancel()
       reject(signal.reason)
     }
-    const timer = setTimeout(() => {
+    const timer = setTimer(ms, () => {
       signal.removeEventListener('abort', onAbort)
       resolve()
-    }, ms)
+    })
     if (signal.aborted) onAbort()
     else signal.addEventListener('abort', onAbort, { once: true })
   })

@@ -10,7 +10,6 @@ import type { Protocol } from './types.ts'
 export interface TransportTuning {
   readonly protocols?: Readonly<Partial<Record<Protocol, Partial<ProtocolLimits>>>>
   readonly scores?: PeerScoreOptions
-  readonly gossipCheckMs?: number
   /** Replaces `MAX_CONNECTIONS`. */
   readonly maxConnections?: number
   /** Multiplies the limits of connections, for a daemon that may open few files. Default: 1. */
@@ -22,15 +21,21 @@ export interface TransportTuning {
    * run backwards. Default: `monotonic`.
    */
   readonly now?: () => number
-  /** Sets the timers for all time limits of a memory transport. Default: the system's timers. */
+  /**
+   * Sets the timers for the time limits of requests, and for the check of gossip streams. A memory transport
+   * uses it for all time limits. Default: the system's timers.
+   */
   readonly setTimer?: DeadlineTimer
 }
 
 /** Milliseconds since some moment in the past. Changes of the wall clock do not affect it. */
 export const monotonic = (): number => performance.now()
 
-export function protocolLimits(tuning: TransportTuning | undefined, protocol: Protocol): ProtocolLimits {
-  return { ...PROTOCOL_LIMITS[protocol], ...tuning?.protocols?.[protocol] }
+/** The limits of a protocol, with the timer that measures its time limit. */
+export type TunedLimits = ProtocolLimits & { readonly setTimer?: DeadlineTimer | undefined }
+
+export function protocolLimits(tuning: TransportTuning | undefined, protocol: Protocol): TunedLimits {
+  return { ...PROTOCOL_LIMITS[protocol], ...tuning?.protocols?.[protocol], setTimer: tuning?.setTimer }
 }
 
 /** Returns the part of a limit of connections that `socketShare` allows. */

@@ -8,12 +8,7 @@ import { assert } from '../../core/base/index.ts'
 import { sleep } from '../deadline.ts'
 import type { startError } from '../errors.ts'
 import type { createGossip, Gossip, gossipService } from '../gossip/gossip.ts'
-import {
-  BROKEN_FRAME_POINTS,
-  CONNECTION_CHECK_MS,
-  GOSSIP_CHECK_MS,
-  REJECTED_MESSAGE_POINTS,
-} from '../limits.ts'
+import { BROKEN_FRAME_POINTS, CONNECTION_CHECK_MS, REJECTED_MESSAGE_POINTS } from '../limits.ts'
 import { type AddressBook, createAddressBook } from '../peers/address-book.ts'
 import { parseAddress } from '../peers/addresses.ts'
 import { keepConnected } from '../peers/bootstrap.ts'
@@ -127,7 +122,6 @@ class Libp2pHost implements Libp2pTransport {
       book,
       isImportant: this.isPersistent,
       stopping: signal,
-      gossipCheckMs: options.tuning?.gossipCheckMs ?? GOSSIP_CHECK_MS,
       tuning: options.tuning,
       log: (message, fields, level) => this.#log(message, fields, level),
     })

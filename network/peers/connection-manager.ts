@@ -32,7 +32,6 @@ export interface ConnectionManagerOptions {
   /** Whether a peer stays connected even if there are too many connections. */
   readonly isImportant: (peer: PeerName) => boolean
   readonly stopping: AbortSignal
-  readonly gossipCheckMs: number
   readonly tuning: TransportTuning | undefined
   readonly log: NonNullable<Libp2pOptions['log']>
 }
@@ -160,12 +159,12 @@ export class ConnectionManager {
 
   /** Closes connections whose gossip stream broke. Runs until the host stops. */
   async watchGossip(): Promise<void> {
-    const { stopping, gossipCheckMs, log } = this.#options
+    const { stopping, tuning, log } = this.#options
     // The peers whose gossip stream was missing at the last check. A stream counts as broken only if it is
     // missing at two checks in a row, because it might still be opening.
     const suspects = new Set<PeerName>()
     while (!stopping.aborted) {
-      await sleep(gossipCheckMs, stopping).catch(() => undefined)
+      await sleep(limits.GOSSIP_CHECK_MS, stopping, tuning?.setTimer).catch(() => undefined)
       for (const [peer, { identity }] of this.#members) {
         if (!hasBrokenGossip(this.#connectionsTo(peer), identity)) suspects.delete(peer)
         else if (suspects.delete(peer)) {

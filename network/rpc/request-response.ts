@@ -9,8 +9,8 @@ import type { Stream } from '@libp2p/interface'
 import { decode, encode } from 'it-length-prefixed'
 import { pipe } from 'it-pipe'
 import type { Uint8ArrayList } from 'uint8arraylist'
-import { abortedBy, createDeadline } from '../deadline.ts'
-import type { ProtocolLimits } from '../protocol-limits.ts'
+import { abortedBy, deadlinesBy } from '../deadline.ts'
+import type { TunedLimits } from '../tuning.ts'
 import { NetworkError, type PeerName, type RequestHandler } from '../types.ts'
 import { coalesce } from './coalesce.ts'
 import { afterAgreement, choiceOf } from './early-streams.ts'
@@ -43,13 +43,13 @@ export async function* sendRequest(
   protocol: string,
   open: (signal: AbortSignal) => Promise<Stream>,
   request: Uint8Array,
-  limits: ProtocolLimits,
+  limits: TunedLimits,
   ...signals: readonly (AbortSignal | undefined)[]
 ): AsyncGenerator<Uint8Array> {
   if (request.length > limits.requestBytes) {
     throw new NetworkError('too-large', `${what}: a request has at most ${limits.requestBytes} bytes`)
   }
-  const deadline = createDeadline(limits.idleMs, what, ...signals)
+  const deadline = deadlinesBy(limits.setTimer)(limits.idleMs, what, ...signals)
   let stream: Stream | undefined
   try {
     stream = await open(deadline.signal).catch((error: unknown) => {
@@ -77,7 +77,7 @@ export async function* sendRequest(
 export interface ServedProtocol {
   readonly from: PeerName
   readonly handler: RequestHandler
-  readonly limits: ProtocolLimits
+  readonly limits: TunedLimits
   /** Aborted when the host stops. */
   readonly signal: AbortSignal
   /** Aborted when this request must end to make room for another host's request (`request-slots.ts`). */
@@ -91,7 +91,7 @@ export interface ServedProtocol {
 /** Answers the request on an inbound stream. Never rejects. */
 export async function handleRequest(stream: Stream, served: ServedProtocol): Promise<void> {
   const { from, handler, limits } = served
-  const deadline = createDeadline(limits.idleMs, 'request', served.signal, served.displaced)
+  const deadline = deadlinesBy(limits.setTimer)(limits.idleMs, 'request', served.signal, served.displaced)
   const { signal } = deadline
   const onClose = (): void => deadline.end(new NetworkError('aborted', 'the peer cancelled the request'))
   stream.addEventListener('close', onClose)

@@ -61,7 +61,7 @@ describe('connections of a libp2p host', () => {
   const pass = async (seconds: number): Promise<void> => {
     for (let passed = 0; passed < seconds; passed += 10) {
       mock.timers.tick(10 * SECOND_MS)
-      await new Promise((resolve) => setTimeout(resolve, 50))
+      await new Promise((resolve) => setImmediate(resolve))
     }
   }
 
@@ -277,9 +277,11 @@ describe('connections of a libp2p host', () => {
         stream.send(Uint8Array.from([...varint(bytes.length), ...bytes]))
       send(control(4, [3 * 8, 3]))
       send(control(3, []))
+      // Frames are read in order, so this subscription (field 1: whether, and the topic) comes last.
+      send(field(1, [8, 1, ...field(2, [...new TextEncoder().encode(topics[0])])]))
+      await eventually('all frames are read', () => node.pubsub!.getSubscribers(topics[0]!).length === 1)
       const backoffs = (node.pubsub as unknown as { readonly backoff: ReadonlyMap<string, unknown> }).backoff
       await eventually('the peer had to wait', () => backoffs.size === topics.length)
-      await new Promise((resolve) => setTimeout(resolve, 100))
       // A score is remembered for a moment.
       scoresOf(node).scoreCache.clear()
       assert.ok(scoresOf(node).score(other.libp2p.peerId.toString()) >= 0)

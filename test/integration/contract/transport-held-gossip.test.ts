@@ -10,8 +10,10 @@ import {
   type Libp2pNodeOptions,
 } from '../../../network/hosts/libp2p-node.ts'
 import { createLibp2pTransport, type Transport, type TransportTuning } from '../../../network/index.ts'
+import { GOSSIP_CHECK_MS } from '../../../network/limits.ts'
 import { topicName } from '../../../network/protocol-ids.ts'
-import { eventually } from '../../support/contract/transport-suite.ts'
+import { createManualClock } from '../../support/basics/manual-clock.ts'
+import { afterSteps, eventually } from '../../support/contract/transport-suite.ts'
 
 const NETWORK_ID = new Uint8Array(32).fill(9)
 const LISTEN = ['/ip4/127.0.0.1/tcp/0']
@@ -120,13 +122,14 @@ describe('gossip over libp2p, beside a stranger', () => {
   })
 
   it('closes a connection whose peer gossipsub has dropped for a broken frame', async () => {
-    const [node, peer] = [await host({ gossipCheckMs: 1000 }), await gossiping()]
+    const clock = createManualClock(0)
+    const [node, peer] = [await host({ setTimer: clock.setTimer }), await gossiping()]
     const connection = await join(peer, node)
     const topic = topicName(NETWORK_ID, 'consensus')
     await eventually('gossip flows', () => peer.pubsub!.getSubscribers(topic).length === 1)
     // The length of a frame of 256 MiB.
     ;(await connection.newStream(GOSSIP)).send(Uint8Array.of(255, 255, 255, 127))
-    await eventually('the connection is closed', () => connection.status !== 'open')
+    await afterSteps(clock, GOSSIP_CHECK_MS, 'the connection is closed', () => connection.status !== 'open')
   })
 
   it('T32 gives a place in a mesh no weight when libp2p chooses connections to close', async () => {

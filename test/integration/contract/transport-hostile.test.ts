@@ -21,9 +21,15 @@ import {
   SCORE_THRESHOLD,
   type Transport,
 } from '../../../network/index.ts'
-import { BROKEN_FRAME_POINTS, READ_AHEAD_BYTES, STREAM_BUFFER_BYTES } from '../../../network/limits.ts'
+import {
+  BROKEN_FRAME_POINTS,
+  GOSSIP_CHECK_MS,
+  READ_AHEAD_BYTES,
+  STREAM_BUFFER_BYTES,
+} from '../../../network/limits.ts'
 import { protocolId, topicName } from '../../../network/protocol-ids.ts'
-import { collect, eventually, failsWith, SHORT_IDLE_MS } from '../../support/contract/transport-suite.ts'
+import { createManualClock } from '../../support/basics/manual-clock.ts'
+import { afterSteps, collect, eventually, failsWith } from '../../support/contract/transport-suite.ts'
 
 const NETWORK_ID = new Uint8Array(32).fill(9)
 const LISTEN = ['/ip4/127.0.0.1/tcp/0']
@@ -138,7 +144,8 @@ describe('libp2p transport, among peers that keep to no rule', () => {
   })
 
   it('T32 a request that never ends is cut after the time limit', async () => {
-    const transport = await host({ tuning: { protocols: { blocks: { idleMs: SHORT_IDLE_MS } } } })
+    const clock = createManualClock(0)
+    const transport = await host({ gossip: false, tuning: { setTimer: clock.setTimer } })
     let asked = 0
     transport.handle('blocks', async function* () {
       asked += 1
@@ -146,14 +153,21 @@ describe('libp2p transport, among peers that keep to no rule', () => {
     })
     const stream = await openTo(await raw(), transport, 'blocks')
     stream.send(Uint8Array.from(varint(16)))
-    await eventually('the stream is cut', () => stream.status !== 'open')
+    await afterSteps(
+      clock,
+      PROTOCOL_LIMITS.blocks.idleMs,
+      'the stream is cut',
+      () => stream.status !== 'open',
+    )
     assert.equal(asked, 0)
   })
 
   it('T32 a peer that does not read its answer is cut after the time limit', async () => {
-    const transport = await host({ tuning: { protocols: { archive: { idleMs: SHORT_IDLE_MS } } } })
-    let isOver = false
+    const clock = createManualClock(0)
+    const transport = await host({ gossip: false, tuning: { setTimer: clock.setTimer } })
+    let [isAsked, isOver] = [false, false]
     transport.handle('archive', async function* (_from, _request, signal) {
+      isAsked = true
       try {
         while (!signal.aborted) yield new Uint8Array(256 * 1024)
       } finally {
@@ -163,7 +177,8 @@ describe('libp2p transport, among peers that keep to no rule', () => {
     const stream = await openTo(await raw(), transport, 'archive')
     stream.pause()
     stream.send(frame(1))
-    await eventually('the handler ended', () => isOver)
+    await eventually('the request arrived', () => isAsked)
+    await afterSteps(clock, PROTOCOL_LIMITS.archive.idleMs, 'the handler ended', () => isOver)
   })
 
   it('T32 an answer that comes faster than it is read stops at the sender', async () => {
@@ -311,10 +326,10 @@ describe('libp2p transport, among peers that keep to no rule', () => {
       if (message.includes('gossip stream lost')) lost.push(message)
     }
     const node = await raw()
-    await host({
+    const clock = createManualClock(0)
+    const transport = await host({
       bootstrap: [String(node.libp2p.getMultiaddrs()[0])],
-      // A stream that takes longer than this to open counts as broken.
-      tuning: { gossipCheckMs: 1000 },
+      tuning: { setTimer: clock.setTimer },
       log,
     })
     const gossipStream = (): Stream | undefined =>
@@ -322,10 +337,14 @@ describe('libp2p transport, among peers that keep to no rule', () => {
         .getConnections()
         .flatMap(({ streams }) => streams)
         .find(({ protocol, direction }) => protocol.startsWith('/meshsub/') && direction === 'inbound')
-    await eventually('gossip has a stream', () => gossipStream() !== undefined)
+    transport.subscribe('consensus', async () => 'accept')
+    const topic = topicName(NETWORK_ID, 'consensus')
+    await eventually('gossip flows', () => node.pubsub!.getSubscribers(topic).length === 1)
     const [before] = node.libp2p.getConnections()
+    await clock.advance(3 * GOSSIP_CHECK_MS)
     assert.deepEqual(lost, [])
     gossipStream()!.abort(new Error('planted'))
+    await afterSteps(clock, GOSSIP_CHECK_MS, 'the loss is noticed', () => lost.length > 0)
     await eventually('the connection is closed', () => before!.status !== 'open')
     await eventually('there is another with gossip', () => gossipStream() !== undefined)
     assert.deepEqual(lost.length, 1)

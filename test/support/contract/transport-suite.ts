@@ -17,6 +17,7 @@ import {
   REJECTED_MESSAGE_POINTS,
   SCORE_THRESHOLD,
 } from '../../../network/index.ts'
+import { createManualClock, type ManualClock } from '../basics/manual-clock.ts'
 import { MAX_WAIT_MS } from '../basics/max-wait.ts'
 
 /** How an adapter makes its networks. Everything made is stopped by `close`. */
@@ -143,11 +144,27 @@ const silent =
     }),
   })
 
-/** A limit on silence that a test can wait for, and within which a request arrives on a busy machine. */
-export const SHORT_IDLE_MS = 1000
-const quick = (protocol: Protocol, idleMs = SHORT_IDLE_MS): TransportTuning => ({
-  protocols: { [protocol]: { idleMs } },
-})
+/** Lets `stepMs` pass on the clock again and again, until `holds`. */
+export function afterSteps(
+  clock: ManualClock,
+  stepMs: number,
+  what: string,
+  holds: () => boolean,
+): Promise<void> {
+  return eventually(what, async () => {
+    await clock.advance(stepMs)
+    return holds()
+  })
+}
+
+/** Lets time pass until `answer` fails, which must be at the time limit of the protocol. */
+async function timesOut(clock: ManualClock, protocol: Protocol, answer: Promise<unknown>): Promise<void> {
+  const { idleMs } = PROTOCOL_LIMITS[protocol]
+  let isOver = false
+  answer.catch(() => undefined).then(() => (isOver = true))
+  await afterSteps(clock, idleMs, 'the request ends', () => isOver)
+  await assert.rejects(answer, { code: 'timeout', message: new RegExp(`nothing for ${idleMs} ms`) })
+}
 
 export function describeTransport(harness: TransportHarness): void {
   describe(`${harness.name} transport`, () => {
@@ -525,45 +542,41 @@ function limits(harness: TransportHarness): void {
   })
 
   it('T32 silence ends a request after the time limit of its protocol', async () => {
-    const [asking, serving] = await pair(quick('status'), {})
+    const clock = createManualClock(0)
+    const [asking, serving] = await pair({ setTimer: clock.setTimer }, {})
     serving.handle('status', silent())
-    await assert.rejects(collect(asking.request(serving.self, 'status', EMPTY)), failsWith('timeout'))
+    await timesOut(clock, 'status', collect(asking.request(serving.self, 'status', EMPTY)))
   })
 
   it('T32 silence between chunks ends a request too, and a slow reader does not count as silence', async () => {
-    const seen: number[] = []
-    // A busy machine can be silent before the first chunk. Then the test is repeated with a longer limit.
-    for (let idleMs = 150; seen.length === 0 && idleMs < 10_000; idleMs *= 4) {
-      const [asking, serving] = await pair(quick('archive', idleMs), {})
-      serving.handle('archive', async function* (_from, _request, signal) {
-        yield bytes(1)
-        yield bytes(2)
-        await never(signal)
-      })
-      const read = async (): Promise<void> => {
-        for await (const chunk of asking.request(serving.self, 'archive', bytes(14))) {
-          seen.push(chunk.length)
-          await new Promise((resolve) => setTimeout(resolve, idleMs + 50))
-        }
-      }
-      await assert.rejects(read(), failsWith('timeout'))
+    const clock = createManualClock(0)
+    const [asking, serving] = await pair({ setTimer: clock.setTimer }, {})
+    serving.handle('archive', async function* (_from, _request, signal) {
+      yield bytes(1)
+      yield bytes(2)
+      await never(signal)
+    })
+    const answer = asking.request(serving.self, 'archive', bytes(14))[Symbol.asyncIterator]()
+    for (const length of [1, 2]) {
+      assert.deepEqual((await answer.next()).value, bytes(length))
+      await clock.advance(2 * PROTOCOL_LIMITS.archive.idleMs)
     }
-    assert.deepEqual(seen, [1, 2])
+    await timesOut(clock, 'archive', answer.next())
   })
 
   it('T32 a handler that hangs is given up by its own host', async () => {
-    const [asking, serving] = await pair({}, quick('status'))
-    let isReleased = false
-    serving.handle(
-      'status',
-      silent(() => {
-        isReleased = true
-      }),
-    )
-    await assert.rejects(
-      collect(asking.request(serving.self, 'status', EMPTY)),
-      failsWith('refused', 'unreachable'),
-    )
+    const clock = createManualClock(0)
+    const [asking, serving] = await pair({}, { setTimer: clock.setTimer })
+    let [isAsked, isReleased] = [false, false]
+    serving.handle('status', (...asked) => {
+      isAsked = true
+      return silent(() => (isReleased = true))(...asked)
+    })
+    const answer = collect(asking.request(serving.self, 'status', EMPTY))
+    const failed = assert.rejects(answer, failsWith('refused', 'unreachable'))
+    await eventually('the request arrived', () => isAsked)
+    await clock.advance(PROTOCOL_LIMITS.status.idleMs)
+    await failed
     assert.ok(isReleased)
   })
 

@@ -4,12 +4,7 @@
  * differently. So a test that controls the microtasks gets the same run each time.
  */
 import { concat, sha256Hex, utf8 } from '../../../core/base/index.ts'
-import {
-  type CreateDeadline,
-  deadlinesBy,
-  type RestartableDeadline,
-  systemTimer,
-} from '../../../network/deadline.ts'
+import { type CreateDeadline, deadlinesBy, type RestartableDeadline } from '../../../network/deadline.ts'
 import { createFairScheduler } from '../../../network/fair-scheduler.ts'
 import { createValidationQueue, type ValidationQueue } from '../../../network/gossip/validation-queue.ts'
 import { BROKEN_FRAME_POINTS, REJECTED_MESSAGE_POINTS, SEEN_MS } from '../../../network/limits.ts'
@@ -91,7 +86,7 @@ export class MemoryTransport implements Transport {
     this.#wires = wires
     this.#tuning = tuning
     this.#now = tuning.now ?? monotonic
-    this.#deadlines = deadlinesBy(tuning.setTimer ?? systemTimer)
+    this.#deadlines = deadlinesBy(tuning.setTimer)
     this.#scores = createPeerScores(this.#now, tuning.scores)
   }
 

@@ -25,6 +25,11 @@ describe("a daemon's environment", () => {
     it(`is the same in ${path} as in the commands`, () => {
       assert.equal(/GLIBC_TUNABLES=(\S+)/.exec(read(path))?.[1], GLIBC_TUNABLES)
     })
+
+  for (const path of [UNIT, 'ops/systemd/psephos-backup@.service'])
+    it(`allows no core file in ${path}, because it would contain the keys`, () => {
+      assert.match(read(path), /^LimitCORE=0$/m)
+    })
 })
 
 describe('the systemd unit', () => {

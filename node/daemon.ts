@@ -61,6 +61,7 @@ import { type GuardedClock, guardClock } from './system/time/guarded-clock.ts'
 import { createVerifierPool } from './verifier/verifier-pool.ts'
 import { otherHosts } from './web/hosts.ts'
 import { parseHttpListen, type RunningWeb, startWeb } from './web/index.ts'
+import { STOP_GRACE_MS } from './web/limits.ts'
 import { PortOpener } from './web/port-opener.ts'
 
 /** A running node. `stop` shuts down the node's components in reverse start order. */
@@ -107,10 +108,11 @@ export async function startDaemon(options: {
   const clock = clockOf(home)
   const shares = socketShares(await readFileLimit(), settings)
   const opener = new PortOpener({ clock, log: (level, message, fields) => logger[level](message, fields) })
-  const close = async (): Promise<void> => {
+  const close = async (hasFailed: boolean): Promise<void> => {
     await opener.stop()
-    await web?.stop()
-    await http?.stop()
+    // A node that has failed must not go on signing while its clients wait for their responses.
+    const graceMs = hasFailed ? 0 : STOP_GRACE_MS
+    await Promise.all([web?.stop(graceMs), http?.stop(graceMs)])
     await keeper.stop()
     await node?.stop()
   }
@@ -168,7 +170,7 @@ export async function startDaemon(options: {
       })
     }
   } catch (error) {
-    await close()
+    await close(true)
     throw nodeError(error, directory)
   }
   const running = node

@@ -10,7 +10,7 @@ import { Readable } from 'node:stream'
 import fastify, { type FastifyReply, type FastifyRequest } from 'fastify'
 import { toHex } from '../../core/base/index.ts'
 import { systemRandom } from '../../node/system/index.ts'
-import { guardHttp } from '../../node/web/index.ts'
+import { guardHttp, ServerCloser } from '../../node/web/index.ts'
 import type { Texts } from '../locales/compiled/desk.ts'
 import { OfficeError } from '../office/error.ts'
 import { encryptBelow } from '../office/files/encryption.ts'
@@ -73,8 +73,9 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
   const keyring = new Keyring(folder)
   const connection = networkOf(folder)
   const practice = new Practice(folder)
-  const server = fastify({ bodyLimit: FORM_BYTES_MAX, forceCloseConnections: true, exposeHeadRoutes: false })
+  const server = fastify({ bodyLimit: FORM_BYTES_MAX, exposeHeadRoutes: false })
   guardHttp(server.server)
+  const closer = new ServerCloser(server.server)
   server.removeAllContentTypeParsers()
   const whole = (_: unknown, body: Buffer, done: (error: null, body: Buffer) => void): void =>
     done(null, body)
@@ -111,7 +112,7 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
   try {
     await server.listen({ host: '127.0.0.1', port })
   } catch (error) {
-    await server.close()
+    await closer.close()
     throw new OfficeError(
       'address-in-use',
       `port ${port} of this machine cannot be used; leave out --port, or name another one`,
@@ -124,18 +125,18 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
   const own = `http://${host}/?key=${session.secret}`
   const url = await takeLock(folder.path, own, await textsOf(folder)).catch(async (error: unknown) => {
     release()
-    await server.close()
+    await closer.close()
     throw error
   })
   const isOther = url !== own
   if (isOther) release()
-  if (isOther) await server.close()
+  if (isOther) await closer.close()
   // A file that cannot be deleted must not keep the desk from starting. The next start tries again.
   else await practice.finishDeleting().catch(() => {})
   const stop = async (): Promise<void> => {
     if (isOther) return
+    await closer.close()
     await work.stop()
-    await server.close()
     keyring.lock()
     release()
     await Promise.all([connection.stop(), practice.stop()])

@@ -5,17 +5,18 @@
  * share one address.
  */
 import { createServer, type RequestListener, type Server } from 'node:http'
-import { createServer as createTlsServer } from 'node:https'
 import type { AddressInfo } from 'node:net'
 import type { Readable } from 'node:stream'
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify'
 import { decodeForm, isFormType, maxFormBytes } from '../../network/index.ts'
 import type { Logger } from '../../node/system/index.ts'
 import {
+  createTlsServer,
   guardHttp,
   type HttpAddress,
   hostOfIp,
   MemoryQuota,
+  ServerCloser,
   type WatchedCertificate,
   watchCertificate,
 } from '../../node/web/index.ts'
@@ -74,7 +75,6 @@ export async function startServer(
   const path = new URL(options.address).pathname
   const tls = await keepCertificate(options, logger)
   const app = fastify({
-    forceCloseConnections: true,
     rewriteUrl: ({ url = '/' }) => (path !== '/' && url.startsWith(path) ? url.slice(path.length - 1) : url),
     serverFactory: (handler) => {
       const server = tls === undefined ? createServer(handler) : serveTls(tls, handler)
@@ -84,6 +84,7 @@ export async function startServer(
       return server
     },
   })
+  const closer = new ServerCloser(app.server)
   defineAddresses(app, enrolment, count, logger)
   try {
     await app.listen({ host: listen.host, port: listen.port })
@@ -100,7 +101,7 @@ export async function startServer(
     port: (app.server.address() as AddressInfo).port,
     stop: async () => {
       tls?.stop()
-      await app.close()
+      await closer.close()
     },
   }
 }
@@ -263,10 +264,9 @@ async function keepCertificate(
 
 /** Creates a TLS server that picks up a renewed certificate without a restart. */
 function serveTls(certificate: WatchedCertificate, handler: RequestListener): Server {
-  const { cert, key } = certificate.current
-  const server = createTlsServer({ cert, key }, handler)
-  certificate.onRenewal((next) => server.setSecureContext({ cert: next.cert, key: next.key }))
-  return server
+  const { server, renew } = createTlsServer(certificate.current)
+  certificate.onRenewal(renew)
+  return server.on('request', handler)
 }
 
 /** Estimates the number of values in JSON by counting opening brackets and commas outside strings. */

@@ -15,6 +15,7 @@ import { sha256 } from '../../core/crypto/index.ts'
 import { guardHttp } from '../../network/index.ts'
 import { NodeError } from '../error.ts'
 import { type HttpAddress, parseHttpListen } from '../web/listen-address.ts'
+import { ServerCloser } from '../web/server-closer.ts'
 import { HTTP_REQUEST_TIMEOUT_MS, MAX_HTTP_CONNECTIONS } from './limits.ts'
 import type { OperatorResponses } from './types.ts'
 
@@ -33,7 +34,7 @@ export interface OperatorEndpoint {
 export interface HttpServer {
   readonly url: string
   /** Resolves when all connections are closed. Idempotent. */
-  stop(): Promise<void>
+  stop(graceMs?: number): Promise<void>
 }
 
 export function jsonResponse(value: object, status = 200): EndpointResponse {
@@ -58,7 +59,10 @@ export async function startHttpServer(
   // Ignore failures on the other addresses, because `localhost` may resolve to ::1 on a machine without IPv6.
   for (const other of others)
     servers.push(await serve({ ...address, host: other, port }, token, endpoints).catch(() => undefined))
-  return { url: first.url, stop: async () => void (await Promise.all(servers.map((one) => one?.stop()))) }
+  return {
+    url: first.url,
+    stop: async (graceMs) => void (await Promise.all(servers.map((one) => one?.stop(graceMs)))),
+  }
 }
 
 async function serve(
@@ -69,9 +73,9 @@ async function serve(
   const server = fastify({
     requestTimeout: HTTP_REQUEST_TIMEOUT_MS,
     connectionTimeout: HTTP_REQUEST_TIMEOUT_MS,
-    forceCloseConnections: true,
   })
   guardHttp(server.server, MAX_HTTP_CONNECTIONS)
+  const closer = new ServerCloser(server.server)
   server.addHook('onRequest', async (request, reply) => {
     if (token === undefined) {
       const host = request.host.toLowerCase()
@@ -88,9 +92,9 @@ async function serve(
     })
   try {
     const url = await server.listen({ host: address.host, port: address.port })
-    return { url, stop: () => server.close() }
+    return { url, stop: (graceMs) => closer.close(graceMs) }
   } catch (error) {
-    await server.close()
+    await closer.close()
     const code = (error as NodeJS.ErrnoException).code === 'EADDRINUSE' ? 'address-in-use' : 'address-invalid'
     throw new NodeError(
       code,

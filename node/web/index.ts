@@ -14,6 +14,7 @@ export { MAX_HOSTS } from './limits.ts'
 export { type HttpAddress, httpSockets, parseHttpListen } from './listen-address.ts'
 export { MemoryQuota, RequestQueue } from './request-queue.ts'
 export { type RunningWeb, startWeb, type WebOptions } from './server.ts'
+export { ServerCloser } from './server-closer.ts'
 export {
   type AcmeSettings,
   challengeAddress,
@@ -24,3 +25,4 @@ export {
   pagesSettingErrors,
 } from './settings.ts'
 export { type CertificateError, loadRoots, readCertificate } from './tls-certificate.ts'
+export { createTlsServer } from './tls-server.ts'

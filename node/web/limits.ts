@@ -79,6 +79,17 @@ export const CONNECTION_LIMITS: ConnectionLimits = {
   checkMs: 1000,
 }
 
+// ---- stopping -------------------------------------------------------------------------------------------------------
+/**
+ * How long a server that stops waits for its open responses. That is enough for the next block, which brings
+ * the waiting voters their receipts, and far less than the 10 seconds after which Docker kills a process.
+ */
+export const STOP_GRACE_MS = 3000
+/** How long the server then keeps its connections, so that its refusals are sent. */
+export const STOP_REFUSAL_MS = 200
+/** How long the node waits for the web server's thread after the grace period, before it ends it by force. */
+export const STOP_THREAD_MS = 5000
+
 // ---- one connection with HTTP/2 -------------------------------------------------------------------------------------
 /** Maximum number of open requests. Clients assume this number until they know the server's settings. */
 export const MAX_STREAMS = 100

@@ -3,9 +3,8 @@
  * `allowHTTP1` of `node:http2` would do that, too, but on Node.js 20 it ignores the limits for HTTP/1.1.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
-import { createServer as createTlsServer, type Server as TlsServer } from 'node:https'
 import type { AddressInfo, Socket } from 'node:net'
-import type { SecureContextOptions, TLSSocket } from 'node:tls'
+import type { TLSSocket } from 'node:tls'
 import { guardRequests } from '../../network/index.ts'
 import type { CallHandler, CallWire } from './connections/call.ts'
 import type { WebConnection } from './connections/connection.ts'
@@ -20,7 +19,10 @@ import {
   TLS_CHUNK_BYTES,
 } from './limits.ts'
 import { parseHttpListen } from './listen-address.ts'
+import { refuseBusy } from './rpc.ts'
+import { acceptedSocketOf, ServerCloser } from './server-closer.ts'
 import type { TlsCertificate } from './tls-certificate.ts'
+import { createTlsServer } from './tls-server.ts'
 
 export interface WebListener {
   readonly port: number
@@ -30,8 +32,8 @@ export interface WebListener {
   readonly takeRefused: () => number
   /** Switches to another TLS certificate for new connections. */
   readonly renew: (certificate: TlsCertificate) => void
-  /** Closes all connections. */
-  readonly close: () => Promise<void>
+  /** Closes the port (`server-closer.ts`). Requests that have no response in time are refused as busy. */
+  readonly close: (graceMs?: number) => Promise<void>
 }
 
 /**
@@ -55,19 +57,16 @@ export async function listen(
   }
   const tls =
     certificate &&
-    createTlsServer({
+    createTlsServer(certificate === 'awaited' ? undefined : certificate, {
       ...options,
-      ...(certificate !== 'awaited' && contextOf(certificate)),
       ALPNProtocols: ['h2', 'http/1.1', 'http/1.0'],
       handshakeTimeout: HANDSHAKE_MS,
     })
-  if (tls !== undefined) awaitClientHello(tls)
-  const server: Server = tls ?? createServer(options)
+  if (tls !== undefined) awaitClientHello(tls.server)
+  const server: Server = tls?.server ?? createServer(options)
   const table = new ConnectionTable(limits, handler)
   const connections = new WeakMap<Socket, WebConnection | undefined>()
-  // A TLS socket has the accepted socket as its `_parent`.
-  const connectionOf = (socket: Socket & { readonly _parent?: Socket | null }): WebConnection =>
-    connections.get(socket._parent ?? socket)!
+  const connectionOf = (socket: Socket): WebConnection => connections.get(acceptedSocketOf(socket))!
   server.on('connection', (socket: Socket) =>
     connections.set(socket, table.accept(socket, tls ? TLS_CHUNK_BYTES : PLAIN_CHUNK_BYTES)),
   )
@@ -75,10 +74,12 @@ export async function listen(
     table.serve(connectionOf(request.socket), wireOf(request, response)),
   )
   guardRequests(server)
+  const closer = new ServerCloser(server, () => table.calls().forEach(refuseBusy))
   if (tls !== undefined)
-    divertHttp2(tls, (socket) => {
+    divertHttp2(tls.server, (socket) => {
       const connection = connectionOf(socket)
       connection.control = new Http2Control(limits, socket, connection, table)
+      closer.setControl(socket, connection.control)
     })
   await new Promise<void>((resolve, reject) => {
     // The listener stays, because a connection that cannot be accepted is an error, too.
@@ -90,25 +91,21 @@ export async function listen(
     port: (server.address() as AddressInfo).port,
     connections: () => table.size,
     takeRefused: () => table.takeRefused(),
-    renew: (next) => tls?.setSecureContext(contextOf(next)),
-    close: async () => {
+    renew: (next) => tls?.renew(next),
+    close: async (graceMs) => {
       clearInterval(checks)
-      const closed = new Promise((resolve) => server.close(resolve))
-      table.destroyAll()
+      const closed = closer.close(graceMs)
+      for (const call of table.calls()) if (call.isWatch) refuseBusy(call)
       await closed
     },
   }
-}
-
-function contextOf({ cert, key }: TlsCertificate): SecureContextOptions {
-  return { cert, key }
 }
 
 /**
  * Begins TLS on a socket only when its first bytes have arrived. Node.js then sizes the connection's input
  * buffer by these bytes. Otherwise each connection would keep 64 KiB.
  */
-function awaitClientHello(server: TlsServer): void {
+function awaitClientHello(server: Server): void {
   const beginTls = server.listeners('connection')
   server.removeAllListeners('connection').on('connection', (socket: Socket) => {
     const destroy = (): void => void socket.destroy()
@@ -122,7 +119,7 @@ function awaitClientHello(server: TlsServer): void {
 }
 
 /** Gives the sockets that have chosen HTTP/2 to `serve`, and leaves the others to the server. */
-function divertHttp2(server: TlsServer, serve: (socket: TLSSocket) => void): void {
+function divertHttp2(server: Server, serve: (socket: TLSSocket) => void): void {
   const http1 = server.listeners('secureConnection')
   server.removeAllListeners('secureConnection').on('secureConnection', (socket: TLSSocket) => {
     if (socket.alpnProtocol === 'h2') serve(socket)

@@ -100,6 +100,7 @@ export class WebRpc {
       call.send(405, { ...HEADERS, allow: 'POST' })
       return 'invalid'
     }
+    call.isWatch = protocol === 'watch'
     let isDisplaced = false
     const end = (): void => {
       isDisplaced = true
@@ -116,7 +117,7 @@ export class WebRpc {
       if (body === 'no-room') return refuseBusy(call)
       const answered = this.#answer({ protocol, host, body, call })
       // The node ends a watch in time by itself. If it is late, a refusal would make its clients poll.
-      return await (protocol === 'watch' ? answered : withinHold(call, answered))
+      return await (call.isWatch ? answered : withinHold(call, answered))
     } catch (error) {
       if (isDisplaced) return 'busy'
       throw error

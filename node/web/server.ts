@@ -1,13 +1,23 @@
 /**
  * Serves the web pages on a thread of its own (`web-worker.ts`), and answers the thread's queries about the
  * chain. If the thread dies, the node keeps running and starts a new thread.
+ *
+ * The thread must close its connections before it ends. Node.js aborts the whole process if a thread ends while
+ * HTTP/2 reads a request.
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Registry } from 'prom-client'
 import type { HttpResponder } from '../../network/index.ts'
 import type { startThread } from '../system/threads/start-thread.ts'
 import type { ClosedPort } from './closed-port.ts'
-import { RESTART_MAX_MS, RESTART_MS, THREAD_OLD_MIB, THREAD_YOUNG_MIB } from './limits.ts'
+import {
+  RESTART_MAX_MS,
+  RESTART_MS,
+  STOP_GRACE_MS,
+  STOP_THREAD_MS,
+  THREAD_OLD_MIB,
+  THREAD_YOUNG_MIB,
+} from './limits.ts'
 import { parseHttpListen } from './listen-address.ts'
 import { createBridgeServer } from './thread-bridge.ts'
 import type {
@@ -16,6 +26,7 @@ import type {
   ToNode,
   ToThread,
   WebMeasurements,
+  WebThreadData,
   WebThreadOptions,
 } from './thread-messages.ts'
 import { ThreadOutbox } from './thread-outbox.ts'
@@ -46,7 +57,8 @@ export interface RunningWeb {
   setValidators(validators: OfValidators): void
   /** Ends the responses that all clients share. Call it after each block. */
   afterCommit(): void
-  stop(): Promise<void>
+  /** Closes the ports (`server-closer.ts`), and resolves when the thread has ended. */
+  stop(graceMs?: number): Promise<void>
 }
 
 /** Starts the server. Resolves after the first attempt, and keeps trying if that has failed. */
@@ -93,7 +105,7 @@ export async function startWeb(options: WebOptions): Promise<RunningWeb> {
       thread?.send({ kind: 'validators', ...current })
       if (thread !== undefined) logger.info('serving pages again')
     }
-    await thread?.stop()
+    await thread?.stop(0)
   }
   const kept = keepServing()
   return {
@@ -109,9 +121,9 @@ export async function startWeb(options: WebOptions): Promise<RunningWeb> {
       current = next
     },
     afterCommit: () => thread?.send({ kind: 'block' }),
-    stop: async () => {
+    stop: async (graceMs = STOP_GRACE_MS) => {
       stopping.abort()
-      await thread?.stop()
+      await thread?.stop(graceMs)
       await kept
     },
   }
@@ -123,7 +135,7 @@ interface Thread {
   /** Resolves with the reason when the thread has ended. */
   readonly ended: Promise<Error>
   send(message: ToThread): void
-  stop(): Promise<unknown>
+  stop(graceMs: number): Promise<void>
 }
 
 /** Starts a thread, and resolves once the thread has tried to open `listen`. */
@@ -135,7 +147,17 @@ async function serve(
   const { startThread, answer, logger, directory, networkId, genesis, checkpoint, pages, socketShare } =
     options
   const settings = { ...options.settings, listen }
-  const data: WebThreadOptions = { directory, networkId, genesis, checkpoint, pages, socketShare, settings }
+  const closed = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT))
+  const data: WebThreadData = {
+    directory,
+    networkId,
+    genesis,
+    checkpoint,
+    pages,
+    socketShare,
+    settings,
+    closed,
+  }
   const worker = startThread('web-worker', import.meta.url, data, {
     resourceLimits: { maxYoungGenerationSizeMb: THREAD_YOUNG_MIB, maxOldGenerationSizeMb: THREAD_OLD_MIB },
   })
@@ -143,30 +165,43 @@ async function serve(
   const bridge = createBridgeServer(outbox, answer, (protocol, error) =>
     logger.error('a question of a web page failed', { protocol, reason: String(error) }),
   )
+
+  const askToStop = (graceMs: number): void =>
+    worker.postMessage([{ kind: 'stop', graceMs } satisfies ToThread])
+  const stop = async (graceMs: number): Promise<void> => {
+    askToStop(graceMs)
+    const timer = setTimeout(() => void worker.terminate(), graceMs + STOP_THREAD_MS)
+    await ended
+    clearTimeout(timer)
+  }
+  // `process.exit` ends all threads, for example after an uncaught error or a second signal.
+  const stopBeforeExit = (): void => {
+    askToStop(0)
+    Atomics.wait(closed, 0, 0, STOP_THREAD_MS)
+  }
+  process.once('exit', stopBeforeExit)
+
   let failure = new Error('the thread of the web pages ended')
   const ended = new Promise<Error>((resolve) => {
     worker.once('error', (error) => {
       failure = error
     })
     worker.once('exit', () => {
+      process.off('exit', stopBeforeExit)
       bridge.stop()
       resolve(failure)
     })
   })
+
   return new Promise((resolve, reject) => {
     void ended.then(reject)
     const take = (message: ToNode): unknown => {
       switch (message.kind) {
         case 'ready':
-          return resolve({
-            port: message.port,
-            ended,
-            send: (sent) => outbox.send(sent),
-            stop: () => worker.terminate(),
-          })
-        case 'refused':
+          return resolve({ port: message.port, ended, send: (sent) => outbox.send(sent), stop })
+        case 'failed':
           failure = new Error(message.reason)
-          return void worker.terminate()
+          return stop(0)
         case 'log':
           return logger[message.level](message.message, message.fields)
         case 'figures':

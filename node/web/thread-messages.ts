@@ -22,6 +22,12 @@ export interface WebThreadOptions {
   readonly socketShare?: number | undefined
 }
 
+/** The data with which the thread is started. */
+export interface WebThreadData extends WebThreadOptions {
+  /** Shared memory. The thread sets its only element to 1 when it has no connection any more. */
+  readonly closed: Int32Array
+}
+
 /** The measurements that the web server's thread reports for the metrics. */
 export interface WebMeasurements {
   /** The number of requests since the last report, under keys of the form "KIND OUTCOME". */
@@ -56,13 +62,14 @@ export interface OfValidators extends Pick<WebThreadOptions, 'checkpoint'> {
 export type ToThread =
   | BridgeResponse
   | { readonly kind: 'block' }
+  | { readonly kind: 'stop'; readonly graceMs: number }
   | ({ readonly kind: 'validators' } & OfValidators)
 
 /** Messages from the thread to the node. */
 export type ToNode =
   | BridgeRequest
   | { readonly kind: 'ready'; readonly port: number }
-  | { readonly kind: 'refused'; readonly reason: string }
+  | { readonly kind: 'failed'; readonly reason: string }
   | {
       readonly kind: 'log'
       readonly level: ThreadLogLevel

@@ -29,6 +29,7 @@ import type {
   ToNode,
   ToThread,
   WebMeasurements,
+  WebThreadData,
   WebThreadOptions,
 } from './thread-messages.ts'
 import { ThreadOutbox } from './thread-outbox.ts'
@@ -41,6 +42,21 @@ const port = parentPort!
 const outbox = new ThreadOutbox<ToNode>((messages, buffers) => port.postMessage(messages, [...buffers]))
 const tell = (message: ToNode): void => outbox.send(message)
 const log: ThreadLog = (level, message, fields) => tell({ kind: 'log', level, message, fields })
+const fail = (error: unknown): void => tell({ kind: 'failed', reason: reasonOf(error) })
+const data = workerData as WebThreadData
+const stopping = new AbortController()
+let listener: WebListener | undefined
+/** Takes the node's other messages. None come before the thread is ready. */
+let take = (_: Exclude<ToThread, { kind: 'stop' }>): void => undefined
+
+/** Closes the ports, and ends this thread. */
+async function stop(graceMs: number): Promise<void> {
+  stopping.abort()
+  await listener?.close(graceMs)
+  Atomics.store(data.closed, 0, 1)
+  Atomics.notify(data.closed, 0)
+  process.exit()
+}
 
 async function start(options: WebThreadOptions): Promise<void> {
   const { directory, settings, networkId, genesis, pages } = options
@@ -78,7 +94,7 @@ async function start(options: WebThreadOptions): Promise<void> {
   }
   let handler = createHandler(served)
   let changed = Promise.resolve()
-  const take = (message: ToThread): void => {
+  take = (message) => {
     if (message.kind === 'piece') bridge.take(message)
     else if (message.kind === 'block') rpc.afterCommit()
     else
@@ -86,7 +102,6 @@ async function start(options: WebThreadOptions): Promise<void> {
         handler = createHandler({ ...served, ...(await pagesFor(message)) })
       })
   }
-  port.on('message', (messages: readonly ToThread[]) => messages.forEach(take))
   const ports = await openPorts(options, isProxied, (call) => handler(call))
   const report = (): void => {
     const figures = { requests: [...counted], waiting: rpc.waiting, ...ports.figures() }
@@ -105,7 +120,8 @@ async function openPorts(
   handler: CallHandler,
 ): Promise<{ readonly port: number; figures(): Omit<WebMeasurements, 'requests' | 'waiting'> }> {
   const opener = new PortOpener({ clock: systemClock, log })
-  let listener: WebListener | undefined
+  const { signal } = stopping
+  signal.addEventListener('abort', () => void opener.stop())
   let current: TlsCertificate | undefined
   const use = (next: TlsCertificate): void => {
     current = next
@@ -118,7 +134,7 @@ async function openPorts(
   })
   const certificate = isProxied
     ? undefined
-    : await keepCertificate({ home, settings, socketShare }, { clock: systemClock, log, use })
+    : await keepCertificate({ home, settings, socketShare }, { clock: systemClock, log, use, signal })
   return {
     port: (listener ?? parseHttpListen(settings.listen)!).port,
     figures: () => ({
@@ -131,6 +147,12 @@ async function openPorts(
   }
 }
 
-start(workerData as WebThreadOptions).catch((error: unknown) =>
-  tell({ kind: 'refused', reason: reasonOf(error) }),
-)
+port.on('message', (messages: readonly ToThread[]) => {
+  for (const message of messages) {
+    if (message.kind === 'stop') void stop(message.graceMs)
+    else take(message)
+  }
+})
+// Without a listener, an error would end the thread while its connections are open.
+process.on('uncaughtException', fail)
+start(data).catch(fail)

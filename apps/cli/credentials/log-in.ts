@@ -219,7 +219,7 @@ async function logInAndHandIn(
       return await client.handIn(entry)
     }
   } finally {
-    redirects.close()
+    await redirects.close()
   }
 }
 

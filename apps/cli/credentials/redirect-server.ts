@@ -7,7 +7,7 @@ import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { createServer, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { guardHttp } from '../../../node/web/index.ts'
+import { guardHttp, ServerCloser } from '../../../node/web/index.ts'
 import { OfficeError } from '../../office/error.ts'
 
 /**
@@ -25,7 +25,7 @@ export interface RedirectServer {
   readonly nonce: string
   /** Resolves to the result of the next log-in. */
   next(): Promise<LogInResult>
-  close(): void
+  close(): Promise<void>
 }
 
 /**
@@ -88,6 +88,7 @@ export async function openRedirectServer(nonce: string, port = 0): Promise<Redir
     wake()
   })
   guardHttp(server)
+  const closer = new ServerCloser(server)
   await once(server.listen(port, '127.0.0.1'), 'listening').catch((error: Error) => {
     throw new OfficeError('port-taken', `port ${port} cannot be used: ${error.message}`, error)
   })
@@ -101,10 +102,7 @@ export async function openRedirectServer(nonce: string, port = 0): Promise<Redir
         })
       return results.shift()!
     },
-    close: () => {
-      server.close()
-      server.closeAllConnections()
-    },
+    close: () => closer.close(),
   }
 }
 

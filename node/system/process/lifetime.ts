@@ -22,7 +22,7 @@ export interface ServiceLifetime {
  */
 export function createLifetime(
   name: string,
-  close: () => Promise<void>,
+  close: (hasFailed: boolean) => Promise<void>,
   { logger, directory }: { readonly logger: Logger; readonly directory?: string },
 ): ServiceLifetime {
   let settle: { readonly resolve: () => void; readonly reject: (error: NodeError) => void } | undefined
@@ -35,7 +35,7 @@ export function createLifetime(
     done,
     stop: async () => {
       try {
-        await close()
+        await close(false)
         settle?.resolve()
       } catch (error) {
         const failure = nodeError(error)
@@ -46,7 +46,7 @@ export function createLifetime(
     fail: (error) => {
       const failure = nodeError(error, directory)
       logger.error(`the ${name} stops`, { code: failure.code, reason: failure.message })
-      void close()
+      void close(true)
         .catch(() => undefined)
         .then(() => settle?.reject(failure))
     },

@@ -39,6 +39,8 @@ export class HttpCall {
    * A handler sets this while the node works on a ballot. The connection then never makes room for others.
    */
   hasBallot = false
+  /** A handler sets this if the response waits for a change. A server that stops refuses it at once. */
+  isWatch = false
   /** A handler sets this if a client usually asks nothing after this response. */
   endsVisit = false
   readonly #wire: CallWire

@@ -3,7 +3,7 @@ import type { CallConnection, HttpCall } from './call.ts'
 
 /** The acts on a connection that depend on its protocol. */
 export interface ConnectionControl {
-  /** Closes an idle connection so that the client loses no response. */
+  /** Closes the connection so that the client loses no response. */
   close(): void
   destroy(): void
   /** Checks the protocol's own limits. It is called at regular intervals. */

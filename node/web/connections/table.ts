@@ -114,8 +114,9 @@ export class ConnectionTable {
     this.#remove(connection)
   }
 
-  destroyAll(): void {
-    for (const connection of this.#all) this.destroy(connection)
+  /** Lists the open calls of all connections. */
+  calls(): readonly HttpCall[] {
+    return [...this.#all].flatMap(({ calls }) => [...calls])
   }
 
   #add(connection: WebConnection, call: HttpCall): void {

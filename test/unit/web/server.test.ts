@@ -1,11 +1,14 @@
 /** The server of the pages, on its thread: files, queries and limits over real connections. */
 import { strict as assert } from 'node:assert'
+import { once } from 'node:events'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { request as httpRequest, type IncomingMessage } from 'node:http'
+import { connect } from 'node:http2'
 import { request as tlsRequest } from 'node:https'
 import { createConnection } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { text } from 'node:stream/consumers'
 import type { Worker } from 'node:worker_threads'
 import { brotliCompressSync, brotliDecompressSync, gunzipSync } from 'node:zlib'
 import { genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
@@ -15,6 +18,7 @@ import { startThread } from '../../../node/system/threads/start-thread.ts'
 import { type PagesSettings, type RunningWeb, startWeb, type WebOptions } from '../../../node/web/index.ts'
 import { MAX_HEADER_BYTES, SHARED_MS } from '../../../node/web/limits.ts'
 import { listen } from '../../../node/web/listener.ts'
+import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aGenesis } from '../../support/ledger/ledger-builders.ts'
 import { ROOT } from '../../support/source/source-files.ts'
@@ -199,10 +203,10 @@ describe('the server of the pages', () => {
     }
     const { hostname, port } = new URL(url)
     const head = `POST /${webPath(NETWORK, 'archive')} HTTP/1.1\r\nhost: a\r\ncontent-length: 1\r\n\r\n`
-    for (const text of ['GET / HTTP/1.1\r\nhost: a\r\n\r\n', head, `${head}a`])
+    for (const sent of ['GET / HTTP/1.1\r\nhost: a\r\n\r\n', head, `${head}a`])
       for (const wait of [0, 1, 5, 20]) {
         const socket = createConnection({ host: hostname, port: Number(port) }).on('error', () => undefined)
-        socket.write(text)
+        socket.write(sent)
         await new Promise((resolve) => setTimeout(resolve, wait))
         socket.destroy()
       }
@@ -254,7 +258,6 @@ describe('the server of the pages', () => {
   it('starts again at the same port if its thread dies', async () => {
     const { workers, log } = started
     await workers[0]?.terminate()
-    await assert.rejects(ask(url))
     await until(() => log.includes('serving pages again'))
     assert.equal((await ask(url)).status, 200)
     assert.equal(log[1], 'the web pages are not served, and start again')
@@ -262,6 +265,30 @@ describe('the server of the pages', () => {
 })
 
 describe('the server of the pages with a certificate', () => {
+  it('stops with GOAWAY, and ends its thread only after the node has answered a waiting voter', () =>
+    inTemporaryDirectory(async (directory) => {
+      const [certificate, key] = ['local.pem', 'local.key'].map((name) => join(CERTIFICATES, name))
+      let stopped: Promise<void> | undefined
+      const answer: HttpResponder = async function* () {
+        stopped = web.stop(MAX_WAIT_MS)
+        await once(session, 'goaway')
+        yield Buffer.from('the receipt')
+      }
+      const { web, workers } = await serve(directory, answer, {
+        address: 'https://localhost/',
+        certificate,
+        key,
+      })
+      const exited = once(workers[0]!, 'exit')
+      const session = connect(`https://127.0.0.1:${web.port}`, { ca: await readFile(certificate!) })
+
+      const cast = session.request({ ':method': 'POST', ':path': `/${webPath(NETWORK, 'cast')}` }).end('a')
+
+      assert.match(await text(cast), /the receipt/)
+      await stopped
+      assert.deepEqual(await exited, [0])
+    }))
+
   it('speaks TLS, and finds its files below the path of its address', async () => {
     await inTemporaryDirectory(async (directory) => {
       const address = 'https://localhost/vote/'

@@ -32,7 +32,7 @@ describe('HTTP/2 at the port of the pages', () => {
   let listener: WebListener
   let calls: HttpCall[]
   afterEach(async () => {
-    await listener.close()
+    await listener.close(0)
     assert.ok(
       calls.every(({ isClosed }) => isClosed),
       'each handler has learnt that its call is over',

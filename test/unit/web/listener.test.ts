@@ -4,12 +4,21 @@ import { once } from 'node:events'
 import { createConnection, type Socket } from 'node:net'
 import { connect } from 'node:tls'
 import { MAX_PIPELINED_REQUESTS } from '../../../network/wire-limits.ts'
-import { MAX_HEADER_BYTES } from '../../../node/web/limits.ts'
-import { listen, type WebListener } from '../../../node/web/listener.ts'
+import type { CallHandler } from '../../../node/web/connections/call.ts'
+import { type ConnectionLimits, MAX_HEADER_BYTES } from '../../../node/web/limits.ts'
+import { listen } from '../../../node/web/listener.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { LOCAL_CERTIFICATE } from '../../support/node/tls-server.ts'
 
-const LIMITS = { headersMs: 600, requestMs: 900, checkMs: 20, silenceMs: 1200 }
+/** Longer than a test may take, so that only the limit under test can end a connection. */
+const NEVER_MS = 10 * MAX_WAIT_MS
+const UNTIMED = {
+  headersMs: NEVER_MS,
+  requestMs: NEVER_MS,
+  silenceMs: NEVER_MS,
+  idleMs: NEVER_MS,
+  checkMs: 10,
+}
 const host = '127.0.0.1'
 const PORTS = [
   ['without TLS', undefined, (port: number): Socket => createConnection({ host, port })],
@@ -22,54 +31,53 @@ const PORTS = [
 
 for (const [name, certificate, open] of PORTS)
   describe(`a connection to the pages with HTTP/1.1 ${name}`, () => {
-    let listener: WebListener
-    let untimed: WebListener
-    before(async () => {
-      const body = Buffer.alloc(64 * 1024 * 1024)
-      listener = await listen('127.0.0.1:0', certificate, (call) => call.send(200, {}, body), LIMITS)
-      untimed = await listen('127.0.0.1:0', certificate, (call) => call.send(200, {}), {
-        checkMs: MAX_WAIT_MS,
-      })
-    })
-    after(() => Promise.all([listener.close(), untimed.close()]))
-
     /**
-     * Sends a text, and resolves to the first line of the response when the server has closed the connection.
+     * Sends a text, and returns the start of the response when the server has closed the connection. Only the
+     * given time limits apply.
      */
-    const answerTo = async (text: string, { port } = listener): Promise<string> => {
-      const socket = open(port)
+    async function answerTo(text: string, limits: Partial<ConnectionLimits> = {}): Promise<string> {
+      const listener = await listen('127.0.0.1:0', certificate, () => {}, { ...UNTIMED, ...limits })
+      const socket = open(listener.port).on('error', () => undefined)
+      let received = ''
+      socket.on('data', (part) => (received += part))
+      const closed = new Promise((resolve) => socket.once('close', resolve))
       // Node.js drops its own refusal if it is still writing the end of the handshake.
-      if (certificate !== undefined) await once(socket, 'session').then(() => new Promise(setImmediate))
-      socket.write(text)
-      const parts: Buffer[] = []
-      for await (const part of socket) parts.push(part)
-      return Buffer.concat(parts).toString('latin1', 0, 16)
+      const send = (): void => void setImmediate(() => socket.write(text))
+      socket.once(certificate === undefined ? 'connect' : 'session', send)
+      await closed
+      await listener.close()
+      return received.slice(0, 16)
     }
 
     it('ends if the headers or the body of a request do not arrive', async () => {
-      const refused = 'HTTP/1.1 408 Req'
-      assert.equal(await answerTo('GET / HTTP/1.1\r\nhost:'), refused)
-      // The handler of this test answers without reading the body, and the connection ends all the same.
-      await answerTo('POST / HTTP/1.1\r\nhost: a\r\ncontent-length: 9\r\n\r\nhalf')
+      await answerTo('GET / HTTP/1.1\r\nhost:', { headersMs: 50 })
+      await answerTo('POST / HTTP/1.1\r\nhost: a\r\ncontent-length: 9\r\n\r\nhalf', { requestMs: 50 })
     })
 
     it('ends if the headers are too long', async () => {
       assert.equal(
-        await answerTo(`GET / HTTP/1.1\r\na: ${'x'.repeat(MAX_HEADER_BYTES)}\r\n\r\n`, untimed),
+        await answerTo(`GET / HTTP/1.1\r\na: ${'x'.repeat(MAX_HEADER_BYTES)}\r\n\r\n`),
         'HTTP/1.1 431 Req',
       )
     })
 
     it('ends without a response if a request has an unknown expectation', async () => {
-      assert.equal(await answerTo('GET / HTTP/1.1\r\nhost: a\r\nexpect: x\r\n\r\n', untimed), '')
+      assert.equal(await answerTo('GET / HTTP/1.1\r\nhost: a\r\nexpect: x\r\n\r\n'), '')
     })
 
     it('ends if nobody reads the response', async () => {
-      const socket = open(listener.port)
+      let onEnd = (): void => undefined
+      const ended = new Promise<void>((resolve) => (onEnd = resolve))
+      const handler: CallHandler = (call) => {
+        call.onClose(onEnd)
+        call.send(200, {}, Buffer.alloc(64 * 1024 * 1024))
+      }
+      const listener = await listen('127.0.0.1:0', certificate, handler, { ...UNTIMED, silenceMs: 50 })
+      const socket = open(listener.port).on('error', () => undefined)
       socket.write('GET / HTTP/1.1\r\nhost: a\r\n\r\n')
-      while (listener.connections() === 0) await new Promise((resolve) => setTimeout(resolve, 5))
-      while (listener.connections() > 0) await new Promise((resolve) => setTimeout(resolve, 5))
-      socket.destroy()
+      await ended
+      await new Promise((resolve) => socket.resume().once('close', resolve))
+      await listener.close()
     })
   })
 

@@ -1,0 +1,84 @@
+/**
+ * Closes an HTTP server, the same way for all servers of psephos:
+ *
+ * 1. The server stops listening, and closes its idle connections.
+ * 2. It asks the other clients to leave after their responses: with `Connection: close`, or with GOAWAY (RFC
+ *    9113, section 6.8).
+ * 3. It waits for these responses, but only for a grace period.
+ * 4. It refuses the requests that still have no response, and destroys the remaining connections.
+ */
+import type { Server, ServerResponse } from 'node:http'
+import type { Socket } from 'node:net'
+import type { ConnectionControl } from './connections/connection.ts'
+import { STOP_GRACE_MS, STOP_REFUSAL_MS } from './limits.ts'
+
+export class ServerCloser {
+  readonly #server: Server
+  readonly #refuse: () => void
+  readonly #connections = new Map<Socket, ConnectionControl>()
+  /** The last open response of each connection with HTTP/1.1. */
+  readonly #responses = new WeakMap<Socket, ServerResponse>()
+  #closed: Promise<unknown> | undefined
+
+  /**
+   * Create it before the server listens. `refuse` answers the requests that have no response after the grace
+   * period. Without it, their clients see a broken connection.
+   */
+  constructor(server: Server, refuse: () => void = () => undefined) {
+    this.#server = server
+    this.#refuse = refuse
+
+    server.on('connection', (socket: Socket) => {
+      this.#connections.set(socket, { close: () => this.#dismiss(socket), destroy: () => socket.destroy() })
+      socket.once('close', () => this.#connections.delete(socket))
+    })
+    server.prependListener('request', (request, response) => {
+      const socket = acceptedSocketOf(request.socket)
+      this.#responses.set(socket, response)
+      response.once('close', () => this.#responses.get(socket) === response && this.#responses.delete(socket))
+    })
+  }
+
+  /** Tells how to close a connection that has chosen another protocol than HTTP/1.1. */
+  setControl(socket: Socket, control: ConnectionControl): void {
+    const accepted = acceptedSocketOf(socket)
+    if (this.#connections.has(accepted)) this.#connections.set(accepted, control)
+  }
+
+  /** Resolves when all connections are closed. A further call can shorten the grace period. */
+  async close(graceMs: number = STOP_GRACE_MS): Promise<void> {
+    this.#closed ??= this.#dismissAll()
+
+    let timer = setTimeout(() => {
+      this.#refuse()
+      timer = setTimeout(() => {
+        for (const connection of this.#connections.values()) connection.destroy()
+      }, STOP_REFUSAL_MS)
+    }, graceMs)
+    await this.#closed
+    clearTimeout(timer)
+  }
+
+  #dismissAll(): Promise<unknown> {
+    const closed = [...this.#connections.keys()].map(
+      (socket) => new Promise((resolve) => socket.once('close', resolve)),
+    )
+    closed.push(new Promise((resolve) => this.#server.close(resolve)))
+    for (const connection of this.#connections.values()) connection.close()
+    return Promise.all(closed)
+  }
+
+  /** Closes a connection with HTTP/1.1 after its open response. */
+  #dismiss(socket: Socket): void {
+    const response = this.#responses.get(socket)
+    if (response === undefined) return void socket.destroy()
+    if (!response.headersSent) response.setHeader('connection', 'close')
+    const { socket: own } = response.req
+    response.once('close', () => own.destroySoon())
+  }
+}
+
+/** Returns the socket that the server has accepted. A TLS socket has it as its `_parent`. */
+export function acceptedSocketOf(socket: Socket & { readonly _parent?: Socket | null }): Socket {
+  return socket._parent ?? socket
+}

@@ -104,7 +104,14 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
   const closed = new Promise<void>((resolve) => {
     close = resolve
   })
-  const handler = handlerOf({ folder, work, keyring, connection, practice, session, close })
+  const answer = handlerOf({ folder, work, keyring, connection, practice, session, close })
+  const answering = new Set<Promise<void>>()
+  const handler = async (http: FastifyRequest, reply: FastifyReply): Promise<void> => {
+    const answered = answer(http, reply)
+    answering.add(answered)
+    await answered.finally(() => answering.delete(answered))
+    await reply
+  }
   server.get('/*', handler)
   server.post('/*', handler)
   for (const path of ['compare', 'restore', 'recover'])
@@ -135,11 +142,17 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
   else await practice.finishDeleting().catch(() => {})
   const stop = async (): Promise<void> => {
     if (isOther) return
-    await closer.close()
+    // The desk listens until its work has ended, because a second desk would otherwise take over the folder.
     await work.stop()
+    await closer.close()
+
+    // A handler can outlive its connection, and start further work. After `release`, it would write plain files.
+    const interrupt = (): Promise<unknown> => Promise.all([work.stop(), connection.stop(), practice.stop()])
+    if (answering.size > 0) await Promise.allSettled([interrupt(), ...answering])
+    await interrupt()
     keyring.lock()
     release()
-    await Promise.all([connection.stop(), practice.stop()])
+
     // Ignore a failure to remove the lock file, because the next desk to start replaces a stale lock file.
     await releaseLock(folder.path, own).catch(() => {})
   }
@@ -266,7 +279,7 @@ interface Service {
 /** The pages that act on the real desk even if the clerk comes from the practice. */
 const SHARED_PAGES: readonly string[] = ['close', 'language']
 
-/** Returns the function that answers the requests for pages. */
+/** Returns the function that answers the requests for pages. It does not wait until the browser has read. */
 function handlerOf(service: Service): (http: FastifyRequest, reply: FastifyReply) => Promise<void> {
   const { folder, work, keyring, connection, practice, session, close } = service
   return async (http, reply) => {
@@ -275,13 +288,13 @@ function handlerOf(service: Service): (http: FastifyRequest, reply: FastifyReply
     const base = isPractice ? `/${session.place}/${PRACTICE}/` : `/${session.place}/`
     const path = parts.slice(isPractice ? 1 : 0).join('/')
     const asset = isAsset(path) ? await readAsset(path) : undefined
-    if (asset !== undefined) return void (await reply.type(asset.type).send(asset.content))
+    if (asset !== undefined) return void reply.type(asset.type).send(asset.content)
     if (http.method === 'POST') await connection.saveLearnt()
     const isReal = !isPractice || SHARED_PAGES.includes(path)
     const desk = isReal
       ? { folder, work, keyring, network: await connection.current() }
       : await practice.desk()
-    if (desk === undefined) return void (await reply.redirect(`/${session.place}/try`, 303))
+    if (desk === undefined) return void reply.redirect(`/${session.place}/try`, 303)
     const pages = isReal ? PAGES : PRACTICE_PAGES
     const page = place === session.place ? pages.find((one) => one.path === path) : undefined
     const texts = await textsOf(folder, http)
@@ -297,13 +310,13 @@ function handlerOf(service: Service): (http: FastifyRequest, reply: FastifyReply
     const answer = await answerOf(page, request, http, http.url.slice(base.length)).catch((error: unknown) =>
       failure(request, error),
     )
-    if ('goTo' in answer) return void (await reply.redirect(`${base}${answer.goTo}`, 303))
+    if ('goTo' in answer) return void reply.redirect(`${base}${answer.goTo}`, 303)
     if ('content' in answer) {
       const { content, type, saveAs, policy } = answer
       if (saveAs !== undefined) reply.header('content-disposition', `attachment; filename="${saveAs}"`)
       if (policy !== undefined) reply.header('content-security-policy', policy)
       const isWhole = typeof content === 'string' || content instanceof Uint8Array
-      return void (await reply.type(type).send(isWhole ? Buffer.from(content) : Readable.from(content)))
+      return void reply.type(type).send(isWhole ? Buffer.from(content) : Readable.from(content))
     }
     const status = page === undefined ? 404 : statusOf(answer)
     // `here` is the URL that is reloaded when the clerk changes the language. The response to a POST cannot
@@ -313,7 +326,7 @@ function handlerOf(service: Service): (http: FastifyRequest, reply: FastifyReply
       ...(await layoutOf(request, path, here)),
       notices: [workNotice(request, here), ...(isReal ? await networkNotices(request, path) : [])],
     }
-    await reply.code(status).type('text/html; charset=utf-8').send(documentOf(answer, around))
+    void reply.code(status).type('text/html; charset=utf-8').send(documentOf(answer, around))
   }
 }
 

@@ -4,7 +4,7 @@
  * requests. Its limits apply to all clients together rather than per IP address, because a whole office can
  * share one address.
  */
-import { createServer, type RequestListener, type Server } from 'node:http'
+import { createServer, type RequestListener, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import type { Readable } from 'node:stream'
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify'
@@ -62,6 +62,8 @@ const HEADERS = {
   'x-content-type-options': 'nosniff',
 }
 
+const RETRY_LATER = { 'retry-after': '30' }
+
 const TRIAL_TEXT =
   'If you run "psephos enrolment check --log-in", paste the address of this page there now. ' +
   'Never give the address to another person.\n'
@@ -84,7 +86,7 @@ export async function startServer(
       return server
     },
   })
-  const closer = new ServerCloser(app.server)
+  const closer = new ServerCloser(app.server, (responses) => responses.forEach(refuseStopping))
   defineAddresses(app, enrolment, count, logger)
   try {
     await app.listen({ host: listen.host, port: listen.port })
@@ -115,7 +117,7 @@ function defineAddresses(
   const refuse = (reply: FastifyReply, refused: RejectedEntryError): FastifyReply => {
     const { code, message } = refused
     count.add(code)
-    if (STATUS[code] === 503) reply.header('retry-after', '30')
+    if (STATUS[code] === 503) reply.headers(RETRY_LATER)
     reply.code(STATUS[code])
     // A person sees this text only if the browser cannot be redirected back to the voters' page.
     const isPerson = reply.request.headers.accept?.includes('text/html') === true
@@ -191,6 +193,13 @@ function defineAddresses(
     return receipt
   })
   app.post('/standing', (request) => enrolment.standing(request.body, hostOf(request)))
+}
+
+/** Tells a client that still waits when the server stops to try again. */
+function refuseStopping(response: ServerResponse): void {
+  const { body } = new RejectedEntryError('busy', 'the server is stopping; try again later')
+  response.writeHead(STATUS.busy, { ...HEADERS, ...RETRY_LATER, 'content-type': 'application/json' })
+  response.end(JSON.stringify(body))
 }
 
 function hostOf({ socket }: FastifyRequest): string {

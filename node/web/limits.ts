@@ -87,7 +87,7 @@ export const CONNECTION_LIMITS: ConnectionLimits = {
 export const STOP_GRACE_MS = 3000
 /** How long the server then keeps its connections, so that its refusals are sent. */
 export const STOP_REFUSAL_MS = 200
-/** How long the node waits for the web server's thread after the grace period, before it ends it by force. */
+/** How long the node waits for the web server's thread after the grace period. Then it stops anyway. */
 export const STOP_THREAD_MS = 5000
 
 // ---- one connection with HTTP/2 -------------------------------------------------------------------------------------

@@ -12,25 +12,31 @@ import type { Socket } from 'node:net'
 import type { ConnectionControl } from './connections/connection.ts'
 import { STOP_GRACE_MS, STOP_REFUSAL_MS } from './limits.ts'
 
+/** Answers the requests that have no response yet. It gets the responses of those that came over HTTP/1.1. */
+type RefuseOpen = (responses: readonly ServerResponse[]) => void
+
 export class ServerCloser {
   readonly #server: Server
-  readonly #refuse: () => void
+  readonly #refuse: RefuseOpen
   readonly #connections = new Map<Socket, ConnectionControl>()
   /** The last open response of each connection with HTTP/1.1. */
-  readonly #responses = new WeakMap<Socket, ServerResponse>()
+  readonly #responses = new Map<Socket, ServerResponse>()
   #closed: Promise<unknown> | undefined
 
   /**
-   * Create it before the server listens. `refuse` answers the requests that have no response after the grace
-   * period. Without it, their clients see a broken connection.
+   * Create it before the server listens. `refuse` is called after the grace period. Without it, the clients
+   * that still wait see a broken connection.
    */
-  constructor(server: Server, refuse: () => void = () => undefined) {
+  constructor(server: Server, refuse: RefuseOpen = () => undefined) {
     this.#server = server
     this.#refuse = refuse
 
     server.on('connection', (socket: Socket) => {
       this.#connections.set(socket, { close: () => this.#dismiss(socket), destroy: () => socket.destroy() })
-      socket.once('close', () => this.#connections.delete(socket))
+      socket.once('close', () => {
+        this.#connections.delete(socket)
+        this.#responses.delete(socket)
+      })
     })
     server.prependListener('request', (request, response) => {
       const socket = acceptedSocketOf(request.socket)
@@ -50,7 +56,7 @@ export class ServerCloser {
     this.#closed ??= this.#dismissAll()
 
     let timer = setTimeout(() => {
-      this.#refuse()
+      this.#refuse([...this.#responses.values()].filter(({ headersSent }) => !headersSent))
       timer = setTimeout(() => {
         for (const connection of this.#connections.values()) connection.destroy()
       }, STOP_REFUSAL_MS)

@@ -2,8 +2,8 @@
  * Serves the web pages on a thread of its own (`web-worker.ts`), and answers the thread's queries about the
  * chain. If the thread dies, the node keeps running and starts a new thread.
  *
- * The thread must close its connections before it ends. Node.js aborts the whole process if a thread ends while
- * HTTP/2 reads a request.
+ * The thread closes its connections and then ends itself. The node never terminates it, because Node.js aborts
+ * the whole process if a thread ends while HTTP/2 reads a request.
  */
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Registry } from 'prom-client'
@@ -57,7 +57,7 @@ export interface RunningWeb {
   setValidators(validators: OfValidators): void
   /** Ends the responses that all clients share. Call it after each block. */
   afterCommit(): void
-  /** Closes the ports (`server-closer.ts`), and resolves when the thread has ended. */
+  /** Closes the ports (`server-closer.ts`), and resolves when the thread has ended or is overdue. */
   stop(graceMs?: number): Promise<void>
 }
 
@@ -105,7 +105,8 @@ export async function startWeb(options: WebOptions): Promise<RunningWeb> {
       thread?.send({ kind: 'validators', ...current })
       if (thread !== undefined) logger.info('serving pages again')
     }
-    await thread?.stop(0)
+    thread?.stop(0)
+    await thread?.ended
   }
   const kept = keepServing()
   return {
@@ -123,8 +124,8 @@ export async function startWeb(options: WebOptions): Promise<RunningWeb> {
     afterCommit: () => thread?.send({ kind: 'block' }),
     stop: async (graceMs = STOP_GRACE_MS) => {
       stopping.abort()
-      await thread?.stop(graceMs)
-      await kept
+      thread?.stop(graceMs)
+      await Promise.race([kept, wait(graceMs + STOP_THREAD_MS, undefined, { ref: false })])
     },
   }
 }
@@ -135,7 +136,8 @@ interface Thread {
   /** Resolves with the reason when the thread has ended. */
   readonly ended: Promise<Error>
   send(message: ToThread): void
-  stop(graceMs: number): Promise<void>
+  /** Asks the thread to close its ports, and then to end. */
+  stop(graceMs: number): void
 }
 
 /** Starts a thread, and resolves once the thread has tried to open `listen`. */
@@ -166,17 +168,10 @@ async function serve(
     logger.error('a question of a web page failed', { protocol, reason: String(error) }),
   )
 
-  const askToStop = (graceMs: number): void =>
-    worker.postMessage([{ kind: 'stop', graceMs } satisfies ToThread])
-  const stop = async (graceMs: number): Promise<void> => {
-    askToStop(graceMs)
-    const timer = setTimeout(() => void worker.terminate(), graceMs + STOP_THREAD_MS)
-    await ended
-    clearTimeout(timer)
-  }
+  const stop = (graceMs: number): void => worker.postMessage([{ kind: 'stop', graceMs } satisfies ToThread])
   // `process.exit` ends all threads, for example after an uncaught error or a second signal.
   const stopBeforeExit = (): void => {
-    askToStop(0)
+    stop(0)
     Atomics.wait(closed, 0, 0, STOP_THREAD_MS)
   }
   process.once('exit', stopBeforeExit)

@@ -5,18 +5,18 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { request as httpRequest, type IncomingMessage } from 'node:http'
 import { connect } from 'node:http2'
 import { request as tlsRequest } from 'node:https'
-import { createConnection } from 'node:net'
+import { type AddressInfo, createConnection, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
-import type { Worker } from 'node:worker_threads'
+import { Worker } from 'node:worker_threads'
 import { brotliCompressSync, brotliDecompressSync, gunzipSync } from 'node:zlib'
 import { genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
 import { createHttpTransport } from '../../../network/http/transport.ts'
 import { type HttpResponder, NetworkError, PROTOCOL_LIMITS, post, webPath } from '../../../network/index.ts'
 import { startThread } from '../../../node/system/threads/start-thread.ts'
 import { type PagesSettings, type RunningWeb, startWeb, type WebOptions } from '../../../node/web/index.ts'
-import { MAX_HEADER_BYTES, SHARED_MS } from '../../../node/web/limits.ts'
+import { MAX_HEADER_BYTES, SHARED_MS, STOP_THREAD_MS } from '../../../node/web/limits.ts'
 import { listen } from '../../../node/web/listener.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
@@ -40,6 +40,7 @@ async function serve(
   directory: string,
   answer: HttpResponder,
   settings: Partial<PagesSettings> = {},
+  start: typeof startThread = startThread,
 ): Promise<Started> {
   await writeFile(join(directory, 'index.html'), PAGE)
   await writeFile(join(directory, 'vote-ABCD2345.js'), SCRIPT)
@@ -57,7 +58,7 @@ async function serve(
     logger: { error: note, warn: note, info: note },
     startThread: (name, ...data) => {
       assert.equal(name, 'web-worker')
-      const worker = startThread(name, ...data)
+      const worker = start(name, ...data)
       workers.push(worker)
       return worker
     },
@@ -268,9 +269,9 @@ describe('the server of the pages with a certificate', () => {
   it('stops with GOAWAY, and ends its thread only after the node has answered a waiting voter', () =>
     inTemporaryDirectory(async (directory) => {
       const [certificate, key] = ['local.pem', 'local.key'].map((name) => join(CERTIFICATES, name))
-      let stopped: Promise<void> | undefined
+      let stopped: Promise<unknown> | undefined
       const answer: HttpResponder = async function* () {
-        stopped = web.stop(MAX_WAIT_MS)
+        stopped = Promise.all([web.stop(MAX_WAIT_MS), web.stop(MAX_WAIT_MS)])
         await once(session, 'goaway')
         yield Buffer.from('the receipt')
       }
@@ -287,6 +288,40 @@ describe('the server of the pages with a certificate', () => {
       assert.match(await text(cast), /the receipt/)
       await stopped
       assert.deepEqual(await exited, [0])
+      await web.stop()
+    }))
+
+  it('ends its thread although it still waits for its port and for a certificate authority', () =>
+    inTemporaryDirectory(async (directory) => {
+      const silent = createServer().listen(0, '127.0.0.1')
+      await once(silent, 'listening')
+      const ordering = once(silent, 'connection')
+      const taken = `127.0.0.1:${(silent.address() as AddressInfo).port}`
+      const acme = { directory: `https://${taken}/`, agreeToTerms: true, listen: '127.0.0.1:0' } as const
+      const settings = { listen: taken, address: 'https://localhost/', acme }
+      const { web, workers } = await serve(directory, NO_QUESTION, settings)
+      const [order] = await ordering
+      const exited = once(workers[0]!, 'exit')
+
+      await web.stop(MAX_WAIT_MS)
+
+      assert.deepEqual(await exited, [0])
+      order.destroy()
+      silent.close()
+    }))
+
+  it('lets the node stop if its thread is overdue, and does not terminate the thread', () =>
+    inTemporaryDirectory(async (directory) => {
+      const deaf = `const { parentPort } = require('node:worker_threads')
+        parentPort.on('message', () => {}).postMessage([{ kind: 'ready', port: 1 }])`
+      const start = (): Worker => new Worker(deaf, { eval: true, execArgv: [] })
+      const { web, workers } = await serve(directory, NO_QUESTION, {}, start)
+
+      // The time limit has passed at once.
+      await web.stop(1 - STOP_THREAD_MS)
+
+      assert.notEqual(workers[0]!.threadId, -1)
+      await workers[0]!.terminate()
     }))
 
   it('speaks TLS, and finds its files below the path of its address', async () => {

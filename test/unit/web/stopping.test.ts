@@ -1,15 +1,21 @@
 /** How the servers stop: they take no new client, and answer the open requests. */
 import { strict as assert } from 'node:assert'
 import { once } from 'node:events'
+import { mkdir } from 'node:fs/promises'
 import { type IncomingMessage, request } from 'node:http'
 import { connect as connectHttp2 } from 'node:http2'
 import { createConnection, type Socket } from 'node:net'
+import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { mock } from 'node:test'
+import { setTimeout as wait } from 'node:timers/promises'
 import { connect as connectTls } from 'node:tls'
 import { openRedirectServer } from '../../../apps/cli/credentials/redirect-server.ts'
+import { closePage } from '../../../apps/desk/pages/closing/page.ts'
 import { startDesk } from '../../../apps/desk/server.ts'
 import { startServer } from '../../../apps/enrolment/server.ts'
+import { LockedError } from '../../../apps/office/files/encryption.ts'
+import { replaceFile } from '../../../apps/office/files/read-write.ts'
 import { createHttpTransport } from '../../../network/http/transport.ts'
 import type { Protocol } from '../../../network/index.ts'
 import { jsonResponse, startHttpServer } from '../../../node/operator-api/server.ts'
@@ -24,6 +30,7 @@ import { FRAME, FrameClient, NO_WINDOW, requestFrame } from '../../support/node/
 import { LOCAL_CERTIFICATE } from '../../support/node/tls-server.ts'
 
 const host = '127.0.0.1'
+const local = { host, port: 0, isLoopback: true }
 const ca = LOCAL_CERTIFICATE.cert
 
 /** Starts a port that leaves its calls to the test. Call `nextCall` before the request arrives. */
@@ -127,6 +134,60 @@ describe('the port of the pages, when it closes,', () => {
   })
 })
 
+describe('an enrolment server that stops', () => {
+  it('says "try again" to a voter whose entry is not stored within the grace period', async () => {
+    let stopped: Promise<void> | undefined
+    const enter = async (): Promise<object> => {
+      stopped = server.stop()
+      await stopped
+      return {}
+    }
+    const options = { listen: local, address: 'http://a/' }
+    const server = await startServer({ enter } as never, options, { count: new Set() } as never)
+
+    const response = await fetch(`http://${host}:${server.port}/entries`, { method: 'POST', body: '{}' })
+
+    const { status, headers } = response
+    assert.deepEqual(
+      [status, headers.has('retry-after'), headers.get('access-control-allow-origin')],
+      [503, true, '*'],
+    )
+    assert.match(await response.text(), /"busy"/)
+    await stopped
+  })
+})
+
+describe('a desk that stops', () => {
+  afterEach(() => mock.restoreAll())
+
+  it('writes no plain register from a handler that has lost its connection', () =>
+    inTemporaryDirectory(async (folder) => {
+      const { url, stop } = await startDesk({ folder })
+      const opened = await fetch(url)
+      const cookie = opened.headers.get('set-cookie')!.split(';')[0]!
+      const page = new URL(`${/url=(\/[\w-]+\/)/.exec(await opened.text())![1]}close`, url)
+      await mkdir(join(folder, 'elections'), { recursive: true })
+      const leaving = new AbortController()
+      let stopped: Promise<unknown> | undefined
+      let written: Promise<void> | undefined
+      mock.method(closePage, 'show', async () => {
+        leaving.abort()
+        stopped = Promise.all([stop(), stop()])
+        // A desk that does not wait for its handlers has stopped by then.
+        written = Promise.race([stopped, wait(300)]).then(() =>
+          replaceFile(join(folder, 'elections', 'register.csv'), 'name,credential'),
+        )
+        await written.catch(() => undefined)
+        return { goTo: 'elections' }
+      })
+
+      await assert.rejects(fetch(page, { headers: { cookie }, signal: leaving.signal }))
+
+      await assert.rejects(written!, LockedError)
+      await stopped
+    }))
+})
+
 describe('a server that stops answers an open request:', () => {
   // A slow machine must not use up the grace period.
   const real = setTimeout
@@ -134,8 +195,6 @@ describe('a server that stops answers an open request:', () => {
     real(then, ms === STOP_GRACE_MS ? MAX_WAIT_MS : ms, ...more)
   beforeEach(() => void mock.method(globalThis, 'setTimeout', patient))
   afterEach(() => mock.restoreAll())
-
-  const local = { host, port: 0, isLoopback: true }
 
   /** Posts a body that arrives only after the server has stopped listening. Returns the response's status. */
   async function postWhile(stop: () => Promise<void>, url: URL, headers = {}): Promise<number | undefined> {

@@ -3,6 +3,7 @@ import { strict as assert } from 'node:assert'
 import { type ChainCommands, withChainCommands } from '../client/chain-commands.ts'
 import { aChain, type TestChain } from '../ledger/ledger-builders.ts'
 import type { CommandRun } from '../processes/command-line.ts'
+import { atTimeOf } from './chain-time.ts'
 
 type Seat = 1 | 2 | 3 | 4
 
@@ -18,26 +19,24 @@ export interface OfficeTown extends ChainCommands {
 
 /** Runs commands whose clock shows the time of the chain. */
 export function inTown(use: (town: OfficeTown) => Promise<void>, chain: TestChain = aChain()): Promise<void> {
-  const { now } = Date
-  Date.now = () => chain.state.head.time
-  return withChainCommands(chain, async (commands) => {
-    const { run, key } = commands
-    const administrator = await key('administrator 1')
-    const keys = new Map<Seat, string>()
-    const as: OfficeTown['as'] = async (registrar, ...args) => {
-      if (!keys.has(registrar)) keys.set(registrar, await key(`registrar ${registrar}`))
-      return run(...args, '--yes', '--key', keys.get(registrar)!)
-    }
-    await use({
-      ...commands,
-      chain,
-      as,
-      change: (registrar, ...args) => as(registrar, 'change', ...args),
-      administer: (...args) => run('election', ...args, '--yes', '--key', administrator),
-    })
-  }).finally(() => {
-    Date.now = now
-  })
+  return atTimeOf(chain, () =>
+    withChainCommands(chain, async (commands) => {
+      const { run, key } = commands
+      const administrator = await key('administrator 1')
+      const keys = new Map<Seat, string>()
+      const as: OfficeTown['as'] = async (registrar, ...args) => {
+        if (!keys.has(registrar)) keys.set(registrar, await key(`registrar ${registrar}`))
+        return run(...args, '--yes', '--key', keys.get(registrar)!)
+      }
+      await use({
+        ...commands,
+        chain,
+        as,
+        change: (registrar, ...args) => as(registrar, 'change', ...args),
+        administer: (...args) => run('election', ...args, '--yes', '--key', administrator),
+      })
+    }),
+  )
 }
 
 /** Checks what a command prints and how it ends. Returns its standard output. */

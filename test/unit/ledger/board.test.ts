@@ -42,7 +42,7 @@ describe('the board of an election', () => {
 
   it('only ever grows, block by block, and ends in the head that the record has', async () => {
     const chain = aChain()
-    const uuid = anOpenElection(chain, { weights: [1n, 20n, 300n] })
+    const uuid = anOpenElection(chain, { weights: [4n, 20n, 300n] })
     const election = beleniosOf(chain, uuid)
     const boards = [await boardOf(chain, uuid)]
     const ballots = [aBallot(election, 0), aBallot(election, 1), aBallot(election, 0, [[1, 0]], 'newer')]
@@ -96,7 +96,7 @@ describe('the board of an election', () => {
     }
     const report = auditArchive(archives.at(-1)!)
     assert.deepEqual([report.ballots, report.counted], [3, 2])
-    assert.deepEqual(report.result, [[1n, 20n]])
+    assert.deepEqual(report.result, [[4n, 20n]])
   })
 
   it('does not take another ballot for the one it asked for', async () => {

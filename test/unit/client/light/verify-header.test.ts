@@ -72,6 +72,11 @@ describe('a step from one header to another', () => {
     assert.equal(refusal(verifyHeader(trusted, { ...block, certificate })), 'no-quorum')
     const moved = { ...block.certificate, height: 4 }
     assert.equal(refusal(verifyHeader(trusted, { ...block, certificate: moved })), 'no-quorum')
+    const fork = aLightChain({ length: 3, sets: [{ from: 1, names: FOUR }], forkOf: { chain, height: 3 } })
+    assert.equal(
+      refusal(verifyHeader(trusted, { ...fork.light(3), certificate: block.certificate })),
+      'no-quorum',
+    )
   })
 
   it('does not go to a protocol version that this release does not know, and believes only the validators that there is one', () => {

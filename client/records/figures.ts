@@ -38,6 +38,7 @@ import {
 } from '../result/figures.ts'
 import { formerPaperGap } from '../result/former-rule.ts'
 import type { VerdictGap } from '../result/gap.ts'
+import { offRollOf, turnoutOf } from '../result/model.ts'
 import type { CertifiedPoll } from '../types.ts'
 
 /** Returns the figures that the validators certified. */
@@ -75,6 +76,33 @@ export function recordFigures(record: ElectionRecord): ElectionFigures {
 export function shownFigures(record: ElectionRecord): ElectionFigures {
   const figures = recordFigures(record)
   return isElectorate(record) && figures.numbers ? { gap: 'part-of-poll', ...figures } : figures
+}
+
+/** Returns the figures that a turnout needs. The record may lack the votes of a large count. */
+export function turnoutFigures(record: ElectionRecord): ElectionFigures {
+  const { result: _, ...withoutVotes } = record
+  return { ...recordFigures(withoutVotes), ...uncertainFigures(record) }
+}
+
+/** The numbers of a short statement of the turnout, such as `12 of 20 voters`. */
+export interface TurnoutSummary {
+  /** The voters who voted electronically, also by a sealed ballot. */
+  readonly electronic: number
+  /** Those of `voters` who voted on paper. */
+  readonly paper: number
+  /** The voters on the roll, or the eligible voters if a result counts its paper ballots for a quorum. */
+  readonly voters: number
+}
+
+/** Summarises the turnout at any phase. It counts the same voters as the election's result. */
+export function summariseTurnout(record: ElectionRecord): TurnoutSummary {
+  const figures = turnoutFigures(record)
+  const turnout = turnoutOf(figures)
+  const { roll = 0, eligible = 0, isByBallots } = turnout
+  const { electronic, paper = 0n } = turnout.voters
+  const voters = isByBallots ? eligible : roll
+  const offRoll = voters === roll ? offRollOf(figures, turnout) : 0n
+  return { electronic: Number(electronic), paper: Number(paper - offRoll), voters }
 }
 
 /**

@@ -116,10 +116,12 @@ export function lacksPaperTotals(figures: WithPaper): boolean {
 
 /**
  * Whether the turnout counts the paper ballots, and not the struck-off voters. A quorum of people is measured
- * against the turnout, and must count the same ballots as the votes do.
+ * against the turnout, and must count the same ballots as the votes do. A result from before protocol version
+ * 6 keeps its turnout, because it has no verdict if the difference decides the quorum (`former-rule.ts`).
  */
-export function isTurnoutByBallots({ rules, paper, hasQuorumByStrikes }: ElectionFigures): boolean {
-  const isCounted = paper?.totals !== undefined && !paper.isUnfinished
+export function isTurnoutByBallots(figures: ElectionFigures): boolean {
+  const { rules, paper, isReconciled = false, hasQuorumByStrikes } = figures
+  const isCounted = isReconciled && paper?.totals !== undefined && !paper.isUnfinished
   return isCounted && rules?.quorum?.counts === 'people' && !hasQuorumByStrikes
 }
 

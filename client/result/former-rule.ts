@@ -4,7 +4,6 @@
  */
 import type { ElectionFigures, QuorumFigures } from './figures.ts'
 import type { VerdictGap } from './gap.ts'
-import type { ResultTurnout } from './model.ts'
 
 /** Returns the gap that the paper ballots of an election, or of a poll's electorates, have by this rule. */
 export function formerPaperGap(parts: readonly ElectionFigures[]): VerdictGap | undefined {
@@ -17,16 +16,15 @@ export function formerPaperGap(parts: readonly ElectionFigures[]): VerdictGap | 
 export function isQuorumUncertain(
   { counts, needed, reached }: QuorumFigures,
   { paper, isReconciled }: ElectionFigures,
-  { voters }: ResultTurnout,
 ): boolean {
   if (isReconciled || paper?.totals === undefined) return false
   const { ballots, details } = paper.totals
   const surplus = BigInt(ballots - paper.struck)
   // The record lacks the weight of struck-off voters, but each surplus or missing ballot weighs at least 1.
   const surplusWeight = paper.struck === 0 ? (details?.weight ?? 0n) : surplus
-  const byStrikes = counts === 'people' ? voters.electronic + BigInt(paper.struck) : reached - surplusWeight
-  const byBallots = counts === 'people' ? byStrikes + surplus : reached
-  return byStrikes >= needed !== byBallots >= needed
+  const other = counts === 'people' ? reached + surplus : reached - surplusWeight
+  const isReached = reached >= needed
+  return isReached ? other < needed : other >= needed
 }
 
 /** Whether voters whose strikes came too late may count both electronically and on paper. */

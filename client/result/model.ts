@@ -174,3 +174,16 @@ export function turnoutOf(figures: ElectionFigures): ResultTurnout {
     ...(hasWeights && { weights: { roll: roll.totalWeight, voted: votedWeight + sealedWeight } }),
   }
 }
+
+/** Returns the voters on paper in a turnout who are not on the roll. A share of the roll leaves them out. */
+export function offRollOf({ paper, rules }: ElectionFigures, turnout: ResultTurnout): bigint {
+  const { roll = 0, voters, struck, isByBallots } = turnout
+  const byTickets = BigInt(paper?.offRoll ?? 0)
+  if (!isByBallots) return byTickets
+
+  const ballots = voters.paper ?? 0n
+  // With log-ins, a voter who never enrolled votes on paper without a strike.
+  const isRollTooSmall = (rules?.eligible?.people ?? 0) > roll && voters.sum - byTickets > roll
+  const offRoll = isRollTooSmall && ballots > struck ? byTickets + ballots - struck : byTickets
+  return offRoll < ballots ? offRoll : ballots
+}

@@ -32,6 +32,7 @@ import {
   isQuorumUncertain,
   lacksPaperDetails,
   type NumbersResult,
+  offRollOf,
   type QuorumFigures,
   type ResultModel,
   resultModel,
@@ -102,8 +103,7 @@ export function decide(figures: ElectionFigures, source: 'network' | 'archive' =
     isPaperUnfinished: paper?.isUnfinished === true,
     isPaperRestated: paper?.isRestated === true,
     undecidedStrikes: paper?.undecided ?? 0,
-    // A turnout by ballots can have fewer voters on paper than were struck off.
-    offRoll: BigInt(Math.min(paper?.offRoll ?? 0, Number(result.turnout.voters.paper ?? 0n))),
+    offRoll: offRollOf(figures, result.turnout),
     isWeightUnderstated: gap === undefined && (isWeightUnderstated(figures) || hasUncountedVoters(figures)),
   }
 }
@@ -155,9 +155,7 @@ function gapOf(
   if (former !== undefined || figures.rules === undefined) return former
   if (lacksPaperDetails(figures)) return 'paper'
   if (figures.roll === undefined || result.base === undefined) return 'unverified'
-  return quorum !== undefined && isQuorumUncertain(quorum, figures, result.turnout)
-    ? 'paper-turnout'
-    : undefined
+  return quorum !== undefined && isQuorumUncertain(quorum, figures) ? 'paper-turnout' : undefined
 }
 
 function obstacleOf(gap: VerdictGap | undefined, quorum: QuorumFigures | undefined): NoDecision | undefined {

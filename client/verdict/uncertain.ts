@@ -10,7 +10,13 @@
  */
 import { sumOf } from '../../core/election/verdict/index.ts'
 import { MAX_TOTAL_WEIGHT } from '../../core/ledger/index.ts'
-import { type ElectionFigures, type QuorumFigures, type ResultModel, resultModel } from '../result/index.ts'
+import {
+  type ElectionFigures,
+  isTurnoutByBallots,
+  type QuorumFigures,
+  type ResultModel,
+  resultModel,
+} from '../result/index.ts'
 import type { Uncertainty } from './json-types.ts'
 
 /** The maximum weights of the ballots that a result should not have, and that it lacks. */
@@ -86,10 +92,10 @@ function paperWeights(figures: ElectionFigures): Weights {
 export function canChangeQuorum(
   { counts, needed, reached }: QuorumFigures,
   bounds: UncertaintyBounds,
-  { hasQuorumByStrikes }: ElectionFigures,
+  figures: ElectionFigures,
 ): boolean {
   const { surplus, missing } = bounds.uncertainty
-  const [extra, lacking] = hasQuorumByStrikes ? [missing, surplus] : [surplus, missing]
+  const [extra, lacking] = isTurnoutByBallots(figures) ? [surplus, missing] : [missing, surplus]
   const { mixUps, tooMany, tooFew, sealedWeight } = bounds
   const [fewer, more] =
     counts === 'people' ? [extra + mixUps, lacking + mixUps] : [tooMany, tooFew - sealedWeight]

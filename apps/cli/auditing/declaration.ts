@@ -5,6 +5,7 @@ import {
   decide,
   decisionJson,
   ENGLISH_VERDICTS,
+  openTies,
   resultView,
 } from '../../../client/verdict/index.ts'
 import { isoTime, shell } from '../../../core/base/index.ts'
@@ -58,7 +59,7 @@ export async function runVerifyDeclaration(
         ? [`Every word and figure in ${file} follows from that. No network was needed.`]
         : [
             `${file} is genuine, but its ${isVerdictCorrected ? 'verdict' : 'turnout'} is wrong. Rely on the ` +
-              'result above. Releases up to 0.7 counted struck-off voters for a quorum, instead of paper ballots.',
+              'result above. Release 0.7 counted struck-off voters for a quorum, instead of paper ballots.',
             ...corrections.flatMap(({ lines }) => lines),
             `To print the corrected declaration: ${shell`psephos records ${id} --declaration NEW.html --home DIR`}`,
           ]),
@@ -82,6 +83,9 @@ export async function runVerifyDeclaration(
   )
 }
 
+const OPEN_TIE =
+  'A declared result takes no further lot. The registrars must decide this tie outside psephos.'
+
 interface Correction {
   readonly hasOtherVerdict: boolean
   readonly lines: readonly string[]
@@ -93,11 +97,16 @@ function describeMisprint(result: DeclaredResult): readonly Correction[] {
   if (misprint === undefined) return []
   const decision = decide(declaredFigures(result))
   const [printed, corrected] = [headlinesOf(misprint), headlinesOf(decision)]
-  const verdicts = decision.questions.flatMap(({ question }, i) =>
-    printed[i] === corrected[i]
-      ? []
-      : [`  ${oneLine(question.question)}`, `    Printed: ${printed[i]}`, `    Corrected: ${corrected[i]}`],
-  )
+  const tied = openTies(decision).map(({ question }) => question)
+  const verdicts = decision.questions.flatMap(({ question }, i) => {
+    if (printed[i] === corrected[i]) return []
+    const lines = [
+      `  ${oneLine(question.question)}`,
+      `    Printed: ${printed[i]}`,
+      `    Corrected: ${corrected[i]}`,
+    ]
+    return tied.includes(i) ? [...lines, `    ${OPEN_TIE}`] : lines
+  })
 
   const hasOtherVerdict = verdicts.length > 0
   const turnout =

@@ -21,6 +21,7 @@ export function recordFiles({ path }: ElectionFolder): { readonly report: string
 
 export const PUBLIC_FILES = [
   'declaration',
+  'superseded',
   'record',
   'proofs',
   'companion',
@@ -49,6 +50,7 @@ export async function publicFiles(
   const roll = acceptedRoll && (await rollFile(folder, acceptedRoll))
   const files: readonly (PublicFile | undefined)[] = await Promise.all([
     onDisk('declaration', 'declaration.html', fileIn(folder.path, 'declaration.html')),
+    onDisk('superseded', 'superseded-declaration.html', fileIn(folder.path, 'superseded-declaration.html')),
     onDisk('record', 'election.bel', archive),
     onDisk('proofs', 'election.proofs', proofsPath(archive)),
     onDisk('companion', 'election.companion', companionPath(archive)),

@@ -19,6 +19,7 @@ import { afterwardsFile, isCurrent, stateOf } from '../store/afterwards.ts'
 import { ElectionFolder } from '../store/election.ts'
 import { fileIn } from '../store/files.ts'
 import type { DeskFolder } from '../store/folder.ts'
+import { hasMisprint, keepSuperseded } from '../store/superseded.ts'
 import { recordFiles } from './public-files.ts'
 
 interface Recount {
@@ -38,6 +39,17 @@ export async function recountElection(
 ): Promise<CertifiedContent> {
   // The election's folder does not exist yet if this desk was not involved in the election.
   await makePrivateDirectory(folder.path)
+  if (await hasMisprint(folder, connection.trust)) {
+    await keepSuperseded(folder, 'declaration.html')
+    await keepSuperseded(folder, 'report.html')
+    // The clerk has yet to print the corrected declaration, and to archive it.
+    await afterwardsFile(folder).change((after) => ({
+      ...after,
+      printedDeclaration: undefined,
+      archivedAt: undefined,
+    }))
+  }
+
   const kept = await savePublicRecord(folder.uuid, recordFiles(folder), connection, reporter, language, calls)
   const { chain, board, problem } = kept
   const { record } = chain.records.read
@@ -80,10 +92,14 @@ export async function recountSeries(
     audited,
   )
   await makePrivateDirectory(folder.path)
-  await replaceFile(fileIn(folder.path, 'series-report.html'), page)
   const statesInJointReport = Object.fromEntries(
     [...audited].map(([uuid, { chain }]) => [uuid, stateOf(chain.records.read.record)]),
   )
+  const stored = Object.entries((await afterwardsFile(folder).read()).statesInJointReport ?? {})
+  // The state of a declared result changes only if the stored report may miscount its quorum.
+  if (stored.some(([uuid, state]) => state.startsWith('declared') && state !== statesInJointReport[uuid]))
+    await keepSuperseded(folder, 'series-report.html')
+  await replaceFile(fileIn(folder.path, 'series-report.html'), page)
   await afterwardsFile(folder).change((after) => ({
     ...after,
     callsInJointReport: calls,

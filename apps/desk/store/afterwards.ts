@@ -6,6 +6,7 @@ import { isoTime, toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import {
   agreedTotals,
+  applies,
   closingOf,
   companionOf,
   type ElectionRecord,
@@ -74,11 +75,15 @@ export function stateOf(record: ElectionRecord): string {
 
 /**
  * Whether the stored reports of release 0.7 may be wrong, because its quorum of people counted strikes. The
- * declaration of an electorate is that of its whole poll.
+ * declaration of an electorate is that of its whole poll, whose verdict can be wrong only if the registrars
+ * accepted a difference.
  */
 function mayBeMiscounted(record: ElectionRecord, paperBallots: number): boolean {
-  if (companionOf(record).rules?.quorum?.counts !== 'people') return false
-  return paperBallots !== votersOnPaper(record) || record.ending?.electorates !== undefined
+  if (!applies('reconciliation', record) || companionOf(record).rules?.quorum?.counts !== 'people')
+    return false
+  const isAcceptedPoll =
+    record.ending?.electorates !== undefined && record.reconciliation?.isAccepted === true
+  return isAcceptedPoll || paperBallots !== votersOnPaper(record)
 }
 
 /** Whether the last recount and its report are up to date. */

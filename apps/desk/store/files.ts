@@ -46,6 +46,8 @@ const ELECTION_FILES = {
   'declaration.html': 'kept',
   'report.html': 'kept',
   'series-report.html': 'kept',
+  /** The former versions of these three files, if they miscounted the quorum. */
+  'superseded-*': 'kept',
   'afterwards.json': 'kept',
 } as const satisfies Record<string, FileGroupId | 'kept' | 'mixed'>
 

@@ -11,8 +11,9 @@ import {
   gapOf,
   pollFigures,
   recordFigures,
+  summariseTurnout,
 } from '../../../client/index.ts'
-import { eligibleOf, madeChanges, statusOf } from '../../../core/ledger/index.ts'
+import { madeChanges, statusOf } from '../../../core/ledger/index.ts'
 import { element, userText } from '../parts/element.ts'
 import { prose } from '../parts/prose.ts'
 import { statusText } from './changes.ts'
@@ -36,17 +37,16 @@ export function pollScreen(
   const noSum = otherQuestions ? texts.otherQuestions({ names: format.all(otherQuestions) }) : texts.noSumYet
   const missing = electorates.filter(gapOf)
   const rows = electorates.map(({ name, read }) => {
-    const { draft, voted, paper } = read.record
-    const roll = eligibleOf(read.record)
-    const votedOnRoll = voted + (paper?.struck ?? 0)
+    const { draft, roll } = read.record
+    const { electronic, paper, voters } = summariseTurnout(read.record)
     const isKnown = roll !== undefined && hasTurnout(read.record)
     return [
       element('a', { href: `#${draft.uuid}` }, userText(name)),
       statusText(locale, read.record),
       isKnown
         ? texts.numberOf({
-            number: format.number(votedOnRoll),
-            all: format.number(roll.voters),
+            number: format.number(electronic + paper),
+            all: format.number(voters),
           })
         : '',
     ]

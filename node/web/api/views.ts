@@ -8,6 +8,7 @@ import {
   pollFigures,
   publishedPollFigures,
   recordFigures,
+  turnoutFigures,
   turnoutOf,
   type VoteAmounts,
   waitingText,
@@ -227,11 +228,10 @@ export function pollView(read: ProvenValue<CertifiedPoll>): PollResult {
   }
 }
 
-/** Describes the turnout. Drops the result, because the record may lack the votes of a large count. */
-function turnoutView({ result: _, ...record }: ElectionRecord): ApiTurnout {
-  const { roll = 0, voters, cast } = turnoutOf(recordFigures(record))
-  const { electronic, paper = 0n } = voters
-  return { voters: roll, voted: Number(electronic), votedOnPaper: Number(paper), ballots: cast }
+/** Describes the turnout. The record may lack the votes of a large count. */
+function turnoutView(record: ElectionRecord): ApiTurnout {
+  const { roll = 0, voters, cast } = turnoutOf(turnoutFigures(record))
+  return { voters: roll, voted: record.voted, votedOnPaper: Number(voters.paper ?? 0n), ballots: cast }
 }
 
 /**

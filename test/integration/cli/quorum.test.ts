@@ -1,12 +1,34 @@
 /** A quorum of people whose paper ballots differ from the strikes, in new declarations and in those of 0.7. */
 import { strict as assert } from 'node:assert'
 import { execFileSync } from 'node:child_process'
-import { readFileSync, writeFileSync } from 'node:fs'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { unzipSync } from 'fflate'
 import { stateOf } from '../../../apps/desk/store/afterwards.ts'
+import { verifyDeclaration } from '../../../apps/office/output/report/declaration.ts'
+import { LAYOUT_2 } from '../../../apps/office/output/report/layout-2/page.ts'
+import { DECLARATION_PROOF, type TrustRoot, verifyDeclarationProof } from '../../../client/index.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { decodeJson } from '../../../core/election/index.ts'
+import type { QuestionRule } from '../../../core/election/rules/index.ts'
+import { pollDrafts, pollIdIn } from '../../../core/ledger/index.ts'
+import { electionView } from '../../../node/web/api/views.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { MOTION } from '../../support/client/ending-scenes.ts'
+import { aCountedTown, declareTown } from '../../support/client/town-night.ts'
 import { aCountedMotion } from '../../support/client/uncertain-scenes.ts'
-import { aChain, aChainOfVersion, recordOf } from '../../support/ledger/ledger-builders.ts'
+import { atADesk } from '../../support/desk/desk.ts'
+import { duePages, paperTotals, soon, voted } from '../../support/desk/ending.ts'
+import { aDraftWith } from '../../support/ledger/companions.ts'
+import { ACCEPT, agreeOn, declaring, releaseAndCount, strikeOff } from '../../support/ledger/endings.ts'
+import {
+  aChain,
+  aChainOfVersion,
+  closeElection,
+  keyOf,
+  recordOf,
+  type TestChain,
+} from '../../support/ledger/ledger-builders.ts'
 import { inTown, type OfficeTown, says } from '../../support/office/town.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
 import { ROOT } from '../../support/source/source-files.ts'
@@ -19,6 +41,40 @@ async function declared({ as, run, path }: OfficeTown, uuid: string): Promise<st
   await run('records', uuid, '--declaration', file)
   await says(run('verify', file), /Every word and figure/)
   return readFileSync(file, 'utf8').replace(/<\/?bdi>/g, '')
+}
+
+/**
+ * Counts a poll with a quorum of eight. In each of two wards, one of seven voters votes Yes online, and one No.
+ * `paper` has each ward's paper ballots for Yes, and as many say No. One voter is struck off in a ward with
+ * more than two of them.
+ */
+function aCountedPoll(
+  chain: TestChain,
+  rule: QuestionRule,
+  paper: readonly [number, number],
+): readonly string[] {
+  const rules = { questions: [rule], quorum: { counts: 'people', needs: 8 } } as const
+  const draft = aDraftWith({ rules, provisions: { paper: true, release: true } }, soon(chain))
+  const names = { poll: 'Bridge', electorates: ['North', 'South'] }
+  const { drafts } = pollDrafts(chain.networkId, keyOf('administrator 1'), names, [draft, draft])
+  const uuids = voted(chain, drafts, 1, 1)
+  for (const [i, uuid] of uuids.entries()) if (paper[i]! > 1) strikeOff(chain, uuid, 6)
+
+  closeElection(chain, uuids[0]!)
+  for (const [i, uuid] of uuids.entries())
+    agreeOn(chain, uuid, { kind: 'totals', totals: paperTotals(paper[i]!, paper[i]!) })
+  releaseAndCount(chain, ...uuids)
+  return uuids
+}
+
+/** Draws a declaration of layout 3 again, as release 0.7 did. */
+async function asPrintedByStrikes(file: string, trust: TrustRoot): Promise<string> {
+  const comment = file.slice(file.lastIndexOf('<!--')).replace('"version":3', '"version":2')
+  const { language, timeZone, proof } = JSON.parse(comment.slice('<!--'.length, comment.lastIndexOf('-->')))
+  const decoded = unwrap(decodeJson(DECLARATION_PROOF, JSON.stringify(proof), file.length))
+  const { genesis } = unwrap(verifyDeclarationProof(decoded, trust))
+  const { results } = await verifyDeclaration(comment, trust)
+  return LAYOUT_2.draw(results, { trust, genesis }, language, timeZone) + comment
 }
 
 describe('a quorum of five people', () => {
@@ -47,23 +103,108 @@ describe('a quorum of five people', () => {
       assert.match(file, /is carried.*"psephos":"declaration","version":2,/s)
     }))
 
-  it('counts the ballots in protocol version 5, too', () =>
+  it('keeps the turnout and the layout of a result of protocol version 5', () =>
     inTown(async (town) => {
       const file = await declared(town, aCountedMotion(town.chain, [2, 0], [4, 0], 3, 5))
-      assert.match(file, /is carried.*paper ballots \(4\) and of voters on paper \(3\).*took part: 6\./s)
+      assert.match(
+        file,
+        /is carried.*paper ballots \(4\) and of voters on paper \(3\).*took part: 5\..*"version":1,/s,
+      )
     }, aChainOfVersion(5)))
+})
 
-  it('makes the desk write the reports of release 0.7 again, but only if they are wrong', () => {
-    const states = [3, 0].map((struck) => {
-      const chain = aChain()
-      return stateOf(recordOf(chain, aCountedMotion(chain, [2, 0], [3, 0], struck, 5)))
-    })
-    const stored = /^tallied 3:3,0 3:0:[0-9a-f]{64}$/
+describe('a poll with a quorum of people', () => {
+  it("has the same turnout in its sum, its table, each ward's text, the CSV file and the HTTP API", () =>
+    inTown(async ({ chain, run, path }) => {
+      const [north] = aCountedPoll(chain, MOTION, [2, 1]) as [string]
+      const id = pollIdIn(north)!
+      await says(run('election', 'show', id), /North .* 7 +6\n *South .* 7 +4\n/)
+      await says(run('election', 'show', north), /6 of 7 voters voted: 4 on paper/)
+      await says(run('election', 'result', id, '--save', path('result.csv')), /10 of 14/)
+      assert.match(
+        readFileSync(path('result.csv'), 'utf8'),
+        /\n,,voters,4,6,10\s.*North,,voters,2,4,6\s.*South,,voters,2,2,4\s/s,
+      )
+      const read = { value: { record: recordOf(chain, north), height: 1, time: 0 }, answerTo: () => [] }
+      assert.equal(electionView(read).votedOnPaper, 4)
+    }))
+
+  it('says that no lot can follow if the corrected verdict is a tie', () =>
+    inTown(async ({ chain, run, path, write }) => {
+      const uuids = aCountedPoll(chain, { kind: 'seats', seats: 1 }, [2, 1])
+      agreeOn(chain, uuids, ACCEPT)
+      await says(run('records', pollIdIn(uuids[0]!)!, '--declaration', path('new.html')), /./)
+      const former = await asPrintedByStrikes(readFileSync(path('new.html'), 'utf8'), chain)
+      await says(
+        run('verify', write('former.html', former)),
+        /verdict is wrong.*Printed: Nothing is decided.*Corrected: .* are tied.*takes no further lot/s,
+      )
+    }))
+})
+
+describe('a desk with the files of release 0.7', () => {
+  it('asks for a recount only if they may be wrong', () => {
+    const isKept = (chain: TestChain, uuid: string): boolean =>
+      /^(tallied|declared) \d:\d,\d \d:0:[0-9a-f]{64}$/.test(stateOf(recordOf(chain, uuid)))
+    const isMotionKept = (chain: TestChain, struck: number): boolean =>
+      isKept(chain, aCountedMotion(chain, [2, 0], [3, 0], struck, 5))
     assert.deepEqual(
-      states.map((state) => stored.test(state)),
-      [true, false],
+      [isMotionKept(aChain(), 3), isMotionKept(aChain(), 0), isMotionKept(aChainOfVersion(5), 0)],
+      [true, false, true],
     )
+
+    const isWardKept = (paper: readonly [number, number], act = declaring() as typeof ACCEPT): boolean => {
+      const chain = aChain()
+      const uuids = aCountedPoll(chain, MOTION, paper)
+      agreeOn(chain, uuids, act)
+      return isKept(chain, uuids[1]!)
+    }
+    assert.deepEqual([isWardKept([0, 0]), isWardKept([2, 0], ACCEPT)], [true, false])
   })
+
+  it('keeps the declaration and the report that it corrects, and has the new one printed', () =>
+    atADesk(async ({ browser, chain, folder }) => {
+      const election = aCountedMotion(chain, [2, 0], [3, 0], 0, 5)
+      agreeOn(chain, election, ACCEPT)
+      await browser.send('declaration', { election })
+      await browser.send('result', { election })
+      const own = join(folder, 'elections', election)
+      const read = (name: string): string => readFileSync(join(own, name), 'utf8')
+      const corrected = read('declaration.html')
+      assert.ok(!readdirSync(own).some((name) => name.startsWith('superseded')))
+      assert.deepEqual(await duePages(browser, election), ['put-away'])
+      assert.match((await browser.open(`voting?election=${election}`)).text, /5 of 7 voters/)
+
+      const former = await asPrintedByStrikes(corrected, chain)
+      writeFileSync(join(own, 'declaration.html'), former)
+      writeFileSync(join(own, 'report.html'), 'The former report')
+      for (const _ of ['corrects', 'repeats']) {
+        await browser.send('result', { election })
+        assert.deepEqual(
+          ['declaration.html', 'superseded-declaration.html', 'superseded-report.html'].map(read),
+          [corrected, former, 'The former report'],
+        )
+      }
+      assert.deepEqual(await duePages(browser, election), ['declaration'])
+      assert.match((await browser.open(`put-away?election=${election}`)).text, /The superseded declaration/)
+      const zipped = unzipSync((await browser.open(`kept?election=${election}&file=all`)).bytes)
+      assert.equal(Buffer.from(zipped['superseded-declaration.html']!).toString(), former)
+    }))
+
+  it('keeps the joint report of several ballot papers that it corrects', () =>
+    atADesk(async ({ browser, chain, folder }) => {
+      const town = aCountedTown(chain)
+      declareTown(chain, town)
+      await browser.send('declaration', { election: town.id })
+      const own = join(folder, 'elections', town.id)
+      const steps = JSON.parse(readFileSync(join(own, 'afterwards.json'), 'utf8'))
+      steps.statesInJointReport[town.uuids[3]!] = 'declared by another rule'
+      writeFileSync(join(own, 'afterwards.json'), JSON.stringify(steps))
+      writeFileSync(join(own, 'series-report.html'), 'The former report')
+
+      await browser.send('series-report', { election: town.id })
+      assert.equal(readFileSync(join(own, 'superseded-series-report.html'), 'utf8'), 'The former report')
+    }))
 })
 
 /**

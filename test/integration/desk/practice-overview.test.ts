@@ -9,7 +9,8 @@ import { DRAFT } from '../../support/desk/desk-drafts.ts'
 describe('the overview of the practice', () => {
   it('counts voters on paper among the people who have voted', async () => {
     const visit = { texts: TEXTS, folder: { settings: { read: async () => ({ page: [] }) } } }
-    const record = { phase: 'tallied', draft: DRAFT, voted: 6, paper: { named: 4, struck: 4, totals: [] } }
+    const paper = { named: 4, struck: 4, totals: [] }
+    const record = { phase: 'tallied', draft: DRAFT, ballots: 6, voted: 6, paper }
     const drawn = await electionSection(
       visit as unknown as DeskPageRequest,
       record as unknown as ElectionRecord,

@@ -4,6 +4,7 @@
  */
 
 import type { CertifiedElection } from '../../../../client/index.ts'
+import { summariseTurnout } from '../../../../client/index.ts'
 import {
   closingOf,
   hasCountBegun,
@@ -29,7 +30,7 @@ import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '
 import { callsLink } from '../return-codes/calls.ts'
 import { paperLinks, seriesOfPaper } from '../series/parts.ts'
 import { helpHtml, type SearchResult, takeHelp } from './look-up.ts'
-import { turnoutOf, turnoutText } from './turnout.ts'
+import { turnoutText } from './turnout.ts'
 
 export const votingPage: DeskPage = electionPage({
   path: 'voting',
@@ -64,7 +65,7 @@ async function screenOf(
       reading.problem &&
         paragraph(texts.elections.asOf({ time: formatOf(texts).recentTime(reading.readAt!, now) })),
       election.papers
-        ? paperLinks(texts, election.papers, 'voting', (one) => turnoutText(texts, turnoutOf(one)))
+        ? paperLinks(texts, election.papers, 'voting', (one) => turnoutText(texts, summariseTurnout(one)))
         : await turnoutHtml(request, election, slowest),
       callsLink(texts, election),
       !isOver && seriesOfPaper(election) === undefined && (await helpHtml(request, election, help)),
@@ -84,7 +85,7 @@ async function turnoutHtml(
   const t = texts.voting
   const { name } = record.draft
   const [opensAt, closesAt] = [openingOf(record), closingOf(record)]
-  const figures = turnoutOf(record)
+  const figures = summariseTurnout(record)
   const { electronic, paper } = figures
   const until = formatOf(texts).time(closesAt)
   const [page = ''] = (await presentSettings(request)).page

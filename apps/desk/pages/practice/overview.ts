@@ -1,5 +1,5 @@
 /** The first page of the practice. For each election, it leads from the clerk's own ballot to the result. */
-import { letterLink } from '../../../../client/index.ts'
+import { letterLink, summariseTurnout } from '../../../../client/index.ts'
 import {
   awaitsCount,
   type ElectionRecord,
@@ -32,7 +32,6 @@ import {
 import { button, electionForm, postForm } from '../frame/fields.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
-import { turnoutOf } from '../polling/turnout.ts'
 
 export const OVERVIEW = 'overview'
 
@@ -91,7 +90,7 @@ async function screenOf(request: DeskPageRequest): Promise<DeskScreen> {
 export async function electionSection(request: DeskPageRequest, record: ElectionRecord): Promise<Html> {
   const t = request.texts.practice
   const { draft } = record
-  const { electronic, paper } = turnoutOf(record)
+  const { electronic, paper } = summariseTurnout(record)
   const election = draft.uuid
   const [page = ''] = (await request.folder.settings.read()).page
   const last = record.ending && (record.ending.declaration ? 'declaration' : 'declare')

@@ -10,18 +10,13 @@ import {
   gapOf,
   pollFigures,
   recordFigures,
+  summariseTurnout,
   waitingText,
 } from '../../../../client/index.ts'
 import { decide } from '../../../../client/verdict/index.ts'
 import { assert } from '../../../../core/base/index.ts'
 import { addCounts, type Counts } from '../../../../core/election/index.ts'
-import {
-  closingOf,
-  type ElectionRecord,
-  eligibleOf,
-  type PaperTotals,
-  statusOf,
-} from '../../../../core/ledger/index.ts'
+import { closingOf, type ElectionRecord, type PaperTotals, statusOf } from '../../../../core/ledger/index.ts'
 import { textOf } from '../../diagnostics/message.ts'
 import { OfficeError } from '../../error.ts'
 import { localTime, machineTimeZone } from '../../format/local-time.ts'
@@ -48,8 +43,8 @@ export function pollText(poll: CertifiedPoll, genesis: CertifiedGenesis): string
     poll.electorates.flatMap(({ read }) => provisionsPreview(read.record, machineTimeZone())),
   )
   const rows = poll.electorates.map(({ name, read: { record } }) => {
-    const voted = record.voted + (record.paper?.struck ?? 0)
-    return [name, record.draft.uuid, statusText(record), eligibleOf(record)?.voters ?? 0, voted]
+    const { electronic, paper, voters } = summariseTurnout(record)
+    return [name, record.draft.uuid, statusText(record), voters, electronic + paper]
   })
   const waiting = poll.electorates.flatMap(({ name, read }) => {
     const text = read.record.reason ?? waitingText(read)

@@ -72,6 +72,17 @@ describe('uncertain ballots', () => {
     assert.match(turnoutText()!, /7 of 20.*, plus unmatched paper ballots: 2$/)
   })
 
+  it('are not on the roll if that is too small for them, and the rules state more eligible voters', () => {
+    const figures = { ...ward(90n, { surplus: 3 }, 5), isPart: true } as const
+    const turnoutText = (voters: number): string | undefined => {
+      const rules = { ...figures.rules!, eligible: { people: 60, weight: 600 } }
+      const decision = decide({ ...figures, rules, roll: { ...figures.roll!, voters } })
+      return overviewRows({ decision }, ENGLISH_VERDICTS)[0]!.turnout
+    }
+    assert.match(turnoutText(9)!, /9 of 9/)
+    assert.match(turnoutText(8)!, /6 of 8/)
+  })
+
   it('count towards a quorum if they are sealed, because their voters took part', () => {
     const sealed = ward(90n, { sealed: 2, sealedWeight: 7n })
     for (const [counts, reached] of [

@@ -1,0 +1,28 @@
+/**
+ * Keeps the documents of a declared result that a recount corrects. People may have signed and published
+ * them, and this release cannot write them again.
+ */
+import { readFile } from 'node:fs/promises'
+import type { TrustRoot } from '../../../client/index.ts'
+import { exists } from '../../../node/home/index.ts'
+import { replaceFile } from '../../office/files/read-write.ts'
+import { verifyDeclaration } from '../../office/output/report/declaration.ts'
+import type { ElectionFolder } from './election.ts'
+import { fileIn } from './files.ts'
+
+/** Whether the stored declaration miscounts its quorum. To be safe, also true if it cannot be verified. */
+export async function hasMisprint({ path }: ElectionFolder, trust: TrustRoot): Promise<boolean> {
+  const file = fileIn(path, 'declaration.html')
+  if (!(await exists(file))) return false
+  const verified = await verifyDeclaration(await readFile(file, 'utf8'), trust).catch(() => undefined)
+  return verified?.results.some(({ misprint }) => misprint !== undefined) ?? true
+}
+
+/** Copies a document to `superseded-NAME`, if it exists. An earlier copy stays. */
+export async function keepSuperseded(
+  { path }: ElectionFolder,
+  name: 'declaration.html' | 'report.html' | 'series-report.html',
+): Promise<void> {
+  const [file, copy] = [fileIn(path, name), fileIn(path, `superseded-${name}`)]
+  if ((await exists(file)) && !(await exists(copy))) await replaceFile(copy, await readFile(file))
+}

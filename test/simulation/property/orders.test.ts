@@ -11,8 +11,9 @@
  * decrypted, a declared result stays, a removed key signs nothing, and exactly the acts of two registrars are
  * made. From every state, orders/explore.ts also follows one way to an end.
  *
- * All ballots and subjects together give too many states for eight acts. So each of `ALPHABETS` has all six
- * kinds of act, but only some ballots and subjects. All of them together are tried in orders of three acts.
+ * All ballots and subjects together give too many states for long orders. So each of `ALPHABETS` has only some
+ * of them, and all together are tried in orders of two acts. A deep run has three and eight acts, and also
+ * searches protocol version 5. The known faults of version 4 show that the search can fail.
  *
  * Not covered:
  * - More than two acts that wait during a standstill. Otherwise each transaction has a block of its own.
@@ -22,46 +23,87 @@
  * - Copies, tickets, late trustees, a second succession, and requests that expire before the count.
  */
 import { strict as assert } from 'node:assert'
+import { NEWEST_VERSION } from '../../../core/ledger/index.ts'
+import { byDepth } from '../../support/basics/depth.ts'
 import { type ActAlphabet, type ExplorationReport, explore } from './orders/explore.ts'
 
-const ALPHABETS = {
+/** `usualActs` is the length of the orders in the usual run. A deep run has eight acts. */
+const ALPHABETS: Readonly<Record<string, ActAlphabet & { readonly usualActs: number }>> = {
   'a cancellation and a later closing': {
     draft: 'plain',
     ballots: ['Ben votes'],
     subjects: ['cancellation', 'later closing'],
     removals: 1,
+    usualActs: 4,
   },
   'a strike, paper totals and a declaration': {
     draft: 'plain',
     ballots: ['Ben votes'],
     subjects: ['strike', 'totals', 'declaration'],
     removals: 1,
+    usualActs: 4,
   },
   'a new code and a strike': {
     draft: 'plain',
     ballots: ['Ann votes again', 'Ann votes with the spare code'],
     subjects: ['new code', 'strike'],
     removals: 1,
+    usualActs: 4,
   },
   'a release and a cancellation': {
     draft: 'careful',
     ballots: ['Ben votes'],
     subjects: ['release', 'cancellation'],
     removals: 1,
+    usualActs: 4,
   },
   'a release and a strike': {
     draft: 'plain',
     ballots: ['Ben votes'],
     subjects: ['release', 'strike'],
     removals: 1,
+    usualActs: 4,
   },
   'a succession and paper totals': {
     draft: 'plain',
     ballots: ['Ann votes again'],
     subjects: ['succession', 'totals'],
     removals: 2,
+    usualActs: 4,
   },
-} as const satisfies Record<string, ActAlphabet>
+  'a strike that is taken back and made again': {
+    draft: 'plain',
+    isStruck: true,
+    ballots: ['Ann votes again'],
+    subjects: ['taking back', 'strike'],
+    removals: 1,
+    usualActs: 5,
+  },
+  'a strike that is taken back and a new code': {
+    draft: 'plain',
+    isStruck: true,
+    ballots: ['Ann votes with the spare code'],
+    subjects: ['taking back', 'new code'],
+    removals: 0,
+    usualActs: 5,
+  },
+  'a strike that is taken back, paper totals and a release': {
+    draft: 'careful',
+    isStruck: true,
+    ballots: [],
+    subjects: ['taking back', 'totals', 'release'],
+    removals: 0,
+    usualActs: 5,
+  },
+  'a strike that is taken back and a release that needs totals': {
+    draft: 'reconciled',
+    isStruck: true,
+    ballots: [],
+    subjects: ['taking back', 'totals', 'release'],
+    removals: 0,
+    usualActs: 4,
+  },
+}
 
 const EVERYTHING: Omit<ActAlphabet, 'draft'> = {
   ballots: ['Ben votes', 'Ann votes again', 'Ann votes with the spare code'],
@@ -72,47 +114,51 @@ const EVERYTHING: Omit<ActAlphabet, 'draft'> = {
   removals: 2,
 }
 
-function counted(findings: ExplorationReport): ExplorationReport {
-  process.stdout.write(`      ${findings.states.size} states\n`)
-  return findings
-}
-
 function assertSound({ faults }: ExplorationReport): void {
   const orders = [...faults].map(([fault, order]) => [`${fault}:`, ...order].join('\n  '))
   assert.ok(faults.size === 0, orders.join('\n'))
 }
 
-describe('every order of acts in a poll', () => {
-  it('keeps all promises for three acts of any kind', () => {
-    assertSound(counted(explore(5, { ...EVERYTHING, draft: 'plain' }, 3)))
+for (const version of byDepth([NEWEST_VERSION], [NEWEST_VERSION, 5]))
+  describe(`every order of acts in a poll of protocol version ${version}`, () => {
+    const isKnown = ({ draft, isStruck }: ActAlphabet): boolean =>
+      version >= 6 || (draft !== 'reconciled' && !isStruck)
+
+    for (const draft of ['plain', 'careful', 'reconciled'] as const)
+      if (isKnown({ ...EVERYTHING, draft }))
+        it(`keeps all promises for acts of any kind if the draft is ${draft}`, () => {
+          assertSound(explore(version, { ...EVERYTHING, draft }, byDepth(2, 3)))
+        })
+
+    for (const [name, alphabet] of Object.entries(ALPHABETS).filter(([, one]) => isKnown(one)))
+      it(`keeps all promises for long orders with ${name}`, () => {
+        const findings = explore(version, alphabet, byDepth(alphabet.usualActs, 8))
+        assertSound(findings)
+
+        const { statuses, hasTakenBack } = findings
+        const { subjects, draft } = alphabet
+        // Only the way to an end has all the signatures that the count of a reconciled draft needs.
+        assert.deepEqual([statuses.has('closed'), statuses.has('tallied')], [true, draft !== 'reconciled'])
+        assert.equal(statuses.has('cancelled'), subjects.includes('cancellation'))
+        assert.equal(statuses.has('declared'), subjects.includes('declaration'))
+        // From version 6 on, too few ballots are sealed, and the count goes on.
+        assert.equal(statuses.has('failed'), draft === 'careful' && version < 6)
+        assert.equal(hasTakenBack, subjects.includes('taking back'))
+      })
   })
 
-  it('keeps all promises for three acts of any kind if the draft asks for a release', () => {
-    assertSound(counted(explore(5, { ...EVERYTHING, draft: 'careful' }, 3)))
-  })
-
-  for (const [name, alphabet] of Object.entries(ALPHABETS))
-    it(`keeps all promises for eight acts with ${name}`, () => {
-      const findings = counted(explore(5, alphabet, 8))
-      assertSound(findings)
-      const subjects: readonly string[] = alphabet.subjects
-      assert.ok(findings.statuses.has('closed') && findings.statuses.has('tallied'))
-      assert.equal(findings.statuses.has('cancelled'), subjects.includes('cancellation'))
-      assert.equal(findings.statuses.has('declared'), subjects.includes('declaration'))
-      assert.equal(findings.statuses.has('failed'), alphabet.draft === 'careful')
-    })
+describe('the search through all orders', () => {
+  const closings = ALPHABETS['a cancellation and a later closing']!
 
   it('reaches the same states if it merges neither states nor registrars', () => {
-    const alphabet = ALPHABETS['a cancellation and a later closing']
-    assert.deepEqual(explore(5, alphabet, 3).states, explore(5, alphabet, 3, false).states)
+    for (const alphabet of [closings, ALPHABETS['a strike that is taken back and made again']!]) {
+      const statesOf = (merges: boolean) => explore(NEWEST_VERSION, alphabet, byDepth(2, 3), merges).states
+      assert.deepEqual(statesOf(true), statesOf(false))
+    }
   })
-})
 
-describe('every order of acts under the rules of version 4', () => {
-  const closings = ALPHABETS['a cancellation and a later closing']
-
-  it('finds that a standstill lets the trustee decrypt a cancelled poll', () => {
-    const { faults } = counted(explore(4, closings, 3))
+  it('finds in version 4 that a standstill lets the trustee decrypt a cancelled poll', () => {
+    const { faults } = explore(4, closings, 3)
     assert.deepEqual(faults.get('all of a cancelled poll is decrypted'), [
       'registrar 1 signs the cancellation',
       'the network stops',
@@ -121,8 +167,8 @@ describe('every order of acts under the rules of version 4', () => {
     ])
   })
 
-  it('finds that the cancellation of one electorate begins the count of the other', () => {
-    const { faults } = counted(explore(4, closings, 5))
+  it('finds in version 4 that the cancellation of one electorate begins the count of the other', () => {
+    const { faults } = explore(4, { ...closings, ballots: [], removals: 0 }, 5)
     assert.deepEqual(faults.get('half of a cancelled poll is decrypted'), [
       'registrar 1 signs the cancellation',
       'registrar 1 signs the later closing',
@@ -132,8 +178,12 @@ describe('every order of acts under the rules of version 4', () => {
     ])
   })
 
-  it('finds that a removed key turns the verdict, and that no result is final', () => {
-    const { faults } = counted(explore(4, ALPHABETS['a strike, paper totals and a declaration'], 5))
+  it('finds in version 4 that a removed key turns the verdict, and that no result is final', () => {
+    const { faults } = explore(
+      4,
+      { draft: 'plain', ballots: [], subjects: ['totals', 'declaration'], removals: 1 },
+      4,
+    )
     assert.deepEqual(faults.get('a removed key turns the verdict'), [
       'time passes',
       'the trustee decrypts',

@@ -1,7 +1,7 @@
 /** Tries all orders of acts, shortest first, and goes on from each state only once. */
 import { ENDS, violationsOf } from './checkers.ts'
 import { keyOf, type StateKey } from './key.ts'
-import { FIRST_MODEL, FIRST_NEWCOMER, type ModelSubject, officersOf, SEATS } from './model.ts'
+import { FIRST_NEWCOMER, firstModel, type ModelSubject, officersOf, SEATS } from './model.ts'
 import * as network from './network.ts'
 import { anOpenPoll, type DraftKind, hourOf, type TestBallotName } from './poll.ts'
 import { correcting, retracting, signing } from './signatures.ts'
@@ -14,6 +14,8 @@ export interface ActAlphabet {
   readonly subjects: readonly ModelSubject[]
   /** Maximum number of registrars that the validators replace. */
   readonly removals: number
+  /** Set if two registrars strike Ann off before the first act, so that short orders can take that back. */
+  readonly isStruck?: true
 }
 
 export interface ExplorationReport {
@@ -21,6 +23,8 @@ export interface ExplorationReport {
   readonly states: ReadonlySet<string>
   /** The statuses that an electorate has in these states. */
   readonly statuses: ReadonlySet<string>
+  /** Whether an order has taken back a strike. */
+  readonly hasTakenBack: boolean
   /** For each broken promise, the shortest order that breaks it. */
   readonly faults: ReadonlyMap<string, readonly string[]>
 }
@@ -28,7 +32,8 @@ export interface ExplorationReport {
 /** Maximum number of acts that wait in the mempool during one standstill: enough to make any request. */
 const MAX_WAITING = 2
 /**
- * Maximum number of steps from any state to an end. The longest way has three deadlines and six signatures.
+ * Maximum number of steps from any state to an end. The longest way has a succession, two totals, a release
+ * and a declaration.
  */
 const MAX_STEPS_TO_END = 16
 
@@ -45,6 +50,7 @@ const signs = (world: network.OrderWorld, subject: ModelSubject, signer: number)
   `registrar ${signer} signs the ${subject}`,
   network.afterSending(world, signing(world, subject, signer)),
 ]
+const isStruck = ({ model }: network.OrderWorld): boolean => model.agreed.includes('strike in Harbour')
 const timePasses = (world: network.OrderWorld): Move => ['time passes', network.afterDeadline(world)]
 
 /** Lists the acts that are tried in a state. Of interchangeable registrars, only the first acts. */
@@ -80,25 +86,33 @@ function sequelOf(world: network.OrderWorld): Move {
 
 /**
  * Returns the next step on one way to an end; undefined at an end. The clock alone must bring about the
- * count. Then two registrars in office must be able to declare the result. Without them, the clock must fix
- * it.
+ * count. If the draft has no deadline, the registrars in office must be able to release it, after a succession
+ * if they are too few. Then two of them must be able to declare the result. Without them, the clock must fix it.
  */
 function stepToEnd({ world, view }: Reached): Move | undefined {
   if (view.parts.every(({ status }) => ENDS.includes(status))) return undefined
-  if (network.isBeforeCount(world)) return timePasses(world)
   const officers = officersOf(world.model)
+  // Two registrars must be enough.
+  const bothSign = (subject: ModelSubject): Move => {
+    const first = signs(world, subject, officers[0]!)
+    return first[1] === undefined ? signs(world, subject, officers[1]!) : first
+  }
+  if (network.isBeforeCount(world)) {
+    const needsRelease =
+      world.poll.draft === 'reconciled' && view.parts.every(({ status }) => status === 'closed')
+    if (!needsRelease) return timePasses(world)
+    if (officers.length < 2) return signs(world, 'succession', officers[0]!)
+    const [harbour, hill] = view.parts.map(({ paperVotes }) => paperVotes !== undefined)
+    const step = bothSign(!harbour ? 'totals' : !hill ? 'totals of Hill' : 'release')
+    return step[1] === undefined ? timePasses(world) : step
+  }
+
   const corrections = officers.flatMap((signer) => correcting(world, signer))
   if (!corrections.some((one) => network.isAccepted(world, one))) return undefined
   if (officers.length < 2) return timePasses(world)
   const [isHarbourDue, isHillDue] = view.parts.map((one) => one.status === 'tallied' && !one.paperVotes)
-  const subject = isHarbourDue
-    ? 'totals'
-    : isHillDue && world.poll.draft === 'careful'
-      ? 'totals of Hill'
-      : 'declaration'
-  // Two registrars must be enough.
-  const first = signs(world, subject, officers[0]!)
-  return first[1] === undefined ? signs(world, subject, officers[1]!) : first
+  if (isHarbourDue) return bothSign('totals')
+  return bothSign(isHillDue && world.poll.draft === 'careful' ? 'totals of Hill' : 'declaration')
 }
 
 /**
@@ -115,6 +129,7 @@ export function explore(
   const faults = new Map<string, readonly string[]>()
   /** The states from which the way to an end has been tried. */
   const followed = new Set<string>()
+  let hasTakenBack = false
 
   function note(fault: string, order: readonly string[]): void {
     if (order.length < (faults.get(fault)?.length ?? Number.POSITIVE_INFINITY)) faults.set(fault, order)
@@ -127,6 +142,7 @@ export function explore(
     const { model, taken, state } = world
     const step = { draft: alphabet.draft, hour: hourOf(state.head.time), model, taken }
     for (const fault of violationsOf({ ...step, before: from.view, after: view })) note(fault, order)
+    hasTakenBack ||= isStruck(from.world) && !isStruck(world)
     return { world, view, key: keyOf(world), order }
   }
 
@@ -159,7 +175,8 @@ export function explore(
   }
 
   const poll = anOpenPoll(version, alphabet.draft)
-  const world = { poll, state: poll.start, model: FIRST_MODEL, taken: [] }
+  let world: network.OrderWorld = { poll, state: poll.start, model: firstModel(version), taken: [] }
+  if (alphabet.isStruck) for (const signer of [1, 2]) world = signs(world, 'strike', signer)[1]!
   let level = visit({ world, view: viewOf(world), key: keyOf(world), order: [] })
   followToEnd(level[0]!)
   for (let acts = 1; acts <= depth; acts++) {
@@ -173,5 +190,5 @@ export function explore(
         }
     level = next
   }
-  return { states, statuses, faults }
+  return { states, statuses, hasTakenBack, faults }
 }

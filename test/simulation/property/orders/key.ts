@@ -18,7 +18,7 @@ import { strikeIn } from '../../../../core/ledger/paper/paper.ts'
 import { findElection } from '../../../../core/ledger/state/state.ts'
 import { valueAt } from '../../../../core/ledger/trees/list-tree.ts'
 import { rollIndexesOf } from '../../../support/ledger/changes.ts'
-import { FIRST_NEWCOMER, type ModelSignature, SEATS } from './model.ts'
+import { countingOf, FIRST_NEWCOMER, type ModelSignature, SEATS } from './model.ts'
 import { isBeforeCount, type OrderWorld, recordIn } from './network.ts'
 import { CODES, ELECTORATES, hourOf, LATER_HOUR } from './poll.ts'
 
@@ -35,7 +35,8 @@ export interface StateKey {
 function labelOf(world: OrderWorld, record: ElectionRecord, act: Act, expiresAt: number): string | undefined {
   if (act.kind === 'strike') return act.kind
   if (expiresAt <= world.state.head.time) return undefined
-  if (!isBeforeCount(world) && !AFTER_COUNT.includes(act.kind)) return undefined
+  const canVoid = act.kind === 'cancel' && world.model.isReconciled
+  if (!isBeforeCount(world) && !AFTER_COUNT.includes(act.kind) && !canVoid) return undefined
   const figuresOf = act.kind === 'release' ? releaseFigures : resultFigures
   const isStale = 'figures' in act && !equalBytes(act.figures, figuresOf(record))
   // If a request is asked again after a retraction, the new one expires a little earlier.
@@ -56,7 +57,7 @@ function recordKey({ state }: OrderWorld, record: ElectionRecord): string {
     [course?.cancelledAt, ending?.release, ending?.declaration, safeguards?.agreement].map(Boolean),
     [ending?.unfinishedStrikes, paper?.named, paper?.struck, requests?.successions.length].map((n) => n ?? 0),
     requests?.strikes.reduce((sum, { voters }) => sum + voters, 0) ?? 0,
-    record.voted,
+    [record.voted, record.reconciliation?.sealed?.ballots, record.reconciliation?.struckWeight],
     toHex(tally!.subarray(0, 8)),
   ].join()
 }
@@ -118,8 +119,10 @@ export function keyOf(world: OrderWorld): StateKey {
       Math.min(LATER_HOUR, hourOf(state.head.time)),
       model.waited,
       model.cast.toSorted(),
+      model.last.toSorted(),
+      toHex(valueAt(harbour.withdrawn, ANNS_PLACE)),
     ],
-    [model.counting.toSorted(), model.agreed, model.isCancelled, pool !== undefined],
+    [countingOf(model).toSorted(), model.agreed, model.isCancelled, pool !== undefined],
     ...seats.toSorted(),
   ].join('|')
   return { whole, seats }

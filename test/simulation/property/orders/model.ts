@@ -11,6 +11,7 @@ export type ModelSubject =
   | 'new code'
   | 'strike'
   | 'strike by the spare code'
+  | 'taking back'
   | 'totals'
   | 'totals of Hill'
   | 'release'
@@ -24,6 +25,7 @@ export const BEFORE_COUNT: readonly ModelSubject[] = [
   'new code',
   'strike',
   'strike by the spare code',
+  'taking back',
   'release',
 ]
 
@@ -42,10 +44,12 @@ export interface ModelSignature {
 }
 
 export interface OrderModel {
+  /** Whether the poll follows the rules that protocol version 6 added. */
+  readonly isReconciled: boolean
   /** The ballots that were accepted. */
   readonly cast: readonly TestBallotName[]
-  /** The ballots that must count, at most one for each person. */
-  readonly counting: readonly TestBallotName[]
+  /** Each person's last ballot with a valid code. */
+  readonly last: readonly TestBallotName[]
   /** The signatures that are neither retracted nor used. */
   readonly standing: readonly ModelSignature[]
   /** The effects on which two registrars have agreed. */
@@ -58,14 +62,17 @@ export interface OrderModel {
   readonly waited: number
 }
 
-export const FIRST_MODEL: OrderModel = {
-  cast: FIRST_BALLOTS,
-  counting: FIRST_BALLOTS,
-  standing: [],
-  agreed: [],
-  isCancelled: false,
-  removed: [],
-  waited: 0,
+export function firstModel(version: number): OrderModel {
+  return {
+    isReconciled: version >= 6,
+    cast: FIRST_BALLOTS,
+    last: FIRST_BALLOTS,
+    standing: [],
+    agreed: [],
+    isCancelled: false,
+    removed: [],
+    waited: 0,
+  }
 }
 
 export const SEATS: readonly number[] = [1, 2, 3]
@@ -81,21 +88,26 @@ export function lastClosingOf({ agreed }: OrderModel): number {
   return agreed.includes('later closing in Harbour') ? LATER_HOUR : CLOSING_HOUR
 }
 
+/** Returns the ballots that must count. Ann's does not while she is struck off. */
+export function countingOf({ last, agreed }: OrderModel): readonly TestBallotName[] {
+  return agreed.includes('strike in Harbour') ? without('Ann', last) : last
+}
+
 export function withBallot(model: OrderModel, name: TestBallotName): OrderModel {
   const { person, code } = BALLOTS[name]
   const annsCode = model.agreed.includes('new code in Harbour') ? CODES.spare : CODES.ann
   const isValid = person !== 'Ann' || (code === annsCode && !model.agreed.includes('strike in Harbour'))
-  const counting = isValid ? [...without(person, model.counting), name] : model.counting
-  return { ...model, cast: [...model.cast, name], counting }
+  const last = isValid ? [...without(person, model.last), name] : model.last
+  return { ...model, cast: [...model.cast, name], last }
 }
 
-function without(person: string, ballots: readonly TestBallotName[]): readonly TestBallotName[] {
+export function without(person: string, ballots: readonly TestBallotName[]): readonly TestBallotName[] {
   return ballots.filter((name) => BALLOTS[name].person !== person)
 }
 
-/** A release does not hold for a list of strikes that its signers have not seen. */
+/** Before version 6, even a list of strikes that lacks signatures ends a release. */
 function withoutRelease(model: OrderModel, { subject, isRetraction }: ModelSignature): OrderModel {
-  if (isRetraction || !subject.startsWith('strike')) return model
+  if (model.isReconciled || isRetraction || !subject.startsWith('strike')) return model
   return { ...model, agreed: model.agreed.filter((fact) => fact !== 'release in Harbour') }
 }
 
@@ -106,20 +118,35 @@ export function withSignature(before: OrderModel, signature: ModelSignature): Or
   if (signature.isRetraction) return { ...model, standing: others }
   const standing = [...others, signature]
   const officers = officersOf(model)
-  if (standing.filter((one) => one.id === id && officers.includes(one.signer)).length < 2)
+  // From version 6 on, the last registrar in office can seat a successor alone.
+  const needed = model.isReconciled && signature.subject === 'succession' && officers.length === 1 ? 1 : 2
+  if (standing.filter((one) => one.id === id && officers.includes(one.signer)).length < needed)
     return { ...model, standing }
   // A release is for the ballots and plans that its signers have seen.
   const dropsRelease = BEFORE_COUNT.includes(signature.subject)
   const isReplaced = (fact: string): boolean =>
     effects.includes(fact) ||
     (dropsRelease && fact.startsWith('release') && effects.some((one) => placeOf(one) === placeOf(fact)))
-  const voidsBallot = effects.includes('strike in Harbour') || effects.includes('new code in Harbour')
+  const kept = model.agreed.filter((fact) => !isReplaced(fact))
+  // No signature that is left may take back a later strike.
+  if (signature.subject === 'taking back')
+    return {
+      ...model,
+      standing: standing.filter(({ subject }) => subject !== 'taking back'),
+      agreed: kept.filter((fact) => fact !== 'strike in Harbour'),
+    }
   return {
     ...model,
     standing: standing.filter((one) => one.id !== id),
-    agreed: [...model.agreed.filter((fact) => !isReplaced(fact)), ...effects].sort(),
-    counting: voidsBallot ? without('Ann', model.counting) : model.counting,
+    agreed: [...kept, ...effects].sort(),
+    last: effects.includes('new code in Harbour') ? without('Ann', model.last) : model.last,
   }
+}
+
+/** A signature under a cancellation cannot void a result that its signer has not seen. */
+export function withResult(model: OrderModel): OrderModel {
+  if (!model.isReconciled) return model
+  return { ...model, standing: model.standing.filter(({ subject }) => subject !== 'cancellation') }
 }
 
 const placeOf = (fact: string): string | undefined => fact.split(' ').at(-1)

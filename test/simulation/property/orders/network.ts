@@ -94,7 +94,10 @@ export function afterSending(before: OrderWorld, all: readonly SentTransaction[]
     !waiting.some((one) => one.id === own?.id && one.signer === own.signer)
   const accepted = all.filter((one) => isNew(one) && isAccepted(before, one))
   if (accepted.length === 0) return undefined
-  const model = account.withMempool(before.model, [...waiting, ...signaturesIn(accepted)])
+  // After the result, a cancellation only voids it.
+  const model = ELECTORATES.every((one) => recordIn(before, one).result)
+    ? before.model
+    : account.withMempool(before.model, [...waiting, ...signaturesIn(accepted)])
   const world = { ...before, model, taken: [] }
   if (before.pool !== undefined) return { ...world, pool: [...before.pool, ...accepted] }
   return settled(accepted.reduce((last: OrderWorld, one) => withBlock(last, [one]), world))
@@ -160,7 +163,7 @@ export function afterDecryption(world: OrderWorld): OrderWorld | undefined {
     poll.decryptions.set(key, transaction)
     return { transaction }
   })
-  const next = withBlock({ ...world, taken: [] }, decryptions)
+  const next = withBlock({ ...world, model: account.withResult(world.model), taken: [] }, decryptions)
   assert.ok(ELECTORATES.every((one) => recordIn(next, one).phase !== 'decrypting'))
   return settled(next)
 }

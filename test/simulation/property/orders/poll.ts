@@ -19,6 +19,8 @@ export const CLOSING_HOUR = 2
 /** The hour to which the registrars can move Harbour's closing. */
 export const LATER_HOUR = 4
 export const RELEASE_HOURS = 2
+/** Minimum number of ballots that are decrypted in an electorate, unless the draft is plain. */
+export const LEAST_BALLOTS = 2
 
 export const ELECTORATES = ['Harbour', 'Hill'] as const
 export type TestElectorate = (typeof ELECTORATES)[number]
@@ -40,9 +42,10 @@ export const FIRST_BALLOTS: readonly TestBallotName[] = ['Ann votes', 'Cy votes'
 
 /**
  * A `plain` draft is counted at its closing. A `careful` one waits for a release, needs two ballots in each
- * electorate and their paper totals, and gives an hour to reopen it after a standstill.
+ * electorate and their paper totals, and gives an hour to reopen it after a standstill. A `reconciled` one
+ * is careful, too, but has no deadline, and its release needs the totals.
  */
-export type DraftKind = 'plain' | 'careful'
+export type DraftKind = 'plain' | 'careful' | 'reconciled'
 
 export interface OrderPoll {
   readonly version: number
@@ -56,12 +59,14 @@ export interface OrderPoll {
 }
 
 function provisionsOf(version: number, draft: DraftKind): Provisions {
-  const reopenMs = draft === 'careful' ? HOUR_MS : 0
+  const reopenMs = draft === 'plain' ? 0 : HOUR_MS
   return {
     closing: { earliest: atHour(CLOSING_HOUR), latest: atHour(24), reopenMs, leastVoters: 3 },
     spares: 5,
-    ...(version >= 5 && { releaseMs: RELEASE_HOURS * HOUR_MS }),
-    ...(draft === 'careful' && { release: true, leastBallots: 2, paper: true }),
+    ...(draft === 'reconciled'
+      ? { reconcile: true }
+      : version >= 5 && { releaseMs: RELEASE_HOURS * HOUR_MS }),
+    ...(draft !== 'plain' && { release: true, leastBallots: LEAST_BALLOTS, paper: true }),
   }
 }
 

@@ -12,6 +12,7 @@ import {
   requestToSign,
   resultFigures,
   type Transaction,
+  unstrikeAct,
 } from '../../../../core/ledger/index.ts'
 import { credentialOf } from '../../../support/ledger/changes.ts'
 import { keyOf, strikeStepOf } from '../../../support/ledger/ledger-builders.ts'
@@ -53,6 +54,8 @@ function actOf(
       const step = strikeStepOf(world, record.draft.uuid, `registrar ${signer}`)
       return inHarbour({ kind: 'strike', voters: [subject === 'strike' ? ANN : SPARE], step })
     }
+    case 'taking back':
+      return inHarbour(unstrikeAct(record, [ANN]))
     case 'totals':
       return inHarbour({ kind: 'totals', totals: paperTotals(1) })
     case 'totals of Hill':

@@ -1,6 +1,8 @@
 import { strict as assert } from 'node:assert'
+import { byDepth } from '../support/basics/depth.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { withMemoized } from '../tools/simulate/elections/world/memoized.ts'
+import { decisionOf, verdictOf } from '../tools/town/judge.ts'
 import { runTown, type TownRun } from '../tools/town/town.ts'
 
 /** Reading the task lists after each step takes longer than the rest of a seed. */
@@ -17,10 +19,13 @@ function runAll(seeds: readonly number[], hasOldRules: boolean): Promise<readonl
 
 describe('a town whose clerks make mistakes', () => {
   it('gets the verdict of its people, or learns why there is none', async () => {
-    const seeds = Array.from({ length: 40 }, (_, i) => i + 1)
+    const seeds = byDepth(
+      [1, 2, 3, 4, 9, 11, 17, 21, 28],
+      Array.from({ length: 40 }, (_, i) => i + 1),
+    )
     const runs = await runAll(seeds, false)
     const faults = runs.flatMap(({ isFault, end }, i) =>
-      isFault ? `${end}: npm run town -- --seed ${i + 1}` : [],
+      isFault ? `${end}: npm run town -- --seed ${seeds[i]}` : [],
     )
     assert.deepEqual(faults, [])
     for (const way of ['right, despite uncertain ballots', 'withheld, then accepted', 'withheld, voided'])
@@ -28,6 +33,11 @@ describe('a town whose clerks make mistakes', () => {
         runs.some(({ end }) => end.startsWith(way)),
         `no seed ends as "${way}"`,
       )
+    const accepted = runs.filter(({ end }) => end.startsWith('withheld, then accepted'))
+    assert.ok(
+      accepted.some(({ town }) => verdictOf(decisionOf(town)!) === 'no-quorum'),
+      'no accepted difference misses the quorum',
+    )
   })
 
   it('shows that a late list, a copy and a small ward each spoil a result without reconciliation', async () => {

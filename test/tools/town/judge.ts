@@ -2,7 +2,15 @@
 import { strict as assert } from 'node:assert'
 import { addFigures, recordFigures } from '../../../client/index.ts'
 import { type DecidedElection, decide } from '../../../client/verdict/index.ts'
-import { CHOICES, lastVotes, MIN_ONLINE_BALLOTS, paperVotes, plainVerdict, sums } from './people.ts'
+import {
+  CHOICES,
+  lastVotes,
+  MIN_ONLINE_BALLOTS,
+  type PersonVote,
+  paperVotes,
+  plainVerdict,
+  sums,
+} from './people.ts'
 import type { TownModel } from './types.ts'
 import { wronglyStruck } from './voting.ts'
 import type { TownWard } from './ward.ts'
@@ -26,7 +34,21 @@ export function verdictOf({ questions }: DecidedElection): string {
 }
 
 export function peoplesVerdict({ wards, setting }: TownModel, lot?: readonly number[]): string {
-  return plainVerdict(setting.contest, lastVotes(wards.flatMap(({ people }) => people)), lot)
+  const votes = lastVotes(wards.flatMap(({ people }) => people))
+  return votes.length < setting.quorum ? 'no-quorum' : plainVerdict(setting.contest, votes, lot)
+}
+
+/** Counts the ballots as the clerks stated them, with all mistakes. Sealed ones count only for the quorum. */
+export function countedVerdict({ wards, setting }: TownModel, lot: readonly number[]): string {
+  const online = wards.map(onlineVotes)
+  const onPaper = wards.flatMap(({ stated = [] }) => stated)
+  if (online.flat().length + onPaper.length < setting.quorum) return 'no-quorum'
+  const decrypted = online.filter(({ length }) => length >= MIN_ONLINE_BALLOTS).flat()
+  return plainVerdict(setting.contest, [...decrypted, ...onPaper], lot)
+}
+
+function onlineVotes({ people, struck }: TownWard): readonly PersonVote[] {
+  return lastVotes(people.filter((one) => !struck.has(one)).map((one) => ({ ...one, paper: undefined })))
 }
 
 /** What the figures of the wards can show. */
@@ -36,8 +58,9 @@ export function visibleCauses(wards: readonly TownWard[]): {
   sealed: number
 } {
   const causes = { surplus: 0, missing: 0, sealed: 0 }
-  for (const { people, struck, stated = [] } of wards) {
-    const online = people.filter((person) => person.online !== undefined && !struck.has(person)).length
+  for (const ward of wards) {
+    const { struck, stated = [] } = ward
+    const online = onlineVotes(ward).length
     causes.surplus += Math.max(0, stated.length - struck.size)
     causes.missing += Math.max(0, struck.size - stated.length)
     causes.sealed += online < MIN_ONLINE_BALLOTS ? online : 0
@@ -73,6 +96,7 @@ export function checkWithheld(town: TownModel, decision: DecidedElection): void 
   assert.ok(surplus + missing + sealed > 0 || wards.some(invisibleError), 'withheld without a cause')
   if (setting.isWeighted || setting.contest === 'ranking' || wards.some(invisibleError)) return
   const votes = lastVotes(wards.flatMap(({ people }) => people))
+  if (setting.quorum > 0 && Math.abs(votes.length - setting.quorum) <= surplus + missing) return
   const [first, second] = sums(votes, CHOICES[setting.contest].flat()).toSorted((a, b) => b - a)
   assert.ok(first! - second! <= 2 * (surplus + missing + sealed), 'needlessly withheld: the lead is clear')
 }

@@ -17,6 +17,8 @@ export interface TownSetting {
   readonly contest: TownContest
   readonly wards: number
   readonly isWeighted: boolean
+  /** The number of people who must vote in all wards together, or 0. */
+  readonly quorum: number
   /** Whether the draft is the desk's, or a file with `paper: true`, whose count has a deadline. */
   readonly draftedBy: 'desk' | 'file'
   /** Two registrars must sign. */
@@ -26,13 +28,18 @@ export interface TownSetting {
   readonly temper: ClerkTemper
 }
 
+/** About as many of a ward's twelve people vote, so that single ballots often decide the quorum. */
+const QUORUM_PER_WARD = 9
+
 export function drawSetting(dice: Dice, hasOldRules: boolean): TownSetting {
   const contest = dice.chance(0.1) ? 'ranking' : dice.pick(['motion', 'mayor'] as const)
   const registrars = dice.pick([2, 3] as const)
+  const wards = dice.pick([1, 2, 2, 3])
   return {
     hasOldRules,
     contest,
-    wards: dice.pick([1, 2, 2, 3]),
+    wards,
+    quorum: !hasOldRules && dice.fork('quorum').chance(0.3) ? QUORUM_PER_WARD * wards : 0,
     isWeighted: contest !== 'ranking' && dice.chance(0.2),
     draftedBy: dice.chance(0.75) ? 'desk' : 'file',
     registrars,

@@ -9,6 +9,7 @@ import { desksOf } from './desks.ts'
 import {
   checkCauses,
   checkWithheld,
+  countedVerdict,
   decisionOf,
   invisibleError,
   peoplesVerdict,
@@ -123,5 +124,6 @@ async function declare(town: TownModel, acceptsDifference: boolean): Promise<boo
     assert.ok(statusOf(network.record(uuid)) === 'declared', 'dead end: no declaration')
   const verdict = verdictOf(decisionOf(town)!)
   assert.ok(verdict !== 'withheld' && verdict !== 'tied', 'the declaration decides nothing')
+  assert.equal(verdict, countedVerdict(town, lot), 'the declaration differs from the counted ballots')
   return verdict === peoplesVerdict(town, lot)
 }

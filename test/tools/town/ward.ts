@@ -104,10 +104,11 @@ function draftOf({ network, setting }: DraftingContext, original?: ElectionRecor
     leastBallots: MIN_ONLINE_BALLOTS,
     ...(reconciles ? { reconcile: true } : { releaseMs: RELEASE_MS }),
   }
+  const quorum = setting.quorum > 0 && { quorum: { counts: 'people', needs: setting.quorum } as const }
   const corrects = original?.draft.uuid
   const opensAt = network.time + 5 * MINUTE_MS
   return aDraftWith(
-    { rules: { questions: [ruleOf(setting)] }, provisions, ...(corrects && { corrects }) },
+    { rules: { questions: [ruleOf(setting)], ...quorum }, provisions, ...(corrects && { corrects }) },
     {
       uuid: createUuid(ledger.seededRandom(`after ${corrects}`)),
       ...(original && { name: original.draft.name }),

@@ -10,6 +10,7 @@ import {
   verifyBallot,
   verifySentBallots,
 } from '../../../core/election/index.ts'
+import { runsByDepth } from '../../support/basics/depth.ts'
 import {
   anAcceleratedBallot,
   asSent,
@@ -58,7 +59,7 @@ describe('the verification with accelerators, whatever the election', () => {
         ))
           assert.deepEqual([verdict.ok, accelerator], [true, 'right'])
       }),
-      { numRuns: 6 },
+      { numRuns: runsByDepth(6) },
     )
   })
 
@@ -82,7 +83,7 @@ describe('the verification with accelerators, whatever the election', () => {
           accelerator: 'right',
         })
       }),
-      { numRuns: 10 },
+      { numRuns: runsByDepth(10) },
     )
   })
 })

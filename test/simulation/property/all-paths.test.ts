@@ -29,6 +29,7 @@ import {
   verifyBallots,
   verifySentBallots,
 } from '../../../core/election/index.ts'
+import { byDepth } from '../../support/basics/depth.ts'
 import { seeded } from '../../support/election/builders.ts'
 import {
   aHostileElection,
@@ -142,7 +143,7 @@ describe('all paths that verify a ballot', () => {
     const property = fc.property(aHostileElection, fc.nat(), (election, dice) =>
       comparePaths(election, dice, PLAIN),
     )
-    fc.assert(property, { numRuns: 4, endOnFailure: true })
+    fc.assert(property, { numRuns: byDepth(2, 4), endOnFailure: true })
   })
 
   it('give the same verdicts and ids if the uuid is a mark of the batch plan', () => {

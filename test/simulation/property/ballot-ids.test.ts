@@ -14,6 +14,7 @@ import {
   EncodedBallot,
   encodeBallot,
 } from '../../../core/election/index.ts'
+import { runsByDepth } from '../../support/basics/depth.ts'
 import { aBallot, anElection, aVoter } from '../../support/election/builders.ts'
 import { aCase, DAMAGE } from '../../support/election/random-ballots.ts'
 
@@ -47,7 +48,7 @@ describe('the id of a ballot out of its compact form', () => {
             assert.deepEqual(arithmetic.hashText(plan, encoded), expected, arithmetic.kind)
         }
       }),
-      { numRuns: 20 },
+      { numRuns: runsByDepth(20) },
     )
     assert.ok(records > 0 && others > 0, 'both ways were taken')
   })

@@ -4,6 +4,7 @@ import fc from 'fast-check'
 import { BALLOT_MAPPING, type BallotMapping } from '../../../apps/office/reading/ballots/mapping.ts'
 import { readRankings } from '../../../apps/office/reading/ballots/read.ts'
 import { csvLine, unwrap, utf8 } from '../../../core/base/index.ts'
+import { runsByDepth } from '../../support/basics/depth.ts'
 
 const NAMES = ['Ann', 'Ward', 'Total', 'Lund, Bo', 'Blank', '李', 'Mel', 'Cy']
 const MISLEADING = [
@@ -65,7 +66,7 @@ function ballotsOf({ piles }: Sheet): readonly number[][] {
 }
 
 describe('the mapping of a sheet of ballots', () => {
-  const RUNS = { numRuns: 200 }
+  const RUNS = { numRuns: runsByDepth(200) }
 
   it('gives the right ballots under any headings, in any order of columns', () => {
     const property = fc.property(aSheet, (sheet) => {

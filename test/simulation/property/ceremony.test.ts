@@ -27,6 +27,7 @@ import {
   verifyPublicPolynomial,
   verifyTrustees,
 } from '../../../core/election/index.ts'
+import { runsByDepth } from '../../support/basics/depth.ts'
 import { seeded } from '../../support/election/builders.ts'
 import {
   ceremonyMembers,
@@ -146,7 +147,7 @@ describe('whatever a dealer sends', () => {
           goodOnes += 1
         }
       }),
-      { numRuns: 100 },
+      { numRuns: runsByDepth(100) },
     )
     assert.ok(goodOnes > 0)
   })
@@ -174,7 +175,7 @@ describe('whatever a dealer sends', () => {
           const decoded = decode(bytes)
           if (decoded.ok) assert.deepEqual(encode(decoded.value as never), Uint8Array.from(bytes))
         }),
-        { numRuns: 60 },
+        { numRuns: runsByDepth(60) },
       )
   })
 })

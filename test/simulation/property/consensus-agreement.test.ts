@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { maxFaulty } from '../../../consensus/index.ts'
+import { runsByDepth } from '../../support/basics/depth.ts'
 import { babbler } from '../../support/consensus/adversaries/babbler.ts'
 import { equivocator, type SharedMemory } from '../../support/consensus/adversaries/equivocator.ts'
 import { silent } from '../../support/consensus/adversaries/silent.ts'
@@ -67,7 +68,7 @@ const seeds = (count: number): readonly number[] => Array.from({ length: count }
 
 describe('agreement and progress of the whole network', () => {
   for (const n of [1, 4, 5, 6, 7, 10]) {
-    const count = n > 6 ? 8 : 16
+    const count = runsByDepth(n > 6 ? 8 : 16)
     it(`n = ${n}: loss, delay, duplicates, splits and crashes`, () => {
       for (const seed of seeds(count)) agreesAndProceeds({ n, seed })
     })

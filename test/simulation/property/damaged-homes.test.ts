@@ -22,11 +22,12 @@ import { dataPaths, openHome } from '../../../node/home/home.ts'
 import { openDecryptions } from '../../../node/home/trustee-decryptions.ts'
 import { BUCKET, keyIn, uint64 } from '../../../storage/buckets.ts'
 import { openChainStore, openGuards, openLevelDatabase } from '../../../storage/index.ts'
+import { runsByDepth } from '../../support/basics/depth.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
 import { aWorkingHome } from '../../support/storage/stored-home.ts'
 
-const SEEDS = Number(process.env.PSEPHOS_SEEDS ?? 24)
+const SEEDS = Number(process.env.PSEPHOS_SEEDS ?? runsByDepth(24))
 const MAX_COMMANDS = 5
 const RECORD = 'trustee/decrypted.json'
 

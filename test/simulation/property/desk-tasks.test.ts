@@ -25,6 +25,7 @@ import {
   seriesId,
   unstrikeAct,
 } from '../../../core/ledger/index.ts'
+import { runsByDepth } from '../../support/basics/depth.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { paperTotals, replaceRegistrar } from '../../support/desk/ending.ts'
@@ -248,7 +249,7 @@ describe('an outstanding signature, spare letter or message to voters', () => {
           for (const kind of owed) seen.add(kind)
         }
       })
-      await fc.assert(property, { numRuns: 25, seed: 1 })
+      await fc.assert(property, { numRuns: runsByDepth(25), seed: 1 })
       assert.deepEqual(
         kinds.filter((kind) => !seen.has(kind)),
         ['successor'],
@@ -332,7 +333,7 @@ describe('an outstanding signature, spare letter or message to voters', () => {
           }
         }
       })
-      await fc.assert(property, { numRuns: 15, seed: 1 })
+      await fc.assert(property, { numRuns: runsByDepth(15), seed: 1 })
     }))
 
   for (const [seed, end] of [

@@ -15,6 +15,7 @@ import {
   encodeTally,
   verifyAnyBallots,
 } from '../../../core/election/index.ts'
+import { runsByDepth } from '../../support/basics/depth.ts'
 import { aBallot, anElection, aVoter } from '../../support/election/builders.ts'
 import { aCase, DAMAGE } from '../../support/election/random-ballots.ts'
 
@@ -68,7 +69,7 @@ describe('a ballot that stays in its compact form', () => {
           assert.deepEqual(verifyAnyBallots(election, [encoded]), verifyAnyBallots(election, [one]))
         }
       }),
-      { numRuns: 5 },
+      { numRuns: runsByDepth(5) },
     )
   })
 
@@ -84,7 +85,7 @@ describe('a ballot that stays in its compact form', () => {
         for (const accelerator of [own, foreign, own!.subarray(1), undefined])
           assert.deepEqual(sum(encoded, accelerator), sum(ballot!))
       }),
-      { numRuns: 10 },
+      { numRuns: runsByDepth(10) },
     )
   })
 })

@@ -3,6 +3,7 @@
  */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
+import { runsByDepth } from '../../support/basics/depth.ts'
 import {
   type CheatOutcome,
   type CheatPlan,
@@ -118,7 +119,7 @@ describe('the merge of three servers of which one cheats', () => {
       await fc.assert(
         fc.asyncProperty(plans, async (plan) => assert.deepEqual(broken(await play(town, plan)), [])),
         {
-          numRuns: hasExchange ? 30 : 60,
+          numRuns: found.length + runsByDepth(hasExchange ? 30 : 60),
           examples: found.map((steps): [CheatPlan] => [{ hasExchange, steps, file: [] }]),
         },
       )

@@ -3,6 +3,7 @@
  */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
+import { runsByDepth } from '../../support/basics/depth.ts'
 import {
   type CheatOutcome,
   type CheatPlan,
@@ -93,7 +94,7 @@ describe('the merge after log-ins at the server that cheats', () => {
   it('harms no voter in silence, also with groups and reserves', () =>
     fc.assert(
       fc.asyncProperty(PLANS, async (plan) => assert.deepEqual(broken(await play(town, plan)), [])),
-      { numRuns: 20 },
+      { numRuns: runsByDepth(20) },
     ))
 
   it('has checks that each convict a planted fault', async () => {

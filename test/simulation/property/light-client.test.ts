@@ -21,6 +21,7 @@ import { unwrap } from '../../../core/base/index.ts'
 import { validatorsRoot } from '../../../core/ledger/index.ts'
 import { encodeLightBlock } from '../../../network/index.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
+import { runsByDepth } from '../../support/basics/depth.ts'
 import { keyOf } from '../../support/basics/parties.ts'
 import { hexBytes } from '../../support/client/certified-peers.ts'
 import { aLightChain, aSignedHeader, type LightChain } from '../../support/light/chain.ts'
@@ -84,7 +85,7 @@ describe('a light client, whatever happens', () => {
           assert.equal(step.ok ? 'ok' : step.error.code, oracle(chain, from, to, signers))
         },
       ),
-      { numRuns: 200 },
+      { numRuns: runsByDepth(200) },
     )
   })
 
@@ -100,7 +101,7 @@ describe('a light client, whatever happens', () => {
         assert.equal(path.at(-1)?.id, chain.light(LENGTH).id)
         if (hints) assert.equal(path.length, 1 + chain.ends(from + 1, LENGTH - 1).length)
       }),
-      { numRuns: 80 },
+      { numRuns: runsByDepth(80) },
     )
   })
 
@@ -140,7 +141,7 @@ describe('a light client, whatever happens', () => {
         const step = verifyHeader(trusted, block)
         assert.ok(!step.ok, `${from} to ${height}: ${set.join(', ')}`)
       }),
-      { numRuns: 250 },
+      { numRuns: runsByDepth(250) },
     )
   })
 })
@@ -230,5 +231,5 @@ describe('a light client with a checkpoint, whatever retired keys sign', () => {
   }
 
   it('believes every honest head and no false one, in any order of answers', holds(40))
-  it('does so in a long search', holds(400))
+  it('does so in a long search', holds(runsByDepth(400)))
 })

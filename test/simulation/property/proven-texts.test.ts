@@ -25,6 +25,7 @@ import {
   verifyBallot,
 } from '../../../core/election/index.ts'
 import { addBallots, emptyTally, tallyPoints } from '../../../core/election/tally/encrypted-tally.ts'
+import { runsByDepth } from '../../support/basics/depth.ts'
 import {
   aBallot,
   anElection,
@@ -95,7 +96,7 @@ describe('the exact verification of texts, on every kernel', () => {
           )
         }
       }),
-      { numRuns: 10 },
+      { numRuns: runsByDepth(10) },
     )
   })
 
@@ -134,7 +135,7 @@ describe('the exact verification of texts, on every kernel', () => {
           }
         },
       ),
-      { numRuns: 5 },
+      { numRuns: runsByDepth(5) },
     )
   })
 
@@ -155,7 +156,7 @@ describe('the exact verification of texts, on every kernel', () => {
           true,
         ])
       }),
-      { numRuns: 15 },
+      { numRuns: runsByDepth(15) },
     )
   })
 

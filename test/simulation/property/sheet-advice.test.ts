@@ -5,6 +5,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import fc from 'fast-check'
 import { csvLine } from '../../../core/base/index.ts'
+import { runsByDepth } from '../../support/basics/depth.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
 
@@ -99,7 +100,7 @@ function flagOf({ layout }: Sheet): string {
 }
 
 describe('a sheet with other columns beside the votes', () => {
-  const RUNS = { seed: 2027, numRuns: 60 }
+  const RUNS = { seed: 2027, numRuns: runsByDepth(60) }
 
   it('is counted at once if an option names the columns of the votes', async () => {
     const property = fc.asyncProperty(aSheet, async (sheet) => {

@@ -21,8 +21,9 @@ import {
   type ElectionRules,
   parseRules,
 } from '../../../core/election/rules/index.ts'
+import { byDepth } from '../../support/basics/depth.ts'
 
-const RUNS = { numRuns: 120 }
+const RUNS = { numRuns: byDepth(60, 120) }
 const perhaps = <T>(one: fc.Arbitrary<T>) => fc.option(one, { nil: undefined, freq: 2 })
 const sorted = (answers: readonly number[]): string => [...answers].sort().join()
 

@@ -6,3 +6,8 @@ export const IS_DEEP: boolean = process.env.PSEPHOS_DEEP === '1'
 export function byDepth<T>(usual: T, deep: T): T {
   return IS_DEEP ? deep : usual
 }
+
+/** Returns `deep` as the number of a property's runs in a deep run, and otherwise a quarter of it. */
+export function runsByDepth(deep: number): number {
+  return byDepth(Math.ceil(deep / 4), deep)
+}

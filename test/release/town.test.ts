@@ -61,3 +61,10 @@ describe('the town of release 0.6', () => {
   it('goes on with its checkpoint, month keys, mappings, scaled roll, files between desks and copies of keys', () =>
     play('0.6', 'after'))
 })
+
+describe('the town of release 0.7', () => {
+  before(requireBuild)
+
+  it("goes on with its strikes, receipts of several papers, encrypted codes and the trustee's folder of records", () =>
+    play('0.7', 'after'))
+})

@@ -1,9 +1,10 @@
 /**
- * Daemons of an earlier release and of this one in one network, and its upgrade to the next protocol version
- * during elections.
+ * Daemons of the newest release and of this one in one network. A deep run also has the releases between the
+ * oldest (`released.test.ts`) and the newest, and their upgrades to the next protocol version during elections.
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
+import { IS_DEEP } from '../support/basics/depth.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { atHour, type SetHour, withShiftedClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
@@ -18,7 +19,7 @@ import {
 } from '../support/processes/processes.ts'
 import { statusOf, testnet } from '../support/processes/town.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
-import { requireReleased } from '../support/releases/released.ts'
+import { NEWEST_RELEASE, requireReleased } from '../support/releases/released.ts'
 import { DRAFTS, HOME, letterOf, REGISTRAR, voting } from './town/plan.ts'
 import { type DraftedIds, ReleaseStage } from './town/stage.ts'
 
@@ -37,86 +38,114 @@ interface Releases {
 /** The elections of the test. `early` ends before the upgrade. */
 type Ids = Readonly<Record<'early' | 'ranked' | 'exchanged' | 'exchange', string>>
 
-describe('release 0.5 and this one', () => {
-  let released: string
-  before(function () {
+describe(`release ${NEWEST_RELEASE} and this one`, () => {
+  it('hold elections together, and take over from each other in a home whose elections are under way', function () {
     requireBuild()
     requireBeleniosTool(this)
-    released = requireReleased(this, '0.5')
-  })
-
-  it('hold an election together, and this release ends a ranking and an exchange that span the upgrade', () =>
-    inTemporaryDirectory((directory) =>
-      withShiftedClock(0, async (setHour) => {
-        const both = {
-          old: new ReleaseStage(directory, released),
-          young: new ReleaseStage(directory, MAIN),
-          setHour,
-        }
-        try {
-          const ids = await openElections(both)
-          await holdTogether(both, ids)
-          await both.old.stop()
-          await both.young.start(`start ${HOME}`)
-          await upgrade(both.young, 4)
-          await assertOldClientStops(both.old, ids)
-          await finish(both, ids)
-        } finally {
-          await Promise.all([both.old.stop(), both.young.stop()])
-        }
-      }),
-    ))
-
-  it('make the same genesis file from the same cards and version, and this release joins with the older file', () =>
-    inTemporaryDirectory(async (directory) => {
-      const [old, young] = [new ReleaseStage(directory, released), new ReleaseStage(directory, MAIN)]
-      await old.run('init --home ./city --name City --listen /ip4/127.0.0.1/tcp/7001 --unencrypted')
-      for (const office of ['administrator', 'registrar'])
-        await old.run(`keys create --office ${office} --name ${office} --out ./${office}.key --unencrypted`)
-      const offices = '--administrator ./administrator.card.json --registrar ./registrar.card.json'
-      const create = `genesis create --name Athens --card ./city/card.json ${offices}`
-      await old.run(`${create} --out ./old.json`)
-      const { protocolVersion } = await young.run<{ protocolVersion: number }>('genesis show ./old.json')
-      await young.run(`${create} --protocol ${protocolVersion} --out ./again.json`)
-      assert.equal(young.read('again.json'), old.read('old.json'))
-      await young.run('genesis join --home ./city ./old.json')
-    }))
-})
-
-describe('0.5-late, then release 0.6, beside this release', () => {
-  it('hold elections together, and end those that span the switches to versions 5 and 6', function () {
-    requireBuild()
-    requireBeleniosTool(this)
-    const released = requireReleased(this, '0.5-late')
-    const next = requireReleased(this, '0.6')
+    const released = requireReleased(this, NEWEST_RELEASE)
     return inTemporaryDirectory((directory) =>
-      withShiftedClock(0, async (setHour) => {
-        const both = {
-          old: new ReleaseStage(directory, released),
-          young: new ReleaseStage(directory, MAIN),
-          setHour,
-        }
-        const later = { ...both, old: new ReleaseStage(directory, next) }
+      withShiftedClock(31, async (setHour) => {
+        const [old, young] = [new ReleaseStage(directory, released), new ReleaseStage(directory, MAIN)]
+        const both = { old, young, setHour }
         try {
-          const ids = await holdOnVersion4(both)
-          await both.old.stop()
-          // Node 1 goes forward to this release, and then back to the one before it.
-          const forward = await both.young.start(`start ${HOME}`)
-          await upgrade(both.young, 5)
-          await forward.stop()
-          const back = await later.old.start(`start ${HOME}`)
-          await endAfterUpgrade(both, ids)
-          const newer = await holdOnVersion5(later)
-          await switchToVersion6(later, back)
-          await endOnVersion6(later, newer)
-          await assertAccepted(both.young, { ...ids, ...newer })
+          await startBoth(both)
+          const ids = await holdUntilDeclaration(both)
+          // Node 1 goes forward to this release, and node 2 goes back.
+          await Promise.all([old.stop(), young.stop()])
+          await Promise.all([young.start(`start ${HOME}`), old.start(`start ${SECOND}`)])
+          await endOnVersion6(both, ids)
+          await assertAccepted(young, ids)
         } finally {
-          await Promise.all([later.old.stop(), both.old.stop(), both.young.stop()])
+          await Promise.all([old.stop(), young.stop()])
         }
       }),
     )
   })
 })
+
+if (IS_DEEP)
+  describe('release 0.5 and this one', () => {
+    let released: string
+    before(function () {
+      requireBuild()
+      requireBeleniosTool(this)
+      released = requireReleased(this, '0.5')
+    })
+
+    it('hold an election together, and this release ends a ranking and an exchange that span the upgrade', () =>
+      inTemporaryDirectory((directory) =>
+        withShiftedClock(0, async (setHour) => {
+          const both = {
+            old: new ReleaseStage(directory, released),
+            young: new ReleaseStage(directory, MAIN),
+            setHour,
+          }
+          try {
+            const ids = await openElections(both)
+            await holdTogether(both, ids)
+            await both.old.stop()
+            await both.young.start(`start ${HOME}`)
+            await upgrade(both.young, 4)
+            await assertOldClientStops(both.old, ids)
+            await finish(both, ids)
+          } finally {
+            await Promise.all([both.old.stop(), both.young.stop()])
+          }
+        }),
+      ))
+
+    it('make the same genesis file from the same cards and version, and this release joins with the older file', () =>
+      inTemporaryDirectory(async (directory) => {
+        const [old, young] = [new ReleaseStage(directory, released), new ReleaseStage(directory, MAIN)]
+        await old.run('init --home ./city --name City --listen /ip4/127.0.0.1/tcp/7001 --unencrypted')
+        for (const office of ['administrator', 'registrar'])
+          await old.run(`keys create --office ${office} --name ${office} --out ./${office}.key --unencrypted`)
+        const offices = '--administrator ./administrator.card.json --registrar ./registrar.card.json'
+        const create = `genesis create --name Athens --card ./city/card.json ${offices}`
+        await old.run(`${create} --out ./old.json`)
+        const { protocolVersion } = await young.run<{ protocolVersion: number }>('genesis show ./old.json')
+        await young.run(`${create} --protocol ${protocolVersion} --out ./again.json`)
+        assert.equal(young.read('again.json'), old.read('old.json'))
+        await young.run('genesis join --home ./city ./old.json')
+      }))
+  })
+
+if (IS_DEEP)
+  describe('releases 0.5-late, then 0.6, beside this one', () => {
+    it('hold elections together, and end those that span the switches to versions 5 and 6', function () {
+      requireBuild()
+      requireBeleniosTool(this)
+      // The later release is built first, because the earlier one can use its packages.
+      const next = requireReleased(this, '0.6')
+      const released = requireReleased(this, '0.5-late')
+      return inTemporaryDirectory((directory) =>
+        withShiftedClock(0, async (setHour) => {
+          const both = {
+            old: new ReleaseStage(directory, released),
+            young: new ReleaseStage(directory, MAIN),
+            setHour,
+          }
+          const later = { ...both, old: new ReleaseStage(directory, next) }
+          try {
+            const ids = await holdOnVersion4(both)
+            await both.old.stop()
+            // Node 1 goes forward to this release, and then back to the one before it.
+            const forward = await both.young.start(`start ${HOME}`)
+            await upgrade(both.young, 5)
+            await forward.stop()
+            const back = await later.old.start(`start ${HOME}`)
+            await endAfterUpgrade(both, ids)
+            const newer = await holdUntilDeclaration(later)
+            await switchToVersion6(later, back)
+            await endOnVersion6(later, newer)
+            await assertAccepted(both.young, { ...ids, ...newer })
+          } finally {
+            await Promise.all([later.old.stop(), both.old.stop(), both.young.stop()])
+          }
+        }),
+      )
+    })
+  })
 
 type OlderIds = Readonly<Record<'early' | 'open' | 'held', string>>
 
@@ -149,7 +178,6 @@ async function holdOnVersion4(both: Releases): Promise<OlderIds> {
 async function endAfterUpgrade({ young, setHour }: Releases, { open, held }: OlderIds): Promise<void> {
   await young.reach(HOME, 'on-hold', held)
   await young.run(`change closing ${held} --to ${atHour(30)} --reason Outage --yes ${REGISTRAR}`)
-  young.write('on-paper.csv', 'Ada\n')
   await young.run(`roll strike ${open} ./on-paper.csv --register ./open/register.csv --yes ${REGISTRAR}`)
   for (const [name, uuid] of Object.entries({ open, held }))
     await young.run(voting(uuid, letterOf(name, 1), '[[0,1]]'))
@@ -162,7 +190,7 @@ async function endAfterUpgrade({ young, setHour }: Releases, { open, held }: Old
 type NewerIds = Readonly<Record<'declared' | 'closed' | 'running', string>>
 
 /** Leaves one election declared, one closed and waiting for its release, and one open. */
-async function holdOnVersion5(both: Releases): Promise<NewerIds> {
+async function holdUntilDeclaration(both: Releases): Promise<NewerIds> {
   const { old, young, setHour } = both
   const file = { ...DRAFTS.paper, opensAt: atHour(33), closesAt: atHour(34), release: true }
   const [declared, closed, running] = await Promise.all([
@@ -281,6 +309,7 @@ async function startBoth({ old, young }: Releases): Promise<void> {
       MAX_WAIT_MS,
     )
   young.write('voters.csv', 'name\nAda\nBen\nCy\n')
+  young.write('on-paper.csv', 'Ada\n')
 }
 
 async function openElections(both: Releases): Promise<Ids> {

@@ -1,4 +1,4 @@
-/** Elections of each shape that the town declares under protocol version 5, and their declarations. */
+/** Elections of each shape that the town declares under protocol version 5 or 6, and their declarations. */
 import { mkdirSync } from 'node:fs'
 import { atHour, type SetHour } from '../../support/basics/shifted-clock.ts'
 import { HOME, voting } from './plan.ts'
@@ -105,6 +105,16 @@ const SHAPES: Readonly<Record<string, Shape>> = {
   },
 }
 
+/** From version 6 on, ballots can be uncertain: a paper ballot lacks a strike, or online ballots stay sealed. */
+const UNCERTAIN_SHAPES: Readonly<Record<string, Shape>> = {
+  paper: { ...SHAPES.paper!, declaring: '--accept-difference' },
+  sealed: {
+    draft: { paper: true, reconcile: true, leastBallots: 3 },
+    ballots: ['[[0,1]]'],
+    declaring: '--accept-difference --reason "The committee has ruled so"',
+  },
+}
+
 type Parts = readonly { readonly election: string }[]
 
 interface Published {
@@ -152,9 +162,11 @@ async function makeRoll(
 export async function declareEachShape(
   stage: ReleaseStage,
   setHour: SetHour,
+  protocol: number,
 ): Promise<Record<string, string>> {
+  const shapes = protocol < 6 ? SHAPES : { ...SHAPES, ...UNCERTAIN_SHAPES }
   const all = await Promise.all(
-    Object.entries(SHAPES).map(async ([name, shape]) => {
+    Object.entries(shapes).map(async ([name, shape]) => {
       return { name, ...shape, ...(await publish(stage, name, shape.draft)) }
     }),
   )
@@ -170,6 +182,7 @@ export async function declareEachShape(
   }
 
   setHour(2)
+  await stage.reach(HOME, 'open', ids.simple!)
   const casting = all.map(async ({ parts, ballots }) => {
     for (const { election, folder } of parts) {
       await stage.reach(HOME, 'open', election)
@@ -180,14 +193,17 @@ export async function declareEachShape(
   await Promise.all([holdMotion(stage, { meeting }), ...casting])
   await stage.run(`meeting declare ${meeting} ${SIGNED}`)
   stage.write('on-paper.csv', 'name\nCy\n')
-  await stage.run(`roll strike ${ids.paper} ./on-paper.csv --register ./paper/register.csv ${SIGNED}`)
+  for (const name of ['paper', 'sealed'].filter((one) => one in ids))
+    await stage.run(`roll strike ${ids[name]} ./on-paper.csv --register ./${name}/register.csv ${SIGNED}`)
   await stage.run(`change withdraw ${ids.paper} Kim --reason Ill ${SIGNED}`)
 
   setHour(4)
   stage.write('count.json', '{"ballots":2,"result":[[0,1],[1,1,0]],"invalid":[1,0]}')
+  stage.write('sealed-count.json', '{"ballots":1,"result":[[1,0]]}')
   const ending = all.map(async ({ name, id, parts, declaring = '' }) => {
     const uuids = parts.map(({ election }) => election)
     await stage.reach(HOME, 'closed', ...uuids)
+    if (name === 'sealed') await stage.run(`election paper ${id} ./sealed-count.json ${SIGNED}`)
     await stage.run(`election release ${id} ${SIGNED}`)
     await stage.reach(HOME, 'tallied', ...uuids)
     if (name === 'paper') await stage.run(`election paper ${id} ./count.json ${SIGNED}`)

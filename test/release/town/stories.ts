@@ -4,7 +4,8 @@ import { carryOn } from './carry-on.ts'
 import { prepare } from './prepare.ts'
 import type { ReleaseStage } from './stage.ts'
 import { carryOnVersion4, prepareVersion4 } from './version-4.ts'
-import { carryOnVersion5, prepareVersion5 } from './version-5.ts'
+import { carryOnVersion5, prepareVersion5, saveAtTheDesk } from './version-5.ts'
+import { carryOnVersion6, prepareVersion6 } from './version-6.ts'
 import { carryOnVillage, prepareVillage } from './village.ts'
 
 export type StoryPart = (stage: ReleaseStage, setHour: SetHour) => Promise<void>
@@ -16,7 +17,7 @@ export interface ReleaseStory {
   readonly after: readonly StoryPart[]
 }
 
-export type TownRelease = '0.5' | '0.5-late' | '0.6'
+export type TownRelease = '0.5' | '0.5-late' | '0.6' | '0.7'
 
 export const STORIES: Readonly<Record<TownRelease, ReleaseStory>> = {
   '0.5': { before: [prepare], hour: 4.5, after: [carryOn] },
@@ -25,5 +26,14 @@ export const STORIES: Readonly<Record<TownRelease, ReleaseStory>> = {
     hour: 6,
     after: [carryOnVersion4, carryOnVillage],
   },
-  '0.6': { before: [prepareVersion5], hour: 5, after: [carryOnVersion5] },
+  '0.6': { before: [prepareVersion5, (stage) => saveAtTheDesk(stage, 5)], hour: 5, after: [carryOnVersion5] },
+  '0.7': {
+    before: [
+      (stage, setHour) => prepareVersion5(stage, setHour, 6),
+      prepareVersion6,
+      (stage) => saveAtTheDesk(stage, 6),
+    ],
+    hour: 5,
+    after: [(stage, setHour) => carryOnVersion5(stage, setHour, 6), carryOnVersion6],
+  },
 }

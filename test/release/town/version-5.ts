@@ -1,5 +1,5 @@
 /**
- * The town under protocol version 5. A validator has left, the other has month keys, and two registrars pass
+ * The town under protocol version 5 or 6. A validator has left, the other has month keys, and two registrars pass
  * files between their desks. It is left at hour 4 with declared and open elections.
  */
 import { strict as assert } from 'node:assert'
@@ -10,6 +10,7 @@ import { loadKey } from '../../../node/keys/keys.ts'
 import { atHour, type SetHour } from '../../support/basics/shifted-clock.ts'
 import type { DeskBrowser } from '../../support/desk/desk.ts'
 import { agreeToColumns } from '../../support/desk/lists.ts'
+import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { seenIn } from '../../support/desk/registrar.ts'
 import { psephos, until } from '../../support/processes/processes.ts'
 import { openTheDesk, queryTheNode } from './carry-on.ts'
@@ -20,14 +21,18 @@ import type { ReleaseStage } from './stage.ts'
 import { codeOf, SIGNED, startNodes } from './version-4.ts'
 
 const SECOND = '--home ./town/node-2'
-const GENESIS = '--genesis ./town/genesis.json'
+export const GENESIS = '--genesis ./town/genesis.json'
 const BACKUP = '--backup-passphrase-file ./passphrase.txt'
 
 type Ids = Readonly<Record<'network' | 'plain' | 'scaled' | 'lot' | 'poll' | 'meeting', string>>
 
 /** Founds the town, and leaves its processes running. */
-export async function prepareVersion5(stage: ReleaseStage, setHour: SetHour): Promise<void> {
-  const network = await found(stage)
+export async function prepareVersion5(
+  stage: ReleaseStage,
+  setHour: SetHour,
+  protocol: 5 | 6 = 5,
+): Promise<void> {
+  const network = await found(stage, protocol)
   stage.write('voters.csv', 'name\nAda\nBen\nCy\n')
   stage.write('members.csv', 'name\nAda\nBen\nCy\nDee\n')
   stage.write('shares.csv', 'name;Share\nAda;1234,5\nBen;0,25\nCy;7\n')
@@ -35,20 +40,29 @@ export async function prepareVersion5(stage: ReleaseStage, setHour: SetHour): Pr
   await stage.run('count ./ranks.csv --method schulze --save-mapping ./ranks.mapping.json')
   const atTheDesk = await workAtTheDesk(stage, network, { paper: 'yes', paperPlace: 'Town hall' })
   const plain = atTheDesk.plain!
-  const roll = `./desk/elections/${plain}/credentials`
+  const key = await loadKey(stage.path('town/registrar-1.key'), 'registrar', async () => passphrase)
+  const roll = plainCodes(stage.path('desk'), plain, '', key)
   const compared = `${roll}/roll.json --register ${roll}/register.csv --voters ./voters.csv`
   await stage.run(`roll sign ${plain} ${compared} --key ./town/registrar-2.key --yes ${HOME}`)
   const { id: scaled } = await publish(stage, 'scaled', { weightScale: 100, closesAt: atHour(6) })
-  stage.write('ids.json', { network, scaled, ...atTheDesk, ...(await declareEachShape(stage, setHour)) })
+  stage.write('ids.json', {
+    network,
+    scaled,
+    ...atTheDesk,
+    ...(await declareEachShape(stage, setHour, protocol)),
+  })
   await stage.run(`${vote(stage, scaled, 0, '[[1,0]]')} --receipt ./scaled.receipt`, 'receipt')
+}
+
+/** Stops the desks too, because a folder has only one desk at a time. */
+export async function restartNode(stage: ReleaseStage): Promise<void> {
   await stage.stop()
   await stage.start(`start ${HOME}`)
   await untilReady(stage)
-  await saveAtTheDesk(stage, await theDesk(stage), plain)
 }
 
-async function found(stage: ReleaseStage): Promise<string> {
-  const options = `--validators 2 --registrars 2 --protocol 5 --pages --base-port ${PORTS.pages - 4}`
+async function found(stage: ReleaseStage, protocol: number): Promise<string> {
+  const options = `--validators 2 --registrars 2 --protocol ${protocol} --pages --base-port ${PORTS.pages - 4}`
   const { network } = await stage.run<{ network: string }>(`testnet ./town ${options}`)
   stage.write('passphrase.txt', passphrase)
   await startNodes(stage)
@@ -73,8 +87,15 @@ function vote(stage: ReleaseStage, uuid: string, voter: number, answers: string)
   return voting(uuid, codeOf(stage, 'scaled/credentials.csv', voter), answers)
 }
 
-/** The first registrar strikes off Cy, and saves the files for the second one and copies of the keys. */
-async function saveAtTheDesk(stage: ReleaseStage, browser: DeskBrowser, election: string): Promise<void> {
+/**
+ * The first registrar strikes off Cy, and saves the files for the second one and copies of the keys. The desk
+ * of release 0.7, which has version 6, encrypts its files and saves a backup of them.
+ */
+export async function saveAtTheDesk(stage: ReleaseStage, protocol: 5 | 6): Promise<void> {
+  const { plain: election }: Ids = JSON.parse(stage.read('ids.json'))
+  await restartNode(stage)
+  const browser = await theDesk(stage)
+  if (protocol >= 6) await browser.post('unlock', { passphrase })
   const list = readFileSync(stage.path('on-paper.csv'))
   const { text } = await agreeToColumns(
     browser,
@@ -82,6 +103,12 @@ async function saveAtTheDesk(stage: ReleaseStage, browser: DeskBrowser, election
   )
   await browser.send('paper', { election, does: 'take', seen: seenIn(text) })
   await browser.send('strike', { election, passphrase })
+  assert.match((await browser.open(`paper-file?election=${election}`)).text, /Cy/)
+  if (protocol >= 6)
+    writeFileSync(
+      stage.path('backup.psephos'),
+      (await browser.post('save-codes', { election, passphrase })).bytes,
+    )
   for (const page of ['codes', 'paper']) {
     const { bytes } = await browser.send(page, { election, does: 'handover', passphrase })
     writeFileSync(stage.path(`${page}.psephos`), bytes)
@@ -94,16 +121,21 @@ async function saveAtTheDesk(stage: ReleaseStage, browser: DeskBrowser, election
 }
 
 /** Begins with all processes stopped. */
-export async function carryOnVersion5(stage: ReleaseStage, setHour: SetHour): Promise<void> {
+export async function carryOnVersion5(
+  stage: ReleaseStage,
+  setHour: SetHour,
+  protocol: 5 | 6 = 5,
+): Promise<void> {
   const ids = JSON.parse(stage.read('ids.json'))
   await stage.run(`db check ${HOME}`)
   await stage.start(`start ${HOME}`)
   await untilReady(stage)
   await readFiles(stage, ids)
   const browser = await theDesk(stage)
+  await browser.post('unlock', { passphrase })
   await openTheDesk(browser, ids)
   assert.doesNotMatch((await browser.open('elections')).text, /href="backup"/)
-  await openRollFile(stage, ids)
+  await openRollFile(stage, ids, protocol)
   await workAtASecondDesk(stage, ids)
   await stage.run(vote(stage, ids.scaled, 1, '[[0,1]]'))
 
@@ -153,14 +185,15 @@ async function workAtASecondDesk(stage: ReleaseStage, { network, plain: election
 }
 
 /** Opens the file with the roll as a desk does. No page takes it while the election is open. */
-async function openRollFile(stage: ReleaseStage, { plain: election }: Ids): Promise<void> {
+async function openRollFile(stage: ReleaseStage, { plain: election }: Ids, protocol: number): Promise<void> {
   const { networkId, genesis } = await trustOf({ genesis: stage.path('town/genesis.json') })
   const registrars = genesis.registrars.map(({ publicKey }) => publicKey)
   const privateKey = await loadKey(stage.path('town/registrar-2.key'), 'registrar', async () => passphrase)
   const key = { publicKey: registrars[1]!, privateKey }
   const file = readFileSync(stage.path('codes.psephos'))
   const parts = openHandover(file, { networkId, election, step: 'roll', registrars }, key)
-  assert.deepEqual(Object.keys(parts).sort(), ['register.csv', 'roll.json', 'voting-on-paper'])
+  const ofNetwork = protocol < 6 ? [] : ['desk.json', 'genesis.json']
+  assert.deepEqual(Object.keys(parts).sort(), [...ofNetwork, 'register.csv', 'roll.json', 'voting-on-paper'])
   assert.match(Buffer.from(parts['register.csv']!).toString(), /Ada/)
 }
 

@@ -8,9 +8,9 @@ export const ADDED: Readonly<Record<LibraryEntry, readonly string[]>> = {
   election: [],
   ledger: [],
   consensus: [],
-  office: ['DraftFields', 'OfficeErrorCode'],
-  client: ['joinReceipts', 'splitReceipts'],
-  'client (browser)': ['joinReceipts', 'splitReceipts'],
+  office: [],
+  client: [],
+  'client (browser)': [],
 }
 
 /** Returns the sorted names of the values and types that a source file exports. */

@@ -38,6 +38,7 @@ export const RELEASES: Readonly<Record<ReleaseName, ReleasedSurface>> = {
   '0.5': listsOf('0.5'),
   '0.5-late': listsOf('0.5-late'),
   '0.6': listsOf('0.6'),
+  '0.7': listsOf('0.7'),
 }
 
 /** The first release. Every node serves its routes and metrics. */

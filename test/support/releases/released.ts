@@ -1,16 +1,19 @@
 /**
  * Builds the releases with which this one must be compatible, from the repository's history and with the
  * dependencies in their own lock files. A build is kept in `.cache`, which git ignores, and reused.
+ * `docs/guides/upgrading.md` lists the releases.
  */
 import { strict as assert } from 'node:assert'
 import { execFileSync } from 'node:child_process'
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { MAX_BUILD_MS } from '../basics/max-wait.ts'
 import { skipWithout } from '../programs/needs.ts'
 import { ROOT } from '../source/source-files.ts'
+import { makeOnce } from './make-once.ts'
+import { NPM_FLAGS } from './package.ts'
 
-export type ReleaseName = '0.4' | '0.5' | '0.5-late' | '0.6'
+export type ReleaseName = '0.4' | '0.5' | '0.5-late' | '0.6' | '0.7'
 
 interface Recipe {
   readonly commit: string
@@ -67,6 +70,20 @@ const RECIPES: Readonly<Record<ReleaseName, Recipe>> = {
   },
   '0.5-late': { commit: '48e3addb8958bbd7156dc9cb4add63eba662907e', ...WITH_LOCALES },
   '0.6': { commit: 'ea5e889f95e084c1f39995826c27623f1a515b3a', ...WITH_LOCALES },
+  // The whole build, from which the tests under systemd make a Debian package.
+  '0.7': {
+    commit: 'f9d461529251dc111bb4cb62b51bd866c60533cd',
+    parts: ['.', ':!test'],
+    install: [],
+    script: ['scripts/build.ts'],
+  },
+}
+
+/** The usual tests run this release and the oldest one. */
+export const NEWEST_RELEASE: ReleaseName = '0.7'
+
+export function commitOf(name: ReleaseName): string {
+  return RECIPES[name].commit
 }
 
 /** Returns the directory with the source and the build of a release. */
@@ -80,8 +97,8 @@ export function releasedDirectory(name: ReleaseName): string {
 export function releasedProgram(name: ReleaseName): string | undefined {
   const program = join(releasedDirectory(name), 'dist', 'program', 'main.js')
   if (existsSync(program)) return program
-  if (!hasCommit(RECIPES[name].commit)) return undefined
-  build(RECIPES[name], releasedDirectory(name))
+  if (!hasCommit(commitOf(name))) return undefined
+  makeOnce(releasedDirectory(name), (unfinished) => build(RECIPES[name], unfinished))
   return program
 }
 
@@ -95,7 +112,7 @@ export function requireReleased(context: Mocha.Context, name: ReleaseName): stri
   return program!
 }
 
-/** For scripts that pin a release: builds its library and pages, too, and returns the path of its command. */
+/** For tools: builds a release's library and pages, too, and returns the path of its command. */
 export function wholeRelease(name: ReleaseName): string {
   const program =
     releasedProgram(name) ?? assert.fail('a release is built from the history of a whole checkout')
@@ -106,6 +123,7 @@ export function wholeRelease(name: ReleaseName): string {
 
 /** Builds all of a release in a new directory that no other test uses, and returns that. */
 export function buildWhole(name: ReleaseName, directory: string): string {
+  mkdirSync(directory, { recursive: true })
   build({ ...RECIPES[name], script: ['scripts/build.ts'] }, directory)
   return directory
 }
@@ -119,34 +137,21 @@ function hasCommit(commit: string): boolean {
   }
 }
 
-/**
- * Builds in a temporary place and moves the result at the end, so that an interrupted build is never used.
- */
-function build({ commit, parts, install, script }: Recipe, directory: string): void {
-  const unfinished = `${directory}-${process.pid}`
-  mkdirSync(unfinished, { recursive: true })
-  try {
-    const run = (command: string, args: readonly string[], input?: Buffer): void =>
-      void execFileSync(command, args, { cwd: unfinished, timeout: MAX_BUILD_MS, stdio: 'pipe', input })
-    run('tar', ['-x'], execFileSync('git', ['archive', commit, ...parts], { cwd: ROOT, maxBuffer: 2 ** 28 }))
-    const installed = new Set(lockedIn(ROOT))
-    if (lockedIn(unfinished).every((one) => installed.has(one)))
-      symlinkSync(join(ROOT, 'node_modules'), join(unfinished, 'node_modules'))
-    else
-      run('npm', [
-        'ci',
-        ...install,
-        '--prefer-offline',
-        '--ignore-scripts',
-        '--no-audit',
-        '--no-fund',
-        '--silent',
-      ])
-    run(process.execPath, ['--import', 'tsx/esm', ...script])
-    renameSync(unfinished, directory)
-  } finally {
-    rmSync(unfinished, { recursive: true, force: true })
-  }
+function build({ commit, parts, install, script }: Recipe, cwd: string): void {
+  const run = (command: string, args: readonly string[], input?: Buffer): void =>
+    void execFileSync(command, args, { cwd, timeout: MAX_BUILD_MS, stdio: 'pipe', input })
+  run('tar', ['-x'], execFileSync('git', ['archive', commit, ...parts], { cwd: ROOT, maxBuffer: 2 ** 28 }))
+
+  const needed = lockedIn(cwd)
+  const lender = [ROOT, releasedDirectory('0.6')].filter(existsSync).find((checkout) => {
+    const installed = new Set(lockedIn(checkout))
+    return needed.every((one) => installed.has(one))
+  })
+  if (lender === undefined) run('npm', ['ci', ...install, ...NPM_FLAGS, '--ignore-scripts'])
+  else symlinkSync(join(lender, 'node_modules'), join(cwd, 'node_modules'))
+
+  // Without a PATH there is no C compiler, so the build leaves out the optional wide kernel.
+  run('env', ['PATH=', process.execPath, '--import', 'tsx/esm', ...script])
 }
 
 /** The packages in the lock file of a checkout, without psephos itself. */

@@ -1,7 +1,7 @@
 /**
- * Writes the commands, exports and settings of the newest release into its file in this folder:
- * `npx tsx test/tools/pin/make-lists.ts 0.6`. Then empty the lists of `exports.ts`. Routes, metrics and
- * fields need a running network, and come from `test/tools/pin/make-town.ts`.
+ * Writes the commands, exports and settings of the newest release into `test/fixtures/promises`:
+ * `npx tsx test/tools/pin/make-lists.ts 0.7`. Then empty the lists of `test/support/promises/exports.ts`. Routes,
+ * metrics and fields need a running network, and come from `make-town.ts`.
  */
 import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'

@@ -1,6 +1,6 @@
 /**
  * Runs the tests of the newest release that are about lists and sheets, notes each input of its readers, and writes the
- * file of `readings.ts`: `npx tsx test/tools/pin/make-readings.ts 0.6`.
+ * file of `readings.ts`: `npx tsx test/tools/pin/make-readings.ts 0.7`.
  */
 import { execFileSync } from 'node:child_process'
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs'
@@ -15,7 +15,12 @@ import {
   type ReleaseReaders,
   readingsFile,
 } from '../../support/promises/readings.ts'
-import { type ReleaseName, releasedDirectory, wholeRelease } from '../../support/releases/released.ts'
+import {
+  commitOf,
+  type ReleaseName,
+  releasedDirectory,
+  wholeRelease,
+} from '../../support/releases/released.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 
 const RELEASE = process.argv[2] as ReleaseName
@@ -24,28 +29,31 @@ const LENGTH_MAX = 100_000
 
 /** The file of each reader in `apps/office/`. */
 const FILES: Readonly<Record<keyof ReleaseReaders, string>> = {
-  readVoterList: 'voters/voter-list.ts',
-  readRankings: 'counting/read.ts',
-  readPabulib: 'budgets/read.ts',
-  readHolders: 'voters/credentials-file.ts',
-  readEnrolments: 'voters/enrolments-file.ts',
-  readList: 'reading/read.ts',
+  readVoterList: 'reading/voters/voter-list.ts',
+  readRankings: 'reading/ballots/read.ts',
+  readPabulib: 'reading/budgets/read.ts',
+  readHolders: 'register/codes/credentials-file.ts',
+  readEnrolments: 'register/codes/enrolments-file.ts',
+  readList: 'reading/tables/read.ts',
 }
 /** The parts of `readList` that have tests of their own. Their inputs are noted as its inputs. */
 const PARTS = {
-  readWorkbook: 'reading/workbook.ts',
-  readDelimited: 'reading/delimited.ts',
-  readTextBytes: 'reading/text.ts',
+  readWorkbook: 'reading/tables/workbook.ts',
+  readDelimited: 'reading/tables/delimited.ts',
+  readTextBytes: 'encodings/decode-text.ts',
 }
 
-/** The beginnings of the names of test files. */
+/** The beginnings of the names of test files in that release. */
 const TESTS = [
   'office/{reading,counting,voters,budgets}/',
-  'office/{letters/addresses,mail/recipients,spreadsheet,ballot-papers}',
+  'office/{letters/addresses,mail/recipients,files/spreadsheet,ballot-papers}',
   'cli/{count-,mappings,paper-,offline-commands}',
   'desk/voters{,/}',
-  'enrolment/{birth-dates,merge,name-parts,people,upgraded-desk}',
-].map((pattern) => `test/{unit,integration}/${pattern}*.test.ts`)
+  'enrolment/{birth-dates,merge,name-parts,people,upgraded-server}',
+].map((pattern) => `test/unit/${pattern}*.test.ts`)
+
+/** This test replays the readings of earlier releases, which have their own files. */
+const EARLIER = '**/reading/released.test.ts'
 
 /** Makes a function in a copy of the release note its input, unless another reader has called it. */
 function noteInputs(file: string, name: string, log: string): void {
@@ -69,13 +77,13 @@ function noteInputs(file: string, name: string, log: string): void {
 /** Returns the inputs, without options that only name a command's files or output. */
 async function inputsOfTests(copy: string): Promise<readonly ReaderInput[]> {
   const log = join(copy, 'inputs')
-  const input = execFileSync('git', ['archive', RELEASE], { cwd: ROOT, maxBuffer: 2 ** 28 })
+  const input = execFileSync('git', ['archive', commitOf(RELEASE)], { cwd: ROOT, maxBuffer: 2 ** 28 })
   execFileSync('tar', ['-x'], { cwd: copy, input })
   for (const name of ['node_modules', 'dist'])
     symlinkSync(join(releasedDirectory(RELEASE), name), join(copy, name))
   for (const [name, file] of Object.entries({ ...FILES, ...PARTS }))
     noteInputs(join(copy, 'apps/office', file), name, log)
-  execFileSync('npx', ['mocha', '--exit', '--reporter', 'dot', ...TESTS], {
+  execFileSync('npx', ['mocha', '--exit', '--reporter', 'dot', '--ignore', EARLIER, ...TESTS], {
     cwd: copy,
     stdio: 'inherit',
   })

@@ -1,5 +1,5 @@
 /**
- * The declarations that release 0.6 wrote (`test/release/town/declared.ts`) must verify for ever. If a test
+ * The declarations that releases wrote (`test/release/town/declared.ts`) must verify for ever. If a test
  * here fails, undo the change or give it a new layout.
  */
 import { strict as assert } from 'node:assert'
@@ -16,22 +16,26 @@ import { toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { releasedFiles } from '../../support/releases/old-database.ts'
+import type { ReleaseName } from '../../support/releases/released.ts'
 
 const LANGUAGES = ['ar', 'de', 'en', 'es', 'fr', 'ja', 'ru'] as const
 const SHAPES = 'simple poll papers meeting lot paper rankings budgets lists weights'.split(' ')
 
-describe('the declarations of release 0.6', () => {
+describe('the declarations of release 0.6', () => declarationsOf('0.6', 1, SHAPES))
+describe('the declarations of release 0.7', () => declarationsOf('0.7', 2, [...SHAPES, 'sealed']))
+
+function declarationsOf(release: ReleaseName, layout: number, shapes: readonly string[]): void {
   const files = new Map<string, string>()
   let trust: TrustRoot
   before(() =>
     inTemporaryDirectory(async (directory) => {
-      const folder = join(releasedFiles(directory, '0.6'), 'declarations')
+      const folder = join(releasedFiles(directory, release), 'declarations')
       for (const name of readdirSync(folder)) files.set(name, readFileSync(join(folder, name), 'utf8'))
       trust = await trustOf({ genesis: join(directory, 'town', 'genesis.json') })
     }),
   )
 
-  for (const shape of SHAPES)
+  for (const shape of shapes)
     it(`are verified in every language: ${shape}`, async () => {
       for (const language of LANGUAGES) {
         const { difference } = await verifyDeclaration(files.get(`${shape}-${language}.html`)!, trust)
@@ -52,10 +56,13 @@ describe('the declarations of release 0.6', () => {
 
   it('ask for a newer release if they name an unknown layout', () =>
     assert.rejects(
-      verifyDeclaration(files.get('lot-en.html')!.replace('"version":1', '"version":99,"more":1'), trust),
+      verifyDeclaration(
+        files.get('lot-en.html')!.replace(`"version":${layout}`, '"version":99,"more":1'),
+        trust,
+      ),
       { code: 'upgrade-needed', message: /has layout 99.*Install a newer release/ },
     ))
-})
+}
 
 describe('layout 1', () => {
   it('keeps every message and format, also those that the pinned files lack', () => {

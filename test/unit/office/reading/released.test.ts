@@ -37,9 +37,10 @@ function assertUnchanged(readings: readonly RecordedReading[]): void {
   assert.deepEqual(changed, [])
 }
 
-describe('the lists and sheets in the tests of release 0.6', () => {
-  it('are read or refused as in that release', () => assertUnchanged(loadReadings('0.6')))
-})
+for (const release of ['0.6', '0.7'])
+  describe(`the lists and sheets in the tests of release ${release}`, () => {
+    it('are read or refused as in that release', () => assertUnchanged(loadReadings(release)))
+  })
 
 describe('the lists and sheets in the tests of release 0.5-late', () => {
   let readings: readonly RecordedReading[] = []

@@ -17,6 +17,9 @@ const COSTLY_FEATURES = [
   'ProactivelySwapBrowsingInstance',
 ]
 
+/** Drawing and networking in the main process saves about a tenth of a visit's processor time. */
+const FEWER_PROCESSES = ['--in-process-gpu', '--enable-features=NetworkServiceInProcess2']
+
 /** Playwright relies on these being off in the headless shell, and our list replaces its own. */
 const DISTURBING_FEATURES = [
   'AvoidCorsURLLoaderRestartOnRedirect',
@@ -48,7 +51,9 @@ export async function startChromium(args: readonly string[] = []): Promise<Brows
   if (executablePath === undefined) throw new Error(`this needs ${NEEDED}`)
   const isRoot = process.getuid?.() === 0
   const features =
-    shell === undefined ? [] : [`--disable-features=${[...COSTLY_FEATURES, ...DISTURBING_FEATURES]}`]
+    shell === undefined
+      ? []
+      : [...FEWER_PROCESSES, `--disable-features=${[...COSTLY_FEATURES, ...DISTURBING_FEATURES]}`]
   const browser = await chromium.launch({
     executablePath,
     chromiumSandbox: !isRoot,

@@ -1,6 +1,6 @@
 /**
  * A clerk at the desk: from the empty folder to a signed list, by clicks and typing alone, with a real node.
- * `ending.test.ts` goes on with a second registrar and the letters.
+ * `town.test.ts` goes on with a second registrar and the letters.
  */
 import assert from 'node:assert/strict'
 import { once } from 'node:events'

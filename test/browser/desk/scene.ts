@@ -13,15 +13,13 @@ import { aClerk, atTasks, type BrowserClerk } from '../../support/browser/clerk.
 import { aContext, type SkipPagesTo, skippingPages } from '../../support/browser/clock.ts'
 import { type PagesTown, startWithPages } from '../../support/browser/town.ts'
 import { someOffices } from '../../support/processes/town.ts'
-import { reloadUntil, signTask, untilFresh } from '../../tools/rehearse/steps.ts'
+import { signTask, untilFresh } from '../../tools/rehearse/steps.ts'
 import { ScreenChecker, TELEPHONE } from './screens.ts'
-import { type deskProcess, twoDesks } from './settled.ts'
+import { twoDesks } from './settled.ts'
 
 export const NAME = 'Millbrook town election'
 
 export interface TownSceneOptions {
-  /** Starts a desk. Default: in this process. */
-  readonly start?: typeof deskProcess
   readonly out?: string | undefined
   /** Whether axe checks each new kind of page, even without pictures. */
   readonly checksAccess?: boolean
@@ -44,7 +42,7 @@ export interface TownScene {
 
 /** Calls `use` in a running town. Fails afterwards if a screen has broken a rule. */
 export function withScene(
-  { start = startDesk, out, checksAccess = false }: TownSceneOptions,
+  { out, checksAccess = false }: TownSceneOptions,
   use: (scene: TownScene) => Promise<void>,
 ): Promise<void> {
   return withDirectoryAndClock(async (directory, skipTo) => {
@@ -53,7 +51,7 @@ export function withScene(
       await someOffices(join(directory, 'town'), 1, ['--name', 'Millbrook'], names),
     )
     const browser = await startChromium()
-    const desks = [...(await twoDesks(town, start))]
+    const desks = [...(await twoDesks(town))]
     const folders = ['first-desk', 'second-desk'].map((name) => join(town.directory, name))
     const screens = new ScreenChecker(out)
     const clerkAt = async (url: string): Promise<BrowserClerk> => {
@@ -72,7 +70,7 @@ export function withScene(
         await desks[index]!.stop()
         cpSync(join(folder, 'keys'), stick, { recursive: true })
         rmSync(folder, { recursive: true })
-        desks[index] = await start({ folder })
+        desks[index] = await startDesk({ folder })
         await clerk.page.goto(desks[index].url)
         return readdirSync(stick).map((office) => join(stick, office, `${office}.key`))
       }
@@ -134,8 +132,6 @@ export async function findDue(clerk: BrowserClerk, due: string | RegExp): Promis
   else if (await page.getByRole('link', { name: back }).isVisible()) await clerk.click(back)
   else for (const name of ['Elections', NAME]) await clerk.click(name)
   await atTasks(clerk)
-  // On a busy machine, the desk's question can time out. The page then says how old its facts are.
-  if (await page.getByText(/^This page shows the/).isVisible()) await reloadUntil(clerk, due)
   assert.doesNotMatch(await page.locator('main').innerText(), /nothing to do/)
   await page.locator('#due').getByText(due).first().waitFor()
   await clerk.look()

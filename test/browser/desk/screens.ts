@@ -1,6 +1,6 @@
 /** Checks the screens of a story as the browser draws them, and can save pictures of them. */
 import { basename, join } from 'node:path'
-import { errors, type Page, type Request } from 'playwright-core'
+import type { Page, Request } from 'playwright-core'
 import { axeViolations } from '../../support/browser/screen.ts'
 
 const COMPUTER = { width: 1366, height: 768 }
@@ -91,23 +91,13 @@ export class ScreenChecker {
     for (const size of [TELEPHONE, COMPUTER]) {
       await page.setViewportSize(size)
       const path = join(this.#out!, `${name}-${language}-${size.width}.png`)
-      await photograph(page, path)
+      await page.bringToFront()
+      await page.screenshot({ path, fullPage: true, caret: 'initial' })
       const width = await page.evaluate(() => document.documentElement.scrollWidth)
       if (width > size.width) faults.push(`${width} px wide in a window of ${size.width} px`)
     }
     await page.setViewportSize(own)
     this.faults.push(...faults.map((fault) => `${name} in ${language}: ${fault}`))
-  }
-}
-
-/** Saves a picture. On a busy machine, Chromium can leave such a request unanswered. */
-async function photograph(page: Page, path: string, attempts = 5): Promise<void> {
-  try {
-    await page.bringToFront()
-    await page.screenshot({ path, fullPage: true, caret: 'initial', timeout: 10_000 })
-  } catch (error) {
-    if (attempts === 1 || !(error instanceof errors.TimeoutError)) throw error
-    await photograph(page, path, attempts - 1)
   }
 }
 

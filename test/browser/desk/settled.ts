@@ -7,24 +7,16 @@ import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { publicKeyOf, sha256 } from '../../../core/crypto/index.ts'
 import { loadKey } from '../../../node/keys/keys.ts'
 import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
-import { close, openDesk, PASSPHRASE } from '../../support/browser/clerk.ts'
+import { PASSPHRASE } from '../../support/browser/clerk.ts'
 import type { PagesTown } from '../../support/browser/town.ts'
 
 export type SettledDesk = Pick<RunningDesk, 'url' | 'stop'>
-type Start = (options: { readonly folder: string }) => Promise<SettledDesk>
-
-/** Starts a desk in a process of its own. */
-export const deskProcess: Start = async ({ folder }) => {
-  const { url, desk } = await openDesk(folder)
-  return { url, stop: () => close(desk) }
-}
 
 /** Starts a desk with these key files of the town. Its keys are cheap to unlock. */
 export async function aSettledDesk(
   town: PagesTown,
   folder: string,
   keys: readonly string[],
-  start: Start = startDesk,
 ): Promise<SettledDesk> {
   const backups: Record<string, string> = {}
   for (const file of keys) {
@@ -42,18 +34,13 @@ export async function aSettledDesk(
   cpSync(town.genesis, join(folder, 'genesis.json'))
   const settings = { version: 1, peers: town.pages, page: town.pages.slice(0, 1), backups }
   writeFileSync(join(folder, 'desk.json'), JSON.stringify(settings))
-  return start({ folder })
+  return startDesk({ folder })
 }
 
 /** Starts the desks of both registrars. The first registrar is also the administrator. */
-export function twoDesks(town: PagesTown, start?: Start): Promise<readonly [SettledDesk, SettledDesk]> {
+export function twoDesks(town: PagesTown): Promise<readonly [SettledDesk, SettledDesk]> {
   return Promise.all([
-    aSettledDesk(
-      town,
-      join(town.directory, 'first-desk'),
-      [town.administratorKey, town.registrarKeys[0]],
-      start,
-    ),
-    aSettledDesk(town, join(town.directory, 'second-desk'), [town.registrarKeys[1]], start),
+    aSettledDesk(town, join(town.directory, 'first-desk'), [town.administratorKey, town.registrarKeys[0]]),
+    aSettledDesk(town, join(town.directory, 'second-desk'), [town.registrarKeys[1]]),
   ])
 }

@@ -1,5 +1,5 @@
 /**
- * A town elects a mayor and two councillors, and holds a referendum, with two desks of the built program. The test
+ * A town elects a mayor and two councillors, and holds a referendum, with two desks. The test
  * prints the clerks' clicks by step. With `PSEPHOS_PICTURES=DIR` it saves every screen.
  */
 import assert from 'node:assert/strict'
@@ -9,17 +9,18 @@ import { awaitsCount, hasResult, memberUuid } from '../../../core/ledger/index.t
 import { requireChromium } from '../../support/browser/chromium.ts'
 import { requireBuild } from '../../support/processes/processes.ts'
 import { skipToClosing, skipToOpening } from '../../support/processes/town.ts'
-import { recordOnce, type TownScene, withScene } from './scene.ts'
-import { deskProcess } from './settled.ts'
+import { recordOnce, sitting, type TownScene, withScene } from './scene.ts'
 import { countPaper, declare, deleteCodes, observe, print, release } from './town/after.ts'
 import { backUp, correctTypo, printLetters, publish, sendMail, signRoll } from './town/before.ts'
-import { loseDesk, replaceCode, strikeOff, vote } from './town/during.ts'
+import { loseDesk, replaceCode, strikeOff, vote, voteByClient } from './town/during.ts'
 import { filesWith } from './town/leaks.ts'
 import { aRegister, ONLINE, PAPERS } from './town/millbrook.ts'
 
 const CLICKS_MAX = 100
 const TYPO_CLICKS_MAX = 12
 const VOTER_SCREENS_MAX = 7
+/** The voter with the spare letter, and one of the other ward. */
+const ON_TELEPHONE = [0, 31]
 
 describe("a town's election with four ballot papers", () => {
   before(function () {
@@ -28,7 +29,7 @@ describe("a town's election with four ballot papers", () => {
   })
 
   it('is declared rightly within 100 clicks, after a typo and the loss of both desks', () =>
-    withScene({ start: deskProcess, out: process.env.PSEPHOS_PICTURES, checksAccess: true }, hold))
+    withScene({ out: process.env.PSEPHOS_PICTURES, checksAccess: true }, hold))
 })
 
 async function hold(scene: TownScene): Promise<void> {
@@ -71,7 +72,8 @@ async function hold(scene: TownScene): Promise<void> {
   const voting = async (from: number, upTo: number): Promise<void> => {
     for (const choices of ONLINE.slice(from, upTo)) {
       const code = choices[0] === 0 ? spares[0]! : codes[choices[0]]!
-      assert.ok((await vote(scene, id, code, choices)) <= VOTER_SCREENS_MAX)
+      if (!ON_TELEPHONE.includes(choices[0])) await voteByClient(scene, uuids, code, choices)
+      else assert.ok((await vote(scene, id, code, choices)) <= VOTER_SCREENS_MAX)
     }
   }
   await step('replace a lost code', replaceCode)
@@ -84,11 +86,13 @@ async function hold(scene: TownScene): Promise<void> {
 
   await skipToClosing(town, uuids[0]!, skipTo)
   for (const uuid of uuids) await recordOnce(scene, uuid, awaitsCount)
-  await step('type and sign the paper totals', countPaper)
-  await step('release the count', release)
-  for (const uuid of uuids) await recordOnce(scene, uuid, hasResult)
-  await step('delete the codes', deleteCodes)
-  await step('recount, record two lots and declare', declare)
+  await sitting(scene, { signatures: 6, files: 0 }, async () => {
+    await step('type and sign the paper totals', countPaper)
+    await step('release the count', release)
+    for (const uuid of uuids) await recordOnce(scene, uuid, hasResult)
+    await step('delete the codes', deleteCodes)
+    await step('recount, record two lots and declare', declare)
+  })
   await step('print the declaration and open the report', print)
   await observe(scene, id)
   process.stdout.write(`${String(clicks()).padStart(9)}  clicks in all, on ${screens.count} screens\n`)

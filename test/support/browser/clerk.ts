@@ -6,7 +6,7 @@ import { createInterface } from 'node:readline'
 import type { Browser, BrowserContext, Locator, Page } from 'playwright-core'
 import { idText } from '../../../apps/office/format/text.ts'
 import type { DeskBrowser } from '../desk/desk.ts'
-import { MAIN, until } from '../processes/processes.ts'
+import { MAIN } from '../processes/processes.ts'
 import { aContext } from './clock.ts'
 import { newViolationsOf } from './kinds.ts'
 import type { PagesTown } from './town.ts'
@@ -154,7 +154,7 @@ export async function settle(
   await clerk.type('Network id or present id', idText(town.trust.networkId))
   await clerk.click('Connect')
   for (const [office, file] of Object.entries(keys)) {
-    await until('the desk takes the key', async () => (await importKey(clerk, office, file)) || undefined)
+    await importKey(clerk, office, file)
     const saving = clerk.page.waitForEvent('download')
     await clerk.click(`Save the ${office}'s key`)
     await clerk.page.getByLabel('The copy on the USB stick').setInputFiles(await (await saving).path())
@@ -163,19 +163,12 @@ export async function settle(
   await clerk.sees('You have a copy of each key')
 }
 
-/** Imports a key. Returns false if the desk has no answer from the network yet. */
-async function importKey(clerk: BrowserClerk, office: string, file: string): Promise<boolean> {
+async function importKey(clerk: BrowserClerk, office: string, file: string): Promise<void> {
   await clerk.click('My keys')
   await clerk.click(`Get a key as ${office}`)
   await clerk.page.getByLabel('Key file', { exact: true }).setInputFiles(file)
   await clerk.type('Passphrase of the key file', PASSPHRASE)
   await clerk.click('Import this key')
-  const silence = clerk.page.getByText('The network does not answer. Nothing was changed')
-  await silence
-    .or(clerk.page.getByText(`Save the ${office}'s key`))
-    .first()
-    .waitFor()
-  return (await silence.count()) === 0
 }
 
 /** Returns the date in so many days, as a date field takes it. */

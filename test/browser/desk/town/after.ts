@@ -2,11 +2,12 @@
 
 import assert from 'node:assert/strict'
 import { verifyDeclaration } from '../../../../apps/office/output/report/declaration.ts'
+import { axeViolations } from '../../../support/browser/screen.ts'
 import { reloadUntil } from '../../../tools/rehearse/steps.ts'
 import { scan, type TownScene } from '../scene.ts'
 import { TELEPHONE } from '../screens.ts'
 import { choose, opened, resume } from './clicks.ts'
-import { COUNTED, LOTS, MISSPELT, VOTES } from './millbrook.ts'
+import { COUNTED, HADDAD, LOTS, MISSPELT, VOSS, VOTES } from './millbrook.ts'
 
 /** Each registrar types the counting sheets once. */
 export async function countPaper({ pat, sam }: TownScene): Promise<void> {
@@ -45,8 +46,10 @@ export async function declare({ pat, sam }: TownScene): Promise<void> {
   await pat.click(/^Recount all/)
   await pat.sees(/result of these ballots is right/)
   await pat.click('Record the lot')
-  for (const [i, name] of LOTS.entries())
-    await choose(pat, pat.page.getByLabel('Place 1 by lot').nth(i), name)
+  const places = pat.page.getByLabel('Place 1 by lot')
+  assert.equal(await places.first().inputValue(), '')
+  assert.deepEqual(await places.first().locator('option').allInnerTexts(), ['Choose', VOSS, HADDAD])
+  for (const [i, name] of LOTS.entries()) await choose(pat, places.nth(i), name)
   await pat.click('Continue')
   await pat.sign(/^Declare /)
   await resume(sam, /Declare (the|all) result/)
@@ -60,6 +63,8 @@ export async function print({ pat, town, screens }: TownScene): Promise<void> {
   const sheet = await opened(pat, 'Open the declaration')
   const file = await (await sheet.request.get(sheet.url())).text()
   assert.equal((await verifyDeclaration(file, town.trust)).difference, undefined)
+  assert.match(await sheet.locator('body').innerText(), /Pat Lane.*Sam Reed/s)
+  screens.faults.push(...(await axeViolations(sheet)))
   await pat.click('I have printed it')
   for (const tab of [sheet, await opened(pat, 'Open the report')]) {
     await screens.onPaper(tab)

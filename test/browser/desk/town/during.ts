@@ -1,14 +1,16 @@
 /** What voters and clerks do while the vote is open. */
+
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { idText } from '../../../../apps/office/format/text.ts'
 import { letterLink, splitReceipts } from '../../../../client/index.ts'
+import { MAX_WAIT_MS } from '../../../support/basics/max-wait.ts'
 import { atTasks, type BrowserClerk, PASSPHRASE } from '../../../support/browser/clerk.ts'
 import { saveHandover, strikeFromFile, strikeTicked } from '../../../tools/rehearse/steps.ts'
 import { leaveAt, press, scan, type TownScene } from '../scene.ts'
 import { TELEPHONE } from '../screens.ts'
 import { resume } from './clicks.ts'
-import { type MillbrookChoices, ON_PAPER, streetOf, VOTERS } from './millbrook.ts'
+import { MISSPELT, type MillbrookChoices, ON_PAPER, PAPERS, streetOf, VOSS, VOTERS } from './millbrook.ts'
 
 /** Votes on a telephone by a letter's link. Returns the number of screens, without the wait for the network. */
 export async function vote(
@@ -33,6 +35,25 @@ export async function vote(
   assert.equal(splitReceipts(readFileSync(await receipt.path(), 'utf8')).length, 3)
   await leaveAt(scene, page, /^You have voted$/)
   return screens
+}
+
+/** Casts the same three ballots without a browser. `uuids` has one election for each paper. */
+export async function voteByClient(
+  { town }: TownScene,
+  uuids: readonly string[],
+  code: string,
+  [, mayor, ...others]: MillbrookChoices,
+): Promise<void> {
+  const ranks = PAPERS[0]!.answers.map((name) => mayor.indexOf(name === MISSPELT ? VOSS : name) + 1)
+  const ballots = [town.client.vote(uuids[0]!, code, [ranks], MAX_WAIT_MS)]
+  for (const choice of others) {
+    const paper = PAPERS.findIndex(({ answers }) => answers.includes(choice))
+    const [question] = (await town.client.election(uuids[paper]!)).record.draft.questions
+    const crosses = PAPERS[paper]!.answers.map((name) => Number(name === choice))
+    const hasBlank = 'blank' in question! && question.blank
+    ballots.push(town.client.vote(uuids[paper]!, code, [hasBlank ? [0, ...crosses] : crosses], MAX_WAIT_MS))
+  }
+  await Promise.all(ballots)
 }
 
 /** Gives the first voter a spare letter. */

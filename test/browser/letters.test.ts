@@ -8,6 +8,7 @@ import type { Page } from 'playwright-core'
 import { PAGE_LENGTH_MAX, SENDER_LENGTH_MAX, VOTER_NAME_LENGTH_MAX } from '../../apps/office/limits.ts'
 import { templatesWith } from '../../apps/office/output/letters/texts.ts'
 import { MAX_LABEL_LENGTH } from '../../core/election/rules/index.ts'
+import { byDepth } from '../support/basics/depth.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { requireChromium, startChromium } from '../support/browser/chromium.ts'
 import { aLogo } from '../support/ledger/appearance.ts'
@@ -15,6 +16,8 @@ import { aPrinter, CONTACT, YES_NO } from '../support/office/check-numbers.ts'
 import { runCommand } from '../support/processes/command-line.ts'
 import { codesOf } from './scanner.ts'
 
+/** German has the longest texts, and Japanese a layout of its own. */
+const LANGUAGES = byDepth(['de', 'ja'], Object.keys(templatesWith({})))
 const UUID = 'TheBridgeVote27'
 const VOTERS = [
   'Ada',
@@ -40,13 +43,13 @@ describe('letters on paper', () => {
     requireChromium(this)
   })
 
-  it('are a page each in every language, ask nobody for anything, and each QR code is the credential of its voter', () =>
+  it('are a page each, ask nobody for anything, and each QR code is the credential of its voter', () =>
     withLetters(`name\n${VOTERS.join('\n')}\n`, async ({ letters, credentials, template }) => {
       writeFileSync(template, HEBREW)
       const browser = await startChromium()
       try {
         const page = await browser.newPage()
-        for (const language of ['he', ...Object.keys(templatesWith({}))]) {
+        for (const language of ['he', ...LANGUAGES]) {
           const text = language === 'he' ? ['--template', template] : ['--where', 'https://vote.example']
           await assertPrints(page, await letters(language, ...text), VOTERS.length)
         }
@@ -70,7 +73,7 @@ describe('letters on paper', () => {
             '--sender',
             filled(SENDER_LENGTH_MAX),
           ]
-          for (const language of Object.keys(templatesWith({}))) {
+          for (const language of LANGUAGES) {
             await assertPrints(page, await letters(language, ...text), 2)
             await assertFreeWindow(page, language)
           }

@@ -1,6 +1,7 @@
 /** An election with 30 candidates, pictures and statements, from a draft file to the report of a real node. */
 
 import assert from 'node:assert/strict'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Page } from 'playwright-core'
@@ -12,6 +13,7 @@ import { skippingPages } from '../../support/browser/clock.ts'
 import { anHourAgo, openAtPresent } from '../../support/browser/past.ts'
 import { assertVotersScreen, atHeading, axeViolations } from '../../support/browser/screen.ts'
 import { aTownWithPages, type PagesTown } from '../../support/browser/town.ts'
+import { htmlErrors } from '../../support/desk/html.ts'
 import { aCouncil, aDocument, saveCouncilFiles } from '../../support/ledger/appearance.ts'
 import { psephosJson, requireBuild } from '../../support/processes/processes.ts'
 import { DRAFT, skipToResult } from '../../support/processes/town.ts'
@@ -25,7 +27,7 @@ describe('an election with 30 candidates in random order', () => {
     requireBuild()
   })
 
-  it("looks like the town's own, and counts the candidate who was clicked", () =>
+  it("T37 T38 looks like the town's own, counts the clicked candidate, and has a report without secrets or requests", () =>
     anHourAgo(async (directory, skipTo) => {
       const town = await aTownWithPages(join(directory, 'town'), 1)
       const browser = await startChromium()
@@ -48,9 +50,8 @@ describe('an election with 30 candidates in random order', () => {
 
         const report = join(directory, 'report.html')
         await psephosJson(['records', uuid, '--html', report, '--home', town.homes[0]!])
-        await page.goto(pathToFileURL(report).href)
-        assert.equal(await page.locator('.letterhead').innerText(), 'Town of Marathon')
-        assert.equal(await page.evaluate(() => document.images[0]?.naturalWidth), 128)
+        await assertReportFile(report, town)
+        await assertReportPage(page, report)
         assert.deepEqual(complaints, [])
       } finally {
         await browser.close()
@@ -114,4 +115,51 @@ async function testAndCast(page: Page, { trust }: PagesTown, name: string): Prom
   await page.getByRole('button', { name: 'Back to my choices' }).click()
   await page.getByRole('button', { name: 'Cast my ballot' }).click()
   await atHeading(page, 'You have voted')
+}
+
+/** Checks that the report is valid HTML, and has no key of the offices or the node. */
+async function assertReportFile(file: string, { directory, homes }: PagesTown): Promise<void> {
+  const html = readFileSync(file, 'utf8')
+  assert.deepEqual(await htmlErrors(html), [])
+  const secrets = [directory, join(homes[0]!, 'keys')].flatMap((keys) =>
+    readdirSync(keys)
+      .filter((name) => /\.(?:key|seed)$/.test(name))
+      .map((name) => readFileSync(join(keys, name), 'utf8').trim()),
+  )
+  assert.ok(secrets.length >= 5, `only ${secrets.length} keys were found`)
+  assert.ok(!secrets.some((secret) => html.includes(secret)))
+}
+
+/** Checks that the report loads nothing, has the letterhead and the figures, and prints. */
+async function assertReportPage(page: Page, file: string): Promise<void> {
+  await page.goto('about:blank')
+  await page.setViewportSize({ width: 1280, height: 720 })
+  const asked: string[] = []
+  page.on('request', (request) => asked.push(request.url()))
+  const url = pathToFileURL(file).href
+  await page.goto(url)
+  assert.deepEqual(
+    asked.filter((one) => !one.startsWith('data:')),
+    [url],
+  )
+  assert.equal(await page.locator('.letterhead').innerText(), 'Town of Marathon')
+  assert.equal(await page.evaluate(() => document.images[0]?.naturalWidth), 128)
+
+  const numbersOf = async (selector: string): Promise<readonly number[]> =>
+    (await page.locator(selector).allInnerTexts()).map((text) => Number.parseInt(text, 10))
+  // The report sorts the answers by votes, and shows blank votes last.
+  assert.deepEqual(await numbersOf('.votes td:nth-child(2)'), [1, ...Array(CANDIDATES).fill(0)])
+  // Voters on the roll, voters who voted, ballots, and replaced ballots.
+  assert.deepEqual(await numbersOf('section:nth-of-type(2) td'), [2, 1, 1, 0])
+  assert.match(await page.locator('.verdict').innerText(), /not declared it yet\. All 18 checks passed\.$/)
+  assert.equal(await page.locator('.checks tbody tr').count(), 18)
+
+  const border = await page.locator('.verdict').evaluate((box) => getComputedStyle(box).borderTopStyle)
+  assert.equal(border, 'solid', 'the policy lets its own style pass')
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth > innerWidth), false)
+  for (const format of ['A4', 'Letter']) {
+    const pdf = (await page.pdf({ format, preferCSSPageSize: false })).toString('latin1')
+    const pages = pdf.match(/\/Type\s*\/Page\b/g)?.length ?? 0
+    assert.ok(pages >= 3 && pages <= 12, `${pages} pages on ${format}`)
+  }
 }

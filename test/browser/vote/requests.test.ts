@@ -7,7 +7,7 @@ import { letterLink } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { networkIdOf } from '../../../core/ledger/index.ts'
 import { startChromium } from '../../support/browser/chromium.ts'
-import { anHourAgo, openAtPresent } from '../../support/browser/past.ts'
+import { anHourAgo, openAllAtPresent } from '../../support/browser/past.ts'
 import { atHeading } from '../../support/browser/screen.ts'
 import { aTownWithPages } from '../../support/browser/town.ts'
 import { HERE } from '../../support/processes/processes.ts'
@@ -43,32 +43,35 @@ function distinct(requests: readonly CrowdRequest[]): readonly (readonly string[
   return [...firsts]
 }
 
-for (const [kind, file] of [
-  ['an ordinary election', DRAFT],
-  ['an election with provisions', { ...DRAFT, oneBallot: true }],
-] as const)
-  describe(`the requests of the voters' page in ${kind}`, () => {
-    let stage: VoteStage
-    aroundTests((runTests) =>
-      anHourAgo(async (directory, skipTo) => {
-        const starting = aTownWithPages(join(directory, 'town'), 4, undefined, undefined, [], HERE)
-        const [browser, town] = await Promise.all([startChromium(), starting])
-        try {
-          const open = await openAtPresent(town, skipTo, 8, file)
-          const codes = [...open.credentials]
-          stage = { town, browser, open, code: () => codes.pop()! }
-          await runTests()
-        } finally {
-          await browser.close()
-          await town.close()
-        }
-      }),
-    )
+const DRAFTS = {
+  'an ordinary election': DRAFT,
+  'an election with provisions': { ...DRAFT, oneBallot: true },
+}
 
-    it('read the election and the voter, cast the ballot, and are those that a load test imitates', async () => {
-      const { town, open, code } = stage
+describe("the requests of the voters' page", () => {
+  let stages: readonly VoteStage[]
+  aroundTests((runTests) =>
+    anHourAgo(async (directory, skipTo) => {
+      const starting = aTownWithPages(join(directory, 'town'), 4, undefined, undefined, [], HERE)
+      const [browser, town] = await Promise.all([startChromium(), starting])
+      try {
+        stages = (await openAllAtPresent(town, skipTo, 2, Object.values(DRAFTS))).map((open) => {
+          const codes = [...open.credentials]
+          return { town, browser, open, code: () => codes.pop()! }
+        })
+        await runTests()
+      } finally {
+        await browser.close()
+        await town.close()
+      }
+    }),
+  )
+
+  for (const [index, kind] of Object.keys(DRAFTS).entries())
+    it(`read the election and the voter, cast the ballot, and are those that a load test imitates, in ${kind}`, async () => {
+      const { town, browser, open, code } = stages[index]!
       const nodes = town.pages.map((address) => new URL(address))
-      const asked = await requestsOfVote(stage.browser, nodes[0]!, open.uuid, code())
+      const asked = await requestsOfVote(browser, nodes[0]!, open.uuid, code())
       assert.deepEqual(
         distinct(asked).map(([protocol]) => protocol),
         ['election', 'voter', 'cast'],
@@ -86,23 +89,23 @@ for (const [kind, file] of [
       assert.equal(device.noted[0]!.node, asked.find(({ body }) => body !== undefined)!.node)
     })
 
-    if (file === DRAFT)
-      it('put the voter in line while all nodes are busy', async () => {
-        const { page } = await aBrowser(stage)
-        const headers = { 'access-control-allow-origin': '*' }
-        const told = new Set<string>()
-        for (const [path, text] of [
-          [/\/voter\//, 'You are in line'],
-          [/\/cast\//, 'Your ballot is in line'],
-        ] as const) {
-          await page.route(path, async (route) => {
-            const isTold = (await page.locator('main').innerText()).includes(text)
-            if (isTold) told.add(text)
-            await (told.has(text) ? route.continue() : route.fulfill({ status: 503, headers }))
-          })
-        }
-        await vote(page, stage)
-        assert.equal(told.size, 2)
-        await page.context().close()
+  it('put the voter in line while all nodes are busy', async () => {
+    const stage = stages[0]!
+    const { page } = await aBrowser(stage)
+    const headers = { 'access-control-allow-origin': '*' }
+    const told = new Set<string>()
+    for (const [path, text] of [
+      [/\/voter\//, 'You are in line'],
+      [/\/cast\//, 'Your ballot is in line'],
+    ] as const) {
+      await page.route(path, async (route) => {
+        const isTold = (await page.locator('main').innerText()).includes(text)
+        if (isTold) told.add(text)
+        await (told.has(text) ? route.continue() : route.fulfill({ status: 503, headers }))
       })
+    }
+    await vote(page, stage)
+    assert.equal(told.size, 2)
+    await page.context().close()
   })
+})

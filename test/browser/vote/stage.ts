@@ -9,6 +9,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core'
 import { letterLink } from '../../../client/index.ts'
+import { Voter } from '../../../client/programs.ts'
 import type { SkipTo } from '../../support/basics/shifted-clock.ts'
 import { startChromium } from '../../support/browser/chromium.ts'
 import { aContext } from '../../support/browser/clock.ts'
@@ -74,21 +75,20 @@ const TOWN_VOTE = {
 }
 
 /**
- * For a `describe`: starts a town before its tests, hands it over, and ends it afterwards. `prepare` runs an
- * hour before the town's vote opens.
+ * For a `describe`: starts a town before its tests, and ends it afterwards. The stage has its values only
+ * while the tests run. `prepare` runs an hour before the town's vote opens.
  */
-export function onStage(
-  take: (stage: VoteStage) => void,
-  prepare?: (town: PagesTown, skipTo: SkipTo) => Promise<void>,
-): void {
+export function onStage(prepare?: (town: PagesTown, skipTo: SkipTo) => Promise<void>): VoteStage {
+  const stage = {} as VoteStage
   aroundTests((runTests) =>
     anHourAgo(async (directory, skipTo) => {
       const [browser, town] = await Promise.all([startChromium(), aTownWithPages(join(directory, 'town'), 1)])
       try {
         await prepare?.(town, skipTo)
-        const open = await openAtPresent(town, skipTo, 40, TOWN_VOTE)
+        const open = await openAtPresent(town, skipTo, 20, TOWN_VOTE)
         const codes = [...open.credentials]
-        take({ town, browser, open, code: () => codes.pop() ?? '' })
+        const code = (): string => codes.pop() ?? assert.fail('all voting codes are used')
+        Object.assign(stage, { town, browser, open, code })
         await runTests()
       } finally {
         await browser.close()
@@ -96,6 +96,7 @@ export function onStage(
       }
     }),
   )
+  return stage
 }
 
 /** Makes the other elections, an hour ago. */
@@ -174,4 +175,17 @@ export async function savedWith(page: Page, button: string): Promise<string> {
     page.getByRole('button', { name: button }).click(),
   ])
   return readFileSync(await file.path(), 'utf8')
+}
+
+/** Casts a ballot in the town's vote on another device. */
+export async function voteElsewhere({ town, open }: VoteStage, credential: string): Promise<void> {
+  const genesis = new Uint8Array(readFileSync(town.genesis))
+  const voter = await Voter.open({ genesis, peers: town.pages })
+  const answers = [
+    [1, 0, 0],
+    [0, 0, 0, 0],
+    [0, 0, 1],
+  ]
+  await voter.cast({ election: open.uuid, credential, answers })
+  await voter.close()
 }

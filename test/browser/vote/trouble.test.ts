@@ -5,7 +5,13 @@ import { asResult, verifyReceipt } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { skippingPages } from '../../support/browser/clock.ts'
-import { assertScreen, assertTree, assertVotersScreen, atHeading } from '../../support/browser/screen.ts'
+import {
+  assertScreen,
+  assertTree,
+  assertVotersScreen,
+  atHeading,
+  loadLanguages,
+} from '../../support/browser/screen.ts'
 import { skipToResult } from '../../support/processes/town.ts'
 import { press, tabTo } from './keyboard.ts'
 import {
@@ -16,7 +22,7 @@ import {
   onStage,
   savedWith,
   toCheck,
-  type VoteStage,
+  voteElsewhere,
 } from './stage.ts'
 
 const CAST = { name: 'Cast my ballot' }
@@ -34,16 +40,10 @@ async function loseProofs(page: Page): Promise<void> {
 }
 
 describe("the voters' page in trouble", () => {
-  let stage: VoteStage
   let others: OtherVotes
-  onStage(
-    (started) => {
-      stage = started
-    },
-    async (town, skipTo) => {
-      others = await makeOtherVotes(town, skipTo)
-    },
-  )
+  const stage = onStage(async (town, skipTo) => {
+    others = await makeOtherVotes(town, skipTo)
+  })
 
   it('names a mistake in the code, leaves the code where it is, and leads to it', async () => {
     const { page } = await aBrowser(stage)
@@ -101,8 +101,7 @@ describe("the voters' page in trouble", () => {
     const { page } = await aBrowser(stage)
     await page.clock.install()
     await toCheck(page, stage, stage.code())
-    // This also loads the other languages, which are missing offline.
-    await assertVotersScreen(page, 'check')
+    for (const state of ['casting', 'unknown']) await loadLanguages(page, state)
     await page.context().setOffline(true)
     // The first text lasts only ten seconds. The clock can only pause in the future, and axe needs it to run.
     await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 60_000)
@@ -124,7 +123,6 @@ describe("the voters' page in trouble", () => {
     const { page } = await aBrowser(stage)
     await page.clock.install()
     await toCheck(page, stage, stage.code())
-    await assertVotersScreen(page, 'check')
     await page.context().setOffline(true)
     await page.getByRole('button', CAST).click()
     await atHeading(page, 'Your ballot is being cast')
@@ -267,37 +265,25 @@ describe("the voters' page in trouble", () => {
     await other.context().close()
   })
 
-  it('T27 tells a voter that another ballot has arrived meanwhile, and replaces it only on request', async () => {
-    const [{ page }, { page: other }] = [await aBrowser(stage), await aBrowser(stage)]
+  it('T27 tells a voter that another ballot has arrived meanwhile, and keeps or replaces it on request', async () => {
+    const [{ page }, { page: keeping }] = [await aBrowser(stage), await aBrowser(stage)]
     const code = stage.code()
     await toCheck(page, stage, code)
-    await toCheck(other, stage, code)
-    await other.getByRole('button', CAST).click()
-    await atHeading(other, 'You have voted')
+    await toCheck(keeping, stage, code)
+    await voteElsewhere(stage, code)
+    await keeping.getByRole('button', CAST).click()
+    await keeping.getByRole('button', { name: 'Keep the other ballot' }).click()
+    await keeping.getByText('A ballot with your voting code has arrived, and it counts.').waitFor()
+    await keeping.context().close()
+
     await page.getByRole('button', CAST).click()
     await atHeading(page, 'Your ballot was not cast')
     await page.getByText('Another ballot with your voting code has arrived meanwhile').waitFor()
-    await page.getByRole('button', { name: 'Keep the other ballot' }).waitFor()
     await page.getByRole('button', { name: 'Replace it with this ballot' }).click()
     await atHeading(page, 'You have voted')
     const receipt = await savedWith(page, 'Save the receipt')
     assert.equal(unwrap(verifyReceipt(receipt, stage.town.trust)).counts, true)
     await page.context().close()
-    await other.context().close()
-  })
-
-  it('says that the other ballot counts, if the voter keeps it', async () => {
-    const [{ page }, { page: other }] = [await aBrowser(stage), await aBrowser(stage)]
-    const code = stage.code()
-    await toCheck(page, stage, code)
-    await toCheck(other, stage, code)
-    await other.getByRole('button', CAST).click()
-    await atHeading(other, 'You have voted')
-    await page.getByRole('button', CAST).click()
-    await page.getByRole('button', { name: 'Keep the other ballot' }).click()
-    await page.getByText('A ballot with your voting code has arrived, and it counts.').waitFor()
-    await page.context().close()
-    await other.context().close()
   })
 
   it('says what to do when no server answers, and when the site belongs to another network', async () => {

@@ -1,13 +1,14 @@
 /** Prepares elections an hour ago. No step is late, no test waits, and browsers keep their own clock. */
 
+import { MAX_WAIT_MS } from '../basics/max-wait.ts'
 import { type SkipTo, withDirectoryAndClock } from '../basics/shifted-clock.ts'
 import {
   aRoll,
   DRAFT,
   draft,
   type OpenTownElection,
-  skipToOpening,
   type TownOffices,
+  untilFrozen,
 } from '../processes/town.ts'
 
 const HOUR_MS = 3_600_000
@@ -29,10 +30,27 @@ export async function openAtPresent(
   voters: number,
   file: object = DRAFT,
 ): Promise<OpenTownElection> {
+  const [election] = await openAllAtPresent(town, skipTo, voters, [file])
+  return election!
+}
+
+/** Like {@link openAtPresent}, for several elections with the same times. */
+export async function openAllAtPresent(
+  town: TownOffices,
+  skipTo: SkipTo,
+  voters: number,
+  files: readonly object[],
+): Promise<readonly OpenTownElection[]> {
   const opensAt = new Date(realNow()).setMilliseconds(0)
   const closesAt = opensAt + HOUR_MS
-  const uuid = await draft(town, { ...file, opensAt: new Date(opensAt), closesAt: new Date(closesAt) })
-  const prepared = await aRoll(town, uuid, voters)
-  await skipToOpening(town, uuid, () => skipTo(realNow()))
-  return { ...prepared, closesAt }
+  const elections: OpenTownElection[] = []
+  for (const file of files) {
+    const uuid = await draft(town, { ...file, opensAt: new Date(opensAt), closesAt: new Date(closesAt) })
+    elections.push({ ...(await aRoll(town, uuid, voters)), closesAt })
+    await untilFrozen(town, uuid)
+  }
+  skipTo(realNow())
+  for (const { uuid } of elections)
+    await town.client.waitFor(uuid, ({ phase }) => phase === 'open', MAX_WAIT_MS)
+  return elections
 }

@@ -1,18 +1,15 @@
 /** Several voters use one browser, one after the other. */
 import assert from 'node:assert/strict'
 import type { Page } from 'playwright-core'
-import { letterLink } from '../../../client/index.ts'
-import { atHeading } from '../../support/browser/screen.ts'
-import { aBrowser, onStage, toCheck, type VoteStage } from './stage.ts'
+import { letterLink } from '../../../../client/index.ts'
+import { atHeading } from '../../../support/browser/screen.ts'
+import { aBrowser, toCheck, type VoteStage } from '../stage.ts'
 
 const START = { name: 'Start', exact: true }
 const textOf = (page: Page): Promise<string> => page.locator('main').innerText()
 
-describe('a device that voters share', () => {
-  let stage: VoteStage
-  onStage((started) => {
-    stage = started
-  })
+/** Adds the tests of a shared device. */
+export function describeSharedDevice(stage: VoteStage): void {
   const linkOf = (code: string): string => letterLink(stage.town.pages[0]!, stage.open.uuid, code)
 
   /** Returns the tracking number. */
@@ -24,7 +21,7 @@ describe('a device that voters share', () => {
     return page.locator('.facts .exact').innerText()
   }
 
-  it('starts afresh for the link of another voter, and keeps the receipt of each', async () => {
+  it('starts afresh for the link of another voter, keeps the receipt of each, and tells a voter without a link nothing', async () => {
     const { page } = await aBrowser(stage)
     const [ada, ben] = [stage.code(), stage.code()]
     const first = await vote(page, ada)
@@ -37,12 +34,7 @@ describe('a device that voters share', () => {
     await page.goto(linkOf(ada))
     await page.getByRole('button', { name: 'Show my receipt' }).click()
     await page.getByText(first).waitFor()
-    await page.context().close()
-  })
 
-  it('does not tell a voter without a link that they have voted', async () => {
-    const { page } = await aBrowser(stage)
-    await vote(page, stage.code())
     const next = await page.context().newPage()
     await next.goto(stage.town.pages[0]!)
     await next.getByText('Somebody has voted on this device').waitFor()
@@ -76,4 +68,4 @@ describe('a device that voters share', () => {
     await page.getByRole('button', { name: 'Vote with another voting code' }).waitFor()
     await page.context().close()
   })
-})
+}

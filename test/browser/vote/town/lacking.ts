@@ -1,18 +1,14 @@
 /** Every browser votes, or says why it cannot. */
 import assert from 'node:assert/strict'
 import type { Browser } from 'playwright-core'
-import { LANGUAGES } from '../../../apps/locales/index.ts'
-import { startChromium } from '../../support/browser/chromium.ts'
-import { atHeading } from '../../support/browser/screen.ts'
-import { INDEXED_DB, LOCKDOWN, takeAway } from '../lockdown.ts'
-import { aBrowser, onStage, toCheck, type VoteStage } from './stage.ts'
+import { LANGUAGES } from '../../../../apps/locales/index.ts'
+import { startChromium } from '../../../support/browser/chromium.ts'
+import { atHeading } from '../../../support/browser/screen.ts'
+import { INDEXED_DB, LOCKDOWN, takeAway } from '../../lockdown.ts'
+import { aBrowser, toCheck, type VoteStage } from '../stage.ts'
 
-describe('a browser that lacks functions', () => {
-  let stage: VoteStage
-  onStage((started) => {
-    stage = started
-  })
-
+/** Adds the tests of browsers that lack functions. */
+export function describeLackingBrowsers(stage: VoteStage): void {
   async function voteWithout(names: readonly string[], browser: Browser = stage.browser): Promise<void> {
     const { town, open } = stage
     const ballots = async (): Promise<number> => (await town.client.turnout(open.uuid)).ballots
@@ -64,4 +60,4 @@ describe('a browser that lacks functions', () => {
     })
     await Promise.all(visits)
   })
-})
+}

@@ -1,21 +1,15 @@
 /** What voters can check for themselves: their ballot, and their device. */
 import assert from 'node:assert/strict'
-import { readFileSync } from 'node:fs'
 import type { Page } from 'playwright-core'
-import { verifyChallenge } from '../../../client/index.ts'
-import { Voter } from '../../../client/programs.ts'
-import { unwrap } from '../../../core/base/index.ts'
-import { assertScreen, atHeading } from '../../support/browser/screen.ts'
-import { aBrowser, onStage, savedWith, toCheck, type VoteStage } from './stage.ts'
+import { verifyChallenge } from '../../../../client/index.ts'
+import { unwrap } from '../../../../core/base/index.ts'
+import { assertScreen, atHeading } from '../../../support/browser/screen.ts'
+import { aBrowser, savedWith, toCheck, type VoteStage, voteElsewhere } from '../stage.ts'
 
 const CAST = { name: 'Cast my ballot' }
 
-describe("the checks of the voters' page", () => {
-  let stage: VoteStage
-  onStage((started) => {
-    stage = started
-  })
-
+/** Adds the tests of these checks. */
+export function describeChecks(stage: VoteStage): void {
   it('say whether a ballot still counts, by its receipt or by the voting code', async () => {
     const { page } = await aBrowser(stage)
     const code = stage.code()
@@ -45,25 +39,10 @@ describe("the checks of the voters' page", () => {
     await page.context().close()
   })
 
-  it('say on the stored receipt that a ballot counts only while it does', async () => {
+  it('open a ballot that proves what the device encrypted, and say of the next one that it counts only while it does', async () => {
     const { page } = await aBrowser(stage)
     const code = stage.code()
     await toCheck(page, stage, code)
-    await page.getByRole('button', CAST).click()
-    await atHeading(page, 'You have voted')
-    await page.reload()
-    await atHeading(page, 'You have voted')
-    await voteElsewhere(stage, code)
-    await page.reload()
-    await atHeading(page, 'A later ballot counts instead of this one')
-    assert.doesNotMatch(await page.locator('main').innerText(), /and it counts|You can change your vote/)
-    await page.getByRole('button', { name: 'Save the receipt' }).waitFor()
-    await page.context().close()
-  })
-
-  it('open a ballot that proves what the device encrypted, and cast another one', async () => {
-    const { page } = await aBrowser(stage)
-    await toCheck(page, stage, stage.code())
     await page.getByText('Test this device').click()
     const commitment = await page.locator('details .exact').innerText()
     await page.getByRole('button', { name: 'Open this ballot as a test' }).click()
@@ -77,25 +56,18 @@ describe("the checks of the voters' page", () => {
     await page.getByRole('button', { name: 'Back to my choices' }).click()
     await page.getByRole('button', CAST).click()
     await atHeading(page, 'You have voted')
+
+    await voteElsewhere(stage, code)
+    await page.reload()
+    await atHeading(page, 'A later ballot counts instead of this one')
+    assert.doesNotMatch(await page.locator('main').innerText(), /and it counts|You can change your vote/)
+    await page.getByRole('button', { name: 'Save the receipt' }).waitFor()
     await page.context().close()
   })
-})
+}
 
 async function checkText(page: Page, text: string): Promise<void> {
   await page.getByRole('button', { name: 'Check another ballot' }).click()
   await page.getByLabel('Or the text of the receipt').fill(text)
   await page.getByRole('button', { name: 'Check', exact: true }).first().click()
-}
-
-/** Casts another ballot with the same code, on another device. */
-async function voteElsewhere({ town, open }: VoteStage, credential: string): Promise<void> {
-  const genesis = new Uint8Array(readFileSync(town.genesis))
-  const voter = await Voter.open({ genesis, peers: town.pages })
-  const answers = [
-    [1, 0, 0],
-    [0, 0, 0, 0],
-    [0, 0, 1],
-  ]
-  await voter.cast({ election: open.uuid, credential, answers })
-  await voter.close()
 }

@@ -1,17 +1,13 @@
 /** The way of a voter from the letter to the receipt, in a real browser with real nodes. */
 import assert from 'node:assert/strict'
-import { verifyReceipt } from '../../../client/index.ts'
-import { unwrap } from '../../../core/base/index.ts'
-import { assertScreen, assertVotersScreen, atHeading } from '../../support/browser/screen.ts'
-import { press, tabTo } from './keyboard.ts'
-import { aBrowser, onStage, savedWith, toCheck, type VoteStage } from './stage.ts'
+import { verifyReceipt } from '../../../../client/index.ts'
+import { unwrap } from '../../../../core/base/index.ts'
+import { assertScreen, assertVotersScreen, atHeading } from '../../../support/browser/screen.ts'
+import { press, tabTo } from '../keyboard.ts'
+import { aBrowser, savedWith, toCheck, type VoteStage } from '../stage.ts'
 
-describe("the voters' page", () => {
-  let stage: VoteStage
-  onStage((started) => {
-    stage = started
-  })
-
+/** Adds the tests of a plain vote. */
+export function describeFlow(stage: VoteStage): void {
   it('leads a voter without a mouse in a narrow window from the start to "You have voted"', async () => {
     const { page, complaints } = await aBrowser(stage, { viewport: { width: 320, height: 640 } })
     await page.goto(`${stage.town.pages[0]}#${stage.open.uuid}`)
@@ -119,4 +115,4 @@ describe("the voters' page", () => {
     await atHeading(page, 'تم تصويتك')
     await page.context().close()
   })
-})
+}

@@ -72,8 +72,14 @@ export function createFormat(tag: string): LocaleFormat {
     formatters.set(key, formatter)
     return formatter.format(value).replace(/\p{Bidi_Control}/gu, '')
   }
-  const dates = (options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat =>
-    new Intl.DateTimeFormat(locale, { ...DIGITS, ...options })
+  const dateFormatters = new Map<string, Intl.DateTimeFormat>()
+  const dates = (options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat => {
+    const key = JSON.stringify(options)
+    const formatter = dateFormatters.get(key) ?? new Intl.DateTimeFormat(locale, { ...DIGITS, ...options })
+    // A formatter without a zone would keep the device's zone after that has changed.
+    if (options.timeZone !== undefined) dateFormatters.set(key, formatter)
+    return formatter
+  }
   const date = (ms: number, options: Intl.DateTimeFormatOptions): string => {
     const text = dates(options).format(calendarTime(ms))
     // Spell out the Russian word for "year". Its abbreviation ends in a full stop, so a sentence that ends

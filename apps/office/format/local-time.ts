@@ -26,7 +26,7 @@ export function isTimeZone(name: string): boolean {
 /** Like {@link isTimeZone}, but also accepts names such as `CET` and `Japan`. */
 export function canShowTimesIn(name: string): boolean {
   try {
-    return new Intl.DateTimeFormat('en', { timeZone: name }) !== undefined
+    return Number.isFinite(builtInOffsetAt(0, name))
   } catch {
     return false
   }
@@ -110,9 +110,13 @@ export function briefTime(ms: number, timeZone: string): string {
   return `${fieldTime(ms, timeZone)} ${isUtc(timeZone) ? 'UTC' : offsetText(ms, timeZone)}`
 }
 
+/** The formatter of each language. It keeps its `Intl` objects, which are slow to create. */
+const formats = new Map<string, LocaleFormat>()
+
 /** Returns the client's formatter for a language, with times by the newest data. Each names its zone. */
 export function localFormat(tag: string): LocaleFormat {
-  const format = createFormat(tag)
+  const format = formats.get(tag) ?? createFormat(tag)
+  formats.set(tag, format)
   const inZone = (ms: number, timeZone: string, write: (zone: string) => string): string => {
     const zone = zoneForIntl(ms, timeZone)
     return zone === timeZone ? write(zone) : write(zone).replace(`(${format.zone(zone)})`, `(${timeZone})`)

@@ -119,6 +119,14 @@ describe('commands for several ballot papers', () => {
       )
     }))
 
+  it('are drafted only once if the command runs again', () =>
+    withPapers(async ({ as, chain, folder, id }) => {
+      const blocks = chain.blocks.length
+      const again = await as('administrator 1', 'election', 'draft', join(folder, '../draft.json'), '--json')
+      assert.equal(JSON.parse(succeeded(again)).election, id)
+      assert.equal(chain.blocks.length, blocks)
+    }))
+
   it('go on after an interrupted draft and an interrupted roll', () => {
     const spoiled = new Set<string>()
     const sent = (batch: readonly Transaction[]): void => {

@@ -12,6 +12,7 @@ import {
   withHttpResponder,
 } from '../../../network/index.ts'
 import { systemClock } from '../../../node/system/time/clock.ts'
+import { memoizeSignatures } from '../consensus/memoized-signatures.ts'
 import { createMemoryHub } from '../network/memory-hub.ts'
 import { type PeerLies, type PeerView, startPeer, type TestPeer } from './certified-peers.ts'
 import { aWatchedChain, type WatchedChain } from './watching-peers.ts'
@@ -30,6 +31,8 @@ export async function aWebPeer(
   view: () => PeerView,
   lies?: PeerLies,
 ): Promise<WebPeer> {
+  // The test's chain, this peer and each new client check the same signatures.
+  memoizeSignatures()
   const { transport, answer } = withHttpResponder(createMemoryHub().transport('web'))
   let watched: WatchedChain | undefined
   transport.handle('watch', async function* (...request) {
@@ -79,8 +82,8 @@ export interface PeersOfCommands {
 }
 
 /**
- * Starts the peers that commands ask in most unit tests. HTTP takes less processor time than libp2p, which
- * commands use in `test/e2e` and in `test/integration/cli/voter-commands.test.ts`.
+ * Starts the peers that commands ask in most tests. HTTP takes less processor time than libp2p, which
+ * commands use in `test/e2e` and in `test/unit/cli/voter-commands.test.ts`.
  */
 export async function peersOfCommands(
   networkId: Uint8Array,

@@ -68,8 +68,9 @@ export function withPapers(
     const draft = await save('draft.json', JSON.stringify({ name: 'Town day', papers, ...times, ...file }))
     const drafting = (): Promise<CommandRun> => as('administrator 1', 'election', 'draft', draft, '--json')
     // A test can interrupt the first run.
-    await drafting()
-    const { election: id } = JSON.parse(succeeded(await drafting())) as { election: string }
+    const first = await drafting()
+    const drafted = first.exitCode === 0 ? first : await drafting()
+    const { election: id } = JSON.parse(succeeded(drafted)) as { election: string }
     await use({
       ...scene,
       id,

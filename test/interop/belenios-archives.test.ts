@@ -5,6 +5,7 @@
  */
 import { strict as assert } from 'node:assert'
 import { auditArchive, resultJson } from '../../core/election/index.ts'
+import { byDepth } from '../support/basics/depth.ts'
 import { refusedByTool } from '../support/election/oracle.ts'
 import { runToolElection, type ToolElectionOptions } from '../support/election/tool-election.ts'
 import { beleniosTool, inToolDirectory, requireBeleniosTool } from '../support/programs/belenios-tool.ts'
@@ -71,12 +72,12 @@ describe('the audit accepts', () => {
     requireBeleniosTool(this)
   })
 
-  // The demonstration's own weights are a thousand times as large, and take the tool a minute: test/vectors
-  // has its archive.
+  // The demonstration's own unit of weight is 10^9, and takes the tool a minute: test/vectors has its archive.
   it('the election of the tool’s demonstration with weights', () => {
-    const weights = [1, 2, 3, 4, 90].map((millions) => BigInt(millions) * 10n ** 6n)
+    const unit = byDepth(1000, 1_000_000)
+    const weights = [1, 2, 3, 4, 90].map((units) => BigInt(units * unit))
     const { result } = audited({ questions: QUESTIONS, weights, votes: VOTES, singles: 3 })
-    assert.equal(result, '{"result":[[7000000,3000000],[5000000,92000000,3000000]]}')
+    assert.equal(result, `{"result":[[${7 * unit},${3 * unit}],[${5 * unit},${92 * unit},${3 * unit}]]}`)
   })
 
   it('the one with 158 answers', () => {
@@ -84,7 +85,7 @@ describe('the audit accepts', () => {
     const questions = sizes.map((size, index) => {
       return { answers: named(size), min: 1, max: index === 0 ? 1 : 10, question: `Question ${index + 1}?` }
     })
-    const votes = [0, 1].map((voter) => ({ voter, answers: sizes.map(first) }))
+    const votes = byDepth([0], [0, 1]).map((voter) => ({ voter, answers: sizes.map(first) }))
     audited({ questions, weights: unweighted(2), votes, singles: 1 })
   })
 
@@ -92,7 +93,7 @@ describe('the audit accepts', () => {
     const options = {
       questions: QUESTIONS,
       weights: unweighted(5),
-      votes: VOTES,
+      votes: VOTES.slice(0, byDepth(2, VOTES.length)),
       singles: 1,
       threshold: { size: 3, threshold: 2 },
       asServer: true,
@@ -106,7 +107,7 @@ describe('the audit accepts', () => {
       process.stderr.write(`*** ${beleniosTool} is older than 3.3.0: no wrong decryption was tried.\n`)
       return
     }
-    assert.match(notes, /A16 event 11 \(PartialDecryption\): trustee 2 sent wrong proofs/)
+    assert.match(notes, /A16 event \d+ \(PartialDecryption\): trustee 2 sent wrong proofs/)
     assert.deepEqual(refusedByTool(archive), [])
   })
 

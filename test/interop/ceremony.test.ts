@@ -9,6 +9,7 @@ import {
   coefficientPoints,
   type EncryptedShare,
 } from '../../core/election/index.ts'
+import { byDepth } from '../support/basics/depth.ts'
 import { seeded } from '../support/election/builders.ts'
 import { type MixedFaults, runMixedCeremony } from '../support/election/mixed-ceremony.ts'
 import { refusedByTool } from '../support/election/oracle.ts'
@@ -29,11 +30,12 @@ describe('a threshold key ceremony with the official tool', () => {
   })
 
   it('T16 of members of whom one uses ours makes the same parameters here and there', () => {
-    for (const [size, threshold] of [
+    const sizes = [
       [2, 1],
-      [3, 2],
       [4, 3],
-    ] as const)
+      [3, 2],
+    ] as const
+    for (const [size, threshold] of sizes.slice(0, byDepth(2, sizes.length)))
       inToolDirectory((directory) => {
         const ids = runMixedCeremony(directory, { size, threshold }, seeded(`mixed ${size}`))
         assert.equal(ids.length, size)

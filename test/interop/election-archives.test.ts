@@ -82,12 +82,13 @@ describe('archives of the official tool', () => {
       return result
     })
 
-  it('pass the audit after every step: three trustees, revotes, blank votes', () => {
+  it('pass the audit after every step: mandatory trustees and a threshold of others, revotes, blank votes', () => {
     const result = run({
       questions: QUESTIONS,
       weights: [undefined, undefined, undefined],
       votes: VOTES,
-      singles: 3,
+      singles: 2,
+      threshold: { size: 3, threshold: 2 },
     })
     assert.equal(result, '{"result":[[0,1],[0,1,1,1]]}')
   })
@@ -97,16 +98,6 @@ describe('archives of the official tool', () => {
     // votes.
     run({ questions: QUESTIONS, weights: [2n ** 30n, 1n], votes: VOTES.slice(1, 2), singles: 1 })
     run({ questions: QUESTIONS, weights: [2n ** 30n - 1n, 1n], votes: VOTES, singles: 1 })
-  })
-
-  it('pass the audit with a threshold of trustees and a mandatory one', () => {
-    run({
-      questions: QUESTIONS,
-      weights: [undefined, undefined],
-      votes: VOTES,
-      singles: 1,
-      threshold: { size: 3, threshold: 2 },
-    })
   })
 
   it('pass the audit without any ballot', () => {

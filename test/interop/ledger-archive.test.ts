@@ -12,6 +12,7 @@ import {
   writeArchive,
 } from '../../core/election/index.ts'
 import { archiveTimestamp, boardEntries } from '../../core/ledger/index.ts'
+import { byDepth } from '../support/basics/depth.ts'
 import { refusedByTool } from '../support/election/oracle.ts'
 import { aCeremonyRun } from '../support/ledger/ceremony-builders.ts'
 import { LATE_OPENING, passDeadline } from '../support/ledger/ceremony-stage.ts'
@@ -142,10 +143,10 @@ describe('an election that the ledger ran, before the official tool', () => {
       inToolDirectory((directory) => {
         const names = all.map((archive, i) => put(directory, `height${i}`, uuid, archive))
         for (const name of names) directory.must(['election', 'verify', '--dir', name])
-        for (const [i, name] of names.entries()) {
-          if (i > 0) directory.must(['election', 'verify-diff', '--dir1', names[i - 1]!, '--dir2', name])
+        for (const [i, name] of names.slice(1).entries())
+          directory.must(['election', 'verify-diff', '--dir1', names[i]!, '--dir2', name])
+        for (const name of names.slice(0, byDepth(1, names.length)))
           directory.must(['election', 'verify-diff', '--dir1', name, '--dir2', names.at(-1)!])
-        }
         // `election verify` drops what it finds about ballots: each of them again, against the election as
         // opened.
         for (const [id, ballot] of chain.ballots) {
@@ -261,12 +262,13 @@ describe('an election whose key came out of a ceremony on the ledger', () => {
   const trusteesFrom = (first: number, last: number): readonly string[] =>
     Array.from({ length: last - first + 1 }, (_, i) => `trustee ${first + i}`)
 
-  for (const [count, threshold] of [
+  const sizes = [
     [1, 1],
-    [4, 1],
     [4, 3],
+    [4, 1],
     [7, 5],
-  ] as const)
+  ] as const
+  for (const [count, threshold] of sizes.slice(0, byDepth(2, sizes.length)))
     it(`T16 T20 is sound with a threshold of ${threshold} of ${count}, also for the official tool`, async () => {
       // The last ones decrypt, in reverse order: numbers and order are not those of the list.
       const decrypting = trusteesFrom(count - threshold + 1, count).toReversed()
@@ -278,11 +280,12 @@ describe('an election whose key came out of a ceremony on the ledger', () => {
 
   it('T16 is sound with a mandatory trustee before the threshold, whoever decrypts first', async () => {
     const trustees = thresholdTrustees(3, 2, ['validator 1'])
-    for (const decrypting of [
+    const orders = [
       ['validator 1', 'trustee 1', 'trustee 3'],
       ['trustee 3', 'trustee 2', 'validator 1'],
       ['trustee 2', 'validator 1', 'trustee 1'],
-    ]) {
+    ]
+    for (const decrypting of orders.slice(0, byDepth(2, orders.length))) {
       const archive = await thresholdArchive(trustees, decrypting)
       assert.ok(auditArchive(archive).ok, decrypting.join())
       assert.deepEqual(refusedByTool(archive), [], decrypting.join())

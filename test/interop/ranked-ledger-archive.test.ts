@@ -3,6 +3,7 @@ import { strict as assert } from 'node:assert'
 import { toHex } from '../../core/base/index.ts'
 import { type AnyQuestion, type ArchiveEntry, auditArchive, writeArchive } from '../../core/election/index.ts'
 import { archiveTimestamp, boardEntries, resultOf, type Transaction } from '../../core/ledger/index.ts'
+import { IS_DEEP } from '../support/basics/depth.ts'
 import { isContinuationByTool, refusedByTool } from '../support/election/oracle.ts'
 import {
   aChain,
@@ -85,19 +86,20 @@ describe('an election with rankings and grades that the ledger ran, before the o
     assert.deepEqual(refusedByTool(await archiveOf(chain, uuid)), [])
   })
 
-  for (const [what, voters, onPaper] of [
-    ['when a voter has voted twice', [0, 1, 2, 0], []],
-    ['when a voter was struck off', [0, 1, 2, 3], [1]],
-    ['with a single ballot', [2], []],
-    ['without ballots', [], []],
+  for (const [what, voters, onPaper, hasAllSteps] of [
+    ['at every step when a voter has voted twice', [0, 1, 0], [], true],
+    ['when a voter was struck off', [0, 1, 2], [1], IS_DEEP],
+    ['with a single ballot', [2], [], IS_DEEP],
+    ['without ballots', [], [], IS_DEEP],
   ] as const)
-    it(`is accepted at every step ${what}`, async () => {
+    it(`is accepted ${what}`, async () => {
       // From the last ballot on, because each step verifies all ballots again.
-      const steps = (await archives(voters, onPaper)).slice(voters.length)
-      for (const [i, archive] of steps.entries())
-        assert.deepEqual(refusedByTool(archive), [], `step ${i} after the last ballot`)
-      for (const [i, archive] of steps.slice(2).entries())
-        assert.ok(isContinuationByTool(steps[i + 1]!, archive), `step ${i + 2} continues the one before`)
+      const [open, ...later] = (await archives(voters, onPaper)).slice(voters.length)
+      const steps = hasAllSteps ? later : [later[0]!, later.at(-1)!]
+      for (const [i, archive] of [open!, ...steps].entries())
+        assert.deepEqual(refusedByTool(archive), [], `archive ${i} after the last ballot`)
+      for (const [i, archive] of steps.slice(1).entries())
+        assert.ok(isContinuationByTool(steps[i]!, archive), `archive ${i + 2} continues the one before`)
       assert.ok(auditArchive(steps.at(-1)!).ok)
     })
 })

@@ -1,162 +1,166 @@
-/** `psephos demo` from the outside: processes, JSON, archive, and what the official tool says of it. */
+/**
+ * `psephos demo` for scripts: processes, JSON, archive, and what the official tool says of it. `.ci/run` runs
+ * the README's demo, and `journeys/demo.test.ts` uses a terminal.
+ */
 import { strict as assert } from 'node:assert'
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { createInterface } from 'node:readline'
+import { parseLetterLink } from '../../client/index.ts'
+import { Voter } from '../../client/programs.ts'
+import { unwrap } from '../../core/base/index.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { officialDiffAccepts, officialRejections } from '../support/processes/official-tool.ts'
-import { isAlive, psephos, requireBuild } from '../support/processes/processes.ts'
+import { isAlive, MAIN, psephos, psephosJson, requireBuild, until } from '../support/processes/processes.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 
 interface DemoResult {
   readonly ok: boolean
-  readonly network: string
   readonly election: string
   readonly validators: number
   readonly voters: number
   readonly ballots: number
   readonly result: readonly (readonly number[])[]
   readonly expected: readonly (readonly number[])[]
-  readonly height: number
   readonly archive: string
   readonly audit: {
     readonly ok: boolean
     readonly ballots: number
     readonly checks: readonly { readonly ok: boolean }[]
   }
+  readonly open: {
+    readonly election: string
+    readonly voting: readonly string[]
+    readonly results: string
+  }
 }
 
-/** Runs a demo and checks what holds for every one of them. */
-async function runDemo(
-  out: string,
-  args: readonly string[],
-): Promise<{ readonly result: DemoResult; readonly pids: readonly number[]; readonly archive: Uint8Array }> {
-  const run = await psephos(['demo', ...args, '--out', out, '--json'])
-  assert.equal(run.exitCode, 0, run.stderr + run.stdout)
-  const result = JSON.parse(run.stdout) as DemoResult
-  assert.deepEqual(Object.keys(result), [
-    'ok',
-    'network',
-    'election',
-    'validators',
-    'voters',
-    'ballots',
-    'result',
-    'expected',
-    'height',
-    'archive',
-    'audit',
-  ])
-  assert.equal(result.ok, true)
-  assert.deepEqual(result.result, result.expected)
-  assert.ok(result.ballots > result.voters, 'some voted twice')
-  assert.equal(result.audit.ok, true)
-  assert.equal(result.audit.ballots, result.ballots)
-  assert.ok(result.audit.checks.length > 10 && result.audit.checks.every(({ ok }) => ok))
-  const pids = (/processes ([\d, ]+) started/.exec(run.stderr)?.[1] ?? '').split(', ').map(Number)
-  assert.equal(new Set(pids).size, result.validators, 'each daemon is a process of its own')
-  assert.ok(!pids.some(isAlive), 'all daemons are stopped')
-  for (const part of ['certificates', 'commitments', 'dealings', 'key shares'])
-    assert.match(run.stderr, new RegExp(`^ceremony: attempt \\d, (\\d) of \\1 ${part}$`, 'm'))
-  assert.match(run.stderr, /^ceremony: the key is made; any \d of \d trustees can decrypt$/m)
-  return { result, pids, archive: new Uint8Array(readFileSync(result.archive)) }
-}
+const FIELDS = 'ok network election validators voters ballots result expected height archive audit open'
 
-const QUESTIONS = [
-  {
-    question: 'Who?',
-    lists: [
-      { name: 'Greens', candidates: ['Ada', 'Bo'] },
-      { name: 'Reds', candidates: ['Cy'] },
-    ],
-  },
-  { question: 'Which tree?', answers: ['Lime', 'Plane', 'Oak'], method: 'instant-runoff' },
-  {
-    question: 'Which bench?',
-    answers: ['Wood', 'Stone'],
-    method: 'majority-judgment',
-    grades: ['Good', 'Poor'],
-  },
-]
+const COUNCIL = {
+  name: 'Council',
+  questions: [
+    { question: 'Who?', answers: ['Ada', 'Bo', 'Cy'], blank: true, min: 1, max: 2 },
+    { question: 'Shall it be?', answers: ['Yes', 'No'], blank: false, min: 0, max: 1 },
+  ],
+  weights: [5, 1, 20],
+}
 
 describe('psephos demo', () => {
-  before(function () {
-    requireBuild()
+  before(requireBuild)
+
+  it('counts weighted ballots although the machine sleeps over the closing, and then lets people vote by a link', function () {
     requireBeleniosTool(this)
-  })
+    return withDirectoryAndClock(async (directory, skipTo) => {
+      const [file, out] = [join(directory, 'election.json'), join(directory, 'out')]
+      writeFileSync(file, JSON.stringify(COUNCIL))
+      const words = 'demo --open --validators 2 --voters 8 --minutes 3 --json'.split(' ')
+      const demo = spawn(process.execPath, [MAIN, ...words, '--election', file, '--out', out])
+      const ended = once(demo, 'close')
+      let stderr = ''
+      demo.stderr.setEncoding('utf8').on('data', (text: string) => {
+        const hasSlept = stderr.includes('closing in')
+        stderr += text
+        if (!hasSlept && stderr.includes('closing in')) skipTo(Date.now() + 120_000)
+      })
 
-  it('comes to its result if the machine sleeps over the closing', () =>
-    withDirectoryAndClock(async (directory, skipTo) => {
-      let hasSlept = false
-      const onStderr = (text: string): void => {
-        if (hasSlept || !text.includes('closing in')) return
-        hasSlept = true
-        skipTo(Date.now() + 120_000)
+      try {
+        const [line] = await Promise.race([
+          once(createInterface({ input: demo.stdout }), 'line'),
+          ended.then(() => assert.fail(stderr)),
+        ])
+        const result = JSON.parse(String(line)) as DemoResult
+        checkResult(result)
+        await checkFiles(out, result)
+        await voteByLink(result.open)
+      } finally {
+        demo.kill('SIGINT')
+        await ended
       }
-      const words = ['demo', '--validators', '1', '--voters', '2', '--out', directory]
-      const { exitCode, stderr } = await psephos(words, { onStderr })
-      assert.deepEqual([exitCode, hasSlept], [0, true], stderr)
-    }))
 
-  it('runs an election with lists, rankings and grades, which the trustees shuffle', () =>
-    inTemporaryDirectory(async (directory) => {
-      const file = join(directory, 'election.json')
-      writeFileSync(file, JSON.stringify(QUESTIONS))
-      const out = join(directory, 'demo')
-      const { result, archive } = await runDemo(out, [
-        '--validators',
-        '2',
-        '--voters',
-        '6',
-        '--election',
-        file,
-      ])
-      assert.deepEqual(
-        result.result.map(({ length }) => length),
-        [5, 6, 6],
-      )
-      assert.deepEqual(officialRejections(archive, result.election), [])
-    }))
-
-  it('runs an election of several questions, with weights, that the official tool accepts, ballot by ballot', () =>
-    inTemporaryDirectory(async (directory) => {
-      const file = join(directory, 'election.json')
-      const questions = [
-        { question: 'Who?', answers: ['Ada', 'Bo', 'Cy'], blank: true, min: 1, max: 2 },
-        { question: 'Shall it be?', answers: ['Yes', 'No'], blank: false, min: 0, max: 1 },
-      ]
-      writeFileSync(file, JSON.stringify({ name: 'Council', questions, weights: [5, 1, 20] }))
-      const out = join(directory, 'out')
-      // The README's demo has four validators, and so have other tests of real processes.
-      const args = ['--validators', '2', '--voters', '8', '--election', file]
-      const { result, archive } = await runDemo(out, args)
-      assert.deepEqual(
-        result.result.map((row) => row.length),
-        [4, 2],
-      )
-      assert.equal(result.voters, 8)
-      assert.equal(result.ballots, 10)
-      assert.deepEqual(officialRejections(archive, result.election), [])
-      const halfWay = new Uint8Array(readFileSync(join(out, 'half-way.bel')))
-      assert.ok(officialDiffAccepts(halfWay, archive, result.election))
-      assert.ok(!officialDiffAccepts(archive, halfWay, result.election), 'the tool does tell')
-      const network = join(out, 'network')
-      checkLogs(network)
-      const receipt = ['receipt', 'verify', join(out, 'receipt.json')]
-      const verified = await psephos([...receipt, '--genesis', join(network, 'genesis.json'), '--json'])
-      assert.equal(verified.exitCode, 0, verified.stderr)
-      assert.equal((JSON.parse(verified.stdout) as { counts: boolean }).counts, true)
-    }))
+      assert.deepEqual(await ended, [0, null], stderr)
+      assert.match(stderr, /closing in/)
+      for (const part of ['certificates', 'commitments', 'dealings', 'key shares'])
+        assert.match(stderr, new RegExp(`^ceremony: attempt \\d, (\\d) of \\1 ${part}$`, 'm'))
+      assert.match(stderr, /^ceremony: the key is made; any \d of \d trustees can decrypt$/m)
+      assert.equal(new Set(daemonsIn(stderr)).size, 2, 'each daemon is a process of its own')
+      assert.ok(!daemonsIn(stderr).some(isAlive), 'all daemons are stopped')
+      checkLogs(join(out, 'network'))
+    })
+  })
 
   it('stops its daemons when it is interrupted', () =>
     inTemporaryDirectory(async (directory) => {
-      const { pids, exitCode, stderr } = await interruptDemo(directory)
+      const { exitCode, stderr } = await psephos(['demo', '--validators', '1', '--out', directory], {
+        onStderr: (text, child) => {
+          if (daemonsIn(text).length > 0 && !child.killed) child.kill('SIGINT')
+        },
+      })
       assert.equal(exitCode, 1, stderr)
       assert.match(stderr, /^error: interrupted: /m)
-      assert.equal(pids.length, 2)
-      assert.ok(!pids.some(isAlive))
+      assert.deepEqual(daemonsIn(stderr).map(isAlive), [false])
     }))
 })
+
+/** Returns the process ids that the demo has printed. */
+function daemonsIn(stderr: string): readonly number[] {
+  return /processes ([\d, ]+) started/.exec(stderr)?.[1]?.split(', ').map(Number) ?? []
+}
+
+function checkResult(printed: DemoResult): void {
+  assert.deepEqual(Object.keys(printed), FIELDS.split(' '))
+  const { ok, validators, voters, ballots, result, expected, audit } = printed
+  assert.deepEqual([ok, validators, voters, ballots], [true, 2, 8, 10])
+  assert.deepEqual(result, expected)
+  assert.deepEqual(
+    result.map((row) => row.length),
+    [4, 2],
+  )
+  assert.deepEqual([audit.ok, audit.ballots], [true, ballots])
+  assert.ok(audit.checks.length > 10 && audit.checks.every((check) => check.ok))
+}
+
+/** The official tool accepts both archives in their order, and the receipt is genuine. */
+async function checkFiles(out: string, result: DemoResult): Promise<void> {
+  const [archive, halfWay] = [readFileSync(result.archive), readFileSync(join(out, 'half-way.bel'))]
+  assert.deepEqual(officialRejections(archive, result.election), [])
+  assert.ok(officialDiffAccepts(halfWay, archive, result.election))
+  assert.ok(!officialDiffAccepts(archive, halfWay, result.election), 'the tool does tell')
+  const verify = [
+    'receipt',
+    'verify',
+    join(out, 'receipt.json'),
+    '--genesis',
+    join(out, 'network/genesis.json'),
+  ]
+  assert.equal((await psephosJson<{ counts: boolean }>(verify)).counts, true)
+}
+
+async function voteByLink(open: DemoResult['open']): Promise<void> {
+  assert.equal(new Set(open.voting).size, 5)
+  for (const link of [open.voting[0]!, open.results])
+    assert.match(await (await fetch(link)).text(), /<script type="module"/)
+
+  const page = new URL('./', open.results).href
+  const genesis = new Uint8Array(await (await fetch(`${page}genesis.json`)).arrayBuffer())
+  const voter = await Voter.open({ genesis, peers: [page] })
+  try {
+    const { election, code: credential } = unwrap(parseLetterLink(open.voting[0]!))
+    assert.equal(election, open.election)
+    const { questions } = await voter.election(election)
+    const answers = questions.map(({ answers, blank }) => [
+      ...(blank ? [0] : []),
+      ...answers.map((_, i) => (i === 0 ? 1 : 0)),
+    ])
+    await voter.cast({ election, credential, answers })
+    await until('a neighbour votes, too', async () => (await voter.election(election)).voted > 1 || undefined)
+  } finally {
+    await voter.close()
+  }
+}
 
 /** T38 No daemon's log of the whole run holds a secret of any home. */
 function checkLogs(network: string): void {
@@ -172,20 +176,4 @@ function checkLogs(network: string): void {
     assert.ok(!secrets.some((secret) => log.includes(secret)))
     assert.doesNotMatch(log, /[1-9A-HJ-NP-Za-km-z]{5}-[1-9A-HJ-NP-Za-km-z]{6}-/, 'no credential')
   }
-}
-
-/** Starts a demo on two validators and sends SIGINT as soon as they run. */
-async function interruptDemo(
-  directory: string,
-): Promise<{ readonly pids: readonly number[]; readonly exitCode: number | null; readonly stderr: string }> {
-  let pids: readonly number[] = []
-  const run = await psephos(['demo', '--validators', '2', '--out', directory], {
-    onStderr: (text, child) => {
-      const found = /processes ([\d, ]+) started/.exec(text)?.[1]
-      if (found === undefined || pids.length > 0) return
-      pids = found.split(', ').map(Number)
-      child.kill('SIGINT')
-    },
-  })
-  return { pids, exitCode: run.exitCode, stderr: run.stderr }
 }

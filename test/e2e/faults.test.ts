@@ -1,15 +1,21 @@
-/** Daemons that die: one of four, two, then all, and what becomes of ballots that were reported final. */
+/**
+ * Daemons that die: one of four, two, then all. Ballots that were reported final stay, and operators are told
+ * by the other daemons and by the alerts in a real Prometheus.
+ */
 import { strict as assert } from 'node:assert'
 import { randomInt } from 'node:crypto'
+import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { asResult } from '../../client/index.ts'
 import { unwrap } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import { auditArchive, readArchive, tracker } from '../../core/election/index.ts'
+import type { Diagnostics } from '../../node/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { officialRejections } from '../support/processes/official-tool.ts'
-import { requireBuild, until } from '../support/processes/processes.ts'
+import { psephos, requireBuild, until, untilPrinted } from '../support/processes/processes.ts'
+import { type Prometheus, startPrometheus } from '../support/processes/prometheus.ts'
 import {
   anElectionOpenAtOnce,
   aTown,
@@ -20,10 +26,22 @@ import {
 } from '../support/processes/town.ts'
 import { BELENIOS_TOOL } from '../support/programs/belenios-tool.ts'
 import { has } from '../support/programs/needs.ts'
+import { PROMETHEUS } from '../support/programs/prometheus.ts'
+import { missingMetrics, RELEASED } from '../support/promises/released.ts'
 
 const VALIDATORS = 4
 /** Longer than a height takes with every round's timer running out once. */
 const SILENCE_MS = 6000
+
+const HALTED = 'PsephosNetworkHalted'
+const down = (place: number): string => `PsephosValidatorDown node-${place + 1}`
+/** The alerts of this test. Some of the others measure the machine. */
+const WATCHED: readonly string[] = [HALTED, ...[0, 1, 2, 3].map(down)]
+
+interface Readiness {
+  readonly status: number
+  readonly failing: readonly string[]
+}
 
 /** Who is reported final, and for what they voted. */
 type Reported = Map<string, { readonly voter: number; readonly yes: boolean }>
@@ -31,19 +49,34 @@ type Reported = Map<string, { readonly voter: number; readonly yes: boolean }>
 describe('an election whose daemons die', () => {
   before(requireBuild)
 
-  it('finishes with every ballot that was reported final, and all nodes reach one state', () =>
+  it('names them to operators, and finishes with every ballot that was reported final, in one state', () =>
     withDirectoryAndClock(async (directory, skipTo) => {
-      const town = await aTown(directory, VALIDATORS)
+      // Prometheus has the real time, so the election opens at that time.
+      skipTo(Date.now() - 3_600_000)
+      const town = await aTown(join(directory, 'town'), VALIDATORS)
+      let prometheus: Prometheus | undefined
       try {
         const election = await anElectionOpenAtOnce(town, 8, skipTo)
+        if (has(PROMETHEUS)) prometheus = await startPrometheus(directory, town.http)
         const reported: Reported = new Map()
-        const victim = await killOneWhileVoting(town, election, reported)
-        await catchUp(town, victim)
-        await loseTwo(town, election, reported)
+        await untilReady(town, [0, 1, 2, 3])
+        await assertRoutes(town.http[0] ?? '')
+
+        await killOneWhileVoting(town, election, reported)
+        await untilSaid(town, 0, /node-4 has not been heard .*The network goes on/)
+        await untilReady(town, [0])
+        await untilFiring(prometheus, [down(3)])
+
+        await town.kill(2)
+        await Promise.all([assertStandstill(town, election), untilOperatorsKnow(town, prometheus)])
+        await comeBack(town, prometheus)
+        await vote(town, election, reported, 5, true)
+
         await loseAll(town)
         await skipToClosing(town, election.uuid, skipTo)
         await finish(town, election, reported)
       } finally {
+        await prometheus?.stop()
         await town.close()
       }
     }))
@@ -62,63 +95,76 @@ async function vote(
   reported.set(cast.tracker, { voter, yes })
 }
 
-/** SIGKILLs a random daemon at a random moment while three voters vote; then two more vote without it. */
+/** SIGKILLs the last daemon at a random moment while three voters vote; then two more vote without it. */
 async function killOneWhileVoting(
   town: RunningTown,
   election: PreparedTownElection,
   reported: Reported,
-): Promise<number> {
-  const victim = randomInt(VALIDATORS)
+): Promise<void> {
   const afterMs = randomInt(2000)
-  const said = `daemon ${victim + 1} killed after ${afterMs} ms`
-  const killed = wait(afterMs).then(() => town.kill(victim))
+  const killed = wait(afterMs).then(() => town.kill(3))
   const votes = [0, 1, 2].map((voter) => vote(town, election, reported, voter, voter !== 1))
   await Promise.all([killed, ...votes]).catch((error: unknown) => {
-    throw new Error(said, { cause: error })
+    throw new Error(`the daemon was killed after ${afterMs} ms`, { cause: error })
   })
   await vote(town, election, reported, 3, true)
   await vote(town, election, reported, 0, false)
-  return victim
 }
 
-/** Starts a killed daemon again: it reaches the height and the state root of the others. */
-async function catchUp(town: RunningTown, victim: number): Promise<void> {
-  await town.start(victim)
-  const other = town.homes[(victim + 1) % VALIDATORS] ?? ''
-  await until(`daemon ${victim + 1} catches up`, async () => {
-    const [mine, theirs] = await Promise.all([statusOf(town.homes[victim] ?? ''), statusOf(other)])
-    if (mine.isCatchingUp || mine.height !== theirs.height) return undefined
-    assert.equal(mine.stateRoot, theirs.stateRoot)
-    assert.equal(mine.blockId, theirs.blockId)
-    return true
-  })
-}
-
-/**
- * T29 Without a quorum nothing is finalised; when one daemon returns it goes on, with the ballot that waited.
- */
-async function loseTwo(town: RunningTown, election: PreparedTownElection, reported: Reported): Promise<void> {
-  await Promise.all([town.kill(0), town.kill(2)])
+/** T29 Without a quorum nothing is finalised. */
+async function assertStandstill(
+  town: RunningTown,
+  { uuid, credentials }: PreparedTownElection,
+): Promise<void> {
   const survivor = town.homes[1] ?? ''
-  await wait(500)
-  const [before, other] = await Promise.all([statusOf(survivor), statusOf(town.homes[3] ?? '')])
-  const { uuid, credentials } = election
+  const [before, other] = await Promise.all([statusOf(survivor), statusOf(town.homes[0] ?? '')])
   const cast = await asResult(town.client.vote(uuid, credentials[4] ?? '', [[1, 0]], SILENCE_MS))
   assert.ok(!cast.ok, 'nothing can be final without a quorum')
   assert.equal(cast.error.code, 'not-final-in-time')
   const after = await statusOf(survivor)
-  // A slow survivor may still fetch the other's blocks, and finish one that the killed daemons have signed.
+  // The survivors may still finish a block that the killed daemon has signed.
   assert.ok(
     after.height <= Math.max(before.height, other.height) + 1,
     `it has reached height ${after.height}`,
   )
   if (after.height === before.height) assert.equal(after.stateRoot, before.stateRoot)
-  await town.start(0)
-  await until('finality returns', async () =>
-    (await statusOf(survivor)).height > after.height + 1 ? true : undefined,
+}
+
+/** Waits until status, top, readiness and alerts all say that the quorum is lost. */
+async function untilOperatorsKnow(town: RunningTown, prometheus: Prometheus | undefined): Promise<void> {
+  await untilSaid(town, 0, /node-3 and node-4 have not been heard .*2 of 4 .* 3 are needed/)
+  await untilPrinted(
+    ['top', '--once', '--home', town.homes[1] ?? ''],
+    /^It waits: .*node-3 and node-4 have not been heard/m,
   )
-  await vote(town, election, reported, 5, true)
+  for (const place of [0, 1])
+    await until(`node ${place + 1} is not ready, for both reasons`, async () => {
+      const { status, failing } = await readinessOf(town, place)
+      return (status === 503 && failing.join() === 'progress,validators') || undefined
+    })
+  await untilFiring(prometheus, [HALTED, down(2), down(3)])
+}
+
+/** One daemon brings finality back. The other has missed ballots, and reaches the same state. */
+async function comeBack(town: RunningTown, prometheus: Prometheus | undefined): Promise<void> {
+  const home = town.homes[0] ?? ''
+  const { height } = await statusOf(home)
   await town.start(2)
+  await until('finality returns', async () => (await statusOf(home)).height > height + 1 || undefined)
+  await town.start(3)
+  await until('node-4 catches up', async () => {
+    const [mine, theirs] = await Promise.all([statusOf(town.homes[3] ?? ''), statusOf(home)])
+    if (mine.isCatchingUp || mine.height !== theirs.height) return undefined
+    assert.deepEqual([mine.stateRoot, mine.blockId], [theirs.stateRoot, theirs.blockId])
+    return true
+  })
+
+  await untilReady(town, [0, 1, 2, 3])
+  await untilFiring(prometheus, [])
+  await until('status says nothing of it any more', async () => {
+    const { stdout } = await psephos(['status', '--home', home])
+    return /^It waits|have not been heard/m.test(stdout) ? undefined : true
+  })
 }
 
 /** SIGKILLs all daemons at once. After their restart, the network goes on by itself. */
@@ -152,4 +198,56 @@ async function finish(town: RunningTown, { uuid }: PreparedTownElection, reporte
     return all.every(({ height }) => height === all[0]?.height) ? all : undefined
   })
   assert.equal(new Set(states.map(({ stateRoot }) => stateRoot)).size, 1)
+}
+
+/** Waits until exactly these of the watched alerts fire, and every node that runs is scraped. */
+async function untilFiring(prometheus: Prometheus | undefined, expected: readonly string[]): Promise<void> {
+  if (prometheus === undefined) return
+  const up = VALIDATORS - expected.filter((alert) => alert !== HALTED).length
+  await until(`firing: ${expected.join(', ') || 'nothing'}`, async () => {
+    const scraped = await prometheus.query('psephos_consensus_height')
+    const firing = (await prometheus.firing()).filter((alert) => WATCHED.includes(alert))
+    return (scraped.size === up && firing.join() === [...expected].sort().join()) || undefined
+  })
+}
+
+/** Routes and metrics of release 0.4 are still served. */
+async function assertRoutes(http: string): Promise<void> {
+  for (const route of RELEASED.routes) {
+    const answer = await get(`${http}${route}`)
+    const text = await answer.text()
+    // `untilReady` checks the status of this route.
+    if (route !== '/readyz') assert.equal(answer.status, 200, route)
+    if (route === '/metrics') assert.deepEqual(missingMetrics(text), [])
+  }
+}
+
+async function untilReady(town: RunningTown, places: readonly number[]): Promise<void> {
+  for (const place of places)
+    await until(`node ${place + 1} is ready`, async () => {
+      const { status, failing } = await readinessOf(town, place)
+      return (status === 200 && failing.length === 0) || undefined
+    })
+}
+
+/** Waits until a node says it, and then until `psephos status` does. */
+async function untilSaid(town: RunningTown, place: number, words: RegExp): Promise<void> {
+  const codes = new Set(['silent-validators', 'no-quorum'])
+  await until(`node ${place + 1}: ${words}`, async () => {
+    const { situations } = (await (await get(`${town.http[place]}/consensus`)).json()) as Diagnostics
+    const text = situations.filter(({ code }) => codes.has(code)).map((one) => one.text)
+    return words.test(text.join('\n')) ? true : undefined
+  })
+  await untilPrinted(['status', '--home', town.homes[place] ?? ''], words)
+}
+
+/** Uses a new connection, because the node may close an idle one just when a request reuses it. */
+function get(url: string): Promise<Response> {
+  return fetch(url, { headers: { connection: 'close' } })
+}
+
+async function readinessOf(town: RunningTown, place: number): Promise<Readiness> {
+  const answer = await get(`${town.http[place]}/readyz`)
+  const { failing } = (await answer.json()) as Readiness
+  return { status: answer.status, failing }
 }

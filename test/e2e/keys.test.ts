@@ -1,11 +1,11 @@
-/** Keys at rest, with real daemons: encrypted homes, and a trustee's home and its backup. */
+/** Keys at rest, with real daemons: encrypted homes and keys of offices. */
 import { strict as assert } from 'node:assert'
-import { readFileSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { toHex } from '../../core/base/index.ts'
-import { openHome, type TrusteeCard } from '../../node/index.ts'
+import { openHome } from '../../node/index.ts'
 import {
   expectFailure,
   HERE,
@@ -99,28 +99,5 @@ describe('keys at rest', () => {
     } finally {
       assert.equal(await node.stop(), 0)
     }
-  })
-
-  it('a trustee without a validator gets a home, a backup, and the same card on another machine', async () => {
-    const genesis = ['--genesis', join(town, 'genesis.json')]
-    const init = ['trustee', 'init', '--home', at('notary'), '--name', 'Notary', ...genesis]
-    const { card } = await psephosJson<{ card: TrusteeCard }>([...init, '--passphrase-file', passphrase])
-    const backup = ['trustee', 'backup', '--home', at('notary'), '--out', at('notary.backup')]
-    const passphrases = ['--passphrase-file', passphrase, '--backup-passphrase-file', other]
-    assert.deepEqual((await psephosJson<{ card: TrusteeCard }>([...backup, ...passphrases])).card, card)
-    const restore = [
-      'trustee',
-      'restore',
-      at('notary.backup'),
-      '--home',
-      at('new'),
-      ...genesis,
-      ...passphrases,
-    ]
-    await expectFailure(restore, 'old-not-stopped', /--old-is-stopped/)
-    const restored = await psephosJson<{ card: TrusteeCard }>([...restore, '--old-is-stopped'])
-    assert.deepEqual(restored.card, card)
-    assert.deepEqual(JSON.parse(readFileSync(at('new/card.json'), 'utf8')), card)
-    await expectFailure([...restore, '--old-is-stopped'], 'trustee-exists', /never overwritten/)
   })
 })

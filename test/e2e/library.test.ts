@@ -1,6 +1,6 @@
 /**
- * The programs in docs/guides/programmers.md, as somebody would use them: a package, its types, and a
- * real network.
+ * The programs in docs/guides/programmers.md and pages.md, as somebody would use them: a package, its types,
+ * and a real network.
  */
 import { strict as assert } from 'node:assert'
 import { execFile } from 'node:child_process'
@@ -12,22 +12,23 @@ import { build } from 'esbuild'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { psephosJson, requireBuild } from '../support/processes/processes.ts'
-import { anElectionOpenAtOnce, aTownHere } from '../support/processes/town.ts'
+import { aTownWithPages } from '../support/browser/town.ts'
+import { psephosJson, requireBuild, until } from '../support/processes/processes.ts'
+import { anElectionOpenAtOnce, skipToClosing } from '../support/processes/town.ts'
 import { ROOT } from '../support/source/source-files.ts'
 
 const run = promisify(execFile)
 const LIMIT = { timeout: MAX_WAIT_MS }
 
-/** The programs in the document, in order. */
-function examples(): readonly string[] {
-  const text = readFileSync(join(ROOT, 'docs/guides/programmers.md'), 'utf8')
+/** The programs in a guide, in order. */
+function examples(guide: string): readonly string[] {
+  const text = readFileSync(join(ROOT, `docs/guides/${guide}.md`), 'utf8')
   return [...text.matchAll(/^```ts\n([\s\S]*?)^```$/gm)].map((match) => match[1] ?? '')
 }
 
 /** A project of somebody's with the package and the programs in it. */
 function aProject(directory: string): Readonly<Record<'voter' | 'page', string>> {
-  const [voter = '', page = ''] = examples()
+  const [voter = '', page = ''] = examples('programmers')
   mkdirSync(join(directory, 'node_modules'), { recursive: true })
   symlinkSync(ROOT, join(directory, 'node_modules', 'psephos'))
   writeFileSync(join(directory, 'package.json'), '{ "type": "module" }')
@@ -57,7 +58,7 @@ async function outputOf(program: string, ...words: readonly string[]): Promise<s
   return (await run(process.execPath, ['--import', loader, program, ...words], LIMIT)).stdout
 }
 
-describe('the programs in docs/guides/programmers.md', () => {
+describe('the programs in the guides', () => {
   before(requireBuild)
 
   it('agree with the types of the package', () =>
@@ -88,10 +89,10 @@ describe('the programs in docs/guides/programmers.md', () => {
       assert.ok(!inputs.some((path) => path.includes('dist/library/node/')))
     }))
 
-  it('cast a ballot, and write a receipt that the command verifies', () =>
+  it('cast a ballot, write a receipt that the command verifies, and verify the result', () =>
     withDirectoryAndClock(async (directory, skipTo) => {
       const { voter } = aProject(join(directory, 'project'))
-      const town = await aTownHere(join(directory, 'town'), 1)
+      const town = await aTownWithPages(join(directory, 'town'), 1)
       try {
         const { uuid, letters } = await anElectionOpenAtOnce(town, 1, skipTo)
         const receipt = join(directory, 'receipt.json')
@@ -112,6 +113,21 @@ describe('the programs in docs/guides/programmers.md', () => {
           town.genesis,
         ])
         assert.deepEqual([verified.ok, verified.election], [true, uuid])
+
+        const [site = ''] = town.pages
+        await skipToClosing(town, uuid, skipTo)
+        const result = await until('the result', async () => {
+          const answer = await fetch(`${site}api/elections/${uuid}/result.json`)
+          return answer.ok ? ((await answer.json()) as { questions: unknown }) : undefined
+        })
+        const answers = [
+          { answer: 'Yes', electronic: 1, sum: 1 },
+          { answer: 'No', electronic: 0, sum: 0 },
+        ]
+        assert.deepEqual(result.questions, [{ question: 'Shall it be built?', answers }])
+        const verifier = join(directory, 'project/verify.ts')
+        writeFileSync(verifier, examples('pages')[0] ?? '')
+        assert.equal(await outputOf(verifier, site, uuid, town.genesis), 'The bridge: 1,0\n')
       } finally {
         await town.close()
       }

@@ -1,6 +1,7 @@
 /**
  * Trustees that are processes of their own, without validators, and die: an election needs a threshold of
- * them, and its mandatory one.
+ * them, and its mandatory one. `test/simulation/scenarios/ceremony-restarts.test.ts` kills trustees in every
+ * step of the ceremony.
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
@@ -8,7 +9,8 @@ import { join } from 'node:path'
 import { asResult, openLightStore } from '../../client/index.ts'
 import { unwrap } from '../../core/base/index.ts'
 import { auditArchive } from '../../core/election/index.ts'
-import { readHome } from '../../node/index.ts'
+import { allTrustees } from '../../core/ledger/index.ts'
+import { openHome, readHome } from '../../node/index.ts'
 import { openLevelDatabase } from '../../storage/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
@@ -40,9 +42,14 @@ import {
   untilFrozen,
 } from '../support/processes/town.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
+import { materialFromSeeds, materialOnChain } from '../support/trustees/material.ts'
 
 const NAMES = ['City', 'Bar', 'Paper', 'Notary'] as const
+const PASSPHRASE = 'a passphrase for the paper'
 type Name = (typeof NAMES)[number]
+
+/** The place of the validator that is a mandatory trustee. The registrars work through the other one. */
+const MANDATORY = 1
 
 /** What `election show --json` says about trustees. */
 interface Shown {
@@ -73,9 +80,9 @@ describe('an election whose trustees die', () => {
     requireBeleniosTool(this)
   })
 
-  it('T20 waits for a threshold of them, says for whom, and is tallied when one of two returns', () =>
+  it('T20 T23 gets its key, waits for a threshold of them, says for whom, and is tallied when one of two returns', () =>
     withDirectoryAndClock(async (directory, skipTo) => {
-      const town = await aTownHere(directory, 2)
+      const town = await aTownHere(directory, 2, [], [MANDATORY])
       const trustees = await startAll(town)
       try {
         await refuseTwice(trustees.homes.City)
@@ -102,7 +109,7 @@ describe('an election whose trustees die', () => {
 /** Makes and starts all of them; one has its keys encrypted. */
 async function startAll(town: RunningTown): Promise<Trustees> {
   const file = join(town.directory, 'passphrase.txt')
-  writeFileSync(file, 'a passphrase for the paper\n')
+  writeFileSync(file, `${PASSPHRASE}\n`)
   const options: Readonly<Record<string, readonly string[]>> = { Paper: ['--passphrase-file', file] }
   const made = await Promise.all(
     NAMES.map(async (name) => [name, await aTrusteeHome(town, name, options[name])] as const),
@@ -143,8 +150,9 @@ async function kill({ running }: Trustees, name: Name): Promise<void> {
 
 /** A home has one process: neither a second trustee nor a daemon may run in it. */
 async function refuseTwice({ home }: TrusteeHome): Promise<void> {
-  await expectFailure(['trustee', 'run', '--home', home], 'home-in-use', /in use by another process/)
-  await expectFailure(['start', '--home', home, '--log-level', 'silent'], 'home-in-use', /in use/)
+  const here = { program: HERE }
+  await expectFailure(['trustee', 'run', '--home', home], 'home-in-use', /in use by another process/, here)
+  await expectFailure(['start', '--home', home, '--log-level', 'silent'], 'home-in-use', /in use/, here)
 }
 
 /** Four trustees and a mandatory validator make a key; one share is lost for good as soon as it is there. */
@@ -156,11 +164,49 @@ async function makeKey(town: RunningTown, trustees: Trustees): Promise<PreparedT
     opensAt: '+1h',
     closesAt: '+2h',
   })
+  await killInCeremony(town, trustees, uuid)
   const prepared = await aRoll(town, uuid, 2)
   await untilFrozen(town, uuid)
   assert.deepEqual((await town.client.election(uuid)).ceremony.faults, [], 'nobody is left out')
+  await compareWithSeeds(town, trustees, uuid)
   await kill(trustees, 'Notary')
   return prepared
+}
+
+/** Kills a trustee that runs alone and the mandatory one when the commitments are there, and restarts them. */
+async function killInCeremony(town: RunningTown, trustees: Trustees, uuid: string): Promise<void> {
+  await until('the trustees have committed themselves', async () => {
+    const { step } = (await town.client.election(uuid)).ceremony
+    return (step !== 'certificates' && step !== 'commitments') || undefined
+  })
+  await Promise.all([town.kill(MANDATORY), kill(trustees, 'Paper')])
+  // No deadline passes while the network lacks a quorum.
+  await trustees.start('Paper')
+  await town.start(MANDATORY)
+}
+
+/** All key material of the ceremony is that of the seeds, whoever was killed whenever. */
+async function compareWithSeeds(town: RunningTown, { homes }: Trustees, uuid: string): Promise<void> {
+  const { record, ceremony } = await town.client.election(uuid)
+  const names = allTrustees(record.draft).map(({ name }) => name)
+  const seeds = new Map<string, Uint8Array>()
+  for (const name of names) {
+    const home = name in homes ? homes[name as Name].home : town.homes[MANDATORY]!
+    const { trusteeSeed } = (await openHome(home, async () => PASSPHRASE)).keys
+    seeds.set(name, trusteeSeed!)
+  }
+  const members = ceremony.members.map(({ place }) => names[place] ?? '')
+  const { draft } = record
+  const networkId = town.trust.networkId
+  const expected = materialFromSeeds(
+    networkId,
+    draft,
+    ceremony.attempt,
+    members,
+    (name) => seeds.get(name)!,
+    record.administrator,
+  )
+  assert.deepEqual(materialOnChain(record, ceremony), expected)
 }
 
 async function vote(town: RunningTown, { uuid, credentials }: PreparedTownElection): Promise<void> {
@@ -201,7 +247,6 @@ async function waitForThreshold(town: RunningTown, { homes }: Trustees, uuid: st
   const text = (await psephos(['election', 'show', uuid, '--home', home])).stdout
   assert.match(text, /^waiting +waits for 1 more partial decryption of: Paper, Notary$/m)
   assert.match(text, /^ *outside trustee “Notary” +member 4 of the ceremony +partial decryption awaited$/m)
-  // A busy machine may finalise nothing for some seconds, which a node tells first.
   const status = await until('a node waits for nothing else', async () => {
     const now = await statusOf(home)
     return now.waiting === `election ${uuid}: ${shown.waiting}` ? now : undefined

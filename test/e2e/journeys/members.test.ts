@@ -1,5 +1,7 @@
+import { strict as assert } from 'node:assert'
 import { parse, stringify } from 'yaml'
 import { journey } from '../../support/journeys/journey.ts'
+import { commandsIn } from '../../support/journeys/manual.ts'
 import {
   AGREE,
   CONFIRM,
@@ -7,14 +9,23 @@ import {
   PASSPHRASE,
   type TerminalUser,
 } from '../../support/journeys/person.ts'
-import { DRAFT, DRAFTED } from '../../support/journeys/town.ts'
+import type { PromptReply } from '../../support/journeys/terminal.ts'
+import { DRAFT, DRAFTED, JourneyTown } from '../../support/journeys/town.ts'
 import { until } from '../../support/journeys/until.ts'
 import { reservePorts } from '../../support/processes/ports.ts'
 
+const ANSWERS: Readonly<Record<string, readonly PromptReply[]>> = {
+  'credentials generate': [CONFIRM],
+  'election draft': [PASSPHRASE, CONFIRM],
+  'roll publish': [CONFIRM],
+  'roll sign': [CONFIRM],
+}
+
 describe('an institution', () => {
   journey('members', 'founds a network, replaces a registrar, and decides with a newcomer', async (city) => {
-    const port = await reservePorts(4)
+    const port = await reservePorts(5)
     await found(city, port)
+    await holdTestElection(city)
     city.uses({ DIR: 'city' })
     await city.runs('psephos election draft election.yaml --key clerk.key --home city', PASSPHRASE, CONFIRM)
     city.uses({ UUID: await city.sees(DRAFTED) })
@@ -64,10 +75,34 @@ async function found(founder: TerminalUser, port: number): Promise<void> {
     'genesis.json',
     JSON.stringify({ ...genesis, parameters: { ...genesis.parameters, noticeBlocks: 2, heartbeatMs: 250 } }),
   )
+  await founder.follows('validators', 'genesis show')
   await founder.follows('validators', 'join --home city')
+  const settings = parse(computer.read('city/node.yaml'))
+  computer.write('city/node.yaml', stringify({ ...settings, pages: { listen: `127.0.0.1:${port + 4}` } }))
   await founder.starts(founder.terminal.advice('psephos start'), 'is ready')
   await founder.follows('validators', 'until psephos governance show')
   computer.write('election.yaml', stringify(DRAFT))
+}
+
+/** Runs the manual's commands with the city's node for all four, and with minutes for seconds. */
+async function holdTestElection(clerk: TerminalUser): Promise<void> {
+  const town = new JourneyTown(clerk, 'city')
+  clerk.uses({ UUID: 'TheBridgeVote27', '+30s': '+30m', '+90s': '+90m' })
+  const all = commandsIn('docs/guides/validators.md', 'Four institutions found a network')
+  const first = all.findIndex((command) => command.startsWith('cat > election.json'))
+  let shown = ''
+  // The last command stops the nodes.
+  for (const command of all.slice(first, -1)) {
+    if (command.startsWith('until psephos vote')) await town.opens()
+    if (command.startsWith('until psephos election result')) {
+      await town.closes()
+      await town.reaches('tallied')
+    }
+    const answers = ANSWERS[/(?<=^psephos )\w+ \w+/.exec(command)?.[0] ?? ''] ?? []
+    shown += `${await clerk.runs(command.replace(/--home \w+/, '--home city'), ...answers)}\n`
+  }
+  assert.match(shown, /Shall the bridge be rebuilt\?\n\n.*\n.*\n +Yes +2 .*\n +No +1 /)
+  assert.match(shown, /^All checks passed: 3 ballots, 3 counted;/m)
 }
 
 async function admitUniversity(city: TerminalUser): Promise<void> {

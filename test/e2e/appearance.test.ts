@@ -7,7 +7,8 @@ import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { aCouncil, aDocument, aPublishedPortrait, saveCouncilFiles } from '../support/ledger/appearance.ts'
 import { officialRejections } from '../support/processes/official-tool.ts'
-import { psephosJson, requireBuild, until } from '../support/processes/processes.ts'
+import { reservePorts } from '../support/processes/ports.ts'
+import { HERE, psephosJson, requireBuild, startNode, until } from '../support/processes/processes.ts'
 import { aRoll, aTownHere, draft, skipToClosing, statusOf, untilFrozen } from '../support/processes/town.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 import { ROOT } from '../support/source/source-files.ts'
@@ -15,13 +16,12 @@ import { ROOT } from '../support/source/source-files.ts'
 describe('an election with files', () => {
   before(requireBuild)
 
-  it('reaches a node that was down, and has an archive that the official tool accepts', function () {
+  it('reaches a node that starts later, and has an archive that the official tool accepts', function () {
     requireBeleniosTool(this)
     return withDirectoryAndClock(async (directory, skipTo) => {
-      const town = await aTownHere(join(directory, 'town'), 4)
+      const town = await aTownHere(join(directory, 'town'), 1)
       const path = (name: string): string => join(town.directory, name)
       try {
-        await town.kill(3)
         const [council, document] = [aCouncil(), aDocument(MAX_DOCUMENT_BYTES)]
         saveCouncilFiles(council, town.directory)
         writeFileSync(path('Notice.pdf'), document)
@@ -33,7 +33,6 @@ describe('an election with files', () => {
           closesAt: '+2h',
           ...council.fields,
         })
-        await town.start(3)
         const { credentials } = await aRoll(town, uuid, 3)
         await untilFrozen(town, uuid)
         const { opensAt } = (await town.client.election(uuid)).record.draft
@@ -42,12 +41,18 @@ describe('an election with files', () => {
         await town.client.vote(uuid, credentials[0]!, [Array(31).fill(0).with(7, 1)], MAX_WAIT_MS)
         await skipToClosing(town, uuid, skipTo)
         const { height } = await town.client.waitFor(uuid, ({ phase }) => phase === 'tallied', MAX_WAIT_MS)
-        await until(
-          'the late node has the result',
-          async () => (await statusOf(town.homes[3]!)).height >= height || undefined,
+        const copy = path('copy')
+        const listen = `/ip4/127.0.0.1/tcp/${await reservePorts(1)}`
+        town.nodes.set(
+          1,
+          await startNode(copy, ['--observe', '--genesis', town.genesis, '--listen', listen], HERE),
         )
-        for (const place of [0, 1, 2]) await town.kill(place)
-        const late = ['--genesis', town.genesis, '--peer', town.addresses[3]!]
+        const { addresses } = await until('the late node has the result', async () => {
+          const status = await statusOf(copy)
+          return status.height >= height ? status : undefined
+        })
+        await town.kill(0)
+        const late = ['--genesis', town.genesis, '--peer', addresses[0]!]
         for (const command of ['verify', 'records']) await psephosJson([command, uuid, ...late])
         await psephosJson(['export', uuid, '--out', path('council.bel'), ...late])
         assert.ok(readFileSync(path('council.files/question-1.pdf')).equals(document))

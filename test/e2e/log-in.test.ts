@@ -1,7 +1,7 @@
 /**
- * An election whose voters log in at a real identity provider. It has three enrolment servers and two
- * daemons. An exchange hides which credential belongs to which voter. The voters use the command. Requests do
- * what their browser would do: they fill in the provider's form, and open the page to which it leads back.
+ * Three enrolment servers and a node in this process, and a real identity provider. An exchange hides which
+ * credential belongs to which voter. `journeys/log-in.test.ts` runs a server as a process. Requests do
+ * what a voter's browser would do: they fill in the provider's form, and open the page to which it leads back.
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
@@ -10,10 +10,6 @@ import type { Entry } from '../../client/index.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import type { LoggedVoter } from '../support/enrolment/forbidden-in-logs.ts'
-import { reservePorts } from '../support/processes/ports.ts'
-import { type ProcessRun, psephos, psephosJson, requireBuild } from '../support/processes/processes.ts'
-import { aTownHere, skipToClosing, untilFrozen } from '../support/processes/town.ts'
-import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 import {
   aLogInOffice,
   checkArchives,
@@ -28,7 +24,11 @@ import {
   type SpawnedEnrolmentServer,
   settled,
   signRoll,
-} from './log-in-office.ts'
+} from '../support/enrolment/log-in-office.ts'
+import { reservePorts } from '../support/processes/ports.ts'
+import { HERE, type ProcessRun, psephos, psephosJson, requireBuild } from '../support/processes/processes.ts'
+import { aTownHere, skipToClosing, untilFrozen } from '../support/processes/town.ts'
+import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 
 const VOTERS: readonly string[] = ['ada', 'ben', 'cleo', 'dora']
 const TIMES: LogInTimes = { enrolled: 3600, exchange: [7200, 10_800], vote: [14_400, 18_000] }
@@ -39,10 +39,10 @@ describe('an election whose voters log in', () => {
     requireBeleniosTool(this)
   })
 
-  it('gets a roll that nobody can link to names, although a server dies, and counts the votes', () =>
+  it('gets a roll that nobody can link to names, although a server stops, and counts the votes', () =>
     withDirectoryAndClock(async (directory, skipTo) => {
       const path = (name: string): string => join(directory, name)
-      const town = await aTownHere(directory, 2, ['--registrars', '3'])
+      const town = await aTownHere(directory, 1, ['--registrars', '3'])
       const people = { voters: VOTERS, others: ['stranger'], twins: ['twin'] }
       const office = await aLogInOffice(town, { ...people, port: await reservePorts(3), pages: [], path })
       try {
@@ -59,7 +59,7 @@ async function holdElection(office: LogInOffice, skipTo: SkipTo): Promise<void> 
   const election = await draftExchanged(office, TIMES)
   const { uuid, exchange, startedAt } = election
   const skipToSecond = (second: number): void => skipTo(startedAt + second * 1000)
-  const desks = await openEnrolmentServers(office, election)
+  const desks = await openEnrolmentServers(office, election, HERE)
   try {
     const files = await enrolAll(office, election, desks, skipTo)
     skipToSecond(TIMES.enrolled)

@@ -1,14 +1,28 @@
-/** An institution begins alone and invites its clerk. Then two more join. */
+/**
+ * An institution begins alone, with its node in the background, and invites its clerk. Then two more join,
+ * whose nodes run in this process. `journeys/operator.test.ts` answers the questions of `setup`.
+ */
 import assert from 'node:assert/strict'
 import { readFile, writeFile } from 'node:fs/promises'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { startDesk } from '../../apps/desk/index.ts'
 import type { Custody } from '../../client/index.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { aBrowser, type DeskBrowser, PASSPHRASE } from '../support/desk/desk.ts'
 import { aDraftAtTheDesk } from '../support/desk/desk-drafts.ts'
 import { reservePorts } from '../support/processes/ports.ts'
-import { isAlive, MAIN, psephos, psephosJson, requireBuild, until } from '../support/processes/processes.ts'
+import {
+  HERE,
+  isAlive,
+  MAIN,
+  type NodeProcess,
+  type ProcessRunOptions,
+  psephos,
+  psephosJson,
+  requireBuild,
+  startNode,
+  until,
+} from '../support/processes/processes.ts'
 
 interface Institution
   extends Record<'home' | 'page' | 'network' | 'invitation' | 'cardFile' | 'check', string> {
@@ -23,25 +37,23 @@ describe('a network that begins alone', () => {
 
   it('admits a clerk and two more institutions, without an edited file', () =>
     inTemporaryDirectory(async (directory) => {
-      const pids: number[] = []
-      const setup = async (name: string, ...words: readonly string[]): Promise<Institution> => {
-        const port = await reservePorts(2)
-        const domain = `127.0.0.1:${port + 1}`
-        const usual = `--name ${name} --domain ${domain} --port ${port} --tls none --service background --yes`
-        const all = ['setup', ...words, ...usual.split(' '), '--home', join(directory, name)]
-        const made = await psephosJson<Institution>(all, { program: MAIN })
-        pids.push(made.pid)
-        return { ...made, page: `http://${domain}/` }
+      const nodes: NodeProcess[] = []
+      const joinAs = async (name: string, { invitation, network }: Institution): Promise<Institution> => {
+        const words = ['join', '--invitation', invitation, '--id', network, '--service', 'none']
+        const made = await setUp(join(directory, name), words)
+        nodes.push(await startNode(made.home, [], HERE))
+        assert.equal(await waitOf(made), 'admission')
+        return made
       }
+      const alone = 'alone --network Votes --notice 2 --service background'.split(' ')
+      const city = await setUp(join(directory, 'city'), alone, { program: MAIN })
       const folder = join(directory, 'desk')
       const desk = await startDesk({ folder })
       try {
-        const city = await setup('city', 'alone', '--network', 'Votes', '--notice', '2')
         const browser = await aBrowser(desk.url)
         await admitClerk(browser, city, join(directory, 'reply.json'))
         await refusesForeignPage(city, join(directory, 'other-desk'))
-        const bar = await setup('bar', 'join', '--invitation', city.invitation, '--id', city.network)
-        assert.equal(bar.waitsFor, 'admission')
+        const bar = await joinAs('bar', city)
         await shows(browser, 'reply', /You are admitted/)
         await admitAt(city, bar.cardFile, bar.check)
         await untilSeated(bar)
@@ -70,15 +82,29 @@ describe('a network that begins alone', () => {
         )
         assert.deepEqual([custody.registrars, custody.loneValidator], [['Clerk'], undefined])
         // The validators leave each other an hour to approve, but the seat does not wait for its end.
-        const hall = await setup('hall', 'join', '--invitation', city.invitation, '--id', city.network)
+        const hall = await joinAs('hall', city)
         for (const validator of [city, bar]) await admitAt(validator, hall.cardFile, hall.check)
         await untilSeated(hall)
       } finally {
         await desk.stop()
-        for (const pid of pids.filter(isAlive)) process.kill(pid, 'SIGKILL')
+        if (isAlive(city.pid)) process.kill(city.pid, 'SIGKILL')
+        for (const node of nodes) await node.stop()
       }
     }))
 })
+
+/** Runs `psephos setup` for an institution that has the name of its home. */
+async function setUp(
+  home: string,
+  words: readonly string[],
+  options?: ProcessRunOptions,
+): Promise<Institution> {
+  const port = await reservePorts(2)
+  const domain = `127.0.0.1:${port + 1}`
+  const usual = `--name ${basename(home)} --domain ${domain} --port ${port} --tls none --yes`.split(' ')
+  const made = await psephosJson<Institution>(['setup', ...words, ...usual, '--home', home], options)
+  return { ...made, page: `http://${domain}/` }
+}
 
 async function admitClerk(browser: DeskBrowser, city: Institution, replyFile: string): Promise<void> {
   const invitation = await readFile(city.invitation)
@@ -113,11 +139,15 @@ function admitAt({ home }: Institution, file: string, check: string): Promise<un
   return psephosJson(['admit', file, '--check', check, '--home', home, '--yes'])
 }
 
-function untilSeated({ home }: Institution): Promise<unknown> {
-  return until(`${home} has its seat`, async () => {
-    const { waitsFor } = await psephosJson<Institution>(['setup', '--home', home])
-    return waitsFor === 'nothing' || undefined
-  })
+async function waitOf({ home }: Institution): Promise<string> {
+  return (await psephosJson<Institution>(['setup', '--home', home])).waitsFor
+}
+
+function untilSeated(institution: Institution): Promise<unknown> {
+  return until(
+    `${institution.home} has its seat`,
+    async () => (await waitOf(institution)) === 'nothing' || undefined,
+  )
 }
 
 async function settingsIn(folder: string): Promise<{ readonly peers: readonly string[] }> {

@@ -1,7 +1,7 @@
 /**
  * Real processes for end-to-end tests: the built `psephos` and its nodes, with a limit on every wait. Most
  * commands run in the process of the tests, because each process takes a second of processor time to start.
- * The tests of `demo`, `founding`, `released` and `package` run the build's.
+ * The tests of `e2e/journeys` and `release` run the build's.
  */
 import { strict as assert } from 'node:assert'
 import { type ChildProcess, spawn } from 'node:child_process'

@@ -185,7 +185,7 @@ export async function aStartedTown(
 export async function statusOf(home: string): Promise<Diagnostics> {
   const { settings } = await readHome(home)
   if (settings.httpListen === undefined) return psephosJson<Diagnostics>(['status', '--home', home])
-  // On a slow machine, the node may close an idle connection just when the next request reuses it.
+  // The node may close an idle connection just when the next request reuses it.
   const answer = await fetch(`http://${settings.httpListen}/status`, {
     headers: { connection: 'close' },
   }).catch(({ cause }: Error) => assert.fail(`${home} gives no status: ${cause}`))

@@ -12,6 +12,11 @@ import type { Entry } from '../../../client/index.ts'
 import { finishEnrolling } from '../../browser/enrolment/copies.ts'
 import { logIn as fillIn } from '../../browser/enrolment/stage.ts'
 import { aBrowser } from '../../browser/vote/stage.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { startChromium } from '../../support/browser/chromium.ts'
+import { atHeading } from '../../support/browser/screen.ts'
+import { aTownWithPages } from '../../support/browser/town.ts'
+import type { LoggedVoter } from '../../support/enrolment/forbidden-in-logs.ts'
 import {
   aLogInOffice,
   checkArchives,
@@ -27,12 +32,7 @@ import {
   type SpawnedEnrolmentServer,
   settled,
   signRoll,
-} from '../../e2e/log-in-office.ts'
-import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { startChromium } from '../../support/browser/chromium.ts'
-import { atHeading } from '../../support/browser/screen.ts'
-import { aTownWithPages } from '../../support/browser/town.ts'
-import type { LoggedVoter } from '../../support/enrolment/forbidden-in-logs.ts'
+} from '../../support/enrolment/log-in-office.ts'
 import { reservePorts } from '../../support/processes/ports.ts'
 import { psephosJson } from '../../support/processes/processes.ts'
 import { say } from './steps.ts'

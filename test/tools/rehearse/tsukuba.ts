@@ -20,6 +20,13 @@ import {
 import { choiceElectionOf } from '../../../core/ledger/index.ts'
 import { finishEnrolling } from '../../browser/enrolment/copies.ts'
 import { logIn } from '../../browser/enrolment/stage.ts'
+import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
+import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
+import { startChromium } from '../../support/browser/chromium.ts'
+import { type SkipPagesTo, skippingPages } from '../../support/browser/clock.ts'
+import { atHeading } from '../../support/browser/screen.ts'
+import { aTownWithPages, type PagesTown } from '../../support/browser/town.ts'
+import { logInByForm } from '../../support/enrolment/identity-provider.ts'
 import {
   aLogInOffice,
   draftExchanged,
@@ -31,14 +38,7 @@ import {
   rollOfTickets,
   type SpawnedEnrolmentServer,
   signRoll,
-} from '../../e2e/log-in-office.ts'
-import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
-import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
-import { startChromium } from '../../support/browser/chromium.ts'
-import { type SkipPagesTo, skippingPages } from '../../support/browser/clock.ts'
-import { atHeading } from '../../support/browser/screen.ts'
-import { aTownWithPages, type PagesTown } from '../../support/browser/town.ts'
-import { logInByForm } from '../../support/enrolment/identity-provider.ts'
+} from '../../support/enrolment/log-in-office.ts'
 import { reservePorts } from '../../support/processes/ports.ts'
 import { psephosJson } from '../../support/processes/processes.ts'
 import { skipToOpening, skipToResult } from '../../support/processes/town.ts'

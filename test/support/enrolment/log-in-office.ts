@@ -5,27 +5,22 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { setTimeout as wait } from 'node:timers/promises'
-import { runCommandLine } from '../../apps/cli/run.ts'
-import { asResult } from '../../client/index.ts'
-import { toHex } from '../../core/base/index.ts'
-import { auditArchive, credentialSecret, publicCredential } from '../../core/election/index.ts'
-import type { Phase } from '../../core/ledger/index.ts'
-import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
-import { forbiddenIn, type LoggedVoter } from '../support/enrolment/forbidden-in-logs.ts'
-import {
-  anIdentityProvider,
-  CLIENT_SECRET,
-  type IdentityProvider,
-  logInByForm,
-} from '../support/enrolment/identity-provider.ts'
-import { officialRejections } from '../support/processes/official-tool.ts'
+import { runCommandLine } from '../../../apps/cli/run.ts'
+import { asResult } from '../../../client/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { auditArchive, credentialSecret, publicCredential } from '../../../core/election/index.ts'
+import type { Phase } from '../../../core/ledger/index.ts'
+import { MAX_WAIT_MS } from '../basics/max-wait.ts'
+import { officialRejections } from '../processes/official-tool.ts'
 import {
   type NodeProcess,
   type ProcessRun,
   psephosJson,
   spawnEnrolmentServer,
-} from '../support/processes/processes.ts'
-import { DRAFT, type RunningTown } from '../support/processes/town.ts'
+} from '../processes/processes.ts'
+import { DRAFT, type RunningTown } from '../processes/town.ts'
+import { forbiddenIn, type LoggedVoter } from './forbidden-in-logs.ts'
+import { anIdentityProvider, CLIENT_SECRET, type IdentityProvider, logInByForm } from './identity-provider.ts'
 
 const DESKS: readonly number[] = [1, 2, 3]
 
@@ -125,6 +120,7 @@ export async function draftExchanged(
 export async function openEnrolmentServers(
   { provider, registrars, home, town, path, port, pages }: LogInOffice,
   { uuid, startedAt, times }: EnrollingElection,
+  program?: string,
 ): Promise<readonly SpawnedEnrolmentServer[]> {
   const addresses = enrolmentServersFrom(port)
   const clientOf = (desk: number): string => `desk-${desk}`
@@ -163,7 +159,7 @@ export async function openEnrolmentServers(
       }
       // JSON is YAML, too.
       writeFileSync(config, JSON.stringify(settings))
-      return { address, config, process: await spawnEnrolmentServer(config) }
+      return { address, config, process: await spawnEnrolmentServer(config, program) }
     }),
   )
 }

@@ -23,7 +23,7 @@ async function expectFindings(args: readonly string[], ...expected: readonly str
       `${one}\n${lines.join('\n')}`,
     )
   for (const { state, advice } of findings) assert.equal(advice === undefined, state === 'ok')
-  // A busy machine can fail the node's health checks, so the exit code is compared with the findings.
+  // The health checks also measure the machine, so the exit code is compared with the findings.
   assert.equal(exitCode, findings.some(({ state }) => state === 'fail') ? 1 : 0)
 }
 

@@ -8,7 +8,6 @@ import { once } from 'node:events'
 import { createServer } from 'node:net'
 import { createLibp2pTransport } from '../../network/index.ts'
 import { reservePorts } from '../support/processes/ports.ts'
-import { until } from '../support/processes/processes.ts'
 
 /** Longer than any version of Node.js waits by default before it tries the next address. */
 const HANDSHAKE_MS = 600
@@ -65,8 +64,7 @@ describe('a far peer whose name has addresses of both families', () => {
       const address = far.addresses()[0]!.replace('/ip4/127.0.0.1/', '/dns/localhost/')
       const restore = await moveFarAway()
       try {
-        // A stalled machine can miss any time limit, so the test tries again, as a node does.
-        const peer = await until('the dial succeeds', () => near.dial(address).catch(() => undefined))
+        const peer = await near.dial(address)
         assert.ok(address.endsWith(peer))
       } finally {
         restore()

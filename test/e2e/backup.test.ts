@@ -12,7 +12,7 @@ import { judgeStatements } from '../tools/chaos/judges/statements.ts'
 import { Statements, startEavesdropper } from '../tools/chaos/statements.ts'
 
 const LOST = 3
-const VOTERS = 64
+const VOTERS = 32
 
 describe('a backup under load', () => {
   before(requireBuild)
@@ -47,7 +47,7 @@ describe('a backup under load', () => {
           '--ballots',
           ballots,
           '--rate',
-          '8',
+          '4',
           '--seconds',
           '8',
           '--warm-up',

@@ -10,18 +10,20 @@ import { decodeOutcomes, encodeTransactionBatch } from '../../network/index.ts'
 import { systemRandom } from '../../node/index.ts'
 import { openLevelDatabase } from '../../storage/index.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
-import { expectFailure, psephos, psephosJson } from '../support/processes/processes.ts'
+import { expectFailure, HERE, psephos, psephosJson } from '../support/processes/processes.ts'
 import { aroundSuite } from '../support/processes/suite.ts'
 import {
   anAbandonedElection,
   anElectionOpenAtOnce,
-  aTown,
+  aTownHere,
   DRAFT,
   draft,
   type PreparedTownElection,
   type RunningTown,
   statusOf,
 } from '../support/processes/town.ts'
+
+const IN_THIS_PROCESS = { program: HERE }
 
 describe('bad input', () => {
   let town: RunningTown
@@ -34,7 +36,7 @@ describe('bad input', () => {
     withDirectoryAndClock(async (temporary, skip) => {
       directory = temporary
       skipTo = skip
-      town = await aTown(join(directory, 'town'), 1)
+      town = await aTownHere(join(directory, 'town'), 1)
       try {
         election = await anElectionOpenAtOnce(town, 3, skipTo)
         home = town.homes[0] ?? ''
@@ -212,9 +214,14 @@ describe('bad input', () => {
     const rival = join(directory, 'rival')
     await psephosJson(['testnet', rival, '--validators', '1', '--base-port', port])
     const start = ['start', '--log-level', 'silent', '--home']
-    await expectFailure([...start, join(rival, 'node-1')], 'address-in-use', new RegExp(port))
+    await expectFailure(
+      [...start, join(rival, 'node-1')],
+      'address-in-use',
+      new RegExp(port),
+      IN_THIS_PROCESS,
+    )
     await expectFailure([...start, home], 'home-in-use', /./)
-    await expectFailure([...start, join(directory, 'nothing')], 'home-missing', /nothing/)
+    await expectFailure([...start, join(directory, 'nothing')], 'home-missing', /nothing/, IN_THIS_PROCESS)
     await expectFailure(['status', '--home', join(rival, 'node-1')], 'no-peer|unreachable|wrong-network', /./)
   })
 
@@ -234,11 +241,11 @@ describe('bad input', () => {
     const start = ['start', '--log-level', 'silent', '--home', home]
 
     copyFileSync(join(directory, 'rival', 'genesis.json'), genesis)
-    await expectFailure(start, 'wrong-network', /./)
+    await expectFailure(start, 'wrong-network', /./, IN_THIS_PROCESS)
     copyFileSync(kept, genesis)
 
     await changeSchemaVersion(home, (version) => version + 1)
-    await expectFailure(start, 'wrong-schema', /schema version/)
+    await expectFailure(start, 'wrong-schema', /schema version/, IN_THIS_PROCESS)
     await changeSchemaVersion(home, (version) => version - 1)
 
     await town.start(0)

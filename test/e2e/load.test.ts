@@ -1,6 +1,6 @@
 /**
- * A rehearsal on real processes: ballots prepared and cast at a rate, each of them final, counted and
- * audited.
+ * A rehearsal in this process: ballots prepared and cast at a rate, each of them final, counted and audited.
+ * `journeys/elections.test.ts` runs the built commands.
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
@@ -10,7 +10,7 @@ import type { PeerSubmitCounts } from '../../apps/cli/load/submit.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { aTownWithPages, type PagesTown } from '../support/browser/town.ts'
-import { expectFailure, HERE, MAIN, psephos, psephosJson } from '../support/processes/processes.ts'
+import { expectFailure, HERE, psephos, psephosJson } from '../support/processes/processes.ts'
 import { aroundSuite } from '../support/processes/suite.ts'
 import { anElectionOpenAtOnce, type PreparedTownElection } from '../support/processes/town.ts'
 
@@ -55,7 +55,7 @@ describe('a load on two validators', () => {
     const made = await psephosJson<{ ballots: number }>([...prepare, '--home', home])
     assert.equal(made.ballots, VOTERS)
     const first = ['--rate', '20', '--seconds', '3', '--warm-up', '1', ...SETTLE]
-    const report = await psephosJson<Report>(run(...first), { program: MAIN })
+    const report = await psephosJson<Report>(run(...first))
     assert.deepEqual(
       [report.ok, report.offered, report.accepted, report.finalised, report.lost, report.untaken],
       [true, 80, 80, 80, 0, 0],
@@ -77,9 +77,7 @@ describe('a load on two validators', () => {
     const wrong = `${town.pages[0]}elsewhere/`
     await expectFailure(crowd(wrong), 'no-peer', /elsewhere\/ does not answer a voter/)
     await expectFailure(crowd('town hall'), 'no-peer', /is not a web address/)
-    const report = await psephosJson<{ voters: number; receipts: number }>(crowd(town.pages.join()), {
-      program: MAIN,
-    })
+    const report = await psephosJson<{ voters: number; receipts: number }>(crowd(town.pages.join()))
     assert.deepEqual([report.voters, report.receipts], [10, 10])
     const { record } = await town.client.election(election.uuid)
     assert.equal(record.ballots, 90)

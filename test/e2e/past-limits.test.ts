@@ -23,7 +23,7 @@ import {
   requestFrame,
 } from '../support/node/http2-frames.ts'
 import { LOCAL_CERTIFICATE } from '../support/node/tls-server.ts'
-import { MAIN, requireBuild, until } from '../support/processes/processes.ts'
+import { MAIN, requireBuild } from '../support/processes/processes.ts'
 import { LINUX, skipWithout } from '../support/programs/needs.ts'
 
 const SECONDS = Number(process.env.PSEPHOS_EXCESS_S ?? 0)
@@ -36,10 +36,8 @@ function excessesAt(
   cast: string,
   file: string,
 ): Readonly<Record<string, () => Promise<unknown>>> {
-  // The node ends a handshake that a busy machine has delayed.
-  const open = () => until('a handshake', () => FrameClient.open(port).catch(() => undefined))
   const repeat = (count: number, framesOf: Parameters<FrameClient['send']>[1]) => async () => {
-    const client = await open()
+    const client = await FrameClient.open(port)
     while (client.count(FRAME.goAway) === 0 && !client.socket.destroyed) {
       await client.send(count, framesOf)
       await client.isAlive()
@@ -58,7 +56,7 @@ function excessesAt(
     'tiny pieces': repeat(1, (id) => [upload(id), ...Array(300).fill(frame(FRAME.data, id, Buffer.of(0)))]),
     'unread answers on many connections': async () => {
       while (stalled.size * (MAX_STREAMS - 1) <= CONNECTION_LIMITS.maxParallelCalls) {
-        const client = await open()
+        const client = await FrameClient.open(port)
         stalled.add(client)
         void client.closed.then(() => stalled.delete(client))
         client.socket.write(NO_WINDOW)

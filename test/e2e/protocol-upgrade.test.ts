@@ -12,7 +12,7 @@ import { expectFailure, psephos, psephosJson, requireBuild, until } from '../sup
 import { someOffices, statusOf, untilBlocksOrRest } from '../support/processes/town.ts'
 
 /** Enough for two more commands before the effect. */
-const BLOCKS_FOR_COMMANDS = 20
+const BLOCKS_FOR_COMMANDS = 40
 const UNKNOWN = NEWEST_VERSION + 1
 
 /** Decides on the newest version, in a network of one validator, and waits until it holds. */
@@ -38,7 +38,7 @@ describe('an upgrade of the protocol that a daemon does not know', () => {
       const home = homes[0] ?? ''
       const genesis = join(home, 'genesis.json')
       const file = JSON.parse(readFileSync(genesis, 'utf8'))
-      writeFileSync(genesis, JSON.stringify({ ...file, parameters: { noticeBlocks: 2 } }))
+      writeFileSync(genesis, JSON.stringify({ ...file, parameters: { noticeBlocks: 2, heartbeatMs: 250 } }))
       const daemon = psephos(['start', '--home', home])
       await until('it finalises', async () => {
         const status = await statusOf(home).catch(() => undefined)

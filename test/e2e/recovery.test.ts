@@ -43,14 +43,6 @@ async function run(line: string): Promise<Printed> {
   return JSON.parse((await psephos([...wordsOf(line), '--json'])).stdout) as Printed
 }
 
-/** Repeats a command that changes nothing while a node is too slow to answer. */
-function ask(line: string): Promise<Printed> {
-  return until(`an answer to ${line}`, async () => {
-    const printed = await run(line)
-    return /does not answer/.test(printed.advice) ? undefined : printed
-  })
-}
-
 /** Runs a daemon while `use` is at work. */
 async function during<T>(line: string, use: (node: NodeProcess) => Promise<T>): Promise<T> {
   const node = await startProcess(line, wordsOf(line), HERE)
@@ -91,11 +83,8 @@ describe('an operator who has lost a machine', () => {
         const member = await run(`restore ${at('night')} --home ${at('member')}`)
         assert.deepEqual([member.vote, member.next], ['waits', [`psephos start --home ${at('member')}`]])
         await run(`restore ${at('first')} --home ${at('rash')}`)
-        const beside = await until('the old machine answers', async () => {
-          const { error } = await run(`repair --home ${at('rash')} --give-up-after 999999`)
-          return error?.code === 'key-in-use' || undefined
-        })
-        assert.ok(beside)
+        const beside = await run(`repair --home ${at('rash')} --give-up-after 999999`)
+        assert.equal(beside.error?.code, 'key-in-use')
         await town.kill(0)
       }
       const signAlone = async (): Promise<void> => {
@@ -104,9 +93,9 @@ describe('an operator who has lost a machine', () => {
         assert.ok((await run(`repair --home ${at('rash')} --give-up-after ${loss?.after} --yes`)).ok)
         edit(at('rash'), /\/tcp\/\d+/, '/tcp/0')
         await during(`start --home ${at('rash')}`, () => untilHeight(at('rash'), loss!.after + 1))
-        const fork = await ask(`repair --home ${at('rash')} ${peer}`)
+        const fork = await run(`repair --home ${at('rash')} ${peer}`)
         assert.deepEqual([fork.error?.code, fork.next], ['fork', []])
-        await ask(`repair --home ${at('rash')} ${peer} --fetch --yes`)
+        await run(`repair --home ${at('rash')} ${peer} --fetch --yes`)
         assert.deepEqual(
           ['restored', 'chain'].map((name) => existsSync(at(`rash/data/${name}`))),
           [true, false],
@@ -116,14 +105,14 @@ describe('an operator who has lost a machine', () => {
         rmSync(founder, { recursive: true })
         assert.equal((await run(`restore ${at('first')} --home ${founder}`)).vote, 'alone')
         assert.equal(
-          (await ask(`repair --home ${founder} ${peer} --give-up-after 999999`)).error?.code,
+          (await run(`repair --home ${founder} ${peer} --give-up-after 999999`)).error?.code,
           'not-alone',
         )
-        const { next, advice } = await ask(`repair --home ${founder} ${peer}`)
+        const { next, advice } = await run(`repair --home ${founder} ${peer}`)
         assert.match(advice, /2 validators: node-1 and Bar\. Nothing is lost/)
         const { height } = await statusOf(at('bar'))
         await during(next[0]!, () => untilHeight(founder, height))
-        const [start = ''] = (await ask(next[1]!)).next
+        const [start = ''] = (await run(next[1]!)).next
         await during(start, () => untilHeight(at('bar'), height + 2))
         assert.ok((await statusOf(at('bar'))).validators.every((one) => one.contradiction === undefined))
       }
@@ -160,7 +149,7 @@ describe('an operator who has lost a machine', () => {
         assert.equal((await run(`repair --home ${home} --alone --yes`)).error?.code, 'others-too-few')
 
         await during(observe, async () => {
-          const { next, advice } = await ask(`repair --home ${home}`)
+          const { next, advice } = await run(`repair --home ${home}`)
           assert.match(advice, /takes the missing blocks from its live copy/)
           const { height } = await statusOf(copy)
           await during(next[0]!, async () => {
@@ -198,17 +187,13 @@ describe('an operator who has lost a machine', () => {
               await untilHeight(copy, (await statusOf(home)).height + 3)
               // A clone finds the running original before it opens any port.
               const clone = join(directory, 'clone')
-              const { error } = await until('the original answers the clone in time', async () => {
-                rmSync(clone, { recursive: true, force: true })
-                cpSync(snapshot, clone, { recursive: true })
-                const printed = await run(`start --home ${clone}`)
-                return printed.error?.code === 'address-in-use' ? undefined : printed
-              })
+              cpSync(snapshot, clone, { recursive: true })
+              const { error } = await run(`start --home ${clone}`)
               assert.equal(error?.code, 'key-in-use')
             })
             rmSync(home, { recursive: true })
             cpSync(snapshot, home, { recursive: true })
-            assert.match((await ask(`repair --home ${home}`)).advice, /has blocks up to.*from its live copy/s)
+            assert.match((await run(`repair --home ${home}`)).advice, /has blocks up to.*from its live copy/s)
             await during(`start --home ${home}`, copyGrows)
           },
         )
@@ -223,34 +208,7 @@ describe('an operator who has lost a machine', () => {
       }
     }))
 
-  it('votes and decrypts from a backup that is older than the election', () =>
-    withDirectoryAndClock(async (directory, skipTo) => {
-      const town = await aTownHere(join(directory, 'town'), 4)
-      const [home, copy] = [town.homes[3] ?? '', join(directory, 'copy')]
-      try {
-        await run(`backup --home ${home} --out ${copy}`)
-        const election = await anElectionOpenAtOnce(town, 2, skipTo)
-        await vote(town, election, 0)
-        await town.kill(3)
-        rmSync(home, { recursive: true })
-        assert.equal((await run(`restore ${copy} --home ${home}`)).vote, 'waits')
-        const other = town.homes[0] ?? ''
-        const { height } = await statusOf(other)
-        await town.start(3)
-        await until('it votes again', async () => {
-          const heard = (await statusOf(other)).validators[3]?.lastHeard?.height ?? 0
-          return heard > height + 2 || undefined
-        })
-        // From here on, each block and the result need the restored home.
-        await town.kill(2)
-        await vote(town, election, 1)
-        assert.deepEqual((await skipToResult(town, election.uuid, skipTo)).result, [[2n, 0n]])
-      } finally {
-        await town.close()
-      }
-    }))
-
-  it('finds in the manual how to go on without a quorum', () =>
+  it('finds in the manual how to go on without a quorum, from a backup that is older than the election', () =>
     withDirectoryAndClock(async (directory, skipTo) => {
       const town = await aTownHere(join(directory, 'town'), 4)
       const [home, at] = [town.homes[0] ?? '', (name: string): string => join(directory, name)]
@@ -272,6 +230,9 @@ describe('an operator who has lost a machine', () => {
         await during(start, () => vote(town, election, 1))
 
         for (const line of [save, report]) await psephosJson(wordsOf(line))
+        // Each block and the result need the restored home.
+        const { result } = await during(start, () => skipToResult(town, election.uuid, skipTo))
+        assert.deepEqual(result, [[2n, 0n]])
         for (const place of [0, 1]) await town.kill(place)
         await during(observe, () => psephosJson(['receipt', 'check', receipt, '--home', home]))
         assert.equal((await psephosJson<{ ballots: number }>(['audit', at('election.bel')])).ballots, 2)

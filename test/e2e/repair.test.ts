@@ -128,7 +128,9 @@ async function loseEverything(town: RunningTown, home: string): Promise<void> {
   const data = join(home, 'data')
   flip(join(data, 'journal'), 3)
   flip(join(data, 'last-signed'), 3)
-  await expectFailure(['start', '--home', home], 'storage-damaged', /psephos repair --home /)
+  await expectFailure(['start', '--home', home], 'storage-damaged', /psephos repair --home /, {
+    program: HERE,
+  })
   rmSync(join(data, 'chain'), { recursive: true })
   const { steps, setAside } = await repair(home, '--yes')
   assert.match(steps.join(), /mark the home as restored/)
@@ -144,7 +146,8 @@ function repair(home: string, ...options: readonly string[]): Promise<Report> {
 async function votesAgain(town: RunningTown): Promise<void> {
   const other = town.homes[OTHER] ?? ''
   const { height } = await statusOf(other)
-  await town.start(VICTIM)
+  // Only the first kill is a SIGKILL of a process.
+  town.nodes.set(VICTIM, await startNode(town.homes[VICTIM] ?? '', [], HERE))
   await until('the validator votes again', async () => {
     const heard = (await statusOf(other)).validators[VICTIM]?.lastHeard
     return heard !== undefined && heard.height > height + 1 ? true : undefined

@@ -18,7 +18,7 @@ describe('libp2p over WebSockets', () => {
       WITH_LOADER,
       '--no-config',
       `--timeout=${MAX_WAIT_MS}`,
-      path('../contract/transport-websocket-suite.ts'),
+      path('../support/contract/transport-websocket-suite.ts'),
     ]
     const env = { ...process.env, NODE_OPTIONS: '--experimental-websocket' }
     const { stdout } = await promisify(execFile)(process.execPath, args, { env, timeout: MAX_WAIT_MS }).catch(

@@ -2,7 +2,8 @@ import { strict as assert } from 'node:assert'
 import { readFileSync, realpathSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { ROOT } from '../../support/source/source-files.ts'
+import { filesBelow, ROOT } from '../../support/source/source-files.ts'
+import { AREAS } from '../../tools/mutate/areas.ts'
 import { catchOf, FILE_LIMIT_MS, quickCatchOf, trialsOf } from '../../tools/mutate/judge.ts'
 import { compiled, drawn, type Mutant, mutantsOf, withSwitches } from '../../tools/mutate/mutants.ts'
 import { PLANTED } from '../../tools/mutate/planted.ts'
@@ -37,6 +38,30 @@ describe('the mutation tool', () => {
     for (const mistake of PLANTED)
       assert.doesNotThrow(() => edited(readFileSync(join(ROOT, mistake.file), 'utf8'), mistake))
   })
+
+  it('finds the source of each area, and the tests of each round and of each planted mistake', () => {
+    const [tests, source] = [filesBelow('test'), ['apps', 'client', 'core'].flatMap(filesBelow)]
+    for (const { targets, rounds } of AREAS) {
+      for (const target of targets)
+        assert.ok(
+          source.some((file) => file.startsWith(target)),
+          target,
+        )
+      for (const round of rounds)
+        assert.ok(
+          tests.some((file) => round.test(file)),
+          String(round),
+        )
+    }
+    for (const { test } of PLANTED) assert.ok(tests.includes(test), test)
+  })
+
+  it('runs the tests at full depth', () =>
+    inTemporaryDirectory(async (directory) => {
+      const file = join(directory, 'test.mjs')
+      writeFileSync(file, "it('has depth ' + process.env.PSEPHOS_DEEP, () => {})")
+      assert.equal((await runAlone({}, { file, limitMs: FILE_LIMIT_MS })).tests[0]?.title, 'has depth 1')
+    }))
 
   it('counts a mutant as caught only if a test fails because of it', () =>
     inTemporaryDirectory(async (directory) => {

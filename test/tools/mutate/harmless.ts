@@ -4,7 +4,6 @@ export const HARMLESS: Readonly<Record<string, string>> = {
   '887fe75a88': 'isBetween: isInList also refuses a place that is no whole number.',
   '022d8b74ef': 'stepOf: each registrar has a step, and the ledger refuses other signers before this.',
   '7b98670a2a': 'structureError: each owner is a trustee of the draft, so the name is never missing.',
-  d4691687d8: 'loadBoard: an undefined minute matches no block, like minute 0, and an upgrade resets it.',
   '1cbdf18e4c': 'isRecord: the shortest record ends with `reason`, whose root is a hash and never zero.',
   fa07803236: 'votesTable: the maximum of two equal numbers is the same either way.',
   '732d4dfb44': 'verifyNoElections: every uuid is absent from the empty set.',

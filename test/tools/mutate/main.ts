@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { filesBelow, ROOT, SOURCE_FOLDERS } from '../../support/source/source-files.ts'
 import { edited } from '../simulate/planted/copy.ts'
+import { AREAS, type MutatedArea } from './areas.ts'
 import { HARMLESS } from './harmless.ts'
 import {
   type BaselineRun,
@@ -14,14 +15,14 @@ import {
   quickCatchOf,
   trialsOf,
 } from './judge.ts'
-import { compiled, drawn, type Mutant, mutantsOf, withSwitches } from './mutants.ts'
+import { compiled, drawn, type Mutant, mutantsOf, type SourceTexts, withSwitches } from './mutants.ts'
 import { PLANTED } from './planted.ts'
 import { runAlone, Tester, type TesterReport } from './tester.ts'
 
 const HELP = `usage: npm run mutate -- [--seed S] [--count N] [--only TEXT]... [--planted]
 
   --seed S     chooses the random mutants (default: 1)
-  --count N    the number of mutants (default: 200)
+  --count N    the number of mutants of the engine (default: 200); the office gets a quarter as many
   --only TEXT  runs only those of them whose id, name or path contains TEXT
   --planted    runs the fixed list of test/tools/mutate/planted.ts instead
 
@@ -29,17 +30,18 @@ An interrupted run continues where it stopped. To start again, delete .cache/mut
 Exit code 0: each mutant is caught or has a reason; 1: one has neither; 2: wrong usage, or a test
 fails without a mutant.`
 
-const TARGETS = ['core/ledger', 'core/election/verdict', 'client/verdict', 'client/light']
-/** The tests of each round. A later round is only for the survivors that have no reason. */
-const ROUNDS: readonly RegExp[] = [
-  // The test of the bundle reads the source from disk, so it cannot see a mutant.
-  /^test\/unit\/(?:ledger|client|vectors)\/(?!bundle)/,
-  /^test\/simulation\/property\/(?:answers|evidence|governance|growth|id-sets|ledger|light|list-trees|outline|place-sets|uncertain|verdicts)/,
-  /^test\/(?:unit|integration)\/(?:storage|node|office|web|cli)\//,
-]
 const CACHE = join(ROOT, '.cache/mutation')
 
 type Filter = <T extends { readonly id: string; readonly file: string }>(all: readonly T[]) => readonly T[]
+
+/** The possible mutants of an area, and those that a seed draws. */
+interface Draw {
+  readonly area: MutatedArea
+  readonly seed: number
+  readonly sources: SourceTexts
+  readonly all: readonly Mutant[]
+  readonly sample: readonly Mutant[]
+}
 
 process.exitCode = await main().catch((error: unknown) => {
   process.stderr.write(`error: ${error instanceof Error ? error.message : String(error)}\n`)
@@ -92,33 +94,58 @@ async function runPlanted(only: Filter): Promise<number> {
 
 /** Returns the number of survivors without a reason. */
 async function runRandom(seed: number, count: number, only: Filter): Promise<number> {
-  const files = TARGETS.flatMap(filesBelow).filter((file) => file.endsWith('.ts'))
-  const sources = Object.fromEntries(files.map((file) => [file, textOf(file)]))
-  const all = mutantsOf(sources)
-  const sample = drawn(all, sources, seed, count)
+  const draws = AREAS.map((area) => drawIn(area, seed, count))
+  const sample = draws.flatMap((draw) => draw.sample)
   const chosen = only(sample)
   for (const id of Object.keys(HARMLESS))
-    if (!all.some((mutant) => mutant.id === id)) print(`${id} no longer exists: delete it from harmless.ts`)
+    if (!draws.some(({ all }) => all.some((mutant) => mutant.id === id)))
+      print(`${id} no longer exists: delete it from harmless.ts`)
+
+  const sources = Object.fromEntries(draws.flatMap((draw) => Object.entries(draw.sources)))
   const shared = new Tester(compiled(withSwitches(sources, sample)))
-  const survivors = await survivorsOf(chosen, shared).finally(() => shared.stop())
+  let missed = 0
+  for (const draw of draws) {
+    const own = draw.sample.filter((mutant) => chosen.includes(mutant))
+    if (own.length === 0) continue
+    const survivors = await survivorsOf(own, draw.area.rounds, shared).finally(() => shared.stop())
+    missed += printSurvivors(draw, own.length, survivors)
+  }
+  return missed
+}
+
+function drawIn(area: MutatedArea, seed: number, count: number): Draw {
+  const files = area.targets
+    .flatMap((target) => (target.endsWith('.ts') ? [target] : filesBelow(target)))
+    .filter((file) => file.endsWith('.ts'))
+  const sources = Object.fromEntries(files.map((file) => [file, textOf(file)]))
+  const all = mutantsOf(sources)
+  return { area, seed, sources, all, sample: drawn(all, sources, seed, Math.ceil(count * area.share)) }
+}
+
+/** Prints an area's survivors and figures. Returns the number of survivors without a reason. */
+function printSurvivors({ area, seed, all }: Draw, tried: number, survivors: readonly Mutant[]): number {
   for (const mutant of survivors)
     print(
       `${described(mutant)}\n  ${HARMLESS[mutant.id] ?? 'SURVIVED: add a test, or a reason in harmless.ts'}`,
     )
-  const caught = chosen.length - survivors.length
+  const caught = tried - survivors.length
   const missed = survivors.filter(({ id }) => !(id in HARMLESS)).length
-  const share = ((100 * caught) / chosen.length).toFixed(1)
+  const share = ((100 * caught) / tried).toFixed(1)
   print(
-    `seed ${seed}, ${chosen.length} of ${all.length} possible mutants: ${caught} caught (${share}%), ` +
+    `${area.name}, seed ${seed}, ${tried} of ${all.length} possible mutants: ${caught} caught (${share}%), ` +
       `${survivors.length - missed} harmless, ${missed} without a test or a reason`,
   )
   return missed
 }
 
-async function survivorsOf(mutants: readonly Mutant[], shared: Tester): Promise<readonly Mutant[]> {
+async function survivorsOf(
+  mutants: readonly Mutant[],
+  rounds: readonly RegExp[],
+  shared: Tester,
+): Promise<readonly Mutant[]> {
   const version = versionOf(shared)
   const left = new Set(mutants)
-  for (const [round, tests] of ROUNDS.entries()) {
+  for (const [round, tests] of rounds.entries()) {
     const isDue = ({ id }: Mutant): boolean => round === 0 || !(id in HARMLESS)
     if (![...left].some(isDue)) break
     // Mutants may have left wrong values in the caches of the process.
@@ -175,7 +202,7 @@ function passed(file: string, report: TesterReport): TesterReport {
 
 /** Hashes the sample, the product, and the builders and data of the tests. */
 function versionOf({ modules }: Tester): string {
-  const files = [...SOURCE_FOLDERS, 'test/support', 'test/vectors', 'test/unit']
+  const files = [...SOURCE_FOLDERS, 'test/support', 'test/vectors', 'test/unit', 'test/integration']
     .flatMap(filesBelow)
     .filter((file) => !/\.test\.ts$|\/compiled\//.test(file))
   return hash('sha256', JSON.stringify([modules, files.map((file) => hash('sha256', textOf(file)))]))

@@ -51,7 +51,9 @@ export class Tester {
   async run(job: TesterJob): Promise<TesterReport> {
     if (!this.#child?.connected) {
       const execArgv = mochaSettings.import.flatMap((path) => ['--import', path])
-      this.#child = fork(join(import.meta.dirname, 'child.ts'), { cwd: ROOT, execArgv, stdio: 'ignore' })
+      // A mutant may show only with one of the seeds that the usual run leaves out.
+      const env = { ...process.env, PSEPHOS_DEEP: '1' }
+      this.#child = fork(join(import.meta.dirname, 'child.ts'), { cwd: ROOT, execArgv, env, stdio: 'ignore' })
       if ((await answerOf(this.#child)) === ENDED)
         throw new Error('test/tools/mutate/child.ts does not start')
       this.#child.send(this.modules)

@@ -111,6 +111,7 @@ describe('the plan of a change', () => {
     return atTimeOf(chain, () => {
       const plan = planChange(records(), CANCEL, 'Storm', registrar(1))
       assert.deepEqual(plan.elections, uuids)
+      assert.equal(plan.requests[0]?.whole?.elections, 2)
       signPlan(chain, plan, 1)
 
       assert.throws(() => planCosigning(records().slice(1), idIn(plan), registrar(2)), /further elections/)

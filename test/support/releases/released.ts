@@ -5,7 +5,7 @@
  */
 import { strict as assert } from 'node:assert'
 import { execFileSync } from 'node:child_process'
-import { existsSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs'
+import { existsSync, readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { MAX_BUILD_MS } from '../basics/max-wait.ts'
 import { skipWithout } from '../programs/needs.ts'
@@ -119,13 +119,6 @@ export function wholeRelease(name: ReleaseName): string {
   const cwd = releasedDirectory(name)
   if (!existsSync(join(cwd, 'dist', 'library'))) execFileSync('npm', ['run', 'build'], { cwd })
   return program
-}
-
-/** Builds all of a release in a new directory that no other test uses, and returns that. */
-export function buildWhole(name: ReleaseName, directory: string): string {
-  mkdirSync(directory, { recursive: true })
-  build({ ...RECIPES[name], script: ['scripts/build.ts'] }, directory)
-  return directory
 }
 
 function hasCommit(commit: string): boolean {

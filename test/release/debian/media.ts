@@ -1,9 +1,12 @@
 /** Makes what the machines are installed from. The packages get the Node.js that runs the test. */
 import { strict as assert } from 'node:assert'
 import { execFileSync } from 'node:child_process'
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { buildWhole } from '../../support/releases/released.ts'
+import { program, skipWithout } from '../../support/programs/needs.ts'
+import { makeOnce } from '../../support/releases/make-once.ts'
+import { NEWEST_RELEASE, releasedDirectory, requireReleased } from '../../support/releases/released.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 import type { InstallMedia } from './lan.ts'
 
@@ -16,14 +19,24 @@ const PACK = `
   const runtime = { node: readFileSync(process.execPath), licence: Buffer.from('MIT') }
   writeDebianPackage(out + '/' + writeTarball(out), runtime, out)`
 
-/** Makes Debian, and the packages in the folders `old` and `new`. Reuses Debian and `old` if they exist. */
-export function makeMedia(directory: string): InstallMedia {
-  const media = { debian: join(directory, 'debian'), packages: join(directory, 'packages') }
-  if (!existsSync(join(media.debian, 'ready'))) bootstrap(media.debian)
-  const old = join(media.packages, 'old')
-  if (!existsSync(old)) pack(buildWhole('0.6', join(directory, 'release')), old)
-  pack(ROOT, join(media.packages, 'new'))
-  return media
+/**
+ * Adds hooks to the calling `describe` that make the packages: `old` of the newest release, and `new` of this
+ * build. Returns a function by which its tests get them. Debian is made once, and kept in `.cache`.
+ */
+export function mediaOfSuite(...releases: readonly ('old' | 'new')[]): () => InstallMedia {
+  const debian = join(ROOT, '.cache', 'debian')
+  let packages = ''
+  before(function () {
+    const programs = ['debootstrap', 'systemd-nspawn', 'ip', 'pgrep'].map(program)
+    skipWithout(this, { name: 'the user root', isMet: process.getuid?.() === 0 }, ...programs)
+    if (releases.includes('old')) requireReleased(this, NEWEST_RELEASE)
+    packages = mkdtempSync(join(tmpdir(), 'psephos-media-'))
+    for (const release of releases)
+      pack(release === 'old' ? releasedDirectory(NEWEST_RELEASE) : ROOT, join(packages, release))
+    makeOnce(debian, bootstrap)
+  })
+  after(() => packages && rmSync(packages, { recursive: true }))
+  return () => ({ debian, packages })
 }
 
 function pack(cwd: string, out: string): void {
@@ -39,6 +52,6 @@ function bootstrap(root: string): void {
   const words = ['--variant=minbase', '--include=systemd,systemd-sysv,dbus,curl', suite, root, source]
   // With mounts of its own, a failure leaves none behind.
   execFileSync('unshare', ['--mount', 'debootstrap', ...words], { encoding: 'utf8' })
-  for (const file of ['etc/machine-id', 'etc/apt/sources.list', 'etc/resolv.conf', 'ready'])
+  for (const file of ['etc/machine-id', 'etc/apt/sources.list', 'etc/resolv.conf'])
     writeFileSync(join(root, file), '')
 }

@@ -1,0 +1,114 @@
+/** The life of the Debian package under a running systemd. */
+import { strict as assert } from 'node:assert'
+import { AGREE, NEW_PASSPHRASE, type TerminalUser } from '../../support/journeys/person.ts'
+import { type SystemdMachine, withMachines } from './lan.ts'
+import { mediaOfSuite } from './media.ts'
+import {
+  ALONE,
+  addCopy,
+  HOME,
+  holds,
+  install,
+  logIn,
+  OWN_TLS,
+  openElection,
+  townAt,
+  usesPackagedUnits,
+  vote,
+} from './steps.ts'
+
+const NPM_LINK = '/usr/local/bin/psephos'
+const NPM_FOLDER = '/usr/local/lib/node_modules/psephos'
+
+describe('the Debian package under systemd', () => {
+  const media = mediaOfSuite('new')
+
+  it('takes a ballot through the sentry of a restored validator', () =>
+    withMachines(media(), ['sentry', 'city'], async (sentry, city) => {
+      const root = await logIn(city)
+      await install(root, 'new')
+      await root.runs(`${ALONE} --tls sentry --backup none`, AGREE)
+      await addCopy(root, sentry, ` ${OWN_TLS}`)
+      assert.equal(await sentry.ask('echo > /dev/tcp/city.test/7000'), undefined)
+      await restore(city, root)
+      await openElection(city, root)
+      await vote(root, '1-Ada')
+    }))
+
+  it("takes root's commands, reports what is missing, and leaves only the keys after a purge", () =>
+    withMachines(media(), ['city', 'unused'], async (city) => {
+      let root = await logIn(city)
+      await linkLikeNpm(root)
+      await install(root, 'new')
+      await root.runs(`test ${NPM_LINK} -ef /usr/bin/psephos`)
+      await root.runs(`${ALONE} ${OWN_TLS} --backup /mnt/backups`, AGREE)
+      await usesPackagedUnits(root)
+      await loseBackupFolder(city, root)
+      await losePort(city, root)
+      await maintain(root)
+
+      await root.runs(
+        'apt-get -y remove psephos && ! systemctl is-active psephos@node psephos-backup@node.timer',
+      )
+      await root.runs(`test ${NPM_LINK} -ef ${NPM_FOLDER}/main.js && rm -r ${NPM_LINK} ${NPM_FOLDER}`)
+      await install(root, 'new')
+      await usesPackagedUnits(root)
+      await root.runs('apt-get -y purge psephos')
+      await city.halt()
+      root = await logIn(city)
+      await root.runs('ls DIR/keys/validator.key /etc/psephos/node.passphrase')
+      assert.equal(
+        await root.runs('find /etc/systemd /usr -name "psephos*"; systemctl list-units -qa "psephos*"'),
+        '',
+      )
+    }))
+})
+
+async function linkLikeNpm(root: TerminalUser): Promise<void> {
+  await root.runs(`install -D /dev/null ${NPM_FOLDER}/main.js && ln -sr ${NPM_FOLDER}/main.js ${NPM_LINK}`)
+}
+
+async function loseBackupFolder(machine: SystemdMachine, root: TerminalUser): Promise<void> {
+  await root.runs('ls /mnt/backups/*Z && rm -r /mnt/backups && ! systemctl start psephos-backup@node')
+  await root.runs('psephos status --home DIR')
+  await root.sees('The last backup failed')
+  await root.pastes('psephos backup')
+  assert.equal(await machine.ask(`find /mnt/backups ${HOME} ! -user psephos`), '')
+}
+
+async function losePort(machine: SystemdMachine, root: TerminalUser): Promise<void> {
+  await root.runs('systemctl stop psephos@node')
+  await root.runs('systemd-run -u other --socket-property=ListenStream=443 sleep infinity')
+  await root.isRefused('psephos setup', '443')
+  await root.runs('systemctl is-active psephos@node && systemctl stop other.socket')
+  await townAt(machine, root).hasBlock()
+}
+
+/** Replaces the home by a backup that only root can read. */
+async function restore(machine: SystemdMachine, root: TerminalUser): Promise<void> {
+  await root.runs('psephos backup --home DIR --out saved && systemctl stop psephos@node && rm -r DIR')
+  await root.runs('journalctl --rotate --vacuum-size=1')
+  await root.runs('psephos restore saved --home DIR')
+  await root.pastes('systemctl start')
+  await holds(machine, 'journalctl -u psephos@node | grep "votes again"')
+}
+
+/** Changes the stopped home as root, without typing the stored passphrase. */
+async function maintain(root: TerminalUser): Promise<void> {
+  await root.runs('psephos backup --home DIR --out saved')
+  await root.isRefused('psephos db check --home DIR', 'home-in-use')
+  await root.pastes('systemctl stop')
+  await root.runs('echo damaged > DIR/keys/validator.key')
+  await root.isRefused('psephos setup', 'the node has stopped')
+  await root.pastes('journalctl')
+  await root.sees('validator.key')
+  await root.runs('psephos repair --home DIR --backup saved', AGREE)
+  await root.follows('forgetting', 'trustee month-keys', ...NEW_PASSPHRASE)
+  await root.runs('psephos keys protect --home DIR', ...NEW_PASSPHRASE)
+  await root.runs('psephos db compact --home DIR && psephos trustee allow --home DIR')
+  const observer = await root.starts('psephos start --observe --home DIR', 'is ready')
+  await observer.interrupt()
+  assert.equal(await root.runs('find DIR ! -user psephos; find city.backup /etc/psephos ! -user root'), '')
+  await root.isRefused('psephos status --home DIR', 'systemctl start psephos@node')
+  await root.runs('psephos start --home DIR && systemctl is-active psephos@node')
+}

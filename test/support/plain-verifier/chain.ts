@@ -44,16 +44,23 @@ const ELECTION_PROOF = container({
   absence: list(byteList(2 ** 16), 1),
 })
 
+/** Valid signatures are cached, because tests verify many copies of one election that differ in one value. */
+const validSignatures = new Set<string>()
+
 /**
  * Verifies an Ed25519 signature. With the key and R in the subgroup, noble's equation with the cofactor is
  * ours.
  */
 export function isSigned(signature: Hex, message: Hex, key: Hex): boolean {
+  const claim = `${signature} ${message} ${key}`
+  if (validSignatures.has(claim)) return true
+
   const points = [key, signature.slice(0, 64)].map((digits) => onCurve(reversed(digits)))
-  return (
+  const isValid =
     points.every((each) => each?.isTorsionFree() && !each.is0()) &&
     ed25519.verify(hexToBytes(signature), hexToBytes(message), hexToBytes(key), { zip215: false })
-  )
+  if (isValid) validSignatures.add(claim)
+  return isValid
 }
 
 function certifiedHeader(chain: PlainChain, head: { header: Uint8Array; certificate: Uint8Array }) {

@@ -1,10 +1,12 @@
 /** Draws the pages of the desk on chains in memory, in all phases of an election. */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
+import { startDesk } from '../../../apps/desk/index.ts'
 import { PAGES } from '../../../apps/desk/pages/index.ts'
 import { TEMPLATES } from '../../../apps/desk/store/draft.ts'
 import { LANGUAGES } from '../../../apps/locales/index.ts'
 import { byDepth } from '../../support/basics/depth.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { kindsIn } from '../../support/browser/screen.ts'
 import {
   countPapers,
@@ -15,21 +17,33 @@ import {
   WARD_LIST,
   withPapers,
 } from '../../support/desk/ballot-papers.ts'
-import { atADesk, type DeskBrowser, PASSPHRASE as passphrase, requestPage } from '../../support/desk/desk.ts'
+import {
+  aBrowser,
+  atADesk,
+  type DeskBrowser,
+  PASSPHRASE as passphrase,
+  requestPage,
+} from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, FORM_STEPS, formFields } from '../../support/desk/desk-drafts.ts'
 import { anEditor } from '../../support/desk/draft-editor.ts'
 import { withEnrolmentClerk } from '../../support/desk/enrolment-clerk.ts'
 import { examplesPage } from '../../support/desk/examples-page.ts'
 import { bringList } from '../../support/desk/registrar.ts'
-import { LIST, withSpares } from '../../support/desk/spares.ts'
+import { LIST, type SparesScene, withSpares } from '../../support/desk/spares.ts'
 import { agreeOn, declaring } from '../../support/ledger/endings.ts'
-import { aDecryption, closeElection, extend } from '../../support/ledger/ledger-builders.ts'
+import {
+  aDecryption,
+  aPreparation,
+  aRoll,
+  closeElection,
+  extend,
+} from '../../support/ledger/ledger-builders.ts'
 import { inAMeeting } from '../../support/office/meeting.ts'
 
 export interface DrawnPage {
   readonly path: string
   readonly html: string
-  /** Its path, and its kinds of tags. */
+  /** Its kinds of tags. */
   readonly kinds: readonly string[]
   /** The HTML by language, if the page is long and can be opened again. */
   readonly translations: Readonly<Record<string, string>>
@@ -41,19 +55,28 @@ const OTHER_LANGUAGES = byDepth(
   Object.keys(LANGUAGES).filter((language) => language !== 'en'),
 )
 
+const LETTER_SETTINGS = {
+  does: 'settings',
+  language: 'en',
+  page: 'http://127.0.0.1/vote/',
+  contact: 'Office',
+}
+
 /** Pages with fewer characters are drawn only in English. */
 const TRANSLATED_FROM = 8000
 
-/** Leaves out the voters' page, and documents to print. */
+/** These paths have no page of the desk: they redirect, or send the voters' page, a document or a file. */
+const WITHOUT_PAGE =
+  /^(?:vote|kept|trial-letter|(?:letters|declaration|paper|reply|key)-file|copy|language|lock|card)\b/
+
+/** `town.test.ts` makes a correction. The other page needs a publication that was interrupted. */
+const UNREACHED: readonly string[] = ['correction', 'publish-files']
+
 const PATHS = PAGES.map(({ path }) => path).filter(
-  (path) => !/^(?:vote|kept|trial-letter|letters-file|declaration-file)\b/.test(path),
+  (path) => !WITHOUT_PAGE.test(path) && !UNREACHED.includes(path),
 )
 
-/** Paths that only redirect or send a file, or whose state no scene here reaches. */
-const NOT_DRAWN =
-  'publish-files copy correction recover return-key letter-text calls strike paper-file language lock invitation reply-file card key-file'
-
-/** Keeps each page that has a new path or a new kind of tag. */
+/** Keeps pages. It translates only those that have a new path or a new kind of tag. */
 class Album {
   readonly pages: DrawnPage[] = []
   readonly #seen = new Set<string>()
@@ -61,12 +84,12 @@ class Album {
   async add(address: string, html: string, translate?: (language: string) => Promise<string>): Promise<void> {
     if (!html.includes('<main id="main"')) return
     const path = address.split('?')[0]!
-    const kinds = [path, ...kindsIn(html)]
-    if (kinds.every((kind) => this.#seen.has(kind))) return
-    for (const kind of kinds) this.#seen.add(kind)
+    const kinds = kindsIn(html)
+    const isNew = [path, ...kinds].some((kind) => !this.#seen.has(kind))
+    for (const kind of [path, ...kinds]) this.#seen.add(kind)
 
     const translations: Record<string, string> = {}
-    if (translate !== undefined && html.length >= TRANSLATED_FROM)
+    if (isNew && translate !== undefined && html.length >= TRANSLATED_FROM)
       for (const language of OTHER_LANGUAGES) translations[language] = await translate(language)
     this.pages.push({ path, html, kinds, translations })
   }
@@ -79,17 +102,22 @@ class Album {
     await this.add(address, await draw('en'), draw)
   }
 
-  /** Opens every page of an election, with unlocked keys. */
-  async openAll(browser: DeskBrowser, election: string): Promise<void> {
+  /** Opens the pages of an election, with unlocked keys. If only some are `changed`, the usual run opens only these. */
+  async openAll(browser: DeskBrowser, election: string, changed = PATHS): Promise<void> {
     await browser.open(`unlock?next=${encodeURIComponent(`election?election=${election}`)}`)
     const query = `election=${election}&what=codes&mailing=notice&act=cancel&office=registrar`
-    for (const path of PATHS) await this.open(browser, `${path}?${query}`)
+    for (const path of byDepth(changed, PATHS)) await this.open(browser, `${path}?${query}`)
   }
 
-  /** Sends a form, and keeps the page that follows. */
-  async post(browser: DeskBrowser, path: string, fields: Parameters<DeskBrowser['post']>[1]): Promise<void> {
+  /** Sends a form, and keeps and returns the page that follows. */
+  async post(
+    browser: DeskBrowser,
+    path: string,
+    fields: Parameters<DeskBrowser['post']>[1],
+  ): Promise<string> {
     const { page, text } = await browser.post(path, fields)
     await this.add(page, text)
+    return text
   }
 }
 
@@ -111,24 +139,30 @@ function drawDrafts(album: Album): Promise<void> {
   })
 }
 
+/** Makes the codes of the list, and signs the roll as both registrars. */
+async function signRoll({ uuid: election, browser, save, cosign }: SparesScene): Promise<void> {
+  await browser.send('codes', { election, passphrase })
+  await save('register.csv', (await browser.open(`roll?election=${election}&register=1`)).bytes)
+  succeeded(await cosign(await save('roll.json', (await browser.open(`roll?election=${election}`)).bytes)))
+}
+
 function drawOneElection(album: Album): Promise<void> {
   return withSpares(
     async (scene) => {
-      const { uuid: election, browser, save, chain } = scene
-      await album.openAll(browser, election)
+      const { uuid: election, browser, chain } = scene
+      await album.openAll(browser, election, ['election', 'draft', 'voters'])
       await album.post(browser, 'voters', { election, pasted: 'A;B\nAda;1\nBen;2\nCy;3' })
       await bringList(browser, election, LIST)
-      await album.openAll(browser, election)
-      await browser.send('codes', { election, passphrase })
-      await save('register.csv', (await browser.open(`roll?election=${election}&register=1`)).bytes)
-      const roll = await save('roll.json', (await browser.open(`roll?election=${election}`)).bytes)
-      succeeded(await scene.cosign(roll))
+      await album.openAll(browser, election, ['voters', 'all-voters', 'codes', 'compare'])
+      await signRoll(scene)
 
       scene.open()
       const voting = await scene.restart()
+      await album.post(voting, 'letters', { election, ...LETTER_SETTINGS })
+      await album.post(voting, 'voting', { election, does: 'find', name: 'a' })
+      const found = await album.post(voting, 'paper', { election, does: 'find', name: 'a' })
+      await album.post(voting, 'paper', { election, voter: /name="voter" value="(\w+)"/.exec(found)![1]! })
       await album.openAll(voting, election)
-      for (const path of ['voting', 'paper'])
-        await album.post(voting, path, { election, does: 'find', name: 'a' })
       await album.post(voting, 'mail-server', { election })
 
       closeElection(chain, election)
@@ -137,7 +171,7 @@ function drawOneElection(album: Album): Promise<void> {
       await album.openAll(await scene.restart(), election)
 
       agreeOn(chain, election, declaring())
-      await album.openAll(await scene.restart(), election)
+      await album.openAll(await scene.restart(), election, ['election', 'declaration', 'result', 'put-away'])
     },
     { closesAt: new Date(Date.now() + 400_000).toISOString() },
   )
@@ -152,10 +186,10 @@ function drawBallotPapers(album: Album): Promise<void> {
     succeeded(await scene.as('registrar 2', 'roll', 'sign', scene.id, file, ...list))
     openPapers(scene)
     await voteOn(scene, letters, 0, 0)
-    await album.openAll(await scene.restart(), scene.id)
+    await album.openAll(await scene.restart(), scene.id, ['election', 'draft', 'change', 'papers-result'])
 
     countPapers(scene)
-    await album.openAll(await scene.restart(), scene.id)
+    await album.openAll(await scene.restart(), scene.id, ['declare', 'papers-result', 'series-report'])
   })
 }
 
@@ -163,7 +197,7 @@ function drawMeeting(album: Album): Promise<void> {
   return atADesk(
     ({ browser, chain }) =>
       inAMeeting(chain, async ({ roster: election, motions }) => {
-        await album.openAll(browser, election)
+        await album.openAll(browser, election, ['election', 'draft', 'meeting'])
         await album.post(browser, 'meeting', { election, does: 'unlock', passphrase })
         await album.post(browser, 'meeting', { election, does: 'bring', motions: readFileSync(motions) })
         await album.open(browser, `motion?election=${election}`)
@@ -172,17 +206,56 @@ function drawMeeting(album: Album): Promise<void> {
   )
 }
 
-/** Returns every page of the desk, in each state that adds a kind of tag. Fails if a page is missing. */
+function drawReturnCodes(album: Album): Promise<void> {
+  return withSpares(
+    async (scene) => {
+      const { uuid: election, browser, chain } = scene
+      await bringList(browser, election, LIST)
+      await signRoll(scene)
+      extend(chain, aPreparation(chain.networkId, scene.record().draft, aRoll(1)).keys)
+      await album.openAll(await scene.restart(), election, ['election', 'letters', 'return-key', 'calls'])
+    },
+    { returnCodes: true, printer: 'registrar 1' },
+    { trustees: 2 },
+  )
+}
+
+function drawEnrolment(album: Album): Promise<void> {
+  return withEnrolmentClerk({ access: 'hidden' }, ({ browser, place }) =>
+    album.openAll(browser, place.election, ['election', 'enrolment', 'missing', 'exchanged']),
+  )
+}
+
+function drawEmptyDesk(album: Album): Promise<void> {
+  return inTemporaryDirectory(async (folder) => {
+    const desk = await startDesk({ folder })
+    try {
+      const browser = await aBrowser(desk.url)
+      for (const path of ['network', 'invitation', 'recover']) await album.open(browser, path)
+    } finally {
+      await desk.stop()
+    }
+  })
+}
+
+const SCENES = [
+  drawEmptyDesk,
+  drawDrafts,
+  drawOneElection,
+  drawReturnCodes,
+  drawBallotPapers,
+  drawMeeting,
+  drawEnrolment,
+]
+
+/** Returns the pages of the desk in many states. Fails if a path has no page among them. */
 export async function drawPages(): Promise<readonly DrawnPage[]> {
   const album = new Album()
   const examples = (language: string): Promise<string> => examplesPage(language, 'An example')
   await album.add('components', await examples('en'), examples)
-  for (const draw of [drawDrafts, drawOneElection, drawBallotPapers, drawMeeting]) await draw(album)
-  await withEnrolmentClerk({ access: 'hidden' }, ({ browser, place }) =>
-    album.openAll(browser, place.election),
-  )
+  for (const draw of SCENES) await draw(album)
 
   const missing = PATHS.filter((path) => !album.pages.some((page) => page.path === path))
-  assert.deepEqual(missing, NOT_DRAWN.split(' '), 'no scene draws these pages')
+  assert.deepEqual(missing, [], 'no scene draws these pages')
   return album.pages
 }

@@ -13,24 +13,44 @@ const LONGEST = byDepth(3, 6)
 interface Visit {
   readonly name: string
   readonly html: string
-  readonly rules: 'all' | 'texts'
+  /** The rules that axe checks, if any. */
+  readonly rules: 'all' | 'texts' | undefined
 }
 
-/** Leaves out a page if longer ones have its path and all its kinds of tags. Adds the longest in other languages. */
-function planVisits(drawn: readonly DrawnPage[]): readonly Visit[] {
+/** Returns the pages with a kind that no page before them has. */
+function withNew(
+  pages: readonly DrawnPage[],
+  kindsOf: (page: DrawnPage) => readonly string[],
+): readonly DrawnPage[] {
   const seen = new Set<string>()
-  const pages = drawn
-    .toSorted((one, other) => other.html.length - one.html.length)
-    .filter(({ kinds }) => {
-      const { size } = seen
-      for (const kind of kinds) seen.add(kind)
-      return seen.size > size
-    })
+  return pages.filter((page) => {
+    const { size } = seen
+    for (const kind of kindsOf(page)) seen.add(kind)
+    return seen.size > size
+  })
+}
+
+/**
+ * Chooses the longest page of each path and of each kind of tag, and the longest of all in other languages. The
+ * usual run leaves a page out of axe's check if others have all its kinds of tags.
+ */
+function planVisits(drawn: readonly DrawnPage[]): readonly Visit[] {
+  const sorted = drawn.toSorted((one, other) => other.html.length - one.html.length)
+  const pages = withNew(sorted, ({ path, kinds }) => [path, ...kinds])
+  const forAxe = byDepth(
+    withNew(pages, ({ kinds }) => kinds),
+    pages,
+  )
   const visits = pages.map(
-    ({ path, html }, index): Visit => ({ name: `${path}-${index}`, html, rules: 'all' }),
+    (page, index): Visit => ({
+      name: `${page.path}-${index}`,
+      html: page.html,
+      rules: forAxe.includes(page) ? 'all' : undefined,
+    }),
   )
 
-  const longest = pages.filter(({ translations }) => 'de' in translations).slice(0, LONGEST)
+  const translated = sorted.filter(({ translations }) => 'de' in translations)
+  const longest = withNew(translated, ({ path }) => [path]).slice(0, LONGEST)
   for (const [index, { path, translations }] of longest.entries())
     for (const [language, html] of Object.entries(translations)) {
       assert.ok(html.includes(`<html lang="${language}"`), `${path} is not in ${language}`)
@@ -68,6 +88,7 @@ describe('the pages of the desk', () => {
         await page.goto(`${site.origin}/${name}`)
         const width = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)
         if (width > 0) faults.push(`${name} is ${width} px wider than the window`)
+        if (rules === undefined) continue
         for (const fault of await axeViolations(page, rules)) faults.push(`${name}: ${fault}`)
       }
       assert.deepEqual(faults, [])

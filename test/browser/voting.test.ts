@@ -134,22 +134,25 @@ describe('a voter in a browser', () => {
 
   it('T37 cannot be made to by a script that got into the page', async () => {
     const { calls, page, complaints } = await aVisit(stage)
-    const elsewhere = stage.town.trust.genesis.validators
-      .flatMap(({ addresses }) => addresses.filter(isWebSocket))
-      .find((address) => !stage.peers.includes(address))
-    await assert.rejects(
-      calls.open(stage.network, [elsewhere ?? '']).then(() => calls.election(stage.prepared.uuid)),
-    )
-    await page.evaluate(() => {
-      const image = document.createElement('img')
-      image.setAttribute('src', 'https://example.org/pixel.gif')
-      document.body.append(image)
-      const counter = 'https://example.org/counter.js'
-      return Promise.allSettled([import(counter), fetch('https://example.org/')])
-    })
+    const foreign = await serve({}, policyOf([]))
+    const socket = `/ip4/127.0.0.1/tcp/${new URL(foreign.origin).port}/ws`
+    const elsewhere = stage.peers[0]!.replace(/^.*\/ws/, socket)
+    try {
+      await assert.rejects(
+        calls.open(stage.network, [elsewhere]).then(() => calls.election(stage.prepared.uuid)),
+      )
+      await page.evaluate((origin) => {
+        const image = document.createElement('img')
+        image.setAttribute('src', `${origin}/pixel.gif`)
+        document.body.append(image)
+        return Promise.allSettled([import(`${origin}/counter.js`), fetch(`${origin}/`)])
+      }, foreign.origin)
+    } finally {
+      await foreign.close()
+    }
     const refused = (what: string): boolean => complaints.some((text) => text.includes(what))
     assert.ok(refused('connect-src'), complaints.join('\n'))
-    for (const part of ['counter.js', 'pixel.gif', socketOf(elsewhere ?? '')])
+    for (const part of ['counter.js', 'pixel.gif', socketOf(elsewhere)])
       assert.ok(refused(part), `${part}: ${complaints.join('\n')}`)
     await page.close()
   })
@@ -158,13 +161,11 @@ describe('a voter in a browser', () => {
 /** A town whose election is open, a site with the page, and a browser, as long as `use` takes. */
 async function onStage(use: (stage: Stage) => Promise<void>): Promise<void> {
   await anHourAgo(async (directory, skipTo) => {
-    const town = await aTownHere(`${directory}/town`, 3, ['--websockets'])
+    const town = await aTownHere(`${directory}/town`, 2, ['--websockets'])
     const closings: (() => Promise<void>)[] = [() => town.close()]
     try {
       const prepared = await openAtPresent(town, skipTo, 3)
-      const peers = town.trust.genesis.validators
-        .slice(0, 2)
-        .flatMap(({ addresses }) => addresses.filter(isWebSocket))
+      const peers = town.trust.genesis.validators.flatMap(({ addresses }) => addresses.filter(isWebSocket))
       const sockets = peers.map(socketOf)
       const genesis = { type: 'application/json', content: readFileSync(town.genesis) }
       const files = await filesOf('test/browser/voting-page.ts', { '/genesis.json': genesis })

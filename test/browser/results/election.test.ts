@@ -2,6 +2,7 @@
  * The observers' pages on a real network: an election from its draft to the result, with people who vote on
  * paper.
  */
+
 import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -21,6 +22,7 @@ import {
   type PreparedTownElection,
   skipToClosing,
 } from '../../support/processes/town.ts'
+import { checkReceipts } from '../../tools/rehearse/voters.ts'
 import { aroundTests } from '../suite.ts'
 import { unfoldAll } from './unfold.ts'
 
@@ -41,6 +43,7 @@ describe('the observers’ pages of an election', () => {
   let poll: string
   let short: PreparedTownElection
   let page: Page
+  const receipts: string[] = []
 
   aroundTests((runTests) =>
     withDirectoryAndClock(async (directory, skip) => {
@@ -103,7 +106,7 @@ describe('the observers’ pages of an election', () => {
     assert.match(open, /Voters on the list\s+4\s+Voters who voted\s+none/)
     assert.doesNotMatch(open, /Votes|\b0\b/)
     for (const [voter, answers] of [[1, 0] as const, [0, 1] as const].entries())
-      await town.client.vote(uuid, credentials[voter] ?? '', [answers], MAX_WAIT_MS)
+      receipts.push((await town.client.vote(uuid, credentials[voter] ?? '', [answers], MAX_WAIT_MS)).receipt)
     const list = join(town.directory, 'paper.csv')
     writeFileSync(list, 'voter 2\nvoter 3\n')
     const register = ['--register', join(town.directory, `letters-${uuid}`, 'register.csv')]
@@ -139,6 +142,14 @@ describe('the observers’ pages of an election', () => {
     assert.match(text, /Answer\s+Electronic\s+On paper\s+Sum\s+Share\s+Yes\s+1\s+2\s+3\s+100\.0%/)
     assert.match(text, /Voters who voted electronically\s+1\s+Voters who voted on paper\s+2/)
     assert.match(text, /Turnout: 3 of 4 on the roll \(75\.0%\)/)
+  })
+
+  it('leave it to the voters’ page to say which ballot does not count', async () => {
+    const browser = page.context().browser()!
+    assert.deepEqual(await checkReceipts(browser, `${town.pages[0]}#${short.uuid}`, receipts), {
+      'This ballot does not count, because you voted on paper': 1,
+      'Your ballot counts': 1,
+    })
   })
 
   it('recount an election from its nodes, and save a record that anybody can recount', async () => {

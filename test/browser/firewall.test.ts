@@ -1,4 +1,5 @@
 /** Voters behind an office's Apache, with a web firewall and a timeout of 20 s. */
+
 import assert from 'node:assert/strict'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -6,6 +7,8 @@ import type { Browser, Page } from 'playwright-core'
 import { fetchEnrolmentStatus } from '../../client/enrolment/requests.ts'
 import { letterLink } from '../../client/index.ts'
 import { post, webPath } from '../../network/index.ts'
+import { WATCH_MS } from '../../network/limits.ts'
+import { byDepth } from '../support/basics/depth.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { startChromium } from '../support/browser/chromium.ts'
 import { anHourAgo, openAtPresent } from '../support/browser/past.ts'
@@ -14,14 +17,14 @@ import { aTownWithPages, freePorts, type PagesTown } from '../support/browser/to
 import { anEnrolmentServer } from '../support/enrolment/enrolment-server.ts'
 import { anIdentityProvider, logInByForm } from '../support/enrolment/identity-provider.ts'
 import { anOpenEntry } from '../support/enrolment/log-in-entries.ts'
-import { psephos, psephosJson, requireBuild, until } from '../support/processes/processes.ts'
+import { psephos, psephosJson, requireBuild } from '../support/processes/processes.ts'
 import { aRoll, type PreparedTownElection } from '../support/processes/town.ts'
 import { APACHE, type Apache, startApache } from '../support/programs/apache.ts'
 import { skipWithout } from '../support/programs/needs.ts'
 import { aroundTests } from './suite.ts'
 
-const VOTERS = 10
-const MINUTE_MS = 60_000
+/** Ballots are random bytes, so further voters search for a rule that matches by chance. */
+const VOTERS = byDepth(2, 10)
 const NO_UPLOADS = 'SecRule &FILES "@gt 0" "id:1,phase:2,deny,nolog"'
 /** The tests' identity provider has an IP address for a name, and returns only to one. The rules note both. */
 const NUMERIC_HOST =
@@ -108,7 +111,7 @@ describe('voters behind Apache with ModSecurity', () => {
     }
   })
 
-  it('wait in a meeting with at most eight requests a minute', async () => {
+  it('wait in a meeting at both nodes, which answer before the timeout', async () => {
     const file = join(town.directory, 'meeting.yaml')
     writeFileSync(file, 'name: Assembly\nopensAt: +20m\nclosesAt: +3h\nmotions: 1\n')
     const as = [
@@ -121,27 +124,16 @@ describe('voters behind Apache with ModSecurity', () => {
     ]
     const { roster } = await psephosJson<{ roster: string }>(['meeting', 'draft', file, ...as])
     const { credentials } = await aRoll(town, roster, 3)
-    // Apache cuts a request off if this machine stalls for 2.5 s at its end. The page then rightly polls.
-    const requests = await until('nine requests without a timeout', async () => {
-      const page = await aPage()
-      let isCut = false
-      page.on('response', (one) => {
-        isCut ||= one.url().includes('/watch/') && [502, 504].includes(one.status())
-      })
-      await enter(page, roster, credentials[0]!)
-      // The page has come to rest when a node has held a request for a long time.
-      await page.waitForEvent(
-        'requestfinished',
-        (one) => one.url().includes('/watch/') && one.timing().responseEnd > 10_000,
-      )
-      const seen: { readonly time: number; readonly url: string }[] = []
-      page.on('request', (request) => seen.push({ time: performance.now(), url: request.url() }))
-      await until('nine requests', async () => seen[8])
-      await page.close()
-      return isCut ? undefined : seen
-    })
-    assert.ok(requests[8]!.time - requests[0]!.time > MINUTE_MS, JSON.stringify(requests))
-    assert.equal(new Set(requests.map(({ url }) => new URL(url).port)).size, 2, 'it waits at both nodes')
+    const page = await aPage()
+    // `test/unit/client/watch.test.ts` counts these requests on virtual time.
+    const held = [at.first, at.second].map((address) =>
+      page.waitForEvent('requestfinished', async (request) => {
+        const isHeld = request.url().includes('/watch/') && request.timing().responseEnd > WATCH_MS / 2
+        return isHeld && request.url().startsWith(address) && (await request.response())?.status() === 200
+      }),
+    )
+    await Promise.all([...held, enter(page, roster, credentials[0]!)])
+    await page.close()
   })
 
   it('can send large ballots with any bytes, and read the API', async () => {

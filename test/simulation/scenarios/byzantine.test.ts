@@ -3,11 +3,12 @@
  * all of them must leave alone: one block a height, one state, no correct validator that contradicts itself,
  * and a chain that goes on.
  */
+
 import { strict as assert } from 'node:assert'
 import { decodeMessage, type StatementKind } from '../../../consensus/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
-import { decodeEnvelope } from '../../../network/index.ts'
+import { decodeEnvelope, type Transport } from '../../../network/index.ts'
 import { type Logger, SILENT } from '../../../node/index.ts'
 import { aContradictionChecker } from '../../support/consensus/contradictions.ts'
 import { withFaults } from '../../support/network/faulty-transport.ts'
@@ -23,6 +24,7 @@ import { ADVERSARIES } from '../../tools/simulate/adversaries/index.ts'
 import { createDice } from '../../tools/simulate/dice.ts'
 import type { AdversaryKind, Reaches } from '../../tools/simulate/types.ts'
 import { startPuppet } from './puppets.ts'
+import { shareArithmetic } from './shared-arithmetic.ts'
 
 const VICTIMS = [0, 1, 2]
 const PUPPET = 3
@@ -45,10 +47,12 @@ interface SiegeOptions {
   readonly deafTo?: StatementKind
   /** Partitions. */
   readonly reaches?: Reaches
+  /** Whether the puppet's rejected messages cost it nothing, as in the simulator. */
+  readonly evadesBans?: boolean
 }
 
 /** Three correct validators, watched. */
-async function aSiege({ deafTo, reaches }: SiegeOptions = {}): Promise<Siege> {
+async function aSiege({ deafTo, reaches, evadesBans }: SiegeOptions = {}): Promise<Siege> {
   const accused = new Set<unknown>()
   const logger: Logger = {
     ...SILENT,
@@ -67,11 +71,12 @@ async function aSiege({ deafTo, reaches }: SiegeOptions = {}): Promise<Siege> {
     return dice.between(1, MAX_DELAY_MS)
   })
   for (const index of VICTIMS) {
-    const transport = withFaults(network.hub.transport(nameOf(index)), {
+    const overheard = withFaults(network.hub.transport(nameOf(index)), {
       onPublish: async (topic, payload) => {
         if (topic === 'consensus') checker.hear(payload)
       },
     })
+    const transport = evadesBans === true ? neverBanningPuppet(overheard) : overheard
     const { node } = await network.start(index, { transport })
     node.chain.onCommit(({ height, state }) => {
       final.set(height, (final.get(height) ?? new Set()).add(toHex(state.head.id)))
@@ -95,6 +100,17 @@ async function aSiege({ deafTo, reaches }: SiegeOptions = {}): Promise<Siege> {
       for (const validator of accused) assert.equal(validator, PUPPET, 'nobody else is accused')
       await network.stopAll()
     },
+  }
+}
+
+function neverBanningPuppet(transport: Transport): Transport {
+  return {
+    ...transport,
+    subscribe: (topic, handler) =>
+      transport.subscribe(topic, async (from, payload) => {
+        const verdict = await handler(from, payload)
+        return verdict === 'reject' && from === nameOf(PUPPET) ? 'ignore' : verdict
+      }),
   }
 }
 
@@ -160,7 +176,7 @@ describe('T30 one faulty validator of four', () => {
 
   for (const deafTo of ['prepare', 'commit'] as const) {
     it(`T30 round-change liar: what was prepared stays, although ${deafTo}s are lost`, async () => {
-      const siege = await aSiege({ deafTo })
+      const siege = await aSiege({ deafTo, evadesBans: true })
       await beset(siege, 'round-change-liar')
       await siege.blocks(10)
       await siege.end()
@@ -203,6 +219,8 @@ describe('T30 one faulty validator of four', () => {
 })
 
 describe('T30 one faulty validator of four during an election', () => {
+  shareArithmetic()
+
   for (const name of ['replayer', 'invalid-blocks', 'censor']) {
     it(`T30 ${name}: every ballot is final once, the last of a voter counts, and the result is right`, async () => {
       const siege = await aSiege()

@@ -5,6 +5,7 @@ import { parseArgs } from 'node:util'
 import { ADVERSARIES } from './adversaries/index.ts'
 import { TRICKS } from './elections/tricks/index.ts'
 import { runPlanted } from './planted/run.ts'
+import type { Seeds } from './planted/types.ts'
 import { PROFILES } from './profiles.ts'
 import { NETWORKS, SIMULATIONS } from './simulations.ts'
 import { type JudgedSeed, type Simulation, work } from './workers.ts'
@@ -39,7 +40,8 @@ gives the same run, on every machine, to the last byte of its trace.
   --jobs J           processes (as many as the machine has processors)
   --until-violation  stop at the first seed that fails
   --trace FILE       write what happens as lines to read; with one seed
-  --planted [NAME]   check the checkers: run copies of the sources with one planted bug each
+  --planted [NAME]   check the checkers: run with one planted bug at a time, until the first violation.
+                     Each bug has its own seeds, unless you name some
   --json             exactly one JSON object on stdout; progress goes to stderr
   --help
 
@@ -93,6 +95,8 @@ interface Options {
   readonly trace: string | undefined
   /** A name, or an empty text for all. */
   readonly planted: string | undefined
+  /** The part of `from` and `count` that the command line names. */
+  readonly namedSeeds: Partial<Seeds>
 }
 
 function parse(words: readonly string[]): Options {
@@ -114,18 +118,23 @@ function parse(words: readonly string[]): Options {
   const seed = values.seed === undefined ? undefined : integer('--seed', values.seed, 0, MAX_SEED)
   const count = seed === undefined ? integer('--seeds', values.seeds ?? `${DEFAULT_SEEDS}`, 1, MAX_SEEDS) : 1
   if (trace !== undefined && count !== 1) throw new UsageError('--trace is for one seed: give --seed S')
+  const from = seed ?? integer('--from', values.from ?? '1', 0, MAX_SEED)
   const processors = Math.min(availableParallelism(), MAX_JOBS)
   return {
     simulation,
     isHelp: values.help === true,
     isJson: values.json === true,
     isUntilViolation: values['until-violation'] === true,
-    from: seed ?? integer('--from', values.from ?? '1', 0, MAX_SEED),
+    from,
     count,
     jobs: count === 1 ? 1 : integer('--jobs', values.jobs ?? `${processors}`, 1, MAX_JOBS),
     profile,
     trace,
     planted: isPlanted ? (name ?? '') : undefined,
+    namedSeeds: {
+      ...((values.seed ?? values.from) !== undefined && { from }),
+      ...((values.seed ?? values.seeds) !== undefined && { count }),
+    },
   }
 }
 
@@ -196,12 +205,12 @@ function commandOf({ simulation, profile }: Options, seed: number): string {
 }
 
 async function plant(
-  { simulation, planted, isJson, jobs }: Options,
+  { simulation, planted, namedSeeds, isJson, jobs }: Options,
   { stdout, stderr }: Streams,
 ): Promise<0 | 1> {
-  const only = planted === undefined || planted === '' ? {} : { only: planted }
+  const only = planted === '' ? undefined : planted
   const say = (line: string): void => void (isJson ? stderr : stdout).write(`${line}\n`)
-  const result = await runPlanted({ ...only, suite: simulation, json: isJson, jobs }, say)
+  const result = await runPlanted({ only, seeds: namedSeeds, suite: simulation, json: isJson, jobs }, say)
   if (isJson) stdout.write(`${JSON.stringify(result)}\n`)
   return result.ok ? 0 : 1
 }

@@ -157,7 +157,7 @@ export type Happening = { readonly atMs: number } & (
     }
   /** Evidence of equivocation that a node produced: encoded. */
   | { readonly type: 'evidence'; readonly seat: string; readonly evidence: Uint8Array }
-  /** What a node keeps in memory, looked at now and then. */
+  /** What a node keeps in memory, looked at each second and after each block. */
   | { readonly type: 'fill'; readonly seat: string; readonly queues: readonly ObservedQueueFill[] }
   /** Faults end: from now on everything correct is up, and messages arrive. */
   | { readonly type: 'healed' }
@@ -302,6 +302,11 @@ export interface AdversaryKind {
   readonly describe: string
   /** Puppets of one index: two for twins. */
   readonly seatsPerIndex: 1 | 2
+  /**
+   * Whether it gossips under ever new peer ids, so that a rejected message costs it nothing. Other kinds are
+   * banned after a few such messages.
+   */
+  readonly evadesBans?: true
   /** Called once a run; what it makes may conspire. */
   readonly conspire: (dice: Dice) => CreateAdversary
 }

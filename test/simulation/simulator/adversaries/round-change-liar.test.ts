@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { type Message, quorum } from '../../../../consensus/index.ts'
+import { type Message, proposerOf, quorum } from '../../../../consensus/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { blockId } from '../../../../core/ledger/index.ts'
 import { roundChangeLiar } from '../../../tools/simulate/adversaries/round-change-liar.ts'
@@ -53,6 +53,23 @@ describe('the liar in round changes', () => {
       (await liesAboutFew(few)).some((one) => one.prepares.length === 3 && authors(one) < 3),
       'repeated',
     )
+  })
+
+  it('proposes early for its next round, with only its own round change, once or repeated', async () => {
+    const stage = aStage()
+    const { hands } = stage.hands(3)
+    const adversary = roundChangeLiar.conspire(createDice('run'))()
+    const lengths = new Set<number>()
+    for (let ticks = 0; ticks < 100; ticks++)
+      for (const message of toldTo(stage, seatOf(0), await adversary.tick!(hands))) {
+        assert.ok(message.kind === 'proposal')
+        const { height, round } = message.signed.statement
+        assert.ok(round > 0)
+        assert.deepEqual([height, proposerOf(height, round, N)], [stage.height, 3])
+        assert.equal(authors(message, message.roundChanges), 1)
+        lengths.add(message.roundChanges.length)
+      }
+    assert.deepEqual(lengths, new Set([1, quorum(N)]))
   })
 
   it('lets one favourite alone have its commit', async () => {

@@ -153,6 +153,13 @@ describe('the checker of justification', () => {
     acquits('justification', [...begun, ...votes('commit', block, 0, [B]), ...speaks(forgets)])
   })
 
+  it('convicts a round change that skips a round which no correct validator has reached', () => {
+    const asks = (by: number, round: number): readonly Happening[] =>
+      speaks({ kind: 'roundChange', signed: ask(by, round), prepares: [] })
+    convicts('justification', asks(A, 2), /no correct validator is beyond round 0/)
+    acquits('justification', [...asks(B, 1), ...asks(A, 2)])
+  })
+
   it('convicts a claim without a quorum of prepares for its round and block', () => {
     const { prepares } = secondRound(block)
     const claim = ask(A, 1, { round: 0, blockId: block.id })

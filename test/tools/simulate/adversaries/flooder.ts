@@ -13,10 +13,11 @@ import type { AdversaryKind, Dice, Gossiped, Hands, Sending, SimulatedAdversary 
 import { stuffed } from './blocks.ts'
 import { idOf, inventedId, read, send, sign, write } from './speech.ts'
 
-/** Probability of a burst in a tick, and its size. */
-const BURST_A_TICK = 0.08
-const MIN_BURST = 20
-const MAX_BURST = 50
+/** Probability of a burst in a tick. */
+const BURST_A_TICK = 0.12
+/** A burst has more messages than a node keeps of one validator, and fewer than its rate limit admits. */
+const MIN_BURST = 40
+const MAX_BURST = 60
 /** Bytes of the junk in a large block, and how many of those a burst holds. */
 const LARGE_BYTES = 48 * 1024
 const MAX_LARGE = 2
@@ -46,13 +47,15 @@ function aFlooder(isCrude: boolean): SimulatedAdversary {
 function aBurst(block: Uint8Array | undefined, isCrude: boolean, hands: Hands): readonly Sending[] {
   const { dice, others } = hands
   const count = dice.between(MIN_BURST, MAX_BURST)
+  // A burst aims at one height, because it fills no queue if it is spread over several.
+  const height = hands.height() + dice.pick([1, 1, 2, 2, 3])
   const flood: Gossiped[] = []
   switch (dice.pick(['votes', 'votes', 'round changes', 'large', 'ballots'])) {
     case 'votes':
-      while (flood.length < count) flood.push(aVote(hands))
+      while (flood.length < count) flood.push(aVote(height, hands))
       break
     case 'round changes':
-      while (flood.length < count) flood.push(aRoundChange(hands))
+      while (flood.length < count) flood.push(aRoundChange(height, hands))
       break
     case 'large':
       for (let left = MAX_LARGE; left > 0 && block !== undefined; left--)
@@ -65,12 +68,10 @@ function aBurst(block: Uint8Array | undefined, isCrude: boolean, hands: Hands): 
   return flood.map((message) => send(others, message))
 }
 
-/**
- * A vote for a block that does not exist: in this height or the next ones, in any near round or far ahead.
- */
-function aVote(hands: Hands): Gossiped {
+/** A vote for a block that does not exist, in any near round or far ahead. */
+function aVote(aim: number, hands: Hands): Gossiped {
   const { dice } = hands
-  const height = aHeight(hands)
+  const height = aHeight(aim, dice)
   const round = aRound(dice)
   const blockId = inventedId(dice)
   const message: Message = dice.chance(0.5)
@@ -79,10 +80,10 @@ function aVote(hands: Hands): Gossiped {
   return write({ message })
 }
 
-function aRoundChange(hands: Hands): Gossiped {
+function aRoundChange(aim: number, hands: Hands): Gossiped {
   const signed = sign<'roundChange'>(hands, {
     kind: 'roundChange',
-    height: aHeight(hands),
+    height: aHeight(aim, hands.dice),
     round: Math.max(1, aRound(hands.dice)),
   })
   return write({ message: { kind: 'roundChange', signed, prepares: [] } })
@@ -112,8 +113,8 @@ function aMess(dice: Dice): Gossiped {
   return { topic: dice.pick(['transactions', 'consensus', 'blocks'] as const), payload }
 }
 
-function aHeight({ dice, height }: Hands): number {
-  return dice.chance(0.05) ? MAX_HEIGHT - dice.between(0, 3) : height() + dice.between(1, 4)
+function aHeight(aim: number, dice: Dice): number {
+  return dice.chance(0.05) ? MAX_HEIGHT - dice.between(0, 3) : aim
 }
 
 function aRound(dice: Dice): number {

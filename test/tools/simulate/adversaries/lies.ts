@@ -2,7 +2,7 @@
  * Lies about prepared blocks: round changes that claim too much or too little, proposals whose justification
  * does not oblige.
  */
-import { MAX_ROUND, type Message, quorum, type Signed } from '../../../../consensus/index.ts'
+import { type BlockId, MAX_ROUND, type Message, quorum, type Signed } from '../../../../consensus/index.ts'
 import type { Hands } from '../types.ts'
 import type { Rival } from './camps.ts'
 import type { PreparedClaim, Recollection } from './recollection.ts'
@@ -125,6 +125,22 @@ export function aUsurpation(
     // The right block, without what shows that it is.
     default:
       return message.prepares.length === 0 ? undefined : proposal(blockId, message.roundChanges, [])
+  }
+}
+
+/**
+ * Returns a proposal for the liar's first round after round 0. Its justification is only the liar's own round
+ * change, once or as often as a quorum has members.
+ */
+export function anEarlyProposal(height: number, blockId: BlockId, hands: Hands): Proposal {
+  const { dice, n } = hands
+  const round = (indexOf(hands) - (height % n) + n) % n || n
+  const own = sign<'roundChange'>(hands, { kind: 'roundChange', height, round })
+  return {
+    kind: 'proposal',
+    signed: sign<'proposal'>(hands, { kind: 'proposal', height, round, blockId }),
+    roundChanges: repeated([own], dice.pick([1, quorum(n), quorum(n)])),
+    prepares: [],
   }
 }
 

@@ -5,12 +5,13 @@
  * foreign ones, or asks for far rounds. Where it proposes in a later round it usurps: another block in the
  * place of the prepared one, under a justification that is short, repeated, selective or invented. To prepare
  * the ground it lets one favourite alone have its commit, so that a block is final there and nowhere else. It
- * hopes that the others decide anew.
+ * hopes that the others decide anew. At times it also proposes for a round that no other validator has asked
+ * for, and hopes that the others follow.
  */
 import type { Message } from '../../../../consensus/index.ts'
 import type { AdversaryKind, Hands, Sending, SimulatedAdversary } from '../types.ts'
 import { Friends } from './friends.ts'
-import { aFalseClaim, aUsurpation } from './lies.ts'
+import { aFalseClaim, anEarlyProposal, aUsurpation } from './lies.ts'
 import { Recollection, setBounded } from './recollection.ts'
 import { idOf, type MessageWithBlock, read, readOwn, send, sign, some, votes, write } from './speech.ts'
 
@@ -19,6 +20,8 @@ const LIE = 0.6
 const USURP = 0.7
 /** How often a commit goes to one validator only. */
 const FAVOUR = 0.6
+/** Probability in a tick that it proposes before its turn. */
+const EARLY = 0.15
 const MAX_HEIGHTS = 8
 
 /** What liars of one run share. */
@@ -33,6 +36,8 @@ interface Conspiracy {
 export const roundChangeLiar: AdversaryKind = {
   describe: 'hides, invents and distorts prepared certificates, and proposes other blocks over them',
   seatsPerIndex: 1,
+  // Nodes reject most of its lies. A ban would silence it before the one lie that a faulty node believes.
+  evadesBans: true,
   conspire: () => {
     const conspiracy = { friends: new Friends(), known: new Recollection(), favourites: new Map() }
     return () => aLiar(conspiracy)
@@ -66,7 +71,16 @@ function aLiar(conspiracy: Conspiracy): SimulatedAdversary {
           return usurped({ ...said, message: own }, conspiracy, hands)
       }
     },
+    tick: (hands) => (hands.dice.chance(EARLY) ? proposeEarly(hands) : []),
   }
+}
+
+async function proposeEarly(hands: Hands): Promise<readonly Sending[]> {
+  const height = hands.height() + 1
+  const block = await hands.forgedBlock([], hands.nowMs())
+  const blockId = block === undefined ? undefined : idOf(block)
+  if (blockId === undefined) return []
+  return [send(hands.others, write({ message: anEarlyProposal(height, blockId, hands), block }))]
 }
 
 function favouriteOf(height: number, { favourites }: Conspiracy, hands: Hands): string | undefined {

@@ -16,6 +16,7 @@
  *    the round whose claims leave the proposer this block: none of them is for another block and at least as
  *    high as a claim for this one can be [R6].
  * 6. Once a quorum can have committed a block, nobody prepares or proposes another one in a later round.
+ * 7. A round change asks for at most one round more than any correct validator has reached [R12] [R15].
  */
 import type { CreateSimulationChecker, SimulationFacts } from '../types.ts'
 import { attachmentErrors } from './attachments.ts'
@@ -47,6 +48,10 @@ class Spoke {
   note(author: number, said: WireStatement): void {
     this.of(said.kind, said.round).set(author, said)
     this.#highestRound = Math.max(this.#highestRound, said.round)
+  }
+
+  get highestRound(): number {
+    return this.#highestRound
   }
 
   /** The rounds below this one in which something was signed, the highest first. */
@@ -133,7 +138,7 @@ function signingFlaws(count: Count, spoke: Spoke, author: number, said: WireStat
   return [...flaws, ...freedomFlaws(count, spoke, said), ...lockFlaws(count, spoke, said)]
 }
 
-/** Rules 2 and 3. */
+/** Rules 2, 3 and 7. */
 function claimFlaws(
   count: Count,
   spoke: Spoke,
@@ -141,6 +146,7 @@ function claimFlaws(
   { block, preparedRound, round }: WireStatement,
 ): readonly string[] {
   const flaws: string[] = []
+  if (round > spoke.highestRound + 1) flaws.push(`no correct validator is beyond round ${spoke.highestRound}`)
   if (preparedRound !== undefined) {
     if (preparedRound >= round) flaws.push('its claim is not of a lower round')
     if (!canBeQuorum(count, spoke.of('prepare', preparedRound), isFor(block)))

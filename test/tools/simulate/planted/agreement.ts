@@ -94,7 +94,7 @@ export const AGREEMENT: readonly PlantedBug[] = [
     ],
     convictedBy: ['justification', 'agreement'],
     profile: 'votes',
-    seeds: { from: 3, count: 30 },
+    seeds: { from: 5, count: 30 },
   },
   {
     name: 'new-block-over-prepared',
@@ -110,14 +110,17 @@ export const AGREEMENT: readonly PlantedBug[] = [
     profile: 'votes',
     seeds: { from: 2, count: 30 },
   },
+  // The node and the core both check a justification. So this bug and the next are in the function that
+  // both call.
   {
     name: 'proposal-unjustified',
     rule: 'R6: after round 0 a proposal needs its justification',
     edits: [
       {
-        file: 'consensus/message-handlers.ts',
-        find: 'const error = proposalError(message, n)',
-        replace: 'const error = round > 0 ? undefined : proposalError(message, n)',
+        file: 'consensus/justification.ts',
+        find: '  for (const { statement } of roundChanges) {\n    if (statement.height !== height',
+        replace:
+          '  if (round > 0) return undefined\n  for (const { statement } of roundChanges) {\n    if (statement.height !== height',
       },
     ],
     convictedBy: ['justification', 'agreement'],
@@ -129,15 +132,14 @@ export const AGREEMENT: readonly PlantedBug[] = [
     rule: 'R14: a prepared claim needs a quorum of prepares',
     edits: [
       {
-        file: 'consensus/round-change.ts',
-        find: 'const error = roundChangeError(message, context.state.n)',
-        replace:
-          'const error = message.prepares.length > 99 ? roundChangeError(message, context.state.n) : undefined',
+        file: 'consensus/justification.ts',
+        find: 'return certificateError(height, prepared, message.prepares, n)',
+        replace: 'return undefined',
       },
     ],
     convictedBy: ['justification', 'agreement'],
     profile: 'liars',
-    seeds: { from: 3, count: 30 },
+    seeds: { from: 5, count: 30 },
   },
   {
     name: 'authors-counted-twice',
@@ -202,7 +204,7 @@ export const AGREEMENT: readonly PlantedBug[] = [
   },
   {
     name: 'second-proposal-counts',
-    rule: 'R6, R8: of one round the first proposal counts, and one block is prepared',
+    rule: 'R6, R8, R17: of one round the first proposal counts, and one block is prepared',
     edits: [
       {
         file: 'consensus/message-handlers.ts',
@@ -243,6 +245,44 @@ export const AGREEMENT: readonly PlantedBug[] = [
       },
     ],
     convictedBy: ['evidence'],
+    profile: 'votes',
+    seeds: FIRST,
+  },
+  {
+    name: 'one-validator-followed',
+    rule: 'R15: only f + 1 validators take us to their round',
+    edits: [
+      {
+        file: 'consensus/justification.ts',
+        find: 'descending[maxFaulty(state.n)]',
+        replace: 'descending[0]',
+      },
+    ],
+    convictedBy: ['justification'],
+    profile: 'liars',
+    seeds: FIRST,
+  },
+  {
+    name: 'earlier-proposal-followed',
+    rule: 'R16: only a proposal of a later round takes us to its round',
+    edits: [
+      {
+        file: 'consensus/message-handlers.ts',
+        find: 'if (round > context.state.round) {',
+        replace: 'if (round !== context.state.round) {',
+      },
+      {
+        file: 'storage/last-signed.ts',
+        find: 'if (order < 0) {',
+        replace: 'if (order < -Number.MAX_VALUE) {',
+      },
+      {
+        file: 'storage/last-signed.ts',
+        find: 'this.#signature ??= sign(own).slice()',
+        replace: 'this.#signature = sign(own).slice()',
+      },
+    ],
+    convictedBy: ['single-signing'],
     profile: 'votes',
     seeds: FIRST,
   },

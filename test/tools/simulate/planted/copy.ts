@@ -1,21 +1,10 @@
-/**
- * A copy of the sources with a bug in it: the product's folders, the simulator and what it is built with, in
- * a directory of its own, with the checkout's packages. The checkout itself is never touched.
- */
-import { cpSync, mkdirSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
-import { ROOT, SOURCE_FOLDERS } from '../../../support/source/source-files.ts'
+/** Makes edited copies of source files in memory. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { ROOT } from '../../../support/source/source-files.ts'
 import type { Edit, PlantedBug } from './types.ts'
 
-const COPIED: readonly string[] = [
-  ...SOURCE_FOLDERS,
-  'test/tools/simulate',
-  'test/support',
-  'package.json',
-  'tsconfig.json',
-]
-
-/** The text with the edit made; throws where the text to find is not there exactly once. */
+/** Returns the text with the edit made. Throws unless the text to find is there exactly once. */
 export function edited(text: string, { file, find, replace }: Edit): string {
   const first = text.indexOf(find)
   if (first < 0)
@@ -26,18 +15,14 @@ export function edited(text: string, { file, find, replace }: Edit): string {
   return text.slice(0, first) + replace + text.slice(first + find.length)
 }
 
-/**
- * Copies the sources into an empty directory and makes the bug's edits there. It is synchronous, so that no
- * file appears while an interrupted run removes the directory.
- */
-export function copyWith({ edits }: Pick<PlantedBug, 'edits'>, directory: string): void {
-  for (const path of COPIED) {
-    mkdirSync(dirname(join(directory, path)), { recursive: true })
-    cpSync(join(ROOT, path), join(directory, path), { recursive: true })
-  }
-  symlinkSync(realpathSync(join(ROOT, 'node_modules')), join(directory, 'node_modules'))
-  for (const edit of edits) {
-    const path = join(directory, edit.file)
-    writeFileSync(path, edited(readFileSync(path, 'utf8'), edit))
-  }
+/** Returns the files that a bug changes, each with its text after all edits. */
+export function editedFiles({ edits }: PlantedBug): ReadonlyMap<string, string> {
+  const texts = new Map<string, string>()
+  for (const edit of edits) texts.set(edit.file, edited(texts.get(edit.file) ?? readSource(edit.file), edit))
+  return texts
+}
+
+/** Reads a file by its path from the checkout. */
+export function readSource(file: string): string {
+  return readFileSync(join(ROOT, file), 'utf8')
 }

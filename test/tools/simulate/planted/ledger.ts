@@ -16,7 +16,7 @@ export const LEDGER: readonly PlantedBug[] = [
     ],
     convictedBy: ['state-root'],
     profile: 'invalid-blocks',
-    seeds: FIRST,
+    seeds: { from: 2, count: 30 },
   },
   {
     name: 'proofs-not-verified',
@@ -41,6 +41,12 @@ export const LEDGER: readonly PlantedBug[] = [
         find: 'boardPosition(election, id) !== undefined',
         replace: 'boardPosition(election, id) === -1',
       },
+      // Without this edit, the node does not load the ballot that a duplicate replaces, and stops.
+      {
+        file: 'core/ledger/ballots/ballot.ts',
+        find: ' || boardPosition(election, ballotId(ballot)) !== undefined',
+        replace: '',
+      },
       {
         file: 'core/ledger/trees/id-trie.ts',
         find: "assert(level < NIBBLES, 'two ids differ somewhere')",
@@ -63,7 +69,7 @@ export const LEDGER: readonly PlantedBug[] = [
     ],
     convictedBy: ['validity', 'ballots', 'liveness'],
     profile: 'calm',
-    seeds: FIRST,
+    seeds: { from: 5, count: 30 },
   },
   {
     name: 'replaced-ballot-counts',
@@ -139,6 +145,6 @@ export const LEDGER: readonly PlantedBug[] = [
     ],
     convictedBy: ['validity', 'agreement', 'liveness'],
     profile: 'forger',
-    seeds: { from: 6, count: 30 },
+    seeds: { from: 8, count: 30 },
   },
 ]

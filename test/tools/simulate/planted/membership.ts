@@ -1,8 +1,6 @@
 /** Bugs in who the validators of a height are. Where the set stays what it was, nobody can notice them. */
 import type { PlantedBug } from './types.ts'
 
-const FIRST = { from: 1, count: 30 }
-
 export const MEMBERSHIP: readonly PlantedBug[] = [
   {
     name: 'set-a-height-late',
@@ -16,7 +14,7 @@ export const MEMBERSHIP: readonly PlantedBug[] = [
     ],
     convictedBy: ['validity', 'single-signing', 'justification'],
     profile: 'membership',
-    seeds: FIRST,
+    seeds: { from: 2, count: 30 },
   },
   {
     name: 'first-quorum-decides',
@@ -30,7 +28,7 @@ export const MEMBERSHIP: readonly PlantedBug[] = [
     ],
     convictedBy: ['membership'],
     profile: 'membership',
-    seeds: FIRST,
+    seeds: { from: 2, count: 30 },
   },
   {
     name: 'seat-given-not-taken',
@@ -44,6 +42,6 @@ export const MEMBERSHIP: readonly PlantedBug[] = [
     ],
     convictedBy: ['membership'],
     profile: 'membership',
-    seeds: FIRST,
+    seeds: { from: 2, count: 30 },
   },
 ]

@@ -77,7 +77,7 @@ export const MEMORY: readonly PlantedBug[] = [
     ],
     convictedBy: ['single-signing'],
     profile: 'crashes',
-    seeds: { from: 33, count: 100 },
+    seeds: { from: 46, count: 100 },
   },
   {
     name: 'journal-not-replayed',
@@ -91,7 +91,7 @@ export const MEMORY: readonly PlantedBug[] = [
     ],
     convictedBy: ['justification', 'agreement'],
     profile: 'crashes',
-    seeds: { from: 3, count: 30 },
+    seeds: { from: 5, count: 30 },
   },
   {
     name: 'intact-frame-dropped',
@@ -107,7 +107,7 @@ export const MEMORY: readonly PlantedBug[] = [
     ],
     convictedBy: ['justification', 'agreement'],
     profile: 'crashes',
-    seeds: { from: 3, count: 30 },
+    seeds: { from: 9, count: 30 },
   },
   {
     name: 'torn-end-is-damage',
@@ -121,7 +121,7 @@ export const MEMORY: readonly PlantedBug[] = [
     ],
     convictedBy: ['liveness'],
     profile: 'crashes',
-    seeds: { from: 14, count: 80 },
+    seeds: { from: 18, count: 80 },
   },
   {
     name: 'speaks-while-catching-up',
@@ -149,6 +149,6 @@ export const MEMORY: readonly PlantedBug[] = [
     ],
     convictedBy: ['ballots', 'agreement', 'liveness'],
     profile: 'disks',
-    seeds: FIRST,
+    seeds: { from: 2, count: 30 },
   },
 ]

@@ -83,4 +83,74 @@ export const PROGRESS: readonly PlantedBug[] = [
     profile: 'invalid-blocks',
     seeds: FIRST,
   },
+  {
+    name: 'begun-without-timer',
+    rule: 'R3: the timer of round 0 starts when the height begins',
+    edits: [
+      {
+        file: 'consensus/step-context.ts',
+        find: 'isBegun: true }\n  startTimer(context)',
+        replace: 'isBegun: true }',
+      },
+    ],
+    convictedBy: ['liveness'],
+    profile: 'silent',
+    seeds: FIRST,
+  },
+  {
+    name: 'far-votes-kept',
+    rule: 'R19: votes are kept for a window of rounds only',
+    edits: [
+      {
+        file: 'consensus/message-handlers.ts',
+        find: 'if (round > state.round + MAX_ROUNDS_AHEAD) {',
+        replace: 'if (round < 0) {',
+      },
+    ],
+    convictedBy: ['bounds'],
+    profile: 'flooder',
+    seeds: { from: 4, count: 30 },
+  },
+  {
+    name: 'observer-prepares',
+    rule: 'R20: an observer signs nothing',
+    edits: [
+      {
+        file: 'consensus/rules.ts',
+        find: 'if (self === undefined || proposal === undefined) return',
+        replace: 'if (proposal === undefined) return',
+      },
+    ],
+    convictedBy: ['liveness'],
+    profile: 'calm',
+    seeds: { from: 2, count: 30 },
+  },
+  {
+    name: 'timeout-in-seconds',
+    rule: 'R22: a timeout is in milliseconds, and has a cap',
+    edits: [
+      {
+        file: 'consensus/state.ts',
+        find: 'return Math.min(timing.roundTimeoutMs + round',
+        replace: 'return 1000 * Math.min(timing.roundTimeoutMs + round',
+      },
+    ],
+    convictedBy: ['liveness'],
+    profile: 'silent',
+    seeds: FIRST,
+  },
+  {
+    name: 'block-not-checked',
+    rule: 'R7: a proposed block is checked before we prepare it',
+    edits: [
+      {
+        file: 'consensus/message-handlers.ts',
+        find: "rememberBlock(context, blockId, 'checking')",
+        replace: "rememberBlock(context, blockId, 'valid')",
+      },
+    ],
+    convictedBy: ['liveness', 'validity'],
+    profile: 'invalid-blocks',
+    seeds: FIRST,
+  },
 ]

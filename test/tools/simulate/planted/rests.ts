@@ -44,6 +44,6 @@ export const RESTS: readonly PlantedBug[] = [
     ],
     convictedBy: ['liveness'],
     profile: 'rests',
-    seeds: FIRST,
+    seeds: { from: 2, count: 30 },
   },
 ]

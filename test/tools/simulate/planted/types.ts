@@ -23,11 +23,34 @@ export interface PlantedBug {
    * The seeds that are tried. The first is one that convicts today; the others are there for when plans
    * change.
    */
-  readonly seeds: { readonly from: number; readonly count: number }
+  readonly seeds: Seeds
+}
+
+export interface Seeds {
+  readonly from: number
+  readonly count: number
+}
+
+/** Asks a process to run seeds until the first violation. */
+export interface Trial {
+  /** The name of the simulation. */
+  readonly simulation: string
+  readonly profile: string | undefined
+  readonly seeds: Seeds
+  /** The bug to plant for these seeds, in a process that several bugs share. */
+  readonly swapped?: PlantedBug
+}
+
+/** The first violation of a trial. Without one, `detail` says why there is none. */
+export interface TrialOutcome {
+  readonly checker?: string
+  readonly seed?: number
+  readonly detail: string
 }
 
 /** The planted bugs of one simulation. */
 export interface Suite {
+  readonly name: string
   readonly bugs: readonly PlantedBug[]
   /** The names of its checkers. Each must convict a bug. */
   readonly checkers: readonly string[]
@@ -36,14 +59,10 @@ export interface Suite {
 }
 
 /** What became of one. */
-export interface PlantedResult {
+export interface PlantedResult extends TrialOutcome {
   readonly name: string
   readonly rule: string
   readonly convicted: boolean
-  /** Of the first violation, also where it is not an expected one. */
-  readonly checker?: string
-  readonly seed?: number
-  readonly detail: string
   readonly seconds: number
 }
 

@@ -51,6 +51,8 @@ export interface MachineSurroundings {
   readonly tally: RunStatistics
   readonly prepared: PreparedWorld
   readonly dice: Dice
+  /** The seats of the adversaries that evade bans. */
+  readonly evaders: ReadonlySet<string>
   readonly tell: (happened: Happened) => void
 }
 
@@ -209,6 +211,8 @@ export class SimulatedMachine {
         stateRoot: toHex(stateRoot(state)),
         undurable: disk.undurable(),
       })
+      // The queues of a height are fullest at its end, and most heights end between two regular looks.
+      tell({ type: 'fill', seat: name, queues: node.queues() })
     })
   }
 
@@ -229,13 +233,14 @@ export class SimulatedMachine {
   }
 
   #ports(running: Running, clock: Clock, disk: OpenDisk, life: number): NodePorts {
-    const { network, trace, clock: time, dice, tell, prepared } = this.#around
+    const { network, trace, clock: time, dice, tell, prepared, evaders } = this.#around
     const { name, role } = this.seat
     const transport = processTransport(running.transport, {
       clock,
       life: running.life,
       network,
       trace,
+      evaders,
       now: () => time.now(),
       onPublish: (topic, payload) => {
         if (role === 'puppet' || topic !== 'consensus') return
@@ -320,7 +325,9 @@ export class SimulatedMachine {
     else {
       if (running.hadAilment) tally.faults.diskFailures++
       const isTooOld = code === 'upgrade-needed' && this.#release === OLD_RELEASE
-      tell({ type: 'failed', seat: name, code, detail, isExpected: running.hadAilment || isTooOld })
+      const isExpected = running.hadAilment || isTooOld
+      // A node can stop over the block that it is just committing. The checkers must see that block first.
+      queueMicrotask(() => tell({ type: 'failed', seat: name, code, detail, isExpected }))
     }
     running.node?.stop().catch(() => undefined)
     clock.after(STOPPING_MS, () => this.#end(running))

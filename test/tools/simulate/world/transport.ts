@@ -19,6 +19,8 @@ export interface TransportParts {
   readonly trace: SimulationTrace
   /** The world's time. */
   readonly now: () => number
+  /** Peers whose rejected gossip earns them no penalty. */
+  readonly evaders: ReadonlySet<PeerName>
   /** A message is about to leave. */
   readonly onPublish: (topic: Topic, payload: Uint8Array) => void
 }
@@ -38,7 +40,7 @@ export function processTransport(inner: Transport, parts: TransportParts): Trans
         await life.whileAlive()
         const verdict = await handler(from, payload)
         await life.whileAlive()
-        return verdict
+        return verdict === 'reject' && parts.evaders.has(from) ? 'ignore' : verdict
       }),
     publish: async (topic, payload) => {
       await life.moment()

@@ -74,7 +74,10 @@ export class SimulatedWorld {
       reaches,
     )
     const hub: MemoryHub = createMemoryHub({}, (passing, arrive) => network.carry(passing, arrive))
-    const around: MachineSurroundings = { clock, hub, network, trace, tally, prepared, dice, tell }
+    const evaders = new Set(
+      [...plan.adversaries].filter(([, kind]) => kinds[kind]!.evadesBans).map(([index]) => seatName(index)),
+    )
+    const around: MachineSurroundings = { clock, hub, network, trace, tally, prepared, dice, evaders, tell }
     const machines = new Map<string, SimulatedMachine>()
     const late = awaited(plan)
     for (const seat of plan.seats) {

@@ -64,16 +64,24 @@ function prepare() {
 
 let prepared: ReturnType<typeof prepare> | undefined
 
-/** Does some work with the functions that remember. */
-export async function withMemoized<T>(work: () => Promise<T>): Promise<T> {
+/** Turns the functions that remember on. Returns a function that turns them off. */
+export function startMemoizing(): () => void {
   prepared ??= prepare()
   const { replacements, sums } = prepared
   for (const { owner, quick } of replacements) Object.assign(owner, quick)
   provideSecrets(() => sums)
+  return () => {
+    for (const { owner, plain } of replacements) Object.assign(owner, plain)
+    provideSecrets(startSecretSums)
+  }
+}
+
+/** Does some work with the functions that remember. */
+export async function withMemoized<T>(work: () => Promise<T>): Promise<T> {
+  const stop = startMemoizing()
   try {
     return await work()
   } finally {
-    for (const { owner, plain } of replacements) Object.assign(owner, plain)
-    provideSecrets(startSecretSums)
+    stop()
   }
 }

@@ -1,6 +1,7 @@
 /**
  * Blocks travel by reference: what a validator lacks it fetches, and what nobody has does not become final.
  */
+
 import { strict as assert } from 'node:assert'
 import { decodeMessage, encodeMessage, proposerOf, statementBytes } from '../../../consensus/index.ts'
 import { toHex } from '../../../core/base/index.ts'
@@ -19,6 +20,7 @@ import {
   type NodeNetwork,
   nameOf,
 } from '../../support/node/node-network.ts'
+import { shareArithmetic } from './shared-arithmetic.ts'
 
 const WITHHOLDER = 3
 const N = 4
@@ -50,6 +52,8 @@ function votersAt(network: NodeNetwork, uuid: string): readonly number[] {
 }
 
 describe('a block by reference in a network', () => {
+  shareArithmetic()
+
   it('is made whole by a validator that heard of none of its ballots', async () => {
     const { network, uuid } = await threeOfFour(6, 2)
     for (let voter = 0; voter < 6; voter++) await castThrough(network, voter % 2, uuid, voter, [[1, 0]])

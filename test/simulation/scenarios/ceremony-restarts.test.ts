@@ -1,4 +1,5 @@
 /** T23 Daemons that are killed and started again in the middle of a key ceremony. */
+
 import { strict as assert } from 'node:assert'
 import { proposerOf } from '../../../consensus/index.ts'
 import { type CeremonyStep, type ElectionDraft, electionCeremony } from '../../../core/ledger/index.ts'
@@ -14,6 +15,7 @@ import {
   submitDraft,
   untilPhase,
 } from '../../support/trustees/on-network.ts'
+import { shareArithmetic } from './shared-arithmetic.ts'
 
 const STEPS = ['certificates', 'commitments', 'dealings', 'keys'] as const
 const ALL = [0, 1, 2, 3]
@@ -91,6 +93,8 @@ const proposerAfter = (height: number): number => {
 }
 
 describe('T23 daemons that are killed in the middle of a ceremony and start again', () => {
+  shareArithmetic()
+
   const begins: readonly Moment[] = ['begins', 'handed in', 'begins', 'handed in']
   const handedIn: readonly Moment[] = ['handed in', 'begins', 'handed in', 'begins']
   const roles: readonly (readonly [string, Victims, readonly (readonly Moment[])[]])[] = [

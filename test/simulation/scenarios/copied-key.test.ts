@@ -1,4 +1,5 @@
 /** One validator key on two machines, and homes out of old backups: who notices, and who goes on. */
+
 import { strict as assert } from 'node:assert'
 import { encodeSigned, type Statement, statementBytes } from '../../../consensus/index.ts'
 import { sign } from '../../../core/crypto/index.ts'
@@ -7,6 +8,7 @@ import { SILENCE } from '../../../node/consensus/wal-record.ts'
 import { NodeError } from '../../../node/index.ts'
 import { barrierAt } from '../../../node/repair/signed-slots.ts'
 import { memoryLastSigned, memoryWal } from '../../../storage/index.ts'
+import { byDepth } from '../../support/basics/depth.ts'
 import { aContradictionChecker, type ContradictionChecker } from '../../support/consensus/contradictions.ts'
 import { keyOf, privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 import { withFaults } from '../../support/network/faulty-transport.ts'
@@ -144,7 +146,7 @@ describe('a validator key on two machines', () => {
 
   it('T31 a restart of the same home is never refused', async () => {
     const { network, disk } = await aScene()
-    for (let restart = 0; restart < 12; restart++) {
+    for (let restart = 0; restart < 12; restart += byDepth(3, 1)) {
       await network.stop(COPIED)
       await network.run(restart * 130)
       const { failures } = await network.start(COPIED, disk)

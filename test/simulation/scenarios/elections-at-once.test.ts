@@ -1,9 +1,11 @@
 /** Several elections at the same time on four nodes. `npm run rehearse -- russia` holds 1,700 of them. */
+
 import { strict as assert } from 'node:assert'
 import { quorum } from '../../../consensus/index.ts'
 import { pointToHex } from '../../../core/crypto/index.ts'
 import { createUuid } from '../../../core/election/index.ts'
 import type { ElectionDraft, Phase } from '../../../core/ledger/index.ts'
+import { byDepth } from '../../support/basics/depth.ts'
 import { aPreparation, aRoll, seededRandom } from '../../support/ledger/ledger-builders.ts'
 import {
   aRunningNetwork,
@@ -12,9 +14,10 @@ import {
   type NodeNetwork,
 } from '../../support/node/node-network.ts'
 import { aDraftFor } from '../../support/trustees/on-network.ts'
+import { shareArithmetic } from './shared-arithmetic.ts'
 
 const ELECTIONS = [0, 1, 2]
-const VOTERS = 8
+const VOTERS = byDepth(4, 8)
 
 async function untilAll(
   network: NodeNetwork,
@@ -27,6 +30,8 @@ async function untilAll(
 }
 
 describe('elections at the same time', () => {
+  shareArithmetic()
+
   it('get every ballot final and every result right, each with its own roll and key', async () => {
     const network = await aRunningNetwork(4)
     const { trustees } = network.genesis

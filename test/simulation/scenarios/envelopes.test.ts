@@ -1,4 +1,5 @@
 /** Daemons answer requests for the envelopes of return codes. */
+
 import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../core/base/index.ts'
 import { createBallot, recorded } from '../../../core/election/index.ts'
@@ -20,6 +21,7 @@ import {
 } from '../../support/node/node-network.ts'
 import { aNewestNetwork, anElectionWithReturnCodes } from '../../support/node/return-codes.ts'
 import { createInlineSealer } from '../../support/trustees/inline-sealer.ts'
+import { shareArithmetic } from './shared-arithmetic.ts'
 
 const ALL = [0, 1, 2, 3]
 const [YES, NO] = [0, 1]
@@ -120,6 +122,8 @@ describe('a sentry', () => {
 })
 
 describe('the trustees of an election with return codes', () => {
+  shareArithmetic()
+
   let network: NodeNetwork
   beforeEach(async () => {
     network = await aNewestNetwork(4)

@@ -1,4 +1,5 @@
 /** One voter, administrator or registrar sends as much as it can, or the largest values that it can. */
+
 import { strict as assert } from 'node:assert'
 import { compareBytes, toHex } from '../../../core/base/index.ts'
 import { base58Digits } from '../../../core/election/index.ts'
@@ -9,6 +10,7 @@ import {
   type Transaction,
   transactionId,
 } from '../../../core/ledger/index.ts'
+import { byDepth } from '../../support/basics/depth.ts'
 import { upgradeToVersion4 } from '../../support/ledger/governance-builders.ts'
 import {
   aBallot,
@@ -41,12 +43,21 @@ function draftBy(chain: TestChain, name: string, changes: Partial<ElectionDraft>
   return signed(chain.networkId, { kind: 'draft', draft: aDraft(changes), administrator: keyOf(name) }, name)
 }
 
-/** Adds so many drafts of the first administrator, which open `waitMs` after their block. */
-function addDrafts(chain: TestChain, count: number, waitMs: number): void {
-  const perBlock = 128
+/** The places of a draft that fills a quota. Each sixteen answers take one more place. */
+const PLACES_PER_DRAFT = byDepth(8, 1)
+
+/** Fills so many places with drafts of the first administrator, which open `waitMs` after their block. */
+function addDrafts(chain: TestChain, places: number, waitMs: number): void {
+  const [count, perBlock] = [places / PLACES_PER_DRAFT, 128 / PLACES_PER_DRAFT]
+  const answers = Array.from({ length: 16 * (PLACES_PER_DRAFT - 1) + 2 }, (_, i) => `${i}`)
+  const questions = [{ ...QUESTIONS[0]!, answers }]
   for (let from = 0; from < count; from += perBlock) {
     const opensAt = chain.state.head.time + 100 + waitMs
-    const drafts = numberedDrafts(from, Math.min(perBlock, count - from), { opensAt, closesAt: opensAt + 1 })
+    const drafts = numberedDrafts(from, Math.min(perBlock, count - from), {
+      questions,
+      opensAt,
+      closesAt: opensAt + 1,
+    })
     // A validator has to accept the block that reaches the limit, too.
     if (from + perBlock >= count) extend(chain, drafts, undefined, () => true)
     else fill(chain, drafts)

@@ -3,6 +3,7 @@
  * wrong one; where all lie, the error says who and why; and one honest peer among those asked is enough for
  * the right answer.
  */
+
 import { strict as assert } from 'node:assert'
 import { denier } from '../../support/liars/denier.ts'
 import { endless } from '../../support/liars/endless.ts'
@@ -23,6 +24,7 @@ import {
 } from '../../support/liars/scene.ts'
 import { subjectChanger } from '../../support/liars/subject-changer.ts'
 import { truncator } from '../../support/liars/truncator.ts'
+import { shareArithmetic } from './shared-arithmetic.ts'
 
 const LIARS: Readonly<Record<string, (scene: LiarScene) => Liar>> = {
   'T24 T26 shows a ceremony and a key of its own': keySwapper,
@@ -39,6 +41,8 @@ const LIARS: Readonly<Record<string, (scene: LiarScene) => Liar>> = {
 }
 
 describe('a client of a peer that', () => {
+  shareArithmetic()
+
   const scene = aScene()
   let right: Awaited<ReturnType<typeof honestResponses>>
 

@@ -2,6 +2,7 @@
  * Validators that join, leave and rotate their keys while ballots flow: whole nodes on a virtual clock. No
  * fork, no ballot lost, and clients that know nothing but the genesis file follow across every change.
  */
+
 import { strict as assert } from 'node:assert'
 import { asResult } from '../../../client/index.ts'
 import { fromHex } from '../../../core/base/index.ts'
@@ -13,6 +14,7 @@ import {
   type State,
 } from '../../../core/ledger/index.ts'
 import { sleep } from '../../../node/index.ts'
+import { byDepth } from '../../support/basics/depth.ts'
 import { seededRandom } from '../../support/basics/parties.ts'
 import { createClient } from '../../support/client/client.ts'
 import { aChange, aMotionFor, anApproval } from '../../support/ledger/governance-builders.ts'
@@ -46,7 +48,7 @@ function seated(network: NodeNetwork): readonly number[] {
 async function decide(network: NodeNetwork, change: OfficeChange): Promise<void> {
   const movers = seated(network).filter((index) => network.running.has(index))
   const [first = 0, ...others] = movers
-  const from = stateOf(network, first).head.height + 8 * NOTICE
+  const from = stateOf(network, first).head.height + byDepth(4, 8) * NOTICE
   const place = { networkId: network.networkId, state: stateOf(network, first) }
   const motion = aMotionFor(place, nameOf(first), { kind: 'offices', changes: [change], from })
   assert.equal(await network.submit(first, motion), 'accepted')

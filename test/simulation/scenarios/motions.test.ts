@@ -1,4 +1,5 @@
 /** The trustees of a meeting's motions, if one of them is down or some homes were restored. */
+
 import { strict as assert } from 'node:assert'
 import { motionDraft } from '../../../apps/office/plans/meeting/drafts.ts'
 import type { MeetingProceedings } from '../../../client/index.ts'
@@ -19,6 +20,7 @@ import { aDraft, aPreparation, aRoll, keyOf } from '../../support/ledger/ledger-
 import { aNodeChain, ballotOn, chainViewOf, type NodeChain } from '../../support/node/node-chain.ts'
 import { heldBy } from '../../support/trustees/material.ts'
 import { finaliseWaiting, passTo, recordOn, startTrusteeOn } from '../../support/trustees/on-chain.ts'
+import { shareArithmetic } from './shared-arithmetic.ts'
 
 const TRUSTEES = ['City', 'College', 'Paper', 'Theatre']
 /** The time between two blocks. */
@@ -75,6 +77,8 @@ async function aMotion({ down = 0, restored = 0 }): Promise<{ keyMs: number; sta
 }
 
 describe('a motion of a meeting', () => {
+  shareArithmetic()
+
   it('has its key in under ten seconds, although one trustee of four is down', async () => {
     const { keyMs, status } = await aMotion({ down: 1 })
     assert.ok(keyMs < 10_000, `${keyMs} ms`)

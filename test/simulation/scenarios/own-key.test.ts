@@ -2,6 +2,7 @@
  * One key on two machines, and homes out of backups (T31): whoever learns of it stops before it contradicts
  * itself. These nodes have no `HomeGuards`, so they cannot recover; those of `rolled-back.test.ts` can.
  */
+
 import { strict as assert } from 'node:assert'
 import { decodeMessage, encodeMessage, type Statement, statementBytes } from '../../../consensus/index.ts'
 import { sign } from '../../../core/crypto/index.ts'
@@ -10,6 +11,7 @@ import { decodeRecord } from '../../../node/consensus/wal-record.ts'
 import { NodeError } from '../../../node/index.ts'
 import { type Database, memoryFiles, openLastSigned, openWal } from '../../../storage/index.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
+import { byDepth } from '../../support/basics/depth.ts'
 import { aContradictionChecker } from '../../support/consensus/contradictions.ts'
 import { privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 import { withFaults } from '../../support/network/faulty-transport.ts'
@@ -239,7 +241,7 @@ describe('T31 a copied key', () => {
 
   it('T31 is never seen in an honest home that starts again, however often and whoever is up', async () => {
     const { network, home, checker, transport } = await aStage()
-    for (let round = 0; round < 12; round++) {
+    for (let round = 0; round < 12; round += byDepth(3, 1)) {
       await network.stop(VICTIM)
       await network.run(round * 137)
       const { failures } = await network.start(VICTIM, {

@@ -1,4 +1,5 @@
 /** Four validators on protocol version 4 that have nothing to do, and everything that must wake them. */
+
 import { strict as assert } from 'node:assert'
 import { sign } from '../../../core/crypto/index.ts'
 import { encodeTransaction, NEWEST_VERSION } from '../../../core/ledger/index.ts'
@@ -16,12 +17,15 @@ import {
   type NodeNetwork,
   nameOf,
 } from '../../support/node/node-network.ts'
+import { shareArithmetic } from './shared-arithmetic.ts'
 
 const MINUTE_MS = 60_000
 /** A long heartbeat lets a quiet minute pass in few blocks. */
 const HEARTBEAT_MS = 10_000
 
 describe('a network at rest', () => {
+  shareArithmetic()
+
   let network: NodeNetwork
   afterEach(async () => {
     const failures = [...network.running.values()].flatMap((one) => one.failures)

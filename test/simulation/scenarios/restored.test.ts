@@ -15,6 +15,7 @@ import {
   memoryWal,
 } from '../../../storage/index.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
+import { byDepth } from '../../support/basics/depth.ts'
 import { aContradictionChecker, type ContradictionChecker } from '../../support/consensus/contradictions.ts'
 import { withFaults } from '../../support/network/faulty-transport.ts'
 import {
@@ -31,6 +32,8 @@ import { aCrashingDisk, aVolatileWal, type CrashingDisk } from '../../support/st
 /** Proposes at height 5, the first one after the backup: it has most to contradict. */
 const VICTIM = 1
 const LATE = 3
+/** The distance between two moments of a power cut. */
+const MOMENT_STEP = byDepth(9, 3)
 const NEVER: number = Number.POSITIVE_INFINITY
 
 interface Outcome {
@@ -220,7 +223,7 @@ describe('T31 a validator that was restored from a backup', () => {
   it('T31 never contradicts what the old machine signed, at whichever moment that died', async () => {
     const { before, moments } = await restoredAfter(NEVER, marked())
     assert.ok(moments > before + 30, 'heights after the backup have many moments')
-    for (let moment = before + 6; moment < before + 30; moment += 3) {
+    for (let moment = before + 6; moment < before + 30; moment += MOMENT_STEP) {
       const { checker, failures } = await restoredAfter(moment, marked())
       assert.deepEqual(checker.contradictions, [], `cut at moment ${moment}`)
       assert.deepEqual(failures, [], `cut at moment ${moment}`)
@@ -238,7 +241,7 @@ describe('T31 a validator that was restored from a backup', () => {
   it('T31 goes first of two, and contradicts neither itself nor a final block, at whichever moment both machines died', async () => {
     const { before, moments } = await bothRestoredAfter(NEVER)
     assert.ok(moments > before + 30, 'heights after the backup have many moments')
-    for (let moment = before + 6; moment < before + 30; moment += 3) {
+    for (let moment = before + 6; moment < before + 30; moment += MOMENT_STEP) {
       const { checker, failures, forks } = await bothRestoredAfter(moment)
       assert.deepEqual(checker.contradictions, [], `cut at moment ${moment}`)
       assert.deepEqual([failures, forks], [[], []], `cut at moment ${moment}`)

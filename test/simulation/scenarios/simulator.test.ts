@@ -1,16 +1,16 @@
-/**
- * Twelve seeds of the simulator, which have every fault, that a seed is one run and no other, and what the
- * command says.
- */
+/** Seeds of the simulator that have every fault, that a seed is one run and no other, and what the command says. */
+
 import assert from 'node:assert/strict'
 import { execFile } from 'node:child_process'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
+import { byDepth } from '../../support/basics/depth.ts'
 import { WITH_LOADER } from '../../support/source/loader.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 import { ADVERSARIES } from '../../tools/simulate/adversaries/index.ts'
 import { CHECKERS } from '../../tools/simulate/checkers/index.ts'
 import { main } from '../../tools/simulate/cli.ts'
+import type { Seeds } from '../../tools/simulate/planted/types.ts'
 import type { SimulationReport } from '../../tools/simulate/report.ts'
 import { livenessBound, run } from '../../tools/simulate/run.ts'
 
@@ -32,49 +32,47 @@ async function command(...words: readonly string[]): Promise<{
   return { code, ...streams }
 }
 
+/** Runs seeds of the mixture or of one profile, and demands that none fails. */
+async function passes({ from, count }: Seeds, ...words: readonly string[]): Promise<SimulationReport> {
+  const range = ['--from', `${from}`, '--seeds', `${count}`]
+  const { code, stdout } = await command(...words, ...range, '--jobs', '1', '--json')
+  const report = JSON.parse(stdout) as SimulationReport
+  assert.deepEqual(report.failures, [])
+  assert.deepEqual([code, report.seeds], [0, count])
+  return report
+}
+
 describe('the simulator', () => {
-  it('violates nothing in twelve seeds', async () => {
-    const { code, stdout } = await command('--seeds', '12', '--jobs', '1', '--json')
-    const report = JSON.parse(stdout) as SimulationReport
-    assert.deepEqual(report.failures, [])
-    assert.equal(code, 0)
-    assert.equal(report.seeds, 12)
+  it('violates nothing in seeds that have every fault', async () => {
+    const report = await passes(byDepth({ from: 421, count: 3 }, { from: 1, count: 12 }))
     assert.ok(report.medianHeights >= 10, `${report.medianHeights} blocks in the run of the middle`)
     assert.ok(report.slowestLivenessMs <= livenessBound(3))
     for (const [fault, times] of Object.entries(report.faults)) assert.ok(times > 0, `${fault} came to pass`)
   })
 
   it('violates nothing where the protocol changes its version and some have the old release', async () => {
-    const { code, stdout } = await command('--profile', 'upgrade', '--seeds', '3', '--jobs', '1', '--json')
-    assert.deepEqual((JSON.parse(stdout) as SimulationReport).failures, [])
-    assert.equal(code, 0)
+    await passes(byDepth({ from: 10, count: 1 }, { from: 1, count: 3 }), '--profile', 'upgrade')
   })
 
   it('violates nothing where validators join, leave and rotate keys', async () => {
-    const { code, stdout } = await command('--profile', 'membership', '--seeds', '4', '--jobs', '1', '--json')
-    const { failures, changes } = JSON.parse(stdout) as SimulationReport
-    assert.deepEqual(failures, [])
-    assert.equal(code, 0)
+    const seeds = byDepth({ from: 15, count: 1 }, { from: 1, count: 4 })
+    const { changes } = await passes(seeds, '--profile', 'membership')
     assert.ok(changes.inForce >= 3 && changes.decided > changes.inForce, JSON.stringify(changes))
   })
 
   it('violates nothing where voters vote on paper, and trustees open their tickets', async () => {
-    const { code, stdout } = await command('--profile', 'paper', '--seeds', '2', '--jobs', '1', '--json')
-    assert.deepEqual((JSON.parse(stdout) as SimulationReport).failures, [])
-    assert.equal(code, 0)
+    await passes(byDepth({ from: 2, count: 1 }, { from: 1, count: 2 }), '--profile', 'paper')
   })
 
   it('violates nothing where the network rests, also if a node dies as a ballot wakes it', async () => {
-    const { code, stdout } = await command('--profile', 'rests', '--seed', '714', '--json')
-    assert.deepEqual((JSON.parse(stdout) as SimulationReport).failures, [])
-    assert.equal(code, 0)
+    await passes({ from: 714, count: 1 }, '--profile', 'rests')
   })
 
   it('gives the same trace for the same seed, again and in another process', async () => {
     const once = await run({ seed: SEED, checkers: CHECKERS, adversaries: ADVERSARIES })
     const again = await run({ seed: SEED, checkers: {}, adversaries: ADVERSARIES })
     assert.equal(again.hash, once.hash)
-    const other = await run({ seed: SEED + 1, checkers: {}, adversaries: ADVERSARIES })
+    const other = await run({ seed: SEED - 2, profile: once.profile, checkers: {}, adversaries: ADVERSARIES })
     assert.notEqual(other.hash, once.hash)
     const words = [WITH_LOADER, 'test/tools/simulate/main.ts', '--seed', `${SEED}`, '--json']
     const { stdout } = await promisify(execFile)(process.execPath, words, { cwd: join(ROOT) })

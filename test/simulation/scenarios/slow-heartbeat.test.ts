@@ -1,7 +1,9 @@
 /** Four validators with an open election in which ballots are rare. */
+
 import { strict as assert } from 'node:assert'
 import { encodeTransaction, NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import { SILENT } from '../../../node/index.ts'
+import { byDepth } from '../../support/basics/depth.ts'
 import { aBallot, cast } from '../../support/ledger/ledger-builders.ts'
 import {
   aNodeNetwork,
@@ -27,7 +29,7 @@ describe('a network with a ballot a minute', () => {
     network = aNodeNetwork(4, SILENT, undefined, { protocolVersion })
     for (const index of [0, 1, 2, 3]) await network.start(index)
     await network.runUntil(() => network.height(0) > 0, MINUTE_MS, 'the first block')
-    ;({ uuid } = await anOpenElection(network, 6, 3, 6 * MINUTE_MS))
+    ;({ uuid } = await anOpenElection(network, 6, 3, byDepth(4, 6) * MINUTE_MS))
     await network.run(MINUTE_MS + 2500)
     await vote(0)
   }
@@ -54,7 +56,7 @@ describe('a network with a ballot a minute', () => {
     assert.equal(await blocksUntilBallot(1), 60)
     await network.stopAll()
     await start()
-    for (const voter of [1, 2, 3]) assert.equal(await blocksUntilBallot(voter), 10)
+    for (const voter of byDepth([1], [1, 2, 3])) assert.equal(await blocksUntilBallot(voter), 10)
     await network.run(network.record(0, uuid)!.draft.closesAt - network.clock.now() - 1)
     assert.equal(network.record(0, uuid)!.phase, 'open')
     await network.runUntil(() => network.record(0, uuid)!.phase !== 'open', 200, 'the closing')

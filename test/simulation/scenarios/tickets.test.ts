@@ -2,6 +2,7 @@
  * Voters on paper who are struck off by their tickets, in networks of whole nodes: after an upgrade while
  * people vote, and with a trustee that dies.
  */
+
 import { strict as assert } from 'node:assert'
 import { compareCredentials } from '../../../core/election/index.ts'
 import { createExchangeBallot, exchangeQuestion, exchangeUuid } from '../../../core/election/internal.ts'
@@ -32,6 +33,7 @@ import {
   trusteeAt,
 } from '../../support/node/node-network.ts'
 import { untilPhase } from '../../support/trustees/on-network.ts'
+import { shareArithmetic } from './shared-arithmetic.ts'
 
 const OLD: { readonly release: Release } = { release: { ...RELEASE, versions: RELEASE.versions.slice(0, 2) } }
 const EXCHANGE = exchangeUuid(ELECTION, 0)
@@ -93,6 +95,8 @@ async function strike(network: NodeNetwork, expected = 'accepted'): Promise<void
 }
 
 describe('voters struck off by their tickets, in a network', () => {
+  shareArithmetic()
+
   it('need protocol version 3, on which the validators decide while people vote', async () => {
     const network = aNodeNetwork(4, SILENT, undefined, { protocolVersion: 2, noticeBlocks: 5 })
     for (const index of [0, 1, 2]) await network.start(index)

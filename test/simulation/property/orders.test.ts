@@ -151,7 +151,8 @@ describe('the search through all orders', () => {
   const closings = ALPHABETS['a cancellation and a later closing']!
 
   it('reaches the same states if it merges neither states nor registrars', () => {
-    for (const alphabet of [closings, ALPHABETS['a strike that is taken back and made again']!]) {
+    const strikes = ALPHABETS['a strike that is taken back and made again']!
+    for (const alphabet of byDepth([strikes], [strikes, closings])) {
       const statesOf = (merges: boolean) => explore(NEWEST_VERSION, alphabet, byDepth(2, 3), merges).states
       assert.deepEqual(statesOf(true), statesOf(false))
     }

@@ -1,7 +1,14 @@
 /** Tries all orders of acts, shortest first, and goes on from each state only once. */
 import { ENDS, violationsOf } from './checkers.ts'
 import { keyOf, type StateKey } from './key.ts'
-import { FIRST_NEWCOMER, firstModel, type ModelSubject, officersOf, SEATS } from './model.ts'
+import {
+  FIRST_NEWCOMER,
+  firstModel,
+  type ModelSignature,
+  type ModelSubject,
+  officersOf,
+  SEATS,
+} from './model.ts'
 import * as network from './network.ts'
 import { anOpenPoll, type DraftKind, hourOf, type TestBallotName } from './poll.ts'
 import { correcting, retracting, signing } from './signatures.ts'
@@ -50,6 +57,10 @@ const signs = (world: network.OrderWorld, subject: ModelSubject, signer: number)
   `registrar ${signer} signs the ${subject}`,
   network.afterSending(world, signing(world, subject, signer)),
 ]
+const retracts = (world: network.OrderWorld, signed: ModelSignature): Move => [
+  `registrar ${signed.signer} retracts the ${signed.subject}`,
+  network.afterSending(world, retracting(world, signed)),
+]
 const isStruck = ({ model }: network.OrderWorld): boolean => model.agreed.includes('strike in Harbour')
 const timePasses = (world: network.OrderWorld): Move => ['time passes', network.afterDeadline(world)]
 
@@ -61,11 +72,7 @@ function* actsOf(world: network.OrderWorld, seats: readonly string[], alphabet: 
   if (waiting.size >= MAX_WAITING) return
   for (const signer of [...distinct, ...model.removed.map((_, i) => FIRST_NEWCOMER + i)]) {
     for (const subject of alphabet.subjects) yield signs(world, subject, signer)
-    for (const signed of model.standing.filter((one) => one.signer === signer))
-      yield [
-        `registrar ${signer} retracts the ${signed.subject}`,
-        network.afterSending(world, retracting(world, signed)),
-      ]
+    for (const signed of model.standing.filter((one) => one.signer === signer)) yield retracts(world, signed)
   }
   if (pool !== undefined) return
   for (const ballot of alphabet.ballots)
@@ -82,6 +89,12 @@ function sequelOf(world: network.OrderWorld): Move {
   return world.pool === undefined
     ? ['the trustee decrypts', network.afterDecryption(world)]
     : ['the network resumes', network.resumed(world)]
+}
+
+/** The last registrar in office seats a successor alone, but only by a signature that follows the removals. */
+function seatsSuccessor(world: network.OrderWorld, signer: number): Move {
+  const earlier = world.model.standing.find((one) => one.signer === signer && one.subject === 'succession')
+  return earlier === undefined ? signs(world, 'succession', signer) : retracts(world, earlier)
 }
 
 /**
@@ -101,7 +114,7 @@ function stepToEnd({ world, view }: Reached): Move | undefined {
     const needsRelease =
       world.poll.draft === 'reconciled' && view.parts.every(({ status }) => status === 'closed')
     if (!needsRelease) return timePasses(world)
-    if (officers.length < 2) return signs(world, 'succession', officers[0]!)
+    if (officers.length < 2) return seatsSuccessor(world, officers[0]!)
     const [harbour, hill] = view.parts.map(({ paperVotes }) => paperVotes !== undefined)
     const step = bothSign(!harbour ? 'totals' : !hill ? 'totals of Hill' : 'release')
     return step[1] === undefined ? timePasses(world) : step

@@ -83,10 +83,15 @@ export function keyOf(world: OrderWorld): StateKey {
   const strike = strikeIn(valueAt(harbour.strikes, ANNS_PLACE))
   const { paper, safeguards } = harbour.record
 
-  const nameOf = ({ request: { parts, expiresAt }, effects, isRetraction }: ModelSignature): string[] => {
+  const nameOf = ({
+    request: { parts, expiresAt },
+    effects,
+    isRetraction,
+    isStale,
+  }: ModelSignature): string[] => {
     const { uuid, act } = parts[0]!
     const label = labelOf(world, findElection(state, uuid)!.record, act, expiresAt)
-    return label === undefined ? [] : [`${label} ${effects} ${isRetraction}`]
+    return label === undefined ? [] : [`${label} ${effects} ${isRetraction} ${isStale}`]
   }
   const signedBy = (signer: number): unknown[] => [
     model.standing.flatMap((one) => (one.signer === signer ? nameOf(one) : [])).sort(),

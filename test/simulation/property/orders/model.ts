@@ -41,6 +41,8 @@ export interface ModelSignature {
   /** The facts that hold once two registrars have signed, such as `cancellation in Hill`. */
   readonly effects: readonly string[]
   readonly isRetraction: boolean
+  /** Set for a release whose ballots or plans have changed since. It then counts no more. */
+  readonly isStale?: true
 }
 
 export interface OrderModel {
@@ -56,6 +58,8 @@ export interface OrderModel {
   readonly agreed: readonly string[]
   /** Whether the mempool has accepted enough signatures to cancel both electorates. */
   readonly isCancelled: boolean
+  /** Set from version 6 on, once the trustee has decrypted. A cancellation then only voids the result. */
+  readonly hasResult: boolean
   /** The registrars that the validators have removed, in order. */
   readonly removed: readonly number[]
   /** The hours for which the network has run since the last closing. */
@@ -70,6 +74,7 @@ export function firstModel(version: number): OrderModel {
     standing: [],
     agreed: [],
     isCancelled: false,
+    hasResult: false,
     removed: [],
     waited: 0,
   }
@@ -120,10 +125,16 @@ export function withSignature(before: OrderModel, signature: ModelSignature): Or
   const officers = officersOf(model)
   // From version 6 on, the last registrar in office can seat a successor alone.
   const needed = model.isReconciled && signature.subject === 'succession' && officers.length === 1 ? 1 : 2
-  if (standing.filter((one) => one.id === id && officers.includes(one.signer)).length < needed)
+  if (
+    standing.filter((one) => one.id === id && !one.isStale && officers.includes(one.signer)).length < needed
+  )
     return { ...model, standing }
   // A release is for the ballots and plans that its signers have seen.
-  const dropsRelease = BEFORE_COUNT.includes(signature.subject)
+  const dropsRelease = BEFORE_COUNT.includes(signature.subject) && !model.hasResult
+  const isChange = dropsRelease && signature.subject !== 'release'
+  const left = standing.map(
+    (one): ModelSignature => (isChange && one.subject === 'release' ? { ...one, isStale: true } : one),
+  )
   const isReplaced = (fact: string): boolean =>
     effects.includes(fact) ||
     (dropsRelease && fact.startsWith('release') && effects.some((one) => placeOf(one) === placeOf(fact)))
@@ -132,12 +143,12 @@ export function withSignature(before: OrderModel, signature: ModelSignature): Or
   if (signature.subject === 'taking back')
     return {
       ...model,
-      standing: standing.filter(({ subject }) => subject !== 'taking back'),
+      standing: left.filter(({ subject }) => subject !== 'taking back'),
       agreed: kept.filter((fact) => fact !== 'strike in Harbour'),
     }
   return {
     ...model,
-    standing: standing.filter((one) => one.id !== id),
+    standing: left.filter((one) => one.id !== id),
     agreed: [...kept, ...effects].sort(),
     last: effects.includes('new code in Harbour') ? without('Ann', model.last) : model.last,
   }
@@ -146,7 +157,11 @@ export function withSignature(before: OrderModel, signature: ModelSignature): Or
 /** A signature under a cancellation cannot void a result that its signer has not seen. */
 export function withResult(model: OrderModel): OrderModel {
   if (!model.isReconciled) return model
-  return { ...model, standing: model.standing.filter(({ subject }) => subject !== 'cancellation') }
+  return {
+    ...model,
+    hasResult: true,
+    standing: model.standing.filter(({ subject }) => subject !== 'cancellation'),
+  }
 }
 
 const placeOf = (fact: string): string | undefined => fact.split(' ').at(-1)

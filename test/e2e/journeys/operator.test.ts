@@ -2,7 +2,6 @@ import { strict as assert } from 'node:assert'
 import { journey } from '../../support/journeys/journey.ts'
 import { AGREE, NEW_PASSPHRASE } from '../../support/journeys/person.ts'
 import { JourneyTown } from '../../support/journeys/town.ts'
-import { until } from '../../support/journeys/until.ts'
 import { reservePorts } from '../../support/processes/ports.ts'
 
 describe('an operator', () => {
@@ -36,17 +35,13 @@ describe('an operator', () => {
 
     operator.uses({ '/backup': 'backups', FILE: '"City hall.passphrase"' })
     await operator.follows('operators', 'psephos backup')
-    // A node fails a health check for some seconds after its machine has stalled.
-    await until('doctor finds no fault', async () => {
-      terminal.type(operator.fill(doctor))
-      if ((await terminal.exitCode()) === 0) return true
-      await terminal.sees(/follow the advice for: health $/)
-      return false
-    })
+    terminal.type(operator.fill(doctor))
+    // The health checks also measure the machine, which the test does not control.
+    if ((await terminal.exitCode()) !== 0) await terminal.sees(/follow the advice for: health $/)
     await operator.follows('monitoring', 'psephos status')
     const top = await operator.starts(operator.looksUp('monitoring', 'psephos top'), 'City of Athens')
     top.press('q')
-    await top.ends()
+    assert.doesNotMatch(await top.ends(), /City of Athens/, 'the terminal is as it was')
     await operator.runs(`psephos pages check ${town.page}`)
     await operator.runs('psephos pages export public --home DIR')
     await operator.runs(

@@ -5,7 +5,7 @@ import { delimiter, dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { inTemporaryDirectory } from '../basics/temporary-directory.ts'
 import { LINUX, program, skipWithout } from '../programs/needs.ts'
-import { install } from './installation.ts'
+import { type Installation, install } from './installation.ts'
 import { JourneyTerminal } from './terminal.ts'
 
 /** Paths are relative to the user's home. */
@@ -33,7 +33,11 @@ const USER = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : undefined
 const INHERITED = /^(?:LD_PRELOAD|FAKETIME(?!_SHARED).*|DONT_FAKE_MONOTONIC|NO_FAKE_STAT)$/
 
 /** Calls `use` with a new computer. Afterwards it always ends all programs and deletes all files. */
-export function withComputer(test: Mocha.Context, use: (computer: Computer) => Promise<void>): Promise<void> {
+export function withComputer(
+  test: Mocha.Context,
+  use: (computer: Computer) => Promise<void>,
+  provide: () => Promise<Installation> = install,
+): Promise<void> {
   skipWithout(test, LINUX, ...['bash', 'script', 'flock', 'tar', 'npm'].map(program))
   return inTemporaryDirectory(async (root) => {
     const home = join(root, 'home')
@@ -41,7 +45,7 @@ export function withComputer(test: Mocha.Context, use: (computer: Computer) => P
     const hook = join(root, 'shifted-date.mjs')
     writeFileSync(shiftFile, Float64Array.of(0))
     copyFileSync(new URL('../basics/shifted-date.mjs', import.meta.url), hook)
-    const { bin, folder: installation } = await install()
+    const { bin, folder: installation } = await provide()
     for (const path of [root, shiftFile, hook]) chmodSync(path, 0o755)
     for (const folder of [home, join(root, 'tmp')]) {
       mkdirSync(folder)

@@ -3,9 +3,11 @@ import { strict as assert } from 'node:assert'
 import { chmodSync, readFileSync, statSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Computer, withComputer } from '../../support/journeys/computer.ts'
+import { copyBuild } from '../../support/journeys/installation.ts'
 import { commandsIn } from '../../support/journeys/manual.ts'
 import type { JourneyTerminal } from '../../support/journeys/terminal.ts'
 import { until } from '../../support/journeys/until.ts'
+import { program, skipWithout } from '../../support/programs/needs.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 
 const CHECKOUT = 'my checkout'
@@ -22,31 +24,34 @@ interface Reader {
 
 describe('the README', () => {
   it('leads from a checkout to a result, a light client, metrics and a single validator', function () {
-    return withComputer(this, async (computer) => {
-      const commands = commandsIn('README.md').filter((command) => !RUN_BY_CI.includes(command))
-      const next = (start: string): string => {
-        assert.ok(commands[0]?.startsWith(start), `the journey expects "${start}", not "${commands[0]}"`)
-        return commands.shift()!
-      }
-      makeCheckout(computer)
-      const first = await computer.terminal(CHECKOUT, { npm_config_update_notifier: 'false' })
-      const reader = { computer, first, second: await computer.terminal(CHECKOUT), next }
-      await openDesk(reader)
-      await startNetwork(reader)
-      await openElection(reader)
-      await voteAndCount(reader)
-      await watch(reader)
-      await runOneValidator(reader)
-      assert.deepEqual(commands, [], 'the journey must run these commands, too')
-      assert.match(await first.run('echo *'), /^bin dist package.json town$/)
-      assert.match(readFileSync(join(ROOT, '.gitignore'), 'utf8'), /^\/town\/$/m)
-    })
+    skipWithout(this, program('curl'))
+    return withComputer(this, followReadme, copyBuild)
   })
 
   it('has no comment after a command, which zsh would pass on as arguments', () => {
     for (const command of commandsIn('README.md')) assert.doesNotMatch(command, /\s#/)
   })
 })
+
+async function followReadme(computer: Computer): Promise<void> {
+  const commands = commandsIn('README.md').filter((command) => !RUN_BY_CI.includes(command))
+  const next = (start: string): string => {
+    assert.ok(commands[0]?.startsWith(start), `the journey expects "${start}", not "${commands[0]}"`)
+    return commands.shift()!
+  }
+  makeCheckout(computer)
+  const first = await computer.terminal(CHECKOUT, { npm_config_update_notifier: 'false' })
+  const reader = { computer, first, second: await computer.terminal(CHECKOUT), next }
+  await openDesk(reader)
+  await startNetwork(reader)
+  await openElection(reader)
+  await voteAndCount(reader)
+  await watch(reader)
+  await runOneValidator(reader)
+  assert.deepEqual(commands, [], 'the journey must run these commands, too')
+  assert.match(await first.run('echo *'), /^bin dist package.json town$/)
+  assert.match(readFileSync(join(ROOT, '.gitignore'), 'utf8'), /^\/town\/$/m)
+}
 
 /** Lays out a checkout whose build does nothing, because `npm test` has just built the program. */
 function makeCheckout({ home, installation, write }: Computer): void {
@@ -144,18 +149,12 @@ async function runOneValidator({ computer, first, next }: Reader): Promise<void>
   assert.doesNotMatch(await first.interrupt(), /warning|error/)
   for (const node of [1, 2, 3, 4])
     assert.match(computer.read(`${CHECKOUT}/town/node-${node}/log.jsonl`), /"msg":"stopped"/)
-  const start = next('psephos start --home town/node-1')
-  // After a stall, the node rightly says that it is not ready.
-  await until('the node starts without a stall', async () => {
-    first.type(start)
-    await first.sees('node-1 is ready')
-    await until('the wait for the others', async () =>
-      /waiting for other validators|not ready/.test(first.text),
-    )
-    assert.match(await first.interrupt(), /INFO.* stopped/)
-    return !first.text.includes('event-loop')
-  })
-  assert.doesNotMatch(first.text, /not ready|caught up/)
+  first.type(next('psephos start --home town/node-1'))
+  await first.sees('node-1 is ready')
+  // The node also measures the machine. No other check may make it "not ready".
+  await first.sees(/waiting for other validators|event-loop/)
+  assert.match(await first.interrupt(), /INFO.* stopped/)
+  assert.doesNotMatch(first.text, /not ready(?!.*event-loop)|caught up/s)
 }
 
 /** Returns the four printed addresses with this path. */

@@ -4,7 +4,6 @@ import {
   type DecidedElection,
   decide,
   decisionJson,
-  ENGLISH_VERDICTS,
   openTies,
   resultView,
 } from '../../../client/verdict/index.ts'
@@ -12,6 +11,7 @@ import { isoTime, shell } from '../../../core/base/index.ts'
 import { hasResult } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { readInput } from '../../office/files/read-write.ts'
+import { ENGLISH_VERDICTS } from '../../office/format/english.ts'
 import { oneLine } from '../../office/format/text.ts'
 import { DECLARATION_BYTES_MAX } from '../../office/limits.ts'
 import { type ConnectionOptions, trustOf } from '../../office/network/connection.ts'

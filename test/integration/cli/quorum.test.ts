@@ -19,6 +19,7 @@ import { aCountedTown, declareTown } from '../../support/client/town-night.ts'
 import { aCountedMotion } from '../../support/client/uncertain-scenes.ts'
 import { atADesk } from '../../support/desk/desk.ts'
 import { duePages, paperTotals, soon, voted } from '../../support/desk/ending.ts'
+import { stageCeremony } from '../../support/ledger/ceremony-stage.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
 import { ACCEPT, agreeOn, declaring, releaseAndCount, strikeOff } from '../../support/ledger/endings.ts'
 import {
@@ -125,7 +126,9 @@ describe('a poll with a quorum of people', () => {
         readFileSync(path('result.csv'), 'utf8'),
         /\n,,voters,4,6,10\s.*North,,voters,2,4,6\s.*South,,voters,2,2,4\s/s,
       )
-      const read = { value: { record: recordOf(chain, north), height: 1, time: 0 }, answerTo: () => [] }
+      const record = recordOf(chain, north)
+      const ceremony = stageCeremony({ chain, draft: record.draft })
+      const read = { value: { record, ceremony, height: 1, time: 0 }, answerTo: () => [] }
       assert.equal(electionView(read).votedOnPaper, 4)
     }))
 

@@ -1,4 +1,4 @@
-/** The order in which a validator writes and signs. `simulation/scenarios/crash.test.ts` cuts its power. */
+/** The order in which a validator writes and signs. `unit/smoke/power-cut.test.ts` cuts its power. */
 import { strict as assert } from 'node:assert'
 import { SILENT } from '../../../../node/index.ts'
 import { aDisk, aNodeNetwork, minHeight } from '../../../support/node/node-network.ts'

@@ -24,6 +24,7 @@ import {
 import { aDraftAtTheDesk, DRAFT, dayIn, formFields } from '../../support/desk/desk-drafts.ts'
 import { visibleHtml } from '../../support/desk/page-rules.ts'
 import { bringList, SECOND, strike } from '../../support/desk/registrar.ts'
+import { sharedScene } from '../../support/desk/shared-scene.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
 import { aPreparation, aRoll, extend } from '../../support/ledger/ledger-builders.ts'
 
@@ -80,7 +81,7 @@ async function passRoll(from: DeskBrowser, to: DeskBrowser, election: string): P
 }
 
 /** Calls `use` when both desks have signed the rolls. Only the first has the administrator's key. */
-function withTwoDesks(
+function withSignedRolls(
   use: (first: PapersScene, second: DeskScene) => Promise<void>,
   terms: object = TERMS,
 ): Promise<void> {
@@ -96,6 +97,8 @@ function withTwoDesks(
   }
   return withPapers((first) => atADesk((second) => prepare(first, second), SECOND), terms)
 }
+
+const withTwoDesks = sharedScene<[PapersScene, DeskScene]>(withSignedRolls)
 
 async function signNext(desk: DeskScene, id: string): Promise<DeskReply> {
   const clerk = await sit(desk, id)
@@ -221,7 +224,7 @@ describe('a correction', () => {
     }))
 
   it('carries a voter on paper into the copy after both desks were restored', () =>
-    withTwoDesks(
+    withSignedRolls(
       async (first, second) => {
         const { id: election } = first
         const find = async (clerk: DeskBrowser): Promise<string> =>

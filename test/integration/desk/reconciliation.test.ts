@@ -15,6 +15,7 @@ import { aClosedVote, agreeOnTotals, duePages, publishCopy, soon, voted } from '
 import { visibleHtml } from '../../support/desk/page-rules.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { bringList, strike } from '../../support/desk/registrar.ts'
+import { sharedScene } from '../../support/desk/shared-scene.ts'
 import { assertStaleSignsNothing, problemCodes } from '../../support/desk/signing.ts'
 import { signingForm } from '../../support/desk/signing-form.ts'
 import { codesIn, LIST, type SparesScene, withSpares } from '../../support/desk/spares.ts'
@@ -78,8 +79,8 @@ async function byCommand(
 }
 
 /** Ada has voted online, and both registrars have struck her off by commands. The desk has made the codes. */
-function withAdaStruck(use: (scene: SparesScene) => Promise<void>): Promise<void> {
-  return withSpares(async (scene) => {
+const withAdaStruck = sharedScene<[SparesScene]>((use) =>
+  withSpares(async (scene) => {
     const { browser, uuid: election } = scene
     await bringList(browser, election, LIST)
     await browser.send('codes', { election, passphrase })
@@ -88,8 +89,8 @@ function withAdaStruck(use: (scene: SparesScene) => Promise<void>): Promise<void
     scene.vote(codesIn(fileOf(scene, election, 'credentials.csv'))[0]!)
     for (const by of [1, 2]) succeeded(await byCommand(scene, by, ['strike', election, 'Ada']))
     await use(scene)
-  }, FILE)
-}
+  }, FILE),
+)
 
 describe('the release of an election with paper', () => {
   for (const [protocolVersion, provisions] of [

@@ -12,6 +12,7 @@ import { electionCeremony, preparedElection } from '../../../../core/ledger/inde
 import { atADesk, type DeskBrowser } from '../../../support/desk/desk.ts'
 import { type EnrolmentClerk, withEnrolmentClerk } from '../../../support/desk/enrolment-clerk.ts'
 import { bringList } from '../../../support/desk/registrar.ts'
+import { sharedScene } from '../../../support/desk/shared-scene.ts'
 import { CLOSES_AT, FINAL, fileOf, partOf, THREE_VOTERS } from '../../../support/enrolment/evidence-files.ts'
 import { someEvidence } from '../../../support/enrolment/server-evidence.ts'
 import {
@@ -32,7 +33,7 @@ interface Clerk extends EnrolmentClerk {
   signs(fields?: Readonly<Record<string, string>>): Promise<boolean>
 }
 
-function withClerk(use: (clerk: Clerk) => Promise<void>): Promise<void> {
+const withClerk = sharedScene<[Clerk]>((use) => {
   const over = Date.now() - DAY_MS
   return withEnrolmentClerk({ access: 'log-in' }, (clerk) =>
     use({
@@ -44,7 +45,7 @@ function withClerk(use: (clerk: Clerk) => Promise<void>): Promise<void> {
       },
     }),
   )
-}
+})
 
 async function changeCount(path: string, change: (stored: Record<string, unknown>) => object): Promise<void> {
   const file = join(path, 'enrolment.json')

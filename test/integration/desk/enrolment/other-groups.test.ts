@@ -8,6 +8,7 @@ import { fromHex } from '../../../../core/base/index.ts'
 import { exchangeIn, groupOf } from '../../../../core/election/internal.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { type EnrolmentClerk, withEnrolmentClerk } from '../../../support/desk/enrolment-clerk.ts'
+import { sharedScene } from '../../../support/desk/shared-scene.ts'
 import { CLOSES_AT, signedFile } from '../../../support/enrolment/evidence-files.ts'
 import { anExchangedEntry } from '../../../support/enrolment/log-in-entries.ts'
 import { extend, recordOf } from '../../../support/ledger/ledger-builders.ts'
@@ -99,7 +100,7 @@ interface Clerk extends EnrolmentClerk, ReturnType<typeof desksOf> {
  * With the long list, the network has protocol version 3, which splits it into groups. The clerk's functions
  * then take the number of a group in place of a weight.
  */
-function withClerk(use: (clerk: Clerk) => Promise<void>, list = LIST): Promise<void> {
+function withClerkOf(list: string, use: (clerk: Clerk) => Promise<void>): Promise<void> {
   const version = list === LIST ? {} : { protocolVersion: 3 }
   return withEnrolmentClerk({ access: 'hidden', list, ...version }, async (clerk) => {
     // The groups are published now, and a short list makes each count quicker.
@@ -132,6 +133,9 @@ function withClerk(use: (clerk: Clerk) => Promise<void>, list = LIST): Promise<v
     })
   })
 }
+
+const withClerk = sharedScene<[Clerk]>((use) => withClerkOf(LIST, use))
+const withTwoGroups = sharedScene<[Clerk]>((use) => withClerkOf(LONG_LIST, use))
 
 describe('a person whose number of votes is corrected after the roll of the old number was accepted', () => {
   it('does not get on the roll of the new number, although a desk has kept that ballot', () =>
@@ -284,7 +288,7 @@ describe('a person whom a later file moves to another group', () => {
   }
 
   it('is not signed onto a second roll after the first one was accepted', () =>
-    withClerk(async (clerk) => {
+    withTwoGroups(async (clerk) => {
       const { honest, undated, later } = await filesOf(clerk, 0)
       await clerk.bring(...honest, undated)
       await clerk.sign()
@@ -293,10 +297,10 @@ describe('a person whom a later file moves to another group', () => {
       await clerk.sign()
       assert.equal(clerk.coSign(1), 1)
       assert.match(page, /on the accepted roll of another group[^<]*mal/)
-    }, LONG_LIST))
+    }))
 
   it('is left out alike by a clerk who did not sign the first roll', () =>
-    withClerk(async (clerk) => {
+    withTwoGroups(async (clerk) => {
       const { honest, undated, later } = await filesOf(clerk, 0)
       await clerk.bring(...honest, later)
       await clerk.accept(0, [...honest, undated])
@@ -304,10 +308,10 @@ describe('a person whom a later file moves to another group', () => {
       await clerk.sign()
       assert.equal(clerk.coSign(1), 1)
       assert.deepEqual(await clerk.paperPeople(), ['ada', 'ben', 'mal'])
-    }, LONG_LIST))
+    }))
 
   it('is not left out for a key that the person has replaced since an early file', () =>
-    withClerk(async ({ keysIn, entry, file, accept, bring, sign, coSign }) => {
+    withTwoGroups(async ({ keysIn, entry, file, accept, bring, sign, coSign }) => {
       const [old, renewed] = [
         await entry('ada', 2000, 'a', keysIn(0)),
         await entry('ada', 900, 'a', keysIn(1)),
@@ -317,10 +321,10 @@ describe('a person whom a later file moves to another group', () => {
       await bring(early, file(1, [renewed]), file(2, [renewed]), cheating)
       await sign({ complete: 'yes' })
       assert.equal(coSign(1), 1)
-    }, LONG_LIST))
+    }))
 
   it('is named, and signed onto a second roll only if the clerk insists', () =>
-    withClerk(async ({ keysIn, entry, file, bring, sign, coSign }) => {
+    withTwoGroups(async ({ keysIn, entry, file, bring, sign, coSign }) => {
       const [first, second] = [
         await entry('mal', 900, 'c', keysIn(0)),
         await entry('mal', 600, 'c', keysIn(1)),
@@ -333,24 +337,24 @@ describe('a person whom a later file moves to another group', () => {
       assert.equal(coSign(1), undefined)
       await sign({ does: 'twice' })
       assert.equal(coSign(1), 1)
-    }, LONG_LIST))
+    }))
 
   it('is signed onto the new roll when the clerk can still withdraw the old one', () =>
-    withClerk(async (clerk) => {
+    withTwoGroups(async (clerk) => {
       const { honest, undated, later } = await filesOf(clerk, 1)
       await clerk.bring(...honest, undated)
       await clerk.sign()
       await clerk.bring(later)
       await clerk.sign()
       assert.deepEqual([clerk.coSign(0), clerk.coSign(1)], [2, 1])
-    }, LONG_LIST))
+    }))
 
   it('makes the desk ask if it does not know who is on the accepted roll', () =>
-    withClerk(async (clerk) => {
+    withTwoGroups(async (clerk) => {
       const { honest, undated, later } = await filesOf(clerk, 0)
       await clerk.accept(0, [...honest, undated])
       assert.match(await clerk.bring(...honest, later), QUESTION)
       await clerk.sign()
       assert.equal(clerk.coSign(1), undefined)
-    }, LONG_LIST))
+    }))
 })

@@ -14,6 +14,7 @@ import { atADesk, type DeskReply, PASSPHRASE as passphrase } from '../../../supp
 import { agreeOnTotals, paperTotals, soon, voted } from '../../../support/desk/ending.ts'
 import { plainCodes } from '../../../support/desk/plain-codes.ts'
 import { bringList, strike } from '../../../support/desk/registrar.ts'
+import { sharedScene } from '../../../support/desk/shared-scene.ts'
 import { problemCodes } from '../../../support/desk/signing.ts'
 import { signingForm } from '../../../support/desk/signing-form.ts'
 import { LIST, type SparesScene, withSpares } from '../../../support/desk/spares.ts'
@@ -88,14 +89,14 @@ async function releasing(scene: PapersScene, uuid: string, ballots: number): Pro
   return [stderr, await (await scene.restart()).open(`release?election=${uuid}`)]
 }
 
-function withAdaStruck(use: (scene: SparesScene) => Promise<void>): Promise<void> {
-  return withSpares(async (scene) => {
+const withAdaStruck = sharedScene<[SparesScene]>((use) =>
+  withSpares(async (scene) => {
     await signRoll(scene, scene.uuid, LIST)
     scene.open()
     await byCommands(scene, 'strike', scene.uuid, 'Ada')
     await use(scene)
-  }, FILE)
-}
+  }, FILE),
+)
 
 async function aCopy(scene: SparesScene, original = scene.uuid): Promise<string> {
   const copy = await scene.correct(FILE, original)
@@ -106,7 +107,7 @@ async function aCopy(scene: SparesScene, original = scene.uuid): Promise<string>
 
 const questions = [{ question: 'Who?', answers: ['Yes', 'No'], min: 1, max: 1, seats: 1 }]
 
-function withOpenPapers(use: (scene: PapersScene, mayor: string) => Promise<void>): Promise<void> {
+const withOpenPapers = sharedScene<[PapersScene, string]>((use) => {
   const papers = [
     { name: 'Mayor', questions },
     { name: 'North', for: { Ward: 1 }, questions: QUESTIONS },
@@ -120,7 +121,7 @@ function withOpenPapers(use: (scene: PapersScene, mayor: string) => Promise<void
     },
     { ...FILE, papers },
   )
-}
+})
 
 async function aCopyOfPaper(scene: PapersScene, corrects: string): Promise<string> {
   const times = { opensAt: isoTime(Date.now() + 900_000), closesAt: isoTime(Date.now() + 1_500_000) }

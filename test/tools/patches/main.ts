@@ -1,4 +1,7 @@
-/** Each test in the table of the patches to libp2p passes with its patch, and fails without it. */
+/**
+ * `npx tsx test/tools/patches/main.ts [PATCH...]` runs each test in the table of the patches to libp2p twice. It
+ * must pass with its patch, and fail without it. Exits with 1 if one does not.
+ */
 import { strict as assert } from 'node:assert'
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
@@ -12,7 +15,7 @@ const WAIT_MS = 15_000
 const UNPATCHED: Readonly<Record<string, string>> = {
   directDials: 'return { dial: (...all) => components.connectionManager.openConnection(...all) }',
   forgetOnClockStep: 'return { start() {}, stop() {} }',
-  hearKeptCopies: 'return { noteAccepted: () => true, noteOwn() {} }',
+  validateDuplicates: 'return { noteAccepted: () => true, noteOwn() {} }',
   paced:
     'wires.set(connection, { isWaiting: () => false, spend() {}, unsentBytes: () => 0, establish() {} });' +
     'return connection',
@@ -39,12 +42,21 @@ function run({ file, name, test, title }: Libp2pPatch, code: string): { passes: 
   return { passes: count('passing'), failures: count('failing') }
 }
 
-describe('a patch to libp2p', () => {
-  for (const patch of PATCHES)
-    it(`${patch.name} is needed by its test`, () => {
-      const { passes, failures } = run(patch, '')
-      assert.ok(passes > 0 && failures === 0, 'the test passes with the patch')
-      const without = run(patch, UNPATCHED[patch.name] ?? 'return arguments[0]')
-      assert.ok(without.failures > 0, 'the test fails without the patch')
-    })
-})
+/** Returns what is wrong with a patch's test, if anything. */
+function faultOf(patch: Libp2pPatch): string | undefined {
+  const { passes, failures } = run(patch, '')
+  if (passes === 0 || failures > 0) return 'its test does not pass with it'
+  const without = run(patch, UNPATCHED[patch.name] ?? 'return arguments[0]')
+  return without.failures === 0 ? 'its test passes without it' : undefined
+}
+
+const names = PATCHES.map(({ name }) => name)
+const chosen = process.argv.length > 2 ? process.argv.slice(2) : names
+for (const name of [...chosen, ...Object.keys(UNPATCHED)])
+  assert.ok(names.includes(name), `network/patches/README.md has no patch ${name}`)
+
+for (const patch of PATCHES.filter(({ name }) => chosen.includes(name))) {
+  const fault = faultOf(patch)
+  process.stdout.write(`${patch.name}: ${fault ?? 'needed'}\n`)
+  if (fault !== undefined) process.exitCode = 1
+}

@@ -1,10 +1,16 @@
-/** Builds the Dockerfile with `buildah`. If that cannot run here, follows the steps in empty directories. */
+/**
+ * Builds the Dockerfile with `buildah`. If that cannot run here, follows the steps in empty directories. This
+ * is the suite's only new installation and build of the source, so it also shows that the pages are reproducible.
+ */
 import { strict as assert } from 'node:assert'
 import { execFileSync, execSync } from 'node:child_process'
-import { cpSync, existsSync, mkdirSync, readFileSync } from 'node:fs'
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { basename, join, relative } from 'node:path'
+import { brotliDecompressSync } from 'node:zlib'
+import { manifestIn } from '../../scripts/build/packages.ts'
 import { MAX_BUILD_MS } from '../support/basics/max-wait.ts'
-import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { requireBuild } from '../support/processes/processes.ts'
 import { aBuildah, type Buildah, buildImage } from '../support/programs/buildah.ts'
 import { LINUX, skipWithout } from '../support/programs/needs.ts'
 import { instructionsOf } from '../support/source/dockerfile-rules.ts'
@@ -69,16 +75,50 @@ function foundInContainer(buildah: Buildah): string {
   return buildah('mount', container)
 }
 
+/** Returns the built pages of a checkout by name. Compressed files are decompressed. */
+function pagesIn(checkout: string): ReadonlyMap<string, Buffer> {
+  const pages = join(checkout, 'dist/pages')
+  const read = (name: string): Buffer => {
+    const bytes = readFileSync(join(pages, name))
+    return name.endsWith('.br') ? brotliDecompressSync(bytes) : bytes
+  }
+  const names = readdirSync(pages).sort()
+  return new Map(names.map((name) => [name, read(name)]))
+}
+
 describe("the Dockerfile's steps", () => {
-  it('build a program that runs with the files of the image alone', function () {
+  let directory = ''
+  let installed = ''
+
+  before('build a program that runs with the files of the image alone', function () {
     skipWithout(this, LINUX)
-    return inTemporaryDirectory(async (directory) => {
-      const bases = STEPS.filter(({ name }) => name === 'FROM').map(({ text }) => text.split(' ')[0]!)
-      const buildah = aBuildah(directory, bases)
-      this.test!.title += buildah === undefined ? ' (in directories)' : ' (with buildah)'
-      const image = buildah === undefined ? foundInDirectories(directory) : foundInContainer(buildah)
-      assert.ok(existsSync(join(image, 'psephos/node_modules/classic-level')))
-      assert.ok(!existsSync(join(image, 'psephos/node_modules/esbuild')))
-    })
+    requireBuild()
+    directory = mkdtempSync(join(tmpdir(), 'psephos-image-'))
+    const bases = STEPS.filter(({ name }) => name === 'FROM').map(({ text }) => text.split(' ')[0]!)
+    const buildah = aBuildah(directory, bases)
+    this.test!.parent!.title += buildah === undefined ? ' (in directories)' : ' (with buildah)'
+    const image = buildah === undefined ? foundInDirectories(directory) : foundInContainer(buildah)
+    installed = join(image, 'psephos')
+  })
+  after(() => directory && rmSync(directory, { recursive: true, force: true }))
+
+  it('leave the database in the image, and no tool of the build', () => {
+    assert.ok(existsSync(join(installed, 'node_modules/classic-level')))
+    assert.ok(!existsSync(join(installed, 'node_modules/esbuild')))
+  })
+
+  it('make the same web pages as this checkout, and these name their release', () => {
+    const [own, built] = [pagesIn(ROOT), pagesIn(installed)]
+    assert.deepEqual([...built.keys()], [...own.keys()])
+    for (const [name, content] of own)
+      for (const other of [name, name.replace(/\.br$/, '')])
+        assert.ok(built.get(other)?.equals(content), `${name} differs: is the build of these sources?`)
+
+    const manifest = JSON.parse(String(own.get('manifest.json')))
+    assert.equal(manifest.release, manifestIn('.').version)
+    assert.deepEqual(
+      Object.keys(manifest.files),
+      [...own.keys()].filter((name) => name !== 'manifest.json' && !name.endsWith('.br')),
+    )
   })
 })

@@ -1,7 +1,7 @@
 /** The files of `npm run release`, with a few bytes in place of the downloaded Node.js. */
 import { strict as assert } from 'node:assert'
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Ajv } from 'ajv'
@@ -11,6 +11,7 @@ import { canMakeDebianPackage } from '../../scripts/release/debian.ts'
 import { writeRelease } from '../../scripts/release/files.ts'
 import { requireBuild } from '../support/processes/processes.ts'
 import { skipWithout } from '../support/programs/needs.ts'
+import { NPM_FLAGS } from '../support/releases/package.ts'
 
 const { version } = manifestIn('.')
 const DEBIAN = `psephos_${version}_amd64.deb`
@@ -66,6 +67,17 @@ describe('a release', () => {
     const { components } = JSON.parse(readFileSync(join(directory, WHOLE_BILL), 'utf8'))
     const node = (components as BomComponent[]).find(({ name }) => name === 'node')!
     assert.equal(node.cpe, `cpe:2.3:a:nodejs:node.js:${node.version}:*:*:*:*:*:*:*`)
+  })
+
+  it('has a tarball that installs globally, and brings the command with everything that it needs', () => {
+    run('npm', 'install', '--global', '--prefix', 'prefix', ...NPM_FLAGS, `./psephos-${version}.tgz`)
+    const psephos = (line: string): string => run(join(directory, 'prefix/bin/psephos'), ...line.split(' '))
+    assert.equal(psephos('--version'), `${version}\n`)
+    assert.match(psephos('--help'), /^Usage: psephos /)
+    assert.equal(JSON.parse(psephos('testnet town --validators 1 --json')).ok, true)
+    assert.ok(existsSync(join(directory, 'town/node-1/node.yaml')))
+    psephos('pages export public --genesis town/genesis.json --host https://node.city.example/')
+    assert.ok(existsSync(join(directory, 'public/index.html')))
   })
 
   it('has a Debian package with a unit for its command, and a database that loads', () => {

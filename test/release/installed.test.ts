@@ -1,14 +1,16 @@
 /**
  * The examples and the demo in a project outside the checkout, with nodes of the installed package. The
- * project installs a tarball of the build, or whatever `PSEPHOS_PACKAGE` names, such as a git URL.
+ * project installs a tarball of the build. A deep run also installs the last commit from a git URL.
  */
 import { strict as assert } from 'node:assert'
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { cp, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { Voter } from '../../client/programs.ts'
+import { byDepth } from '../support/basics/depth.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { psephosJson, until } from '../support/processes/processes.ts'
 import {
@@ -23,6 +25,39 @@ import { ROOT } from '../support/source/source-files.ts'
 
 const EXAMPLES = ['light-client.mjs', 'live-result.mjs', 'members-election.mjs']
 const OWN_LIST = 'name,number\nAda Okafor,17\nBen Larsen,23\nCleo Marin,31\n'
+
+/** Everything that a user of the package gets, and nobody else's things. */
+const CONTENT = [
+  'ARCHITECTURE.md',
+  'CONTRIBUTING.md',
+  'LICENSE',
+  'README.md',
+  'SECURITY.md',
+  'consensus',
+  'dist',
+  'docs',
+  'ops',
+  'package.json',
+  'test',
+]
+/** What an installation may bring: psephos, and what has a binary for each platform. */
+const PACKAGES_MAX = 15
+const BYTES_MAX = 44_000_000
+
+const PROGRAM = `
+import { PsephosError, Voter } from 'psephos/client'
+import { createBallot } from 'psephos/election'
+import { genesisState, parseGenesis } from 'psephos/ledger'
+import { quorum } from 'psephos/consensus'
+import { readFileSync } from 'node:fs'
+
+const [, , file = '', platform = ''] = process.argv
+const genesis = new Uint8Array(readFileSync(file))
+if (platform === 'node') await (await Voter.open({ genesis })).close()
+const refusal: unknown = await Voter.open({ genesis: new Uint8Array(1) }).catch((error: unknown) => error)
+const validators: number | undefined = parseGenesis(genesis).ok ? quorum(4) : undefined
+console.log(refusal instanceof PsephosError, validators, typeof createBallot, typeof genesisState)
+`
 
 /** Makes enough codes to start worker threads, which the library must find in the package. */
 const MANY_CODES = `
@@ -60,14 +95,23 @@ export const isOwn: boolean = new OfficeError(text, text).code === 'own-code'
 await Voter.open({ genesisFile: text })
 `
 
-describe('the installed package', () => {
+/** Each returns the argument of `npm install`. From a git URL, npm installs all tools and builds psephos. */
+const SOURCES = {
+  'a tarball': pack,
+  'a git URL': async (): Promise<string> => `git+${pathToFileURL(ROOT)}`,
+}
+
+for (const name of byDepth<readonly (keyof typeof SOURCES)[]>(['a tarball'], ['a tarball', 'a git URL']))
+  describe(`the package that npm installs from ${name}`, () => testInstallation(SOURCES[name]))
+
+function testInstallation(makeSource: (project: string) => Promise<string>): void {
   let project = ''
   const children: ChildProcess[] = []
   const command = (): string => join(project, 'node_modules/.bin/psephos')
 
   before('npm installs it', async () => {
     project = await mkdtemp(join(tmpdir(), 'psephos-installed-'))
-    await install(project, process.env.PSEPHOS_PACKAGE ?? (await pack(project)))
+    await install(project, await makeSource(project))
     await cp(join(project, 'node_modules/psephos/docs/examples'), project, { recursive: true })
     // Several restarts may not fit into the example's minutes. The test skips to both times.
     const example = join(project, 'members-election.mjs')
@@ -113,6 +157,24 @@ describe('the installed package', () => {
     const voter = await Voter.open({ genesis: await readFile(town.genesis) })
     await voter.cast({ election, credential, answers: [answer] }).finally(voter.close)
   }
+
+  it('brings no more than it needs', async () => {
+    assert.deepEqual((await readdir(join(project, 'node_modules/psephos'))).sort(), CONTENT)
+    const { packages } = JSON.parse(await readFile(join(project, 'node_modules/.package-lock.json'), 'utf8'))
+    assert.ok(Object.keys(packages).length <= PACKAGES_MAX, Object.keys(packages).join())
+    const bytes = await bytesIn(join(project, 'node_modules'))
+    assert.ok(bytes <= BYTES_MAX, `${bytes} bytes`)
+  })
+
+  it('has entries that programs import with their types, for Node.js and for browsers', async () => {
+    await writeFile(join(project, 'program.ts'), PROGRAM)
+    await compile(project, 'program.ts')
+    await run(project, command(), 'testnet', 'town', '--validators', '1')
+    for (const condition of ['node', 'browser']) {
+      const words = [`--conditions=${condition}`, 'program.js', 'town/genesis.json', condition]
+      assert.equal(await run(project, process.execPath, ...words), 'true 3 function function\n')
+    }
+  })
 
   it('has types with which the examples compile under --strict', () =>
     compile(project, '--checkJs', '--noEmit', ...EXAMPLES))
@@ -216,4 +278,13 @@ describe('the installed package', () => {
     const output = await run(project, command(), 'demo', '--validators', '1', '--voters', '3', '--json')
     assert.equal(JSON.parse(output).ok, true)
   })
-})
+}
+
+async function bytesIn(directory: string): Promise<number> {
+  const entries = await readdir(directory, { recursive: true, withFileTypes: true })
+  const files = entries.filter((entry) => entry.isFile())
+  const sizes = await Promise.all(
+    files.map(async (entry) => (await stat(join(entry.parentPath, entry.name))).size),
+  )
+  return sizes.reduce((sum, size) => sum + size, 0)
+}

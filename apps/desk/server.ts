@@ -92,12 +92,14 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
     await notice(reply.code(statusCode), texts, texts.problem, story)
   })
   let host = ''
+  let isStopping = false
   server.addHook('onRequest', async (http, reply) => {
     reply.headers(HEADERS)
     const isOpening = http.method === 'GET' && /^\/(?:\?|$)/.test(http.url)
     const isFor = isForHost(http.headers, host)
     // Refuse unauthorised requests before their body is read.
     if (!isFor || !(isOpening || isAllowed(session, http, host))) await locked(http, reply)
+    else if (isStopping && !isOpening) await stopping(folder, http, reply)
   })
   server.get('/', async (http, reply) => open(session, await textsOf(folder, http), http, reply))
   let close = (): void => {}
@@ -142,9 +144,10 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
   else await practice.finishDeleting().catch(() => {})
   const stop = async (): Promise<void> => {
     if (isOther) return
-    // The desk listens until its work has ended, because a second desk would otherwise take over the folder.
+    // The desk listens until the end, because a second desk would otherwise take over the folder.
+    isStopping = true
     await work.stop()
-    await closer.close()
+    await closer.drain()
 
     // A handler can outlive its connection, and start further work. After `release`, it would write plain files.
     const interrupt = (): Promise<unknown> => Promise.all([work.stop(), connection.stop(), practice.stop()])
@@ -155,6 +158,7 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
 
     // Ignore a failure to remove the lock file, because the next desk to start replaces a stale lock file.
     await releaseLock(folder.path, own).catch(() => {})
+    await closer.close()
   }
   return { url, isOther, closed, stop, folder: folder.path, isWorking: () => work.isRunning }
 }
@@ -220,6 +224,12 @@ async function open(
 async function locked({ headers }: FastifyRequest, reply: FastifyReply): Promise<void> {
   const texts = await textsFor('', headers['accept-language'])
   await notice(reply.code(403), texts, texts.locked, texts.lockedStory)
+}
+
+/** Refuses a request that arrives while the desk stops. */
+async function stopping(folder: DeskFolder, http: FastifyRequest, reply: FastifyReply): Promise<void> {
+  const texts = await textsOf(folder, http)
+  await notice(reply.code(503), texts, texts.closing.closed, texts.closing.closedStory)
 }
 
 /**

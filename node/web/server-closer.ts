@@ -21,7 +21,6 @@ export class ServerCloser {
   readonly #connections = new Map<Socket, ConnectionControl>()
   /** The last open response of each connection with HTTP/1.1. */
   readonly #responses = new Map<Socket, ServerResponse>()
-  #closed: Promise<unknown> | undefined
 
   /**
    * Create it before the server listens. `refuse` is called after the grace period. Without it, the clients
@@ -30,6 +29,8 @@ export class ServerCloser {
   constructor(server: Server, refuse: RefuseOpen = () => undefined) {
     this.#server = server
     this.#refuse = refuse
+    // `server.close` calls this method, which also cuts a response that is complete but not yet sent.
+    server.closeIdleConnections = () => undefined
 
     server.on('connection', (socket: Socket) => {
       this.#connections.set(socket, { close: () => this.#dismiss(socket), destroy: () => socket.destroy() })
@@ -53,7 +54,15 @@ export class ServerCloser {
 
   /** Resolves when all connections are closed. A further call can shorten the grace period. */
   async close(graceMs: number = STOP_GRACE_MS): Promise<void> {
-    this.#closed ??= this.#dismissAll()
+    await Promise.all([new Promise((resolve) => this.#server.close(resolve)), this.drain(graceMs)])
+  }
+
+  /** Closes the present connections in the same way, but goes on listening. */
+  async drain(graceMs: number = STOP_GRACE_MS): Promise<void> {
+    const closed = [...this.#connections.keys()].map(
+      (socket) => new Promise((resolve) => socket.once('close', resolve)),
+    )
+    for (const connection of this.#connections.values()) connection.close()
 
     let timer = setTimeout(() => {
       this.#refuse([...this.#responses.values()].filter(({ headersSent }) => !headersSent))
@@ -61,17 +70,8 @@ export class ServerCloser {
         for (const connection of this.#connections.values()) connection.destroy()
       }, STOP_REFUSAL_MS)
     }, graceMs)
-    await this.#closed
+    await Promise.all(closed)
     clearTimeout(timer)
-  }
-
-  #dismissAll(): Promise<unknown> {
-    const closed = [...this.#connections.keys()].map(
-      (socket) => new Promise((resolve) => socket.once('close', resolve)),
-    )
-    closed.push(new Promise((resolve) => this.#server.close(resolve)))
-    for (const connection of this.#connections.values()) connection.close()
-    return Promise.all(closed)
   }
 
   /** Closes a connection with HTTP/1.1 after its open response. */

@@ -74,6 +74,19 @@ describe('the port of the pages, when it closes,', () => {
       await closed
     })
 
+  it('sends the rest of a response that is larger than the buffers of its connection', async () => {
+    const { port, close, nextCall } = await aPort(false)
+    const answered = once(request({ host, port }).end(), 'response')
+    const body = 'a'.repeat(2 ** 25)
+    ;(await nextCall()).send(200, {}, body)
+    const [response] = (await answered) as [IncomingMessage]
+
+    const closed = close(MAX_WAIT_MS)
+
+    assert.equal((await text(response)).length, body.length)
+    await closed
+  })
+
   it('sends GOAWAY, and then the open responses', async () => {
     const { port, close, nextCall } = await aPort(true)
     const session = connectHttp2(`https://${host}:${port}`, { ca })
@@ -186,6 +199,30 @@ describe('a desk that stops', () => {
       await assert.rejects(written!, LockedError)
       await stopped
     }))
+
+  it('keeps its folder from a second desk, and refuses pages, until its handlers have ended', () =>
+    inTemporaryDirectory(async (folder) => {
+      const { url, stop } = await startDesk({ folder })
+      const opened = await fetch(url)
+      const headers = { cookie: opened.headers.get('set-cookie')!.split(';')[0]! }
+      const page = new URL(`${/url=(\/[\w-]+\/)/.exec(await opened.text())![1]}close`, url)
+      let stopped: Promise<void> | undefined
+      const seen: unknown[] = []
+      mock.method(closePage, 'show', async () => {
+        stopped = stop()
+        await new Promise(setImmediate)
+        const second = await startDesk({ folder })
+        await second.stop()
+        const [refusal] = await once(request(page, { headers, agent: false }).end(), 'response')
+        seen.push(second.isOther, refusal.resume().statusCode)
+        return { goTo: 'elections' }
+      })
+
+      await fetch(page, { headers, redirect: 'manual' }).catch(() => undefined)
+      await stopped
+
+      assert.deepEqual(seen, [true, 503])
+    }))
 })
 
 describe('a server that stops answers an open request:', () => {
@@ -196,18 +233,20 @@ describe('a server that stops answers an open request:', () => {
   beforeEach(() => void mock.method(globalThis, 'setTimeout', patient))
   afterEach(() => mock.restoreAll())
 
-  /** Posts a body that arrives only after the server has stopped listening. Returns the response's status. */
+  /** Posts a body that arrives only after the server has begun to stop. Returns the response's status. */
   async function postWhile(stop: () => Promise<void>, url: URL, headers = {}): Promise<number | undefined> {
     const posted = request(url, { method: 'POST', headers: { ...headers, expect: '100-continue' } })
     const answered = once(posted, 'response')
     await once(posted, 'continue')
 
     const stopped = stop()
-    await assert.rejects(once(createConnection({ host, port: Number(url.port) }), 'connect'))
+    await new Promise(setImmediate)
     posted.end('{}')
 
     const [response] = (await answered) as [IncomingMessage]
     await Promise.all([text(response), stopped])
+    assert.equal(response.headers.connection, 'close')
+    await assert.rejects(once(createConnection({ host, port: Number(url.port) }), 'connect'))
     return response.statusCode
   }
 

@@ -118,7 +118,8 @@ export async function giveCheckpoint(home: string, trust: TrustRoot): Promise<vo
       )
     return relation === 'newer' ? checkpointFile(networkId, checkpoint) : undefined
   }
-  await changeFile(checkpointPath(home), ifNewer, { mode: 0o644 })
+  // A home that needs no change can be read-only.
+  if ((await ifNewer()) !== undefined) await changeFile(checkpointPath(home), ifNewer, { mode: 0o644 })
 }
 
 /** Asks the reader to compare the present id. Returns no lines if the validators have never changed. */

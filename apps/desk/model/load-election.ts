@@ -18,7 +18,7 @@ import { canShowTimesIn, machineTimeZone } from '../../office/format/local-time.
 import { LETTERS_IN_FILE_MAX } from '../../office/limits.ts'
 import { vacanciesOf } from '../../office/plans/ending/succession.ts'
 import { readTime } from '../../office/reading/tables/times.ts'
-import { afterwardsFile, fileGroupsLeft, isArchived, isRecounted } from '../store/afterwards.ts'
+import { afterwardsFile, fileGroupsLeft, isArchived, isRecounted, printedAt } from '../store/afterwards.ts'
 import { attendanceUntil } from '../store/attendance.ts'
 import { isTried } from '../store/checks.ts'
 import { accessOf, paperSetting } from '../store/draft.ts'
@@ -74,6 +74,10 @@ export async function loadElection(
   const counted = await countedIn(folder)
   const keyOf = (office: string): Uint8Array | undefined =>
     held.find((one) => one.office === office)?.publicKey
+  const motions = kind === 'meeting' ? (await network!.meeting(seriesIdIn(uuid)!)).value?.motions : undefined
+  const pollId = slowest && (await pollOfMember(network!, slowest.record))
+  const electorates = pollId === undefined ? undefined : (await network!.electorates(pollId)).value
+  const family = familyIn({ ...published, motions, electorates })
   const files: DeskFiles = {
     hasDraft,
     isDraftComplete: hasDraft && draftProblems(draft, now).length === 0,
@@ -99,16 +103,12 @@ export async function loadElection(
     allowsPaper:
       (slowest && provisionsOf(slowest.record).paper) ??
       (progress.votingOnPaper || Boolean(progress.letters?.paperPlace) || paperSetting(draft)),
-    printedDeclaration: (await afterwardsFile(folder).read()).printedDeclaration,
+    printedDeclaration: printedAt(await afterwardsFile(folder).read(), family.all),
     codeSets: Object.keys(progress.codeSets ?? {}),
     ...(await readFollowUps(desk, published)),
     ...(await afterCorrections(desk, published)),
     attendance: await attendanceUntil(folder),
   }
-  const motions = kind === 'meeting' ? (await network!.meeting(seriesIdIn(uuid)!)).value?.motions : undefined
-  const pollId = slowest && (await pollOfMember(network!, slowest.record))
-  const electorates = pollId === undefined ? undefined : (await network!.electorates(pollId)).value
-  const family = familyIn({ ...published, motions, electorates })
   const decisions = slowest && (await decisionsOf(network!))
   const registrar = keyOf('registrar')
   const snapshot: ElectionSnapshot = {

@@ -42,12 +42,8 @@ export async function recountElection(
   if (await hasMisprint(folder, connection.trust)) {
     await keepSuperseded(folder, 'declaration.html')
     await keepSuperseded(folder, 'report.html')
-    // The clerk has yet to print the corrected declaration, and to archive it.
-    await afterwardsFile(folder).change((after) => ({
-      ...after,
-      printedDeclaration: undefined,
-      archivedAt: undefined,
-    }))
+    // The clerk has yet to archive the corrected declaration.
+    await afterwardsFile(folder).change((after) => ({ ...after, archivedAt: undefined }))
   }
 
   const kept = await savePublicRecord(folder.uuid, recordFiles(folder), connection, reporter, language, calls)

@@ -45,6 +45,8 @@ const AFTERWARDS = z.looseObject({
   statesInJointReport: z.record(z.string(), z.string()).optional(),
   /** The time of the latest declaration that the clerk has printed. */
   printedDeclaration: z.int().optional(),
+  /** Whether its quorum counted ballots. Missing if release 0.7 or an earlier one printed it. */
+  isPrintedByBallots: z.boolean().optional(),
   /** The day until which the election can be contested. */
   contestUntil: z.iso.date().optional(),
   /** When the clerk put the public files into the town's archive. */
@@ -66,7 +68,7 @@ export function stateOf(record: ElectionRecord): string {
   const agreed = agreedTotals(record)
   const phase = statusOf(record) === 'declared' ? 'declared' : record.phase
   if (agreed === undefined) return phase
-  const rule = mayBeMiscounted(record, agreed.ballots) ? ' by ballots' : ''
+  const rule = mayBeMiscounted(record) ? ' by ballots' : ''
   const state = `${phase}${rule} ${agreed.ballots}:${agreed.counts.join('|')}`
   if (agreed.details === undefined) return state
   const { weight, invalid, numbers } = agreed.details
@@ -78,12 +80,19 @@ export function stateOf(record: ElectionRecord): string {
  * declaration of an electorate is that of its whole poll, whose verdict can be wrong only if the registrars
  * accepted a difference.
  */
-function mayBeMiscounted(record: ElectionRecord, paperBallots: number): boolean {
-  if (!applies('reconciliation', record) || companionOf(record).rules?.quorum?.counts !== 'people')
-    return false
+function mayBeMiscounted(record: ElectionRecord): boolean {
+  const agreed = agreedTotals(record)
+  if (agreed === undefined || !applies('reconciliation', record)) return false
+  if (companionOf(record).rules?.quorum?.counts !== 'people') return false
+
   const isAcceptedPoll =
     record.ending?.electorates !== undefined && record.reconciliation?.isAccepted === true
-  return isAcceptedPoll || paperBallots !== votersOnPaper(record)
+  return isAcceptedPoll || agreed.ballots !== votersOnPaper(record)
+}
+
+/** Returns the time of the latest printed declaration of these elections, unless that print may be wrong. */
+export function printedAt(after: ClosingSteps, records: readonly ElectionRecord[]): number | undefined {
+  return after.isPrintedByBallots || !records.some(mayBeMiscounted) ? after.printedDeclaration : undefined
 }
 
 /** Whether the last recount and its report are up to date. */

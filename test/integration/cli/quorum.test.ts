@@ -11,7 +11,7 @@ import { DECLARATION_PROOF, type TrustRoot, verifyDeclarationProof } from '../..
 import { unwrap } from '../../../core/base/index.ts'
 import { decodeJson } from '../../../core/election/index.ts'
 import type { QuestionRule } from '../../../core/election/rules/index.ts'
-import { pollDrafts, pollIdIn } from '../../../core/ledger/index.ts'
+import { memberUuid, pollDrafts, pollIdIn, seriesId } from '../../../core/ledger/index.ts'
 import { electionView } from '../../../node/web/api/views.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { MOTION } from '../../support/client/ending-scenes.ts'
@@ -21,11 +21,21 @@ import { atADesk } from '../../support/desk/desk.ts'
 import { duePages, paperTotals, soon, voted } from '../../support/desk/ending.ts'
 import { stageCeremony } from '../../support/ledger/ceremony-stage.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
-import { ACCEPT, agreeOn, declaring, releaseAndCount, strikeOff } from '../../support/ledger/endings.ts'
+import {
+  ACCEPT,
+  agreeOn,
+  declaring,
+  decryptBy,
+  RELEASE,
+  releaseAndCount,
+  strikeOff,
+} from '../../support/ledger/endings.ts'
 import {
   aChain,
   aChainOfVersion,
+  aDraft,
   closeElection,
+  extend,
   keyOf,
   recordOf,
   type TestChain,
@@ -146,6 +156,12 @@ describe('a poll with a quorum of people', () => {
 })
 
 describe('a desk with the files of release 0.7', () => {
+  function markAsPrintedByStrikes(electionFolder: string): void {
+    const file = join(electionFolder, 'afterwards.json')
+    const { isPrintedByBallots: _, ...steps } = JSON.parse(readFileSync(file, 'utf8'))
+    writeFileSync(file, JSON.stringify(steps))
+  }
+
   it('asks for a recount only if they may be wrong', () => {
     const isKept = (chain: TestChain, uuid: string): boolean =>
       /^(tallied|declared) \d:\d,\d \d:0:[0-9a-f]{64}$/.test(stateOf(recordOf(chain, uuid)))
@@ -181,6 +197,7 @@ describe('a desk with the files of release 0.7', () => {
       const former = await asPrintedByStrikes(corrected, chain)
       writeFileSync(join(own, 'declaration.html'), former)
       writeFileSync(join(own, 'report.html'), 'The former report')
+      markAsPrintedByStrikes(own)
       for (const _ of ['corrects', 'repeats']) {
         await browser.send('result', { election })
         assert.deepEqual(
@@ -192,6 +209,31 @@ describe('a desk with the files of release 0.7', () => {
       assert.match((await browser.open(`put-away?election=${election}`)).text, /The superseded declaration/)
       const zipped = unzipSync((await browser.open(`kept?election=${election}&file=all`)).bytes)
       assert.equal(Buffer.from(zipped['superseded-declaration.html']!).toString(), former)
+    }))
+
+  it('has the declaration of several ballot papers printed again', () =>
+    atADesk(async ({ browser, chain, folder }) => {
+      const terms = soon(chain)
+      const series = { kind: 'papers', name: 'Town', nonce: 'GnV4KBVfcnFcae', papers: ['A', 'B'] } as const
+      const election = seriesId(chain.networkId, keyOf('administrator 1'), aDraft(terms), series)
+      const rules = { questions: [MOTION], quorum: { counts: 'people', needs: 5 } } as const
+      const companion = { series, rules, provisions: { paper: true, release: true } } as const
+      const drafts = series.papers.map((name, i) =>
+        aDraftWith(companion, { ...terms, uuid: memberUuid(election, i), name }),
+      )
+      const uuids = voted(chain, drafts, 2, 0)
+      extend(chain, [], terms.closesAt)
+      for (const uuid of uuids) agreeOn(chain, uuid, { kind: 'totals', totals: paperTotals(3, 0) })
+      agreeOn(chain, uuids, RELEASE)
+      extend(chain, [])
+      for (const uuid of uuids) decryptBy(chain, uuid)
+      agreeOn(chain, uuids, ACCEPT)
+      const isDue = async (): Promise<boolean> => (await duePages(browser, election)).includes('declaration')
+
+      await browser.send('declaration', { election })
+      assert.equal(await isDue(), false)
+      markAsPrintedByStrikes(join(folder, 'elections', election))
+      assert.equal(await isDue(), true)
     }))
 
   it('keeps the joint report of several ballot papers that it corrects', () =>

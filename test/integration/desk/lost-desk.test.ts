@@ -206,6 +206,20 @@ describe('a lost desk', () => {
       { maker: 'registrar 1' },
     ))
 
+  it('gets a superseded declaration back, because no recount writes it again', () =>
+    withPapers(async (scene) => {
+      const { id: election } = scene
+      await signPapers(scene)
+      const path = (name: string): string => join(scene.folder, 'elections', election, name)
+      for (const name of ['declaration.html', 'superseded-declaration.html']) writeFileSync(path(name), name)
+      const file = await saved(scene.browser, 'save-codes', election)
+
+      await (await withoutElections(scene)).post('restore', { election, passphrase, file })
+
+      const pages = readdirSync(path('')).filter((name) => name.endsWith('.html'))
+      assert.deepEqual(pages, ['superseded-declaration.html'])
+    }))
+
   it("needs a new backup after a correction, and takes the copy's register from the file that was sent", () =>
     withSpares(async (scene) => {
       const { uuid, folder, as, path } = scene

@@ -33,7 +33,7 @@ export const BACKUP_STEP = 'backup'
 
 /** Unfinished and unused files, those that a recount makes again, and the list with its own day of deletion. */
 const LEFT_OUT =
-  /^(?:credentials\.|register-(?:offered|new)|election\.(?!json)|who-voted|attendance|afterwards)|\.html$/
+  /^(?:credentials\.|register-(?:offered|new)|election\.(?!json)|who-voted|attendance|afterwards|(?!superseded-).*\.html$)/
 /** Files that go with a roll. The desk's own ones replace those that came back from another registrar. */
 const OF_ROLL = /^(?:journal\.json|rolls\.json|voters-|register-)/
 const CODES: readonly string[] = [...CODE_FILES, RETURN_SECRET_FILE]

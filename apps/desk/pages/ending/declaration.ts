@@ -54,9 +54,9 @@ function show({ texts }: DeskPageRequest, { uuid, snapshot }: DeskElection): Pag
 async function submit(request: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
   const { folder } = request
   const { uuid, kind, snapshot } = election
-  const printedDeclaration = declaredAt(familyIn(snapshot).all)
+  const printed = { printedDeclaration: declaredAt(familyIn(snapshot).all), isPrintedByBallots: true }
   for (const id of snapshot.electorates?.map(({ draft }) => draft.uuid) ?? [uuid])
-    await afterwardsFile(new ElectionFolder(folder, id)).change((after) => ({ ...after, printedDeclaration }))
+    await afterwardsFile(new ElectionFolder(folder, id)).change((after) => ({ ...after, ...printed }))
   if (findTask(snapshot, 'result')?.state !== 'todo') return { goTo: linkTo('election', { election: uuid }) }
   const path = kind === 'papers' ? 'papers-result' : 'result'
   await beginRecount(request, election, path, kind === 'papers' ? recountSeries : recountElection)

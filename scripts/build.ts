@@ -27,7 +27,7 @@ const PATHS = {
 }
 
 await buildLocales()
-await buildIfChanged(PATHS, `${process.version} ${compilerVersion()}`, async () => {
+await buildIfChanged(PATHS, compilerVersion(), async () => {
   await rm(PATHS.output, { recursive: true, force: true })
   const files = await Promise.all([buildTypes(), buildProgram(), buildLibrary(), buildPages(), buildDesk()])
   await compressPages()

@@ -28,6 +28,8 @@ export async function runCommand(
       yield stdin
     })(),
     ...(terminal === undefined ? {} : { terminal }),
+    // A daemon would otherwise open this process's stderr, and listen for its exit.
+    log: { write: () => undefined },
     scryptN: MIN_SCRYPT_N,
     signal: () => signal,
     self: ['psephos'],

@@ -18,7 +18,14 @@ import { createManualClock } from '../support/basics/manual-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { aTlsServer } from '../support/node/tls-server.ts'
 import { reservePorts } from '../support/processes/ports.ts'
-import { type NodeProcess, requireBuild, startNode, until } from '../support/processes/processes.ts'
+import {
+  HERE,
+  MAIN,
+  type NodeProcess,
+  requireBuild,
+  startNode,
+  until,
+} from '../support/processes/processes.ts'
 import { nextCertificate } from '../support/processes/served-certificate.ts'
 import { someOffices, statusOf, untilBlocksOrRest } from '../support/processes/town.ts'
 import { program, skipWithout } from '../support/programs/needs.ts'
@@ -27,10 +34,15 @@ import { SERVER_CERTIFICATE, withPebble } from '../support/programs/pebble.ts'
 const NAME = 'vote.athens.test'
 const LIFETIME_S = 21
 
-async function startWith(home: string, port: number, acme: AcmeSettings): Promise<NodeProcess> {
+async function startWith(
+  home: string,
+  port: number,
+  acme: AcmeSettings,
+  executable: string,
+): Promise<NodeProcess> {
   const pages = { listen: `127.0.0.1:${port}`, address: `https://${NAME}/`, acme }
   writeFileSync(settingsPath(home), settingsFile({ ...(await readSettings(home)), pages }))
-  return startNode(home)
+  return startNode(home, [], executable)
 }
 
 /** Waits until both the health check and the metric show this number of failures. */
@@ -127,18 +139,23 @@ describe('a node with a certificate by ACME', () => {
         } = await someOffices(join(directory, 'town'), 1)
         await transport.stop()
         const port = await reservePorts(2)
-        let node = await startWith(home, port, {
-          ...acme,
-          email: 'it@athens.test',
-          listen: `127.0.0.1:${port + 1}`,
-        })
+        let node = await startWith(
+          home,
+          port,
+          {
+            ...acme,
+            email: 'it@athens.test',
+            listen: `127.0.0.1:${port + 1}`,
+          },
+          HERE,
+        )
         try {
           await untilFailures(home, 1)
           assert.match(node.log(), /connection refused.*port 80 is open/)
           await untilBlocksOrRest(home, 1)
           assert.equal(await node.stop(), 0)
 
-          node = await startWith(home, port, acme)
+          node = await startWith(home, port, acme, MAIN)
           const server = { host: '127.0.0.1', port, servername: NAME, ca: root }
           await nextCertificate(server, await nextCertificate(server))
           await untilFailures(home, 0)

@@ -3,6 +3,7 @@ import { strict as assert } from 'node:assert'
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { MAX_DOCUMENT_BYTES } from '../../core/election/rules/index.ts'
+import { byDepth } from '../support/basics/depth.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { aCouncil, aDocument, aPublishedPortrait, saveCouncilFiles } from '../support/ledger/appearance.ts'
@@ -13,6 +14,8 @@ import { aRoll, aTownHere, draft, skipToClosing, statusOf, untilFrozen } from '.
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 import { ROOT } from '../support/source/source-files.ts'
 
+const CANDIDATES = byDepth(3, 30)
+
 describe('an election with files', () => {
   before(requireBuild)
 
@@ -22,7 +25,7 @@ describe('an election with files', () => {
       const town = await aTownHere(join(directory, 'town'), 1)
       const path = (name: string): string => join(town.directory, name)
       try {
-        const [council, document] = [aCouncil(), aDocument(MAX_DOCUMENT_BYTES)]
+        const [council, document] = [aCouncil(CANDIDATES), aDocument(MAX_DOCUMENT_BYTES)]
         saveCouncilFiles(council, town.directory)
         writeFileSync(path('Notice.pdf'), document)
         // This picture needs the thread that converts it.
@@ -38,7 +41,16 @@ describe('an election with files', () => {
         const { opensAt } = (await town.client.election(uuid)).record.draft
         skipTo(opensAt)
         await town.client.waitFor(uuid, ({ phase }) => phase === 'open', MAX_WAIT_MS)
-        await town.client.vote(uuid, credentials[0]!, [Array(31).fill(0).with(7, 1)], MAX_WAIT_MS)
+        await town.client.vote(
+          uuid,
+          credentials[0]!,
+          [
+            Array(1 + CANDIDATES)
+              .fill(0)
+              .with(2, 1),
+          ],
+          MAX_WAIT_MS,
+        )
         await skipToClosing(town, uuid, skipTo)
         const { height } = await town.client.waitFor(uuid, ({ phase }) => phase === 'tallied', MAX_WAIT_MS)
         const copy = path('copy')
@@ -56,7 +68,8 @@ describe('an election with files', () => {
         for (const command of ['verify', 'records']) await psephosJson([command, uuid, ...late])
         await psephosJson(['export', uuid, '--out', path('council.bel'), ...late])
         assert.ok(readFileSync(path('council.files/question-1.pdf')).equals(document))
-        assert.ok(readFileSync(path('council.files/question-1-answer-30.jpg')).equals(aPublishedPortrait(29)))
+        const portrait = readFileSync(path(`council.files/question-1-answer-${CANDIDATES}.jpg`))
+        assert.ok(portrait.equals(aPublishedPortrait(CANDIDATES - 1)))
         assert.deepEqual(officialRejections(readFileSync(path('council.bel')), uuid), [])
       } finally {
         await town.close()

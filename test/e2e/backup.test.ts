@@ -1,9 +1,7 @@
-/**
- * A validator that is backed up while ballots come in, lost for good, and restored in another home, as real
- * processes.
- */
+/** A validator that is backed up while ballots come in, lost for good, and restored in another home. */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
+import { byDepth } from '../support/basics/depth.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { HERE, psephosJson, requireBuild, startNode, until } from '../support/processes/processes.ts'
@@ -12,14 +10,16 @@ import { judgeStatements } from '../tools/chaos/judges/statements.ts'
 import { Statements, startEavesdropper } from '../tools/chaos/statements.ts'
 
 const LOST = 3
-const VOTERS = 32
+const SECONDS = 8
+const RATE = byDepth(1, 4)
+const VOTERS = RATE * SECONDS
 
 describe('a backup under load', () => {
   before(requireBuild)
 
   it('T31 becomes a validator that votes again, contradicts nothing, and has every final ballot', () =>
     withDirectoryAndClock(async (directory, skipTo) => {
-      const town = await aTownHere(join(directory, 'town'), 4, [], [LOST])
+      const town = await aTownHere(join(directory, 'town'), 4)
       const statements = new Statements()
       const eavesdropper = await startEavesdropper(town.trust, town.addresses, statements)
       try {
@@ -47,9 +47,9 @@ describe('a backup under load', () => {
           '--ballots',
           ballots,
           '--rate',
-          '4',
+          `${RATE}`,
           '--seconds',
-          '8',
+          `${SECONDS}`,
           '--warm-up',
           '0',
           '--settle',

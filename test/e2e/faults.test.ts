@@ -11,14 +11,22 @@ import { unwrap } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import { auditArchive, readArchive, tracker } from '../../core/election/index.ts'
 import type { Diagnostics } from '../../node/index.ts'
+import { byDepth } from '../support/basics/depth.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { officialRejections } from '../support/processes/official-tool.ts'
-import { psephos, requireBuild, until, untilPrinted } from '../support/processes/processes.ts'
+import {
+  HERE,
+  psephos,
+  requireBuild,
+  startNode,
+  until,
+  untilPrinted,
+} from '../support/processes/processes.ts'
 import { type Prometheus, startPrometheus } from '../support/processes/prometheus.ts'
 import {
   anElectionOpenAtOnce,
-  aTown,
+  aTownHere,
   type PreparedTownElection,
   type RunningTown,
   skipToClosing,
@@ -30,6 +38,8 @@ import { PROMETHEUS } from '../support/programs/prometheus.ts'
 import { missingMetrics, RELEASED } from '../support/promises/released.ts'
 
 const VALIDATORS = 4
+/** The places of the daemons that get SIGKILL. Each quorum has one of them. The others stop in order. */
+const PROCESSES = byDepth([2, 3], [0, 1, 2, 3])
 /** Longer than a height takes with every round's timer running out once. */
 const SILENCE_MS = 6000
 
@@ -53,7 +63,7 @@ describe('an election whose daemons die', () => {
     withDirectoryAndClock(async (directory, skipTo) => {
       // Prometheus has the real time, so the election opens at that time.
       skipTo(Date.now() - 3_600_000)
-      const town = await aTown(join(directory, 'town'), VALIDATORS)
+      const town = await aTownHere(join(directory, 'town'), VALIDATORS, [], PROCESSES)
       let prometheus: Prometheus | undefined
       try {
         const election = await anElectionOpenAtOnce(town, 8, skipTo)
@@ -167,12 +177,14 @@ async function comeBack(town: RunningTown, prometheus: Prometheus | undefined): 
   })
 }
 
-/** SIGKILLs all daemons at once. After their restart, the network goes on by itself. */
+/** Ends all daemons at once. After their restart, the network goes on by itself. */
 async function loseAll(town: RunningTown): Promise<void> {
   const places = [...town.homes.keys()]
   const { height } = await statusOf(town.homes[0] ?? '')
   await Promise.all(places.map(town.kill))
-  await Promise.all(places.map(town.start))
+  await Promise.all(
+    places.map(async (place) => town.nodes.set(place, await startNode(town.homes[place]!, [], HERE))),
+  )
   for (const home of town.homes)
     await until('finality returns', async () => (await statusOf(home)).height > height + 1 || undefined)
   await until('the client is back', async () => (await asResult(town.client.governance())).ok || undefined)

@@ -15,14 +15,14 @@ import {
   startNode,
   until,
 } from '../support/processes/processes.ts'
-import { anElectionOpenAtOnce, aTownHere, statusOf } from '../support/processes/town.ts'
+import { anElectionOpenAtOnce, aQuickTownHere, statusOf } from '../support/processes/town.ts'
 
 describe('institutions that join and leave', () => {
   before(requireBuild)
 
   it('do so by their cards while ballots are cast, and clients follow from the genesis file', () =>
     withDirectoryAndClock(async (directory, skipTo) => {
-      const town = await aTownHere(join(directory, 'town'), 1)
+      const town = await aQuickTownHere(join(directory, 'town'))
       const home = join(directory, 'theatre')
       const store = join(directory, 'light')
       let theatre: NodeProcess | undefined

@@ -124,7 +124,7 @@ async function firstStart(town: RunningTown, home: string): Promise<NodeProcess>
   const peer = await addressOf(town.homes[0] ?? '')
   const listen = `/ip4/127.0.0.1/tcp/${await reservePorts(1)}`
   const options = ['--observe', '--genesis', town.genesis, '--peer', peer, '--listen', listen]
-  const observer = await startNode(home, options)
+  const observer = await startNode(home, options, HERE)
   await reaches(home, town.homes[1] ?? '')
   assert.equal(statSync(home).mode & 0o777, 0o700)
   assert.deepEqual(readFileSync(join(home, 'genesis.json')), readFileSync(town.genesis))

@@ -19,6 +19,7 @@ import {
 } from '../support/processes/processes.ts'
 import {
   anElectionOpenAtOnce,
+  aQuickTownHere,
   aTownHere,
   type OpenTownElection,
   type RunningTown,
@@ -40,7 +41,7 @@ interface Printed {
 const wordsOf = (line: string): readonly string[] => line.replace(/^psephos /, '').split(' ')
 
 async function run(line: string): Promise<Printed> {
-  return JSON.parse((await psephos([...wordsOf(line), '--json'])).stdout) as Printed
+  return JSON.parse((await psephos([...wordsOf(line), '--json'], { program: HERE })).stdout) as Printed
 }
 
 /** Runs a daemon while `use` is at work. */
@@ -70,7 +71,7 @@ async function vote(town: RunningTown, { uuid, letters }: OpenTownElection, vote
 describe('an operator who has lost a machine', () => {
   it('T31 is led back to the network that has grown since the backup, and out of a second chain', () =>
     inTemporaryDirectory(async (directory) => {
-      const town = await aTownHere(join(directory, 'town'), 1)
+      const town = await aQuickTownHere(join(directory, 'town'))
       const [founder, at] = [town.homes[0] ?? '', (name: string): string => join(directory, name)]
       const listen = `/ip4/127.0.0.1/tcp/${await reservePorts(1)}`
       await run(`init --home ${at('bar')} --name Bar --listen ${listen} --unencrypted`)
@@ -123,7 +124,7 @@ describe('an operator who has lost a machine', () => {
 
   it('loses no ballot of the only validator if it has a live copy, and is told the loss without one', () =>
     withDirectoryAndClock(async (directory, skipTo) => {
-      const town = await aTownHere(join(directory, 'town'), 1)
+      const town = await aQuickTownHere(join(directory, 'town'))
       const [home, copy, night] = [town.homes[0] ?? '', join(directory, 'copy'), join(directory, 'night')]
       try {
         const election = await anElectionOpenAtOnce(town, 3, skipTo)
@@ -166,7 +167,7 @@ describe('an operator who has lost a machine', () => {
 
   it('rolls the only validator back, which takes its blocks from the live copy or waits for consent', () =>
     inTemporaryDirectory(async (directory) => {
-      const town = await aTownHere(join(directory, 'town'), 1)
+      const town = await aQuickTownHere(join(directory, 'town'))
       const [home, copy, snapshot] = [
         town.homes[0] ?? '',
         join(directory, 'copy'),

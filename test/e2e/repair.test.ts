@@ -185,7 +185,7 @@ function listenElsewhere(home: string): void {
 }
 
 async function expectInUse(home: string): Promise<void> {
-  const run = await psephos(['start', '--home', home])
+  const run = await psephos(['start', '--home', home], { program: HERE })
   assert.equal(run.exitCode, 1, run.stderr)
   assert.match(run.stderr, /^error: key-in-use: .*psephos repair --home /m)
 }

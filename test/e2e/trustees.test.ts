@@ -23,6 +23,7 @@ import {
   psephos,
   psephosJson,
   requireBuild,
+  startNode,
   startTrustee,
   until,
   untilPrinted,
@@ -71,7 +72,7 @@ interface Shown {
 interface Trustees {
   readonly homes: Readonly<Record<Name, TrusteeHome>>
   readonly running: Map<Name, NodeProcess>
-  start(name: Name): Promise<void>
+  start(name: Name, program: string): Promise<void>
 }
 
 describe('an election whose trustees die', () => {
@@ -93,7 +94,7 @@ describe('an election whose trustees die', () => {
         await kill(trustees, 'Paper')
         await skipToClosing(town, uuid, skipTo)
         await waitForThreshold(town, trustees, uuid)
-        await trustees.start('Paper')
+        await trustees.start('Paper', HERE)
         await tally(town, uuid)
         const codes = await Promise.all([...trustees.running.values()].map((one) => one.stop()))
         trustees.running.clear()
@@ -116,12 +117,11 @@ async function startAll(town: RunningTown): Promise<Trustees> {
   )
   const homes = Object.fromEntries(made) as Trustees['homes']
   const running = new Map<Name, NodeProcess>()
-  const start = async (name: Name): Promise<void> => {
-    // Only this trustee returns after it is killed.
-    const program = name === 'Paper' ? MAIN : HERE
+  const start = async (name: Name, program: string): Promise<void> => {
     running.set(name, await startTrustee(homes[name].home, options[name], program))
   }
-  await Promise.all(NAMES.map(start))
+  // Only this trustee returns after it is killed.
+  await Promise.all(NAMES.map((name) => start(name, name === 'Paper' ? MAIN : HERE)))
   return { homes, running, start }
 }
 
@@ -181,8 +181,8 @@ async function killInCeremony(town: RunningTown, trustees: Trustees, uuid: strin
   })
   await Promise.all([town.kill(MANDATORY), kill(trustees, 'Paper')])
   // No deadline passes while the network lacks a quorum.
-  await trustees.start('Paper')
-  await town.start(MANDATORY)
+  await trustees.start('Paper', MAIN)
+  town.nodes.set(MANDATORY, await startNode(town.homes[MANDATORY]!, [], HERE))
 }
 
 /** All key material of the ceremony is that of the seeds, whoever was killed whenever. */

@@ -52,6 +52,12 @@ export interface RunningTown extends TownOffices {
   close(): Promise<void>
 }
 
+/** Changes to the genesis file of a test network. */
+interface GenesisChanges {
+  readonly registrarNames?: readonly string[]
+  readonly parameters?: Readonly<Record<string, number>>
+}
+
 /** Returns the arguments of `psephos` that make a network, with reserved ports for its nodes. */
 export async function testnet(directory: string, validators: number): Promise<readonly string[]> {
   // One for TCP, one for HTTP, and one for WebSockets if the network has them.
@@ -67,7 +73,7 @@ export async function someOffices(
   directory: string,
   validators: number,
   options: readonly string[] = [],
-  { registrarNames, ...run }: ProcessRunOptions & { readonly registrarNames?: readonly string[] } = {},
+  { registrarNames, parameters, ...run }: ProcessRunOptions & GenesisChanges = {},
 ): Promise<TownOffices> {
   const made = await psephosJson<{
     genesis: string
@@ -75,14 +81,12 @@ export async function someOffices(
     registrars: string[]
     nodes: { home: string; address: string; http: string }[]
   }>([...(await testnet(directory, validators)), '--registrars', '2', ...options], run)
-  if (registrarNames !== undefined) {
-    const named = readFileSync(made.genesis, 'utf8').replace(
-      /registrar-(\d)/g,
-      (_, n) => registrarNames[n - 1]!,
-    )
+  let text = readFileSync(made.genesis, 'utf8')
+  if (registrarNames !== undefined) text = text.replace(/registrar-(\d)/g, (_, n) => registrarNames[n - 1]!)
+  if (parameters !== undefined) text = JSON.stringify({ ...JSON.parse(text), parameters })
+  if (registrarNames !== undefined || parameters !== undefined)
     for (const folder of [directory, ...made.nodes.map(({ home }) => home)])
-      writeFileSync(join(folder, 'genesis.json'), named)
-  }
+      writeFileSync(join(folder, 'genesis.json'), text)
   const file = new Uint8Array(readFileSync(made.genesis))
   const trust = { genesis: unwrap(parseGenesis(file)), networkId: networkIdOf(file) }
   const transport = await createLibp2pTransport({
@@ -140,6 +144,12 @@ export async function aTownHere(
     offices,
     offices.homes.map((_, place) => (processes.includes(place) ? MAIN : HERE)),
   )
+}
+
+/** Starts one validator {@link HERE} with a short heartbeat and notice, for a test that waits for heights. */
+export async function aQuickTownHere(directory: string): Promise<RunningTown> {
+  const parameters = { noticeBlocks: 2, heartbeatMs: 300 }
+  return aStartedTown(await someOffices(directory, 1, [], { parameters }), [HERE])
 }
 
 /**

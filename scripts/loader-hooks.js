@@ -10,6 +10,13 @@ const CACHE = join(import.meta.dirname, '../.cache/modules')
 const ESBUILD = join(import.meta.dirname, '../node_modules/esbuild/package.json')
 const SETTINGS = hash('sha256', `${readFileSync(import.meta.filename)}${readFileSync(ESBUILD)}`)
 
+/** Finds a TypeScript file by its relative path. Node.js would first search for links and packages. */
+export async function resolve(specifier, context, next) {
+  const isNear = /^\.\.?\/.*\.ts$/.test(specifier) && context.parentURL?.endsWith('.ts')
+  if (!isNear) return next(specifier, context)
+  return { url: new URL(specifier, context.parentURL).href, shortCircuit: true }
+}
+
 export async function load(url, context, next) {
   const file = new URL(url)
   if (file.protocol !== 'file:' || !file.pathname.endsWith('.ts')) return next(url, context)

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { byDepth } from '../support/basics/depth.ts'
+import { withMemoized } from '../support/basics/memoized-arithmetic.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { withMemoized } from '../tools/simulate/elections/world/memoized.ts'
 import { decisionOf, verdictOf } from '../tools/town/judge.ts'
 import { runTown, type TownRun } from '../tools/town/town.ts'
 

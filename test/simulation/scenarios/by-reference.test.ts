@@ -20,7 +20,6 @@ import {
   type NodeNetwork,
   nameOf,
 } from '../../support/node/node-network.ts'
-import { shareArithmetic } from './shared-arithmetic.ts'
 
 const WITHHOLDER = 3
 const N = 4
@@ -52,8 +51,6 @@ function votersAt(network: NodeNetwork, uuid: string): readonly number[] {
 }
 
 describe('a block by reference in a network', () => {
-  shareArithmetic()
-
   it('is made whole by a validator that heard of none of its ballots', async () => {
     const { network, uuid } = await threeOfFour(6, 2)
     for (let voter = 0; voter < 6; voter++) await castThrough(network, voter % 2, uuid, voter, [[1, 0]])

@@ -24,7 +24,6 @@ import { ADVERSARIES } from '../../tools/simulate/adversaries/index.ts'
 import { createDice } from '../../tools/simulate/dice.ts'
 import type { AdversaryKind, Reaches } from '../../tools/simulate/types.ts'
 import { startPuppet } from './puppets.ts'
-import { shareArithmetic } from './shared-arithmetic.ts'
 
 const VICTIMS = [0, 1, 2]
 const PUPPET = 3
@@ -219,8 +218,6 @@ describe('T30 one faulty validator of four', () => {
 })
 
 describe('T30 one faulty validator of four during an election', () => {
-  shareArithmetic()
-
   for (const name of ['replayer', 'invalid-blocks', 'censor']) {
     it(`T30 ${name}: every ballot is final once, the last of a voter counts, and the result is right`, async () => {
       const siege = await aSiege()

@@ -30,7 +30,6 @@ import {
   untilPhase,
 } from '../../support/trustees/on-network.ts'
 import type { TrusteeAdversary } from '../../support/trustees/tampering.ts'
-import { shareArithmetic } from './shared-arithmetic.ts'
 
 const V1 = nameOf(0)
 const V2 = nameOf(1)
@@ -76,8 +75,6 @@ const CAUGHT: readonly (readonly [string, TrusteeAdversary, string, string])[] =
 ]
 
 describe('a dishonest trustee in the key ceremony', () => {
-  shareArithmetic()
-
   for (const [what, adversary, fault, reason] of CAUGHT) {
     it(`${what}, is left out by name, and the others go on if they are enough`, async () => {
       const network = await aScene(adversary)

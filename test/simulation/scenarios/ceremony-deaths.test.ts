@@ -22,15 +22,12 @@ import {
   untilPhase,
 } from '../../support/trustees/on-network.ts'
 import { secretsIn, secretsOf } from '../../support/trustees/secrets.ts'
-import { shareArithmetic } from './shared-arithmetic.ts'
 
 const [V1, V2, V3, V4] = [nameOf(0), nameOf(1), nameOf(2), nameOf(3)]
 /** Three hold shares, any two of which suffice, and the fourth a key of its own. */
 const MIXED = heldBy(2, [V1, V2, V3], [V4])
 
 describe('T20 a trustee whose daemon dies for good', () => {
-  shareArithmetic()
-
   for (const step of ['certificates', 'commitments', 'dealings', 'keys'] as const) {
     const fault = `no-${step.slice(0, -1)}`
     it(`T20 in the step of ${step} is left out by name at the deadline, and the others bring the election to its result`, async () => {
@@ -62,8 +59,6 @@ describe('T20 a trustee whose daemon dies for good', () => {
 })
 
 describe('T20 a trustee whose daemon is lost after the ceremony', () => {
-  shareArithmetic()
-
   it('T20 is not needed where three of four suffice; T38 and no log has a secret', async () => {
     const { logger, lines } = aCollectedLog()
     const network = await aRunningNetwork(4, logger)

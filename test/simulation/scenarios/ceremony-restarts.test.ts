@@ -15,7 +15,6 @@ import {
   submitDraft,
   untilPhase,
 } from '../../support/trustees/on-network.ts'
-import { shareArithmetic } from './shared-arithmetic.ts'
 
 const STEPS = ['certificates', 'commitments', 'dealings', 'keys'] as const
 const ALL = [0, 1, 2, 3]
@@ -93,8 +92,6 @@ const proposerAfter = (height: number): number => {
 }
 
 describe('T23 daemons that are killed in the middle of a ceremony and start again', () => {
-  shareArithmetic()
-
   const begins: readonly Moment[] = ['begins', 'handed in', 'begins', 'handed in']
   const handedIn: readonly Moment[] = ['handed in', 'begins', 'handed in', 'begins']
   const roles: readonly (readonly [string, Victims, readonly (readonly Moment[])[]])[] = [

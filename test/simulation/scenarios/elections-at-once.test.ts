@@ -14,7 +14,6 @@ import {
   type NodeNetwork,
 } from '../../support/node/node-network.ts'
 import { aDraftFor } from '../../support/trustees/on-network.ts'
-import { shareArithmetic } from './shared-arithmetic.ts'
 
 const ELECTIONS = [0, 1, 2]
 const VOTERS = byDepth(4, 8)
@@ -30,8 +29,6 @@ async function untilAll(
 }
 
 describe('elections at the same time', () => {
-  shareArithmetic()
-
   it('get every ballot final and every result right, each with its own roll and key', async () => {
     const network = await aRunningNetwork(4)
     const { trustees } = network.genesis

@@ -21,7 +21,6 @@ import {
 } from '../../support/node/node-network.ts'
 import { aNewestNetwork, anElectionWithReturnCodes } from '../../support/node/return-codes.ts'
 import { createInlineSealer } from '../../support/trustees/inline-sealer.ts'
-import { shareArithmetic } from './shared-arithmetic.ts'
 
 const ALL = [0, 1, 2, 3]
 const [YES, NO] = [0, 1]
@@ -122,8 +121,6 @@ describe('a sentry', () => {
 })
 
 describe('the trustees of an election with return codes', () => {
-  shareArithmetic()
-
   let network: NodeNetwork
   beforeEach(async () => {
     network = await aNewestNetwork(4)

@@ -36,7 +36,6 @@ import { falseShuffler } from '../../support/trustees/adversaries/false-shuffler
 import { createInlineMixer } from '../../support/trustees/inline-mixer.ts'
 import { heldBy } from '../../support/trustees/material.ts'
 import { aDraftFor, anyNode, untilPhase } from '../../support/trustees/on-network.ts'
-import { shareArithmetic } from './shared-arithmetic.ts'
 
 const VALIDATORS = [0, 1, 2, 3].map(nameOf)
 
@@ -152,8 +151,6 @@ const faultsOf = (network: NodeNetwork, { uuid }: ElectionDraft): readonly strin
   network.record(anyNode(network), uuid)!.mixing!.faults.map(({ owner, kind }) => `${owner} ${kind}`)
 
 describe('an exchange of tickets for credentials, in a network', () => {
-  shareArithmetic()
-
   it('makes the roll of an election although a trustee is killed while it shuffles', async () => {
     const network = aNetwork()
     const nodes = mortalNodes(network)

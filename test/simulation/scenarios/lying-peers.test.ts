@@ -24,7 +24,6 @@ import {
 } from '../../support/liars/scene.ts'
 import { subjectChanger } from '../../support/liars/subject-changer.ts'
 import { truncator } from '../../support/liars/truncator.ts'
-import { shareArithmetic } from './shared-arithmetic.ts'
 
 const LIARS: Readonly<Record<string, (scene: LiarScene) => Liar>> = {
   'T24 T26 shows a ceremony and a key of its own': keySwapper,
@@ -41,8 +40,6 @@ const LIARS: Readonly<Record<string, (scene: LiarScene) => Liar>> = {
 }
 
 describe('a client of a peer that', () => {
-  shareArithmetic()
-
   const scene = aScene()
   let right: Awaited<ReturnType<typeof honestResponses>>
 

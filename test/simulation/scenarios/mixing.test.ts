@@ -20,7 +20,6 @@ import { startAloneOn } from '../../support/trustees/alone.ts'
 import { createInlineMixer } from '../../support/trustees/inline-mixer.ts'
 import { heldBy } from '../../support/trustees/material.ts'
 import { anyNode, draftIn, signRollIn, untilPhase } from '../../support/trustees/on-network.ts'
-import { shareArithmetic } from './shared-arithmetic.ts'
 
 const VALIDATORS = [0, 1, 2, 3].map(nameOf)
 const VOTERS = [0, 1]
@@ -122,14 +121,10 @@ function itSurvivesTrustees(version: number): void {
 }
 
 describe('an election with rankings, in a network', () => {
-  shareArithmetic()
-
   itSurvivesTrustees(2)
 })
 
 describe('an election whose count validators review, in a network', () => {
-  shareArithmetic()
-
   itSurvivesTrustees(4)
 
   it('makes blocks while it waits for findings, and ends after validators restart', async () => {

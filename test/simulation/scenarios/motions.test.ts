@@ -20,7 +20,6 @@ import { aDraft, aPreparation, aRoll, keyOf } from '../../support/ledger/ledger-
 import { aNodeChain, ballotOn, chainViewOf, type NodeChain } from '../../support/node/node-chain.ts'
 import { heldBy } from '../../support/trustees/material.ts'
 import { finaliseWaiting, passTo, recordOn, startTrusteeOn } from '../../support/trustees/on-chain.ts'
-import { shareArithmetic } from './shared-arithmetic.ts'
 
 const TRUSTEES = ['City', 'College', 'Paper', 'Theatre']
 /** The time between two blocks. */
@@ -77,8 +76,6 @@ async function aMotion({ down = 0, restored = 0 }): Promise<{ keyMs: number; sta
 }
 
 describe('a motion of a meeting', () => {
-  shareArithmetic()
-
   it('has its key in under ten seconds, although one trustee of four is down', async () => {
     const { keyMs, status } = await aMotion({ down: 1 })
     assert.ok(keyMs < 10_000, `${keyMs} ms`)

@@ -11,7 +11,6 @@ import { aBallot, beleniosOf, cast, recordOf } from '../../support/ledger/ledger
 import { aChainWithElection, aPeer, type MadeChain } from '../../support/ledger/made-chain.ts'
 import { createInlineVerifier } from '../../support/node/inline-verifier.ts'
 import { aNodeNetwork, type NodeNetwork, type TestNode } from '../../support/node/node-network.ts'
-import { shareArithmetic } from './shared-arithmetic.ts'
 
 const VOTERS = 40
 const VALIDATOR = 3
@@ -73,8 +72,6 @@ function withForgedProof(transaction: Transaction): Transaction {
 const verifiedTo = ({ node }: TestNode): number => node.diagnostics().proofsVerifiedTo
 
 describe('the proofs of ballots that came with a certificate', () => {
-  shareArithmetic()
-
   it('are verified to the head also if a block is stored while their progress is saved', async () => {
     const { network, made } = await aStage()
     const { database } = network.disks[VALIDATOR]!

@@ -17,15 +17,12 @@ import {
   type NodeNetwork,
   nameOf,
 } from '../../support/node/node-network.ts'
-import { shareArithmetic } from './shared-arithmetic.ts'
 
 const MINUTE_MS = 60_000
 /** A long heartbeat lets a quiet minute pass in few blocks. */
 const HEARTBEAT_MS = 10_000
 
 describe('a network at rest', () => {
-  shareArithmetic()
-
   let network: NodeNetwork
   afterEach(async () => {
     const failures = [...network.running.values()].flatMap((one) => one.failures)

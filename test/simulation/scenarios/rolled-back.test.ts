@@ -4,8 +4,8 @@ import { dataPaths } from '../../../node/home/home.ts'
 import { openDecryptions } from '../../../node/home/trustee-decryptions.ts'
 import { OperatorConsent } from '../../../node/repair/consent.ts'
 import { markRestored } from '../../../node/repair/restored-home.ts'
+import { withMemoized } from '../../support/basics/memoized-arithmetic.ts'
 import { createDice } from '../../tools/simulate/dice.ts'
-import { withMemoized } from '../../tools/simulate/elections/world/memoized.ts'
 import { PROFILES, runRollback } from '../../tools/simulate/rollbacks/run.ts'
 import {
   addressOf,

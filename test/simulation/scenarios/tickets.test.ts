@@ -33,7 +33,6 @@ import {
   trusteeAt,
 } from '../../support/node/node-network.ts'
 import { untilPhase } from '../../support/trustees/on-network.ts'
-import { shareArithmetic } from './shared-arithmetic.ts'
 
 const OLD: { readonly release: Release } = { release: { ...RELEASE, versions: RELEASE.versions.slice(0, 2) } }
 const EXCHANGE = exchangeUuid(ELECTION, 0)
@@ -95,8 +94,6 @@ async function strike(network: NodeNetwork, expected = 'accepted'): Promise<void
 }
 
 describe('voters struck off by their tickets, in a network', () => {
-  shareArithmetic()
-
   it('need protocol version 3, on which the validators decide while people vote', async () => {
     const network = aNodeNetwork(4, SILENT, undefined, { protocolVersion: 2, noticeBlocks: 5 })
     for (const index of [0, 1, 2]) await network.start(index)

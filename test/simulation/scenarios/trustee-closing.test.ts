@@ -19,7 +19,6 @@ import { aNodeChain, chainViewOf, type NodeChain } from '../../support/node/node
 import { type AloneOptions, showChain, startAloneOn } from '../../support/trustees/alone.ts'
 import { heldBy } from '../../support/trustees/material.ts'
 import { finaliseWaiting, passTo, recordOn, startTrusteeOn } from '../../support/trustees/on-chain.ts'
-import { shareArithmetic } from './shared-arithmetic.ts'
 
 const [EARLIEST, EARLY, PLANNED, LATE] = [atSecond(600), atSecond(1200), atSecond(1800), atSecond(2400)]
 const MINUTE_MS = 60_000
@@ -67,8 +66,6 @@ async function decryptsAt(
 }
 
 describe('a trustee of an election whose closing has moved', () => {
-  shareArithmetic()
-
   for (const [what, to] of Object.entries({ earlier: EARLY, later: LATE }))
     it(`T22 waits for the ${what} closing by its own clock`, async () => {
       const on = await closedAt(to)

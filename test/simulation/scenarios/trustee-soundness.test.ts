@@ -27,7 +27,6 @@ import {
   recordOn,
   startTrusteeOn,
 } from '../../support/trustees/on-chain.ts'
-import { shareArithmetic } from './shared-arithmetic.ts'
 
 const NAMES = ['City', 'Bar', 'Paper']
 const HOUR_MS = 3_600_000
@@ -109,8 +108,6 @@ async function look(
 }
 
 describe('trustees that run alone', () => {
-  shareArithmetic()
-
   it('T22 decrypt a tally that they have recounted, without ballots that were replaced or whose voters were struck off', async () => {
     const stage = await aStage([0, 1, 2])
     const { network, uuid, closesAt, ballots } = stage

@@ -12,20 +12,27 @@ import {
   withHttpResponder,
 } from '../../../network/index.ts'
 import { systemClock } from '../../../node/system/time/clock.ts'
+import { IS_DEEP } from '../basics/depth.ts'
 import { memoizeSignatures } from '../consensus/memoized-signatures.ts'
 import { createMemoryHub } from '../network/memory-hub.ts'
 import { type PeerLies, type PeerView, startPeer, type TestPeer } from './certified-peers.ts'
+import { bodyOf, type LocalServer, serveLocally } from './local-fetch.ts'
 import { aWatchedChain, type WatchedChain } from './watching-peers.ts'
 
 /** How often a peer looks for new blocks while it holds a `watch`. */
 const LOOK_MS = 50
+
+type WebProtocol = (typeof WEB_PROTOCOLS)[number]
 
 /** A peer at a web address of this machine. */
 export interface WebPeer extends TestPeer {
   stop(): Promise<void>
 }
 
-/** Starts a peer like {@link startPeer}, on a free port. It also answers `watch`. */
+/**
+ * Starts a peer like {@link startPeer}, on a free port. It also answers `watch`. Clients in this process use
+ * the port only in a deep run, and otherwise get the same bytes in memory.
+ */
 export async function aWebPeer(
   networkId: Uint8Array,
   view: () => PeerView,
@@ -48,25 +55,40 @@ export async function aWebPeer(
   })
   const peer = await startPeer(transport, view, lies)
   const protocols = new Map(WEB_PROTOCOLS.map((protocol) => [`/${webPath(networkId, protocol)}`, protocol]))
+  const responseTo = (
+    protocol: WebProtocol,
+    sent: Uint8Array,
+    signal: AbortSignal,
+  ): AsyncGenerator<Uint8Array> => {
+    const body = decodeForm(sent) ?? sent
+    const chunks = (limited: AbortSignal): AsyncIterable<Uint8Array> => answer(protocol, 'web', body, limited)
+    return responseBody(protocol, chunks, { signal, onFailure: () => undefined })
+  }
+  const respond: LocalServer = (path, sent, signal) => {
+    const protocol = protocols.get(path)
+    if (protocol === undefined) return new Response(null, { status: 404 })
+    const headers = { 'content-type': RESPONSE_TYPE }
+    return new Response(bodyOf(responseTo(protocol, sent, signal), signal), { headers })
+  }
   const server = createServer(async (request, response) => {
     const protocol = protocols.get(request.url ?? '')
     if (protocol === undefined) return response.writeHead(404).end()
     response.setHeader('access-control-allow-origin', '*').setHeader('content-type', RESPONSE_TYPE)
     const sent = Buffer.concat(await request.toArray())
-    const body = decodeForm(sent) ?? sent
-    const chunks = (signal: AbortSignal): AsyncIterable<Uint8Array> => answer(protocol, 'web', body, signal)
     const closed = new AbortController()
     response.once('close', () => closed.abort())
-    const options = { signal: closed.signal, onFailure: () => undefined }
-    await pipeline(Readable.from(responseBody(protocol, chunks, options)), response).catch(() =>
+    await pipeline(Readable.from(responseTo(protocol, sent, closed.signal)), response).catch(() =>
       response.destroy(),
     )
   })
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
+  const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+  const stopLocally = IS_DEEP ? undefined : serveLocally(origin, respond)
   return {
     ...peer,
-    address: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`,
+    address: `${origin}/`,
     stop: async () => {
+      stopLocally?.()
       server.closeAllConnections()
       await new Promise((resolve) => server.close(resolve))
       await transport.stop()
@@ -83,7 +105,7 @@ export interface PeersOfCommands {
 
 /**
  * Starts the peers that commands ask in most tests. HTTP takes less processor time than libp2p, which
- * commands use in `test/e2e` and in `test/unit/cli/voter-commands.test.ts`.
+ * commands use in `test/e2e` and in some tests of `test/unit/cli/voter-commands.test.ts`.
  */
 export async function peersOfCommands(
   networkId: Uint8Array,

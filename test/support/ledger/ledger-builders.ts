@@ -69,6 +69,7 @@ import {
   type Transaction,
   type TransactionOf,
 } from '../../../core/ledger/index.ts'
+import { IS_DEEP } from '../basics/depth.ts'
 import { keyOf, privateKeyOf, seededRandom, signed } from '../basics/parties.ts'
 import { aCeremonyRun, shareOf } from './ceremony-builders.ts'
 import { pieceBodies } from './pieces.ts'
@@ -251,9 +252,9 @@ export function keepChanges(image: TestChain['image'], changes: readonly Change[
 }
 
 /**
- * Adds one block with all these transactions. Verifies and builds it, then executes it again from its parent
- * like a node that remembers what was verified. Fails if a transaction is refused. A test voter's further
- * ballot gets its replacement.
+ * Adds one block with all these transactions. Verifies and builds it. A deep run then executes it again from
+ * its parent, like a node that remembers what was verified. Fails if a transaction is refused. A test voter's
+ * further ballot gets its replacement.
  */
 export function extend(
   chain: TestChain,
@@ -269,7 +270,9 @@ export function extend(
     [],
   )
   assert.equal(built.block.transactions.length, transactions.length)
-  const execution = unwrap(executeBlock(chain.state, built.block, { ...inputs, isVerified: () => true }))
+  const execution = IS_DEEP
+    ? unwrap(executeBlock(chain.state, built.block, { ...inputs, isVerified: () => true }))
+    : built.execution
   commit(chain, built.block, execution, transactions)
   return execution
 }

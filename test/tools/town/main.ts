@@ -2,8 +2,8 @@
 import { parseArgs } from 'node:util'
 import { groupBy } from '../../../core/base/index.ts'
 import { hashNatively } from '../../../node/system/process/native-hasher.ts'
+import { withMemoized } from '../../support/basics/memoized-arithmetic.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { withMemoized } from '../simulate/elections/world/memoized.ts'
 import { runTown, type TownRun } from './town.ts'
 
 const { values } = parseArgs({

@@ -13,11 +13,11 @@ import {
   type Transaction,
 } from '../../../core/ledger/index.ts'
 import type { SubmitOutcome } from '../../../network/index.ts'
+import { memoizeByKey } from '../../support/basics/memoized-arithmetic.ts'
 import { aHub, aPeer, type PeerView, viewOf } from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'
 import * as ledger from '../../support/ledger/ledger-builders.ts'
 import { aLongDecryption, aShuffle } from '../../support/ledger/mixing-builders.ts'
-import { memoizeByKey } from '../simulate/elections/world/memoized.ts'
 
 export const MINUTE_MS = 60_000
 export const TRUSTEE = 'validator 1'

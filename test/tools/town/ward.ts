@@ -23,9 +23,9 @@ import {
   registrarsOf,
   type Transaction,
 } from '../../../core/ledger/index.ts'
+import { memoizeByKey } from '../../support/basics/memoized-arithmetic.ts'
 import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
 import * as ledger from '../../support/ledger/ledger-builders.ts'
-import { memoizeByKey } from '../simulate/elections/world/memoized.ts'
 import { MINUTE_MS, type TownNetwork, TRUSTEE } from './network.ts'
 import {
   MIN_ONLINE_BALLOTS,

@@ -1,4 +1,4 @@
-/** Voters' commands against peers on real connections, honest and lying ones, whose chain is the test's. */
+/** Voters' commands against honest and lying peers, whose chain is the test's. */
 import { strict as assert } from 'node:assert'
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
@@ -21,10 +21,18 @@ import {
 } from '../../../core/election/index.ts'
 import { genesisFile, type Transaction } from '../../../core/ledger/index.ts'
 import { createLibp2pTransport, type SubmitOutcome } from '../../../network/index.ts'
+import { byDepth } from '../../support/basics/depth.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { type PeerLies, startPeer, type TestPeer, viewOf } from '../../support/client/certified-peers.ts'
+import {
+  type PeerLies,
+  type PeerView,
+  startPeer,
+  type TestPeer,
+  viewOf,
+} from '../../support/client/certified-peers.ts'
 import { including } from '../../support/client/voters-with-codes.ts'
+import { aWebPeer, type WebPeer } from '../../support/client/web-peers.ts'
 import {
   cast,
   closeElection,
@@ -56,23 +64,26 @@ interface Town {
   readonly path: (name: string) => string
 }
 
+async function aLibp2pPeer(networkId: Uint8Array, view: () => PeerView, lies?: PeerLies): Promise<WebPeer> {
+  const listen = ['/ip4/127.0.0.1/tcp/0']
+  const transport = await createLibp2pTransport({ networkId, listen, bootstrap: [], gossip: false })
+  return { ...(await startPeer(transport, view, lies)), stop: () => transport.stop() }
+}
+
 /** A network of two peers, whatever they take being in the next block. */
 function inTown(
   use: (town: Town) => Promise<void>,
   lies: PeerLies = {},
   chain: TestChain = aVotersElection(),
+  start: typeof aWebPeer = byDepth(aWebPeer, aLibp2pPeer),
 ): Promise<void> {
   return inTemporaryDirectory(async (directory) => {
-    const { networkId } = chain
-    const listen = ['/ip4/127.0.0.1/tcp/0']
     const taking: PeerLies = {
       submit: (batch) => takeIn(chain, batch),
     }
-    const peers: TestPeer[] = []
-    for (let i = 0; i < 2; i++) {
-      const transport = await createLibp2pTransport({ networkId, listen, bootstrap: [], gossip: false })
-      peers.push(await startPeer(transport, () => viewOf(chain), { ...taking, ...lies }))
-    }
+    const peers: WebPeer[] = []
+    for (let i = 0; i < 2; i++)
+      peers.push(await start(chain.networkId, () => viewOf(chain), { ...taking, ...lies }))
     const path = (name: string): string => join(directory, name)
     const genesis = path('genesis.json')
     writeFileSync(genesis, genesisFile(chain.genesis))
@@ -84,7 +95,7 @@ function inTown(
     try {
       await use({ chain, directory, network, genesis, peers, vote, path })
     } finally {
-      await Promise.all(peers.map(({ transport }) => transport.stop()))
+      await Promise.all(peers.map((peer) => peer.stop()))
     }
   })
 }
@@ -137,6 +148,7 @@ describe('psephos vote', () => {
       },
       { submit },
       chain,
+      aLibp2pPeer,
     )
   })
 
@@ -580,6 +592,8 @@ describe('psephos verify', () => {
         assert.match(run.stderr, /warning: peer \S+ is left out/)
       },
       { archive: (answer, archive) => [answer, asked++ === 0 ? archive.subarray(0, -1024) : archive] },
+      aVotersElection(),
+      aLibp2pPeer,
     )
   })
 })

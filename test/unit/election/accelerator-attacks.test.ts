@@ -33,6 +33,7 @@ import {
 } from '../../../core/election/index.ts'
 import { MAX_SEARCH_PASSES } from '../../../core/election/limits.ts'
 import { invert } from '../../../core/election/tally/result.ts'
+import { byDepth } from '../../support/basics/depth.ts'
 import {
   anAcceleratedBallot,
   asSent,
@@ -78,9 +79,17 @@ const PLACES = good.accelerator.length / COORDINATES_BYTES
 /** Of a ballot. */
 const BRANCHES = 4
 
+/** The arithmetic of nodes. BigInt takes twenty times longer. */
+const KERNEL: BatchTools = {
+  ...TOOLS,
+  withBatch: (groups, random, work) => arithmetic().withBatch(groups, random, work),
+}
+/** The tools for attacks that are repeated at each point of an accelerator. */
+const FOR_EACH_POINT = byDepth(KERNEL, TOOLS)
+
 /** Between two others that are in order, and must stay so. */
-function between(sent: Omit<BallotBeside, 'election'>): string {
-  const [before, outcome, after] = outcomes([good, { election, ...sent }, other])
+function between(sent: Omit<BallotBeside, 'election'>, tools = TOOLS): string {
+  const [before, outcome, after] = outcomes([good, { election, ...sent }, other], tools)
   assert.deepEqual([before, after], ['valid right', 'valid right'])
   return outcome!
 }
@@ -92,8 +101,9 @@ describe('T06 accelerators with components of small order', () => {
         withPoint(good.accelerator, place, (point) => point.add(torsion)),
       )
       const all = encodeCoordinates(pointsOf(good.accelerator).map((point) => point.add(torsion)))
-      for (const accelerator of [...changed, all])
-        assert.deepEqual(outcomes([{ ...good, accelerator }]), ['valid right'])
+      for (const accelerator of changed)
+        assert.deepEqual(outcomes([{ ...good, accelerator }], FOR_EACH_POINT), ['valid right'])
+      assert.deepEqual(outcomes([{ ...good, accelerator: all }]), ['valid right'])
     })
 
   it('do not help a ballot that has such a component itself: nothing octuples to its point', () => {
@@ -155,7 +165,11 @@ describe('T10 wrong accelerators of valid ballots', () => {
     for (let place = 0; place < PLACES; place++)
       for (const change of changes) {
         const accelerator = withPoint(good.accelerator, place, change)
-        assert.equal(between({ ballot: good.ballot, accelerator }), 'valid wrong', `place ${place}`)
+        assert.equal(
+          between({ ballot: good.ballot, accelerator }, FOR_EACH_POINT),
+          'valid wrong',
+          `place ${place}`,
+        )
       }
   })
 

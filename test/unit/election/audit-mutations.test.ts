@@ -10,6 +10,7 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { GENERATOR, pointFromHex, pointToHex } from '../../../core/crypto/index.ts'
 import { auditArchive } from '../../../core/election/index.ts'
+import { byDepth } from '../../support/basics/depth.ts'
 import {
   inside,
   type JsonLeaf,
@@ -36,6 +37,8 @@ const FIXTURES = [
   ['an archive of our own ledger', () => archiveOf(aTalliedStage())],
 ] as const
 const ALL = process.env.AUDIT_MUTATIONS === 'all'
+/** Each fixture takes one in so many changes and omissions. */
+const [CHANGE_EVERY, OMIT_EVERY] = byDepth<[number, number]>([8, 16], [4, 8])
 
 /** Other values for a leaf: one that differs in a digit, and for points another point of the group. */
 function changesOf({ path, value }: JsonLeaf): readonly unknown[] {
@@ -145,16 +148,16 @@ describe('the audit of archives', () => {
 
     it(`refuses ${name} with any field changed and all hashes made right again`, function () {
       if (ALL) this.timeout(0)
-      const mutations = share(changes(files), fixture % 4, 4)
+      const mutations = share(changes(files), fixture % CHANGE_EVERY, CHANGE_EVERY)
       assert.deepEqual(accepted(mutations), [])
-      assert.ok(mutations.length > 30, `${mutations.length} mutations are too few`)
+      assert.ok(mutations.length > 120 / CHANGE_EVERY, `${mutations.length} mutations are too few`)
     })
 
     it(`refuses ${name} with anything left out and all hashes made right again`, function () {
       if (ALL) this.timeout(0)
-      const mutations = share(omissions(files), fixture, 8)
+      const mutations = share(omissions(files), fixture, OMIT_EVERY)
       assert.deepEqual(accepted(mutations), [])
-      assert.ok(mutations.length > 20, `${mutations.length} mutations are too few`)
+      assert.ok(mutations.length > 160 / OMIT_EVERY, `${mutations.length} mutations are too few`)
     })
   }
 })

@@ -18,6 +18,7 @@ import {
   exchangeQuestion,
   numbersRows,
 } from '../../../core/election/internal.ts'
+import { byDepth } from '../../support/basics/depth.ts'
 import { anElection, seeded } from '../../support/election/builders.ts'
 import {
   type CorruptTrustee,
@@ -30,7 +31,7 @@ import {
 /** Three of four trustees can decrypt. The first three shuffle. */
 const [TRUSTEES, THRESHOLD] = [4, 3]
 const VOTERS = 10
-const EXCHANGES = 20
+const EXCHANGES = byDepth(6, 20)
 
 interface Held {
   readonly seen: SpyKnowledge

@@ -1,5 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { coarserWeights, readableVotes, weightGroups } from '../../../core/election/index.ts'
+import { byDepth } from '../../support/basics/depth.ts'
 
 /** A small generator of numbers, the same in every run. */
 function numbers(seed: number): (max: number) => number {
@@ -43,7 +44,7 @@ describe('the votes that weights give away', () => {
 
   it('are estimated well where they are not counted', () => {
     const random = numbers(11)
-    for (const voters of [10, 14, 18])
+    for (const voters of byDepth([10, 14], [10, 14, 18]))
       for (const max of [10, 100, 1000, 100_000, 10_000_000]) {
         const groups = groupsOf(Array.from({ length: voters }, () => random(max)))
         const [counted, estimated] = [readableVotes(groups), readableVotes(groups, 0)]

@@ -1,7 +1,7 @@
 /**
- * Offers every kind of transaction in every phase, under every protocol version. The table follows
- * docs/specification/life.md, and takes nothing from the ledger's own lists. ending/acts.test.ts has the
- * acts of a request.
+ * Offers every kind of transaction in every phase, in a deep run under every protocol version. The table
+ * follows docs/specification/life.md, and takes nothing from the ledger's own lists. ending/acts.test.ts has
+ * the acts of a request.
  */
 import { strict as assert } from 'node:assert'
 import {
@@ -13,6 +13,7 @@ import {
   type Transaction,
   type TransactionKind,
 } from '../../../core/ledger/index.ts'
+import { byDepth } from '../../support/basics/depth.ts'
 import { aCopy } from '../../support/client/certified-peers.ts'
 import { anAttempt, complaintBy, dealingBy } from '../../support/ledger/ceremony-builders.ts'
 import { agreed, aRequest, aSignature, atSecond, aVote } from '../../support/ledger/changes.ts'
@@ -235,7 +236,11 @@ async function assertRow(
   return last
 }
 
-for (let version = OLDEST_VERSION; version <= NEWEST_VERSION; version++)
+const ALL_VERSIONS = Array.from({ length: NEWEST_VERSION - OLDEST_VERSION + 1 }, (_, i) => OLDEST_VERSION + i)
+/** The usual run has the oldest version, and each that is the last one of a kind. */
+const USUAL_VERSIONS = [...new Set([OLDEST_VERSION, ...Object.values(LAST_VERSIONS), NEWEST_VERSION])]
+
+for (const version of byDepth(USUAL_VERSIONS, ALL_VERSIONS))
   describe(`a transaction of version ${version}`, () => {
     let plain: Lifecycle
     let ranked: Lifecycle | undefined

@@ -5,6 +5,7 @@ import { toHex, unwrap } from '../../../core/base/index.ts'
 import { blockId, convictions, decodeBlock } from '../../../core/ledger/index.ts'
 import { decodeEnvelope, type Transport } from '../../../network/index.ts'
 import { openChainStore } from '../../../storage/index.ts'
+import { byDepth } from '../../support/basics/depth.ts'
 import { aContradictionChecker, type ContradictionChecker } from '../../support/consensus/contradictions.ts'
 import { withFaults } from '../../support/network/faulty-transport.ts'
 import {
@@ -103,7 +104,7 @@ describe('T31 a validator whose power is cut', () => {
 
   for (const lost of ['journal', 'last-signed record'] as const) {
     it(`T31 does not contradict itself when it has lost its ${lost}: each guard is enough`, async () => {
-      for (let moment = 8; moment < 30; moment += 2) {
+      for (let moment = 8; moment < 30; moment += byDepth(4, 2)) {
         const { checker, convicted } = await cutAt(moment, lost)
         assert.deepEqual(checker.contradictions, [], `cut at moment ${moment}`)
         assert.equal(convicted, 0, `cut at moment ${moment}`)

@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict'
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { equalBytes, toHex } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/index.ts'
 import { uint64 } from '../../../storage/buckets.ts'
 import { copyLevelDatabase, type Database, openLevelDatabase } from '../../../storage/index.ts'
+import { seededRandom } from '../../support/basics/parties.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
 const WHOLE = { from: Uint8Array.of(0), to: Uint8Array.of(255) }
@@ -101,15 +102,12 @@ function startWriting(database: Database): Writer {
   }
 }
 
-/** Bytes that do not compress. */
+const NOISE = seededRandom('noise')(2 ** 17)
+
+/** Returns bytes that do not compress. Neighbouring seeds give bytes that do not overlap. */
 function noise(length: number, seed: number): Uint8Array {
-  const bytes = new Uint8Array(length)
-  let value = seed + 1
-  for (let at = 0; at < length; at++) {
-    value = (Math.imul(value, 1_664_525) + 1_013_904_223) >>> 0
-    bytes[at] = value >>> 24
-  }
-  return bytes
+  const from = (seed * 8209) % (NOISE.length - length)
+  return NOISE.slice(from, from + length)
 }
 
 /**
@@ -127,7 +125,7 @@ async function batchesIn(path: string, open?: Database): Promise<number> {
       if (key.length === 1) continue
       const place = Number(new DataView(key.buffer, key.byteOffset + 1).getBigUint64(0))
       const newest = place + 100 * Math.floor((batches - 1 - place) / 100)
-      assert.ok(equalBytes(value, noise(8192, newest * 8 + key[0]! - 1)), `entry ${toHex(key)}`)
+      assert.ok(Buffer.compare(value, noise(8192, newest * 8 + key[0]! - 1)) === 0, `entry ${toHex(key)}`)
       entries++
     }
     assert.equal(entries, 8 * Math.min(100, batches))

@@ -10,7 +10,11 @@ import type { ActTransaction } from '../../../client/records/types.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
 import * as ledger from '../../../core/ledger/index.ts'
 import { causeOf } from '../../../core/ledger/reasons.ts'
+import { IS_DEEP } from '../../support/basics/depth.ts'
 import { loadChains, type RecordedChain, replay } from './chains/recording.ts'
+
+/** The chains of these versions have every act and stored reason (chains.test.ts). */
+const USUAL_VERSIONS = [3, 4, ledger.NEWEST_VERSION]
 
 interface Story {
   readonly record: ledger.ElectionRecord
@@ -70,7 +74,8 @@ describe('the stories of the recorded chains', () => {
   const stories: Story[] = []
   before(() => {
     for (let version = ledger.OLDEST_VERSION; version <= ledger.NEWEST_VERSION; version++)
-      stories.push(...loadChains(`version-${version}`).flatMap(storiesIn))
+      if (IS_DEEP || USUAL_VERSIONS.includes(version))
+        stories.push(...loadChains(`version-${version}`).flatMap(storiesIn))
   })
 
   for (const language of ['ja', 'ru', 'ar'] as const)

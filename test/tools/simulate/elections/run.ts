@@ -15,6 +15,7 @@ import {
   statusOf,
 } from '../../../../core/ledger/index.ts'
 import type { Clock } from '../../../../node/index.ts'
+import { withMemoized } from '../../../support/basics/memoized-arithmetic.ts'
 import { ALWAYS_REVIEWING } from '../../../support/ledger/review-builders.ts'
 import { createDice } from '../dice.ts'
 import { processClock, VirtualClock } from '../world/clock.ts'
@@ -35,7 +36,6 @@ import { TRICKS } from './tricks/index.ts'
 import type { ElectionChecker, ElectionRunOutcome, Final, SimulatedContest } from './types.ts'
 import { COUNT_MS, genesisOf, WAITING_MS } from './world/cast.ts'
 import { contestsOf, exchangesIn } from './world/contests.ts'
-import { withMemoized } from './world/memoized.ts'
 import { electionsIn, openSite } from './world/site.ts'
 import { ElectionWorld } from './world/world.ts'
 

@@ -16,6 +16,7 @@ import { openDecryptions } from '../../../../node/home/trustee-decryptions.ts'
 import { type Logger, type RunningNode, startNode } from '../../../../node/index.ts'
 import { HomeGuards } from '../../../../node/repair/restored-home.ts'
 import { type DurableFiles, memoryLastSigned, memoryWal, storedHeight } from '../../../../storage/index.ts'
+import { memoizeByKey } from '../../../support/basics/memoized-arithmetic.ts'
 import { memoizeSignatures } from '../../../support/consensus/memoized-signatures.ts'
 import {
   aDraft,
@@ -31,7 +32,6 @@ import { createMemoryHub, type MemoryHub } from '../../../support/network/memory
 import { nameOf, trusteeAt, trusteeSeedAt } from '../../../support/node/node-network.ts'
 import { createInlineMixer } from '../../../support/trustees/inline-mixer.ts'
 import { createDice } from '../dice.ts'
-import { memoizeByKey } from '../elections/world/memoized.ts'
 import { VERIFIER } from '../elections/world/verifier.ts'
 import type { Dice } from '../types.ts'
 import { never, processClock, VirtualClock } from '../world/clock.ts'

@@ -23,6 +23,7 @@ import { SubmissionQueue } from '../../../../node/mempool/submission-queue.ts'
 import { NO_METER } from '../../../../node/metrics/meter.ts'
 import { MAX_SUBMITTED_JOBS } from '../../../../node/verifier/limits.ts'
 import type { BallotVerifier } from '../../../../node/verifier/verifier.ts'
+import { runsByDepth } from '../../../support/basics/depth.ts'
 import { quickBallots } from '../../../support/election/quick-ballots.ts'
 import { anAttempt, certificateBy } from '../../../support/ledger/ceremony-builders.ts'
 import { aChange, aMotionFor } from '../../../support/ledger/governance-builders.ts'
@@ -236,6 +237,6 @@ describe('an election or office holder with little waiting', () => {
       const { id } = identified(honest[next])
       assert.ok(mempool.candidates(64, MAX_BLOCK_BYTES).some((one) => one.id === id))
     })
-    await fc.assert(holds, { seed: 1, numRuns: 25, endOnFailure: true })
+    await fc.assert(holds, { seed: 1, numRuns: runsByDepth(25), endOnFailure: true })
   })
 })

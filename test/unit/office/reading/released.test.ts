@@ -9,8 +9,10 @@ import { readList } from '../../../../apps/office/reading/tables/read.ts'
 import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
 import { readHolders } from '../../../../apps/office/register/codes/credentials-file.ts'
 import { readEnrolments } from '../../../../apps/office/register/codes/enrolments-file.ts'
+import { memoizeByKey } from '../../../support/basics/memoized-arithmetic.ts'
 import {
   outcomeOf,
+  type ReaderInput,
   type RecordedReading,
   type ReleaseReaders,
   readingsFile,
@@ -29,10 +31,16 @@ function loadReadings(release: string): readonly RecordedReading[] {
   return JSON.parse(brotliDecompressSync(readFileSync(readingsFile(release))).toString())
 }
 
+/** Most inputs stand in several releases, so each is read only once. */
+const outcomeToday = memoizeByKey(
+  (input: ReaderInput) => outcomeOf(input, READERS),
+  ({ reader, options, bytes }) => `${reader}${JSON.stringify(options)}${bytes}`,
+)
+
 function assertUnchanged(readings: readonly RecordedReading[]): void {
   assert.ok(readings.length > 0)
   const changed = readings
-    .map((one) => ({ ...one, today: outcomeOf(one, READERS) }))
+    .map((one) => ({ ...one, today: outcomeToday(one) }))
     .filter(({ outcome, today }) => !isDeepStrictEqual(today, outcome))
   assert.deepEqual(changed, [])
 }
@@ -62,7 +70,7 @@ describe('the lists and sheets in the tests of release 0.5-late', () => {
   })
 
   it('give the same voters for a new election, except for decimal weights and further e-mail addresses', () => {
-    const changed = lists().filter((one) => !isDeepStrictEqual(outcomeOf(one, READERS), one.outcome))
+    const changed = lists().filter((one) => !isDeepStrictEqual(outcomeToday(one), one.outcome))
     assert.deepEqual(
       changed.map(({ bytes }) => bytes),
       [

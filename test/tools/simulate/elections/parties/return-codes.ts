@@ -10,12 +10,12 @@ import { NetworkError } from '../../../../../network/index.ts'
 import { SILENT } from '../../../../../node/index.ts'
 import { EnvelopeHandler } from '../../../../../node/trustee/envelopes.ts'
 import { type SealJob, sealingWith } from '../../../../../node/trustee/sealer.ts'
+import { memoizeByKey } from '../../../../support/basics/memoized-arithmetic.ts'
 import { seededRandom } from '../../../../support/basics/parties.ts'
 import { RETURN_SECRET } from '../../../../support/ledger/return-codes.ts'
 import { seedOf } from '../../../../support/trustees/material.ts'
 import type { Glance, PartyStep, SimulatedCast } from '../types.ts'
 import { PRINTER, TRUSTEE_SETS } from '../world/cast.ts'
-import { memoizeByKey } from '../world/memoized.ts'
 import type { ElectionWorld } from '../world/world.ts'
 
 export function startReturnCodes(world: ElectionWorld): PartyStep | undefined {

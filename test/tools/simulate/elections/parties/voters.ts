@@ -6,11 +6,11 @@ import { toHex } from '../../../../../core/base/index.ts'
 import { type AnyBallot, type AnyElection, ballotId, recorded } from '../../../../../core/election/index.ts'
 import { createAnyBallot, createExchangeBallot } from '../../../../../core/election/internal.ts'
 import { electionOf, type Transaction } from '../../../../../core/ledger/index.ts'
+import { memoizeByKey } from '../../../../support/basics/memoized-arithmetic.ts'
 import { seededRandom } from '../../../../support/basics/parties.ts'
 import { named } from '../../../../support/ledger/replacements.ts'
 import type { Dice } from '../../types.ts'
 import type { AnswerRows, SimulatedContest, SimulatedPerson } from '../types.ts'
-import { memoizeByKey } from '../world/memoized.ts'
 import type { ElectionWorld } from '../world/world.ts'
 
 /** If the network rests, voters change their minds only after the first rest. */

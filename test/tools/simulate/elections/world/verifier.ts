@@ -13,8 +13,8 @@ import {
   verifySentBallots,
 } from '../../../../../core/election/index.ts'
 import type { BallotJob, BallotVerifier } from '../../../../../node/verifier/verifier.ts'
+import { memoizeByKey } from '../../../../support/basics/memoized-arithmetic.ts'
 import { seededRandom } from '../../../../support/basics/parties.ts'
-import { memoizeByKey } from './memoized.ts'
 
 const outcomeOf = memoizeByKey(
   ({ election, encoded, accelerator, wantsAccelerator = false }: BallotJob): BallotOutcome => {

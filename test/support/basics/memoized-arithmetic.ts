@@ -1,15 +1,17 @@
 /**
- * Lets the runs of a process share the results of group operations and signatures. Each result depends only
- * on its arguments, so a run is the same without this, only slower. The product's code still decides what is
- * computed.
+ * Lets the tests and simulated runs of a process share the results of group operations and signatures. Each
+ * result depends only on its arguments, so a test is the same without this, only slower. The product's code
+ * still decides what is computed.
  */
-import { arithmetic, GENERATOR, type Point } from '../../../../../core/crypto/index.ts'
-import { startSecretSums } from '../../../../../core/crypto/kernel/start.ts'
-import { OPENSSL } from '../../../../../core/crypto/openssl.ts'
-import { provideSecrets } from '../../../../../core/crypto/secrets.ts'
+import { arithmetic, GENERATOR, type Point } from '../../../core/crypto/index.ts'
+import { startSecretSums } from '../../../core/crypto/kernel/start.ts'
+import { OPENSSL } from '../../../core/crypto/openssl.ts'
+import { provideSecrets } from '../../../core/crypto/secrets.ts'
 
 /** Maximum results of one function. They take some dozen megabytes. */
 const MAX_REMEMBERED = 50_000
+/** Maximum length of all keys of one function. */
+const MAX_KEY_CHARACTERS = 20_000_000
 
 /** Returns a function that computes each result once. Callers must not change the results. */
 export function memoizeByKey<A extends readonly unknown[], R>(
@@ -17,11 +19,16 @@ export function memoizeByKey<A extends readonly unknown[], R>(
   keyOf: (...values: A) => string = (...values) => textOf(values),
 ): (...values: A) => R {
   const known = new Map<string, R>()
+  let characters = 0
   return (...values) => {
     const key = keyOf(...values)
     if (known.has(key)) return known.get(key) as R
     const result = compute(...values)
-    if (known.size >= MAX_REMEMBERED) known.clear()
+    if (known.size >= MAX_REMEMBERED || characters >= MAX_KEY_CHARACTERS) {
+      known.clear()
+      characters = 0
+    }
+    characters += key.length
     known.set(key, result)
     return result
   }
@@ -49,14 +56,30 @@ interface Replacement {
 
 function replacementOf<T extends object>(owner: T, names: readonly (keyof T & string)[]): Replacement {
   const all = names.map((name) => [name, (owner as Functions)[name]!] as const)
-  const quick = all.map(([name, compute]) => [name, memoizeByKey(compute.bind(owner))])
+  const quick = all.map(([name, compute]) => {
+    const remembering = memoizeByKey(compute.bind(owner))
+    return [name, (...values: readonly unknown[]) => copied(remembering(...values))]
+  })
   return { owner, plain: Object.fromEntries(all), quick: Object.fromEntries(quick) }
+}
+
+/** Copies a result that is a key, because its caller may change or erase it. */
+function copied(result: unknown): unknown {
+  return result instanceof Uint8Array ? result.slice() : result
 }
 
 function prepare() {
   const sums = startSecretSums()
   const replacements = [
-    replacementOf(arithmetic(), ['decode', 'check', 'combination', 'sumOfMultiples']),
+    replacementOf(arithmetic(), [
+      'decode',
+      'check',
+      'combination',
+      'sumOfMultiples',
+      'schnorrCommitments',
+      'powerCommitments',
+      'ciphertextCommitments',
+    ]),
     ...(OPENSSL ? [replacementOf(OPENSSL, ['publicKeyOf', 'signerOf', 'verifyEquation'])] : []),
   ]
   return { replacements, sums: sums && memoizeByKey(sums) }

@@ -31,7 +31,7 @@ describe('whole elections under attack', () => {
       stdout: { write: (text: string) => (stdout += text) },
       stderr: { write: () => undefined },
     }
-    const count = byDepth(2, 12)
+    const count = byDepth(1, 12)
     const code = await main(['--elections', '--seeds', `${count}`, '--jobs', '1', '--json'], streams)
     const { failures, seeds } = JSON.parse(stdout) as ElectionsReport
     assert.deepEqual(failures, [])

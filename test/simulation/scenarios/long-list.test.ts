@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { createClientBoard } from '../../../apps/office/plans/trustee/client-board.ts'
 import type { Client } from '../../../client/index.ts'
+import { ELECTIONS_PAGE_MIN } from '../../../client/limits.ts'
 import { NetworkError } from '../../../network/index.ts'
 import { type PeerLies, startPeer, viewOf } from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'
@@ -42,7 +43,9 @@ async function aClient(
   for (const [i, lie] of lies.entries()) {
     const elections: PeerLies['elections'] = (answer, from) => {
       if (i === 0) asked.push(from)
-      return lie.elections?.(answer, from) ?? answer
+      // The first page only tells most readers that the list is long, so it is as short as it may be.
+      const page = from === 0 ? { ...answer, proofs: answer.proofs.slice(0, ELECTIONS_PAGE_MIN) } : answer
+      return lie.elections?.(page, from) ?? page
     }
     peers.push((await startPeer(hub.transport(`peer ${i}`), () => view, { elections })).address)
   }
@@ -97,10 +100,10 @@ describe('a list with more ended elections than a client reads', () => {
     const { elections, omitted } = await client.elections()
     assert.equal(elections[0]?.uuid, uuid)
     assert.equal(elections.length + omitted, ENDED + 1)
-    assert.ok(asked.includes(4096))
+    assert.ok(asked.includes(ELECTIONS_PAGE_MIN))
     asked.length = 0
     assert.deepEqual((await client.elections()).elections, elections)
-    assert.ok(!asked.includes(4096))
+    assert.ok(!asked.includes(ELECTIONS_PAGE_MIN))
   })
 
   it('has the live elections if the only peer hides them', async () => {

@@ -4,7 +4,7 @@
  */
 
 import { encodeCertificate, quorum } from '../../../consensus/index.ts'
-import { equalBytes, fromHex, toHex, unwrap } from '../../../core/base/index.ts'
+import { equalBytes, fromHex, memoize, toHex, unwrap } from '../../../core/base/index.ts'
 import { type ArchiveEntry, writeArchive } from '../../../core/election/index.ts'
 import {
   archiveTimestamp,
@@ -73,6 +73,7 @@ import {
   type LightRequest,
   NetworkError,
   type OfferedTransaction,
+  PROTOCOL_LIMITS,
   type SentLightBlock,
   type SubmitOutcome,
   type Transport,
@@ -216,7 +217,7 @@ export async function startPeer(
     const { from } = unwrap(decodeElectionsRequest(request))
     const answer = listResponse(view(), from)
     const { head, proofs } = lies.elections?.(answer, from) ?? answer
-    for (const [i, proof] of proofs.map(encodeSummaryProof).entries())
+    for (const [i, proof] of proofs.map((one) => encodeListed(one).slice()).entries())
       yield i === 0 ? encodeCertifiedResponse({ head, proof }) : proof
   })
   transport.handle('summary', async function* (_from, request) {
@@ -400,10 +401,19 @@ export function growthResponse({ head, state }: PeerView, { uuid, ballots }: Gro
 /** The pieces of each state's list by their first place, because all peers prove the same ones. */
 const listings = new WeakMap<State, Map<number, ListResponse['proofs']>>()
 
+const encodeListed = memoize(encodeSummaryProof)
+
+/** Returns as many proofs as fit into one response. */
+function firstPage(proofs: Iterable<SummaryProof>): readonly SummaryProof[] {
+  const page: SummaryProof[] = []
+  for (const proof of proofs) if (page.push(proof) === PROTOCOL_LIMITS.elections.chunks) break
+  return page
+}
+
 /** Returns an honest list of elections. */
 export function listResponse({ head, state }: PeerView, from: number): ListResponse {
   const known = listings.get(state) ?? new Map<number, ListResponse['proofs']>()
-  const proofs = known.get(from) ?? [...proveListing(state, from)]
+  const proofs = known.get(from) ?? firstPage(proveListing(state, from))
   listings.set(state, known.set(from, proofs))
   return { head, proofs: [...proofs] }
 }

@@ -9,6 +9,7 @@ import { unwrap } from '../../../core/base/index.ts'
 import { type Ballot, ballotId, createBallot, tracker } from '../../../core/election/index.ts'
 import { encodeBallotProof, validatorsRoot } from '../../../core/ledger/index.ts'
 import type { CertifiedHead } from '../../../network/index.ts'
+import { byDepth } from '../../support/basics/depth.ts'
 import { aCopy, ballotResponse, certify, viewOf } from '../../support/client/certified-peers.ts'
 import {
   aBallot,
@@ -123,8 +124,9 @@ describe('receipts', () => {
   it('T26 are refused with any byte of their text changed', () => {
     const made = aCastBallotOf(1)
     const receipt = receiptOf(made)
-    // One byte in five, and others in each run: a whole text takes seconds.
-    for (let at = randomInt(5); at < receipt.length; at += 5) {
+    // Only some bytes, and others in each run: a whole text takes seconds.
+    const step = byDepth(13, 5)
+    for (let at = randomInt(step); at < receipt.length; at += step) {
       const other = String.fromCharCode(receipt.charCodeAt(at) ^ (1 << (at % 7)))
       const changed = receipt.slice(0, at) + other + receipt.slice(at + 1)
       assert.notEqual(refusal(changed, trustOf(made.chain)), '', `a change of byte ${at} went unnoticed`)
@@ -139,7 +141,7 @@ describe('receipts', () => {
       const from = receipt.indexOf(text)
       for (let at = from; at < from + text.length; at++) {
         if (at > from + 50 && at < from + text.length - 50) continue
-        for (let bit = 0; bit < 8; bit++) {
+        for (const bit of byDepth([at % 8, 5], [0, 1, 2, 3, 4, 5, 6, 7])) {
           const other = String.fromCharCode(receipt.charCodeAt(at) ^ (1 << bit))
           const changed = receipt.slice(0, at) + other + receipt.slice(at + 1)
           assert.notEqual(refusal(changed, trustOf(made.chain)), '', `bit ${bit} of byte ${at}`)

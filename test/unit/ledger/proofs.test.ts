@@ -26,6 +26,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { proveNotOnRoll, verifyNotOnRoll } from '../../../core/ledger/proofs/absence.ts'
 import { recordRoot } from '../../../core/ledger/record/record.ts'
+import { runsByDepth } from '../../support/basics/depth.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import {
   aBallot,
@@ -218,7 +219,7 @@ describe('a proof', () => {
         ]
         for (const proof of countings) assert.equal(verifyCounting(record, proof).ok, false)
       }),
-      { numRuns: 150 },
+      { numRuns: runsByDepth(150) },
     )
   })
 

@@ -25,6 +25,7 @@ import {
   commitmentTo,
   type ElectionDraft,
 } from '../../../../core/ledger/index.ts'
+import { byDepth } from '../../../support/basics/depth.ts'
 import {
   aDraft,
   GENESIS_TIME,
@@ -144,7 +145,7 @@ function assertNear(successes: number, count: number, probability: number, devia
 const bits = (outcomes: readonly Outcome[]): number => outcomes.filter((outcome) => outcome.hasBit).length
 
 describe('T17 a dealer who reveals last and looks for a polynomial that gives the key it wants', () => {
-  const COUNT = 400
+  const COUNT = byDepth(200, 400)
 
   it('has its way in half of the ceremonies, as anybody, because it has committed before', () => {
     const outcomes = ceremonies({ rushing: 1, hasCommitments: true, fallsSilent: false }, COUNT)
@@ -170,7 +171,7 @@ describe('T17 a dealer who reveals last and looks for a polynomial that gives th
   })
 
   it('gets no more draws than it has accomplices to lose, each of them left out by name', () => {
-    const count = 200
+    const count = COUNT / 2
     const outcomes = ceremonies({ rushing: 3, hasCommitments: true, fallsSilent: true }, count)
     assertNear(bits(outcomes), count, 15 / 16)
     for (const { draws, ceremony } of outcomes) {

@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import { readDelimited } from '../../../../apps/office/reading/tables/delimited.ts'
 import { plainCell, unwrap } from '../../../../core/base/index.ts'
+import { byDepth } from '../../../support/basics/depth.ts'
 
 const cells = (text: string) => unwrap(readDelimited(text)).map((row) => row.cells)
 
@@ -66,7 +67,7 @@ describe('a text with columns', () => {
   })
 
   it('is refused at once past its limits', () => {
-    const long = 20_000_000
+    const long = byDepth(2_000_000, 20_000_000)
     for (const [text, message] of [
       [`Ada\n"${'x'.repeat(long)}"`, /line 2: a cell has more than 32767 characters/],
       ['"'.repeat(long), /line 1: a cell has more than/],

@@ -17,6 +17,7 @@ import {
   paperCodeText,
   publicCredential,
 } from '../../../../core/election/index.ts'
+import { runsByDepth } from '../../../support/basics/depth.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aDraft, secretOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 import { anXlsx } from '../../../support/office/workbooks.ts'
@@ -83,7 +84,7 @@ function keepsAll(
         if (found instanceof Error) assert.match(found.message, /\b(?:lines?|entry) \d/i, text)
         else for (const one of honest) assert.ok(found.includes(one), `${one} is lost in ${text}`)
       }),
-      { seed: 1, numRuns },
+      { seed: 1, numRuns: runsByDepth(numRuns) },
     ),
   )
 }

@@ -10,7 +10,7 @@ import { setTimeout } from 'node:timers/promises'
 import type axe from 'axe-core'
 import type { CDPSession, Page } from 'playwright-core'
 import { LANGUAGES } from '../../../apps/locales/index.ts'
-import { byDepth } from '../basics/depth.ts'
+import { byDepth, IS_DEEP } from '../basics/depth.ts'
 import { MAX_WAIT_MS } from '../basics/max-wait.ts'
 import { htmlErrors, tagsOf } from '../desk/html.ts'
 
@@ -124,13 +124,15 @@ export async function loadLanguages(page: Page, state: string): Promise<void> {
 /**
  * Shows the current state in other languages and then in the first one again. All of them must fit into the
  * window. Each language has the same elements, so axe checks the first language fully, and only the texts of
- * the others. The focus stays where it is.
+ * the others. Because axe is slow, the usual run leaves it out if the screen has no new kind of tag. The focus
+ * stays where it is.
  */
 export async function assertLanguages(page: Page, state: string): Promise<void> {
   const own = await page.locator('#language').inputValue()
+  const needsAxe = IS_DEEP || (await noteKinds(page))
   for (const language of [...otherLanguages(own, state), own]) {
     const width = await page.evaluate(overflowIn, [language, MAX_WAIT_MS] as const)
-    const faults = await axeViolations(page, language === own ? 'all' : 'texts')
+    const faults = needsAxe ? await axeViolations(page, language === own ? 'all' : 'texts') : []
     assert.deepEqual(faults, [], `${state} in ${language}: faults that axe finds`)
     assert.ok(width <= 0, `${state} in ${language} is ${width} px wider than the window`)
   }
@@ -140,6 +142,23 @@ export async function assertLanguages(page: Page, state: string): Promise<void> 
     heading?.setAttribute('tabindex', '-1')
     heading?.focus({ preventScroll: true })
   })
+}
+
+const notedKinds = new Set<string>()
+
+/** Notes a screen's kinds of tags. Returns whether one is new for its page, language and colours. */
+async function noteKinds(page: Page): Promise<boolean> {
+  const { look, html } = await page.evaluate(() => ({
+    look: [
+      location.pathname.replace('index.html', ''),
+      document.documentElement.lang,
+      matchMedia('(prefers-color-scheme: dark)').matches,
+    ].join(),
+    html: document.body.outerHTML,
+  }))
+  const { size } = notedKinds
+  for (const kind of kindsIn(html)) notedKinds.add(`${look} ${kind}`)
+  return notedKinds.size > size
 }
 
 /** Runs in a page. Chooses a language, and returns by how many pixels the page is then too wide. */

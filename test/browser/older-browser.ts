@@ -1,5 +1,16 @@
 /** Makes a page's browser as old as Safari 16.4 and Chrome 110, as far as functions can be taken away. */
 
+import type { Page } from 'playwright-core'
+
+/** Puts {@link olderBrowser} before each script of a page, also in workers. */
+export async function makePageOlder(page: Page): Promise<void> {
+  await page.route(/\.js$/, async (route) => {
+    // Like a browser, tries again if the server closes an idle connection at that moment.
+    const response = await route.fetch({ maxRetries: 3 })
+    await route.fulfill({ response, body: `${olderBrowser()};${await response.text()}` })
+  })
+}
+
 /** The script to run before the page's first one. tsx marks functions with their names by one of its own. */
 export function olderBrowser(): string {
   return `(() => { const __name = (it) => it; (${makeOlder})() })()`

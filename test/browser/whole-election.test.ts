@@ -12,8 +12,9 @@ import { requireChromium, startChromium } from '../support/browser/chromium.ts'
 import { skippingPages } from '../support/browser/clock.ts'
 import { anHourAgo, openAtPresent } from '../support/browser/past.ts'
 import { aTownWithLiar } from '../support/browser/town.ts'
-import { requireBuild, startNode } from '../support/processes/processes.ts'
+import { HERE, MAIN, requireBuild } from '../support/processes/processes.ts'
 import { DRAFT, skipToClosing } from '../support/processes/town.ts'
+import { makePageOlder } from './older-browser.ts'
 import { postedText } from './posted.ts'
 
 /** Words that are nowhere else, so that a choice can be found in what the page sends and stores. */
@@ -24,7 +25,7 @@ const CHOICE = /\[[01],[01]\]|"answers":|"choices":/
 
 const DYING = 2
 
-describe('a whole election in the pages', () => {
+describe('a whole election in a Chromium as old as Safari 16.4', () => {
   before(function () {
     requireChromium(this)
     requireBuild()
@@ -32,12 +33,11 @@ describe('a whole election in the pages', () => {
 
   it('gets every vote counted although one node lies and one dies, and gives nothing away', () =>
     anHourAgo(async (directory, skipTo) => {
-      const town = await aTownWithLiar(join(directory, 'town'))
+      // Only the node that dies needs a process of its own.
+      const programs = [HERE, HERE, HERE, HERE].with(DYING, MAIN)
+      const town = await aTownWithLiar(join(directory, 'town'), undefined, programs)
       const browser = await startChromium()
       try {
-        // Only the node that dies needs a process of its own.
-        await town.kill(DYING)
-        town.nodes.set(DYING, await startNode(town.homes[DYING]!))
         const { uuid, credentials } = await openAtPresent(town, skipTo, 3, {
           ...DRAFT,
           questions: [QUESTION],
@@ -48,6 +48,7 @@ describe('a whole election in the pages', () => {
           locale: 'en-GB',
           reducedMotion: 'reduce',
         })
+        await makePageOlder(page)
         const sent = watch(page)
 
         await page.goto(letterLink(town.pages[0]!, uuid, code))
@@ -62,6 +63,7 @@ describe('a whole election in the pages', () => {
         await page.getByRole('button', { name: 'Change my vote' }).click()
         await choose(page, 'Medlar')
         await cast(page)
+        assert.equal(await page.evaluate(() => 'withResolvers' in Promise), false)
         const kept = await storedBy(page)
         assert.ok(kept.includes(uuid), 'the watch sees what is stored')
 

@@ -12,6 +12,9 @@ export interface PagesTown extends RunningTown {
   readonly pages: readonly string[]
 }
 
+/** The program of all nodes, or of each. */
+type Programs = string | readonly string[]
+
 type Seen = (page: string, place: number) => string | Promise<string>
 
 /** Makes a network with more `options` of `psephos testnet`, and starts it like {@link startWithPages}. */
@@ -21,7 +24,7 @@ export async function aTownWithPages(
   seen?: Seen,
   enrolment?: readonly string[],
   options: readonly string[] = [],
-  program?: string,
+  program?: Programs,
 ): Promise<PagesTown> {
   return startWithPages(await someOffices(directory, validators, options), seen, enrolment, program)
 }
@@ -35,7 +38,7 @@ export async function startWithPages(
   offices: TownOffices,
   seen: Seen = (page) => page,
   enrolment?: readonly string[],
-  program: string = offices.homes.length === 1 ? HERE : MAIN,
+  program: Programs = offices.homes.length === 1 ? HERE : MAIN,
 ): Promise<PagesTown> {
   const pages = (await freePorts(offices.homes.length)).map((port) => `http://127.0.0.1:${port}/`)
   const hosts = await Promise.all(pages.map(seen))
@@ -50,10 +53,7 @@ export async function startWithPages(
     appendFileSync(join(home, 'node.yaml'), `\npages: ${JSON.stringify(settings)}\n`)
   }
   return {
-    ...(await aStartedTown(
-      offices,
-      pages.map(() => program),
-    )),
+    ...(await aStartedTown(offices, typeof program === 'string' ? pages.map(() => program) : program)),
     pages,
   }
 }
@@ -67,10 +67,11 @@ export async function aTownWithTls(directory: string, program: string = HERE): P
   return { ...(await aStartedTown(offices, [program])), pages: [settings.address] }
 }
 
-/** Starts four nodes here. The pages reach the second through a liar, which lies if a path matches `about`. */
+/** Starts four nodes. The pages reach the second through a liar, which lies if a path matches `about`. */
 export async function aTownWithLiar(
   directory: string,
   about?: RegExp,
+  program: Programs = HERE,
 ): Promise<PagesTown & { readonly liar: LyingProxy }> {
   const liars: LyingProxy[] = []
   const seen = async (page: string, place: number): Promise<string> => {
@@ -78,7 +79,7 @@ export async function aTownWithLiar(
     liars.push(await aLiar(page, about))
     return liars[0]!.address
   }
-  const town = await aTownWithPages(directory, 4, seen, undefined, [], HERE)
+  const town = await aTownWithPages(directory, 4, seen, undefined, [], program)
   const liar = liars[0]!
   return { ...town, liar, close: () => liar.close().then(town.close) }
 }

@@ -12,7 +12,6 @@ import { newViolationsOf } from './kinds.ts'
 import type { PagesTown } from './town.ts'
 
 export const PASSPHRASE = 'five green apples'
-export const NAME = 'The "old" <b>bridge</b>'
 
 /** A desk that runs, and the browser window in which a clerk uses it. */
 export interface BrowserClerk {
@@ -232,14 +231,6 @@ export async function finishDraft(clerk: BrowserClerk, hasPaper = false): Promis
 /** Waits until the window shows the tasks of an election. */
 export function atTasks({ page }: BrowserClerk): Promise<void> {
   return page.waitForURL(/\/election\?/)
-}
-
-/** Writes an election and publishes it. */
-export async function publish(clerk: BrowserClerk): Promise<void> {
-  await beginDraft(clerk, NAME, [dayIn(2), '09:00'], [dayIn(9), '09:00'])
-  await clerk.click('Add an answer')
-  await clerk.type('Answer 3', 'Later')
-  await finishDraft(clerk)
 }
 
 /** Imports a list without weights on a page that has the field for its file. Agrees to all proposals. */

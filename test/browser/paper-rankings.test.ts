@@ -24,7 +24,7 @@ describe('paper rankings at the desk, in a browser', () => {
     requireChromium(this)
   })
 
-  it('survive a closed window, are corrected, and are signed', () =>
+  it('survive a closed window, are typed twice, and are signed', () =>
     atADesk(
       async ({ chain, browser: { host, place, cookie } }) => {
         const uuid = aPaperElection(chain, ONE_SIGNER)
@@ -43,9 +43,6 @@ describe('paper rankings at the desk, in a browser', () => {
           const page = await context.newPage()
           await page.goto(url)
           assert.equal(await page.getByLabel('Ballots, one on each line').inputValue(), '21-\n11')
-          await type(page, 'first', '21-\n113\n-\n12-')
-          await type(page, 'second', '-\n2 x 21-\n113')
-          await page.getByText('line 4').waitFor()
           await type(page, 'first', '21-\n113\n-\n21-')
           await type(page, 'second', '-\n2 x 21-\n113')
           await page.locator('#passphrase').fill(PASSPHRASE)

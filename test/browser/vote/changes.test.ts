@@ -1,6 +1,7 @@
 /** Changed plans and a meeting, on a telephone. Peers answer from the test's chain. */
 import assert from 'node:assert/strict'
 import type { Page } from 'playwright-core'
+import { byDepth } from '../../support/basics/depth.ts'
 import { assertVotersScreen, atHeading } from '../../support/browser/screen.ts'
 import { aClosedMayor, aFailedCount, countMayor, declareMayor } from '../../support/client/declared.ts'
 import {
@@ -93,7 +94,7 @@ describe("the voters' page when plans change", () => {
         }
       }))
 
-  for (const version of [4, 5])
+  for (const version of byDepth([5], [4, 5]))
     it(`explains one ballot only, a spare, a replaced code, a wait and a moved closing in version ${version}`, () =>
       visiting(async (chain, page, open) => {
         const uuid = openWithCodes(chain, { provisions: { oneBallot: true, spares: 1, closing: RANGE } })

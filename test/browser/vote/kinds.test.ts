@@ -70,7 +70,7 @@ describe("the voters' page of an election with rankings, grades and lists", () =
       await page.getByRole('link', { name: 'Choose an answer before you continue.' }).waitFor()
     }))
 
-  it('keeps an answer under the finger while it moves, so that it can be pressed again', () =>
+  it('keeps an answer under the finger while it moves, and lets people drag it by its number', () =>
     voting(CLUB, async (page) => {
       for (const answer of ['Red', 'Green', 'Blue', 'Yellow'])
         await page.getByRole('checkbox', { name: answer }).tap()
@@ -79,12 +79,8 @@ describe("the voters' page of an election with rankings, grades and lists", () =
       const { x, y, width, height } = (await up.boundingBox())!
       for (let times = 0; times < 3; times++) await page.touchscreen.tap(x + width / 2, y + height / 2)
       assert.deepEqual(await orderOf(page), ['Yellow', 'Red', 'Green', 'Blue with <b>white</b> windows'])
-    }))
 
-  it('lets people drag an answer by its number', () =>
-    voting(CLUB, async (page) => {
-      for (const answer of ['Red', 'Green', 'Yellow'])
-        await page.getByRole('checkbox', { name: answer }).tap()
+      await page.getByRole('checkbox', { name: 'Blue' }).tap()
       const numbers = page.locator('.order .rank')
       await numbers.last().scrollIntoViewIfNeeded()
       const [from, to] = [await middleOf(numbers.last()), await middleOf(numbers.first())]
@@ -92,10 +88,10 @@ describe("the voters' page of an election with rankings, grades and lists", () =
       await page.mouse.down()
       await page.mouse.move(to[0], to[1] - 5, { steps: 8 })
       await page.mouse.up()
-      assert.deepEqual(await orderOf(page), ['Yellow', 'Red', 'Green'])
-      assert.equal(await heard(page), 'Yellow: now number 1 of 3')
+      assert.deepEqual(await orderOf(page), ['Green', 'Yellow', 'Red'])
+      assert.equal(await heard(page), 'Green: now number 1 of 3')
       await page.mouse.move(...from)
-      assert.deepEqual(await orderOf(page), ['Yellow', 'Red', 'Green'])
+      assert.deepEqual(await orderOf(page), ['Green', 'Yellow', 'Red'])
     }))
 
   it('leads a voter without a mouse through all of them in a narrow window, and shows the choices in words', () =>

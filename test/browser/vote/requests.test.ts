@@ -6,6 +6,7 @@ import { PageSession } from '../../../apps/cli/load/page-session.ts'
 import { letterLink } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { networkIdOf } from '../../../core/ledger/index.ts'
+import { byDepth } from '../../support/basics/depth.ts'
 import { startChromium } from '../../support/browser/chromium.ts'
 import { anHourAgo, openAllAtPresent } from '../../support/browser/past.ts'
 import { atHeading } from '../../support/browser/screen.ts'
@@ -52,7 +53,7 @@ describe("the requests of the voters' page", () => {
   let stages: readonly VoteStage[]
   aroundTests((runTests) =>
     anHourAgo(async (directory, skipTo) => {
-      const starting = aTownWithPages(join(directory, 'town'), 4, undefined, undefined, [], HERE)
+      const starting = aTownWithPages(join(directory, 'town'), byDepth(2, 4), undefined, undefined, [], HERE)
       const [browser, town] = await Promise.all([startChromium(), starting])
       try {
         stages = (await openAllAtPresent(town, skipTo, 2, Object.values(DRAFTS))).map((open) => {

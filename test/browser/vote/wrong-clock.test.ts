@@ -1,6 +1,7 @@
 /** The pages on a device whose clock is wrong. Peers answer from the test's chain. */
 import assert from 'node:assert/strict'
 import type { Browser, Page } from 'playwright-core'
+import { byDepth } from '../../support/basics/depth.ts'
 import { requireChromium, startChromium } from '../../support/browser/chromium.ts'
 import { shiftNow } from '../../support/browser/clock.ts'
 import { atHeading } from '../../support/browser/screen.ts'
@@ -15,6 +16,8 @@ import { aBrowser } from './stage.ts'
 
 const MINUTE_MS = 60_000
 const DAY_MS = 86_400_000
+const SLOW = ['slow', -DAY_MS] as const
+const FAST = ['fast', DAY_MS] as const
 const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name }).click()
 
 describe('the pages with a wrong clock', () => {
@@ -42,7 +45,7 @@ describe('the pages with a wrong clock', () => {
     }
   }
 
-  for (const [clock, aheadMs] of Object.entries({ slow: -DAY_MS, fast: DAY_MS })) {
+  for (const [clock, aheadMs] of byDepth([SLOW], [SLOW, FAST]))
     it(`lead to the receipt, and warn only shortly before the closing, if it is a day ${clock}`, () => {
       const { chain, vote } = aLongElection(undefined, 3600)
       return visiting(chain, aheadMs, async (page, origin) => {
@@ -59,6 +62,7 @@ describe('the pages with a wrong clock', () => {
       })
     })
 
+  for (const [clock, aheadMs] of byDepth([FAST], [SLOW, FAST]))
     it(`wait for a motion, and warn the hall only while no block comes, if it is a day ${clock}`, () => {
       const chain = aChain()
       const meeting = aMeetingWithCodes(chain)
@@ -84,5 +88,4 @@ describe('the pages with a wrong clock', () => {
         await warning.waitFor({ state: 'detached' })
       })
     })
-  }
 })

@@ -4,6 +4,9 @@ import { join } from 'node:path'
 import { API, type Checker, type Symbol as Name, type Type } from 'typescript/unstable/sync'
 import { ROOT } from '../build/settings.ts'
 
+/** The product without its tests, which would take as long again to read. */
+const PROJECT = join(ROOT, 'scripts/reference/tsconfig.json')
+
 export interface TypeCompiler {
   readonly checker: Checker
   /** Lists the exports of a source file, whose path is relative to the checkout. */
@@ -16,7 +19,7 @@ export interface TypeCompiler {
 export function withCompiler<T>(use: (compiler: TypeCompiler) => T): T {
   const api = new API({ cwd: ROOT })
   try {
-    const [project] = api.updateSnapshot({ openProjects: [join(ROOT, 'tsconfig.json')] }).getProjects()
+    const [project] = api.updateSnapshot({ openProjects: [PROJECT] }).getProjects()
     const { program, checker } = project ?? assert.fail('tsconfig.json cannot be read')
     const exportsOf = (file: string): readonly Name[] => {
       const source = program.getSourceFile(join(ROOT, file)) ?? assert.fail(`there is no ${file}`)

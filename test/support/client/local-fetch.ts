@@ -32,7 +32,8 @@ function install(): void {
   isInstalled = true
   const real = fetch
   globalThis.fetch = (url, request) => {
-    const { body, signal } = request ?? {}
+    const body: unknown = request?.body
+    const signal = request?.signal
     if (typeof url !== 'string' || !(body instanceof Uint8Array) || !signal) return real(url, request)
     const { origin, pathname } = new URL(url)
     const served = servers.get(origin)

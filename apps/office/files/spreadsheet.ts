@@ -4,7 +4,7 @@
  */
 
 import { unzipSync, zipSync } from 'fflate'
-import writeExcelFile, { type Row } from 'write-excel-file/node'
+import type { Row } from 'write-excel-file/node'
 import { csvLine, utf8 } from '../../../core/base/index.ts'
 import { writeNewFileOf } from './read-write.ts'
 import { tableFormatOf } from './table-format.ts'
@@ -59,6 +59,7 @@ export async function workbook(
   rows: Iterable<SheetRow['cells']>,
   cover?: CoverSheet,
 ): Promise<Uint8Array> {
+  const { default: writeExcelFile } = await import('write-excel-file/node')
   const all = [heading, ...rows].map((cells) => ({ cells }))
   const table = { sheet: 'Sheet1', data: all.map(typedCells), columns: columnsOf(all), stickyRowsCount: 1 }
   if (cover === undefined) return withoutEscapes(await writeExcelFile([table]).toBuffer())

@@ -1,5 +1,6 @@
 /** Checks the arguments of programs. Plain JavaScript has no types, so a misspelt option would do nothing. */
 import * as z from 'zod'
+import { toDotPath } from 'zod/v4/core'
 import { usageError } from '../error.ts'
 
 const NO_TIME = 'give a text, a valid Date, or whole milliseconds since 1970'
@@ -25,5 +26,5 @@ export function checkArgument<T>(name: string, schema: z.ZodType<T>, value: unkn
   const { path, message, code } = issues.find((one) => one.code === 'unrecognized_keys') ?? issues[0]!
   const isOption = code === 'unrecognized_keys' && path.length === 0 && schema instanceof z.ZodObject
   const known = isOption ? `; known are ${Object.keys(schema.shape).join(', ')}` : ''
-  throw usageError(`correct ${z.core.toDotPath([...name.split('.'), ...path])}: ${message}${known}`)
+  throw usageError(`correct ${toDotPath([...name.split('.'), ...path])}: ${message}${known}`)
 }

@@ -4,7 +4,7 @@
  * A mapping cannot express several columns for one answer, such as "Ann 1st" and "Ann 2nd".
  */
 
-import { z } from 'zod'
+import * as z from 'zod'
 import { COLUMNS_MAX } from '../../limits.ts'
 import { mappingSchema, type RoleColumns, type TableMapping } from '../tables/mapping.ts'
 import type { TableRow } from '../tables/table.ts'

@@ -2,7 +2,7 @@
  * A mapping says what the rows and columns of a table mean. It is plain data, which a clerk confirms and a
  * file stores. Lists of voters and sheets of ballots have the same mapping, each with its own roles.
  */
-import { z } from 'zod'
+import * as z from 'zod'
 import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import { COLUMNS_MAX, ROWS_MAX } from '../../limits.ts'
 import { SEPARATORS } from './delimited.ts'

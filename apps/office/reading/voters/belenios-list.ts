@@ -2,7 +2,7 @@
  * Reads Belenios' own lists of voters: lines of the form `address,login,weight`, or a JSON array of objects
  * with these fields. As in Belenios, the login defaults to the address, and the weight to 1.
  */
-import { z } from 'zod'
+import * as z from 'zod'
 import { readTextBytes } from '../../encodings/decode-text.ts'
 import { ROWS_MAX } from '../../limits.ts'
 import type { TableRow, TableSheet } from '../tables/table.ts'

@@ -1,6 +1,6 @@
 /** The mapping of a list of voters (`reading/tables/mapping.ts`), the options for its fields, and its file. */
 import { join } from 'node:path'
-import { z } from 'zod'
+import * as z from 'zod'
 import { exists } from '../../../../node/home/index.ts'
 import { COLUMN_NAME, type ColumnName, mappingSchema, type TableMapping } from '../tables/mapping.ts'
 import { loadMapping } from '../tables/mapping-file.ts'

@@ -7,7 +7,7 @@
  */
 import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises'
 import { join, sep } from 'node:path'
-import { build, type Plugin } from 'esbuild'
+import { build, type Metafile, type Plugin } from 'esbuild'
 import { directImports } from './direct-imports.ts'
 import { checkLateImports } from './late-imports.ts'
 import { bundledIn, EXTERNAL, LIBRARY_ENTRIES, NODE_TARGET, ROOT } from './settings.ts'
@@ -43,12 +43,47 @@ const WITHOUT_FORGE: Plugin = {
   },
 }
 
-/** Lets a command load only the files of `node/` that it uses, not all that an entry exports. */
-const PAST_NODE_ENTRIES: Plugin = {
-  name: 'past-node-entries',
+/**
+ * Leaves out Fastify's compilers of JSON schemas, which each server would load at its start. No route of
+ * psephos has such a schema. A server with such a route would fail to start.
+ */
+const WITHOUT_SCHEMA_COMPILERS: Plugin = {
+  name: 'without-schema-compilers',
+  setup: ({ onResolve, onLoad }) => {
+    const filter = /^@fastify\/(?:ajv|fast-json-stringify)-compiler$/
+    onResolve({ filter }, () => ({ path: 'schema-compiler', namespace: 'missing' }))
+    onLoad({ filter: /./, namespace: 'missing' }, () => ({
+      contents: "module.exports = () => () => { throw new Error('the bundle cannot compile JSON schemas') }",
+    }))
+  },
+}
+
+/**
+ * Runs `numfmt` at its first call. It sets up all its locales when it is imported, and only the cells of
+ * workbooks need it. Their readers are synchronous, so the source cannot use `import()`.
+ */
+const LATE_NUMFMT: Plugin = {
+  name: 'late-numfmt',
+  setup: ({ onResolve, onLoad }) => {
+    const real = "require('./node_modules/numfmt/dist/index.js')"
+    const contents = ['format', 'getFormatInfo', 'isValidFormat', 'tokenize']
+      .map((name) => `export const ${name} = (...values) => ${real}.${name}(...values)`)
+      .join('\n')
+    onResolve({ filter: /^numfmt$/ }, ({ path }) => ({ path, namespace: 'late' }))
+    onLoad({ filter: /./, namespace: 'late' }, () => ({ contents, resolveDir: ROOT }))
+  },
+}
+
+/**
+ * Lets a command or a thread load only the files that it uses, not all that an entry exports. The entries of
+ * `core/` stay, because commands need most of it, and many small files load more slowly than a few large
+ * ones.
+ */
+const PAST_ENTRIES: Plugin = {
+  name: 'past-entries',
   setup: ({ onLoad }) => {
-    const direct = directImports((entry) => entry.startsWith(join(ROOT, 'node', sep)))
-    onLoad({ filter: /[\\/]apps[\\/].*\.ts$/ }, async ({ path }) => ({
+    const direct = directImports((entry) => !entry.startsWith(join(ROOT, 'core', sep)))
+    onLoad({ filter: /\.ts$/ }, async ({ path }) => ({
       contents: direct(path, await readFile(path, 'utf8')),
       loader: 'ts',
     }))
@@ -72,12 +107,13 @@ export async function buildProgram(): Promise<readonly string[]> {
     platform: 'node',
     target: NODE_TARGET,
     banner: { js: REQUIRE },
-    plugins: [WITHOUT_FORGE, PAST_NODE_ENTRIES],
+    plugins: [WITHOUT_FORGE, WITHOUT_SCHEMA_COMPILERS, LATE_NUMFMT, PAST_ENTRIES],
     metafile: true,
     logLevel: 'warning',
     external: EXTERNAL,
   })
   checkLateImports(metafile, ROOT)
+  checkZod(metafile)
   // Mark the files as ES modules here, because the top-level package.json in the zip files of the clerk's
   // desk has no `type` field.
   await writeFile(join(outdir, 'package.json'), '{ "type": "module" }\n')
@@ -90,4 +126,10 @@ export async function buildProgram(): Promise<readonly string[]> {
   await chmod(main, 0o755)
   await wideKernel
   return bundledIn(metafile)
+}
+
+/** Throws if the bundle has all of zod, which is three times what psephos uses. Every command loads it. */
+function checkZod(metafile: Metafile): void {
+  if (bundledIn(metafile).some((path) => path.endsWith('zod/v4/locales/index.js')))
+    throw new Error("the bundle has all of zod; write import * as z from 'zod', and use no value of z.core")
 }

@@ -1,10 +1,15 @@
-/** Trustees destroy old keys: with real daemons, and in processes that are killed at each step. */
+/**
+ * Trustees destroy old keys: with a real daemon, and with a death at each step.
+ * `test/integration/cli/trustee/forget.test.ts` shows how many of four trustees must forget.
+ */
 import { strict as assert } from 'node:assert'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import fs, { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { syncBuiltinESMExports } from 'node:module'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { asResult } from '../../client/index.ts'
 import { unwrap } from '../../core/base/index.ts'
 import { auditArchive } from '../../core/election/index.ts'
 import { decodeBackup, openBackup } from '../../node/keys/trustee-backup.ts'
@@ -50,58 +55,57 @@ import { recoverKey } from '../support/trustees/old-keys.ts'
 
 const MORTAL = fileURLToPath(new URL('../support/desk/mortal-process.mjs', import.meta.url))
 
-describe('four validators with month keys', () => {
+describe('a validator with month keys', () => {
   before(requireBuild)
 
-  it('cannot open an election that two have forgotten, and hold the next one with a trustee from its backup', () =>
+  it('loses its share of an election that it forgets, and holds the next one with a trustee from its backup', () =>
     withDirectoryAndClock(async (directory, skipTo) => {
       const at = (name: string): string => join(directory, name)
-      const offices = await someOffices(at('town'), 4)
+      const offices = await someOffices(at('town'), 1)
       const { homes, client, trust, genesis } = offices
+      const home = homes[0]!
       writeFileSync(at('passphrase'), PROTECTION.passphrase, { mode: 0o600 })
       const safe = ['--backup-passphrase-file', at('passphrase')]
-      for (const [i, home] of homes.entries())
-        await psephosJson(['trustee', 'month-keys', '--home', home, '--out', at(`first-${i}`), ...safe])
-      const town = await aStartedTown(offices, [HERE, HERE, HERE, HERE])
-      const found = async (uuid: string, from = homes): Promise<[number, boolean]> => {
+      await psephosJson(['trustee', 'month-keys', '--home', home, '--out', at('first'), ...safe])
+      const town = await aStartedTown(offices, [HERE])
+      const countShares = async (uuid: string, from: string): Promise<number> => {
         const chain = { networkId: trust.networkId, transaction: client.transaction }
-        const { places, key } = await recoverKey(from, chain, await client.election(uuid))
-        return [places.length, key !== undefined]
+        return (await recoverKey([from], chain, await client.election(uuid))).places.length
       }
       try {
         const { uuid, closesAt } = await hold(town, skipTo)
-        assert.deepEqual(await found(uuid), [4, true])
+        assert.equal(await countShares(uuid, home), 1)
         const before = monthText(monthOf(closesAt) + 1)
         skipTo(Date.parse(`${before}-01T01:00:00Z`))
-        for (const [i, home] of homes.slice(0, 2).entries()) {
-          const forget = ['trustee', 'forget', '--home', home]
-          const wish = [...forget, '--before', before, '--out', at(`second-${i}`), '--yes', ...safe]
-          await until('the month is over for all nodes', async () => {
-            const { latest, height } = await psephosJson<{ latest: string; height: number }>(forget)
-            return (latest === before && (await statusOf(home)).height >= height) || undefined
-          })
-          await expectFailure(wish, 'home-in-use', /stop it first/)
-          await town.kill(i)
-          await psephosJson(wish)
-          // The second trustee moves to another machine.
-          if (i === 1) rmSync(join(home, 'keys', 'trustee.seed'))
-          await town.start(i)
-        }
+        const forget = ['trustee', 'forget', '--home', home]
+        const wish = [...forget, '--before', before, '--out', at('second'), '--yes', ...safe]
+        await until('the month is over for the node', async () => {
+          const { latest, height } = await psephosJson<{ latest: string; height: number }>(forget)
+          return (latest === before && (await statusOf(home)).height >= height) || undefined
+        })
+        await expectFailure(wish, 'home-in-use', /stop it first/)
+        await town.kill(0)
+        await psephosJson(wish)
+
+        // The trustee moves to another machine.
+        cpSync(join(home, 'keys'), at('left/keys'), { recursive: true })
+        rmSync(join(home, 'keys', 'trustee.seed'))
+        await town.start(0)
+        await until('the client is back', async () => (await asResult(client.governance())).ok || undefined)
+        assert.equal(await countShares(uuid, at('left')), 0)
         const place = ['--home', at('moved'), '--genesis', genesis, '--unencrypted', '--old-is-stopped']
-        await psephosJson(['trustee', 'restore', at('second-1'), ...place, ...safe])
-        town.nodes.set(4, await startTrustee(at('moved'), [], HERE))
-        const all = [...homes, at('moved')]
-        assert.deepEqual(await found(uuid, all), [2, false])
+        await psephosJson(['trustee', 'restore', at('second'), ...place, ...safe])
+        town.nodes.set(1, await startTrustee(at('moved'), [], HERE))
+        assert.equal(await countShares(uuid, at('moved')), 0)
         assert.ok(auditArchive((await client.export(uuid)).archive).ok)
 
         const next = await hold(town, skipTo)
-        assert.deepEqual(await found(next.uuid, all), [4, true])
-        // Each of them has made its share with a month key.
-        for (const home of all.filter((one) => one !== homes[1])) {
-          const preview = ['trustee', 'forget', '--home', home]
-          const { elections } = await psephosJson<{ elections: { fate: string }[] }>(preview)
-          assert.equal(elections.at(-1)?.fate, 'later')
-        }
+        assert.equal(await countShares(next.uuid, at('moved')), 1)
+        // It has made its share with a month key.
+        const { elections } = await psephosJson<{ elections: { fate: string }[] }>(
+          forget.with(-1, at('moved')),
+        )
+        assert.equal(elections.at(-1)?.fate, 'later')
       } finally {
         await town.close()
       }
@@ -179,47 +183,86 @@ interface Checks {
 }
 
 /**
- * Runs a command on copies of the home A, and kills it one change later each time, until it ends by itself.
- * Repeats the command after each kill. Returns the states that the kills have left.
+ * Checks the files that a command on the home A leaves if it dies before any one of its changes, or ends by
+ * itself, and repeats the command on them. Returns their states. Copies stand for the deaths, and one process
+ * gets SIGKILL half way.
  */
 async function killAtEachStep(
   scene: TrusteeHomesScene,
-  [command, ...options]: readonly string[],
+  [command = '', ...options]: readonly string[],
   { afterKill, afterRetry }: Checks,
 ): Promise<readonly string[]> {
-  const states = new Set<string>()
-  await scene.publish()
-  for (let changes = 0, isKilled = true; isKilled; changes++) {
-    const name = `copy-${changes}`
-    const [home, out] = [scene.at(name), scene.at(`${name}.backup`)]
-    cpSync(scene.at('A'), home, { recursive: true })
-    const args = [
-      'trustee',
-      command!,
-      '--home',
-      home,
-      '--out',
-      out,
-      '--backup-passphrase-file',
-      '-',
-      ...options,
-    ]
-    const child = spawn(process.execPath, ['--import', MORTAL, MAIN, ...args], {
-      stdio: ['pipe', 'ignore', 'inherit', 'ipc'],
-    })
-    const ended = once(child, 'exit')
-    // The command changes none of the trustee's files until it has the passphrase.
-    child.send(changes)
-    await Promise.race([once(child, 'message'), ended])
-    child.stdin!.on('error', () => {}).end(PROTECTION.passphrase)
-    const [code, signal] = await ended
-    isKilled = signal === 'SIGKILL'
-    assert.ok(isKilled || code === 0)
-    states.add(await afterKill(home, out))
-    await afterRetry(home, out, succeeds(await scene.run(command!, name, '--out', out, ...options)))
+  // Each folder has a home, and the backup beside it.
+  const filesIn = (folder: string) => [scene.at(`${folder}/home`), scene.at(`${folder}/backup`)] as const
+  const runIn = async (folder: string): Promise<string> =>
+    succeeds(await scene.run(command, `${folder}/home`, '--out', filesIn(folder)[1], ...options))
+  const checkAndRetry = async (folder: string): Promise<string> => {
+    const [home, out] = filesIn(folder)
+    const state = await afterKill(home, out)
+    await afterRetry(home, out, await runIn(folder))
     assert.deepEqual(readdirSync(join(home, 'keys')).sort(), ['network.key', 'trustee.seed'])
+    return state
   }
+  for (const folder of ['whole', 'killed']) {
+    mkdirSync(scene.at(folder))
+    cpSync(scene.at('A'), filesIn(folder)[0], { recursive: true })
+  }
+
+  const copies: string[] = []
+  const copy = (): void => {
+    copies.push(`copy-${copies.length}`)
+    cpSync(scene.at('whole'), scene.at(copies.at(-1)!), { recursive: true })
+  }
+  await beforeEachChange(copy, () => runIn('whole'))
+  const states = new Set<string>()
+  for (const folder of [...copies, 'whole']) states.add(await checkAndRetry(folder))
+
+  const [home, out] = filesIn('killed')
+  await killAfter(copies.length >> 1, ['trustee', command, '--home', home, '--out', out, ...options])
+  assert.ok(states.has(await checkAndRetry('killed')))
   return [...states]
+}
+
+/** Calls `notify` while `act` runs: when a new file is ready to be moved into place, and before a deletion. */
+async function beforeEachChange(notify: () => void, act: () => Promise<unknown>): Promise<void> {
+  const { open, unlink } = fs.promises
+  const watched: Pick<typeof fs.promises, 'open' | 'unlink'> = {
+    async open(path, flags, mode) {
+      const file = await open(path, flags, mode)
+      const { close } = file
+      if (flags === 'wx') file.close = () => close.call(file).then(notify)
+      return file
+    },
+    unlink(path) {
+      notify()
+      return unlink(path)
+    },
+  }
+  Object.assign(fs.promises, watched)
+  syncBuiltinESMExports()
+  try {
+    await act()
+  } finally {
+    Object.assign(fs.promises, { open, unlink })
+    syncBuiltinESMExports()
+  }
+}
+
+/** Runs a command in a process that gets SIGKILL after this number of changes. */
+async function killAfter(changes: number, args: readonly string[]): Promise<void> {
+  const child = spawn(
+    process.execPath,
+    ['--import', MORTAL, MAIN, ...args, '--backup-passphrase-file', '-'],
+    {
+      stdio: ['pipe', 'ignore', 'inherit', 'ipc'],
+    },
+  )
+  const ended = once(child, 'exit')
+  // The command changes none of the trustee's files until it has the passphrase.
+  child.send(changes)
+  await Promise.race([once(child, 'message'), ended])
+  child.stdin!.on('error', () => {}).end(PROTECTION.passphrase)
+  assert.deepEqual(await ended, [null, 'SIGKILL'])
 }
 
 async function keysOfBackup(path: string): Promise<TrusteeKeys> {

@@ -1,32 +1,32 @@
 import { parse } from 'yaml'
 import { journey } from '../../support/journeys/journey.ts'
 import { AGREE, CONFIRM, choosing } from '../../support/journeys/person.ts'
-import { aTown, DRAFT } from '../../support/journeys/town.ts'
+import { DRAFT } from '../../support/journeys/town.ts'
 
 describe('a corrected election', () => {
-  journey('corrections', 'keeps the letters, changed voters and paper voters', async (clerk) => {
-    const town = await aTown(clerk)
-    await town.drafts()
+  journey('corrections', 'keeps the letters, changed voters and paper voters', async (clerk, colleague) => {
+    const town = await colleague.startsTown()
+    await town.drafts({}, colleague)
     await clerk.runs(
       'psephos election withdraw UUID --reason "No spares" --key administrator.key --home DIR',
       AGREE,
     )
     await town.reaches('cancelled')
 
-    await town.drafts({ name: 'The brigde', spares: 4, paper: true })
+    await town.drafts({ name: 'The brigde', spares: 4, paper: true }, colleague)
     clerk.computer.write('voters.csv', 'name\nAda\nBen\nCleo\nDan\nEve\n')
-    await clerk.runs(`${clerk.looksUp('elections', 'credentials generate')} --spares 4`, CONFIRM)
-    await clerk.follows('elections', 'roll publish', CONFIRM)
+    await colleague.runs(`${clerk.looksUp('elections', 'credentials generate')} --spares 4`)
+    await colleague.follows('elections', 'roll publish')
     await town.opens()
     const options = '--reason Asked --register letters/register.csv --key registrar-1.key --home DIR'
     for (const change of ['replace UUID Ben', 'proxy UUID Cleo', 'remove UUID Dan', 'add UUID "Fay Roe"'])
       await clerk.runs(`psephos change ${change} ${options}`, AGREE)
     clerk.computer.write('station-3.csv', 'name\nEve\n')
-    await clerk.follows('paper', 'roll strike', CONFIRM, AGREE)
+    await colleague.follows('paper', 'roll strike')
 
     await clerk.follows('changes', 'change cancel', AGREE)
     await clerk.runs('psephos election copy UUID --out corrected.yaml --home DIR')
-    await town.drafts({ ...parse(clerk.computer.read('corrected.yaml')), ...DRAFT })
+    await town.drafts({ ...parse(clerk.computer.read('corrected.yaml')), ...DRAFT }, colleague)
     await clerk.runs(
       'psephos credentials copy letters --voters voters.csv --election UUID --out copy --home DIR',
       CONFIRM,
@@ -42,8 +42,8 @@ describe('a corrected election', () => {
     await clerk.follows('corrections', 'roll carry', AGREE)
     await clerk.sees('Eve')
     const vote = clerk.looksUp('elections', 'psephos vote')
-    await clerk.runs(vote, ...choosing('Yes'))
-    await clerk.sees('Your ballot is final')
-    await clerk.isRefused(`${vote.replace('1-Ada', '2-Ben')} --answers '[[1,0]]'`, 'unknown-credential')
+    await colleague.runs(vote, ...choosing('Yes'))
+    await colleague.sees('Your ballot is final')
+    await colleague.isRefused(`${vote.replace('1-Ada', '2-Ben')} --answers '[[1,0]]'`, 'unknown-credential')
   })
 })

@@ -1,14 +1,15 @@
 import { strict as assert } from 'node:assert'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import type { Colleague } from '../../support/journeys/colleague.ts'
 import { journey } from '../../support/journeys/journey.ts'
-import { AGREE, CONFIRM, choosing, type TerminalUser } from '../../support/journeys/person.ts'
+import { AGREE, type Clerk, CONFIRM, choosing, type TerminalUser } from '../../support/journeys/person.ts'
 import { DRAFTED, JourneyTown } from '../../support/journeys/town.ts'
 
 const RESULT = /Yes 0 .*No 1 |No 1 .*Yes 0 /
 
 describe('the guides to elections and for auditors', () => {
-  journey('elections', 'lead to a declared result, with every command', async (clerk) => {
+  journey('elections', 'lead to a declared result, with every command', async (clerk, colleague) => {
     // The README's journey has four validators. With hours for minutes, no command is late on a slow machine.
     clerk.uses({ '--validators 4': '--validators 1', 'node-2': 'node-1', '+5m': '+5h', '+30m': '+30h' })
     await clerk.starts(clerk.looksUp('elections', 'testnet'), 'is running')
@@ -17,8 +18,8 @@ describe('the guides to elections and for auditors', () => {
 
     await clerk.follows('elections', 'cat > election.yaml')
     await clerk.follows('elections', '> voters.csv')
-    await prepare(clerk)
-    await clerk.follows('elections', '> show.json')
+    await prepare(clerk, clerk)
+    await colleague.follows('elections', '> show.json')
     await clerk.follows('elections', 'credentials letters')
     assert.match(clerk.computer.read('letters/letters.html'), /Ada.*Ben/s)
     await town.opens()
@@ -31,25 +32,25 @@ describe('the guides to elections and for auditors', () => {
     await town.reaches('tallied')
     await clerk.follows('elections', 'election result')
     await clerk.sees(RESULT)
-    await clerk.follows('elections', 'psephos verify')
+    await colleague.follows('elections', 'psephos verify')
     clerk.uses({ DIR: 'town/node-1' })
     await clerk.runs('cp -p town/registrar-1.key .')
     await clerk.follows('ending', 'election declare', AGREE)
 
-    await audit(clerk, town)
-    await rehearse(clerk, town)
+    await audit(clerk, colleague, town)
+    await rehearse(clerk, colleague, town)
     assert.deepEqual([...clerk.skipped('elections'), ...clerk.skipped('auditors')], [])
   })
 })
 
-async function prepare(clerk: TerminalUser): Promise<void> {
+async function prepare(person: TerminalUser, clerk: Clerk): Promise<void> {
   await clerk.follows('elections', 'election draft', CONFIRM)
-  clerk.uses({ UUID: await clerk.sees(DRAFTED) })
+  person.uses({ UUID: await clerk.sees(DRAFTED) })
   await clerk.follows('elections', 'credentials generate', CONFIRM)
   await clerk.follows('elections', 'roll publish', CONFIRM)
 }
 
-async function audit(auditor: TerminalUser, town: JourneyTown): Promise<void> {
+async function audit(auditor: TerminalUser, colleague: Colleague, town: JourneyTown): Promise<void> {
   auditor.computer.write('genesis.json', await (await fetch(`${town.page}genesis.json`)).text())
   await auditor.follows('auditors', 'psephos export')
   await auditor.follows('auditors', 'psephos records')
@@ -58,18 +59,18 @@ async function audit(auditor: TerminalUser, town: JourneyTown): Promise<void> {
     await auditor.sees(RESULT)
   }
   await auditor.runs("sed -i 's/be rebuilt/be closed/' declaration.html")
-  await auditor.isRefused(auditor.looksUp('auditors', 'verify declaration.html'), 'error:')
+  await colleague.isRefused(auditor.looksUp('auditors', 'verify declaration.html'), 'error:')
 }
 
-async function rehearse(clerk: TerminalUser, town: JourneyTown): Promise<void> {
+async function rehearse(clerk: TerminalUser, colleague: Colleague, town: JourneyTown): Promise<void> {
   clerk.uses({ './letters': './rehearsal', '--rate 100 --seconds 30': '--rate 2 --seconds 1' })
   await clerk.runs("(echo name; seq -f 'Voter %g' 24) > voters.csv")
-  await prepare(clerk)
+  await prepare(clerk, colleague)
   await town.opens()
   await clerk.follows('elections', 'load prepare')
   await clerk.follows('elections', 'load run')
   const crowd = `--skip 12 --rate 12 --seconds 1 --warm-up 0 --pages ${town.page}`
   await clerk.runs(`psephos load crowd UUID --ballots load.ballots ${crowd} --home DIR`)
-  await clerk.follows('elections', 'election show')
-  await clerk.sees('ballots 24')
+  await colleague.follows('elections', 'election show')
+  await colleague.sees('ballots 24')
 }

@@ -3,14 +3,13 @@ import { stringify } from 'yaml'
 import { anIdentityProvider, CLIENT_SECRET, logInByForm } from '../../support/enrolment/identity-provider.ts'
 import { journey } from '../../support/journeys/journey.ts'
 import { AGREE, CONFIRM, choosing, type TerminalUser } from '../../support/journeys/person.ts'
-import { aTown } from '../../support/journeys/town.ts'
 import { reservePorts } from '../../support/processes/ports.ts'
 
 describe('the guide to log-ins', () => {
-  journey('log-in', 'leads from an account at the provider to a ballot', async (clerk) => {
+  journey('log-in', 'leads from an account at the provider to a ballot', async (clerk, colleague) => {
     const { computer } = clerk
-    const town = await aTown(clerk)
-    await town.drafts()
+    const town = await colleague.startsTown()
+    await town.drafts({}, colleague)
     computer.write('voters.csv', 'name,email\nAda,ada@town.example\nBen,ben@town.example\n')
     clerk.uses({ 'voters.xlsx': 'voters.csv', 'university.evidence': '' })
     await clerk.follows('log-in', 'enrolment key')
@@ -29,21 +28,18 @@ describe('the guide to log-ins', () => {
       await town.skipsTo(computer.now() + 2 * 3_600_000)
       await clerk.follows('log-in', 'enrolment export')
       await clerk.follows('log-in', '--out ./roll', CONFIRM)
-      await clerk.follows('log-in', 'credentials generate', CONFIRM)
-      await clerk.follows('log-in', '--out ./whole-roll', CONFIRM)
+      await colleague.follows('log-in', 'credentials generate')
+      await colleague.follows('log-in', '--out ./whole-roll')
     } finally {
       await provider.stop()
     }
-    await clerk.runs(
-      'psephos roll publish UUID whole-roll/roll.json --key registrar-1.key --home DIR',
-      CONFIRM,
-    )
+    await colleague.runs('psephos roll publish UUID whole-roll/roll.json --key registrar-1.key --home DIR')
     await town.opens()
-    await clerk.runs(
+    await colleague.runs(
       'psephos vote UUID --credential credential.txt --genesis genesis.json',
       ...choosing('Yes'),
     )
-    await clerk.sees('Your ballot is final')
+    await colleague.sees('Your ballot is final')
     await town.closes()
     await clerk.follows('log-in', 'enrolment forget', AGREE)
     assert.deepEqual(clerk.skipped('log-in'), [])

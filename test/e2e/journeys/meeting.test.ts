@@ -1,10 +1,10 @@
 import { journey } from '../../support/journeys/journey.ts'
-import { AGREE, CONFIRM, choosing } from '../../support/journeys/person.ts'
-import { aTown, DRAFTED } from '../../support/journeys/town.ts'
+import { AGREE, type Clerk, CONFIRM, choosing } from '../../support/journeys/person.ts'
+import { DRAFTED } from '../../support/journeys/town.ts'
 
 describe('a meeting', () => {
-  journey('meeting', 'amends a motion, and carries it by two votes to one', async (chair) => {
-    const town = await aTown(chair)
+  journey('meeting', 'amends a motion, and carries it by two votes to one', async (chair, colleague) => {
+    const town = await colleague.startsTown()
     chair.computer.write('meeting.yaml', 'name: General meeting\nopensAt: +1h\nclosesAt: +5h\nmotions: 3\n')
     chair.computer.write('members.csv', 'name\nAda\nBen\nCleo\n')
     await chair.runs('psephos meeting draft meeting.yaml --key administrator.key --home DIR', CONFIRM)
@@ -12,22 +12,22 @@ describe('a meeting', () => {
     chair.uses({ 'REGISTRAR.key': 'registrar-1.key' })
     const publish = chair.terminal.advice('psephos roll publish')
     const prepare = chair.terminal.advice('psephos meeting prepare')
-    await chair.pastes('psephos credentials generate', CONFIRM)
-    await chair.runs(publish, CONFIRM)
+    await colleague.runs(chair.terminal.advice('psephos credentials generate'))
+    await colleague.runs(publish)
     await chair.runs(prepare)
     await town.reaches('frozen')
 
-    const signs = (words: string) =>
-      chair.runs(`psephos meeting ${words} --key registrar-1.key --home DIR`, CONFIRM)
+    const signs = (words: string, clerk: Clerk = chair) =>
+      clerk.runs(`psephos meeting ${words} --key registrar-1.key --home DIR`, CONFIRM)
     const options = '--majority "at least 2/3 of valid votes" --key administrator.key --home DIR'
     await chair.runs(`psephos meeting word ID "Double the dues?" ${options}`, CONFIRM)
     await signs('sign ID 1 --motions letters/motions.json')
     await signs('cancel ID 1 --reason Amended')
-    await chair.runs(`psephos meeting word ID "Raise the dues?" ${options}`, CONFIRM)
-    await signs('sign ID 2 --motions letters/motions.json')
+    await colleague.runs(`psephos meeting word ID "Raise the dues?" ${options}`)
+    await signs('sign ID 2 --motions letters/motions.json', colleague)
     await signs('open ID 2 --motions letters/motions.json')
     for (const [member, choice] of Object.entries({ '1-Ada': '1', '2-Ben': '2', '3-Cleo': '1' }))
-      await chair.runs(
+      await (member === '1-Ada' ? chair : colleague).runs(
         `psephos vote ID --credential letters/voters/${member}.txt --home DIR`,
         ['Press Enter to vote', ''],
         ...choosing(choice),

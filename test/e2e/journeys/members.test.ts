@@ -1,60 +1,63 @@
 import { strict as assert } from 'node:assert'
 import { parse, stringify } from 'yaml'
+import type { Colleague } from '../../support/journeys/colleague.ts'
 import { journey } from '../../support/journeys/journey.ts'
 import { commandsIn } from '../../support/journeys/manual.ts'
 import {
   AGREE,
+  type Clerk,
   CONFIRM,
   NEW_PASSPHRASE,
   PASSPHRASE,
   type TerminalUser,
 } from '../../support/journeys/person.ts'
-import type { PromptReply } from '../../support/journeys/terminal.ts'
 import { DRAFT, DRAFTED, JourneyTown } from '../../support/journeys/town.ts'
 import { until } from '../../support/journeys/until.ts'
 import { reservePorts } from '../../support/processes/ports.ts'
 
-const ANSWERS: Readonly<Record<string, readonly PromptReply[]>> = {
-  'credentials generate': [CONFIRM],
-  'election draft': [PASSPHRASE, CONFIRM],
-  'roll publish': [CONFIRM],
-  'roll sign': [CONFIRM],
-}
-
 describe('an institution', () => {
-  journey('members', 'founds a network, replaces a registrar, and decides with a newcomer', async (city) => {
-    const port = await reservePorts(5)
-    await found(city, port)
-    await holdTestElection(city)
-    city.uses({ DIR: 'city' })
-    await city.runs('psephos election draft election.yaml --key clerk.key --home city', PASSPHRASE, CONFIRM)
-    city.uses({ UUID: await city.sees(DRAFTED) })
+  journey(
+    'members',
+    'founds a network, replaces a registrar, and decides with a newcomer',
+    async (city, colleague) => {
+      const port = await reservePorts(5)
+      await found(city, colleague, port)
+      await holdTestElection(city, colleague)
+      city.uses({ DIR: 'city' })
+      await city.runs('psephos election draft election.yaml --key clerk.key --home city', PASSPHRASE, CONFIRM)
+      city.uses({ UUID: await city.sees(DRAFTED) })
 
-    await city.runs('psephos keys create --office registrar --name Notary --out notary.key --unencrypted')
-    await city.runs(
-      'psephos governance propose join notary.card.json --in-place-of "District court" --home DIR',
-    )
-    await takesEffect(city)
-    city.uses({ 'registrar-1.key': 'registry.key' })
-    await city.follows('changes', 'change successor', AGREE)
-    await city.runs('psephos election show UUID --home DIR')
-    await city.sees('Notary')
+      await colleague.runs(
+        'psephos keys create --office registrar --name Notary --out notary.key --unencrypted',
+      )
+      await colleague.runs(
+        'psephos governance propose join notary.card.json --in-place-of "District court" --home DIR',
+      )
+      await takesEffect(city, colleague)
+      city.uses({ 'registrar-1.key': 'registry.key' })
+      await city.follows('changes', 'change successor', AGREE)
+      await colleague.runs('psephos election show UUID --home DIR')
+      await colleague.sees('Notary')
 
-    await admitUniversity(city)
-    await city.runs(`${city.looksUp('validators', 'propose parameter')} --at 50000`)
-    await city.follows('validators', 'governance list')
-    const id = await city.sees(/approve ([0-9a-f]{12})/)
-    await city.runs(`psephos governance approve ${id} --home university`, PASSPHRASE, AGREE, CONFIRM)
-    await city.sees('Decided:')
-    await city.runs('psephos governance propose leave Notary --at 50000 --home DIR')
-    await city.runs('psephos governance propose upgrade --protocol 7 --home DIR', CONFIRM)
-    await city.runs(`sed -i s,tcp/${port},tcp/${port + 2}, city/node.yaml`)
-    await city.runs(`${city.looksUp('validators', 'propose address')} /ip4/127.0.0.1/tcp/${port + 2}`, AGREE)
-    await city.sees(`tcp/${port + 2}`)
-  })
+      await admitUniversity(city)
+      await city.runs(`${city.looksUp('validators', 'propose parameter')} --at 50000`)
+      await city.follows('validators', 'governance list')
+      const id = await city.sees(/approve ([0-9a-f]{12})/)
+      await city.runs(`psephos governance approve ${id} --home university`, PASSPHRASE, AGREE, CONFIRM)
+      await city.sees('Decided:')
+      await city.runs('psephos governance propose leave Notary --at 50000 --home DIR')
+      await city.runs('psephos governance propose upgrade --protocol 7 --home DIR', CONFIRM)
+      await city.runs(`sed -i s,tcp/${port},tcp/${port + 2}, city/node.yaml`)
+      await city.runs(
+        `${city.looksUp('validators', 'propose address')} /ip4/127.0.0.1/tcp/${port + 2}`,
+        AGREE,
+      )
+      await city.sees(`tcp/${port + 2}`)
+    },
+  )
 })
 
-async function found(founder: TerminalUser, port: number): Promise<void> {
+async function found(founder: TerminalUser, colleague: Colleague, port: number): Promise<void> {
   const { computer } = founder
   founder.uses({
     7001: `${port}`,
@@ -64,7 +67,7 @@ async function found(founder: TerminalUser, port: number): Promise<void> {
   await founder.runs(
     `${founder.looksUp('validators', 'init --home city')} --http-listen 127.0.0.1:${port + 3}`,
   )
-  for (const key of ['clerk', 'registry', 'court']) await founder.follows('validators', `--out ${key}.key`)
+  for (const key of ['clerk', 'registry', 'court']) await colleague.follows('validators', `--out ${key}.key`)
   await founder.runs('psephos keys protect --key clerk.key --office administrator', ...NEW_PASSPHRASE)
   await founder.runs('cp -p clerk.key spare.key')
   await founder.runs('psephos keys unprotect --key spare.key --office administrator', PASSPHRASE)
@@ -75,7 +78,7 @@ async function found(founder: TerminalUser, port: number): Promise<void> {
     'genesis.json',
     JSON.stringify({ ...genesis, parameters: { ...genesis.parameters, noticeBlocks: 2, heartbeatMs: 250 } }),
   )
-  await founder.follows('validators', 'genesis show')
+  await colleague.follows('validators', 'genesis show')
   await founder.follows('validators', 'join --home city')
   const settings = parse(computer.read('city/node.yaml'))
   computer.write('city/node.yaml', stringify({ ...settings, pages: { listen: `127.0.0.1:${port + 4}` } }))
@@ -85,7 +88,7 @@ async function found(founder: TerminalUser, port: number): Promise<void> {
 }
 
 /** Runs the manual's commands with the city's node for all four, and with minutes for seconds. */
-async function holdTestElection(clerk: TerminalUser): Promise<void> {
+async function holdTestElection(clerk: TerminalUser, colleague: Colleague): Promise<void> {
   const town = new JourneyTown(clerk, 'city')
   clerk.uses({ UUID: 'TheBridgeVote27', '+30s': '+30m', '+90s': '+90m' })
   const all = commandsIn('docs/guides/validators.md', 'Four institutions found a network')
@@ -98,8 +101,9 @@ async function holdTestElection(clerk: TerminalUser): Promise<void> {
       await town.closes()
       await town.reaches('tallied')
     }
-    const answers = ANSWERS[/(?<=^psephos )\w+ \w+/.exec(command)?.[0] ?? ''] ?? []
-    shown += `${await clerk.runs(command.replace(/--home \w+/, '--home city'), ...answers)}\n`
+    const answers = command.startsWith('psephos election draft') ? [PASSPHRASE] : []
+    const runner = command.includes('psephos ') ? colleague : clerk
+    shown += `${await runner.runs(command.replace(/--home \w+/, '--home city'), ...answers)}\n`
   }
   assert.match(shown, /Shall the bridge be rebuilt\?\n\n.*\n.*\n +Yes +2 .*\n +No +1 /)
   assert.match(shown, /^All checks passed: 3 ballots, 3 counted;/m)
@@ -114,9 +118,9 @@ async function admitUniversity(city: TerminalUser): Promise<void> {
   await takesEffect(city)
 }
 
-/** Waits for the height of the decision on the screen. */
-async function takesEffect(city: TerminalUser): Promise<void> {
-  const height = Number(await city.sees(/from height (\d+) on/))
+/** Waits for the height of the decision that the proposer sees. */
+async function takesEffect(city: TerminalUser, proposer: Clerk = city): Promise<void> {
+  const height = Number(await proposer.sees(/from height (\d+) on/))
   const { httpListen } = parse(city.computer.read('city/node.yaml'))
   await until('the decision takes effect', async () => {
     const status = await fetch(`http://${httpListen}/status`, { headers: { connection: 'close' } })

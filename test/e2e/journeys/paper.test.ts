@@ -1,62 +1,75 @@
 import { strict as assert } from 'node:assert'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import type { Colleague } from '../../support/journeys/colleague.ts'
 import { journey } from '../../support/journeys/journey.ts'
-import { AGREE, CONFIRM, type TerminalUser } from '../../support/journeys/person.ts'
+import { AGREE, type Clerk, CONFIRM, type TerminalUser } from '../../support/journeys/person.ts'
 import type { PromptReply } from '../../support/journeys/terminal.ts'
-import { aTown, DRAFT, type JourneyTown } from '../../support/journeys/town.ts'
+import { DRAFT, type JourneyTown } from '../../support/journeys/town.ts'
 
 const TIED = ['Pool ($5,000)', 'Rob "Bo" Ek', 'Path $(touch ran)', "O'Neil!", '- none -']
 
 const MAYOR = { question: 'Which one?', answers: [...TIED, 'Ada Roe'], method: 'instant-runoff', lot: true }
 
 describe('two registrars of a poll with paper ballots', () => {
-  journey('paper', 'put their mistakes right, draw a lot and declare, by pasted advice', async (clerk) => {
-    const { computer, terminal } = clerk
-    const town = await aTown(clerk, { folder: 'May vote', registrars: 2 })
-    await tryOut(clerk, town)
-    const { poll, north, south } = await draftPoll(clerk)
-    for (const ward of [north, south]) await signRoll(clerk, ward)
-    await town.reaches('frozen', north.uuid)
-    await town.opens()
-    clerk.uses({ UUID: poll })
-    await changePlans(clerk)
+  journey(
+    'paper',
+    'put their mistakes right, draw a lot and declare, by pasted advice',
+    async (clerk, colleague) => {
+      const { computer, terminal } = clerk
+      const office = { clerk, colleague }
+      const town = await colleague.startsTown({ folder: 'May vote', registrars: 2 })
+      await tryOut(office, town)
+      const { poll, north, south } = await draftPoll(office)
+      await signRoll(office, north, clerk)
+      await signRoll(office, south, colleague)
+      await town.reaches('frozen', north.uuid)
+      await town.opens()
+      clerk.uses({ UUID: poll })
+      await changePlans(clerk)
 
-    // Each tied candidate gets one ballot. Cleo also votes on paper, so hers here must not break the tie.
-    turnTo(clerk, south)
-    await vote(clerk, { '2-Fay': 4 })
-    await strike(clerk, 'name\nEve\n')
-    turnTo(clerk, north)
-    await vote(clerk, { '1-Ada': 0, '2-Ben': 1, '3-Cleo': 1 })
-    const marked = 'name,Voted on paper\nAda,no\nBen,yes\nCleo,no\nDan,yes\n'
-    await strike(clerk, marked, ['Which lines are meant', 'yes'])
-    await town.closes()
+      // Each tied candidate gets one ballot. Cleo also votes on paper, so hers here must not break the tie.
+      turnTo(clerk, south)
+      await vote(office, { '2-Fay': 4 })
+      await strike(office, colleague, 'name\nEve\n')
+      turnTo(clerk, north)
+      await vote(office, { '1-Ada': 0, '2-Ben': 1, '3-Cleo': 1 })
+      const marked = 'name,Voted on paper\nAda,no\nBen,yes\nCleo,no\nDan,yes\n'
+      await strike(office, clerk, marked, ['Which lines are meant', 'yes'])
+      await town.closes()
 
-    computer.write('wrong.csv', 'name\nBen\n')
-    for (const command of byBoth(clerk.looksUp('paper', 'roll unstrike')))
-      await clerk.runs(command, CONFIRM, AGREE)
-    const release = clerk.looksUp('ending', 'election release').replace('UUID', poll)
-    await clerk.isRefused(release, 'must first agree on the paper totals')
-    await countPaper(clerk, south, [4])
-    await countPaper(clerk, north, [2, 3])
-    terminal.type(clerk.fill(release))
-    await clerk.sees('paper ballots: 2; voters struck off: 1')
-    await terminal.answer(AGREE[0], 'no')
-    await terminal.ends(1)
-    await strike(clerk, 'name\nCleo\n')
-    for (const command of byBoth(release)) assert.doesNotMatch(await clerk.runs(command, AGREE), /differ/)
-    await clerk.sees(/stay sealed and are not counted[^.]*: 1\./)
-    await clerk.pastes('psephos election result')
-    await clerk.sees('some ballots are uncertain')
+      computer.write('wrong.csv', 'name\nBen\n')
+      await signByBoth(office, clerk, clerk.looksUp('paper', 'roll unstrike'), CONFIRM, AGREE)
+      const release = clerk.looksUp('ending', 'election release').replace('UUID', poll)
+      await colleague.isRefused(release, 'must first agree on the paper totals')
+      await countPaper(office, colleague, south, [4])
+      await countPaper(office, clerk, north, [2, 3])
+      terminal.type(clerk.fill(release))
+      await clerk.sees('paper ballots: 2; voters struck off: 1')
+      await terminal.answer(AGREE[0], 'no')
+      await terminal.ends(1)
+      await strike(office, colleague, 'name\nCleo\n')
+      assert.doesNotMatch(await colleague.runs(bySecond(release)), /differ/)
+      assert.doesNotMatch(await clerk.runs(release, AGREE), /differ/)
+      await clerk.sees(/stay sealed and are not counted[^.]*: 1\./)
+      await colleague.runs(terminal.advice('psephos election result'))
+      await colleague.sees('some ballots are uncertain')
 
-    await clerk.runs('psephos roll voted UUID --register ./letters/register.csv --out voted.csv --home DIR')
-    assert.deepEqual(computer.read('voted.csv').match(/(?:Ada|Ben|Cleo|Dan)(?=.*paper)/g), ['Cleo', 'Dan'])
-    clerk.uses({ UUID: poll })
-    await declare(clerk)
-    await clerk.runs('psephos verify UUID --home DIR')
-    assert.ok(!existsSync(join(computer.home, 'ran')))
-  })
+      await clerk.runs('psephos roll voted UUID --register ./letters/register.csv --out voted.csv --home DIR')
+      assert.deepEqual(computer.read('voted.csv').match(/(?:Ada|Ben|Cleo|Dan)(?=.*paper)/g), ['Cleo', 'Dan'])
+      clerk.uses({ UUID: poll })
+      await declare(office)
+      await colleague.runs('psephos verify UUID --home DIR')
+      assert.ok(!existsSync(join(computer.home, 'ran')))
+    },
+  )
 })
+
+/** The clerk types each command once, and the colleague repeats it for the other ward or registrar. */
+interface Office {
+  readonly clerk: TerminalUser
+  readonly colleague: Colleague
+}
 
 interface Ward {
   readonly uuid: string
@@ -64,24 +77,24 @@ interface Ward {
 }
 
 /** Prepares a single election, only by the advice that its draft prints. */
-async function tryOut(clerk: TerminalUser, town: JourneyTown): Promise<void> {
+async function tryOut({ clerk, colleague }: Office, town: JourneyTown): Promise<void> {
   clerk.computer.write('voters.csv', 'name\nAda\nBen\nCleo\n')
   await town.drafts()
   const publish = clerk.terminal.advice('psephos roll publish').replace('REGISTRAR', 'registrar-1')
   clerk.uses({ './letters': '"May vote/letters"' })
-  await clerk.pastes('psephos credentials generate', CONFIRM)
-  await clerk.runs(publish, CONFIRM)
+  await colleague.runs(clerk.terminal.advice('psephos credentials generate'))
+  await colleague.runs(publish)
 }
 
-async function draftPoll(clerk: TerminalUser): Promise<{ poll: string; north: Ward; south: Ward }> {
+async function draftPoll({ clerk, colleague }: Office): Promise<{ poll: string; north: Ward; south: Ward }> {
   const terms = { paper: true, reconcile: true, leastBallots: 2, withdrawals: true, latestClosing: '+20h' }
   const draft = { ...DRAFT, ...terms, questions: [MAYOR], electorates: ['North', 'South'] }
   clerk.computer.write('election.yaml', JSON.stringify(draft))
-  await clerk.follows('elections', 'election draft', CONFIRM)
+  await colleague.follows('elections', 'election draft')
   return {
-    poll: await clerk.sees(/Poll (\w+) is drafted/),
-    north: { uuid: await clerk.sees(/(\w{14,}) +North/), voters: ['Ada', 'Ben', 'Cleo', 'Dan'] },
-    south: { uuid: await clerk.sees(/(\w{14,}) +South/), voters: ['Eve', 'Fay', 'Gus'] },
+    poll: await colleague.sees(/Poll (\w+) is drafted/),
+    north: { uuid: await colleague.sees(/(\w{14,}) +North/), voters: ['Ada', 'Ben', 'Cleo', 'Dan'] },
+    south: { uuid: await colleague.sees(/(\w{14,}) +South/), voters: ['Eve', 'Fay', 'Gus'] },
   }
 }
 
@@ -90,13 +103,13 @@ function turnTo(clerk: TerminalUser, { uuid, voters }: Ward): void {
   clerk.uses({ UUID: uuid, './letters': `"May vote/${uuid}"` })
 }
 
-async function signRoll(clerk: TerminalUser, ward: Ward): Promise<void> {
+async function signRoll({ clerk, colleague }: Office, ward: Ward, checker: Clerk): Promise<void> {
   turnTo(clerk, ward)
-  await clerk.follows('elections', 'credentials generate', CONFIRM)
-  await clerk.follows('elections', 'roll publish', CONFIRM)
+  await colleague.follows('elections', 'credentials generate')
+  await colleague.follows('elections', 'roll publish')
   await clerk.runs('cp -p ./letters/roll.json ./letters/register.csv .')
-  await clerk.runs('psephos roll check roll.json --voters voters.csv --register register.csv', CONFIRM)
-  await clerk.follows('rolls', 'roll sign', CONFIRM, CONFIRM)
+  await checker.runs('psephos roll check roll.json --voters voters.csv --register register.csv', CONFIRM)
+  await checker.follows('rolls', 'roll sign', CONFIRM, CONFIRM)
 }
 
 /** Returns a ranking that names only one candidate. */
@@ -104,41 +117,62 @@ function ranking(choice: number): readonly number[] {
   return MAYOR.answers.map((_, i) => Number(i === choice))
 }
 
-async function vote(clerk: TerminalUser, choices: Readonly<Record<string, number>>): Promise<void> {
+async function vote({ clerk, colleague }: Office, choices: Readonly<Record<string, number>>): Promise<void> {
   const command = clerk.looksUp('elections', 'psephos vote')
   for (const [voter, choice] of Object.entries(choices))
-    await clerk.runs(`${command.replace('1-Ada', voter)} --answers '[[${ranking(choice)}]]'`)
+    await colleague.runs(`${command.replace('1-Ada', voter)} --answers '[[${ranking(choice)}]]'`)
 }
 
-async function strike(clerk: TerminalUser, list: string, ...answers: readonly PromptReply[]): Promise<void> {
-  clerk.computer.write('station-3.csv', list)
-  for (const command of byBoth(clerk.looksUp('paper', 'roll strike')))
-    await clerk.runs(command, ...answers, CONFIRM, AGREE)
+async function strike(
+  office: Office,
+  first: Clerk,
+  list: string,
+  ...answers: readonly PromptReply[]
+): Promise<void> {
+  office.clerk.computer.write('station-3.csv', list)
+  await signByBoth(office, first, office.clerk.looksUp('paper', 'roll strike'), ...answers, CONFIRM, AGREE)
 }
 
-async function countPaper(clerk: TerminalUser, ward: Ward, choices: readonly number[]): Promise<void> {
+async function countPaper(
+  office: Office,
+  first: Clerk,
+  ward: Ward,
+  choices: readonly number[],
+): Promise<void> {
+  const { clerk } = office
   turnTo(clerk, ward)
   const names = MAYOR.answers.map((name) => `"${name.replaceAll('"', '""')}"`)
   clerk.computer.write('mayor.csv', [names, ...choices.map(ranking)].join('\n'))
   const count = { ballots: choices.length, result: [[]], invalid: [0], rankings: { 1: 'mayor.csv' } }
   clerk.computer.write('count.json', JSON.stringify(count))
-  for (const command of byBoth(clerk.looksUp('paper', 'election paper'))) await clerk.runs(command, CONFIRM)
+  await signByBoth(office, first, clerk.looksUp('paper', 'election paper'), CONFIRM)
 }
 
 /** The sealed ballot could break the tie, so the registrars must accept that before they draw the lot. */
-async function declare(clerk: TerminalUser): Promise<void> {
-  await clerk.isRefused(clerk.looksUp('ending', 'election declare'), 'difference-open')
+async function declare(office: Office): Promise<void> {
+  const { clerk, colleague } = office
+  await colleague.isRefused(clerk.looksUp('ending', 'election declare'), 'difference-open')
   const accepting = clerk.looksUp('ending', '--accept-difference')
   await clerk.isRefused(accepting, 'has a tie')
-  const lot = clerk.terminal.advice('--lot')
-  for (const command of byBoth(`${accepting} ${lot}`)) await clerk.runs(command, AGREE)
+  await signByBoth(office, clerk, `${accepting} ${clerk.terminal.advice('--lot')}`, AGREE)
   await clerk.follows('ending', 'psephos records')
-  await clerk.pastes('psephos verify')
-  await clerk.sees(`Winner: ${TIED[0]}`)
+  await colleague.runs(clerk.terminal.advice('psephos verify'))
+  await colleague.sees(`Winner: ${TIED[0]}`)
 }
 
-function byBoth(command: string): readonly string[] {
-  return [command, command.replace('registrar-1', 'registrar-2')]
+/** Lets `first` run a command as the first registrar, and the colleague as the second. */
+async function signByBoth(
+  { colleague }: Office,
+  first: Clerk,
+  command: string,
+  ...answers: readonly PromptReply[]
+): Promise<void> {
+  await first.runs(command, ...answers)
+  await colleague.runs(bySecond(command), ...answers)
+}
+
+function bySecond(command: string): string {
+  return command.replace('registrar-1', 'registrar-2')
 }
 
 async function changePlans(clerk: TerminalUser): Promise<void> {

@@ -7,12 +7,13 @@ import { commandIn } from '../../support/journeys/manual.ts'
 import { filesBelow, ROOT } from '../../support/source/source-files.ts'
 
 describe('journeys', () => {
-  it('import nothing from the source, also not through other files', async () => {
+  it('import nothing from the source, except through the colleague', async () => {
     const { metafile } = await build({
       absWorkingDir: ROOT,
       entryPoints: filesBelow('test/e2e/journeys').filter((path) => path.endsWith('.ts')),
       bundle: true,
       packages: 'external',
+      external: ['*/colleague.ts'],
       format: 'esm',
       outdir: join(ROOT, 'unwritten'),
       write: false,

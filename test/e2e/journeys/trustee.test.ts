@@ -1,41 +1,44 @@
 import { strict as assert } from 'node:assert'
 import { journey } from '../../support/journeys/journey.ts'
-import { AGREE, CONFIRM, choosing, NEW_PASSPHRASE, PASSPHRASE } from '../../support/journeys/person.ts'
-import { aTown } from '../../support/journeys/town.ts'
+import { AGREE, choosing, NEW_PASSPHRASE, PASSPHRASE } from '../../support/journeys/person.ts'
 
 describe('a trustee without a validator', () => {
-  journey('trustee', 'moves to another machine, allows a count, and destroys its key', async (notary) => {
-    const { computer } = notary
-    const town = await aTown(notary)
-    notary.uses({ DIR: 'old' })
-    await notary.runs(
-      'psephos trustee init --home DIR --name Notary --genesis genesis.json',
-      ...NEW_PASSPHRASE,
-    )
-    await notary.follows('forgetting', 'month-keys', PASSPHRASE, ...NEW_PASSPHRASE)
-    await notary.runs('psephos trustee backup --home DIR --out "my backup"', PASSPHRASE, ...NEW_PASSPHRASE)
-    notary.uses({ DIR: 'new', FILE: 'genesis.json', '--old-is-stopped': '--unencrypted' })
-    await notary.pastes('psephos trustee restore', ['Is it stopped, for good?', 'yes'], PASSPHRASE)
-    await notary.runs('echo "trusteeMinVoters: 5" >> new/node.yaml')
-    const trustee = await notary.starts('psephos trustee run --home DIR --poll 1', 'is running')
+  journey(
+    'trustee',
+    'moves to another machine, allows a count, and destroys its key',
+    async (notary, colleague) => {
+      const { computer } = notary
+      const town = await colleague.startsTown()
+      notary.uses({ DIR: 'old' })
+      await notary.runs(
+        'psephos trustee init --home DIR --name Notary --genesis genesis.json',
+        ...NEW_PASSPHRASE,
+      )
+      await notary.follows('forgetting', 'month-keys', PASSPHRASE, ...NEW_PASSPHRASE)
+      await notary.runs('psephos trustee backup --home DIR --out "my backup"', PASSPHRASE, ...NEW_PASSPHRASE)
+      notary.uses({ DIR: 'new', FILE: 'genesis.json', '--old-is-stopped': '--unencrypted' })
+      await notary.pastes('psephos trustee restore', ['Is it stopped, for good?', 'yes'], PASSPHRASE)
+      await notary.runs('echo "trusteeMinVoters: 5" >> new/node.yaml')
+      const trustee = await notary.starts('psephos trustee run --home DIR --poll 1', 'is running')
 
-    await town.drafts({ trustees: [JSON.parse(computer.read('new/card.json'))] })
-    await notary.follows('elections', '> voters.csv')
-    await notary.follows('elections', 'credentials generate', CONFIRM)
-    await notary.follows('elections', 'roll publish', CONFIRM, CONFIRM)
-    await town.opens()
-    await notary.follows('elections', 'psephos vote', ...choosing('Yes'))
-    await town.closes()
-    await trustee.sees('psephos trustee allow')
-    await notary.runs('psephos trustee allow UUID --home DIR', AGREE)
-    await notary.runs('psephos election result UUID --wait --genesis genesis.json')
-    await notary.sees(/Yes 1 .*No 0 /)
-    await trustee.interrupt()
+      await town.drafts({ trustees: [JSON.parse(computer.read('new/card.json'))] }, colleague)
+      await notary.follows('elections', '> voters.csv')
+      await colleague.follows('elections', 'credentials generate')
+      await colleague.follows('elections', 'roll publish')
+      await town.opens()
+      await colleague.follows('elections', 'psephos vote', ...choosing('Yes'))
+      await town.closes()
+      await trustee.sees('psephos trustee allow')
+      await notary.runs('psephos trustee allow UUID --home DIR', AGREE)
+      await colleague.runs('psephos election result UUID --wait --genesis genesis.json')
+      await colleague.sees(/Yes 1 .*No 0 /)
+      await trustee.interrupt()
 
-    await town.skipsTo(computer.now() + 40 * 86_400_000)
-    const month = new Date(computer.now()).toISOString().slice(0, 7)
-    notary.uses({ '2031-03': month })
-    await notary.follows('forgetting', '--before', AGREE, ...NEW_PASSPHRASE)
-    assert.ok(computer.read(`new/trustee/forgotten/${month}.json`).includes(notary.fill('UUID')))
-  })
+      await town.skipsTo(computer.now() + 40 * 86_400_000)
+      const month = new Date(computer.now()).toISOString().slice(0, 7)
+      notary.uses({ '2031-03': month })
+      await notary.follows('forgetting', '--before', AGREE, ...NEW_PASSPHRASE)
+      assert.ok(computer.read(`new/trustee/forgotten/${month}.json`).includes(notary.fill('UUID')))
+    },
+  )
 })

@@ -1,24 +1,26 @@
 import { strict as assert } from 'node:assert'
 import { journey } from '../../support/journeys/journey.ts'
 import { CONFIRM, choosing } from '../../support/journeys/person.ts'
-import { aTown } from '../../support/journeys/town.ts'
 
 const GUIDE = 'voting-by-command'
 
 describe('the guide to voting with commands', () => {
-  journey('voter', 'leads from an own credential to a checked ballot (T27, T39)', async (ada) => {
-    const town = await aTown(ada)
-    await town.drafts({ questions: [{ question: 'Chair', answers: ['Bo', 'Cy'], method: 'instant-runoff' }] })
+  journey('voter', 'leads from an own credential to a checked ballot (T27, T39)', async (ada, colleague) => {
+    const town = await colleague.startsTown()
+    await town.drafts(
+      { questions: [{ question: 'Chair', answers: ['Bo', 'Cy'], method: 'instant-runoff' }] },
+      colleague,
+    )
     ada.uses({ Ada: '"Ada Maria Lovelace"' })
     await ada.follows(GUIDE, '--name Ada')
     ada.computer.write('entries/Ada.csv', ada.terminal.text.split('\n').at(-1)!)
     ada.computer.write('voters.csv', 'name\nAda Maria Lovelace\n')
     await ada.follows('rolls', 'credentials collect', CONFIRM)
-    await ada.follows('rolls', 'roll publish', CONFIRM, CONFIRM)
+    await colleague.follows('rolls', 'roll publish')
     await town.opens()
     await ada.follows(GUIDE, 'credentials check')
     await ada.sees('This credential is on the roll')
-    await ada.runs(ada.looksUp(GUIDE, 'psephos export').replace('today', 'yesterday'))
+    await colleague.runs(ada.looksUp(GUIDE, 'psephos export').replace('today', 'yesterday'))
 
     ada.uses({ 'letter.txt': 'credential.txt' })
     await ada.follows(GUIDE, '--challenge', ['type cast or challenge:', 'challenge'])
@@ -31,11 +33,11 @@ describe('the guide to voting with commands', () => {
     await ada.follows(GUIDE, 'receipt check')
     await ada.sees('is the one that counts')
     await ada.runs('psephos vote UUID --credential letter.txt --genesis genesis.json', ...choosing('Cy, Bo'))
-    await ada.isRefused(ada.looksUp(GUIDE, 'receipt check'), 'ballot-replaced')
+    await colleague.isRefused(ada.looksUp(GUIDE, 'receipt check'), 'ballot-replaced')
 
-    await ada.follows(GUIDE, 'psephos verify')
-    await ada.sees('All checks passed: 2 ballots, 1 counted')
-    await ada.follows(GUIDE, 'psephos export')
+    await colleague.follows(GUIDE, 'psephos verify')
+    await colleague.sees('All checks passed: 2 ballots, 1 counted')
+    await colleague.follows(GUIDE, 'psephos export')
     await ada.follows(GUIDE, 'psephos compare')
     await ada.sees('today.bel extends yesterday.bel')
     await ada.follows(GUIDE, 'light sync')
@@ -45,8 +47,8 @@ describe('the guide to voting with commands', () => {
     await watch.interrupt()
 
     await town.closes()
-    await ada.follows('ending', 'election result')
-    await ada.follows('auditors', 'psephos export')
+    await colleague.follows('ending', 'election result')
+    await colleague.follows('auditors', 'psephos export')
     await ada.runs('psephos count election.bel')
     await ada.sees('Winner: Cy')
     await ada.runs('psephos print election.bel --out ballots.html')

@@ -43,11 +43,13 @@ export function withComputer(
     const home = join(root, 'home')
     const shiftFile = join(root, 'shift')
     const hook = join(root, 'shifted-date.mjs')
+    const [scryptHook, scryptResults] = [join(root, 'remembered-scrypt.mjs'), join(root, 'scrypt')]
     writeFileSync(shiftFile, Float64Array.of(0))
+    copyFileSync(new URL('./remembered-scrypt.mjs', import.meta.url), scryptHook)
     copyFileSync(new URL('../basics/shifted-date.mjs', import.meta.url), hook)
     const { bin, folder: installation } = await provide()
-    for (const path of [root, shiftFile, hook]) chmodSync(path, 0o755)
-    for (const folder of [home, join(root, 'tmp')]) {
+    for (const path of [root, shiftFile, hook, scryptHook]) chmodSync(path, 0o755)
+    for (const folder of [home, join(root, 'tmp'), scryptResults]) {
       mkdirSync(folder)
       if (USER !== undefined) chownSync(folder, USER.uid, USER.gid)
     }
@@ -58,10 +60,15 @@ export function withComputer(
       LANG: 'C.UTF-8',
       TZ: 'UTC',
       PATH: [bin, folderOfNode(bin), process.env.PATH].join(delimiter),
-      NODE_OPTIONS: `--import=${pathToFileURL(hook)}?sleep=${encodeURIComponent(shiftFile)}`,
+      NODE_OPTIONS: [
+        `--import=${pathToFileURL(hook)}?sleep=${encodeURIComponent(shiftFile)}`,
+        `--import=${pathToFileURL(scryptHook)}?folder=${encodeURIComponent(scryptResults)}`,
+      ].join(' '),
     }
     const makeFolder = (path: string) => execFileSync('mkdir', ['-p', path], { ...USER, env, cwd: home })
     const terminals: JourneyTerminal[] = []
+    // A journey may shift the clock of this process, too.
+    const { now } = Date
     let shift = 0
     try {
       await use({
@@ -85,9 +92,9 @@ export function withComputer(
         },
         read: (path) => readFileSync(join(home, path), 'utf8'),
         history: () => terminals.flatMap(({ history }) => history),
-        now: () => Date.now() + shift,
+        now: () => now() + shift,
         skipTo(time) {
-          shift = time - Date.now()
+          shift = time - now()
           writeFileSync(shiftFile, Float64Array.of(shift), { flag: 'r+' })
         },
       })

@@ -1,7 +1,7 @@
 /** Gives each command its journey. `commands.test.ts` compares these lists with the built program. */
 import { strict as assert } from 'node:assert'
-import { withComputer } from './computer.ts'
-import { TerminalUser } from './person.ts'
+import { type Colleague, withColleagues } from './colleague.ts'
+import type { TerminalUser } from './person.ts'
 
 const list = (text: string): readonly string[] => text.split(/,\s+/)
 
@@ -41,13 +41,17 @@ export const PLAIN_COMMANDS: readonly string[] = list(`invite, genesis show, con
   governance show, election list, election files, credentials template, change voters, meeting show, light show,
   light check`)
 
-/** Defines a test with a person at a new computer. It fails unless the person runs the journey's commands. */
-export function journey(name: string, title: string, steps: (person: TerminalUser) => Promise<void>): void {
+/** Defines a test with a person at a new computer. It fails unless the person types the journey's commands. */
+export function journey(
+  name: string,
+  title: string,
+  steps: (person: TerminalUser, colleague: Colleague) => Promise<void>,
+): void {
   it(title, function () {
-    return withComputer(this, async (computer) => {
-      await steps(new TerminalUser(computer, await computer.terminal()))
+    return withColleagues(this, async (person, colleague) => {
+      await steps(person, colleague)
       const isRun = (command: string): boolean =>
-        computer.history().some((line) => `${line} `.startsWith(`psephos ${command} `))
+        person.computer.history().some((line) => `${line} `.startsWith(`psephos ${command} `))
       assert.deepEqual(
         JOURNEYS[name]?.filter((command) => !isRun(command)),
         [],

@@ -22,6 +22,9 @@ export function choosing(choice: string): readonly PromptReply[] {
   ]
 }
 
+/** A person or a colleague. */
+export type Clerk = Pick<TerminalUser, 'runs' | 'follows' | 'sees'>
+
 export class TerminalUser {
   readonly computer: Computer
   readonly terminal: JourneyTerminal

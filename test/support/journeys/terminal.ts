@@ -31,6 +31,12 @@ export type ExpectedText = string | RegExp
 /** A question, and the line that the user types. */
 export type PromptReply = readonly [question: ExpectedText, reply: string]
 
+/** Has a function for each open terminal, which kills its programs. */
+const killers = new Set<() => void>()
+process.on('exit', () => {
+  for (const kill of killers) kill()
+})
+
 export class JourneyTerminal {
   /** The commands that were typed. */
   readonly history: string[] = []
@@ -49,7 +55,7 @@ export class JourneyTerminal {
     const env = { ...options.env, TERM: 'xterm-256color', SHELL: '/bin/sh' }
     const [program, ...words] = [...enter, 'script', '--quiet', '--command', SHELL, '/dev/null']
     this.#script = spawn(program, words, { ...options, env })
-    process.on('exit', this.#kill)
+    killers.add(this.#kill)
     this.#closed = once(this.#script, 'close').then(() => {
       this.#state = 'closed'
       this.#draw('')
@@ -110,7 +116,7 @@ export class JourneyTerminal {
 
   /** Waits for a text, and returns the match and its groups. Fails at once if the command ends without it. */
   sees(text: ExpectedText): Promise<readonly string[]> {
-    return this.#until(`"${text}"`, () => find(text, this.text))
+    return this.#until(`"${text}"`, () => findText(text, this.text))
   }
 
   /** Waits for a new question, and types a line. */
@@ -118,7 +124,7 @@ export class JourneyTerminal {
     const { buffer } = this.#screen
     await this.#until(`the question "${question}"`, () =>
       this.#state === 'runs' && buffer.active.cursorX > 0
-        ? find(question, this.#read(this.#unansweredRow, ''))
+        ? findText(question, this.#read(this.#unansweredRow, ''))
         : undefined,
     )
     this.#unansweredRow = buffer.active.baseY + buffer.active.cursorY + 1
@@ -163,7 +169,7 @@ export class JourneyTerminal {
 
   /** Kills the shell and all programs that it has started. */
   async close(): Promise<void> {
-    process.off('exit', this.#kill)
+    killers.delete(this.#kill)
     this.#kill()
     await this.#closed
   }
@@ -210,7 +216,8 @@ export class JourneyTerminal {
   }
 }
 
-function find(expected: ExpectedText, text: string): readonly string[] | undefined {
+/** Returns the match of an expected text, and its groups. */
+export function findText(expected: ExpectedText, text: string): readonly string[] | undefined {
   const words = `${text} `.replace(/\s+/g, ' ')
   if (typeof expected !== 'string') return expected.exec(words) ?? undefined
   return words.includes(expected.replace(/\s+/g, ' ')) ? [expected] : undefined

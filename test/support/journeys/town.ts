@@ -1,6 +1,5 @@
 import { parse, stringify } from 'yaml'
-import { reservePorts } from '../processes/ports.ts'
-import { CONFIRM, type TerminalUser } from './person.ts'
+import { type Clerk, CONFIRM, type TerminalUser } from './person.ts'
 import { until } from './until.ts'
 
 export const BRIDGE: object = { question: 'Shall it be built?', answers: ['Yes', 'No'], min: 1, max: 1 }
@@ -17,27 +16,6 @@ export const DRAFTED: RegExp = /(?:Election|Meeting) (\w+) is drafted/
 
 /** How long before a closing the last block is made. A gap of this length is no standstill. */
 const BEFORE_CLOSING_MS = 6000
-
-/** Starts a network. The person uses its first node in place of each home that the guides name. */
-export async function aTown(
-  person: TerminalUser,
-  { folder = 'town', validators = 1, registrars = 1 } = {},
-): Promise<JourneyTown> {
-  const options = `--validators ${validators} --registrars ${registrars} --pages`
-  await person.runs(
-    `psephos testnet "${folder}" ${options} --base-port ${await reservePorts(3 * validators)}`,
-  )
-  for (let node = 1; node <= validators; node++)
-    await person.starts(`psephos start --home "${folder}/node-${node}"`, 'is ready')
-  const home = `"${folder}/node-1"`
-  const town = new JourneyTown(person, `${folder}/node-1`)
-  person.uses({ DIR: home, './town/node-1': home, './town/node-2': home, 'PEER PEER': town.page })
-  for (const file of ['administrator.key', 'registrar-1.key', 'registrar-2.key', 'genesis.json'])
-    person.uses({ [`town/${file}`]: `"${folder}/${file}"` })
-  await person.runs(`cp -p "${folder}"/*.key "${folder}"/genesis.json .`)
-  await town.hasBlock()
-  return town
-}
 
 /** The address of the pages, and a function that returns the text of a good answer. */
 interface Site {
@@ -72,10 +50,10 @@ export class JourneyTown {
   }
 
   /** Publishes {@link DRAFT} with other fields. */
-  async drafts(fields: object = {}): Promise<void> {
+  async drafts(fields: object = {}, clerk: Clerk = this.#person): Promise<void> {
     this.#person.computer.write('election.yaml', stringify({ ...DRAFT, ...fields }))
-    await this.#person.follows('elections', 'election draft', CONFIRM)
-    this.#person.uses({ UUID: await this.#person.sees(DRAFTED) })
+    await clerk.follows('elections', 'election draft', CONFIRM)
+    this.#person.uses({ UUID: await clerk.sees(DRAFTED) })
   }
 
   /** Waits until the observers' page shows a status. */

@@ -34,14 +34,15 @@ const known = new Map<string, Known>()
 const privateKeys = new Map<string, KeyObject>()
 const imported = new WeakSet<KeyObject>()
 const publicKeys = new WeakMap<KeyObject, string>()
-let isPrepared = false
+/** The functions of `node:crypto`, while the caches replace them. */
+let replaced: Functions | undefined
 
 /** Turns the caches on. Later calls do nothing. */
 export function memoizeSignatures(): void {
-  if (isPrepared) return
-  isPrepared = true
+  if (replaced !== undefined) return
   const crypto = process.getBuiltinModule('node:crypto')
   const { createPrivateKey, sign, verify } = crypto as unknown as Functions
+  replaced = { createPrivateKey, sign, verify }
   const remembering: Functions = {
     createPrivateKey: (input) => {
       const { key } = input
@@ -74,6 +75,14 @@ export function memoizeSignatures(): void {
   }
   Object.assign(crypto, remembering)
   syncBuiltinESMExports()
+}
+
+/** Turns the caches off. */
+export function stopMemoizingSignatures(): void {
+  if (replaced === undefined) return
+  Object.assign(process.getBuiltinModule('node:crypto'), replaced)
+  syncBuiltinESMExports()
+  replaced = undefined
 }
 
 function remember<T>(cache: Map<string, T>, bytes: Uint8Array, value: T): T {

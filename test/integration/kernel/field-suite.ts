@@ -10,6 +10,7 @@ import { KERNEL_KINDS, type KernelKind } from '../../../core/crypto/kernel/kinds
 import { createKernelMemory, KernelMemory } from '../../../core/crypto/kernel/memory.ts'
 import { passesSelfTest } from '../../../core/crypto/self-test.ts'
 import { compileKernel, HARDLY_OPTIMISED } from '../../../scripts/build-kernel.ts'
+import { runsByDepth } from '../../support/basics/depth.ts'
 
 const P = 2n ** 255n - 19n
 const modP = (value: bigint): bigint => ((value % P) + P) % P
@@ -142,7 +143,7 @@ for (const kind of KERNEL_KINDS)
             )
             assert.ok(isReduced(D))
           }),
-          { numRuns: 300, examples: edges(form) },
+          { numRuns: runsByDepth(300), examples: edges(form) },
         )
     })
 
@@ -163,7 +164,7 @@ for (const kind of KERNEL_KINDS)
           )
           assert.ok(isReduced(D))
         }),
-        { numRuns: 500, examples: edges(form).map(([a]) => [a]) },
+        { numRuns: runsByDepth(500), examples: edges(form).map(([a]) => [a]) },
       )
     })
 
@@ -198,7 +199,7 @@ for (const kind of KERNEL_KINDS)
             both(right, (value) => (value === 0n ? 0n : 1n)),
           )
         }),
-        { numRuns: 100, examples: edges(form) },
+        { numRuns: runsByDepth(100), examples: edges(form) },
       )
     })
 
@@ -225,7 +226,7 @@ for (const kind of KERNEL_KINDS)
             assert.equal(bytesAt(view, BYTES), expected[i])
           }
         }),
-        { numRuns: 300 },
+        { numRuns: runsByDepth(300) },
       )
       fc.assert(
         fc.property(pair, (a) => {
@@ -235,7 +236,7 @@ for (const kind of KERNEL_KINDS)
             assert.equal(bytesAt(view, BYTES), values(A)[i])
           }
         }),
-        { numRuns: 300, examples: edges(form).map(([a]) => [a]) },
+        { numRuns: runsByDepth(300), examples: edges(form).map(([a]) => [a]) },
       )
     })
 
@@ -266,7 +267,7 @@ for (const kind of KERNEL_KINDS)
             assert.ok(isReduced(D))
           }
         }),
-        { numRuns: 50, examples: edges(form) },
+        { numRuns: runsByDepth(50), examples: edges(form) },
       )
     })
 

@@ -20,18 +20,25 @@ import {
   type PointValidity,
 } from '../../../core/crypto/index.ts'
 import { MAX_SHARED_LOGARITHM } from '../../../core/crypto/kernel/limits.ts'
+import { byDepth } from '../basics/depth.ts'
+import { memoize } from '../basics/memoize.ts'
 import { TORSION_POINTS } from '../election/builders.ts'
 import { aSpoiler } from '../election/spoiler.ts'
 
 const P = 2n ** 255n - 19n
 
 // ---- noble's answers, one thing after the other --------------------------------------------------------------------------
+// Each adapter gets the same cases, so the answers are kept.
 /** [2^i]G. Tests multiply the generator most often. */
 const doublings: Point[] = [GENERATOR]
 while (doublings.length < 256) doublings.push(doublings.at(-1)!.double())
 
 /** [k]P by double and add, also for points outside the subgroup. */
-export function times(point: Point, scalar: bigint): Point {
+export const times: (point: Point, scalar: bigint) => Point = memoize(
+  ({ X, Y, Z }, scalar) => [X, Y, Z, scalar].map((number) => number.toString(16)).join(),
+  doubleAndAdd,
+)
+function doubleAndAdd(point: Point, scalar: bigint): Point {
   let sum: Point = ed25519.Point.ZERO
   let power = point
   for (const [i, bit] of [...scalar.toString(2)].reverse().entries()) {
@@ -40,14 +47,14 @@ export function times(point: Point, scalar: bigint): Point {
   }
   return sum
 }
-function verdictOf(encoded: Uint8Array): PointValidity {
+const verdictOf = memoize(toHex, (encoded: Uint8Array): PointValidity => {
   try {
     const point = ed25519.Point.fromBytes(Uint8Array.from(encoded).reverse(), false)
     return point.isTorsionFree() ? GOOD_POINT : OUTSIDE_SUBGROUP
   } catch {
     return MALFORMED_POINT
   }
-}
+})
 function pointOf(encoded: Uint8Array): Point {
   return ed25519.Point.fromBytes(Uint8Array.from(encoded).reverse(), false)
 }
@@ -90,11 +97,11 @@ const anyEncoding = fc.oneof(
 )
 
 /**
- * Declares the suite for one adapter; `create` is called when its tests run. A property has so many runs,
- * times `share`.
+ * Declares the suite for one adapter; `create` is called when its tests run. In a deep run, a property has
+ * so many runs, times `share`.
  */
 export function arithmeticSuite(name: string, create: () => GroupArithmetic, share = 1): void {
-  const runs = (count: number) => ({ numRuns: Math.ceil(count * share) })
+  const runs = (count: number) => ({ numRuns: Math.max(3, Math.ceil(count * share * byDepth(1 / 3, 1))) })
   describe(`the arithmetic ${name}`, () => {
     let arithmetic: GroupArithmetic
     before(() => {

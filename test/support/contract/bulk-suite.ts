@@ -15,8 +15,12 @@ import {
   type Point,
 } from '../../../core/crypto/index.ts'
 import { MIN_SUBSET_PAIRS } from '../../../core/crypto/kernel/limits.ts'
+import { memoize } from '../basics/memoize.ts'
 import { TORSION_POINTS } from '../election/builders.ts'
 import { aFlatRow, MALFORMED_POINTS, multiplesOfG, withAdded, withWord } from '../election/flat-rows.ts'
+
+/** Each implementation gets the same rows, and none may change them. */
+const rowOf = memoize(String, (count: number) => aFlatRow(count))
 
 const EDGES = [ORDER - 1n, 0n, 2n ** 252n, 2n ** 252n - 1n, 1n, 1n, 2n ** 127n]
 export const someScalars = (length: number): readonly bigint[] =>
@@ -36,7 +40,7 @@ export function bulkSuite(
 
     it('T06 refuse points outside the subgroup, also if their components of small order cancel', () => {
       for (const count of [3, longest]) {
-        const [pairs, zeros] = [aFlatRow(count), [Array(count).fill(0n)]]
+        const [pairs, zeros] = [rowOf(count), [Array(count).fill(0n)]]
         for (const [first, second, torsion] of [
           [0, 2, 4],
           [2 * count - 1, 1, 2],
@@ -77,6 +81,6 @@ export function checkSums(bulk: BulkArithmetic, count: number): void {
       timesG(list.reduce((sum, k, i) => (i % 2 === half ? sum + k * BigInt(i + 1) : sum), 0n)),
     ),
   )
-  const sums = bulk.sumsOfPairs(aFlatRow(count), [together, apart], 'subgroup')
+  const sums = bulk.sumsOfPairs(rowOf(count), [together, apart], 'subgroup')
   assert.deepEqual(encodePoints(sums?.flat() ?? []), encodePoints(expected))
 }

@@ -25,7 +25,12 @@ import {
 } from '../../../core/crypto/index.ts'
 import { drawWeights } from '../../../core/crypto/weights.ts'
 import { invert } from '../../../core/election/tally/result.ts'
+import { runsByDepth } from '../basics/depth.ts'
+import { memoize } from '../basics/memoize.ts'
 import { seeded, TORSION_POINTS } from '../election/builders.ts'
+
+/** Multiplies the generator. Each adapter gets the same records, so the points are kept. */
+const times = memoize(String, (logarithm: bigint): Point => multiply(GENERATOR, modOrder(logarithm)))
 
 const P = ed25519.Point.CURVE().p
 const KEY_LOGARITHM = 424_242n
@@ -109,10 +114,6 @@ function recordOf(
   }
 }
 
-function times(logarithm: bigint): Point {
-  return multiply(GENERATOR, modOrder(logarithm))
-}
-
 function littleEndian(value: bigint): Uint8Array {
   return Uint8Array.from(Buffer.from(value.toString(16).padStart(64, '0'), 'hex')).reverse()
 }
@@ -161,7 +162,7 @@ const numbers: fc.Arbitrary<Numbers> = fc.record({
   number: anyNumber,
 })
 
-/** Declares the suite for one adapter, whose property has so many runs. */
+/** Declares the suite for one adapter, whose property has so many runs in a deep run. */
 export function proofBatchSuite(name: string, withBatch: WithProofBatch, runs = 25): void {
   describe(`the ProofBatch contract: ${name}`, () => {
     const about = <T>(
@@ -198,7 +199,7 @@ function taking(about: About, runs: number): void {
         )
         assert.deepEqual(found, Array(all.length + 1).fill(true))
       }),
-      { numRuns: runs },
+      { numRuns: runsByDepth(runs) },
     )
   })
 

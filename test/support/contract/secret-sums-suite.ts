@@ -11,6 +11,7 @@ import {
   precompute,
 } from '../../../core/crypto/index.ts'
 import type { SecretSum, SecretSums } from '../../../core/crypto/plain-secrets.ts'
+import { runsByDepth } from '../basics/depth.ts'
 
 /** Scalars whose digits are all 0, the largest, the smallest, or carry to the end. */
 const EXTREMES: readonly bigint[] = [
@@ -67,7 +68,7 @@ export function secretSumsSuite(name: string, create: () => SecretSums): void {
             for (const [i, point] of found.entries()) assert.ok(point.equals(expected[i]!))
           },
         ),
-        { numRuns: 60 },
+        { numRuns: runsByDepth(60) },
       )
     })
 

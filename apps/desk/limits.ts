@@ -5,6 +5,8 @@
  * character into six bytes (`%D0%96`).
  */
 export const FORM_BYTES_MAX: number = 2 * 1024 * 1024
+/** Maximum size of a file that the desk reads synchronously. Other requests wait meanwhile. */
+export const SMALL_FILE_BYTES_MAX: number = 64 * 1024
 /** How long a page waits for the network before it shows the last known answer. */
 export const READING_WAIT_MS = 4_000
 /**

@@ -3,10 +3,10 @@
  * stay in memory for this one meeting, until the clerk locks them, their time ends or the desk closes.
  */
 
+import { existsSync } from 'node:fs'
 import type { MeetingMotion, MeetingProceedings } from '../../../client/index.ts'
 import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { administratorOf, registrarsOf } from '../../../core/ledger/index.ts'
-import { exists } from '../../../node/home/index.ts'
 import { readText } from '../../office/files/read-write.ts'
 import type { MotionWording } from '../../office/plans/meeting/drafts.ts'
 import { MOTIONS_BYTES_MAX } from '../../office/plans/meeting/limits.ts'
@@ -98,7 +98,7 @@ async function acceptedCodes(
   const election = await loadElection(desk, record.draft.uuid)
   if (election?.snapshot.files.roll !== toHex(acceptedRoll(record).hash)) return undefined
   const { credentials } = election.folder
-  return (await exists(await credentialsIn(credentials))) ? credentials : undefined
+  return existsSync(await credentialsIn(credentials)) ? credentials : undefined
 }
 
 /** Returns the roll of a motion; undefined without the file of the motions. */

@@ -1,9 +1,8 @@
 /** Collects an election's files for the town's archive. All these files are public. */
-import { createReadStream } from 'node:fs'
+import { createReadStream, existsSync } from 'node:fs'
 import { stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { utf8 } from '../../../core/base/index.ts'
-import { exists } from '../../../node/home/index.ts'
 import { type ZippedFile, zipOf } from '../../office/files/zip.ts'
 import { ZIP_BYTES_MAX } from '../../office/limits.ts'
 import { companionPath } from '../../office/reading/archives/companion.ts'
@@ -68,7 +67,7 @@ export async function publicFiles(
  */
 async function rollFile({ path }: ElectionFolder, hash: string): Promise<string | undefined> {
   for (const file of [join(path, 'credentials/roll.json'), fileIn(path, 'roll-of-others.json')])
-    if ((await exists(file)) && (await rollHash(file, hash)) === hash) return file
+    if (existsSync(file) && (await rollHash(file, hash)) === hash) return file
   return undefined
 }
 

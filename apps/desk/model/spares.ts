@@ -1,4 +1,5 @@
 /** Loads the register of voters from the files that this desk has made or kept. */
+import { existsSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { equalBytes, fromHex, toHex } from '../../../core/base/index.ts'
 import {
@@ -11,7 +12,6 @@ import {
   openRequests,
   statusOf,
 } from '../../../core/ledger/index.ts'
-import { exists } from '../../../node/home/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { createReadCache } from '../../office/files/read-cache.ts'
 import { paperOf } from '../../office/reading/chain/papers.ts'
@@ -61,10 +61,11 @@ async function registerIn(
   part = '',
 ): Promise<string | undefined> {
   if (hash === undefined) return undefined
-  const [own] = await registersIn(join(credentials, part))
+  const directory = join(credentials, part)
+  const [own] = existsSync(directory) ? await registersIn(directory) : []
   if (own !== undefined && (await rollHash(join(own, '../roll.json'), hash)) === hash) return own
   const kept = storedRegisterPath({ path }, fromHex(hash)!)
-  return (await exists(kept)) ? kept : undefined
+  return existsSync(kept) ? kept : undefined
 }
 
 /** Pairs each of these records with its register. `all` is the register of all voters. */
@@ -91,14 +92,14 @@ export async function oldFilesOf(
   const oldRegister = await registerFor(election, value.record)
   if (oldRegister === undefined) return undefined
   const oldCodes = await codesFor(desk, value.record, oldRegister)
-  const hasCodes = keepsCodes(value.record, copy!) && (await exists(join(oldCodes, 'credentials.csv')))
+  const hasCodes = keepsCodes(value.record, copy!) && existsSync(join(oldCodes, 'credentials.csv'))
   return { oldRegister, registerOf: (paper) => registerFor(election, paper), ...(hasCodes && { oldCodes }) }
 }
 
 /** Returns the directory for the codes of a register. Ballot papers and their copies use those of the series. */
 async function codesFor(desk: DeskFolder, record: ElectionRecord, register: string): Promise<string> {
   const directory = dirname(register)
-  if (basename(register) !== 'register.csv' || (await exists(join(directory, 'credentials.csv'))))
+  if (basename(register) !== 'register.csv' || existsSync(join(directory, 'credentials.csv')))
     return directory
   if (membershipOf(record)?.series.kind === 'papers') return dirname(directory)
   const { codesFrom = '' } = await new ElectionFolder(desk, record.draft.uuid).progress.read()

@@ -3,8 +3,8 @@
  * holds the reason for making the list, and the day on which the list must be deleted.
  */
 
+import { existsSync } from 'node:fs'
 import * as z from 'zod'
-import { exists } from '../../../node/home/index.ts'
 import { changeFile, findClaims } from '../../office/files/change-file.ts'
 import { deletePrivate } from '../../office/register/codes/forget.ts'
 import { ElectionFolder, electionsIn } from './election.ts'
@@ -38,7 +38,7 @@ export function attendancePath({ path }: Folder): string {
 
 /** Returns the day on which the list must be deleted; undefined if there is no list. */
 export async function attendanceUntil(folder: Folder): Promise<string | undefined> {
-  if (!(await exists(attendancePath(folder)))) return undefined
+  if (!existsSync(attendancePath(folder))) return undefined
   return (await attendanceFile(folder).read()).until
 }
 

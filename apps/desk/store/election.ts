@@ -1,12 +1,11 @@
 /** An election's folder and its progress file. `files.ts` lists the folder's files. */
 
-import { realpathSync } from 'node:fs'
+import { existsSync, realpathSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { basename, join } from 'node:path'
 import * as z from 'zod'
 import { toHex } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
-import { exists } from '../../../node/home/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { replaceFile } from '../../office/files/read-write.ts'
 import { toJson } from '../../office/format/text.ts'
@@ -136,8 +135,8 @@ export class ElectionFolder {
   }
 
   /** Whether this desk has drafted the election. */
-  hasDraft(): Promise<boolean> {
-    return exists(this.draft.path)
+  async hasDraft(): Promise<boolean> {
+    return existsSync(this.draft.path)
   }
 
   /** The path of the directory with the voting codes, the register and the roll. */
@@ -153,7 +152,7 @@ export class ElectionFolder {
   /** Returns the path of the roll; undefined until the voting codes have been generated. */
   async roll(): Promise<string | undefined> {
     const path = join(this.credentials, 'roll.json')
-    return (await exists(path)) ? path : undefined
+    return existsSync(path) ? path : undefined
   }
 }
 

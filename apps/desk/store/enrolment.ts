@@ -2,11 +2,11 @@
  * Stores the result of counting the evidence: the files in which the enrolment servers report who has
  * enrolled. Also provides the paths of the evidence files and the rolls.
  */
+import { existsSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import * as z from 'zod'
 import { toHex } from '../../../core/base/index.ts'
 import { payloadHash } from '../../../core/election/index.ts'
-import { exists } from '../../../node/home/index.ts'
 import { finalFrom } from '../../enrolment/evidence/completeness.ts'
 import { readText } from '../../office/files/read-write.ts'
 import { ROLL_BYTES_MAX, VOTERS_BYTES_MAX } from '../../office/limits.ts'
@@ -103,7 +103,7 @@ export const folderOf = ({ path }: ElectionFolder): string => fileIn(path, 'enro
 /** Returns the stored result of counting the evidence; undefined if no evidence was imported. */
 export async function countedIn(folder: ElectionFolder): Promise<CountedEvidence | undefined> {
   const file = fileOf(folder)
-  return (await exists(file.path)) ? file.read() : undefined
+  return existsSync(file.path) ? file.read() : undefined
 }
 
 /**
@@ -158,7 +158,7 @@ export async function rollHashes(
   const hashes = new Map<string, string>()
   for (const roll of counted.rolls) {
     const path = rollPath(folder, counted, roll)
-    if (await exists(path))
+    if (existsSync(path))
       hashes.set(roll.election, toHex(payloadHash((await readText(path, ROLL_BYTES_MAX)).trimEnd())))
   }
   return hashes
@@ -182,7 +182,7 @@ export async function matchingRolls(
   const matching: MadeRoll[] = []
   for (const roll of counted.rolls) {
     const [hash, path] = [accepted.get(roll.election), rollPath(folder, counted, roll)]
-    if (hash === undefined || !(await exists(path))) continue
+    if (hash === undefined || !existsSync(path)) continue
     if (isRollOf(await readText(path, ROLL_BYTES_MAX), hash)) matching.push(roll)
   }
   return matching

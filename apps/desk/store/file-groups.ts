@@ -2,9 +2,9 @@
  * Lists the files that must be destroyed after an election. Each kind of voter data has an entry in {@link
  * PLACES}. For each key, there is a translated text that explains to the clerk what deleting that data means.
  */
+import { existsSync } from 'node:fs'
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
-import { exists } from '../../../node/home/index.ts'
 import { findClaims } from '../../office/files/change-file.ts'
 import { codeDirectories, codesIn, registerFilesIn } from '../../office/register/codes/forget.ts'
 import { attendancePath, attendanceUntil, deleteAttendance } from './attendance.ts'
@@ -77,7 +77,7 @@ async function leftBehind(folder: string): Promise<readonly string[]> {
 function inCredentials(find: FileGroup['find'], changed: string): FileGroup['find'] {
   return async (folder) => {
     const directory = join(folder, 'credentials')
-    const folders = (await exists(directory)) ? await codeDirectories(directory) : []
+    const folders = existsSync(directory) ? await codeDirectories(directory) : []
     const claims = folders.map((one) => findClaims(join(one, changed)))
     return (await Promise.all([...claims, ...folders.map(find)])).flat()
   }

@@ -1,12 +1,13 @@
 /** A small JSON file that several pages read and change. */
+
 import { createHash } from 'node:crypto'
+import { existsSync } from 'node:fs'
 import type * as z from 'zod'
 import { assert, unicodeJson, utf8 } from '../../../core/base/index.ts'
-import { exists } from '../../../node/home/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { changeFile } from '../../office/files/change-file.ts'
-import { readInput } from '../../office/files/read-write.ts'
 import { FORM_BYTES_MAX } from '../limits.ts'
+import { readDeskFile } from './small-files.ts'
 
 export class JsonFile<T extends object> {
   readonly path: string
@@ -23,8 +24,8 @@ export class JsonFile<T extends object> {
   }
 
   async read(): Promise<T> {
-    const json = (await exists(this.path))
-      ? unicodeJson(await readInput(this.path, this.#bytesMax))
+    const json = existsSync(this.path)
+      ? unicodeJson(await readDeskFile(this.path, this.#bytesMax))
       : this.#first
     const parsed = this.#schema.safeParse(json)
     if (parsed.success) return parsed.data

@@ -2,13 +2,13 @@
  * Manages the keys of the clerk's offices. An office is a role in the network: administrator or registrar.
  */
 
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { CertifiedGenesis } from '../../../client/index.ts'
 import { equalBytes, fromHex, toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import {
   decodeCard,
-  exists,
   type KeyProtection,
   loadKey,
   MAX_CARD_BYTES,
@@ -18,9 +18,9 @@ import {
 } from '../../../node/home/index.ts'
 import { createDirectory } from '../../../node/system/index.ts'
 import { ofFile } from '../../office/error.ts'
-import { readInput } from '../../office/files/read-write.ts'
 import { cardFileOf, createOfficeKey, saveOfficeKey } from '../../office/signing/keys.ts'
 import type { DeskFolder } from './folder.ts'
+import { readDeskFile } from './small-files.ts'
 
 export const OFFICES = ['administrator', 'registrar'] as const
 export type DeskOffice = (typeof OFFICES)[number]
@@ -48,9 +48,9 @@ export async function heldOffices(folder: DeskFolder): Promise<readonly HeldOffi
   const held = OFFICES.map(async (office): Promise<readonly HeldOffice[]> => {
     const path = keyPath(folder, office)
     const cardPath = cardFileOf(path)
-    if (!(await exists(path))) return []
-    const { name, publicKey } = ofFile(cardPath, decodeCard(await readInput(cardPath, MAX_CARD_BYTES)))
-    const isBackedUp = backups[office] === toHex(sha256(await readInput(path, MAX_KEY_FILE_BYTES)))
+    if (!existsSync(path)) return []
+    const { name, publicKey } = ofFile(cardPath, decodeCard(await readDeskFile(cardPath, MAX_CARD_BYTES)))
+    const isBackedUp = backups[office] === toHex(sha256(await readDeskFile(path, MAX_KEY_FILE_BYTES)))
     return [{ office, name, publicKey: fromHex(publicKey)!, isBackedUp }]
   })
   return (await Promise.all(held)).flat()
@@ -110,7 +110,7 @@ export async function openKey(
  */
 export async function showBackup(folder: DeskFolder, copy: Uint8Array): Promise<DeskOffice | undefined> {
   for (const { office } of await heldOffices(folder)) {
-    if (!equalBytes(copy, await readInput(keyPath(folder, office), MAX_KEY_FILE_BYTES))) continue
+    if (!equalBytes(copy, await readDeskFile(keyPath(folder, office), MAX_KEY_FILE_BYTES))) continue
     await noteKeyBackup(folder, office)
     return office
   }
@@ -119,7 +119,7 @@ export async function showBackup(folder: DeskFolder, copy: Uint8Array): Promise<
 
 /** Records that the clerk has a copy of this office's key. */
 export async function noteKeyBackup(folder: DeskFolder, office: DeskOffice): Promise<void> {
-  const hash = toHex(sha256(await readInput(keyPath(folder, office), MAX_KEY_FILE_BYTES)))
+  const hash = toHex(sha256(await readDeskFile(keyPath(folder, office), MAX_KEY_FILE_BYTES)))
   await folder.settings.change((settings) => ({
     ...settings,
     backups: { ...settings.backups, [office]: hash },

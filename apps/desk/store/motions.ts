@@ -1,7 +1,7 @@
 /** Stores a meeting's `motions.json`. Because of its name, the file is deleted with the registers. */
 
+import { existsSync } from 'node:fs'
 import { toHex } from '../../../core/base/index.ts'
-import { exists } from '../../../node/home/index.ts'
 import { changeFile } from '../../office/files/change-file.ts'
 import type { ElectionFolder } from './election.ts'
 import { fileIn } from './files.ts'
@@ -12,12 +12,12 @@ function pathIn({ path }: ElectionFolder, roll?: Uint8Array): string {
 
 /** Returns the path of the stored file for the accepted roll with this hash. */
 export async function findMotions(folder: ElectionFolder, roll: Uint8Array): Promise<string | undefined> {
-  for (const path of [pathIn(folder), pathIn(folder, roll)]) if (await exists(path)) return path
+  for (const path of [pathIn(folder), pathIn(folder, roll)]) if (existsSync(path)) return path
   return undefined
 }
 
 /** Saves the file, for the accepted roll by default. The first one stays, so that its author cannot swap codes later. */
 export async function saveMotions(folder: ElectionFolder, text: string, roll?: Uint8Array): Promise<void> {
   const path = pathIn(folder, roll)
-  await changeFile(path, async () => ((await exists(path)) ? undefined : text))
+  await changeFile(path, async () => (existsSync(path) ? undefined : text))
 }

@@ -1,6 +1,6 @@
 /** Hashes the desk's roll files. */
 
-import { stat } from 'node:fs/promises'
+import { statSync } from 'node:fs'
 import { readText } from '../../office/files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../office/limits.ts'
 import { formHash } from '../../office/register/codes/roll-forms.ts'
@@ -13,7 +13,7 @@ const hashes = new Map<string, { readonly version: string; readonly hash: string
  * is replaced.
  */
 export async function rollHash(path: string, accepted?: string): Promise<string> {
-  const { ino, mtimeMs } = await stat(path)
+  const { ino, mtimeMs } = statSync(path)
   const version = `${ino} ${mtimeMs}`
   const known = hashes.get(`${accepted} ${path}`)
   if (known?.version === version) return known.hash

@@ -2,9 +2,9 @@
  * Keeps the documents of a declared result that a recount corrects. People may have signed and published
  * them, and this release cannot write them again.
  */
+import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import type { TrustRoot } from '../../../client/index.ts'
-import { exists } from '../../../node/home/index.ts'
 import { replaceFile } from '../../office/files/read-write.ts'
 import { verifyDeclaration } from '../../office/output/report/declaration.ts'
 import type { ElectionFolder } from './election.ts'
@@ -13,7 +13,7 @@ import { fileIn } from './files.ts'
 /** Whether the stored declaration miscounts its quorum. To be safe, also true if it cannot be verified. */
 export async function hasMisprint({ path }: ElectionFolder, trust: TrustRoot): Promise<boolean> {
   const file = fileIn(path, 'declaration.html')
-  if (!(await exists(file))) return false
+  if (!existsSync(file)) return false
   const verified = await verifyDeclaration(await readFile(file, 'utf8'), trust).catch(() => undefined)
   return verified?.results.some(({ misprint }) => misprint !== undefined) ?? true
 }
@@ -24,5 +24,5 @@ export async function keepSuperseded(
   name: 'declaration.html' | 'report.html' | 'series-report.html',
 ): Promise<void> {
   const [file, copy] = [fileIn(path, name), fileIn(path, `superseded-${name}`)]
-  if ((await exists(file)) && !(await exists(copy))) await replaceFile(copy, await readFile(file))
+  if (existsSync(file) && !existsSync(copy)) await replaceFile(copy, await readFile(file))
 }

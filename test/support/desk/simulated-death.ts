@@ -1,6 +1,6 @@
 /**
  * A desk in the process of the test that dies as `mortal-desk.ts` does, but starts much sooner. After its death
- * it cannot touch a file, so its lock and its temporary files stay.
+ * it cannot change a file, so its lock and its temporary files stay.
  */
 import { strict as assert } from 'node:assert'
 import { AsyncLocalStorage } from 'node:async_hooks'

@@ -3,10 +3,10 @@
  * network accepts the groups' rolls at different times. After one roll is accepted, a cheating enrolment
  * server could export a file that moves a person from that group to another.
  */
+import { existsSync } from 'node:fs'
 import { toHex } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
-import { exists } from '../../../../node/home/index.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
 import { type RegisterEntry, readRegister } from '../../../office/register/codes/register.ts'
 import { storedRegisterPath } from '../../store/election.ts'
@@ -60,7 +60,7 @@ export async function overlapOf(
     const signed = accepted ? [accepted] : rolls.filter((one) => hasOwnKey(snapshot, one.signers))
     for (const { hash } of signed) {
       const path = storedRegisterPath(folder, hash)
-      if (await exists(path)) {
+      if (existsSync(path)) {
         // Skip the entries that are still in the other group according to the latest count of the evidence. A
         // count puts each person in only one group. So if such an entry matches a name on `roll`, it belongs
         // to a different person with the same name.

@@ -6,10 +6,10 @@
  * the roll, each new evidence file updates the register. The reason is that a new file can reveal the true
  * owner of a key: a different person, who logged in with that key earlier.
  */
+import { existsSync } from 'node:fs'
 import { cp, mkdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { equalBytes, fromHex } from '../../../../core/base/index.ts'
-import { exists } from '../../../../node/home/index.ts'
 import { createDirectory, replaceFile } from '../../../../node/system/index.ts'
 import { readInput } from '../../../office/files/read-write.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'
@@ -80,7 +80,7 @@ export async function isRegisterStored(
   roll: MadeRoll,
 ): Promise<boolean> {
   const { hash } = await readRoll(rollPath(folder, counted, roll))
-  if (counted.isExchange) return exists(storedRegisterPath(folder, hash))
+  if (counted.isExchange) return existsSync(storedRegisterPath(folder, hash))
   const kept = await folder.roll()
   return kept !== undefined && equalBytes((await readRoll(kept)).hash, hash)
 }
@@ -101,8 +101,7 @@ export async function acceptedRegisters({
     const roll = matching.find((one) => one.election === election)
     const paths = [storedRegisterPath(folder, fromHex(hash)!)]
     if (roll !== undefined) paths.push(registerPath(folder, counted!, roll))
-    for (const path of paths)
-      if (!registers.has(election) && (await exists(path))) registers.set(election, path)
+    for (const path of paths) if (!registers.has(election) && existsSync(path)) registers.set(election, path)
   }
   return registers
 }

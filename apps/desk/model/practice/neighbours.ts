@@ -1,9 +1,9 @@
 /** Casts random ballots for the voters of a practice election. The first voter's code is left to the clerk. */
+import { existsSync } from 'node:fs'
 import { assert } from '../../../../core/base/index.ts'
 import { credentialSecret, publicCredential } from '../../../../core/election/index.ts'
 import { createAnyBallot } from '../../../../core/election/internal.ts'
 import { electionOf, type Transaction, takesBallots } from '../../../../core/ledger/index.ts'
-import { exists } from '../../../../node/home/index.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
 import { readBytesAs } from '../../../office/files/read-write.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'
@@ -22,7 +22,7 @@ import { NEIGHBOURS_MAX } from './limits.ts'
 /** Returns the voters with their codes; none if the codes are not made yet, or deleted. */
 export async function codeHolders({ credentials }: ElectionFolder): Promise<readonly CredentialHolder[]> {
   const path = await credentialsIn(credentials)
-  return (await exists(path)) ? readBytesAs(path, CREDENTIALS_BYTES_MAX, readCredentials) : []
+  return existsSync(path) ? readBytesAs(path, CREDENTIALS_BYTES_MAX, readCredentials) : []
 }
 
 /** Resolves when the ballots are final. Skips the voters who have voted or may not vote. */

@@ -3,11 +3,11 @@
  * named `UUID/PATH`. Only this file has the codes, because nobody could delete them from a file that was sent.
  */
 
+import { existsSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { toHex } from '../../../../core/base/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
-import { exists } from '../../../../node/home/index.ts'
 import { isFailure, OfficeError } from '../../../office/error.ts'
 import { changeFile } from '../../../office/files/change-file.ts'
 import { readInput } from '../../../office/files/read-write.ts'
@@ -74,7 +74,7 @@ async function noteSaved(edition: PublishedElection): Promise<void> {
 /** Lists the files below a directory, with `/` between the parts of their paths. */
 export async function filesBelow(directory: string): Promise<readonly string[]> {
   const files: string[] = []
-  for (const entry of (await exists(directory)) ? await readdir(directory, { withFileTypes: true }) : []) {
+  for (const entry of existsSync(directory) ? await readdir(directory, { withFileTypes: true }) : []) {
     const { name } = entry
     if (entry.isDirectory())
       files.push(...(await filesBelow(join(directory, name))).map((one) => `${name}/${one}`))

@@ -1,5 +1,6 @@
 /** Finds the editions of a vote: its first election or series, and each corrected copy. Each has its own roll. */
 
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import {
   type ElectionRecord,
@@ -8,7 +9,6 @@ import {
   isRoster,
   isVoid,
 } from '../../../../core/ledger/index.ts'
-import { exists } from '../../../../node/home/index.ts'
 import { readInput } from '../../../office/files/read-write.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { ADDED_FILE } from '../../../office/register/codes/changes/added.ts'
@@ -55,8 +55,8 @@ export async function madeRoll({
   return rolls.some((roll) => roll.hash === hash) ? hash : undefined
 }
 
-export function holdsCodes({ folder }: Pick<PublishedElection, 'folder'>): Promise<boolean> {
-  return exists(join(folder.credentials, 'credentials.csv'))
+export async function holdsCodes({ folder }: Pick<PublishedElection, 'folder'>): Promise<boolean> {
+  return existsSync(join(folder.credentials, 'credentials.csv'))
 }
 
 /** Whether a code can still vote, here or in a corrected copy. */
@@ -69,5 +69,5 @@ export function needsCodes(editions: readonly PublishedElection[]): boolean {
 export async function addedIn(edition: PublishedElection): Promise<Uint8Array | undefined> {
   const register = await wholeRegister(edition)
   const path = register && join(register, '..', ADDED_FILE)
-  return path && (await exists(path)) ? readInput(path, VOTERS_BYTES_MAX) : undefined
+  return path && existsSync(path) ? readInput(path, VOTERS_BYTES_MAX) : undefined
 }

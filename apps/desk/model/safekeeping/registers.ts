@@ -4,10 +4,10 @@
  * other editions are named `UUID/NAME`.
  */
 
+import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { equalBytes, fromHex, toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, isRoster } from '../../../../core/ledger/index.ts'
-import { exists } from '../../../../node/home/index.ts'
 import { isFailure, OfficeError } from '../../../office/error.ts'
 import { changeFile } from '../../../office/files/change-file.ts'
 import { makePrivateDirectory, readInput, replaceFile } from '../../../office/files/read-write.ts'
@@ -48,7 +48,7 @@ export async function makersFiles(edition: PublishedElection): Promise<ReadonlyM
   const isOwn = acceptedRoll === undefined || (await madeRoll(edition)) !== undefined
   const pathOf = (name: string): string =>
     isOwn ? join(folder.credentials, name) : receivedPath(folder, acceptedRoll, name)
-  const found = await Promise.all(partNames(edition).map((name) => exists(pathOf(name))))
+  const found = partNames(edition).map((name) => existsSync(pathOf(name)))
   return new Map(found.includes(false) ? [] : partNames(edition).map((name) => [name, pathOf(name)]))
 }
 
@@ -105,7 +105,7 @@ export async function storeParts(
   const { folder, papers, members } = edition
   for (const name of partNames(edition)) {
     const path = receivedPath(folder, toHex(roll.hash), name)
-    await changeFile(path, async () => (replaces || !(await exists(path)) ? parts[name] : undefined))
+    await changeFile(path, async () => (replaces || !existsSync(path) ? parts[name] : undefined))
   }
   if (!papers) await replaceFile(fileIn(folder.path, 'roll-of-others.json'), parts['roll.json']!)
   const { record } = members[0]!

@@ -5,9 +5,9 @@
  * made from.
  */
 
+import { existsSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { exists } from '../../../../node/home/index.ts'
 import { moveDurably } from '../../../../node/system/index.ts'
 import { readText } from '../../../office/files/read-write.ts'
 import { ROLL_BYTES_MAX } from '../../../office/limits.ts'
@@ -116,14 +116,14 @@ function withAcceptedList(
 
 /** Returns the directory of a set, which is either set aside or in use. */
 async function placeOf(folder: ElectionFolder, hash: string): Promise<string> {
-  return (await exists(directoryOf(folder, hash))) ? directoryOf(folder, hash) : folder.credentials
+  return existsSync(directoryOf(folder, hash)) ? directoryOf(folder, hash) : folder.credentials
 }
 
 /** Finds the set of codes for the accepted roll, whether or not that roll omits weights of 1. */
 async function setOf(folder: ElectionFolder, acceptedHash: string): Promise<string | undefined> {
   for (const hash of Object.keys((await folder.progress.read()).codeSets ?? {})) {
     const aside = join(directoryOf(folder, hash), 'roll.json')
-    const roll = (await exists(aside)) ? aside : await folder.roll()
+    const roll = existsSync(aside) ? aside : await folder.roll()
     const text = roll === undefined ? '' : await readText(roll, ROLL_BYTES_MAX)
     if (isRollOf(text, hash) && isRollOf(text, acceptedHash)) return hash
   }
@@ -138,7 +138,7 @@ async function switchTo(folder: ElectionFolder, hash: string): Promise<void> {
   const { codeSets, voters: listInUse } = await folder.progress.read()
   const voters = codeSets?.[hash]
   if (voters === undefined) return
-  if (await exists(directoryOf(folder, hash))) {
+  if (existsSync(directoryOf(folder, hash))) {
     await setAside(folder, listInUse ?? voters)
     await moveDurably(directoryOf(folder, hash), folder.credentials)
   }

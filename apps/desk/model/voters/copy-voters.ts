@@ -1,9 +1,9 @@
 /** Carries the list of voters over from an earlier election. */
 
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { utf8 } from '../../../../core/base/index.ts'
 import type { Membership } from '../../../../core/ledger/index.ts'
-import { exists } from '../../../../node/home/index.ts'
 import { readInput } from '../../../office/files/read-write.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { ownVotes } from '../../../office/reading/voters/scale.ts'
@@ -21,7 +21,7 @@ export async function inheritedVoters(
   paper?: Membership,
 ): Promise<(Pick<ElectionProgress, 'letters'> & { readonly voters: ListFile }) | undefined> {
   // The clerk may have deleted the list.
-  if (stored === undefined || !(await exists(join(earlier.path, stored.file)))) return undefined
+  if (stored === undefined || !existsSync(join(earlier.path, stored.file))) return undefined
   const whole = { ...stored, bytes: await readInput(join(earlier.path, stored.file), VOTERS_BYTES_MAX) }
   const voters = paper === undefined ? whole : partOf(whole, paper)
   return voters && { voters, letters: letters?.date ? { ...letters, date: '' } : letters }

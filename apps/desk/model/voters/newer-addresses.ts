@@ -1,6 +1,6 @@
 /** Copies the addresses from a newer list of voters to the voting codes that were made from an older list. */
+import { existsSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { exists } from '../../../../node/home/index.ts'
 import { changeFile } from '../../../office/files/change-file.ts'
 import { readBytesAs } from '../../../office/files/read-write.ts'
 import { csvChunks } from '../../../office/files/spreadsheet.ts'
@@ -45,7 +45,7 @@ export async function useMailAddresses(directory: string, table: VoterTable): Pr
 }
 
 async function rewrite(from: string, to: string, table: VoterTable): Promise<AddressColumns | undefined> {
-  if (!(await exists(from))) return undefined
+  if (!existsSync(from)) return undefined
   let address: AddressColumns | undefined
   await changeFile(to, async () => {
     const merged = await readMerged(from, table)
@@ -74,7 +74,7 @@ export async function inheritAddresses(
   const moved = new Map<string, ListedVoter>()
   for (const original of originals) {
     const { voters, newerVoters } = await original.progress.read()
-    if (!voters || !newerVoters || !(await exists(join(original.path, newerVoters.file)))) continue
+    if (!voters || !newerVoters || !existsSync(join(original.path, newerVoters.file))) continue
     const newer = tableOf(await votersOf(original, newerVoters))
     const matches = matchesOf((await votersOf(original, voters)).voters, newer.voters)
     const due = [...matches].flatMap(([before, after]) => (isDue(before, after) ? [after] : []))

@@ -4,8 +4,8 @@
  * against this register before they are struck off.
  */
 
+import { existsSync } from 'node:fs'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
-import { exists } from '../../../../node/home/index.ts'
 import { OfficeError } from '../../../office/error.ts'
 import { changeFile } from '../../../office/files/change-file.ts'
 import { csvChunks } from '../../../office/files/spreadsheet.ts'
@@ -30,7 +30,7 @@ export async function storeRegister(
 ): Promise<void> {
   const path = storedRegisterPath(folder, rollHash)
   await changeFile(path, async () => {
-    if (!replaces && (await exists(path))) {
+    if (!replaces && existsSync(path)) {
       await requireSame(path, voters)
       return undefined
     }
@@ -61,7 +61,7 @@ export async function storedRegister({
   acceptedRoll,
 }: PublishedElection): Promise<string | undefined> {
   const path = acceptedRoll && storedRegisterPath(folder, fromHex(acceptedRoll)!)
-  return path !== undefined && (await exists(path)) ? path : undefined
+  return path !== undefined && existsSync(path) ? path : undefined
 }
 
 /**

@@ -1,0 +1,27 @@
+/**
+ * A page looks at dozens of small files. Each step of an asynchronous read passes through Node.js' thread pool,
+ * which costs far more than the step itself. So the desk reads small files synchronously, and uses `existsSync`.
+ */
+import { readFileSync, statSync } from 'node:fs'
+import { plainBytes } from '../../office/files/encryption.ts'
+import { readInput } from '../../office/files/read-write.ts'
+import { SMALL_FILE_BYTES_MAX } from '../limits.ts'
+
+/** Reads a file of the desk's folder like {@link readInput}, but sooner if it is small. */
+export async function readDeskFile(path: string, bytesMax: number): Promise<Uint8Array> {
+  const bytes = readIfSmall(path, Math.min(bytesMax, SMALL_FILE_BYTES_MAX))
+  return bytes === undefined ? readInput(path, bytesMax) : plainBytes(path, bytes)
+}
+
+function readIfSmall(path: string, bytesMax: number): Uint8Array | undefined {
+  try {
+    const about = statSync(path)
+    if (!about.isFile() || about.size > bytesMax) return undefined
+    const bytes = readFileSync(path)
+    // Another process can have replaced the file in between.
+    return bytes.length > bytesMax ? undefined : new Uint8Array(bytes)
+  } catch {
+    // `readInput` tries again, and explains the failure.
+    return undefined
+  }
+}

@@ -5,6 +5,7 @@ import {
   cpSync,
   existsSync,
   mkdirSync,
+  mkdtempSync,
   readdirSync,
   readFileSync,
   rmSync,
@@ -12,6 +13,8 @@ import {
   truncateSync,
   writeFileSync,
 } from 'node:fs'
+import { cp } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import type { CommandContext } from '../../../apps/cli/context.ts'
 import { checkBackup, checkHomeFiles } from '../../../apps/cli/doctor/files.ts'
@@ -25,6 +28,7 @@ import { loadNote } from '../../../node/home/notes.ts'
 import { openDecryptions } from '../../../node/home/trustee-decryptions.ts'
 import { BUCKET, keyIn, uint64 } from '../../../storage/buckets.ts'
 import { openLevelDatabase } from '../../../storage/index.ts'
+import { memoize } from '../../support/basics/memoize.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
 import { releasedFiles } from '../../support/releases/old-database.ts'
@@ -40,6 +44,18 @@ interface Scene {
   write(path: string, text: string): void
 }
 
+let models = ''
+before(() => {
+  models = mkdtempSync(join(tmpdir(), 'psephos-test-'))
+})
+after(() => rmSync(models, { recursive: true, force: true }))
+
+/** Makes the home for a number of validators once. Each test gets a copy. */
+const modelHome = memoize(String, async (validators: number) => {
+  const path = join(models, `${validators}`)
+  return { path, height: (await aWorkingHome(path, validators)).height }
+})
+
 function withScene(validators: number, use: (scene: Scene) => Promise<void>): Promise<void> {
   return inTemporaryDirectory(async (directory) => {
     const at = (path: string): string => join(directory, path)
@@ -54,7 +70,9 @@ function withScene(validators: number, use: (scene: Scene) => Promise<void>): Pr
       mkdirSync(dirname(at(path)), { recursive: true })
       writeFileSync(at(path), text, { mode: 0o600 })
     }
-    await use({ height: (await aWorkingHome(at('home'), validators)).height, at, run, done, write })
+    const { path, height } = await modelHome(validators)
+    await cp(path, at('home'), { recursive: true })
+    await use({ height, at, run, done, write })
   })
 }
 

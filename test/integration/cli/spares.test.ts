@@ -7,6 +7,7 @@ import { isoTime } from '../../../core/base/index.ts'
 import { MAX_SPARES } from '../../../core/election/rules/index.ts'
 import { eligibleOf, memberUuid } from '../../../core/ledger/index.ts'
 import { generated, openPapers, succeeded, voteOn, withPapers } from '../../support/desk/ballot-papers.ts'
+import { sharedScene } from '../../support/desk/shared-scene.ts'
 import { codesIn, LIST, type SparesScene, withSpares } from '../../support/desk/spares.ts'
 import { aPreparation, aRoll, extend, QUESTIONS, recordOf } from '../../support/ledger/ledger-builders.ts'
 import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
@@ -19,6 +20,13 @@ async function signed(scene: SparesScene): Promise<void> {
   succeeded(await scene.cosign(scene.path('codes/roll.json')))
   scene.open()
 }
+
+const withSigned = sharedScene<[SparesScene]>((use) =>
+  withSpares(async (scene) => {
+    await signed(scene)
+    await use(scene)
+  }),
+)
 
 function run({ as, path }: SparesScene, registrar: 1 | 2, ...args: readonly string[]): Promise<CommandRun> {
   const register = path(registrar === 1 ? 'codes/register.csv' : 'register.csv')
@@ -80,8 +88,7 @@ describe('spare codes by commands', () => {
   })
 
   it("replace a stolen code by one of the same weight, and take the thief's ballot out", () =>
-    withSpares(async (scene) => {
-      await signed(scene)
+    withSigned(async (scene) => {
       scene.vote(codesIn(scene.path('codes/credentials.csv'))[2]!)
       assert.match(await agree(scene, 'replace', 'Cy'), /It will not count.*Cy \(13\).*letter 2 to/s)
       assert.equal(scene.record().voted, 0)
@@ -207,8 +214,7 @@ describe('spare codes by commands', () => {
     }))
 
   it('are not counted as voters when a second roll is refused', () =>
-    withSpares(async (scene) => {
-      await signed(scene)
+    withSigned(async (scene) => {
       const again = await scene.as(
         'registrar 1',
         'roll',
@@ -366,8 +372,7 @@ describe('spare codes by commands', () => {
       ))
 
   it('carry the strikes of a cancelled election into its copy', () =>
-    withSpares(async (scene) => {
-      await signed(scene)
+    withSigned(async (scene) => {
       await agree(scene, 'replace', 'Cy')
       await strikeOff(scene, 'Cy')
       const copy = await corrected(scene, scene.uuid, 'codes', 'copy')
@@ -380,8 +385,7 @@ describe('spare codes by commands', () => {
     }))
 
   it('carry the strikes of an earlier original past a copy that was cancelled without them', () =>
-    withSpares(async (scene) => {
-      await signed(scene)
+    withSigned(async (scene) => {
       await strikeOff(scene, 'Cy')
       const first = await corrected(scene, scene.uuid, 'codes', 'first')
       const second = await corrected(scene, first, 'first', 'second')

@@ -9,9 +9,17 @@ import { join } from 'node:path'
 import { mock } from 'node:test'
 import timers, { setTimeout as wait } from 'node:timers/promises'
 import type { SMTPServerOptions } from 'smtp-server'
-import { type DeskBrowser, type DeskReply, requestPage } from '../../support/desk/desk.ts'
-import { ELECTION as election, settingsOf, withMail } from '../../support/desk/mail-desk.ts'
+import { type DeskBrowser, type DeskReply, type DeskScene, requestPage } from '../../support/desk/desk.ts'
+import {
+  ELECTION as election,
+  type MailScene,
+  settingsOf,
+  withMail,
+  withMailCodes,
+  withMailServer,
+} from '../../support/desk/mail-desk.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
+import { sharedScene } from '../../support/desk/shared-scene.ts'
 import { smtpRejection, type TestMailServer } from '../../support/office/mail-server.ts'
 import { withTokenIssuer } from '../../support/office/oauth-mail.ts'
 
@@ -23,6 +31,15 @@ Dora;
 Eve;eve@athens
 Fay;fay@athens.example
 `
+
+const withCodes = sharedScene<[DeskScene]>((use) => withMailCodes(LIST, use))
+
+function withList(
+  options: Parameters<typeof withMail>[1],
+  use: (scene: MailScene) => Promise<void>,
+): Promise<void> {
+  return withCodes((scene) => withMailServer(scene, options, use))
+}
 
 const pageOf = (mailing: string): string => `mailing?election=${election}&mailing=${mailing}`
 const seenIn = ({ text }: DeskReply): string => /name="seen" value="(\w+)"/.exec(text)?.[1] ?? ''
@@ -66,7 +83,7 @@ describe('e-mails at the desk', () => {
       const reacts = (): void => {
         if (++tries === 2) throw smtpRejection(550, '5.4.5 Daily user sending limit exceeded')
       }
-      return withMail(LIST, { reacts }, async ({ browser, server }) => {
+      return withList({ reacts }, async ({ browser, server }) => {
         await browser.send('mail-server', settingsOf(server))
         const sending = sendAll(browser, 'notice')
         await Promise.race([sending, untilBusy(browser)])
@@ -84,7 +101,7 @@ describe('e-mails at the desk', () => {
     const reacts = (): void => {
       if ([3, 4].includes(++tries)) throw smtpRejection(550, '5.4.5 Daily user sending limit exceeded')
     }
-    return withMail(LIST, { reacts }, async ({ browser, server }) => {
+    return withList({ reacts }, async ({ browser, server }) => {
       await browser.send('mail-server', settingsOf(server))
       const real = timers.setTimeout
       const skipped: number[] = []
@@ -103,7 +120,7 @@ describe('e-mails at the desk', () => {
   })
 
   it('go out with a text that release 0.5 saved with a link but without a code', () =>
-    withMail(LIST, {}, async ({ browser, server, folder, restart }) => {
+    withList({}, async ({ browser, server, folder, restart }) => {
       await browser.send('mail-server', settingsOf(server))
       const desk = join(folder, 'desk.json')
       await writeFile(
@@ -122,7 +139,7 @@ describe('e-mails at the desk', () => {
   for (const way of ['client secret', 'service account'] as const)
     it(`go out by OAuth with a ${way}, which is never saved or sent as a password`, () =>
       withTokenIssuer(({ smtp, accounts }) =>
-        withMail(LIST, smtp, async ({ browser, server, folder, restart }) => {
+        withList(smtp, async ({ browser, server, folder, restart }) => {
           const { oauth, secret } = accounts[way]
           const given = (text: string) => ({
             [oauth.kind]: oauth.kind === 'google' ? Buffer.from(text) : text,
@@ -160,8 +177,7 @@ describe('e-mails at the desk', () => {
       ))
 
   it('go out after a test and an example, and the desk knows what became of them', () =>
-    withMail(
-      LIST,
+    withList(
       {
         refuses: (address) => (address.startsWith('fay') ? smtpRejection(550, 'no <such> user') : undefined),
       },
@@ -195,7 +211,7 @@ describe('e-mails at the desk', () => {
     ))
 
   it('that come back become a task, until the voter is reached or has another address', () =>
-    withMail(LIST, {}, async ({ browser, server }) => {
+    withList({}, async ({ browser, server }) => {
       await browser.send('mail-server', settingsOf(server))
       await sendAll(browser, 'notice')
       const returned = (text: string): Promise<DeskReply> =>
@@ -230,7 +246,7 @@ describe('e-mails at the desk', () => {
     }))
 
   it('that come back because of the sender mark no voter, and go out again together', () =>
-    withMail(LIST, {}, async ({ browser, server }) => {
+    withList({}, async ({ browser, server }) => {
       await browser.send('mail-server', settingsOf(server))
       await sendAll(browser, 'notice')
       const post = (fields: object): Promise<DeskReply> =>
@@ -251,7 +267,7 @@ describe('e-mails at the desk', () => {
     }))
 
   it('go to one voter again, and never to all because a name is unknown', () =>
-    withMail(LIST, {}, async ({ browser, server }) => {
+    withList({}, async ({ browser, server }) => {
       await browser.send('mail-server', settingsOf(server))
       await sendAll(browser, 'notice')
       const { length } = server.mails
@@ -268,7 +284,7 @@ describe('e-mails at the desk', () => {
     }))
 
   it('bring the codes only after a warning, and to the voters whose codes they are', () =>
-    withMail(LIST, {}, async ({ browser, server, folder }) => {
+    withList({}, async ({ browser, server, folder }) => {
       await browser.send('mail-server', settingsOf(server))
       const mailing = 'codes'
       assert.match(
@@ -301,8 +317,7 @@ describe('e-mails at the desk', () => {
     }))
 
   it('need the password once, which never reaches the disk', () =>
-    withMail(
-      LIST,
+    withList(
       {
         authOptional: false,
         allowInsecureAuth: true,
@@ -337,7 +352,7 @@ describe('e-mails at the desk', () => {
       signIns++
       done(null, { user: 'desk' })
     }
-    return withMail(LIST, { allowInsecureAuth: true, onAuth }, async ({ browser, server }) => {
+    return withList({ allowInsecureAuth: true, onAuth }, async ({ browser, server }) => {
       const save = async (more: object): Promise<string> =>
         (await browser.send('mail-server', { ...settingsOf(server), user: 'desk', ...more })).text
       await save({ password: 'green pears' })
@@ -349,8 +364,7 @@ describe('e-mails at the desk', () => {
   })
 
   it('are in doubt if the connection broke off, until the clerk decides', () =>
-    withMail(
-      LIST,
+    withList(
       { reacts: ({ to }, drop) => void (to === 'ben@athens.example' && drop()) },
       async ({ browser, server }) => {
         await browser.send('mail-server', settingsOf(server))
@@ -365,7 +379,7 @@ describe('e-mails at the desk', () => {
     ))
 
   it('remind everybody, or only those who have not voted, while people vote', () =>
-    withMail(LIST, {}, async ({ browser, server, open }) => {
+    withList({}, async ({ browser, server, open }) => {
       await browser.send('mail-server', settingsOf(server))
       assert.match((await browser.open(pageOf('reminder'))).text, /once voting has begun/)
       const later = await open(1)

@@ -48,30 +48,48 @@ export function withMail(
   use: (scene: MailScene) => Promise<void>,
   name: string = DRAFT.name,
 ): Promise<void> {
+  return withMailCodes(list, (scene) => withMailServer(scene, options, use), name)
+}
+
+/** Like {@link withMail}, but without a mail server, so that tests can share the scene. */
+export function withMailCodes(
+  list: string,
+  use: (scene: DeskScene) => Promise<void>,
+  name: string = DRAFT.name,
+): Promise<void> {
   return atADesk(async (scene) => {
-    const server = await aMailServer(options)
-    const { chain, restart } = scene
-    const { draft, keys } = aPreparation(chain.networkId, { ...DRAFT, name }, aRoll(3))
-    try {
-      extend(chain, [draft, ...keys])
-      await makeCodes(scene, list)
-      const open = async (...voters: readonly number[]): Promise<DeskBrowser> => {
-        extend(chain, [], DRAFT.opensAt)
-        const file = plainCodes(scene.folder, ELECTION, 'credentials.csv')
-        const codes = (await readFile(file, 'utf8')).match(/\w{5}-\w{6}-\w{5}-\w{6}/g) ?? []
-        for (const voter of voters) {
-          const secret = credentialSecret(ELECTION, codes[voter]!)
-          const random = seededRandom(`ballot of ${voter}`)
-          extend(chain, [cast(unwrap(createBallot(beleniosOf(chain, ELECTION), secret, [[1, 0]], random)))])
-        }
-        return restart()
-      }
-      // A desk that was just opened reads the election again.
-      await use({ ...scene, server, open, browser: await restart() })
-    } finally {
-      await server.stop()
-    }
+    const { draft, keys } = aPreparation(scene.chain.networkId, { ...DRAFT, name }, aRoll(3))
+    extend(scene.chain, [draft, ...keys])
+    await makeCodes(scene, list)
+    // A desk that was just opened reads the election again.
+    await use({ ...scene, browser: await scene.restart() })
   })
+}
+
+/** Calls `use` with a new mail server beside a scene of {@link withMailCodes}. */
+export async function withMailServer(
+  scene: DeskScene,
+  options: Parameters<typeof aMailServer>[0],
+  use: (scene: MailScene) => Promise<void>,
+): Promise<void> {
+  const { chain, restart } = scene
+  const open = async (...voters: readonly number[]): Promise<DeskBrowser> => {
+    extend(chain, [], DRAFT.opensAt)
+    const file = plainCodes(scene.folder, ELECTION, 'credentials.csv')
+    const codes = (await readFile(file, 'utf8')).match(/\w{5}-\w{6}-\w{5}-\w{6}/g) ?? []
+    for (const voter of voters) {
+      const secret = credentialSecret(ELECTION, codes[voter]!)
+      const random = seededRandom(`ballot of ${voter}`)
+      extend(chain, [cast(unwrap(createBallot(beleniosOf(chain, ELECTION), secret, [[1, 0]], random)))])
+    }
+    return restart()
+  }
+  const server = await aMailServer(options)
+  try {
+    await use({ ...scene, server, open })
+  } finally {
+    await server.stop()
+  }
 }
 
 async function makeCodes({ browser, chain }: DeskScene, list: string): Promise<void> {

@@ -230,9 +230,12 @@ function withFiles(
   })
 }
 
+const withLogInFiles = sharedScene<[ClerkWithFiles]>((use) => withFiles('log-in', use))
+const withHiddenFiles = sharedScene<[ClerkWithFiles]>((use) => withFiles('hidden', use))
+
 describe('a new count at the moment of signing', () => {
   it('is shown first if its notes differ, also with the same number of voters', () =>
-    withFiles('log-in', async ({ honest, third, bring, takeList, sign }) => {
+    withLogInFiles(async ({ honest, third, bring, takeList, sign }) => {
       await bring(...honest, third([ADA, BEN]))
       await takeList(THREE_VOTERS.replace('Ben;', 'Benno;'))
       assert.match(await sign(), /Benno.*Review and sign/s)
@@ -242,7 +245,7 @@ describe('a new count at the moment of signing', () => {
 
 describe('a final file that stops the count', () => {
   it('is named, and can be removed and replaced', () =>
-    withFiles('log-in', async ({ honest, third, bring, remove, sign, accepted, othersSign, path }) => {
+    withLogInFiles(async ({ honest, third, bring, remove, sign, accepted, othersSign, path }) => {
       await bring(third([BEN]))
       const [name] = (await readdir(join(path, 'enrolment'))).filter((one) => one.endsWith('.evidence'))
       await bring(honest[0]!)
@@ -264,7 +267,7 @@ describe('a final file that stops the count', () => {
     }))
 
   it('leaves no count behind if it was the only one', () =>
-    withFiles('log-in', async ({ third, bring, remove, path }) => {
+    withLogInFiles(async ({ third, bring, remove, path }) => {
       await bring(third([BEN]))
       assert.match(await remove('registrar 1'), /1 of 3 voters/)
       assert.doesNotMatch(await remove('registrar 3'), /of 3 voters/)
@@ -284,7 +287,7 @@ describe('a desk that did not draft the election', () => {
 
 describe('two different files of one enrolment server', () => {
   it('do not stop a clerk who has signed from reaching the roll of the other one', () =>
-    withFiles('log-in', async ({ honest, third, bring, sign, othersSign, browser, accepted, path }) => {
+    withLogInFiles(async ({ honest, third, bring, sign, othersSign, browser, accepted, path }) => {
       const [own, other] = [third([BEN, CY], FINAL + 1), third([BEN])]
       await bring(...honest, own)
       assert.doesNotMatch(await sign(), /different list|Review and sign/)
@@ -305,14 +308,14 @@ describe('two different files of one enrolment server', () => {
     }))
 
   it('do not let the file of one desk alone give the names of an accepted roll', () =>
-    withFiles('hidden', async ({ honest, third, bring, othersSign, paperPeople }) => {
+    withHiddenFiles(async ({ honest, third, bring, othersSign, paperPeople }) => {
       await othersSign(honest, 'registrar 2', 'registrar 3')
       await bring(third([ADA]))
       assert.equal(await paperPeople(), undefined)
     }))
 
   it('do not make a clerk use a register of an exchange that accepted another roll', () =>
-    withFiles('hidden', async ({ honest, third, bring, othersSign, paperPeople }) => {
+    withHiddenFiles(async ({ honest, third, bring, othersSign, paperPeople }) => {
       const other = third([CY])
       await othersSign([...honest, other], 'registrar 2', 'registrar 3')
       assert.match(await bring(...honest, third([BEN], FINAL + 1)), /accepted a list that does not match/)

@@ -87,7 +87,9 @@ describe('a newcomer at the desk', () => {
   it('votes in a practice election with nine clicks and declares its result, with nothing but the download for Linux', function () {
     skipWithout(this, LINUX)
     return inTemporaryDirectory(async (directory) => {
-      const runtime = { node: readFileSync(process.execPath), licence: new Uint8Array(1) }
+      // A copy of Node.js would not start if its shared libraries lie beside the original.
+      const node = Buffer.from(`#!/bin/sh\nexec '${process.execPath}' "$@"\n`)
+      const runtime = { node, licence: new Uint8Array(1) }
       unpack(deskArchive(SYSTEMS.linux!, runtime, 0), directory)
       const env = { HOME: directory, PATH: join(directory, 'path') }
       mkdirSync(env.PATH)

@@ -1,116 +1,113 @@
 /**
- * The web pages in the browsers that people have: from a voter's letter to the recount, served by four real
- * nodes, of which one lies and one dies. Other tests try the rest of the pages, in today's Chromium.
+ * The web pages in Firefox and WebKit: from a voter's letter to the recount. Other tests try the rest
+ * of the pages, in Chromium.
  */
 
 import assert from 'node:assert/strict'
-import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { letterLink } from '../../client/index.ts'
-import { Voter } from '../../client/programs.ts'
-import { requireChromium } from '../support/browser/chromium.ts'
+import { byDepth } from '../support/basics/depth.ts'
+import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { anHourAgo, openAtPresent } from '../support/browser/past.ts'
-import { aTownWithLiar, aTownWithTls, type PagesTown } from '../support/browser/town.ts'
-import { requireBuild } from '../support/processes/processes.ts'
-import {
-  aRoll,
-  DRAFT,
-  draft,
-  type PreparedTownElection,
-  skipToOpening,
-  skipToResult,
-} from '../support/processes/town.ts'
+import { aTownWithLiar, aTownWithPages, aTownWithTls, type PagesTown } from '../support/browser/town.ts'
+import { aRoll, DRAFT, draft, skipToOpening, skipToResult } from '../support/processes/town.ts'
 import { program, skipWithout } from '../support/programs/needs.ts'
-import { type BrowserEngine, firefox, olderChromium, webKit } from './engines.ts'
+import { firefox, webKit } from './engines.ts'
+import { aroundTests } from './suite.ts'
 import type { DriverPage } from './web-driver.ts'
 
-const ENGINES: Readonly<Record<string, BrowserEngine>> = {
-  Firefox: firefox,
-  WebKit: webKit,
-  'older Chromium': olderChromium,
-}
+const ENGINES = Object.entries({ Firefox: firefox, WebKit: webKit })
 const DYING = 2
 
-describe('the web pages in Firefox, in WebKit, and in a Chromium as old as Safari 16.4', () => {
+const PARK_BALLOTS = [
+  [1, 0],
+  [0, 1],
+  [1, 0],
+]
+
+/**
+ * For a `describe`: starts a town in which "The park" has a result, and another election is open. Returns a
+ * function that gives a test the town, and the link of an unused letter.
+ */
+function inTown<T extends PagesTown>(
+  start: (directory: string) => Promise<T>,
+): () => { readonly town: T; readonly link: string } {
+  let town: T
+  let links: string[]
   before(function () {
-    requireBuild()
-    requireChromium(this)
     skipWithout(this, ...['setpriv', 'firefox-esr', 'Xvfb', 'WebKitWebDriver'].map(program))
   })
-
-  it('let people vote, check their ballots, change their votes and recount results, although one node lies and one dies', () =>
+  aroundTests((runTests) =>
     anHourAgo(async (directory, skipTo) => {
-      const town = await aTownWithLiar(join(directory, 'town'))
+      town = await start(join(directory, 'town'))
       try {
         const park = await draft(town, { ...DRAFT, name: 'The park', opensAt: '+15m', closesAt: '+30m' })
         const ended = await aRoll(town, park, 3)
         await skipToOpening(town, park, skipTo)
-        await castAll(town, ended, [
-          [1, 0],
-          [0, 1],
-          [1, 0],
-        ])
+        for (const [index, answer] of PARK_BALLOTS.entries())
+          await town.client.vote(park, ended.credentials[index]!, [answer], MAX_WAIT_MS)
         await skipToResult(town, park, skipTo)
-        const { uuid, credentials } = await openAtPresent(town, skipTo, Object.keys(ENGINES).length)
-        const address = town.pages[0]!
-        let death: Promise<void> | undefined
-        const visits = Object.entries(ENGINES).map(([name, engine], place) =>
-          engine(async (visitor) => {
-            const link = letterLink(address, uuid, credentials[place]!)
-            await vote(visitor, link)
-            death ??= town.kill(DYING)
-            await death
-            await checkBallot(visitor)
-            await changeVote(visitor, link)
-            await readResult(visitor, address)
-          }).catch((cause: unknown) => {
-            throw new Error(`${name}: ${cause instanceof Error ? cause.message : cause}`, { cause })
-          }),
-        )
-        const failures = (await Promise.allSettled(visits)).flatMap((visit) =>
-          visit.status === 'rejected' ? [String(visit.reason)] : [],
-        )
-        assert.deepEqual(failures, [])
-        assert.ok(town.liar.lies() > 0, 'the pages asked the node that lies, too')
+
+        const { uuid, credentials } = await openAtPresent(town, skipTo, ENGINES.length)
+        links = credentials.map((code) => letterLink(town.pages[0]!, uuid, code))
+        await runTests()
       } finally {
         await town.close()
       }
+    }),
+  )
+  return () => ({ town, link: links.pop()! })
+}
+
+async function voteOverHttp2(visitor: DriverPage, link: string): Promise<void> {
+  await vote(visitor, link)
+  const requests = "performance.getEntries().filter(({ name }) => name.includes('/psephos/'))"
+  const protocols = `${requests}.flatMap((one) => one.nextHopProtocol || []).join()`
+  assert.match(await visitor.evaluate(protocols), /^h2(?:,h2)*$/)
+}
+
+describe('the web pages over HTTP/2', () => {
+  const stage = inTown(aTownWithTls)
+
+  it('let people vote, check their ballots and recount a result in Firefox', () =>
+    firefox(async (visitor) => {
+      const { town, link } = stage()
+      await voteOverHttp2(visitor, link)
+      await checkBallot(visitor)
+      await readResult(visitor, town.pages[0]!)
     }))
 
-  it('let people vote over HTTP/2 in Firefox and WebKit', () =>
-    anHourAgo(async (directory, skipTo) => {
-      const town = await aTownWithTls(join(directory, 'town'))
-      try {
-        const { uuid, credentials } = await openAtPresent(town, skipTo, 2)
-        for (const [index, engine] of [firefox, webKit].entries())
-          await engine(async (visitor) => {
-            await vote(visitor, letterLink(town.pages[0]!, uuid, credentials[index]!))
-            const requests = "performance.getEntries().filter(({ name }) => name.includes('/psephos/'))"
-            const protocols = `${requests}.flatMap((one) => one.nextHopProtocol || []).join()`
-            assert.match(await visitor.evaluate(protocols), /^h2(?:,h2)*$/)
-          })
-      } finally {
-        await town.close()
-      }
+  it('let people vote in WebKit', () => webKit((visitor) => voteOverHttp2(visitor, stage().link)))
+})
+
+describe('the web pages over HTTP/1.1', () => {
+  const stage = inTown((directory) => aTownWithPages(directory, 1))
+
+  it('let people vote, check their ballots and recount a result in WebKit', () =>
+    webKit(async (visitor) => {
+      const { town, link } = stage()
+      await vote(visitor, link)
+      await checkBallot(visitor)
+      await readResult(visitor, town.pages[0]!)
     }))
 })
 
-/** Casts a ballot with each voting code, without a browser. */
-async function castAll(
-  { genesis, pages }: PagesTown,
-  { uuid, credentials }: PreparedTownElection,
-  choices: readonly (readonly number[])[],
-): Promise<void> {
-  const voter = await Voter.open({ genesis: new Uint8Array(readFileSync(genesis)), peers: pages })
-  try {
-    const cast = choices.map((choice, place) =>
-      voter.cast({ election: uuid, credential: credentials[place]!, answers: [choice] }),
-    )
-    await Promise.all(cast)
-  } finally {
-    await voter.close()
-  }
-}
+// `whole-election.test.ts` has this story in Chromium.
+for (const [name, engine] of byDepth([], ENGINES))
+  describe(`the web pages of four nodes in ${name}`, () => {
+    const stage = inTown(aTownWithLiar)
+
+    it('let people vote, check, change their votes and recount, although one node lies and one dies', () =>
+      engine(async (visitor) => {
+        const { town, link } = stage()
+        await vote(visitor, link)
+        await town.kill(DYING)
+        await checkBallot(visitor)
+        await changeVote(visitor, link)
+        await readResult(visitor, town.pages[0]!)
+        assert.ok(town.liar.lies() > 0, 'the pages asked the node that lies, too')
+      }))
+  })
 
 async function vote(visitor: DriverPage, link: string): Promise<void> {
   await visitor.open(link)

@@ -1,5 +1,5 @@
 /**
- * Opens browsers without a window. Firefox and WebKit are those of Debian. WebKit takes the commands of
+ * Opens Debian's Firefox and WebKit without a window. WebKit takes the commands of
  * WebDriver over HTTP from its driver. Firefox takes the same commands over a socket
  * (https://firefox-source-docs.mozilla.org/testing/marionette/Protocol.html). Its driver for HTTP,
  * `geckodriver`, is not in Debian.
@@ -9,15 +9,11 @@ import { existsSync, writeFileSync } from 'node:fs'
 import { connect } from 'node:net'
 import { delimiter, join } from 'node:path'
 import type { Readable } from 'node:stream'
-import type { Locator } from 'playwright-core'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { startChromium } from '../support/browser/chromium.ts'
 import { freePorts } from '../support/browser/town.ts'
 import { until } from '../support/processes/processes.ts'
-import { olderBrowser } from './older-browser.ts'
 import {
-  type AriaRole,
   COMMANDS,
   createDriverPage,
   DriverError,
@@ -66,46 +62,6 @@ export const webKit: BrowserEngine = (use) =>
     start('WebKitWebDriver', 'webkit2gtk-driver', [`--port=${port}`], environment)
     return use(createDriverPage(await overHttp(`http://127.0.0.1:${port}/session`)))
   })
-
-/**
- * Opens Chromium without the functions that are newer than Safari 16.4 and Chrome 110, in pages and in
- * workers.
- */
-export const olderChromium: BrowserEngine = async (use) => {
-  const browser = await startChromium()
-  try {
-    const page = await browser.newPage({ reducedMotion: 'reduce' })
-    await page.route(/\.js$/, async (route) => {
-      // Like a browser, tries again if the server closes an idle connection at that moment.
-      const response = await route.fetch({ maxRetries: 3 })
-      await route.fulfill({ response, body: `${olderBrowser()};${await response.text()}` })
-    })
-    const find = (role: AriaRole, name: string | RegExp): Locator =>
-      page.getByRole(role, { name, exact: true }).first()
-    /** Adds what the page says to an error, as in the other browsers. */
-    const shown = (act: Promise<void>): Promise<void> =>
-      act.catch(async (cause: unknown) => {
-        const told = cause instanceof Error ? cause.message : cause
-        throw new Error(`${told}\nThe page says:\n${await page.innerText('body')}`, { cause })
-      })
-    return await use({
-      open: async (address) => void (await page.goto(address)),
-      reload: async () => void (await page.reload()),
-      see: (role, name) => shown(find(role, name).waitFor()),
-      press: (role, name) => shown(find(role, name).click()),
-      type: (label, text) => shown(find('textbox', label).fill(text)),
-      read: (form) => until(String(form), async () => form.exec(await page.innerText('body')) ?? undefined),
-      address: async () => page.url(),
-      evaluate: async (expression) => String(await page.evaluate(expression)),
-      picture: async (width, height) => {
-        await page.setViewportSize({ width, height })
-        return page.screenshot()
-      },
-    })
-  } finally {
-    await browser.close()
-  }
-}
 
 interface Refused {
   readonly error: string

@@ -50,13 +50,14 @@ describe('enrolment in trouble', () => {
   })
 
   it('says why a log-in led to no entry, and what to do', async () => {
+    const { page } = await aBrowser(stage)
+    await page.goto(election.address)
     for (const [person, reason] of [
       ['eve', /Your log-in details do not match anybody/],
       ['twin', /match more than one person/],
       [undefined, /You did not finish logging in/],
     ] as const) {
-      const { page } = await aBrowser(stage)
-      await page.goto(election.address)
+      await page.context().clearCookies()
       if (person !== undefined) await logIn(page, person)
       else {
         await page.getByRole('button', { name: 'Log in' }).click()
@@ -67,8 +68,8 @@ describe('enrolment in trouble', () => {
       if (person === 'eve') await assertScreen(page, 'You are not enrolled', 'not-enrolled')
       await page.getByRole('button', TO_START).click()
       await page.getByRole('button', { name: 'Log in' }).waitFor()
-      await page.context().close()
     }
+    await page.context().close()
   })
 
   it('says "enrolled" only for a right copy of the key, and reminds a voter who has left before', async () => {
@@ -117,7 +118,7 @@ describe('enrolment in trouble', () => {
     await page.context().close()
   })
 
-  it('shows whose log-in it was, stores no name, and enrols again through the other server', async () => {
+  it('shows whose log-in it was, stores no name, enrols again through the other server, and tells the next person only that somebody has enrolled', async () => {
     const { page } = await aBrowser(stage)
     await page.goto(election.address)
     await logIn(page, 'hal')
@@ -134,6 +135,16 @@ describe('enrolment in trouble', () => {
     const [second] = JSON.parse(await stored())
     assert.notEqual(second.desk, first.desk)
     assert.notEqual(second.code, first.code)
+
+    await finishEnrolling(page)
+    await page.reload()
+    await page.getByText('Somebody has enrolled on this device.').waitFor()
+    assert.equal(await page.getByText('You are enrolled').count(), 0)
+    await page.getByText('If it was not you').click()
+    await page.getByText('This may be the only copy of the key.').waitFor()
+    assert.equal((await storedKey(page)).code, second.code)
+    await page.getByRole('button', { name: 'Remove the key from this device' }).click()
+    await page.getByRole('button', { name: 'Log in' }).waitFor()
     await page.context().close()
   })
 
@@ -180,23 +191,6 @@ describe('enrolment in trouble', () => {
     await page.getByRole('button', { name: 'Remove the key from this device' }).click()
     await page.getByRole('status').filter({ hasText: 'The key was removed' }).waitFor()
     assert.equal(await storedKey(page), undefined)
-    await page.context().close()
-  })
-
-  it('tells the next person at a device only that somebody has enrolled, and warns before it removes the key', async () => {
-    const { page } = await aBrowser(stage)
-    await page.goto(election.address)
-    await logIn(page, 'cy')
-    await finishEnrolling(page)
-    const { code } = await storedKey(page)
-    await page.reload()
-    await page.getByText('Somebody has enrolled on this device.').waitFor()
-    assert.equal(await page.getByText('You are enrolled').count(), 0)
-    await page.getByText('If it was not you').click()
-    await page.getByText('This may be the only copy of the key.').waitFor()
-    assert.equal((await storedKey(page)).code, code)
-    await page.getByRole('button', { name: 'Remove the key from this device' }).click()
-    await page.getByRole('button', { name: 'Log in' }).waitFor()
     await page.context().close()
   })
 

@@ -172,29 +172,6 @@ describe("the voters' page in trouble", () => {
     }
   })
 
-  it('says after a reload that nothing was cast, also to a voter who was changing the vote', async () => {
-    const { page } = await aBrowser(stage)
-    const code = stage.code()
-    await toCheck(page, stage, code)
-    await page.reload()
-    await atHeading(page, 'Town vote')
-    await page.getByText('You have not voted yet.').waitFor()
-    await assertScreen(page, 'Town vote', 'interrupted')
-    await toCheck(page, stage, code)
-    await page.getByRole('button', CAST).click()
-    await atHeading(page, 'You have voted')
-    await page.goto(`${stage.town.pages[0]}#${stage.open.uuid}/${code}`)
-    await page.getByRole('button', { name: 'Change my vote' }).click()
-    await page.getByRole('button', CONTINUE).click()
-    await page.getByRole('button', { name: 'Change my vote' }).click()
-    await page.getByLabel('No', { exact: true }).check()
-    await page.reload()
-    await atHeading(page, 'Town vote')
-    await page.getByText('Somebody has voted on this device').waitFor()
-    await page.getByText('any choices that you had not cast').waitFor()
-    await page.context().close()
-  })
-
   it('finds a ballot that arrived after the page was closed', async () => {
     const { page } = await aBrowser(stage)
     await toCheck(page, stage, stage.code())
@@ -225,12 +202,17 @@ describe("the voters' page in trouble", () => {
     await next.context().close()
   })
 
-  it('tells a voter with a used code that a ballot has arrived, and replaces it only on request', async () => {
+  it('says after a reload that nothing was cast, and replaces the ballot of a used code only on request', async () => {
     const { page } = await aBrowser(stage)
     const code = stage.code()
     await toCheck(page, stage, code)
+    await page.reload()
+    await page.getByText('You have not voted yet.').waitFor()
+    await assertScreen(page, 'Town vote', 'interrupted')
+    await toCheck(page, stage, code)
     await page.getByRole('button', CAST).click()
     await atHeading(page, 'You have voted')
+
     const { page: other } = await aBrowser(stage)
     await other.goto(`${stage.town.pages[0]}#${stage.open.uuid}/${code}`)
     await other.getByRole('button', { name: 'Start' }).click()
@@ -261,6 +243,15 @@ describe("the voters' page in trouble", () => {
     await page.getByLabel('Your voting code').fill(code)
     await page.keyboard.press('Enter')
     await atHeading(page, 'A ballot with this voting code counts')
+
+    await other.goto(`${stage.town.pages[0]}#${stage.open.uuid}/${code}`)
+    for (const name of ['Change my vote', 'Continue', 'Change my vote'])
+      await other.getByRole('button', { name }).click()
+    await other.getByLabel('No', { exact: true }).check()
+    await other.reload()
+    await atHeading(other, 'Town vote')
+    await other.getByText('Somebody has voted on this device').waitFor()
+    await other.getByText('any choices that you had not cast').waitFor()
     await page.context().close()
     await other.context().close()
   })

@@ -1,7 +1,7 @@
 /** What voters can check for themselves: their ballot, and their device. */
 import assert from 'node:assert/strict'
 import type { Page } from 'playwright-core'
-import { verifyChallenge } from '../../../../client/index.ts'
+import { verifyChallenge, verifyReceipt } from '../../../../client/index.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { assertScreen, atHeading } from '../../../support/browser/screen.ts'
 import { aBrowser, savedWith, toCheck, type VoteStage, voteElsewhere } from '../stage.ts'
@@ -10,13 +10,27 @@ const CAST = { name: 'Cast my ballot' }
 
 /** Adds the tests of these checks. */
 export function describeChecks(stage: VoteStage): void {
-  it('say whether a ballot still counts, by its receipt or by the voting code', async () => {
+  it('give a receipt, store no voting code, and say by receipt or code whether the ballot still counts', async () => {
     const { page } = await aBrowser(stage)
     const code = stage.code()
     await toCheck(page, stage, code)
-    await page.getByRole('button', CAST).click()
+    assert.equal(page.url(), stage.town.pages[0], 'the code is not in the address')
+    await page.getByRole('button', CAST).dblclick()
     await atHeading(page, 'You have voted')
     const receipt = await savedWith(page, 'Save the receipt')
+    const { election, counts } = unwrap(verifyReceipt(receipt, stage.town.trust))
+    assert.deepEqual([election, counts], [stage.open.uuid, true])
+
+    const stored = await page.evaluate(() =>
+      JSON.stringify([{ ...localStorage }, { ...sessionStorage }, history.state]),
+    )
+    assert.ok(stored.includes(stage.open.uuid))
+    assert.doesNotMatch(stored, new RegExp(code), 'the voting code is stored')
+    await page.goBack()
+    await atHeading(page, 'You have voted')
+    await page.reload()
+    await atHeading(page, 'You have voted')
+
     await page.getByText('Do others use this device?').click()
     await page.getByRole('button', { name: 'Remove the receipt from this device' }).click()
     await page.getByRole('button', { name: 'Start' }).waitFor()

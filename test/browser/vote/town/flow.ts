@@ -1,10 +1,8 @@
 /** The way of a voter from the letter to the receipt, in a real browser with real nodes. */
 import assert from 'node:assert/strict'
-import { verifyReceipt } from '../../../../client/index.ts'
-import { unwrap } from '../../../../core/base/index.ts'
 import { assertScreen, assertVotersScreen, atHeading } from '../../../support/browser/screen.ts'
 import { press, tabTo } from '../keyboard.ts'
-import { aBrowser, savedWith, toCheck, type VoteStage } from '../stage.ts'
+import { aBrowser, type VoteStage } from '../stage.ts'
 
 /** Adds the tests of a plain vote. */
 export function describeFlow(stage: VoteStage): void {
@@ -48,28 +46,6 @@ export function describeFlow(stage: VoteStage): void {
     assert.equal(await page.evaluate(() => document.activeElement?.textContent), 'You have voted')
     await assertScreen(page, 'You have voted', 'done')
     assert.deepEqual(complaints, [])
-    await page.context().close()
-  })
-
-  it('gives a receipt that proves the ballot, and stores neither the voting code nor a choice', async () => {
-    const { page } = await aBrowser(stage)
-    const code = stage.code()
-    await toCheck(page, stage, code)
-    assert.equal(page.url(), stage.town.pages[0], 'the code is not in the address')
-    await page.getByRole('button', { name: 'Cast my ballot' }).dblclick()
-    await atHeading(page, 'You have voted')
-    const receipt = await savedWith(page, 'Save the receipt')
-    const { election, counts } = unwrap(verifyReceipt(receipt, stage.town.trust))
-    assert.deepEqual([election, counts], [stage.open.uuid, true])
-    const stored = await page.evaluate(() =>
-      JSON.stringify([{ ...localStorage }, { ...sessionStorage }, history.state]),
-    )
-    assert.ok(stored.includes(stage.open.uuid))
-    assert.doesNotMatch(stored, new RegExp(code), 'the voting code is stored')
-    await page.goBack()
-    await atHeading(page, 'You have voted')
-    await page.reload()
-    await atHeading(page, 'You have voted')
     await page.context().close()
   })
 

@@ -121,7 +121,8 @@ async function bundle(
     metafile: true,
     logLevel: 'warning',
   })
-  return { files: new Map(outputFiles.map(({ path, text }) => [basename(path), text])), metafile }
+  // esbuild can write an empty chunk, and WebKit fails to import an empty module over HTTP/2.
+  return { files: new Map(outputFiles.map(({ path, text }) => [basename(path), text || ';\n'])), metafile }
 }
 
 interface Head {

@@ -9,7 +9,7 @@ import { letterLink } from '../../client/index.ts'
 import { byDepth } from '../support/basics/depth.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { anHourAgo, openAtPresent } from '../support/browser/past.ts'
-import { aTownWithLiar, aTownWithPages, aTownWithTls, type PagesTown } from '../support/browser/town.ts'
+import { aTownWithLiar, aTownWithTls, type PagesTown } from '../support/browser/town.ts'
 import { aRoll, DRAFT, draft, skipToOpening, skipToResult } from '../support/processes/town.ts'
 import { program, skipWithout } from '../support/programs/needs.ts'
 import { firefox, webKit } from './engines.ts'
@@ -59,37 +59,20 @@ function inTown<T extends PagesTown>(
   return () => ({ town, link: links.pop()! })
 }
 
-async function voteOverHttp2(visitor: DriverPage, link: string): Promise<void> {
-  await vote(visitor, link)
-  const requests = "performance.getEntries().filter(({ name }) => name.includes('/psephos/'))"
-  const protocols = `${requests}.flatMap((one) => one.nextHopProtocol || []).join()`
-  assert.match(await visitor.evaluate(protocols), /^h2(?:,h2)*$/)
-}
-
 describe('the web pages over HTTP/2', () => {
   const stage = inTown(aTownWithTls)
 
-  it('let people vote, check their ballots and recount a result in Firefox', () =>
-    firefox(async (visitor) => {
-      const { town, link } = stage()
-      await voteOverHttp2(visitor, link)
-      await checkBallot(visitor)
-      await readResult(visitor, town.pages[0]!)
-    }))
-
-  it('let people vote in WebKit', () => webKit((visitor) => voteOverHttp2(visitor, stage().link)))
-})
-
-describe('the web pages over HTTP/1.1', () => {
-  const stage = inTown((directory) => aTownWithPages(directory, 1))
-
-  it('let people vote, check their ballots and recount a result in WebKit', () =>
-    webKit(async (visitor) => {
-      const { town, link } = stage()
-      await vote(visitor, link)
-      await checkBallot(visitor)
-      await readResult(visitor, town.pages[0]!)
-    }))
+  for (const [name, engine] of ENGINES)
+    it(`let people vote, check their ballots and recount a result in ${name}`, () =>
+      engine(async (visitor) => {
+        const { town, link } = stage()
+        await vote(visitor, link)
+        const requests = "performance.getEntries().filter(({ name }) => name.includes('/psephos/'))"
+        const protocols = `${requests}.flatMap((one) => one.nextHopProtocol || []).join()`
+        assert.match(await visitor.evaluate(protocols), /^h2(?:,h2)*$/)
+        await checkBallot(visitor)
+        await readResult(visitor, town.pages[0]!)
+      }))
 })
 
 // `whole-election.test.ts` has this story in Chromium.

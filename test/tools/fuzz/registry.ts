@@ -141,6 +141,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/cli/operating/observe.ts openObserver': 'parseGenesis',
   'apps/cli/governance/decisions.ts readGovernanceState': 'readGovernance, readValidators',
   'apps/office/files/read-write.ts readInput': 'bytes with a limit, as they are',
+  'apps/desk/store/small-files.ts readDeskFile': 'bytes with a limit, as they are',
   'apps/office/files/read-write.ts readText': 'readTextBytes',
   'apps/office/files/read-write.ts readBytesAs': 'each reader of a file',
   'apps/office/files/read-write.ts readAs': 'readText, then each reader of a file',

@@ -43,7 +43,7 @@ describe('letters on paper', () => {
     requireChromium(this)
   })
 
-  it('are a page each, ask nobody for anything, and each QR code is the credential of its voter', () =>
+  it("are a page each, make no request, and have each voter's credential as a QR code", () =>
     withLetters(`name\n${VOTERS.join('\n')}\n`, async ({ letters, credentials, template }) => {
       writeFileSync(template, HEBREW)
       const browser = await startChromium()

@@ -39,7 +39,7 @@ describe('an election whose voters log in', () => {
     requireBeleniosTool(this)
   })
 
-  it('gets a roll that nobody can link to names, although a server stops, and counts the votes', () =>
+  it('gets an unlinkable roll although a server stops, and counts the votes', () =>
     withDirectoryAndClock(async (directory, skipTo) => {
       const path = (name: string): string => join(directory, name)
       const town = await aTownHere(directory, 1, ['--registrars', '3'])

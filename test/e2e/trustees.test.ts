@@ -81,7 +81,7 @@ describe('an election whose trustees die', () => {
     requireBeleniosTool(this)
   })
 
-  it('T20 T23 gets its key, waits for a threshold of them, says for whom, and is tallied when one of two returns', () =>
+  it('T20 T23 gets its key, names the missing trustees, and is tallied when one of two returns', () =>
     withDirectoryAndClock(async (directory, skipTo) => {
       const town = await aTownHere(directory, 2, [], [MANDATORY])
       const trustees = await startAll(town)
@@ -185,7 +185,7 @@ async function killInCeremony(town: RunningTown, trustees: Trustees, uuid: strin
   town.nodes.set(MANDATORY, await startNode(town.homes[MANDATORY]!, [], HERE))
 }
 
-/** All key material of the ceremony is that of the seeds, whoever was killed whenever. */
+/** Checks that all key material of the ceremony comes from the seeds, also after trustees were killed. */
 async function compareWithSeeds(town: RunningTown, { homes }: Trustees, uuid: string): Promise<void> {
   const { record, ceremony } = await town.client.election(uuid)
   const names = allTrustees(record.draft).map(({ name }) => name)

@@ -26,7 +26,7 @@ import { ROOT } from '../support/source/source-files.ts'
 const EXAMPLES = ['light-client.mjs', 'live-result.mjs', 'members-election.mjs']
 const OWN_LIST = 'name,number\nAda Okafor,17\nBen Larsen,23\nCleo Marin,31\n'
 
-/** Everything that a user of the package gets, and nobody else's things. */
+/** The files and folders at the top of the installed package. */
 const CONTENT = [
   'ARCHITECTURE.md',
   'CONTRIBUTING.md',

@@ -1,4 +1,4 @@
-/** What root does on a machine in several tests. Root types the guides' commands, and pastes the printed ones. */
+/** The steps that several tests take as root: typing the guides' commands, and pasting the printed ones. */
 import { strict as assert } from 'node:assert'
 import { AGREE, CONFIRM, choosing, type TerminalUser } from '../../support/journeys/person.ts'
 import { JourneyTown } from '../../support/journeys/town.ts'

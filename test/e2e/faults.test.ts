@@ -70,7 +70,8 @@ describe('an election whose daemons die', () => {
         if (has(PROMETHEUS)) prometheus = await startPrometheus(directory, town.http)
         const reported: Reported = new Map()
         await untilReady(town, [0, 1, 2, 3])
-        await assertRoutes(town.http[0] ?? '')
+        // Daemons in one process share the metrics of libp2p, so this asks one that has its own.
+        await assertRoutes(town.http[3] ?? '')
 
         await killOneWhileVoting(town, election, reported)
         await untilSaid(town, 0, /node-4 has not been heard .*The network goes on/)

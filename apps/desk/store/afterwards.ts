@@ -67,8 +67,8 @@ export function afterwardsFile({ path }: ElectionFolder): JsonFile<ClosingSteps>
 export function stateOf(record: ElectionRecord): string {
   const agreed = agreedTotals(record)
   const phase = statusOf(record) === 'declared' ? 'declared' : record.phase
-  if (agreed === undefined) return phase
   const rule = mayBeMiscounted(record) ? ' by ballots' : ''
+  if (agreed === undefined) return `${phase}${rule}`
   const state = `${phase}${rule} ${agreed.ballots}:${agreed.counts.join('|')}`
   if (agreed.details === undefined) return state
   const { weight, invalid, numbers } = agreed.details
@@ -81,13 +81,13 @@ export function stateOf(record: ElectionRecord): string {
  * accepted a difference.
  */
 function mayBeMiscounted(record: ElectionRecord): boolean {
-  const agreed = agreedTotals(record)
-  if (agreed === undefined || !applies('reconciliation', record)) return false
+  if (!applies('reconciliation', record)) return false
   if (companionOf(record).rules?.quorum?.counts !== 'people') return false
 
   const isAcceptedPoll =
     record.ending?.electorates !== undefined && record.reconciliation?.isAccepted === true
-  return isAcceptedPoll || agreed.ballots !== votersOnPaper(record)
+  const agreed = agreedTotals(record)
+  return isAcceptedPoll || (agreed !== undefined && agreed.ballots !== votersOnPaper(record))
 }
 
 /** Returns the time of the latest printed declaration of these elections, unless that print may be wrong. */

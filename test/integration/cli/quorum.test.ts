@@ -181,6 +181,22 @@ describe('a desk with the files of release 0.7', () => {
     assert.deepEqual([isWardKept([0, 0]), isWardKept([2, 0], ACCEPT)], [true, false])
   })
 
+  it("asks for a recount in a ward without paper totals, because it keeps the whole poll's declaration", () => {
+    const chain = aChain()
+    const rules = { questions: [MOTION], quorum: { counts: 'people', needs: 8 } } as const
+    const draft = aDraftWith({ rules, provisions: { release: true } }, soon(chain))
+    const names = { poll: 'Bridge', electorates: ['North', 'South'] }
+    const { drafts } = pollDrafts(chain.networkId, keyOf('administrator 1'), names, [draft, draft])
+    const [north, south] = voted(chain, drafts, 2, 0) as [string, string]
+    strikeOff(chain, north, 6)
+    closeElection(chain, north)
+    agreeOn(chain, north, { kind: 'totals', totals: paperTotals(4, 0) })
+    releaseAndCount(chain, north, south)
+    agreeOn(chain, [north, south], ACCEPT)
+
+    assert.equal(stateOf(recordOf(chain, south)), 'declared by ballots')
+  })
+
   it('keeps the declaration and the report that it corrects, and has the new one printed', () =>
     atADesk(async ({ browser, chain, folder }) => {
       const election = aCountedMotion(chain, [2, 0], [3, 0], 0, 5)

@@ -77,7 +77,11 @@ async function findRunningDesk(page: string, waitMs: number): Promise<string | u
   if (url === undefined) return undefined
 
   const signal = AbortSignal.timeout(waitMs)
-  const answer = await fetch(url, { signal, redirect: 'manual' }).catch(() => undefined)
+  const ask = (): Promise<Response> => fetch(url, { signal, redirect: 'manual' })
+  // A desk that begins to stop closes the connections whose requests it has not read yet.
+  const answer = await ask()
+    .catch(ask)
+    .catch(() => undefined)
   if (answer === undefined) return signal.aborted && hasProcess(page) ? url : undefined
 
   await answer.body?.cancel().catch(() => {})

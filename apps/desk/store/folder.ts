@@ -10,18 +10,16 @@
  *     keys/OFFICE/OFFICE.key      an encrypted key of an administrator or registrar, with its card
  *     elections/UUID/             an election's files (see `election.ts`)
  */
-import { existsSync } from 'node:fs'
 import { readdir, rm } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import * as z from 'zod'
 import { checkpointFile, type TrustRoot } from '../../../client/index.ts'
-import { checkpointPath, requireGenesis, trustIn } from '../../../node/home/index.ts'
+import { checkpointPath, exists } from '../../../node/home/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { changeFile } from '../../office/files/change-file.ts'
 import { makePrivateDirectory, readInput, replaceFile } from '../../office/files/read-write.ts'
-import { GENESIS_BYTES_MAX } from '../../office/limits.ts'
+import { readTrust } from '../../office/network/connection.ts'
 import { JsonFile } from './json-file.ts'
-import { readDeskFile } from './small-files.ts'
 
 /** The schema of `desk.json`. Parsing preserves fields that this release does not know. */
 const SETTINGS = z.looseObject({
@@ -78,10 +76,7 @@ export class DeskFolder {
    * Reads the genesis file and checkpoint of the desk's network; undefined until the clerk has chosen one.
    */
   async trust(): Promise<TrustRoot | undefined> {
-    const path = this.genesisPath
-    if (!existsSync(path)) return undefined
-    const trust = requireGenesis(await readDeskFile(path, GENESIS_BYTES_MAX), path)
-    return existsSync(checkpointPath(this.path)) ? trustIn(this.path, trust) : trust
+    return (await exists(this.genesisPath)) ? readTrust(this.genesisPath) : undefined
   }
 
   /**

@@ -3,37 +3,13 @@ import { strict as assert } from 'node:assert'
 import { AGREE, NEW_PASSPHRASE, type TerminalUser } from '../../support/journeys/person.ts'
 import { type SystemdMachine, withMachines } from './lan.ts'
 import { mediaOfSuite } from './media.ts'
-import {
-  ALONE,
-  addCopy,
-  HOME,
-  holds,
-  install,
-  logIn,
-  OWN_TLS,
-  openElection,
-  townAt,
-  usesPackagedUnits,
-  vote,
-} from './steps.ts'
+import { ALONE, HOME, install, logIn, OWN_TLS, townAt, usesPackagedUnits } from './steps.ts'
 
 const NPM_LINK = '/usr/local/bin/psephos'
 const NPM_FOLDER = '/usr/local/lib/node_modules/psephos'
 
 describe('the Debian package under systemd', () => {
   const media = mediaOfSuite('new')
-
-  it('takes a ballot through the sentry of a restored validator', () =>
-    withMachines(media(), ['sentry', 'city'], async (sentry, city) => {
-      const root = await logIn(city)
-      await install(root, 'new')
-      await root.runs(`${ALONE} --tls sentry --backup none`, AGREE)
-      await addCopy(root, sentry, ` ${OWN_TLS}`)
-      assert.equal(await sentry.ask('echo > /dev/tcp/city.test/7000'), undefined)
-      await restore(city, root)
-      await openElection(city, root)
-      await vote(root, '1-Ada')
-    }))
 
   it("takes root's commands, reports what is missing, and leaves only the keys after a purge", () =>
     withMachines(media(), ['city', 'unused'], async (city) => {
@@ -82,15 +58,6 @@ async function losePort(machine: SystemdMachine, root: TerminalUser): Promise<vo
   await root.isRefused('psephos setup', '443')
   await root.runs('systemctl is-active psephos@node && systemctl stop other.socket')
   await townAt(machine, root).hasBlock()
-}
-
-/** Replaces the home by a backup that only root can read. */
-async function restore(machine: SystemdMachine, root: TerminalUser): Promise<void> {
-  await root.runs('psephos backup --home DIR --out saved && systemctl stop psephos@node && rm -r DIR')
-  await root.runs('journalctl --rotate --vacuum-size=1')
-  await root.runs('psephos restore saved --home DIR')
-  await root.pastes('systemctl start')
-  await holds(machine, 'journalctl -u psephos@node | grep "votes again"')
 }
 
 /** Changes the stopped home as root, without typing the stored passphrase. */

@@ -22,16 +22,17 @@ import {
 describe('the Debian package after that of the newest release', () => {
   const media = mediaOfSuite('old', 'new')
 
-  it('keeps an election through an upgrade, a reboot and a rollback of the disk', () =>
-    withMachines(media(), ['city', 'copy'], async (city, copy) => {
+  it('keeps an election behind a sentry through an upgrade, a restore, a reboot and a rollback of the disk', () =>
+    withMachines(media(), ['sentry', 'city'], async (copy, city) => {
       let root = await logIn(city)
       await install(root, 'old')
-      await root.runs(`${ALONE} ${OWN_TLS} --backup /mnt/backups`, AGREE)
+      await root.runs(`${ALONE} --tls sentry --backup /mnt/backups`, AGREE)
       await install(root, 'new')
       await usesPackagedUnits(root)
-      await townAt(city, root).hasBlock()
       await root.runs('psephos setup')
-      await addCopy(root, copy, ' --domain copy.test')
+      await addCopy(root, copy, ` ${OWN_TLS}`)
+      assert.equal(await copy.ask('echo > /dev/tcp/city.test/7000'), undefined)
+      await restore(city, root)
       const election = await openElection(city, root)
 
       await missNight(root)
@@ -66,6 +67,15 @@ async function missNight(root: TerminalUser): Promise<void> {
   await root.runs('mkdir /etc/systemd/system/timer.d')
   root.computer.write('/etc/systemd/system/timer.d/now.conf', '[Timer]\nRandomizedDelaySec=0\n')
   await root.runs('touch -d "2 days ago" /var/lib/systemd/timers/stamp-psephos-backup@node.timer')
+}
+
+/** Replaces the home by a backup that only root can read. */
+async function restore(machine: SystemdMachine, root: TerminalUser): Promise<void> {
+  await root.runs('psephos backup --home DIR --out saved && systemctl stop psephos@node && rm -r DIR')
+  await root.runs('journalctl --rotate --vacuum-size=1')
+  await root.runs('psephos restore saved --home DIR')
+  await root.pastes('systemctl start')
+  await holds(machine, 'journalctl -u psephos@node | grep "votes again"')
 }
 
 async function goOnWithoutCopy(machine: SystemdMachine, root: TerminalUser): Promise<void> {

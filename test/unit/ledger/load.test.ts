@@ -6,12 +6,16 @@ import {
   type ElectionRecord,
   electionCeremony,
   encodeRecord,
+  loadLists,
+  loadLiveState,
   loadState,
   splitRoll,
   stateRoot,
   type Transaction,
   type Unsigned,
 } from '../../../core/ledger/index.ts'
+import { MAX_STRIKES } from '../../../core/ledger/limits.ts'
+import { SLICE_VALUES } from '../../../core/ledger/loading/slices.ts'
 import { ceremonyRoot, encodeCeremony } from '../../../core/ledger/record/ceremony-ssz.ts'
 import {
   boardEntries,
@@ -19,11 +23,13 @@ import {
   ceremonyKey,
   headCodec,
   headKey,
+  type KeyRange,
   recordKey,
   strikeKey,
 } from '../../../core/ledger/state/image.ts'
 import { loadRecent, recentBallotsOf } from '../../../core/ledger/state/recent-ballots.ts'
 import { agreed, replacing } from '../../support/ledger/changes.ts'
+import { TWO_REGISTRARS } from '../../support/ledger/endings.ts'
 import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import {
   aBallot,
@@ -33,6 +39,7 @@ import {
   anOpenElection,
   aPreparation,
   aRoll,
+  aStrike,
   beleniosOf,
   cast,
   closeElection,
@@ -310,6 +317,15 @@ describe('the refusal of a damaged image', () => {
   for (const [what, detail, ...entries] of DAMAGES)
     it(`names ${what}`, () => assert.match(refusalWith(...entries), detail))
 
+  it('comes without a second reading if there is no start cache', async () => {
+    let reads = 0
+    const loaded = await loadLiveState(chain.genesis, chain.networkId, async function* () {
+      assert.equal(++reads, 1, 'the image is read again')
+      yield [headKey(), new Uint8Array(1)] as const
+    })
+    assert.match(loaded.ok ? 'ok' : loaded.error.detail, /head is malformed/)
+  })
+
   it('names a strike that the record does not count', () => {
     const { paper: _, ...bare } = record
     assert.match(
@@ -325,6 +341,29 @@ describe('the refusal of a damaged image', () => {
           const key = new Uint8Array(wrong).fill(kind.charCodeAt(0), 0, 1)
           assert.equal(refusalWith([key, new Uint8Array(4)]), `an unknown key ${toHex(key)}`)
         }
+  })
+})
+
+describe("the loading of an election's lists", () => {
+  async function pausesOf({ state, image }: TestChain, uuid: string): Promise<number> {
+    async function* read({ from, to }: KeyRange) {
+      for (const [key, entry] of image)
+        if (key >= toHex(from) && (to === undefined || key < toHex(to))) yield entry
+    }
+    let pauses = 0
+    unwrap(await loadLists(state, uuid, read, async () => void pauses++))
+    return pauses
+  }
+
+  it('pauses once more for a whole slice of struck-off voters', async () => {
+    const chain = aChain()
+    const uuid = anOpenElection(chain, { voters: SLICE_VALUES })
+    const without = await pausesOf(chain, uuid)
+    for (let from = 0; from < SLICE_VALUES; from += MAX_STRIKES) {
+      const voters = Array.from({ length: MAX_STRIKES }, (_, i) => from + i)
+      for (const name of TWO_REGISTRARS) extend(chain, [aStrike(chain, uuid, name, voters)])
+    }
+    assert.equal(await pausesOf(chain, uuid), without + 1)
   })
 })
 

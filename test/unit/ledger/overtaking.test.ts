@@ -147,6 +147,15 @@ describe('a distant motion', () => {
     }
   })
 
+  it('of version 5 gets no approval after the upgrade', () => {
+    const chain = aChainOfVersion(5)
+    const upgrade = aMotion(chain, 'validator 1', { from: 3 })
+    extend(chain, [upgrade, anApproval(chain, 'validator 2', upgrade)])
+    const motion = motionFor(chain, FAR, leaving('registrar', 3))
+    extend(chain, [motion])
+    assertRefused(chain, anApproval(chain, 'validator 2', motion), 'measure-invalid', 'check', /too far away/)
+  })
+
   it('lets the network rest until a second validator approves it', () => {
     const chain = ofFour()
     const motion = aMotion(chain, 'validator 1', { from: FAR })

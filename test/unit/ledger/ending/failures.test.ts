@@ -77,6 +77,14 @@ describe('a count that a trustee never finishes', () => {
     assert.equal(end.statusTextOf(chain, UUID), 'tallied')
   })
 
+  it('gets back even a stall of one millisecond', () => {
+    const chain = opened({ countMs: 10_000 })
+    reach(chain, 20)
+    const { heartbeatMs, roundTimeoutMs } = chain.genesis.parameters
+    extend(chain, [], atSecond(20) + heartbeatMs + roundTimeoutMs + 1)
+    assert.equal(recordOf(chain, UUID).ending?.count?.failsAt, atSecond(30) + 1)
+  })
+
   it('can be given up by the registrars after a day in which the network ran', async () => {
     const chain = opened()
     reach(chain, 20)

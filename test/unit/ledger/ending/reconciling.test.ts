@@ -242,6 +242,13 @@ describe('fewer online ballots than the minimum', () => {
     }
   })
 
+  it('stay sealed if only the agreed totals show that there are paper ballots', () => {
+    const chain = closed([0], { leastBallots: 2, releaseMs: 5000 })
+    end.agreeOn(chain, UUID, end.noOnPaper(3))
+    runUntil(chain, atSecond(25))
+    assert.deepEqual(recordOf(chain, UUID).reconciliation?.sealed, { ballots: 1, weight: 1n })
+  })
+
   it('can become enough by a reopening before the totals', () => {
     const chain = closed([0], { ...RECONCILING, closing: RANGE })
     end.agreeOn(chain, UUID, { kind: 'move', from: atSecond(20), to: atSecond(30) })

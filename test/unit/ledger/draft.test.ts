@@ -16,7 +16,9 @@ import {
   MAX_UUID_LENGTH,
 } from '../../../core/ledger/limits.ts'
 import { draftCodec } from '../../../core/ledger/record/record.ts'
+import { draftBy } from '../../support/ledger/companions.ts'
 import {
+  aChain,
   aDraft,
   aTrustee,
   keyOf,
@@ -24,6 +26,7 @@ import {
   thresholdTrustees,
 } from '../../support/ledger/ledger-builders.ts'
 import { ALL_TYPES } from '../../support/ledger/mixing-builders.ts'
+import { assertRefused } from '../../support/ledger/rejections.ts'
 
 const base = QUESTIONS[0]!
 const question = (changes: Partial<Question>): Partial<ElectionDraft> => ({
@@ -51,6 +54,18 @@ describe('a draft', () => {
     assert.ok(checkDraft(aDraft()).ok)
     assert.ok(checkDraft(aDraft({ description: '', administratorName: 'Ada', closesAt: 2e12 })).ok)
     assert.ok(checkDraft(aDraft(question({ blank: true, min: 0, max: 2 }))).ok)
+  })
+
+  it("is refused if a trustee's name has an invisible character", () => {
+    const chain = aChain()
+    const draft = aDraft({ mandatoryTrustees: [aTrustee('validator 1'), aTrustee('validator\u200b 2')] })
+    assertRefused(
+      chain,
+      draftBy(chain, draft),
+      'draft-invalid',
+      'check',
+      /name has characters that cannot be read/,
+    )
   })
 
   const faults: readonly (readonly [string, Partial<ElectionDraft>, RegExp])[] = [

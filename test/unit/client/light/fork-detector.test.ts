@@ -38,6 +38,14 @@ describe('the fork detector of a light client', () => {
     assert.deepEqual(asked, ['b 5'])
   })
 
+  it('ask nothing of a peer whose head another peer has shown already', async () => {
+    const { witnesses, asked } = someWitnesses()
+    await witnesses.hold(chain.light(5), 'a')
+    await witnesses.hold(chain.light(7), 'b')
+    assert.ok((await witnesses.hold(chain.light(7), 'c')).ok)
+    assert.deepEqual(asked, ['b 5'])
+  })
+
   it('report a fork if the first head that they see contradicts a stored block', async () => {
     const { witnesses, store, asked } = someWitnesses()
     await store.add([chain.light(5)])

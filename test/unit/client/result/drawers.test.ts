@@ -195,6 +195,11 @@ for (const one of CASES)
       }
     })
 
+    it('has the number of ballots in CSV, including replaced ones', () => {
+      const amounts = hasPaper ? ['2100', '400', '2500'] : ['2100', '', '2100']
+      assert.deepEqual(resultRows(record, ELECTRONIC)[rows.length], ['', 'ballots', ...amounts])
+    })
+
     it('has the same numbers in the API', () => {
       const amounts = rows.map(({ electronic, paper, sum }) => ({
         electronic: Number(plain(electronic)),

@@ -48,6 +48,15 @@ describe('the table of a vote', () => {
     assert.match(row.notes.join(), /are tied for 1 seat/)
   })
 
+  it('notes whether a lot or the rule for ties has decided the tie of a budget', () => {
+    const rule = { kind: 'budget', amount: 9, currency: 'EUR', costs: [6, 5], tooCostly: 'skip' } as const
+    const tied = { ...SAMPLES.motion, result: [[150n, 150n]] }
+    const drawn = rowOf({ ...tied, rules: { questions: [rule] }, lots: [{ question: 0, order: [1, 0] }] })
+    const ruled = rowOf({ ...tied, rules: { questions: [{ ...rule, tieOrder: [1, 0] }] } })
+    const { byLot, byRule } = ENGLISH_VERDICTS.verdict.overview
+    assert.deepEqual([drawn.notes.at(-1), ruled.notes.at(-1)], [byLot, byRule])
+  })
+
   for (const [extra, caption, bars, printed] of [
     [{ type: 'PreferentialVoting', method: 'InstantRunoff' }, /round 2 of 2/, 'Ben 5,Ada 4', 'Cy 2 –'],
     [{ type: 'PreferentialVoting', method: 'Schulze' }, /head to head/, 'Ben 7,Cy 2', 'Ada 4 4 –'],

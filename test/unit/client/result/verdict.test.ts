@@ -102,6 +102,14 @@ describe('the verdict on seats', () => {
     )
   })
 
+  it('counts a blank ballot in full where the votes are divided by the seats', () => {
+    const majority: Majority = { ...HALF, base: { counts: 'votes-per-seat', plus: ['blank'] } }
+    const figures = anElection({ kind: 'seats', seats: 2, majority }, [7, 5], { blank: 4 })
+    // The base is 12 / 2 + 4 = 10.
+    assert.equal(said(figures), 'Ada is elected.')
+    assert.match(viewOf(figures).reasons.join(' '), /Votes needed: 6\b/)
+  })
+
   it('is missing without a rule, but ties are named', () => {
     const { headline, reasons } = viewOf(anElection({ kind: 'none' }, [2, 1, 1, 0, 0]))
     assert.deepEqual([headline, reasons], [[], ['Tie: Ben and Cy have the same number of votes (1).']])

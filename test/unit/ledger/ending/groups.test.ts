@@ -10,6 +10,7 @@ import {
   wholeRequest,
   withdrawalsOf,
 } from '../../../../core/ledger/index.ts'
+import { originalsOf } from '../../../../core/ledger/record/group.ts'
 import {
   atSecond,
   credentialOf,
@@ -93,6 +94,24 @@ for (const [kind, draftsOf] of [
       assert.equal(standings(), 'cancelled, cancelled')
     })
   })
+
+describe('the copy of a copy', () => {
+  it('has each earlier election once among its originals, the latest first', () => {
+    const chain = aChain()
+    const corrected = (corrects: string, uuid: string): string => {
+      end.agreeOn(chain, corrects, end.CANCEL)
+      return frozenWith(chain, copyOf(corrects, { uuid }))
+    }
+    const first = frozenWith(chain, aDraft())
+    const second = corrected(first, 'Second1Bridge2')
+    const third = corrected(second, 'Third1Bridge22')
+    const originals = originalsOf(recordOf(chain, third), (uuid) => recordOf(chain, uuid))
+    assert.deepEqual(
+      originals.map(({ draft }) => draft.uuid),
+      [second, first],
+    )
+  })
+})
 
 describe('a request for several elections', () => {
   const OWN_REGISTRARS: Drafts = (chain, provisions) =>

@@ -197,7 +197,7 @@ function testInstallation(makeSource: (project: string) => Promise<string>): voi
 
   it('runs the examples through a whole election, a kill after each step and a restart of all nodes', () =>
     withDirectoryAndClock(async (directory, skipTo) => {
-      const offices = await someOffices(directory, byDepth(1, 3))
+      const offices = await someOffices(directory, 3)
       const town = await aStartedTown(offices, offices.homes.map(command))
       const { genesis, administratorKey, registrarKeys } = town
       const keys = [genesis, administratorKey, registrarKeys[0]]

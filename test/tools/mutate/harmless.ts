@@ -21,4 +21,5 @@ export const HARMLESS: Readonly<Record<string, string>> = {
   '1f735a3cbd': 'recentIndexes: looking a group up again finds the same elections.',
   '8eab6c4b03': 'evictEnded: isEvictable decides for each election. The test only saves look-ups.',
   '3b4c1bb96f': 'ownWait: no election closes one millisecond after 1970 began.',
+  '6b570122bd': 'PAPER_STATEMENT: only the presence of isRecordOnly is read, and its type allows only true.',
 }

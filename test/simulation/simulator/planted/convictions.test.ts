@@ -76,10 +76,6 @@ describe('the simulator with a planted bug', () => {
       planted.map((result) => [result.name, result.convicted]),
       [[name, true]],
     )
-    // Either checker can see the wrong block first.
-    assert.match(
-      lines.join('\n'),
-      new RegExp(`^${name}: convicted by (agreement|validity) with seed \\d+ in`),
-    )
+    assert.match(lines.join('\n'), new RegExp(`^${name}: convicted by agreement with seed \\d+ in`))
   })
 })

@@ -198,9 +198,10 @@ export const AGREEMENT: readonly PlantedBug[] = [
         replace: '',
       },
     ],
-    convictedBy: ['agreement', 'validity'],
+    // No other bug shows that this checker works. With some seeds, `validity` sees the block first.
+    convictedBy: ['agreement'],
     profile: 'equivocator',
-    seeds: FIRST,
+    seeds: { from: 2, count: 30 },
   },
   {
     name: 'second-proposal-counts',

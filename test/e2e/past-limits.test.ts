@@ -136,7 +136,8 @@ describe('a node with one client past the limits of HTTP/2', () => {
             if (goesOn()) await vote(town, file, uuid, code).then(() => times.push(performance.now() - start))
           }
         }
-        await Promise.all([...exceeding, voting()])
+        // A loop ends only when all have had a round. Another may then wait for minutes for its next cut.
+        await Promise.all([Promise.race(exceeding), voting()])
         const node = town.nodes.get(0)!
         const megabytes =
           (Number(/VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${node.pid}/status`, 'utf8'))![1]) * 1024) / 1e6

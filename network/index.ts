@@ -15,7 +15,7 @@ export {
   withHttpResponder,
 } from './http/responses.ts'
 export { createChunkLimit, guardHttp, guardRequests } from './http/server-limits.ts'
-export { createHttpTransport } from './http/transport.ts'
+export { createHttpTransport, isBusyStatus } from './http/transport.ts'
 export * from './limits.ts'
 export * from './messages/blocks.ts'
 export * from './messages/pulse.ts'

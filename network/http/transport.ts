@@ -12,7 +12,7 @@ import { NetworkError, type Protocol, type Transport } from '../types.ts'
 import { framesIn } from './frames.ts'
 import { type Fetch, post, webAddress } from './requests.ts'
 
-/** The HTTP status of an overloaded server. The client then asks another server. */
+/** The HTTP status of an overloaded node. */
 const TOO_BUSY = 503
 /**
  * The HTTP status returned by a server that is not a psephos node, belongs to another network, or runs an
@@ -20,6 +20,14 @@ const TOO_BUSY = 503
  */
 const NOT_FOUND = 404
 const TOO_LONG = 413
+
+/**
+ * Whether an HTTP status tells a client to ask another server, or to wait. A firewall's rate limit answers 429,
+ * and a proxy answers 502 or 504 while its node restarts.
+ */
+export function isBusyStatus(status: number): boolean {
+  return [429, 502, TOO_BUSY, 504].includes(status)
+}
 
 /** Creates a transport that reaches the peers at web addresses. */
 export function createHttpTransport(networkId: Uint8Array, send: Fetch = fetch): Transport {
@@ -128,8 +136,10 @@ async function* chunksOf(
         undefined,
         'unsupported',
       )
-    if (!response.ok || response.body === null)
-      throw new NetworkError('refused', `${protocol}: the server answers with HTTP status ${response.status}`)
+    if (!response.ok || response.body === null) {
+      const reason = `${protocol}: the server answers with HTTP status ${response.status}`
+      throw new NetworkError('refused', reason, undefined, isBusyStatus(response.status) ? 'busy' : undefined)
+    }
     const reader = response.body.getReader()
     yield* readResponse(framesIn(bodyChunksOf(reader), maxFrameBytes(limits)), limits, deadline)
     // Read the end of the body, which follows the last frame, so that the connection stays open for the next

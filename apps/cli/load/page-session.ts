@@ -21,8 +21,7 @@ import {
   encodeVoterRequest,
   FORM_TYPE,
   type Protocol,
-  webPath,
-} from '../../../network/index.ts'
+  webPath, isBusyStatus } from '../../../network/index.ts'
 import type { SimulatedBrowser } from './device.ts'
 import type { DeviceResponse } from './http.ts'
 
@@ -172,7 +171,7 @@ const ENDS: Readonly<Partial<Record<string, AttemptEnd>>> = {
 
 function codeOf({ status }: DeviceResponse, outcomes: Buffer | undefined): string {
   const decoded = outcomes && decodeOutcomes(outcomes)
-  return (decoded?.ok && decoded.value[0]?.code) || (status === 503 ? 'busy' : 'failed')
+  return (decoded?.ok && decoded.value[0]?.code) || (isBusyStatus(status) ? 'busy' : 'failed')
 }
 
 /** Returns the chunks of an answer (`network/http/frames.ts`); none if the node refused or did not answer. */

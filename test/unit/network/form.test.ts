@@ -92,6 +92,19 @@ describe('a client over HTTP', () => {
     assert.equal(await fetchToken({ desk: address, reference: 'a-b' }).finally(close), '{"reference":"a-b"}')
   })
 
+  it("takes a firewall's rate limit and a proxy's lost node as busy, but not a refusal", async () => {
+    const busy: number[] = []
+    for (const status of [403, 429, 500, 502, 503, 504]) {
+      const transport = createHttpTransport(new Uint8Array(32), async () => new Response('', { status }))
+      const answer = transport.request('https://vote.example/', 'summary', Uint8Array.of(1))
+      const error = await answer[Symbol.asyncIterator]()
+        .next()
+        .catch((thrown) => thrown)
+      if (error.why === 'busy') busy.push(status)
+    }
+    assert.deepEqual(busy, [429, 502, 503, 504])
+  })
+
   it("does not take a proxy's trouble for an older node", async () => {
     for (const trouble of [403, 502, 'cut'] as const) {
       assert.equal(await sentFor(trouble, 'new'), 'form failed, form ok,')

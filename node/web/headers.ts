@@ -109,3 +109,11 @@ export const DATA_HEADERS: HttpHeaders = {
   'cross-origin-resource-policy': 'cross-origin',
   'x-content-type-options': 'nosniff',
 }
+
+/** The response to a preflight, which lets a script set any header of a read. */
+export const PREFLIGHT_HEADERS: HttpHeaders = {
+  ...DATA_HEADERS,
+  'access-control-allow-headers': '*',
+  'access-control-allow-methods': 'GET, HEAD',
+  'access-control-max-age': '86400',
+}

@@ -28,8 +28,8 @@ export const MAX_HOST_SHARE = 0.5
 export const PORT_RETRY_MS = 2000
 /** How long a TLS handshake may take. */
 export const HANDSHAKE_MS = 10_000
-/** Maximum bytes of a request's headers. Browsers send about 1 KiB, and the pages set no cookies. */
-export const MAX_HEADER_BYTES: number = 8 * 1024
+/** Maximum bytes of a request's headers. The pages set no cookies, but browsers send those of a parent domain. */
+export const MAX_HEADER_BYTES: number = 16 * 1024
 /**
  * Maximum bytes of one write with TLS: one record. A connection keeps a buffer as large as its largest write,
  * so a script that is written at once would more than double its memory.
@@ -103,9 +103,9 @@ export const MAX_CONTROL_FRAMES: number = MAX_STREAMS
  */
 export const MAX_OVERHEAD_BYTES: number = 96 * 1024
 /** Maximum number of a request's header fields. Each cookie of a parent domain is one. */
-export const MAX_HEADER_FIELDS = 128
+export const MAX_HEADER_FIELDS = 256
 /** Maximum memory of a session: enough for the headers and one unsent chunk of each stream. */
-export const MAX_SESSION_MEGABYTES = 3
+export const MAX_SESSION_MEGABYTES = 4
 
 // ---- unread answers -------------------------------------------------------------------------------------------------
 /**

@@ -78,6 +78,7 @@ export async function listen(
   if (tls !== undefined)
     divertHttp2(tls.server, (socket) => {
       const connection = connectionOf(socket)
+      connection.serverName = socket.servername || undefined
       connection.control = new Http2Control(limits, socket, connection, table)
       closer.setControl(socket, connection.control)
     })

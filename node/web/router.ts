@@ -8,7 +8,7 @@ import { hostOfIp, WEB_PROTOCOLS, webPath } from '../../network/index.ts'
 import { sendArchive } from './api/download.ts'
 import type { Api } from './api/routes.ts'
 import type { CallConnection, CallHandler, HttpCall } from './connections/call.ts'
-import type { HttpHeaders } from './headers.ts'
+import { type HttpHeaders, PREFLIGHT_HEADERS } from './headers.ts'
 import { type RpcOutcome, refuseBusy, type WebRpc, withinHold } from './rpc.ts'
 import { type ReadyFile, sendFile } from './static.ts'
 import { translationsAt } from './translations.ts'
@@ -50,9 +50,18 @@ export function createHandler(site: ServedSite): CallHandler {
   const { networkId, address, count } = site
   const protocols = new Map(WEB_PROTOCOLS.map((protocol) => [webPath(networkId, protocol), protocol]))
   const base = address === undefined ? '/' : new URL(address).pathname.replace(/\/*$/, '/')
+  const ownName = address && new URL(address).hostname
 
   return (call) => {
+    if (isMisdirected(call, ownName)) {
+      call.send(421, { 'cache-control': 'no-store' })
+      return count('file', 'invalid')
+    }
     const path = pathBelow(base, call.url)
+    if (path.startsWith(API) && call.method === 'OPTIONS' && 'access-control-request-method' in call.headers) {
+      call.send(204, PREFLIGHT_HEADERS)
+      return count('api', 'done')
+    }
     if (ENCODED_HASH.test(path) && !path.startsWith(API)) {
       call.send(303, { ...site.headers, 'cache-control': 'no-store', location: base })
       return count('file', 'done')
@@ -72,6 +81,19 @@ export function createHandler(site: ServedSite): CallHandler {
       },
     )
   }
+}
+
+/**
+ * Whether a browser has reused a connection for another host that the certificate covers (RFC 9113, section
+ * 9.1.1). After status 421 it opens a new connection, so each name that leads to this server still works.
+ */
+function isMisdirected({ connection, headers }: HttpCall, ownName: string | undefined): boolean {
+  const { serverName } = connection
+  if (serverName === undefined) return false
+  const name = String(headers[':authority'] ?? headers.host ?? serverName)
+    .replace(/\.?(?::\d*)?$/, '')
+    .toLowerCase()
+  return name !== ownName && name !== serverName.replace(/\.$/, '').toLowerCase()
 }
 
 /** Removes the base path from a URL, unless a proxy has already done so. */

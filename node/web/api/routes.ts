@@ -187,6 +187,7 @@ async function responseOf(status: number, value: Content, mayCache = false): Pro
   const content = utf8(text)
   const headers = {
     ...DATA_HEADERS,
+    'access-control-expose-headers': 'etag, retry-after',
     'cache-control': mayCache ? `public, max-age=${API_SECONDS}` : 'no-cache',
     'content-type': `${type}; charset=utf-8`,
     ...(status === 503 && { 'retry-after': String(RETRY_AFTER_S) }),

@@ -23,6 +23,8 @@ export interface CallWire {
 export interface CallConnection {
   /** The client's IP address, or its network for IPv6. */
   readonly host: string
+  /** The host name for which a client of HTTP/2 has opened the connection, if it gave one. */
+  readonly serverName?: string | undefined
   /** Maximum bytes of one write. */
   readonly chunkBytes: number
   /** Calls `write` when the connection may write another chunk. */

@@ -14,6 +14,7 @@ export class WebConnection implements CallConnection {
   readonly host: string
   readonly chunkBytes: number
   readonly calls: Set<HttpCall> = new Set()
+  serverName: string | undefined
   /** Changes when the TLS handshake has chosen a protocol. */
   control: ConnectionControl
   /** The writes that wait for a later turn of the event loop. Undefined if this turn had no write. */

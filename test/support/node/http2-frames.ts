@@ -14,8 +14,10 @@ export const FRAME = {
   ping: 6,
   goAway: 7,
   window: 8,
+  continuation: 9,
 } as const
 const [END_STREAM, ACK, END_HEADERS] = [1, 1, 4]
+const MAX_FRAME_BYTES = 16_384
 const secureContext = createSecureContext({ ca: LOCAL_CERTIFICATE.cert })
 
 export function frame(type: number, stream: number, payload: Uint8Array = Buffer.of(), flags = 0): Buffer {
@@ -24,21 +26,31 @@ export function frame(type: number, stream: number, payload: Uint8Array = Buffer
   return Buffer.concat([head, payload])
 }
 
-/** The HEADERS of a request. A POST stays open for its body. */
+/** Encodes a string as RFC 7541, section 5.2, does without Huffman codes. */
+function literal(value: string): Buffer {
+  const length = [Math.min(value.length, 127)]
+  if (value.length >= 127) {
+    let rest = value.length - 127
+    for (; rest >= 128; rest >>= 7) length.push(128 | (rest & 127))
+    length.push(rest)
+  }
+  return Buffer.concat([Buffer.from(length), Buffer.from(value)])
+}
+
+/** The HEADERS of a request, and its CONTINUATION frames if they are long. A POST stays open for its body. */
 export function requestFrame(stream: number, path: string, method = 'GET', more: object = {}): Buffer {
   const fields = { ':method': method, ':scheme': 'https', ':authority': 'localhost', ':path': path, ...more }
-  const text = (value: string): Buffer => {
-    const rest = value.length - 127
-    const length = rest < 0 ? [value.length] : [127, 128 | (rest & 127), rest >> 7]
-    return Buffer.concat([Buffer.from(length), Buffer.from(value)])
-  }
-  const block = Object.entries(fields).flatMap(([name, value]) => [Buffer.of(0), text(name), text(value)])
-  return frame(
-    FRAME.headers,
-    stream,
-    Buffer.concat(block),
-    END_HEADERS | (method === 'POST' ? 0 : END_STREAM),
+  const block = Buffer.concat(
+    Object.entries(fields).flatMap(([name, value]) => [Buffer.of(0), literal(name), literal(value)]),
   )
+
+  const frames: Buffer[] = []
+  for (let start = 0; start < block.length; start += MAX_FRAME_BYTES) {
+    const end = start + MAX_FRAME_BYTES
+    const flags = (end >= block.length ? END_HEADERS : 0) | (start > 0 || method === 'POST' ? 0 : END_STREAM)
+    frames.push(frame(start === 0 ? FRAME.headers : FRAME.continuation, stream, block.subarray(start, end), flags))
+  }
+  return Buffer.concat(frames)
 }
 
 export const cancelFrame = (stream: number): Buffer => frame(FRAME.reset, stream, Buffer.of(0, 0, 0, 8))

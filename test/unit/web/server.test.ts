@@ -152,6 +152,17 @@ describe('the server of the pages', () => {
     )
   })
 
+  it('lets a script of another site set and read the headers of its cache below api/', async () => {
+    const asking = { 'access-control-request-method': 'GET', 'access-control-request-headers': 'if-none-match' }
+    const { status, headers } = await ask(`${url}api/elections.json`, { method: 'OPTIONS', headers: asking })
+    assert.deepEqual(
+      [status, headers['access-control-allow-origin'], headers['access-control-allow-headers']],
+      [204, '*', '*'],
+    )
+    assert.match(String((await ask(`${url}api/a`)).headers['access-control-expose-headers']), /etag/)
+    assert.equal((await ask(url, { method: 'OPTIONS', headers: asking })).status, 405)
+  })
+
   it('answers the client of a page, and one query for all who ask the same', async () => {
     let asked = 0
     answer = async function* (protocol, from, request) {
@@ -266,6 +277,31 @@ describe('the server of the pages', () => {
 })
 
 describe('the server of the pages with a certificate', () => {
+  it("takes a parent domain's cookies, and sends a request for another host to a new connection", () =>
+    inTemporaryDirectory(async (directory) => {
+      const [certificate, key] = ['local.pem', 'local.key'].map((name) => join(CERTIFICATES, name))
+      const address = 'https://vote.town.example/'
+      const { web } = await serve(directory, NO_QUESTION, { address, certificate, key })
+      const options = { ca: await readFile(certificate!), servername: 'localhost' }
+      const session = connect(`https://127.0.0.1:${web.port}`, options)
+      const statusFor = async (authority: string, cookie: string[] = []): Promise<number> => {
+        const stream = session.request({ ':authority': authority, cookie }).resume()
+        return (await once(stream, 'response'))[0][':status']
+      }
+      const cookies = (count: number, bytes: number): string[] =>
+        Array.from({ length: count }, (_, i) => `c${i}=${'x'.repeat(bytes)}`)
+
+      try {
+        assert.equal(await statusFor('localhost', cookies(4, 3500)), 200)
+        assert.equal(await statusFor('localhost', cookies(180, 10)), 200)
+        for (const own of [`LocalHost.:${web.port}`, 'vote.town.example']) assert.equal(await statusFor(own), 200)
+        assert.equal(await statusFor('www.town.example'), 421)
+      } finally {
+        session.destroy()
+        await web.stop()
+      }
+    }))
+
   it('stops with GOAWAY, and ends its thread only after the node has answered a waiting voter', () =>
     inTemporaryDirectory(async (directory) => {
       const [certificate, key] = ['local.pem', 'local.key'].map((name) => join(CERTIFICATES, name))

@@ -93,7 +93,7 @@ export class HttpCall {
   send(status: number, headers: OutgoingHttpHeaders, content: Uint8Array | string = ''): void {
     const bytes = typeof content === 'string' ? Buffer.from(content) : content
     const hasBody = bytes.length > 0 && this.method !== 'HEAD'
-    const all = status === 304 ? headers : { ...headers, 'content-length': bytes.length }
+    const all = status === 204 || status === 304 ? headers : { ...headers, 'content-length': bytes.length }
     if (this.#begin(status, all, hasBody) && hasBody) this.#write(bytes)
   }
 

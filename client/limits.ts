@@ -133,6 +133,8 @@ export const POLL_INTERVAL_MS = 250
  * voters send 500 requests a second, which one node can handle.
  */
 export const POLL_INTERVAL_MAX_MS = 2000
+/** Minimum number of missing headers for which a program reads whole blocks in one request. */
+export const HEADER_BATCH_MIN = 8
 /** How long a program that follows an election or the blocks waits at least between two reads. */
 export const FOLLOW_PAUSE_MS = 1000
 /** Maximum number of reads for a record that is as new as a proof. They outlast a web server's cache. */

@@ -26,6 +26,7 @@ export type {
   EnrolmentStanding,
   Entry,
   EntryReceipt,
+  FinalTransaction,
   Followed,
   Following,
   HandedIn,

@@ -78,6 +78,7 @@ function lightClientOf({ network, reader, close }: Session): LightClient {
     blocks: async function* ({ from, signal } = {}) {
       for await (const head of (await follower()).followBlocks(reader, from, signal)) yield headOf(head)
     },
+    transactions: async (height) => (await follower()).readBlockTransactions(reader(), height),
     close,
   }
 }

@@ -85,6 +85,20 @@ export interface Head extends ReadAt {
   readonly validators: readonly string[]
 }
 
+/** A transaction in a block. */
+export interface FinalTransaction {
+  /** The id of the transaction, in hexadecimal. */
+  readonly id: string
+  /** The kind of the transaction, such as `ballot`. */
+  readonly kind: string
+  /** The uuids of the elections that it names. */
+  readonly elections: readonly string[]
+  /** The tracker of a ballot. */
+  readonly tracker?: string
+  /** The encoded transaction, in Base64. */
+  readonly bytes: string
+}
+
 /** The outcome of {@link LightClient.sync}. */
 export interface Followed {
   readonly head: Head
@@ -123,6 +137,11 @@ export interface LightClient {
    * on trying.
    */
   blocks(options?: { readonly from?: number | undefined; readonly signal?: AbortSignal }): AsyncIterable<Head>
+  /**
+   * Reads the transactions of the block at a height, in their order, and verifies them against the block's
+   * header. Returns undefined if the peers report no such block yet.
+   */
+  transactions(height: number): Promise<readonly FinalTransaction[] | undefined>
   /** Disconnects from all peers and closes the store. */
   close(): Promise<void>
 }

@@ -67,6 +67,7 @@ const LIGHT: Methods<LightClient> = {
   head: [],
   sync: [SIGNAL],
   blocks: [{ ...SIGNAL, from: ['a number'] }],
+  transactions: ['a number'],
   close: [],
 }
 const VOTER: Methods<Voter> = {

@@ -48,15 +48,20 @@ export async function* readOldBlocks(
   { from, count }: BlocksRequest,
 ): AsyncGenerator<VerifiedBlock> {
   for (let next = from; next < from + count; ) {
-    const blocks = await queryBlocks(reader, { from: next, count: from + count - next }, 1)
+    const blocks = await readBlockBatch(reader, { from: next, count: from + count - next })
     yield* blocks
     next += blocks.length
   }
 }
 
+/** Reads the first blocks of a range that fit into one response. The caller must know that they exist. */
+export function readBlockBatch(reader: ChainReader, range: BlocksRequest): Promise<readonly VerifiedBlock[]> {
+  return queryBlocks(reader, range, 1)
+}
+
 /** Reads one block. The caller must know that it exists. */
 export async function readBlock(reader: ChainReader, height: number): Promise<VerifiedBlock> {
-  return (await queryBlocks(reader, { from: height, count: 1 }, 1))[0]!
+  return (await readBlockBatch(reader, { from: height, count: 1 }))[0]!
 }
 
 /** Reads the header and the validators of a block. The caller must know that it exists. */

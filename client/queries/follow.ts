@@ -7,16 +7,19 @@
 import { equalBytes } from '../../core/base/index.ts'
 import { loadArithmetic } from '../../core/crypto/index.ts'
 import { encodeRecord, isPollId, isVoid } from '../../core/ledger/index.ts'
-import type { Election, ElectionDecision } from '../api.ts'
+import { type BlocksRequest, MAX_BLOCKS_PER_REQUEST } from '../../network/index.ts'
+import type { Election, ElectionDecision, FinalTransaction } from '../api.ts'
 import { orThrow, PsephosError, type PsephosErrorCode, unlessUnknown } from '../error.ts'
 import { type TrustedHead, trustedFrom } from '../light/light-block.ts'
-import { FOLLOW_PAUSE_MS, POLL_INTERVAL_MAX_MS } from '../limits.ts'
+import { FOLLOW_PAUSE_MS, HEADER_BATCH_MIN, POLL_INTERVAL_MAX_MS } from '../limits.ts'
 import { pollFigures, recordFigures } from '../records/figures.ts'
 import type { CertifiedElection } from '../types.ts'
 import { decide } from '../verdict/decide.ts'
 import { decisionField } from '../verdict/json.ts'
 import { lookUpElection } from '../voting/look-up.ts'
 import { correctionOf, toApiElection } from './api-election.ts'
+import { describeTransaction } from './block-transactions.ts'
+import { readBlock, readBlockBatch } from './blocks.ts'
 import { type ChainReader, credibleResponses, readElection, withVotes } from './certified-reads.ts'
 import { readPoll, readResult, resultOf } from './results.ts'
 import { ElectionWatch } from './watch.ts'
@@ -95,18 +98,58 @@ export async function* followBlocks(
   from?: number,
   signal?: AbortSignal,
 ): AsyncGenerator<TrustedHead> {
-  if (from !== undefined && !(Number.isSafeInteger(from) && from >= 1))
-    throw new RangeError(`"from" is ${from}; give the height of a block, which is a whole number from 1 on`)
+  if (from !== undefined) requireHeight('from', from)
   const { reader, unlessEnded, patiently } = following(open, signal)
   const sync = async (): Promise<TrustedHead> => orThrow(await reader.light.sync(signal && { signal })).head
   let head = await unlessEnded(sync)
-  for (let height = from ?? Math.max(1, head.height); ; height++) {
+  for (let height = from ?? Math.max(1, head.height); ; ) {
     for (let pauseMs = FOLLOW_PAUSE_MS; head.height < height; pauseMs = POLL_INTERVAL_MAX_MS) {
       await reader.sleep(pauseMs)
       head = await patiently(sync)
     }
-    yield await patiently(async () => (height === head.height ? head : readHeader(reader, height, signal)))
+    const range = { from: height, count: Math.min(head.height - height, MAX_BLOCKS_PER_REQUEST) }
+    const headers = range.count === 0 ? [head] : await patiently(() => readHeaders(reader, range, signal))
+    for (const header of headers) yield await unlessEnded(async () => header)
+    height += headers.length
   }
+}
+
+/** Reads the transactions of a block. Returns undefined if the peers have not reached its height. */
+export async function readBlockTransactions(
+  reader: ChainReader,
+  height: number,
+): Promise<readonly FinalTransaction[] | undefined> {
+  requireHeight('height', height)
+  if (height > reader.light.head().height && height > orThrow(await reader.light.sync()).head.height)
+    return undefined
+  return (await readBlock(reader, height)).transactions.map(describeTransaction)
+}
+
+function requireHeight(name: string, height: number): void {
+  if (Number.isSafeInteger(height) && height >= 1) return
+  throw new RangeError(
+    `"${name}" is ${height}; give the height of a block, which is a whole number from 1 on`,
+  )
+}
+
+/** Reads at least the first header of a range of blocks that exist. */
+async function readHeaders(
+  reader: ChainReader,
+  range: BlocksRequest,
+  signal?: AbortSignal,
+): Promise<readonly TrustedHead[]> {
+  const first = await readHeader(reader, range.from, signal)
+  if (range.count < HEADER_BATCH_MIN) return [first]
+
+  // A block names its validators only by their hash, so the batch ends where they change.
+  const blocks = await readBlockBatch(reader, range)
+  const root = blocks[0]!.head.header.nextValidatorsRoot
+  const headers: TrustedHead[] = []
+  for (const { height, time, head } of blocks) {
+    if (!equalBytes(head.header.nextValidatorsRoot, root)) break
+    headers.push({ ...first, height, time, blockId: head.id })
+  }
+  return headers
 }
 
 async function readHeader(reader: ChainReader, height: number, signal?: AbortSignal): Promise<TrustedHead> {

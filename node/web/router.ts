@@ -58,7 +58,11 @@ export function createHandler(site: ServedSite): CallHandler {
       return count('file', 'invalid')
     }
     const path = pathBelow(base, call.url)
-    if (path.startsWith(API) && call.method === 'OPTIONS' && 'access-control-request-method' in call.headers) {
+    if (
+      path.startsWith(API) &&
+      call.method === 'OPTIONS' &&
+      'access-control-request-method' in call.headers
+    ) {
       call.send(204, PREFLIGHT_HEADERS)
       return count('api', 'done')
     }

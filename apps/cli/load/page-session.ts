@@ -20,8 +20,10 @@ import {
   encodeUuid,
   encodeVoterRequest,
   FORM_TYPE,
+  isBusyStatus,
   type Protocol,
-  webPath, isBusyStatus } from '../../../network/index.ts'
+  webPath,
+} from '../../../network/index.ts'
 import type { SimulatedBrowser } from './device.ts'
 import type { DeviceResponse } from './http.ts'
 

@@ -1,4 +1,5 @@
 /** The responses of the HTTP API about blocks, validators and ballots. `types.ts` has their addresses. */
+import type { FinalTransaction } from '../../../client/api.ts'
 import type { Standing } from '../../../client/index.ts'
 import type { ElectionStatus, TransactionKind } from '../../../core/ledger/index.ts'
 
@@ -47,17 +48,9 @@ export interface BlockDetails extends HeaderDetails {
   readonly transactions: readonly BlockTransaction[]
 }
 
-export interface BlockTransaction {
-  /** The id of the transaction, in hexadecimal. */
-  readonly id: string
+export interface BlockTransaction extends FinalTransaction {
   /** The kind of the transaction. */
   readonly kind: TransactionKind
-  /** The uuids of the elections that it names. */
-  readonly elections: readonly string[]
-  /** The tracker of a ballot. */
-  readonly tracker?: string
-  /** The encoded transaction, in Base64. */
-  readonly bytes: string
 }
 
 export interface ValidatorList extends HeaderDetails {

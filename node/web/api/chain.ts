@@ -8,20 +8,15 @@ import {
   ballotIdOf,
   certifiedHead,
   changesValidatorSet,
+  describeTransaction,
   type SignedHead,
   type Standing,
   signedHead,
   type VerifiedBlock,
 } from '../../../client/index.ts'
 import { assert, isoTime, present, quorum, toBase64, toHex, unwrap } from '../../../core/base/index.ts'
-import { ballotId, tracker as trackerOf } from '../../../core/election/index.ts'
-import {
-  decodeTransaction,
-  replacingId,
-  statusOf,
-  type Transaction,
-  transactionId,
-} from '../../../core/ledger/index.ts'
+import { tracker as trackerOf } from '../../../core/election/index.ts'
+import { decodeTransaction, statusOf } from '../../../core/ledger/index.ts'
 import { type CertifiedHead, decodeCertifiedResponse, encodeIds } from '../../../network/index.ts'
 import { TRANSACTIONS_PER_SLICE } from '../limits.ts'
 import { ApiError, type ApiReader, type ProvenValue } from './chain-reader.ts'
@@ -104,7 +99,7 @@ export async function blockView(block: VerifiedBlock): Promise<BlockDetails> {
   const transactions: BlockTransaction[] = []
   for (const bytes of block.transactions) {
     if (transactions.length % TRANSACTIONS_PER_SLICE === 0) await pause()
-    transactions.push(transactionView(bytes))
+    transactions.push(describeTransaction(bytes))
   }
   return { ...headerView(block.head), transactions }
 }
@@ -134,25 +129,6 @@ function headerView(head: SignedHead): HeaderDetails {
     nextValidatorsRoot: toHex(header.nextValidatorsRoot),
     certificate: headerCertificate(certifiedHead(head)),
   }
-}
-
-function transactionView(bytes: Uint8Array): BlockTransaction {
-  const transaction = unwrap(decodeTransaction(bytes))
-  const ballot = transaction.kind === 'ballot' ? ballotId(transaction.ballot) : undefined
-  return {
-    id: toHex(replacingId(bytes) ?? ballot ?? transactionId(transaction)),
-    kind: transaction.kind,
-    elections: electionsNamedBy(transaction),
-    ...(ballot && { tracker: trackerOf(ballot) }),
-    bytes: toBase64(bytes),
-  }
-}
-
-function electionsNamedBy(transaction: Transaction): readonly string[] {
-  if (transaction.kind === 'draft') return [transaction.draft.uuid]
-  if (transaction.kind === 'ballot') return [transaction.ballot.uuid]
-  if (transaction.kind === 'request') return [...new Set(transaction.request.parts.map(({ uuid }) => uuid))]
-  return 'uuid' in transaction ? [transaction.uuid] : []
 }
 
 /** Returns the height that an address names. Fails unless the node has that block. */

@@ -48,7 +48,9 @@ export function requestFrame(stream: number, path: string, method = 'GET', more:
   for (let start = 0; start < block.length; start += MAX_FRAME_BYTES) {
     const end = start + MAX_FRAME_BYTES
     const flags = (end >= block.length ? END_HEADERS : 0) | (start > 0 || method === 'POST' ? 0 : END_STREAM)
-    frames.push(frame(start === 0 ? FRAME.headers : FRAME.continuation, stream, block.subarray(start, end), flags))
+    frames.push(
+      frame(start === 0 ? FRAME.headers : FRAME.continuation, stream, block.subarray(start, end), flags),
+    )
   }
   return Buffer.concat(frames)
 }

@@ -72,6 +72,8 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/office/files/read-write.ts readAtMost': 'nothing: it only joins bytes',
   'client/queries/blocks.ts readBlocks': 'decodeCertifiedBlock, decodeBlock',
   'client/queries/blocks.ts readBlock': 'decodeCertifiedBlock, decodeBlock',
+  'client/queries/blocks.ts readBlockBatch': 'decodeCertifiedBlock, decodeBlock',
+  'client/queries/follow.ts readBlockTransactions': 'readBlock, decodeTransaction',
   'client/queries/blocks.ts readHeader': 'decodeLightBlock',
   'client/queries/blocks.ts readOldBlocks': 'decodeCertifiedBlock, decodeBlock',
   'client/voter.ts openLightClient': 'parseGenesis, openLightStore',

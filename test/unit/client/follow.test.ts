@@ -3,12 +3,15 @@ import { strict as assert } from 'node:assert'
 import { getEventListeners } from 'node:events'
 import { createReader } from '../../../client/connection/connect.ts'
 import { followBlocks, followElection } from '../../../client/queries/follow.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { blockId } from '../../../core/ledger/index.ts'
 import { aHub, aPeer, flipped, viewOf } from '../../support/client/certified-peers.ts'
 import { aVoterOf } from '../../support/client/chain-voter.ts'
 import { aClosedMayor, aFailedCount, countMayor, declareMayor } from '../../support/client/declared.ts'
 import { watchingPeers } from '../../support/client/watching-peers.ts'
 import { castVotes } from '../../support/ledger/endings.ts'
-import { aChain, anOpenElection, extend } from '../../support/ledger/ledger-builders.ts'
+import { aChange, changeOffices } from '../../support/ledger/governance-builders.ts'
+import { aChain, aGenesis, anOpenElection, extend } from '../../support/ledger/ledger-builders.ts'
 import { aTalliedPoll } from '../../support/ledger/polls.ts'
 
 /** Runs a loop in the background. `ended` has its error, or 'done'. */
@@ -168,6 +171,46 @@ describe('following the blocks', () => {
       loops.map(({ seen }) => seen.map(({ height }) => height).join('')),
       ['3456', '123456', '56'],
     )
+  })
+
+  it('reads many old headers in a few requests, each with its next validators', async () => {
+    const chain = aChain(aGenesis({ validators: 2, noticeBlocks: 2 }))
+    for (let i = 0; i < 20; i++) extend(chain, [])
+    changeOffices(chain, aChange('validator', { leaving: 'validator 2' }))
+    for (let i = 0; i < 20; i++) extend(chain, [])
+    let requests = 0
+    const counted = <T>(blocks: T): T => {
+      requests++
+      return blocks
+    }
+    const { hub, transport } = await aHub()
+    const { address } = await aPeer(hub, 'peer', () => viewOf(chain), { light: counted, blocks: counted })
+    const reader = createReader({ trust: chain, peers: [address] }, { transport })
+
+    const loop = looping(
+      followBlocks(() => reader, 1),
+      ({ height }) => height === chain.blocks.length,
+    )
+
+    assert.equal(await loop.ending, 'done')
+    assert.deepEqual(
+      loop.seen.map(({ height, blockId, validators }) => [height, blockId, validators.length]),
+      chain.blocks.map(({ header }) => [header.height, toHex(blockId(header)), header.height < 22 ? 2 : 1]),
+    )
+    assert.ok(requests < 12, `${requests} requests`)
+  })
+
+  it("gives a block's transactions, and none of a block that does not exist yet", async () => {
+    const chain = aChain()
+    const uuid = anOpenElection(chain)
+    const { light } = await aVoterOf(chain)
+
+    const [draft] = (await light.transactions(1)) ?? []
+
+    assert.deepEqual([draft?.kind, draft?.elections], ['draft', [uuid]])
+    assert.equal(await light.transactions(chain.blocks.length + 1), undefined)
+    await assert.rejects(light.transactions(0), RangeError)
+    await light.close()
   })
 
   it('yields no earlier header without a valid certificate', async () => {

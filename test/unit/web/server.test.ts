@@ -153,7 +153,10 @@ describe('the server of the pages', () => {
   })
 
   it('lets a script of another site set and read the headers of its cache below api/', async () => {
-    const asking = { 'access-control-request-method': 'GET', 'access-control-request-headers': 'if-none-match' }
+    const asking = {
+      'access-control-request-method': 'GET',
+      'access-control-request-headers': 'if-none-match',
+    }
     const { status, headers } = await ask(`${url}api/elections.json`, { method: 'OPTIONS', headers: asking })
     assert.deepEqual(
       [status, headers['access-control-allow-origin'], headers['access-control-allow-headers']],
@@ -294,7 +297,8 @@ describe('the server of the pages with a certificate', () => {
       try {
         assert.equal(await statusFor('localhost', cookies(4, 3500)), 200)
         assert.equal(await statusFor('localhost', cookies(180, 10)), 200)
-        for (const own of [`LocalHost.:${web.port}`, 'vote.town.example']) assert.equal(await statusFor(own), 200)
+        for (const own of [`LocalHost.:${web.port}`, 'vote.town.example'])
+          assert.equal(await statusFor(own), 200)
         assert.equal(await statusFor('www.town.example'), 421)
       } finally {
         session.destroy()

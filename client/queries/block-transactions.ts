@@ -1,0 +1,33 @@
+/** Describes the transactions of a block, for the library and the HTTP API. */
+import { toBase64, toHex, unwrap } from '../../core/base/index.ts'
+import { ballotId, tracker } from '../../core/election/index.ts'
+import {
+  decodeTransaction,
+  replacingId,
+  type Transaction,
+  type TransactionKind,
+  transactionId,
+} from '../../core/ledger/index.ts'
+import type { FinalTransaction } from '../api.ts'
+
+/** Describes a transaction of a verified block. */
+export function describeTransaction(
+  bytes: Uint8Array,
+): FinalTransaction & { readonly kind: TransactionKind } {
+  const transaction = unwrap(decodeTransaction(bytes))
+  const ballot = transaction.kind === 'ballot' ? ballotId(transaction.ballot) : undefined
+  return {
+    id: toHex(replacingId(bytes) ?? ballot ?? transactionId(transaction)),
+    kind: transaction.kind,
+    elections: electionsNamedBy(transaction),
+    ...(ballot && { tracker: tracker(ballot) }),
+    bytes: toBase64(bytes),
+  }
+}
+
+function electionsNamedBy(transaction: Transaction): readonly string[] {
+  if (transaction.kind === 'draft') return [transaction.draft.uuid]
+  if (transaction.kind === 'ballot') return [transaction.ballot.uuid]
+  if (transaction.kind === 'request') return [...new Set(transaction.request.parts.map(({ uuid }) => uuid))]
+  return 'uuid' in transaction ? [transaction.uuid] : []
+}

@@ -23,8 +23,8 @@ export interface VerifiedBlock extends FinalisedBlock {
   readonly head: SignedHead
 }
 
-/** Which peers to ask last, and how long to wait for each peer. */
-type PeerChoice = Pick<PeerQuery<unknown>, 'askedLast' | 'onAsk' | 'timeoutMs'>
+/** Which peers to ask last, and how long to wait for them. */
+type PeerChoice = Pick<PeerQuery<unknown>, 'askedLast' | 'onAsk' | 'timeoutMs' | 'signal'>
 
 /**
  * Reads certified blocks in order, beginning at height `from`. Asks one peer, which sends as many blocks as
@@ -55,8 +55,8 @@ export async function* readOldBlocks(
 }
 
 /** Reads the first blocks of a range that fit into one response. The caller must know that they exist. */
-export function readBlockBatch(reader: ChainReader, range: BlocksRequest): Promise<readonly VerifiedBlock[]> {
-  return queryBlocks(reader, range, 1)
+export function readBlockBatch(reader: ChainReader, range: BlocksRequest, choice?: PeerChoice): Promise<readonly VerifiedBlock[]> {
+  return queryBlocks(reader, range, 1, choice)
 }
 
 /** Reads one block. The caller must know that it exists. */

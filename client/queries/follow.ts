@@ -6,7 +6,7 @@
  */
 import { equalBytes } from '../../core/base/index.ts'
 import { loadArithmetic } from '../../core/crypto/index.ts'
-import { encodeRecord, isPollId, isVoid } from '../../core/ledger/index.ts'
+import { encodeRecord, isPollId, isVoid, transactionsRoot } from '../../core/ledger/index.ts'
 import { type BlocksRequest, MAX_BLOCKS_PER_REQUEST } from '../../network/index.ts'
 import type { Election, ElectionDecision, FinalTransaction } from '../api.ts'
 import { orThrow, PsephosError, type PsephosErrorCode, unlessUnknown } from '../error.ts'
@@ -138,23 +138,23 @@ async function readHeaders(
   range: BlocksRequest,
   signal?: AbortSignal,
 ): Promise<readonly TrustedHead[]> {
-  const first = await readHeader(reader, range.from, signal)
-  if (range.count < HEADER_BATCH_MIN) return [first]
+  const query = { ...reader.light.headerQuery(range.from), signal }
+  const block = credibleResponses(reader, await reader.peers.query(query, 1))[0]!
+  const first = trustedFrom(block)
+  // A batch has whole blocks, which are far larger than their headers while people vote.
+  const isEmpty = equalBytes(block.header.transactionsRoot, transactionsRoot([]))
+  if (!isEmpty || range.count < HEADER_BATCH_MIN) return [first]
 
-  // A block names its validators only by their hash, so the batch ends where they change.
-  const blocks = await readBlockBatch(reader, range)
-  const root = blocks[0]!.head.header.nextValidatorsRoot
-  const headers: TrustedHead[] = []
+  const rest = { from: range.from + 1, count: range.count - 1 }
+  // The next call fails, too, unless only whole blocks are out of reach.
+  const blocks = await readBlockBatch(reader, rest, { signal }).catch(() => [])
+  const headers = [first]
   for (const { height, time, head } of blocks) {
-    if (!equalBytes(head.header.nextValidatorsRoot, root)) break
+    // A block names its validators only by their hash, so the batch ends where they change.
+    if (!equalBytes(head.header.nextValidatorsRoot, block.header.nextValidatorsRoot)) break
     headers.push({ ...first, height, time, blockId: head.id })
   }
   return headers
-}
-
-async function readHeader(reader: ChainReader, height: number, signal?: AbortSignal): Promise<TrustedHead> {
-  const query = { ...reader.light.headerQuery(height), signal }
-  return trustedFrom(credibleResponses(reader, await reader.peers.query(query, 1))[0]!)
 }
 
 /** Returns a reader whose pauses end with the signal or the client, and two ways to read that end so, too. */

@@ -133,8 +133,11 @@ export type NetworkErrorCode =
 export class NetworkError extends Error {
   override readonly name = 'NetworkError'
   readonly code: NetworkErrorCode
-  /** Set if a peer has `refused` a request because it has too much to do, or does not know the protocol. */
-  readonly why: 'busy' | 'unsupported' | undefined
+  /**
+   * Set if a peer has `refused` a request because it has too much to do, or does not know the protocol. `away`
+   * means that a proxy does not reach the peer.
+   */
+  readonly why: 'busy' | 'away' | 'unsupported' | undefined
   constructor(code: NetworkErrorCode, message: string, cause?: unknown, why?: NetworkError['why']) {
     super(message, { cause })
     this.code = code

@@ -65,6 +65,7 @@ import {
   BEHIND_REPEATS_MAX,
   CACHED_VOTES_PIECES_MAX,
   POLL_INTERVAL_MS,
+  READ_AWAY_MS,
   READ_IN_LINE_MS,
   READ_PEERS,
   RECORD_READS_MAX,
@@ -206,18 +207,26 @@ export function credibleResponses<T>({ light }: ChainReader, found: PeerResponse
   if (found.answers.length > 0) return found.answers.map(({ value }) => value)
   const error = errorOf(noResponseError(found))
   if (found.silent.some(({ isBusy }) => isBusy)) busyErrors.add(error)
+  else if (found.silent.some(({ isAway }) => isAway)) awayErrors.add(error)
   if (found.silent.some(({ detail }) => detail.includes(BUSY_LOADING))) loadingErrors.add(error)
   throw error
 }
 
 /** The errors of queries that a peer was too busy to answer. */
 const busyErrors = new WeakSet<object>()
+/** Those for which a proxy did not reach its node. */
+const awayErrors = new WeakSet<object>()
 /** Those for which a peer was loading the lists of an ended election. */
 const loadingErrors = new WeakSet<object>()
 
-/** Repeats a read while it fails because peers are busy, until the reader's time limit. */
+/**
+ * Repeats a read while it fails because peers are busy, until the reader's time limit. It also waits for a
+ * restart behind a proxy, but only briefly and without `onBusy`, because that node may be down for long.
+ */
 export function retryWhileBusy<T>(reader: ChainReader, read: () => Promise<T>): Promise<T> {
-  return retryOn(busyErrors, reader, read)
+  const inLineMs = Math.min(reader.inLineMs ?? READ_AWAY_MS, READ_AWAY_MS)
+  const quiet = { ...reader, inLineMs, onBusy: undefined }
+  return retryOn(busyErrors, reader, () => retryOn(awayErrors, quiet, read))
 }
 
 /**

@@ -30,6 +30,8 @@ export interface PeerFailure {
   readonly detail: string
   /** Set if the peer said that it has too much to do. */
   readonly isBusy?: true
+  /** Set if a proxy answers that it does not reach the peer. */
+  readonly isAway?: true
   /** Set if the peer answered from before the last change of validators. */
   readonly isBehind?: true
 }
@@ -243,7 +245,8 @@ export function createPeerSet(
         reason,
       )
       const isBusy = error instanceof NetworkError && error.why === 'busy'
-      return { kind: 'silent', fault: { peer, detail, ...(isBusy && { isBusy }) } }
+      const isAway = error instanceof NetworkError && error.why === 'away'
+      return { kind: 'silent', fault: { peer, detail, ...(isBusy && { isBusy }), ...(isAway && { isAway }) } }
     }
   }
 

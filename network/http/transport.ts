@@ -21,12 +21,12 @@ const TOO_BUSY = 503
 const NOT_FOUND = 404
 const TOO_LONG = 413
 
-/**
- * Whether an HTTP status tells a client to ask another server, or to wait. A firewall's rate limit answers 429,
- * and a proxy answers 502 or 504 while its node restarts.
- */
+/** The statuses of a proxy whose node does not answer, as during a restart. */
+const AWAY: readonly number[] = [502, 504]
+
+/** Whether an HTTP status says that the node, or a firewall before it, has too many requests. */
 export function isBusyStatus(status: number): boolean {
-  return [429, 502, TOO_BUSY, 504].includes(status)
+  return status === TOO_BUSY || status === 429
 }
 
 /** Creates a transport that reaches the peers at web addresses. */
@@ -122,7 +122,7 @@ async function* chunksOf(
   const { signal } = deadline
   try {
     const response = await answer
-    if (response.status === TOO_BUSY)
+    if (isBusyStatus(response.status))
       throw new NetworkError(
         'refused',
         `${protocol}: busy, the server has too many visitors`,
@@ -138,7 +138,7 @@ async function* chunksOf(
       )
     if (!response.ok || response.body === null) {
       const reason = `${protocol}: the server answers with HTTP status ${response.status}`
-      throw new NetworkError('refused', reason, undefined, isBusyStatus(response.status) ? 'busy' : undefined)
+      throw new NetworkError('refused', reason, undefined, AWAY.includes(response.status) ? 'away' : undefined)
     }
     const reader = response.body.getReader()
     yield* readResponse(framesIn(bodyChunksOf(reader), maxFrameBytes(limits)), limits, deadline)

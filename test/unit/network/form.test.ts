@@ -92,17 +92,17 @@ describe('a client over HTTP', () => {
     assert.equal(await fetchToken({ desk: address, reference: 'a-b' }).finally(close), '{"reference":"a-b"}')
   })
 
-  it("takes a firewall's rate limit and a proxy's lost node as busy, but not a refusal", async () => {
-    const busy: number[] = []
+  it("tells a firewall's rate limit from a proxy's lost node, and both from a refusal", async () => {
+    const reasons: unknown[] = []
     for (const status of [403, 429, 500, 502, 503, 504]) {
       const transport = createHttpTransport(new Uint8Array(32), async () => new Response('', { status }))
       const answer = transport.request('https://vote.example/', 'summary', Uint8Array.of(1))
       const error = await answer[Symbol.asyncIterator]()
         .next()
         .catch((thrown) => thrown)
-      if (error.why === 'busy') busy.push(status)
+      reasons.push(error.why)
     }
-    assert.deepEqual(busy, [429, 502, 503, 504])
+    assert.deepEqual(reasons, [undefined, 'busy', undefined, 'away', 'busy', 'away'])
   })
 
   it("does not take a proxy's trouble for an older node", async () => {

@@ -3,7 +3,7 @@ import '../../../network/hosts/polyfills.ts'
 import { strict as assert } from 'node:assert'
 import { noise } from '@chainsafe/libp2p-noise'
 import { generateKeyPair, publicKeyToProtobuf } from '@libp2p/crypto/keys'
-import type { Stream } from '@libp2p/interface'
+import type { PrivateKey, Stream } from '@libp2p/interface'
 import { tcp } from '@libp2p/tcp'
 import { yamux } from '@libp2p/yamux'
 import { multiaddr } from '@multiformats/multiaddr'
@@ -115,6 +115,29 @@ describe("a peer's key", () => {
       await peer.stop()
     }
   }
+
+  it('T32 is refused before libp2p decodes an RSA key that would fill the memory', async () => {
+    // The second element is a SEQUENCE instead of bytes, so the decoder's check of lengths has no effect.
+    const raw = Buffer.from('30170201013012020102020184020163020163020163020163', 'hex')
+    const privateKey = {
+      publicKey: { type: 'RSA', raw },
+      sign: () => new Uint8Array(64),
+    } as unknown as PrivateKey
+    const { libp2p: host } = await start()
+    const peer = await createLibp2p({
+      transports: [tcp()],
+      connectionEncrypters: [
+        (components) => noise()(Object.create(components, { privateKey: { value: privateKey } })),
+      ],
+      streamMuxers: [yamux()],
+    })
+
+    try {
+      await assert.rejects(peer.dialProtocol(host.getMultiaddrs(), host.getProtocols()))
+    } finally {
+      await peer.stop()
+    }
+  })
 
   for (const dialler of ['host', 'peer'] as const)
     it(`T32 gets no connection with another type than Ed25519, if the ${dialler} dials`, async () => {

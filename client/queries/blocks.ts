@@ -55,7 +55,11 @@ export async function* readOldBlocks(
 }
 
 /** Reads the first blocks of a range that fit into one response. The caller must know that they exist. */
-export function readBlockBatch(reader: ChainReader, range: BlocksRequest, choice?: PeerChoice): Promise<readonly VerifiedBlock[]> {
+export function readBlockBatch(
+  reader: ChainReader,
+  range: BlocksRequest,
+  choice?: PeerChoice,
+): Promise<readonly VerifiedBlock[]> {
   return queryBlocks(reader, range, 1, choice)
 }
 

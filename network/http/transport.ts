@@ -138,7 +138,12 @@ async function* chunksOf(
       )
     if (!response.ok || response.body === null) {
       const reason = `${protocol}: the server answers with HTTP status ${response.status}`
-      throw new NetworkError('refused', reason, undefined, AWAY.includes(response.status) ? 'away' : undefined)
+      throw new NetworkError(
+        'refused',
+        reason,
+        undefined,
+        AWAY.includes(response.status) ? 'away' : undefined,
+      )
     }
     const reader = response.body.getReader()
     yield* readResponse(framesIn(bodyChunksOf(reader), maxFrameBytes(limits)), limits, deadline)

@@ -14,7 +14,9 @@ describe('a read from a node that its proxy does not reach', () => {
     const reader = {
       ...createReader({ trust: chain, peers: ['https://vote.example/'] }, { transport }),
       now: () => time,
-      sleep: async (ms: number) => void (time += ms),
+      sleep: async (ms: number) => {
+        time += ms
+      },
       onBusy: () => assert.fail('the voter is told of a queue'),
     }
 

@@ -242,7 +242,8 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     meter,
     takeOver: (slot) => recovery.takeOver(slot),
   })
-  const copies = new LiveCopies(validatorSets, { ...common, store, peers })
+  const lastStop = await ports.guards?.loadStop()
+  const copies = new LiveCopies(validatorSets, { ...common, store, peers, lastStop })
   const { reviewer, trustee } = createCounting(options, ports, { ...common, ballots, decryptions, copies })
   const recovery: DoubleSignGate = new DoubleSignGate(network, {
     ...common,
@@ -281,6 +282,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     rest,
     consensus,
     copies,
+    homeGuards: ports.guards,
     recovery,
     trustee,
     sealer,
@@ -367,6 +369,7 @@ async function stop(parts: Parts): Promise<void> {
   await parts.sealer.stop()
   await parts.verifier.stop()
   await parts.chain.stop()
+  await parts.homeGuards?.saveStop(parts.copies.cleanStop())
   await parts.lastSigned.close()
   await parts.wal.close()
   await parts.store.close()

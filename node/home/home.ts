@@ -83,6 +83,7 @@ export type DataPaths = Readonly<
     | 'keyInUse'
     | 'copyWait'
     | 'consent'
+    | 'cleanStop'
     | 'scratch'
     | 'startCache'
     | 'keyLock',
@@ -102,6 +103,7 @@ export function dataPaths(directory: string): DataPaths {
     keyInUse: join(data, 'key-in-use'),
     copyWait: join(data, 'copy-wait'),
     consent: join(data, 'consent'),
+    cleanStop: join(data, 'stopped'),
     scratch: join(data, 'scratch'),
     startCache: join(data, 'start-cache'),
     keyLock: join(data, 'key-lock'),

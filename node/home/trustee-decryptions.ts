@@ -19,7 +19,8 @@
  *
  * A home that was restored from a backup does not know what was decrypted after the backup was made. So
  * `decrypted.json` records the time of the restore. If an election closed before that time, the trustee
- * decrypts it only with the operator's permission.
+ * decrypts it only with the operator's permission. A validator sets the same *mark* if it cannot rule out
+ * that its disk is an old one, and the file says why.
  */
 import { join } from 'node:path'
 import * as z from 'zod'
@@ -71,6 +72,13 @@ export interface TicketDecryption extends RecordedDecryption {
   /** The tickets in hexadecimal. */
   readonly tickets: readonly string[]
 }
+
+/**
+ * Why a home may have forgotten decryptions. `restored`: by a restore or a repair. `rolled-back`: its disk is
+ * older than a signature of its key. `without-copy`: the only validator has gone on without the answer of a
+ * live copy. `copy-behind`: its copies lacked blocks that they were expected to have.
+ */
+export type MarkCause = 'restored' | 'rolled-back' | 'without-copy' | 'copy-behind'
 
 export interface WaitingDecryption extends Omit<RecordedDecryption, 'at'> {
   readonly name: string
@@ -136,6 +144,7 @@ const COUNTED = TALLY.extend({ voters: z.number() })
 const DECRYPTED = z.looseObject({
   version: z.literal([1, 2]),
   restoredAt: z.iso.datetime().optional(),
+  cause: z.string().optional(),
   decryptions: z.array(COUNTED.extend({ at: z.string() })),
 })
 type DecryptedFile = z.infer<typeof DECRYPTED>
@@ -229,10 +238,10 @@ export class DecryptionRecords {
   }
 
   /** Records the time of a restore, unless a later one is recorded. */
-  markRestored(now: number): Promise<void> {
+  markRestored(now: number, cause: MarkCause = 'restored'): Promise<void> {
     return this.#changes.runExclusive(async () => {
       const restoredAt = new Date(Math.max(now, (await this.restoredAt()) ?? 0)).toISOString()
-      await this.#write(DECRYPTED_PATH, { ...(await this.#decrypted()), restoredAt })
+      await this.#write(DECRYPTED_PATH, { ...(await this.#decrypted()), restoredAt, cause })
     })
   }
 

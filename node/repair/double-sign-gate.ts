@@ -9,8 +9,8 @@
  * 2. One of several validators waits until a peer has told it its last statement, and until it has that
  *    peer's blocks. After a recovery's silent height it asks again, because a twin would have voted there.
  * 3. The only validator waits until it has the blocks of all its live copies, or the operator consents. If it
- *    goes on without a copy's answer, its trustee counts as restored. The same holds if all copies were
- *    behind its disk, and a restored home then needs consent.
+ *    goes on without a copy's answer, its trustee counts as restored. The same holds if all copies may
+ *    have lost blocks (`clean-stop.ts`), and a restored home then needs consent.
  * 4. A validator that every block needs cannot skip a height to listen for a twin. So it ends a recovery only
  *    after the chain has stood still for a while.
  * 5. Rule 4 misses a resting twin. Twins also share a peer id, so a live copy may get the blocks of neither.
@@ -33,7 +33,7 @@ import { slotOf } from '../consensus/consensus-message.ts'
 import type { ConsensusReactor } from '../consensus/reactor.ts'
 import { keyInUse } from '../consensus/twin-detection.ts'
 import type { ConsensusOptions } from '../consensus/validator-sets.ts'
-import type { DecryptionRecords } from '../home/trustee-decryptions.ts'
+import type { DecryptionRecords, MarkCause } from '../home/trustee-decryptions.ts'
 import type { CopyWait } from './consent.ts'
 import { COPY_PATIENCE_MS, MAX_UNEXPLAINED_GROWTHS } from './limits.ts'
 import type { LiveCopies, LiveCopy } from './live-copies.ts'
@@ -168,7 +168,7 @@ export class DoubleSignGate {
     this.#update()
     this.#post(async () => {
       // The trustee comes first, because a home with the other mark does not get here again.
-      await this.#markTrustee()
+      await this.#markTrustee('rolled-back')
       await guards.markRestored()
       await consensus.locked()
       this.#isMarking = false
@@ -239,15 +239,17 @@ export class DoubleSignGate {
   async #awaitCopies(guards: HomeGuards): Promise<void> {
     const wait = await this.#showWait(guards)
     const hasConsent = wait !== undefined && (await guards.consent.isGiven(wait))
-    if (hasConsent) await this.#markTrustee()
+    if (hasConsent) await this.#markTrustee('without-copy')
     // A consent gives up no block that a copy offers.
     const isAwaited = ({ isAhead, silentMs }: LiveCopy): boolean =>
       !hasConsent || (isAhead && silentMs < COPY_PATIENCE_MS)
     if (!this.#isCaughtUp || this.#isMarking || this.#unconfirmed().some(isAwaited)) return
     if (this.#haveAllLagged && !hasConsent) {
       if (guards.isLocked) return
-      this.#dependencies.logger.warn('the live copy was behind this disk: the trustee counts as restored')
-      await this.#markTrustee()
+      this.#dependencies.logger.warn(
+        'the live copy was behind this disk: the trustee asks before it decrypts',
+      )
+      await this.#markTrustee('copy-behind')
     } else if (this.copies().length > 0) await this.#recovery?.openAlone(hasConsent)
     if (guards.isLocked) return
     if (hasConsent) this.#dependencies.logger.warn('the operator lets this validator go on without its copy')
@@ -262,7 +264,8 @@ export class DoubleSignGate {
     const named = this.copies().map(({ address }) => address)
     if (named.length === 0 && this.#wait === undefined) return undefined
     // An operator who takes an awaited copy out of the settings goes on without its answer, too.
-    if (this.#wait?.copies.some((address) => !named.includes(address))) await this.#markTrustee()
+    if (this.#wait?.copies.some((address) => !named.includes(address)))
+      await this.#markTrustee('without-copy')
     this.#run ??= toHex(random(16))
     const { height, time } = chain.state().head
     const copies = this.#unconfirmed().map(({ address }) => address)
@@ -296,7 +299,7 @@ export class DoubleSignGate {
   async #unlock(guards: HomeGuards, start: VotingStart): Promise<void> {
     const { consensus, copies, onUnlocked } = this.#dependencies
     // The clock may be as old as the disk, but the chain's time is now up to date.
-    if (this.#isOld || copies.isLone) await this.#markTrustee()
+    if (this.#isOld || copies.isLone) await this.#markTrustee(this.#isOld ? 'rolled-back' : 'restored')
     await guards.unlock(start)
     if (start.isSilent) {
       this.#silentHeight = guards.wal.height()
@@ -322,8 +325,11 @@ export class DoubleSignGate {
     return now - this.#still.since >= blockMs + roundTimeoutMs
   }
 
-  async #markTrustee(): Promise<void> {
+  async #markTrustee(cause: MarkCause): Promise<void> {
     const { decryptions, clock, chain } = this.#dependencies
-    await decryptions?.markRestored(Math.max(clock.wall?.() ?? 0, clock.now(), chain.state().head.time))
+    await decryptions?.markRestored(
+      Math.max(clock.wall?.() ?? 0, clock.now(), chain.state().head.time),
+      cause,
+    )
   }
 }

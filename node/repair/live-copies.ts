@@ -20,6 +20,7 @@ import type { ValidatorSets } from '../consensus/validator-sets.ts'
 import { isPeerOf } from '../gossip/validator-peers.ts'
 import type { Clock } from '../system/time/clock.ts'
 import type { CopyStatus } from '../trustee/board.ts'
+import type { CleanStop } from './clean-stop.ts'
 import { COPY_PATIENCE_MS, MAX_AWAITED_DECRYPTIONS, MAX_COPY_LAG } from './limits.ts'
 
 export interface LiveCopy {
@@ -50,6 +51,7 @@ interface Dependencies {
   readonly transport: { readonly self: PeerName }
   /** Returns the peers of the settings, which can change while the node runs. */
   readonly peers: () => readonly string[]
+  readonly lastStop: CleanStop | undefined
 }
 
 /** Selects the live copies among the peers of the validator with this key and peer id, one address each. */
@@ -117,13 +119,23 @@ export class LiveCopies {
 
   /** Records that a peer lacks a block. A copy may fetch its missing blocks before it tells its status. */
   noteMissing(peer: PeerName, height: number): void {
-    if (height + MAX_COPY_LAG <= this.#startHeight && this.list().some((copy) => copy.peer === peer))
+    const { lastStop } = this.#dependencies
+    const confirmed = lastStop?.height === this.#startHeight ? lastStop.copies[peer] : undefined
+    const expected = confirmed ?? this.#startHeight
+    if (height + MAX_COPY_LAG <= expected && this.list().some((copy) => copy.peer === peer))
       this.#known.get(peer)!.hasLagged = true
   }
 
-  /** Whether a copy was behind the disk with which this node started. It cannot know what came later. */
+  /** Whether a copy may have lost blocks (`clean-stop.ts`). It then cannot tell what came after this disk. */
   hasLagged(peer: PeerName): boolean {
     return this.#known.get(peer)?.hasLagged === true
+  }
+
+  /** Returns the record for a shutdown at this moment, or undefined if no copy has confirmed a block. */
+  cleanStop(): CleanStop | undefined {
+    const heights = this.list().flatMap(({ peer, height }) => (height === undefined ? [] : [[peer, height]]))
+    if (heights.length === 0) return undefined
+    return { height: this.#dependencies.chain.height(), copies: Object.fromEntries(heights) }
   }
 
   /** Compares the copies' heads with this node's blocks. Returns whether a copy has made progress. */

@@ -25,6 +25,7 @@ import {
 import { keyInUse } from '../consensus/twin-detection.ts'
 import { SILENCE } from '../consensus/wal-record.ts'
 import { type DataPaths, dataPaths, exists } from '../home/home.ts'
+import { type CleanStop, loadCleanStop, saveCleanStop } from './clean-stop.ts'
 import { OperatorConsent } from './consent.ts'
 import { MAX_MARK_BYTES } from './limits.ts'
 
@@ -141,6 +142,16 @@ export class HomeGuards implements Guards {
     return this.#writes.runExclusive(() =>
       markRestored(this.#paths, 'Older than its own signature.', this.#files),
     )
+  }
+
+  /** Loads the record of the last shutdown, unless the home is restored. */
+  async loadStop(): Promise<CleanStop | undefined> {
+    return this.#isLocked ? undefined : loadCleanStop(this.#paths.cleanStop, this.#files)
+  }
+
+  /** Records a shutdown. A run without a signature may not have checked its copies, so it records nothing. */
+  async saveStop(stop: CleanStop | undefined): Promise<void> {
+    if (this.#hasSigned && stop !== undefined) await saveCleanStop(this.#paths.cleanStop, stop, this.#files)
   }
 
   /** Keeps the validator from starting until `psephos repair` has run. */

@@ -34,6 +34,15 @@ async function reasonsOf({ files }: RollbackMachine): Promise<readonly string[]>
   return (await openDecryptions(HOME, files).waiting()).map(({ reason }) => reason)
 }
 
+async function shutDown(world: RollbackWorld, machine: RollbackMachine): Promise<void> {
+  let isStopped = false
+  void machine.node!.stop().then(() => {
+    isStopped = true
+  })
+  await world.until(() => isStopped)
+  machine.kill()
+}
+
 describe('T31 a node whose disk was put back', () => {
   for (const [seed, profile] of PROFILES.entries())
     it(`returns with one chain and one tally: ${profile}`, async () => {
@@ -107,11 +116,59 @@ describe('T22 the only validator, whose live copy is off', () => {
     }),
   )
 
+  for (const order of ['copy', 'validator'])
+    it(
+      `counts by itself after both were shut down, the ${order} first`,
+      inWorld(1, async (world, validator, copy) => {
+        for (const machine of order === 'copy' ? [copy, validator] : [validator, copy]) {
+          await shutDown(world, machine)
+          await world.run(6000)
+        }
+        // The validator boots twice before its copy does.
+        validator.start()
+        await world.run(1000)
+        await shutDown(world, validator)
+        for (const machine of [validator, copy]) machine.start()
+        await world.until(() => validator.election?.phase === 'tallied')
+        assert.equal(await openDecryptions(HOME, validator.files).restoredAt(), undefined)
+      }),
+    )
+
+  it(
+    'does not trust the record of a shutdown in a snapshot, if the copy has later blocks',
+    inWorld(1, async (world, validator, copy) => {
+      await shutDown(world, copy)
+      await world.run(4000)
+      await shutDown(world, validator)
+      const snapshot = [...validator.writes]
+      for (const machine of [validator, copy]) machine.start()
+      await world.until(() => copy.election?.phase === 'tallied')
+      const { height } = copy
+      validator.kill()
+      validator.writes = snapshot
+      validator.start()
+      await world.until(() => validator.height > height + 2)
+      assert.ok(await openDecryptions(HOME, validator.files).restoredAt())
+    }),
+  )
+
+  it(
+    'asks before it decrypts after a crash, if the copy is behind',
+    inWorld(1, async (world, validator, copy) => {
+      copy.kill()
+      await world.run(7000)
+      for (const machine of [validator, copy]) machine.start()
+      await world.run(8000)
+      assert.deepEqual(await reasonsOf(validator), ['restored'])
+    }),
+  )
+
   it(
     'asks before it decrypts, if the copy comes back without its blocks',
     inWorld(1, async (world, validator, copy) => {
       copy.kill()
       await world.run(7000)
+      await shutDown(world, validator)
       validator.start()
       await world.run(500)
       copy.writes = []

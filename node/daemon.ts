@@ -35,7 +35,7 @@ import { type MachineReadings, watchMachine, withReadings } from './health/machi
 import type { HomeFacts } from './health/operator-tasks.ts'
 import { PeerReleases } from './health/peer-releases.ts'
 import { dataPaths, genesisPath, type Home } from './home/home.ts'
-import { damageNoter } from './home/notes.ts'
+import { damageNoter, loadNote } from './home/notes.ts'
 import { createReload } from './home/reload.ts'
 import { inForce } from './home/settings.ts'
 import { openDecryptions } from './home/trustee-decryptions.ts'
@@ -57,7 +57,7 @@ import { readFileLimit, socketShares } from './system/process/open-file-limit.ts
 import { systemRandom } from './system/random.ts'
 import { startThread } from './system/threads/start-thread.ts'
 import { type Clock, systemClock } from './system/time/clock.ts'
-import { type GuardedClock, guardClock } from './system/time/guarded-clock.ts'
+import { fetchNtpState, type MachineTime } from './system/time/machine-time.ts'
 import { createVerifierPool } from './verifier/verifier-pool.ts'
 import { otherHosts } from './web/hosts.ts'
 import { parseHttpListen, type RunningWeb, startWeb } from './web/index.ts'
@@ -105,7 +105,7 @@ export async function startDaemon(options: {
   let node: RunningNode | undefined
   let http: HttpServer | undefined
   let web: RunningWeb | undefined
-  const clock = clockOf(home)
+  const clock = systemClock
   const shares = socketShares(await readFileLimit(), settings)
   const opener = new PortOpener({ clock, log: (level, message, fields) => logger[level](message, fields) })
   const close = async (hasFailed: boolean): Promise<void> => {
@@ -143,7 +143,7 @@ export async function startDaemon(options: {
     const watching = { machine, releases: new PeerReleases(ports), onDamage: damageNoter(directory, clock) }
     node = await startNode(
       { ...home, ...settings, releaseName, pin: keeper.pin() },
-      { ...ports, peers: () => settings.peers, ...watching },
+      { ...ports, peers: () => settings.peers, machineTime: machineTimeOf(home), ...watching },
       fail,
     )
     await keeper.update(node)
@@ -198,7 +198,6 @@ export async function startDaemon(options: {
     for (const moved of movedValidators(before, genesis)) logger.info('a validator has moved', { moved })
   })
   chain.onCommit(({ state }) => fitHeapTo(state))
-  chain.onCommit(({ state }) => clock.confirm(state.head.time))
   chain.onCommit(() => web?.afterCommit())
   const keepPeers = (peers: readonly string[]): void => {
     settings = { ...settings, peers }
@@ -218,16 +217,21 @@ export async function startDaemon(options: {
   }
 }
 
-/** A practice network has nothing to lose, so it counts each jump of the clock as time that has passed. */
-function clockOf({ genesis }: Home): GuardedClock {
-  return guardClock(systemClock, genesis.practice === true ? systemClock.now : () => 1000 * os.uptime())
+/** A practice network has nothing to lose, so it believes its clock whatever that shows. */
+function machineTimeOf({ genesis, directory }: Home): MachineTime | undefined {
+  if (genesis.practice === true) return undefined
+  return {
+    fetchNtpState,
+    loadConfirmation: async () => (await loadNote(directory, 'clock'))?.at,
+    uptimeMs: () => 1000 * os.uptime(),
+  }
 }
 
 /** Returns a function that reads the state of the daemon's parts outside the node. */
 function daemonReadings(
   isShortOfFiles: boolean,
   parts: {
-    readonly clock: GuardedClock
+    readonly clock: Clock
     readonly logger: RootLogger
     readonly opener: PortOpener
     readonly web: () => RunningWeb | undefined

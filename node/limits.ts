@@ -12,7 +12,7 @@ export const MAX_LOG_BACKLOG_BYTES: number = 64 * KIB
 /** How long those lines wait before the next attempt. */
 export const LOG_RETRY_MS = 100
 
-/** Maximum step of the wall clock that a daemon believes at once. */
+/** Maximum step of the wall clock that a daemon believes at once, and difference between clocks that agree. */
 export const MAX_CLOCK_STEP_MS = 10_000
 /** Maximum rate at which the wall clock may gain or lose without a jump. chrony slews by up to a twelfth. */
 export const MAX_CLOCK_SLEW = 0.1
@@ -21,6 +21,8 @@ export const MAX_CLOCK_SLEW = 0.1
  * interval of 64 seconds. The hold is short, because it also delays a correction.
  */
 export const CLOCK_HOLD_MS = 180_000
+/** How long the system may take to say whether NTP has set the clock. It may first start a service. */
+export const NTP_QUERY_TIMEOUT_MS = 5000
 /** Maximum error of the system's uptime, which macOS counts in whole seconds. */
 export const UPTIME_PRECISION_MS = 1500
 

@@ -24,6 +24,7 @@ import { announceBlock, receiveGossip } from './gossip/handlers.ts'
 import { OwnTransactions } from './gossip/own-transactions.ts'
 import { publisherOn } from './gossip/publish.ts'
 import { watchReadiness } from './health/checks.ts'
+import { ClockCheck } from './health/clock-check.ts'
 import { type Diagnostics, diagnose } from './health/diagnostics.ts'
 import { watchHeights } from './health/heights.ts'
 import type { MachineMonitor } from './health/machine.ts'
@@ -42,6 +43,8 @@ import { lightBlockAt } from './rpc/light-blocks.ts'
 import { memoryScratch, type ScratchSpace } from './system/files/scratch.ts'
 import type { Logger } from './system/log/logger.ts'
 import type { Clock } from './system/time/clock.ts'
+import { guardClock } from './system/time/guarded-clock.ts'
+import type { MachineTime } from './system/time/machine-time.ts'
 import { createChainBoard } from './trustee/board.ts'
 import { EnvelopeHandler } from './trustee/envelopes.ts'
 import { type Mixer, mixOnThread } from './trustee/mixer.ts'
@@ -73,6 +76,8 @@ export interface NodeOptions {
  */
 export interface NodePorts {
   readonly clock: Clock
+  /** With it, the node checks the wall clock (`system/time/clock-rule.ts`). Without it, any time is believed. */
+  readonly machineTime?: MachineTime | undefined
   readonly transport: Transport
   readonly database: Database
   readonly wal: WriteAheadLog
@@ -196,7 +201,7 @@ type Parts = Awaited<ReturnType<typeof createParts>>
 async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (error: unknown) => void) {
   const { name, genesis, networkId, keys, release, pin } = options
   const {
-    clock,
+    machineTime,
     transport,
     wal,
     lastSigned,
@@ -207,6 +212,8 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     decryptions = memoryDecryptions(),
     peers = () => [],
   } = ports
+  const guarded = machineTime && guardClock(ports.clock, machineTime.uptimeMs)
+  const clock = guarded ?? ports.clock
   const logger = ports.logger.child({ node: name })
   const store = await openStoredChain(ports.database, networkId, { clock, logger })
   const ballots = createBallotArchive(store)
@@ -245,6 +252,15 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
   const lastStop = await ports.guards?.loadStop()
   const copies = new LiveCopies(validatorSets, { ...common, store, peers, lastStop })
   const { reviewer, trustee } = createCounting(options, ports, { ...common, ballots, decryptions, copies })
+  const onMayAct = (mayAct: boolean): void => {
+    for (const part of [rest, consensus, reviewer, trustee]) part?.allow(mayAct)
+  }
+  const clockCheck =
+    guarded &&
+    new ClockCheck(
+      { hasKeys: (keys.validator ?? keys.trusteeSeed) !== undefined },
+      { ...common, clock: guarded, machineTime, validatorSets, peers, onMayAct },
+    )
   const recovery: DoubleSignGate = new DoubleSignGate(network, {
     ...common,
     guards: ports.guards,
@@ -253,9 +269,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     copies,
     consensus,
     random,
-    onMayAct: (mayAct) => {
-      for (const part of [rest, consensus, reviewer, trustee]) part?.allow(mayAct)
-    },
+    onMayAct: clockCheck === undefined ? onMayAct : (mayAct) => clockCheck.allow(mayAct),
     onUnlocked: () => rest.call(),
     onCopied: () => trustee?.look(),
   })
@@ -284,6 +298,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     copies,
     homeGuards: ports.guards,
     recovery,
+    clockCheck,
     trustee,
     sealer,
     envelopes: new EnvelopeHandler(
@@ -304,6 +319,7 @@ function afterCommit(parts: Parts, committed: CommittedBlock): void {
   const { height, round, block } = committed
   const transactions = block.transactions.length
   parts.logger.info('finalised', { height, blockId: block.id, round, transactions })
+  parts.clockCheck?.look()
   parts.upgrades.afterCommit()
   parts.mempool.afterCommit(committed)
   parts.rest.afterCommit(committed)
@@ -322,9 +338,12 @@ function afterCommit(parts: Parts, committed: CommittedBlock): void {
 
 async function start(parts: Parts): Promise<void> {
   const { chain, consensus, ownTransactions, sync, rest, recovery, trustee, recheck, transport } = parts
+  const { clockCheck } = parts
+  const needsAnswers = (): boolean => recovery.needsAnswers || clockCheck?.doubt !== undefined
   chain.onCommit((committed) => afterCommit(parts, committed))
   receiveGossip(parts, parts)
   ownTransactions.start()
+  await clockCheck?.start()
   await recovery.start()
   await consensus.start(parts.store)
   await transport.start()
@@ -344,19 +363,23 @@ async function start(parts: Parts): Promise<void> {
       recovery.allow(mayVote)
       recheck.allow(mayVote)
     },
-    isResting: () => rest.isResting && !recovery.needsAnswers,
-    isFlowing: () =>
-      parts.clock.monotonic() - chain.committedAt() < 2 * rest.heartbeatMs && !recovery.needsAnswers,
+    isResting: () => rest.isResting && !needsAnswers(),
+    isFlowing: () => parts.clock.monotonic() - chain.committedAt() < 2 * rest.heartbeatMs && !needsAnswers(),
     onPoll: () => {
       parts.releases?.look()
+      clockCheck?.look()
       recovery.look()
     },
-    onNode: (peer, head, signal) => recovery.ask(peer, head, signal),
+    onNode: (peer, status, signal) => {
+      clockCheck?.hear(peer, status.time)
+      return recovery.ask(peer, status, signal)
+    },
   })
   trustee?.start()
 }
 
 async function stop(parts: Parts): Promise<void> {
+  parts.clockCheck?.stop()
   parts.rest.stop()
   await parts.trustee?.stop()
   await parts.reviewer.stop()

@@ -14,6 +14,7 @@ import { defineGovernance } from './governance/commands.ts'
 import { defineLight } from './light/commands.ts'
 import { defineLoad } from './load/commands.ts'
 import { defineMeeting } from './meeting/commands.ts'
+import { defineConfirmClock } from './operating/clock-command.ts'
 import { defineBackup, defineConfig, defineNode, defineRepair } from './operating/commands.ts'
 import { definePages } from './pages/commands.ts'
 import { defineRoll } from './roll/commands.ts'
@@ -39,6 +40,7 @@ const GROUPS: Readonly<Record<string, readonly Definition[]>> = {
     [defineNode, 'start', 'status', 'top'],
     [defineConfig, 'config'],
     [defineDoctor, 'doctor'],
+    [defineConfirmClock, 'confirm-clock'],
     [defineGovernance, 'governance'],
     [defineTrustee, 'trustee'],
     [definePages, 'pages'],

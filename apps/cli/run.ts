@@ -49,6 +49,7 @@ const CHANGING_HOMES: readonly string[] = [
   ...DAEMONS,
   'psephos repair',
   'psephos db',
+  'psephos confirm-clock',
   'psephos genesis join',
   'psephos keys protect',
   'psephos keys unprotect',

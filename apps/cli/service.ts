@@ -1,11 +1,12 @@
 /** Fits commands to the service that runs a node: its user, its unit, and systemd's wait for the start. */
 import { execFile } from 'node:child_process'
+import { reasonOf } from '../../core/base/index.ts'
 import { hasUnit, serviceCommands } from '../../node/home/index.ts'
-import { NodeError } from '../../node/system/index.ts'
+import { hasSystemd, NodeError } from '../../node/system/index.ts'
 import type { Invocation } from './command.ts'
 import type { CommandContext } from './context.ts'
 import { asHomeOwner, otherOwner } from './operating/owner.ts'
-import { hasSystemd, startUnit } from './setup/systemd.ts'
+import { startUnit } from './setup/systemd.ts'
 
 /** With one of these options, `start` does something else than the unit. */
 const OWN_RUN = ['observe', 'logLevel', 'stopWithStdin', 'peer', 'genesis']
@@ -13,11 +14,19 @@ const OWN_RUN = ['observe', 'logLevel', 'stopWithStdin', 'peer', 'genesis']
 /** Runs a daemon, or another command that writes into a home. */
 export async function runInHome(
   name: string,
+  invocation: Invocation,
+  context: CommandContext,
+): Promise<void> {
+  if (!process.env.NOTIFY_SOCKET) return runAsOwner(name, invocation, context)
+  return notifying(context, (own) => runAsOwner(name, invocation, own))
+}
+
+async function runAsOwner(
+  name: string,
   { command, run }: Invocation,
-  given: CommandContext,
+  context: CommandContext,
 ): Promise<void> {
   const options = command.opts()
-  const context = notifying(given)
   const home: string | undefined = options.home
   if (home === undefined) return run(context)
   const isUsualStart = name === 'psephos start' && OWN_RUN.every((option) => options[option] === undefined)
@@ -42,17 +51,25 @@ export async function runInHome(
   }
 }
 
-/** Passes a daemon's word that it is ready on to systemd. Node.js has no sockets of the needed kind. */
-function notifying(context: CommandContext): CommandContext {
-  if (!process.env.NOTIFY_SOCKET) return context
-  return {
+/**
+ * Runs a daemon, and passes its word that it is ready on to systemd. Node.js has no sockets of the needed
+ * kind. If that fails, stops the daemon and rejects, because `systemctl start` would wait for ever.
+ */
+async function notifying(
+  context: CommandContext,
+  run: (context: CommandContext) => Promise<void>,
+): Promise<void> {
+  const failed = new AbortController()
+  await run({
     ...context,
+    signal: () => AbortSignal.any([context.signal(), failed.signal]),
     end: (result) => {
       context.end(result)
-      if ('ready' in result)
-        execFile('systemd-notify', ['--ready'], (error) => {
-          if (error) context.warn(`systemd may not know that the daemon is ready: ${error.message}`)
-        })
+      if ('ready' in result) execFile('systemd-notify', ['--ready'], (error) => error && failed.abort(error))
     },
-  }
+  })
+  if (!failed.signal.aborted) return
+  const { reason } = failed.signal
+  const text = `systemd could not be told that the daemon is ready: ${reasonOf(reason)}; check systemd-notify`
+  throw new NodeError('failed', text, reason)
 }

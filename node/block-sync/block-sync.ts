@@ -64,7 +64,11 @@ export interface BlockSyncListener {
    * Called for each node that answers a status request. The callback can send that node any further requests
    * that must be answered before this node votes.
    */
-  readonly onNode: (peer: PeerName, head: PeerHead, signal: AbortSignal) => Promise<void>
+  readonly onNode: (
+    peer: PeerName,
+    status: PeerHead & { readonly time: number },
+    signal: AbortSignal,
+  ) => Promise<void>
 }
 
 export class BlockSync {

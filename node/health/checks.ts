@@ -6,6 +6,7 @@ import { durationText } from '../../core/base/index.ts'
 import { MAX_CLOCK_LEAD_MS } from '../consensus/limits.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { Clock, Timer } from '../system/time/clock.ts'
+import type { ClockDoubt } from '../system/time/clock-rule.ts'
 import { MAX_SUBMITTED_JOBS, MAX_VERIFIER_JOBS } from '../verifier/limits.ts'
 import {
   HEALTH_INTERVAL_MS,
@@ -123,7 +124,11 @@ const RULES: readonly Rule[] = [
     unit: 'ms',
     value: ({ clockOffsetMs }) => clockOffsetMs && Math.abs(clockOffsetMs),
     limits: () => ({ warn: HIGH_CLOCK_OFFSET_MS, fail: MAX_CLOCK_LEAD_MS }),
-    advice: 'set the clock of this machine by NTP',
+    fails: ({ faults }) => faults?.clockDoubt !== undefined,
+    advice: ({ faults }) =>
+      faults?.clockDoubt === undefined
+        ? 'set the clock of this machine by NTP'
+        : doubtText(faults.clockDoubt),
     problem: (ms) => `the clock of this machine differs by ${timeText(ms)} from those of the other nodes`,
   },
   {
@@ -190,6 +195,14 @@ export function machineWarnings(
       ? []
       : [{ name, text: `${problem(value)}: ${advice}` }]
   })
+}
+
+/** Says why a node does not believe its clock. A reason of a later release counts as `peers`. */
+export function doubtText({ reason, aheadMs }: ClockDoubt): string {
+  const way = `${durationText(Math.abs(aheadMs))} ${aheadMs > 0 ? 'ahead of' : 'behind'}`
+  const what = reason === 'last-block' ? 'the last block' : 'the clock of another node'
+  const why = reason === 'ntp' ? 'has not been set by NTP yet' : `is ${way} ${what}`
+  return `the node signs nothing, because the clock of this machine ${why}`
 }
 
 export function timeText(ms: number): string {

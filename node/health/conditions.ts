@@ -8,7 +8,7 @@ import type { HeightReport } from '../../consensus/index.ts'
 import { durationText, listText } from '../../core/base/index.ts'
 import type { Parameters } from '../../core/ledger/index.ts'
 import { MAX_CLOCK_LEAD_MS } from '../consensus/limits.ts'
-import { machineWarnings, timeText } from './checks.ts'
+import { doubtText, type HealthCheckName, machineWarnings, timeText } from './checks.ts'
 import { type PastHeight, slowHeightText } from './heights.ts'
 import { SLOW_HEIGHT_MEMORY_MS, WAITING_AFTER_HEARTBEATS } from './limits.ts'
 import { silenceLimitMs, type ValidatorPresence, type Vitals } from './vitals.ts'
@@ -33,6 +33,7 @@ export type NodeConditionCode =
   | 'catching-up'
   | 'restored'
   | 'behind-journal'
+  | 'doubtful-clock'
   | 'no-quorum'
   | 'clocks-behind'
   | 'stalled'
@@ -61,6 +62,11 @@ const ROWS: readonly Row[] = [
     say: ({ isBehindWal }) =>
       isBehindWal ? 'the journal is ahead of the chain: waiting for the blocks in between' : undefined,
   },
+  {
+    code: 'doubtful-clock',
+    isWaiting: true,
+    say: ({ vitals: { faults } }) => faults?.clockDoubt && doubtText(faults.clockDoubt),
+  },
   { code: 'no-quorum', isWaiting: true, say: noQuorum },
   { code: 'clocks-behind', isWaiting: true, say: clocksBehind },
   { code: 'stalled', isWaiting: true, say: stalled },
@@ -81,10 +87,16 @@ export function conditionsOf(scene: ConditionInputs): readonly NodeCondition[] {
     const text = say(scene)
     if (text !== undefined) found.push({ code, isWaiting, text })
   }
-  const isTold = found.some(({ code }) => code === 'clocks-behind')
+  const told = toldChecks(scene.vitals, found)
   for (const { name, text } of machineWarnings(scene.vitals))
-    if (name !== 'chain-time' || !isTold) found.push({ code: 'machine', isWaiting: false, text })
+    if (!told.includes(name)) found.push({ code: 'machine', isWaiting: false, text })
   return found
+}
+
+/** Lists the checks whose warnings would repeat or contradict a condition, or the task `clock`. */
+function toldChecks({ faults }: Vitals, found: readonly NodeCondition[]): readonly HealthCheckName[] {
+  if (faults?.clockDoubt !== undefined || faults?.clockJump?.isHeld) return ['clock', 'chain-time']
+  return found.some(({ code }) => code === 'clocks-behind') ? ['chain-time'] : []
 }
 
 function cutOff({
@@ -174,11 +186,11 @@ function stalled({ timing, report, vitals }: ConditionInputs): string | undefine
 function silentValidators({
   timing,
   restored,
-  vitals: { validators, quorum },
+  vitals: { validators, quorum, faults },
 }: ConditionInputs): string | undefined {
   // A restored node that does not vote yet cannot know whether the network is still making blocks. The
   // `restored` condition already names the validators that the node is waiting for.
-  if (restored !== undefined) return undefined
+  if (restored !== undefined || faults?.clockDoubt !== undefined) return undefined
   const silent = validators.filter(({ isSilent }) => isSilent)
   const spare = validators.length - silent.length - quorum
   if (silent.length === 0 || spare < 0) return undefined

@@ -3,11 +3,10 @@
  * is remembered for a while, so that its alert fires and the operator still finds it.
  */
 
-import type { Logger } from '../system/log/logger.ts'
 import type { Clock } from '../system/time/clock.ts'
-import type { GuardedClock } from '../system/time/guarded-clock.ts'
+import type { ClockDoubt } from '../system/time/clock-rule.ts'
 import type { ClosedPort } from '../web/closed-port.ts'
-import { INCIDENT_MEMORY_MS, MIN_JUMP_DURATION_MS } from './limits.ts'
+import { INCIDENT_MEMORY_MS } from './limits.ts'
 
 /** A loss that has happened lately. */
 interface Loss {
@@ -28,30 +27,29 @@ export interface Incidents {
   readonly isShortOfFiles: boolean
   /** A recent jump of the machine's clock, negative if backward. While it is held, the node ignores it. */
   readonly clockJump?: { readonly byMs: number; readonly isHeld: boolean }
+  /** Why the node has signed nothing since its start, if the cause is the machine's clock. */
+  readonly clockDoubt?: ClockDoubt
 }
 
 export interface IncidentSources {
-  readonly clock: Pick<GuardedClock, 'monotonic' | 'jumpMs'>
-  readonly logger: Pick<Logger, 'error'>
+  readonly clock: Pick<Clock, 'monotonic'>
   readonly isShortOfFiles: boolean
   closedPorts(): readonly ClosedPort[]
   droppedLogLines(): number
   refusedVisitors(): number
 }
 
-/** Returns a function that reads the faults. The health checks call it every few seconds. */
+/** Returns a function that reads the faults, except those of `clock-check.ts`. The health checks call it every few seconds. */
 export function watchIncidents(sources: IncidentSources): () => Incidents {
   const readLog = watchLoss(sources.droppedLogLines, sources.clock)
   const readVisitors = watchLoss(sources.refusedVisitors, sources.clock)
-  const readJump = watchJumps(sources)
   return () => {
-    const [droppedLogLines, refusedVisitors, clockJump] = [readLog(), readVisitors(), readJump()]
+    const [droppedLogLines, refusedVisitors] = [readLog(), readVisitors()]
     return {
       closedPorts: sources.closedPorts(),
       isShortOfFiles: sources.isShortOfFiles,
       ...(droppedLogLines && { droppedLogLines }),
       ...(refusedVisitors && { refusedVisitors }),
-      ...(clockJump && { clockJump }),
     }
   }
 }
@@ -62,21 +60,5 @@ function watchLoss(read: () => number, clock: Pick<Clock, 'monotonic'>): () => L
     if (read() > count) [count, at] = [read(), clock.monotonic()]
     const agoMs = clock.monotonic() - at
     return agoMs > INCIDENT_MEMORY_MS ? undefined : { count, agoMs }
-  }
-}
-
-function watchJumps({ clock, logger }: IncidentSources): () => Incidents['clockJump'] {
-  let since: number | undefined
-  let last = { byMs: 0, at: Number.NEGATIVE_INFINITY }
-  return () => {
-    const [byMs, at] = [clock.jumpMs(), clock.monotonic()]
-    since = byMs === 0 ? undefined : (since ?? at)
-    if (since !== undefined && at - since >= MIN_JUMP_DURATION_MS) {
-      if (last.at < since) logger.error('the clock of this machine has jumped: check it', { byMs })
-      last = { byMs, at }
-    }
-    return at - last.at > INCIDENT_MEMORY_MS
-      ? undefined
-      : { byMs: last.byMs, isHeld: last.at === at && byMs > 0 }
   }
 }

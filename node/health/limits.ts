@@ -79,6 +79,16 @@ export const INCIDENT_MEMORY_MS: number = HOUR_MS
 export const COPY_DELAY_MS = 20_000
 /** How long a jump of the clock must show. One reading is wrong if the process pauses in the middle of it. */
 export const MIN_JUMP_DURATION_MS = 500
+/** How long a starting node waits for NTP. After a power cut, routers need a few minutes, too. */
+export const NTP_WAIT_MS = 300_000
+/** How long after its boot a machine can expect NTP. If NTP has failed for longer, a start does not wait. */
+export const RECENT_BOOT_MS = 900_000
+/** How often a node that is unsure of its clock asks the system, and looks for the operator's confirmation. */
+export const CLOCK_QUERY_INTERVAL_MS = 1000
+/** How often it asks otherwise, until the first synchronisation. Each question starts a process. */
+export const SLOW_CLOCK_QUERY_INTERVAL_MS = 600_000
+/** Maximum age of the operator's confirmation. An older one is about another setting of the clock. */
+export const MAX_CONFIRMATION_AGE_MS = 30_000
 
 /** Maximum number of decryptions, and of motions, that become tasks. An operator would not read more. */
 export const MAX_TASKS_OF_A_KIND = 16

@@ -13,12 +13,14 @@ import type { HomeNotes } from '../home/notes.ts'
 import type { WaitingDecryption } from '../home/trustee-decryptions.ts'
 import { CLOCK_HOLD_MS } from '../limits.ts'
 import { closedPortText } from '../web/closed-port.ts'
+import { doubtText } from './checks.ts'
 import type { Diagnostics } from './diagnostics.ts'
 import {
   BACKUP_AGE_MS,
   CERTIFICATE_LEFT,
   MAX_TASKS_OF_A_KIND,
   NIGHTLY_BACKUP_AGE_MS,
+  NTP_WAIT_MS,
   URGENT_UPGRADE_MS,
 } from './limits.ts'
 
@@ -176,16 +178,29 @@ function damageTasks({ home, now, atHome }: Facts): ReturnType<Rule> {
   return [{ urgency: 'now', text: `${found} ${stopFirst(home)}`, command: shell`psephos repair ${atHome}` }]
 }
 
-function clockTasks({ node }: Facts): ReturnType<Rule> {
-  const jump = node?.faults?.clockJump
+function clockTasks({ node, atHome }: Facts): ReturnType<Rule> {
+  const { clockDoubt: doubt, clockJump: jump } = node?.faults ?? {}
+  const confirm = shell`psephos confirm-clock ${atHome}`
+  if (doubt !== undefined) {
+    const isNtp = doubt.reason === 'ntp'
+    const advice = isNtp
+      ? `It waits for NTP for at most ${durationText(NTP_WAIT_MS)}.`
+      : 'Correct the wrong clock (timedatectl set-ntp true), and the node goes on by itself.'
+    const text = `For now, ${doubtText(doubt)}. ${advice} Only if this machine's clock is right, confirm it:`
+    return [{ urgency: isNtp ? 'soon' : 'now', text, command: confirm }]
+  }
+
   if (jump === undefined) return []
   const way = `${durationText(Math.abs(jump.byMs))} ${jump.byMs > 0 ? 'forward' : 'back'}`
-  const advice = jump.isHeld
-    ? `The node believes that after ${durationText(CLOCK_HOLD_MS)}, or at a restart. If the time is wrong, ` +
-      'correct it or stop the node now, because elections could close early.'
-    : 'Check the time, and find out what has set it.'
-  const text = `The clock of this machine has jumped ${way}. ${advice}`
-  return [{ urgency: jump.isHeld ? 'now' : 'soon', text, command: 'timedatectl' }]
+  const jumped = `The clock of this machine has jumped ${way}.`
+  if (!jump.isHeld) {
+    const text = `${jumped} Check the time, and find out what has set it.`
+    return [{ urgency: 'soon', text, command: 'timedatectl' }]
+  }
+  const text =
+    `${jumped} The node believes that after ${durationText(CLOCK_HOLD_MS)}. If the time is wrong, correct ` +
+    'it or stop the node now, because elections could close early. Only if it is right, confirm it:'
+  return [{ urgency: 'now', text, command: confirm }]
 }
 
 function portTasks({ node, atHome }: Facts): ReturnType<Rule> {

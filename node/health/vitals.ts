@@ -19,6 +19,7 @@ import { EXCUSED_SILENCE_MS } from '../idle/limits.ts'
 import type { RestScheduler } from '../idle/rest-scheduler.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import type { Clock } from '../system/time/clock.ts'
+import type { ClockCheck } from './clock-check.ts'
 import { MAX_LOST_ROUNDS, SILENT_ROUNDS } from './limits.ts'
 import type { MachineMonitor, MachineReadings } from './machine.ts'
 
@@ -98,10 +99,11 @@ export interface VitalsSources {
   readonly chain: Pick<Chain, 'height' | 'committedAt' | 'state'>
   readonly mempool: Pick<Mempool, 'verifying'>
   readonly machine?: MachineMonitor | undefined
+  readonly clockCheck?: Pick<ClockCheck, 'faults'> | undefined
 }
 
 export function vitalsOf(sources: VitalsSources): Vitals {
-  const { genesis, self, clock, sync, chain, transport, mempool, rest, machine } = sources
+  const { genesis, self, clock, sync, chain, transport, mempool, rest } = sources
   const n = genesis.validators.length
   const nodes = transport.peers().flatMap(({ id }) => (sync.isNode(id) ? [id] : []))
   const claims = claimsOf(sources, nodes)
@@ -126,8 +128,15 @@ export function vitalsOf(sources: VitalsSources): Vitals {
     // `0 - lead` avoids the value -0, which would look odd in reports.
     clockOffsetMs: lead === undefined ? undefined : 0 - lead,
     chainLeadMs: Math.max(0, chain.state().head.time - clock.now()),
-    ...machine?.readings(),
+    ...readMachine(sources),
   })
+}
+
+function readMachine({ machine, clockCheck }: VitalsSources): MachineReadings {
+  const readings = machine?.readings() ?? {}
+  if (clockCheck === undefined) return readings
+  const { faults = { closedPorts: [], isShortOfFiles: false } } = readings
+  return { ...readings, faults: { ...faults, ...clockCheck.faults() } }
 }
 
 function presencesOf(sources: VitalsSources, nodes: readonly PeerName[]): readonly ValidatorPresence[] {

@@ -82,7 +82,7 @@ export {
   MAX_PEER_ADDRESSES,
   MAX_SETTINGS_CHARACTERS,
 } from './limits.ts'
-export { loadNote } from './notes.ts'
+export { loadNote, saveNote } from './notes.ts'
 export { asCaller, asOwner, type HomeOwner, isWithin, stayOwner } from './owner.ts'
 export { createReload } from './reload.ts'
 export {

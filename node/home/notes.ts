@@ -1,7 +1,8 @@
 /**
  * Saves and loads the notes in a home: the last backup, any damage, and the state of the pages' certificate.
- * They tell the operator what to do (`../health/operator-tasks.ts`). No decision about signing depends on
- * them, so a missing or damaged note counts as no note. They hold no secret.
+ * They tell the operator what to do (`../health/operator-tasks.ts`). A further note carries the operator's
+ * confirmation of the clock to the node. A missing or damaged note allows nothing, so it counts as no note.
+ * They hold no secret.
  */
 import { lchown, rm, stat } from 'node:fs/promises'
 import { isAbsolute, join } from 'node:path'
@@ -45,6 +46,8 @@ export interface HomeNotes {
   }
   /** The ended election whose roll or board the running node has last found damaged. A repair removes it. */
   readonly damage: { readonly at: number; readonly uuid: string; readonly name: string }
+  /** What the clock showed when the operator confirmed it (`../health/clock-check.ts`). */
+  readonly clock: { readonly at: number }
   readonly certificate: {
     /** The certificate that the pages show. Absent if they have none. */
     readonly served?: { readonly beginsAt: number; readonly expiresAt: number } | undefined
@@ -56,6 +59,7 @@ export interface HomeNotes {
 export const NOTE_FILES: Readonly<Record<keyof HomeNotes, string>> = {
   backup: 'last-backup.json',
   damage: 'found-damage.json',
+  clock: 'confirmed-clock.json',
   certificate: 'pages-certificate.json',
 }
 
@@ -73,6 +77,7 @@ const SCHEMAS: { readonly [K in keyof HomeNotes]: z.ZodType<HomeNotes[K]> } = {
     failed: z.object({ at: z.number(), isDamage: z.boolean(), reason: z.string() }).optional(),
   }),
   damage: z.object({ at: z.number(), uuid: z.string(), name: z.string() }),
+  clock: z.object({ at: z.number() }),
   certificate: z.object({
     served: z.object({ beginsAt: z.number(), expiresAt: z.number() }).optional(),
     problem: z.object({ reason: z.string(), advice: z.string() }).optional(),

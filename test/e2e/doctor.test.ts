@@ -3,9 +3,10 @@ import { strict as assert } from 'node:assert'
 import { appendFileSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type DoctorResult, resultMakers, resultsView } from '../../apps/cli/doctor/check-results.ts'
-import { checkClock, publishedAddresses } from '../../apps/cli/doctor/peer.ts'
+import { checkClock, checkNtp, publishedAddresses } from '../../apps/cli/doctor/peer.ts'
 import { plainText } from '../../apps/cli/layout/layout.ts'
 import { toHex } from '../../core/base/index.ts'
+import { fetchNtpState } from '../../node/system/index.ts'
 import { listen } from '../../node/web/listener.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { aTownWithPages } from '../support/browser/town.ts'
@@ -35,7 +36,8 @@ describe('psephos doctor', () => {
       const town = await aTownWithPages(join(directory, 'town'), 1)
       try {
         const [site, home, backup] = [town.pages[0]!, town.homes[0]!, join(directory, 'backup')]
-        const unseen = ['network', 'certificate', 'clock', 'backup'].map((check) => `${check} not-checked`)
+        const unseen = ['network', 'certificate', 'backup'].map((check) => `${check} not-checked`)
+        unseen.push(`clock ${checkNtp(await fetchNtpState()).state}`)
         await expectFindings([site], 'pages ok', 'ports ok seen: the node', 'protocol ok claimed', ...unseen)
         assert.deepEqual(
           publishedAddresses(town.trust.genesis.validators, undefined, ['other.test'], site),

@@ -5,6 +5,7 @@ import type { Genesis } from '../../../core/ledger/index.ts'
 import { peerAt, usableAddresses, withoutWebSockets } from '../../../network/multiaddrs.ts'
 import { HIGH_CLOCK_OFFSET_MS, timeText } from '../../../node/health/index.ts'
 import { MAX_CLOCK_LEAD_MS } from '../../../node/index.ts'
+import { fetchNtpState, type NtpState } from '../../../node/system/index.ts'
 import { withClient } from '../../office/network/connection.ts'
 import type { CommandContext } from '../context.ts'
 import { fetchReport, type StatusReport } from '../operating/report.ts'
@@ -72,9 +73,7 @@ export async function checkPeer(
     }
   if (timed === undefined) return { findings: ports }
   const { report, askedAt, answeredAt } = timed
-  const clock = isHere
-    ? CLOCK.notChecked('the node shares the clock of this machine', 'repeat this on another machine')
-    : checkClock(report.now, askedAt, answeredAt)
+  const clock = isHere ? checkNtp(await fetchNtpState()) : checkClock(report.now, askedAt, answeredAt)
   return { findings: [...ports, clock, ...upgradeFindings(report), ...healthFindings(report)], report }
 }
 
@@ -84,6 +83,18 @@ function askTimed(trust: TrustRoot, address: string, context: CommandContext): P
     const askedAt = Date.now()
     return { askedAt, report: await fetchReport(transport, peer), answeredAt: Date.now() }
   })
+}
+
+/** Judges this machine's clock by the system's word, because the node shares that clock. */
+export function checkNtp(state: NtpState): DoctorResult {
+  const { ok, warn, notChecked } = resultMakers('clock')
+  if (state === 'synchronised') return ok('NTP has set the clock of this machine')
+  if (state === 'pending')
+    return warn('NTP is on, but has not set the clock', 'check that this machine reaches its time servers')
+  return notChecked(
+    'the node shares the clock of this machine, which reports no NTP',
+    'run timedatectl set-ntp true, or repeat this on another machine',
+  )
 }
 
 /** Judges the time that a node read from its clock at some moment between `askedAt` and `answeredAt`. */

@@ -103,6 +103,7 @@ const REPORT = z.looseObject({
       refusedVisitors: LOSS,
       isShortOfFiles: FLAG,
       clockJump: z.looseObject({ byMs: NUMBER, isHeld: FLAG }).optional(),
+      clockDoubt: z.looseObject({ reason: TEXT, aheadMs: NUMBER }).optional(),
     })
     .optional(),
   liveCopies: listOf(z.looseObject({ peerId: TEXT, state: TEXT })).optional(),

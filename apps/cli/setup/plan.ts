@@ -18,6 +18,7 @@ import {
   settingsPath,
   unitOf,
 } from '../../../node/home/index.ts'
+import { hasSystemd } from '../../../node/system/index.ts'
 import { challengeAddress, type PagesSettings, readCertificate } from '../../../node/web/index.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { readBytesAs } from '../../office/files/read-write.ts'
@@ -40,7 +41,7 @@ import {
 import { choiceOf, promptFor, requireDictated, type SetupPrompt } from './prompts.ts'
 import { nameError, portOf, promptSettings } from './settings.ts'
 import { passphrasePath } from './stored-passphrase.ts'
-import { hasSystemd, requireSystemd } from './systemd.ts'
+import { requireSystemd } from './systemd.ts'
 
 export interface SetupPlan extends BackupPlan {
   readonly settings: NodeSettings

@@ -7,6 +7,7 @@ import { promisify } from 'node:util'
 import * as z from 'zod'
 import { jsonOf, reasonOf, shell } from '../../../core/base/index.ts'
 import { isServiceHome, LOCAL_UNITS, SERVICE_HOMES, unitOf } from '../../../node/home/index.ts'
+import { hasSystemd } from '../../../node/system/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { replaceFile } from '../../office/files/read-write.ts'
 import type { CommandContext } from '../context.ts'
@@ -22,11 +23,6 @@ const OLDEST_SYSTEMD = 247
 
 /** The answer of `psephos config check --json` if it finds faults. */
 const FAULTS = z.object({ faults: z.array(z.object({ setting: z.string().optional(), reason: z.string() })) })
-
-/** Whether systemd has started this machine (see sd_booted). */
-export function hasSystemd(): boolean {
-  return existsSync('/run/systemd/system')
-}
 
 function backupUnitOf(home: string): string {
   return `psephos-backup@${basename(home)}`

@@ -1,30 +1,27 @@
 /**
- * Guards a daemon against jumps of the wall clock. The chain's time never goes back, so one block with a time
- * in the future closes elections for good.
+ * Holds back jumps of the wall clock, for rules 3 and 4 of `clock-rule.ts`.
  *
  * The guard compares the wall clock with the time that has really passed. It *holds* a jump forward: `now`
- * goes on as if nothing had happened, until the jump has lasted or a final block confirms it. It follows a
- * jump back at once, because that may be a correction. So `now` is never ahead of the wall clock, whatever
- * other validators sign (T22). A laptop's sleep is no jump, because the system's uptime counts it.
- *
- * Remaining risks (docs/security/risks.md):
- * - A clock that is wrong at the start, or for longer than `CLOCK_HOLD_MS`, is believed.
- * - The pause of a virtual machine may look like a jump. The only validator of a network then dates its
- *   blocks in the past during the hold, and takes ballots although the closing may have passed.
+ * goes on as if nothing had happened, until the jump has lasted or is believed. It follows a jump back at
+ * once, because that may be a correction. So `now` is never ahead of the wall clock, whatever other
+ * validators sign (T22). A laptop's sleep is no jump, because the system's uptime counts it.
  */
 
-import { CLOCK_HOLD_MS, MAX_CLOCK_SLEW, MAX_CLOCK_STEP_MS, UPTIME_PRECISION_MS } from '../../limits.ts'
+import { CLOCK_HOLD_MS, MAX_CLOCK_SLEW, UPTIME_PRECISION_MS } from '../../limits.ts'
 import type { Clock } from './clock.ts'
+import { isNear } from './clock-rule.ts'
 
 export interface GuardedClock extends Clock {
+  wall(): number
   /** Returns the size of the jump that is not yet believed: negative for a jump back, and 0 without one. */
   jumpMs(): number
-  /** Believes a jump forward if the time of a final block agrees with the wall clock. */
-  confirm(blockTime: number): void
+  /** Believes what the wall clock shows now. Before the first call, `now` is simply the wall clock. */
+  believe(): void
 }
 
 /** `uptimeMs` reads a clock that cannot be set, and that runs while the machine sleeps. */
-export function guardClock(system: Clock, uptimeMs: () => number): GuardedClock {
+export function guardClock(system: Clock, uptimeMs: () => number = () => system.monotonic()): GuardedClock {
+  let isGuarding = false
   let readAt = system.monotonic()
   let uptimeReadAt = readAt
   /** How far the uptime is ahead of the monotonic clock. It grows with each sleep. */
@@ -42,6 +39,7 @@ export function guardClock(system: Clock, uptimeMs: () => number): GuardedClock 
   }
   const now = (): number => {
     const [wall, at] = [system.now(), system.monotonic()]
+    if (!isGuarding) return wall
     const offset = wall - at
     const slewMs = (at - readAt) * MAX_CLOCK_SLEW
     readAt = at
@@ -58,23 +56,17 @@ export function guardClock(system: Clock, uptimeMs: () => number): GuardedClock 
   return {
     ...system,
     now,
-    wall: system.now,
+    wall: () => system.now(),
     jumpMs: () => {
       now()
       return jump === undefined ? 0 : Math.round(jump.offset - believed)
     },
-    confirm: (blockTime) => {
-      if (
-        blockTime > now() &&
-        jump !== undefined &&
-        jump.offset > believed &&
-        isNear(blockTime, system.now())
-      )
-        [believed, jump] = [jump.offset, undefined]
+    believe: () => {
+      countSleep()
+      readAt = system.monotonic()
+      believed = system.now() - readAt
+      jump = undefined
+      isGuarding = true
     },
   }
-}
-
-function isNear(a: number, b: number): boolean {
-  return Math.abs(a - b) <= MAX_CLOCK_STEP_MS
 }

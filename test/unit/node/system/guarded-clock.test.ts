@@ -1,8 +1,9 @@
 import { strict as assert } from 'node:assert'
-import { watchIncidents } from '../../../../node/health/incidents.ts'
-import { INCIDENT_MEMORY_MS, MIN_JUMP_DURATION_MS } from '../../../../node/health/limits.ts'
+import { checkNtp } from '../../../../apps/cli/doctor/peer.ts'
 import { CLOCK_HOLD_MS, MAX_CLOCK_STEP_MS } from '../../../../node/limits.ts'
+import { findDoubt, isJumpCertified } from '../../../../node/system/time/clock-rule.ts'
 import { guardClock } from '../../../../node/system/time/guarded-clock.ts'
+import { ntpStateOf } from '../../../../node/system/time/machine-time.ts'
 import { createManualClock } from '../../../support/basics/manual-clock.ts'
 
 const HOUR_MS = 3_600_000
@@ -12,6 +13,7 @@ function aMachine() {
   const system = createManualClock(1000 * HOUR_MS)
   let sleptMs = 0
   const clock = guardClock(system, () => 77_000 + system.monotonic() + sleptMs)
+  clock.believe()
   const jump = (ms: number): number => {
     system.jump(ms)
     return system.now() - clock.now()
@@ -62,37 +64,36 @@ describe("a daemon's clock", () => {
   })
 
   it('lets a block confirm the time of the machine, but never set another', () => {
-    const { system, clock, jump } = aMachine()
-    clock.confirm(system.now() + HOUR_MS)
-    assert.equal(jump(2 * HOUR_MS), 2 * HOUR_MS)
-    for (const hours of [-2, -1, 1]) clock.confirm(system.now() + hours * HOUR_MS)
-    assert.equal(jump(0), 2 * HOUR_MS)
-    clock.confirm(system.now() - 1000)
-    assert.equal(jump(0), 0)
+    const wall = 1000 * HOUR_MS
+    const isCertified = (blockMs: number): boolean =>
+      isJumpCertified(wall, wall - 2 * HOUR_MS, wall + blockMs)
+    assert.deepEqual([-2 * HOUR_MS, -HOUR_MS, HOUR_MS, -1000].map(isCertified), [false, false, false, true])
   })
+})
 
-  it('logs a jump once, which is remembered for a while like a loss', async () => {
-    const { clock, jump, pass } = aMachine()
-    let [errors, lines] = [0, 0]
-    const read = watchIncidents({
-      clock,
-      logger: { error: () => void errors++ },
-      isShortOfFiles: false,
-      closedPorts: () => [],
-      droppedLogLines: () => lines,
-      refusedVisitors: () => 0,
+describe('the doubt about a clock', () => {
+  const wall = 1000 * HOUR_MS
+  const [near, far] = [MAX_CLOCK_STEP_MS, MAX_CLOCK_STEP_MS + 1]
+  // The last block and the witnesses are so many milliseconds ahead of the clock.
+  for (const [what, blockMs, witnesses, reason] of [
+    ['a long outage without witnesses', -500 * HOUR_MS, [], undefined],
+    ['differences at the limit', near, [-near], undefined],
+    ['a later block, although the witnesses agree', far, [0, 0], 'last-block'],
+    ['a copy that differs', 0, [-far], 'peers'],
+    ['one of three clocks that differs', 0, [0, far], undefined],
+    ['two of four clocks that differ', 0, [0, far, -far], 'peers'],
+  ] as const)
+    it(`is ${reason ?? 'none'} for ${what}`, () => {
+      const witnessTimes = witnesses.map((ms) => wall + ms)
+      const evidence = { wall, lastBlockTime: wall + blockMs, witnessTimes, awaitsNtp: false }
+      assert.equal(findDoubt(evidence)?.reason, reason)
     })
-    const none = { closedPorts: [], isShortOfFiles: false }
-    jump(HOUR_MS)
-    assert.deepEqual(read(), none)
-    await pass(MIN_JUMP_DURATION_MS)
-    lines = 3
-    assert.deepEqual([read().clockJump?.isHeld, read().clockJump?.isHeld, errors], [true, true, 1])
-    jump(-HOUR_MS)
-    await pass(INCIDENT_MEMORY_MS)
-    const droppedLogLines = { count: 3, agoMs: INCIDENT_MEMORY_MS }
-    assert.deepEqual(read(), { ...none, droppedLogLines, clockJump: { byMs: HOUR_MS, isHeld: false } })
-    await pass(1)
-    assert.deepEqual(read(), none)
+
+  it('expects NTP only if a service runs that has not set the clock', () => {
+    const shown = (ntp: string, set: string): string => `CanNTP=yes\nNTP=${ntp}\nNTPSynchronized=${set}\n`
+    const states = [shown('yes', 'no'), shown('no', 'no'), '', shown('no', 'yes')].map(ntpStateOf)
+    assert.deepEqual(states, ['pending', 'unknown', 'unknown', 'synchronised'])
+    const results = states.map((state) => checkNtp(state).state)
+    assert.deepEqual(results, ['warn', 'not-checked', 'not-checked', 'ok'])
   })
 })

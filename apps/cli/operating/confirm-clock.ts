@@ -1,0 +1,26 @@
+/** `psephos confirm-clock --home DIR`: tells the running node that this machine's clock is right. */
+import { readHome, saveNote } from '../../../node/home/index.ts'
+import { clockTime, machineTimeZone } from '../../office/format/local-time.ts'
+import type { CommandContext } from '../context.ts'
+
+/** Shows the time, and confirms it if `--yes` is given or the person at the terminal agrees. */
+export async function runConfirmClock(
+  options: { readonly home: string },
+  context: CommandContext,
+): Promise<void> {
+  const { directory } = await readHome(options.home)
+  const done = await context.agrees(
+    `The clock of this machine shows ${clockTime(Date.now())} (${machineTimeZone()}). Compare the date and ` +
+      'the time with your phone. Confirm them only if they are right, because a wrong clock can close an ' +
+      'election for good.',
+  )
+
+  const now = Date.now()
+  if (done) await saveNote(directory, 'clock', { at: now })
+  context.say(
+    done
+      ? '\nIf the node runs, it believes this clock in a moment. It checks the clock again at its next start.'
+      : '\nNothing was changed. To confirm the clock, repeat the command with --yes',
+  )
+  context.end({ ok: true, now, done })
+}

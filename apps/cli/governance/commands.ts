@@ -104,7 +104,7 @@ function defineParameter(propose: Command): void {
     .addArgument(value.argParser(wholeNumber(0, HEIGHT_MAX)))
     .number(...HEIGHT)
     .timeout()
-    .examples('psephos governance propose parameter heartbeatMs 2000 --home ./city')
+    .examples('psephos governance propose parameter roundTimeoutCapMs 20000 --home ./city')
     .runs(async () => (await import('./propose.ts')).runProposeParameter)
 }
 

@@ -10,6 +10,7 @@ import {
   groupBy,
   lastArgument,
   listText,
+  maxFaulty,
   quorum,
   shell,
   toHex,
@@ -26,9 +27,11 @@ import {
   lastChance,
   type Measure,
   newestOf,
+  noticeBlocks,
   type OfficeChange,
   type OpenMotion,
   overtakenBy,
+  type Parameters,
   type Party,
   RELEASE,
   SETTLED_AHEAD,
@@ -317,7 +320,29 @@ export function proposalLines({ measure }: OpenMotion, state: GovernanceState): 
   return [
     `${measureText(measure, state)}, ${heightText(measure)}`,
     ...keys,
-    ...[...addressLines(measure), ...overtakenLines(measure, state)].map((line) => `  ${line}`),
+    ...[...addressLines(measure), ...overtakenLines(measure, state), ...noticeLines(measure, state)].map(
+      (line) => `  ${line}`,
+    ),
+  ]
+}
+
+/** Says how long the notice of later decisions will last on a quiet network, if a measure stretches it. */
+export function noticeLines(measure: Measure, { genesis }: GovernanceState): readonly string[] {
+  if (measure.kind !== 'parameters') return []
+  const { parameters: before, validators } = genesis.at(measure.from)
+  const after = { ...before, ...measure.values }
+  // A validator that is down lets each of its turns as the proposer time out.
+  const noticeMs = (parameters: Parameters, down: number): number =>
+    noticeBlocks({ parameters }) *
+    (parameters.heartbeatMs + (down * parameters.roundTimeoutMs) / validators.length)
+  const down = [0, Math.min(1, maxFaulty(validators.length))].find(
+    (count) => noticeMs(after, count) > noticeMs(before, count),
+  )
+  if (down === undefined) return []
+  return [
+    `This stretches the notice from ${durationText(noticeMs(before, down))} to ` +
+      `${durationText(noticeMs(after, down))} on a quiet network${down > 0 ? ' with one validator down' : ''}.`,
+    'Every later decision waits at least that long, also the removal of a stolen key, and undoing this one.',
   ]
 }
 

@@ -1,4 +1,4 @@
-/** Checks what a change of offices does to other decisions and to elections, before a validator signs it. */
+/** Checks what a measure does to other decisions and to elections, before a validator signs it. */
 
 import { exchangeIn } from '../../../core/election/internal.ts'
 import {
@@ -15,13 +15,13 @@ import { OfficeError, orFail } from '../../office/error.ts'
 import type { NetworkConnection } from '../../office/network/connection.ts'
 import { electionName } from '../../office/plans/changes/requests.ts'
 import type { CommandContext } from '../context.ts'
-import { type GovernanceState, overtakenLines } from './decisions.ts'
+import { type GovernanceState, noticeLines, overtakenLines } from './decisions.ts'
 
 type Offices = Extract<Measure, { kind: 'offices' }>
 
 /**
- * Refuses a distant change. Names the decisions that a change drops and the elections that it blocks, and at
- * a terminal asks whether to go on. If it `isPlanned` and admits no successor, it may block no election.
+ * Shows the side effects of a measure, and at a terminal asks whether to go on. If a change of offices
+ * `isPlanned` and admits no successor, it may block no election.
  */
 export async function confirmEffects(
   connection: NetworkConnection,
@@ -30,7 +30,21 @@ export async function confirmEffects(
   context: CommandContext,
   isPlanned = false,
 ): Promise<void> {
-  if (measure.kind !== 'offices') return
+  const lines =
+    measure.kind === 'offices'
+      ? await officesLines(connection, measure, state, isPlanned)
+      : noticeLines(measure, state)
+  if (lines.length > 0 && !(await context.confirms(lines)))
+    throw new OfficeError('not-confirmed', 'nothing was signed')
+}
+
+/** Refuses a distant change. Names the decisions that a change drops and the elections that it blocks. */
+async function officesLines(
+  connection: NetworkConnection,
+  measure: Offices,
+  state: GovernanceState,
+  isPlanned: boolean,
+): Promise<readonly string[]> {
   orFail(checkNear(state.network, measure, state.read.height + 1))
   const lines = [...overtakenLines(measure, state)]
   const blocked = (await blockedBy(connection, measure, state)).map(electionName).join(', ')
@@ -47,8 +61,7 @@ export async function confirmEffects(
         '(psephos change successor). Afterwards only protocol version 6 helps.',
     )
   }
-  if (lines.length > 0 && !(await context.confirms(lines)))
-    throw new OfficeError('not-confirmed', 'nothing was signed')
+  return lines
 }
 
 /**

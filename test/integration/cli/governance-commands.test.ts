@@ -37,7 +37,7 @@ import {
   type TestChain,
 } from '../../support/ledger/ledger-builders.ts'
 import { anInstitution, anOffice } from '../../support/node/founders.ts'
-import { type CommandRun, runCommand } from '../../support/processes/command-line.ts'
+import { aPerson, type CommandRun, runCommand } from '../../support/processes/command-line.ts'
 
 interface Town {
   readonly chain: TestChain
@@ -45,6 +45,8 @@ interface Town {
   file(name: string, content: Uint8Array): string
   /** Runs a command of `governance` in the home of a named party, or without a home. */
   run(name: string | undefined, ...args: readonly string[]): Promise<CommandRun>
+  /** Like `run`, at a terminal at which the operator gives this answer. */
+  answer(text: string, name: string, ...args: readonly string[]): Promise<CommandRun>
 }
 
 const peerOf = (name: string): string => `/p2p/${peerNameOf(privateKeyOf(`network of ${name}`))}`
@@ -94,6 +96,12 @@ function inTown(use: (town: Town) => Promise<void>, protocolVersion = NEWEST_VER
             name === undefined ? ['--genesis', join(directory, 'genesis.json')] : ['--home', homes.get(name)!]
           return runCommand(['governance', ...args, ...place, ...peers.options])
         },
+        answer: (text, name, ...args) =>
+          runCommand(
+            ['governance', ...args, '--home', homes.get(name)!, ...peers.options],
+            '',
+            aPerson(text),
+          ),
       })
     } finally {
       await peers.stop()
@@ -374,11 +382,32 @@ describe('psephos governance', () => {
     inTown(async ({ run }) => {
       const proposed = await run('validator 1', 'propose', 'parameter', 'heartbeatMs', '500', '--at', '20')
       assert.match(proposed.stdout, /^Proposed: heartbeatMs 500, from height 20 on/, proposed.stderr)
+      assert.doesNotMatch(proposed.stderr, /notice/)
       const unknown = await run('validator 1', 'propose', 'parameter', 'heartbeat', '500')
       assert.match(
         unknown.stderr,
         /^error: usage: there is no parameter "heartbeat"; there are blockIntervalMs/,
       )
+    }))
+
+  it('says how long a parameter stretches the notice, and asks both proposer and approver at a terminal', () =>
+    inTown(async ({ chain, run, answer }) => {
+      const declined = async (expected: RegExp, name: string, ...args: readonly string[]): Promise<void> => {
+        const { stderr } = await answer('no', name, ...args)
+        assert.match(stderr, expected)
+        assert.match(stderr, /not-confirmed: nothing was signed/)
+      }
+      const stretch = /stretches the notice from 10 s to 100 min on a quiet network\./
+      const slow = ['propose', 'parameter', 'heartbeatMs', '600000']
+      await declined(stretch, 'validator 1', ...slow)
+      await declined(/from 10 s to 60 min/, 'validator 1', 'propose', 'parameter', 'noticeBlocks', '3600')
+      await declined(/one validator down/, 'validator 1', 'propose', 'parameter', 'roundTimeoutMs', '30000')
+      assert.equal(governance(chain.state).motions.length, 0)
+      assert.match((await run('validator 1', ...slow)).stderr, stretch)
+      const id = toHex(governance(chain.state).motions[0]!.id)
+      assert.match((await run(undefined, 'list')).stdout, stretch)
+      await declined(stretch, 'validator 2', 'approve', id)
+      assert.equal((await run('validator 2', 'approve', id)).exitCode, 0)
     }))
 
   it('refuses cards that are none, altered or too old before it asks anybody', () =>

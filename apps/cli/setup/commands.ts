@@ -23,7 +23,7 @@ export function defineSetup(program: Command): void {
     )
     .option(
       '--live-copy <multiaddr>',
-      'add the address that psephos setup copy prints; none removes all peers',
+      'add the address that psephos setup copy prints, in place of any at its host and port; none removes all',
     )
     .passphrase('for the keys (default: a new random one)')
     .yes('do not ask after the preview')

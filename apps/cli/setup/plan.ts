@@ -243,7 +243,6 @@ export function previewOf({ home, choices, settings, before, invitation }: Setup
     none: 'none; you start the node yourself',
   }
   const oldPeers = before?.peers.filter((peer) => !settings.peers.includes(peer)) ?? []
-  const newPeers = settings.peers.filter((peer) => !before?.peers.includes(peer))
   const rows: (readonly [string, string])[] = [
     ['institution', settings.name],
     ['network', way === undefined || network === undefined ? 'stays' : `"${network}": ${WAYS[way]}`],
@@ -251,7 +250,7 @@ export function previewOf({ home, choices, settings, before, invitation }: Setup
     ['passphrase', `stored in ${passphrasePath(home, service)}`],
     ['service', services[service]],
     ['backup', backupText(choices)],
-    ...newPeers.map((peer) => ['connects to', peer] as const),
+    ...settings.peers.map((peer) => ['connects to', peer] as const),
     ...oldPeers.map((peer) => ['gives up', peer] as const),
     ...publicRows(choices, settings),
   ]

@@ -90,7 +90,7 @@ export async function promptSettings(
           : listenAddresses(hasSentry || isLocal(address!), port),
       ...(httpListen !== undefined && { httpListen }),
       ...(liveCopy !== undefined && {
-        peers: liveCopy === 'none' ? [] : [...new Set([...kept.peers, liveCopy])],
+        peers: liveCopy === 'none' ? [] : withCopy(kept.peers, liveCopy),
       }),
       ...(pages && {
         pages: {
@@ -103,6 +103,17 @@ export async function promptSettings(
   )
   if (settings !== undefined) return { settings, address: pages === undefined ? address : undefined }
   throw usageError(faults.map(({ setting, reason }) => `${setting}: ${reason}`).join('; '))
+}
+
+/** Adds a copy to the peers. It replaces any other node at its host and port, which can never answer again. */
+function withCopy(peers: readonly string[], copy: string): readonly string[] {
+  const placeOf = (address: string): string => {
+    const [, , host, transport, port] = address.toLowerCase().split('/')
+    return `${host} ${transport} ${port}`
+  }
+  const idOf = (address: string): string | undefined => address.split('/p2p/').at(-1)
+  const others = peers.filter((peer) => placeOf(peer) !== placeOf(copy) || idOf(peer) === idOf(copy))
+  return [...new Set([...others, copy])]
 }
 
 /** Refuses options that contradict the card, because other institutions may have the card already. */

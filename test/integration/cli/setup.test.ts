@@ -11,6 +11,8 @@ import { isVacancy } from '../../../apps/office/reading/drafts/vacancy.ts'
 import { createOfficeKey } from '../../../apps/office/signing/keys.ts'
 import { validatorAddresses, validatorPages } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
+import { sha256 } from '../../../core/crypto/index.ts'
+import { peerNameOf } from '../../../network/index.ts'
 import { isOfNoNetwork, readHome, readSettings } from '../../../node/home/home.ts'
 import { otherHosts } from '../../../node/web/hosts.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
@@ -143,6 +145,18 @@ describe('psephos setup', () => {
       const settings = await readSettings(home)
       const local = `/ip4/127.0.0.1/tcp/${portOf(settings)}`
       assert.deepEqual([settings.pages, settings.listen, settings.peers], [undefined, [local], [address]])
+      const [id, otherId] = ['new', 'other'].map((name) => peerNameOf(sha256(name)))
+      const [other, successor] = [
+        `/dns/a.example/tcp/7001/p2p/${otherId}`,
+        `/dns4/A.example/tcp/7000/p2p/${id}`,
+      ]
+      await setup(home, `--live-copy ${other} --yes`)
+      const { stdout } = await runCommand(['setup', '--home', home, '--live-copy', successor, '--yes'])
+      assert.match(
+        stdout,
+        new RegExp(`connects to +${other}\n +connects to +${successor}\n +gives up +${address}`),
+      )
+      assert.deepEqual((await readSettings(home)).peers, [other, successor])
       await refuses(home, 'copy', /has a validator's key/)
       await refuses(home, '--telephone 5550100', /serves no pages/)
       await setup(home, '--live-copy none --tls proxy --yes')

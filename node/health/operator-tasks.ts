@@ -10,6 +10,8 @@ import { dirname } from 'node:path'
 import { durationText, listText, optionArgs, shell } from '../../core/base/index.ts'
 import { applies } from '../../core/ledger/index.ts'
 import type { HomeNotes } from '../home/notes.ts'
+import { installCommand } from '../home/service.ts'
+import { causeText, SECOND_COUNT_WARNING } from '../home/trustee-advice.ts'
 import type { WaitingDecryption } from '../home/trustee-decryptions.ts'
 import { CLOCK_HOLD_MS } from '../limits.ts'
 import { closedPortText } from '../web/closed-port.ts'
@@ -62,7 +64,10 @@ export interface HomeFacts {
   readonly peerId?: string | undefined
   /** The command that stops the node, if psephos knows how it is run. */
   readonly stop?: string | undefined
-  readonly waiting: readonly Pick<WaitingDecryption, 'election' | 'name' | 'kind' | 'reason'>[]
+  readonly waiting: readonly Pick<
+    WaitingDecryption,
+    'election' | 'name' | 'kind' | 'reason' | 'cause' | 'isEarly'
+  >[]
   readonly damage?: HomeNotes['damage'] | undefined
   readonly backup?: HomeNotes['backup'] | undefined
   /** The folder for backups that `psephos setup` was given. */
@@ -136,13 +141,13 @@ function isNodeOf({ peerId, name }: HomeFacts, report: NodeFacts): boolean {
 
 function decryptionTasks({ home, atHome }: Facts): ReturnType<Rule> {
   return (home?.waiting ?? []).map((waiting) => ({
-    urgency: 'now',
+    urgency: waiting.isEarly ? 'soon' : 'now',
     text: decryptionText(waiting),
     command: shell`psephos trustee allow ${waiting.election} ${atHome}`,
   }))
 }
 
-function decryptionText({ name, kind, reason }: HomeFacts['waiting'][number]): string {
+function decryptionText({ name, kind, reason, cause, isEarly }: HomeFacts['waiting'][number]): string {
   if (kind === 'ceremony')
     return (
       `The key ceremony of "${name}" waits for your permission, because an earlier release began it. ` +
@@ -150,16 +155,16 @@ function decryptionText({ name, kind, reason }: HomeFacts['waiting'][number]): s
     )
   if (reason === 'no-copy')
     return (
-      `A decryption for "${name}" waits until the live copy has its block. Start the copy. Allow it only ` +
-      'if the copy is lost, and never if a result of this election was ever published.'
+      `A decryption for "${name}" waits until the live copy has its block. Start the copy. Give your ` +
+      `permission only if the copy is lost. ${SECOND_COUNT_WARNING}`
     )
   if (kind === 'tickets') {
-    const why = reason === 'restored' ? 'this home was restored' : 'a registrar has a successor'
+    const why = reason === 'restored' ? causeText(cause) : 'a registrar has a successor'
     return `Striking off the paper voters of "${name}" waits for your permission, because ${why}.`
   }
-  const waits = `The result of "${name}" waits for your permission, because`
+  const waits = `The result of "${name}" ${isEarly ? 'will wait' : 'waits'} for your permission, because`
   return reason === 'restored'
-    ? `${waits} this home was restored. Do not allow it if a result of this election was ever published.`
+    ? `${waits} ${causeText(cause)}. ${SECOND_COUNT_WARNING}`
     : `${waits} few voters have voted.`
 }
 
@@ -346,7 +351,7 @@ function releaseTasks({ node }: Facts): ReturnType<Rule> {
     `The node will stop before height ${from}, in about ${durationText(aboutMs)}. ` +
     `Install a release that knows protocol version ${version}, and restart the node.`
   const urgency = aboutMs < URGENT_UPGRADE_MS ? 'now' : 'soon'
-  return [{ urgency, text, command: 'npm install --global ./psephos-*.tgz' }]
+  return [{ urgency, text, command: installCommand() }]
 }
 
 function motionTasks({ node, atHome }: Facts): ReturnType<Rule> {

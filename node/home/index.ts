@@ -107,6 +107,7 @@ export {
   settingErrorText,
   settingsFile,
 } from './settings.ts'
+export { causeText, SECOND_COUNT_WARNING } from './trustee-advice.ts'
 export { openDecryptions, type WaitingDecryption } from './trustee-decryptions.ts'
 export {
   beginRecord,

@@ -15,6 +15,15 @@ export const choicesPath = (home: string): string => join(home, 'setup.json')
 export const logPath = (home: string): string => join(home, 'node.log')
 export const pidPath = (home: string): string => join(home, 'node.pid')
 
+/** The directory of the program in the Debian package. */
+const PACKAGE_DIRECTORY = '/usr/lib/psephos'
+
+/** Returns the command that installs a release in the same way as the program with this file URL. */
+export function installCommand(program: string = import.meta.url): string {
+  const isPackaged = program.startsWith(`file://${PACKAGE_DIRECTORY}/`)
+  return isPackaged ? 'apt install ./psephos_*_amd64.deb' : 'npm install --global ./psephos-*.tgz'
+}
+
 /** Commands for a shell. `stop` is absent if psephos does not know what runs the node. */
 export interface ServiceCommands {
   readonly start: string

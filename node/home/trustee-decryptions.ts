@@ -80,19 +80,33 @@ export interface TicketDecryption extends RecordedDecryption {
  */
 export type MarkCause = 'restored' | 'rolled-back' | 'without-copy' | 'copy-behind'
 
+export interface TrusteeMark {
+  /** Milliseconds since 1970. Each new mark of a home has a later time. */
+  readonly at: number
+  readonly cause: MarkCause | undefined
+}
+
 export interface WaitingDecryption extends Omit<RecordedDecryption, 'at'> {
   readonly name: string
   /**
-   * When the election closed, in ISO 8601. For tickets, it is when the exchange closed. Empty for a ceremony.
+   * When the election closed, in ISO 8601. For tickets, it is when the exchange closed. Empty for a ceremony,
+   * and for an early request.
    */
   readonly closedAt: string
   /**
    * Why the decryption waits for the operator. `few-voters`: the tally has fewer voters than
-   * the minimum. `restored`: this home was restored from a backup after the election closed.
+   * the minimum. `restored`: this home was marked after the election could close.
    * `earlier-release`: an older release of psephos began the key ceremony. `successors`: see that field.
    * `no-copy`: a live copy of the only validator lacks the blocks.
    */
   readonly reason: 'few-voters' | 'restored' | 'earlier-release' | 'successors' | 'no-copy'
+  /** For the reason `restored`: why this home was marked. */
+  readonly cause?: MarkCause | undefined
+  /**
+   * Whether the trustee asks before the tally is fixed. `hash` then identifies this home's mark, and the
+   * permission lifts only that mark.
+   */
+  readonly isEarly?: true
   /** For tickets: the registrars whom the draft does not name, but who may have signed for the tickets. */
   readonly successors?: readonly { readonly name: string; readonly publicKey: string }[]
 }
@@ -233,14 +247,19 @@ export class DecryptionRecords {
    * was never restored.
    */
   async restoredAt(): Promise<number | undefined> {
-    const { restoredAt } = await this.#decrypted()
-    return restoredAt === undefined ? undefined : Date.parse(restoredAt)
+    return (await this.mark())?.at
   }
 
-  /** Records the time of a restore, unless a later one is recorded. */
+  async mark(): Promise<TrusteeMark | undefined> {
+    const { restoredAt, cause } = await this.#decrypted()
+    if (restoredAt === undefined) return undefined
+    return { at: Date.parse(restoredAt), cause: cause as MarkCause | undefined }
+  }
+
+  /** Marks the home. The time grows even if the clock is old, so that earlier early permissions lapse. */
   markRestored(now: number, cause: MarkCause = 'restored'): Promise<void> {
     return this.#changes.runExclusive(async () => {
-      const restoredAt = new Date(Math.max(now, (await this.restoredAt()) ?? 0)).toISOString()
+      const restoredAt = new Date(Math.max(now, ((await this.restoredAt()) ?? -1) + 1)).toISOString()
       await this.#write(DECRYPTED_PATH, { ...(await this.#decrypted()), restoredAt, cause })
     })
   }
@@ -251,6 +270,7 @@ export class DecryptionRecords {
       version: 1,
       decryptions: [],
       restoredAt: new Date(now).toISOString(),
+      cause: 'restored',
     })
   }
 

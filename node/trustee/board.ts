@@ -57,6 +57,8 @@ export interface TrusteeBoard {
    * trustee uses them to record their drafts. This method is not needed if `isExecuted` is true.
    */
   resting?(): readonly ElectionRecord[]
+  /** Returns the trustee's unfinished elections, and possibly others. */
+  live?(): readonly ElectionRecord[]
   /**
    * Returns all elections that are being decrypted. This method is needed only if `elections` sometimes omits
    * such elections. The trustee continues its background work for all of them, but sends transactions only
@@ -110,6 +112,7 @@ export function createChainBoard({
       withStatus(areVerified() ? ['draft', 'decrypting'] : ['draft']).filter(
         ({ record }) => record.review === undefined || reviewer?.rows(record) !== undefined,
       ),
+    live: () => liveElections(chain.state()),
     decrypting: () => withStatus(['decrypting']),
     batches: async () => {
       const state = chain.state()

@@ -11,12 +11,14 @@
  * - The number of voters who voted reaches the minimum in the operator's settings and the draft's
  *   `leastBallots`, or the operator has allowed this tally. After an early closing or an opening by hand,
  *   the draft's `leastVoters` applies too. No minimum applies to an empty tally.
- * - If the election can have closed before this home was restored, the operator has allowed this tally.
- *   This is required because the home has no record of decryptions made after the backup.
+ * - If the election can have closed before this home was marked as restored, the operator has allowed it.
+ *   This is required because the home has no record of decryptions made after the backup. The question is
+ *   whether a count began before the mark, which no later ballot changes. So the trustee asks it at once. An
+ *   early permission names the mark, and so lapses if the disk is put back again.
  * - If this node is the only validator, its live copies have the blocks that fixed the tally, or the operator
  *   has allowed it. Otherwise an old disk could forget both the tally and the record of its decryption.
  *
- * The operator is asked only after the tally has been checked, so that the number of voters shown to the
+ * All other questions come only after the tally has been checked, so that the number of voters shown to the
  * operator is correct. While the trustee waits for one of these conditions, it logs the reason once.
  *
  * Remaining risks (docs/security/risks.md):
@@ -37,16 +39,22 @@ import {
   closingOf,
   type ElectionRecord,
   type FlatRows,
+  hasEnded,
+  isDraft,
   lacksCompanion,
   provisionsOf,
   type Succession,
+  statusOf,
   successionsOf,
   tooFewBallots,
+  trusteePlace,
 } from '../../core/ledger/index.ts'
 import type {
+  DecryptionOf,
   DecryptionRecords,
   RecordedDecryption,
   TicketDecryption,
+  TrusteeMark,
   WaitingDecryption,
 } from '../home/trustee-decryptions.ts'
 import type { Logger } from '../system/log/logger.ts'
@@ -64,7 +72,7 @@ interface Options {
 
 interface Dependencies {
   readonly clock: Clock
-  readonly board: Pick<TrusteeBoard, 'checkTally' | 'isExecuted' | 'copied'>
+  readonly board: Pick<TrusteeBoard, 'checkTally' | 'isExecuted' | 'copied' | 'live'>
   readonly decryptions: DecryptionRecords
   readonly logger: Logger
   /**
@@ -85,6 +93,9 @@ export class DecryptionGate {
    */
   readonly #found = new Map<string, WaitingDecryption[]>()
   readonly #waiting = new Map<string, readonly WaitingDecryption[]>()
+  /** The early requests for permission, and when they were listed. */
+  #early: readonly WaitingDecryption[] = []
+  #earlyAt = Number.NEGATIVE_INFINITY
   /** Serialises access to each record file, so that reading and rewriting a file is atomic. */
   readonly #files = new JobLanes()
   #shown: string | undefined
@@ -133,8 +144,50 @@ export class DecryptionGate {
     await this.#files.run('waiting', () => this.#show())
   }
 
+  /** Lists the coming counts that this home's mark will hold up. Reads the mark only every few seconds. */
+  async askEarly(): Promise<void> {
+    const { board, clock, decryptions } = this.#dependencies
+    if (clock.monotonic() - this.#earlyAt < TRUSTEE_RETRY_MS) return
+    this.#earlyAt = clock.monotonic()
+    const coming = (board.live?.() ?? []).filter(
+      (record) => awaitsTally(record) && trusteePlace(record.draft, this.#options.publicKey) !== undefined,
+    )
+    // A count reports an unreadable record.
+    const mark = coming.length === 0 ? undefined : await decryptions.mark().catch(() => undefined)
+
+    const early: WaitingDecryption[] = []
+    for (const record of coming) {
+      if (mark === undefined || !(await this.#isHeldBy(mark, record).catch(() => true))) continue
+      const { uuid, name } = record.draft
+      const request = { hash: markHash(mark), voters: 0, name, closedAt: '', cause: mark.cause }
+      early.push({ ...this.#of(uuid, 'tally'), ...request, reason: 'restored', isEarly: true })
+    }
+    if (early.length > this.#early.length) {
+      const command = shell`psephos trustee allow --home ${decryptions.home}`
+      this.#tell('', 'warn', EARLY_TEXT, { elections: early.length, cause: mark?.cause, command })
+    }
+    this.#early = early
+  }
+
+  /** Whether a count of the election may have begun before the mark, and the operator has not denied that. */
+  async #isHeldBy(mark: TrusteeMark, record: ElectionRecord): Promise<boolean> {
+    // Without the companion, the earliest closing is unknown.
+    if (!lacksCompanion(record) && earliestClosing(record) > mark.at) return false
+    return !(await this.#dependencies.decryptions.isAllowed(
+      this.#of(record.draft.uuid, 'tally'),
+      markHash(mark),
+    ))
+  }
+
+  #of(election: string, kind: DecryptionOf['kind']): DecryptionOf {
+    const { networkId, publicKey } = this.#options
+    return { network: toHex(networkId), election, trustee: toHex(publicKey), kind }
+  }
+
   async #show(): Promise<void> {
-    const waiting = [...this.#waiting.values()].flat()
+    const due = [...this.#waiting.values()].flat()
+    const asked = new Set(due.filter(({ kind }) => kind === 'tally').map(({ election }) => election))
+    const waiting = [...due, ...this.#early.filter(({ election }) => !asked.has(election))]
     const text = JSON.stringify(waiting)
     if (text === this.#shown) return
     try {
@@ -218,17 +271,15 @@ export class DecryptionGate {
     const { draft } = election
     const { decryptions, board } = this.#dependencies
     const { closesAt, uuid } = exchange.record.draft
-    const restoredAt = await decryptions.restoredAt()
-    const isRestored = restoredAt !== undefined && closesAt <= restoredAt
+    const mark = await decryptions.mark()
+    const isRestored = mark !== undefined && closesAt <= mark.at
     const successors = (board.isExecuted ? [] : successorsOf(election)).map(({ name, joining }) => ({
       name,
       publicKey: toHex(joining),
     }))
     const copied = board.copied?.(toHex(sha256(concatAll(batch.tickets)))) ?? 'yes'
     if (!isRestored && successors.length === 0 && copied !== 'overdue') return copied === 'yes'
-    const { networkId, publicKey } = this.#options
-    const [network, trustee] = [networkId, publicKey].map(toHex) as [string, string]
-    const of = { network, election: draft.uuid, trustee, kind: 'tickets' } as const
+    const of = this.#of(draft.uuid, 'tickets')
     // The hash does not name the batch, so that one permission covers all batches of the exchange.
     const hash = toHex(sha256([uuid, ...successors.map((one) => one.publicKey)].join(' ')))
     if (await decryptions.isAllowed(of, hash)) return true
@@ -236,9 +287,10 @@ export class DecryptionGate {
     const voters = batch.tickets.length
     const reason = isRestored ? 'restored' : copied === 'overdue' ? 'no-copy' : 'successors'
     const named = successors.length > 0 && { successors }
-    this.#wait(election, { ...of, hash, voters, name: draft.name, closedAt, reason, ...named })
+    const marked = isRestored && { cause: mark.cause }
+    this.#wait(election, { ...of, hash, voters, name: draft.name, closedAt, reason, ...named, ...marked })
     const command = shell`psephos trustee allow ${draft.uuid} --home ${decryptions.home}`
-    this.#tell(draft.uuid, 'warn', TICKETS_TEXTS[reason], { voters, command })
+    this.#tell(draft.uuid, 'warn', TICKETS_TEXTS[reason], { voters, ...marked, command })
     return false
   }
 
@@ -249,13 +301,7 @@ export class DecryptionGate {
   async allowsEarlierSecrets(record: ElectionRecord, hash: string): Promise<boolean> {
     const { draft } = record
     const { decryptions } = this.#dependencies
-    const { networkId, publicKey } = this.#options
-    const of = {
-      network: toHex(networkId),
-      election: draft.uuid,
-      trustee: toHex(publicKey),
-      kind: 'ceremony',
-    } as const
+    const of = this.#of(draft.uuid, 'ceremony')
     if (await decryptions.isAllowed(of, hash)) return true
     this.#wait(record, { ...of, hash, voters: 0, name: draft.name, closedAt: '', reason: 'earlier-release' })
     const command = shell`psephos trustee allow ${draft.uuid} --home ${decryptions.home}`
@@ -265,16 +311,12 @@ export class DecryptionGate {
 
   #decryptionOf({ record }: ElectionWithCeremony, mixed: FlatRows): RecordedDecryption {
     const { draft, tally: encoded, voted } = record
-    const { networkId, publicKey } = this.#options
     assert(encoded !== undefined, 'an election that is being decrypted has a tally')
     const tally = decodeTally(draft.questions, encoded)
     assert(tally.ok, 'a finalised tally is well-formed')
     const isMixed = record.mixing !== undefined
     return {
-      network: toHex(networkId),
-      election: draft.uuid,
-      trustee: toHex(publicKey),
-      kind: 'tally',
+      ...this.#of(draft.uuid, 'tally'),
       hash: toHex(isMixed ? sha256(concat(encoded, ...mixed)) : payloadHash(tallyJson(tally.value))),
       voters: voted,
       at: new Date(this.#dependencies.clock.now()).toISOString(),
@@ -298,10 +340,8 @@ export class DecryptionGate {
     const minVoters = Math.max(this.#options.minVoters, leastVoters ?? 0, leastBallots ?? 0)
     const { at: _, ...rest } = decryption
     const { election, hash, voters } = decryption
-    const restoredAt = await decryptions.restoredAt()
-    // Without the companion, the earliest closing is unknown.
-    const mayCloseFrom = lacksCompanion(record) ? 0 : earliestClosing(record)
-    const isRestored = restoredAt !== undefined && mayCloseFrom <= restoredAt
+    const mark = await decryptions.mark()
+    const isRestored = mark !== undefined && (await this.#isHeldBy(mark, record))
     const copied = this.#dependencies.board.copied?.(`${election} ${hash}`) ?? 'yes'
     if (copied === 'soon') return false
     // The tally is checked by now. An empty one reveals no vote.
@@ -310,9 +350,11 @@ export class DecryptionGate {
     // If several reasons apply, report the gravest, because the message shows the number of voters anyway.
     const reason = isRestored ? 'restored' : copied === 'overdue' ? 'no-copy' : 'few-voters'
     const closedAt = new Date(closingOf(record)).toISOString()
-    this.#wait(record, { ...rest, name: draft.name, closedAt, reason })
+    const marked = isRestored && { cause: mark.cause }
+    this.#wait(record, { ...rest, name: draft.name, closedAt, reason, ...marked })
     this.#tell(election, 'warn', WAITING_TEXTS[reason], {
       voters,
+      ...marked,
       ...(voters < minVoters ? { minVoters } : {}),
       command: shell`psephos trustee allow ${election} --home ${decryptions.home}`,
     })
@@ -351,6 +393,17 @@ function earliestClosing(record: ElectionRecord): number {
   return provisionsOf(record).closing?.earliest ?? record.draft.closesAt
 }
 
+/** Whether the election has its key, and the data to be decrypted is not fixed yet. */
+function awaitsTally(record: ElectionRecord): boolean {
+  if (isDraft(record) || hasEnded(record)) return false
+  return statusOf(record) !== 'decrypting' || (record.mixing?.turn ?? 0) !== 0
+}
+
+function markHash({ at }: TrusteeMark): string {
+  return toHex(sha256(`mark ${at}`))
+}
+
+const EARLY_TEXT = 'trustee: coming counts will wait for the permission of the operator, who can give it now'
 const CEREMONY_TEXT =
   'trustee: an earlier release began this key ceremony and may have finished it; ' +
   'waits until the operator allows it to go on'
@@ -359,7 +412,7 @@ const NO_COPY_TEXT =
 const TICKETS_TEXTS = {
   'no-copy': NO_COPY_TEXT,
   restored:
-    'trustee: this home was restored after the exchange and may have opened other tickets; waits until ' +
+    'trustee: this home may have forgotten that it has opened other tickets; waits until ' +
     'the operator allows it to strike off voters who voted on paper',
   successors:
     'trustee: a registrar of the election has a successor; waits until the operator has checked that, and ' +
@@ -369,6 +422,6 @@ const WAITING_TEXTS = {
   'no-copy': NO_COPY_TEXT,
   'few-voters': 'trustee: few voters have voted; waits until the operator allows it to decrypt the tally',
   restored:
-    'trustee: this home was restored after the earliest time at which the election could close, and may ' +
-    'have decrypted another tally; waits until the operator allows this one',
+    'trustee: this home may have forgotten that it has decrypted another tally of the election; ' +
+    'waits until the operator allows this one',
 } as const

@@ -179,6 +179,7 @@ export class Trustee {
     for (const task of tasks) this.#due.get(task.administrator)!.push(task)
     const administrators = new Set(this.#due.keys())
     for (const one of administrators) if (!this.#passes.has(one)) this.#startPass(one)
+    await this.#gate.askEarly()
     await this.#gate.keep(new Set(tasks.map(({ fields }) => fields.election)), administrators)
   }
 

@@ -76,11 +76,10 @@ function defineAllow(trustee: Command): void {
     .requiredOption('--home <dir>', "the trustee's home, which may also be a validator's")
     .yes()
     .explain(`
-The trustee asks if fewer voters have voted than trusteeMinVoters in node.yaml says, and if this home was
-restored from a backup after the earliest time at which the election could close. A trustee without a
-validator also asks before it opens tickets for a registrar's successor. Before you allow anything, the
-command shows the election, the number of voters in the sum, and the reason. It works while the trustee or
-daemon runs.`)
+The trustee asks if fewer voters have voted than trusteeMinVoters in node.yaml says, or if a live copy lacks
+the latest blocks. It also asks if it may have forgotten a decryption, as after a restore. You can answer that
+question before the count. A trustee without a validator also asks before it opens tickets for a registrar's
+successor. The command shows the reason before you allow anything. It works while the trustee or daemon runs.`)
     .examples('psephos trustee allow --home ./notary', 'psephos trustee allow UUID --home ./notary --yes')
     .runs(async () => (await import('./run.ts')).runAllow)
 }

@@ -5,9 +5,11 @@
 
 import { shell, toHex } from '../../../core/base/index.ts'
 import {
+  causeText,
   createReload,
   openDecryptions,
   readAnyHome,
+  SECOND_COUNT_WARNING,
   type WaitingDecryption,
 } from '../../../node/home/index.ts'
 import { OfficeError } from '../../office/error.ts'
@@ -63,9 +65,10 @@ export async function runAllow(
     )
   const allowed = await context.agrees(waiting.map(waitingText).join('\n\n'))
   if (allowed) for (const one of waiting) await decryptions.allow(one, one.hash)
+  const when = waiting.every(({ isEarly }) => isEarly) ? 'at the count' : 'within seconds, or when it starts'
   context.say(
     allowed
-      ? '\nAllowed. The trustee does its part within seconds, or when it starts.'
+      ? `\nAllowed. The trustee does its part ${when}.`
       : '\nNothing was allowed. To allow it, repeat the command with --yes',
   )
   context.end({ ok: true, waiting, allowed })
@@ -74,7 +77,17 @@ export async function runAllow(
 const NO_COPY =
   'A live copy of this validator lacks the latest blocks. Start the copy, and no permission is needed. ' +
   'Without it, an old disk can lead to a second decryption, and the two together reveal votes. ' +
-  'So do not allow it if a result of this election was ever published.'
+  SECOND_COUNT_WARNING
+
+function markText({ cause }: WaitingDecryption): string {
+  return (
+    `The trustee may have forgotten a decryption, because ${causeText(cause)}. ` +
+    `Two tallies of one election together reveal votes. ${SECOND_COUNT_WARNING} ` +
+    'A count can begin as soon as the voting closes, and an old disk shows such an election as still open. ' +
+    'It is safe only if the voting never closed before, or if another validator or your live copy has had ' +
+    'that closing ever since.'
+  )
+}
 
 function waitingText(waiting: WaitingDecryption): string {
   const { kind, election, name, voters, closedAt, hash, reason } = waiting
@@ -85,12 +98,10 @@ function waitingText(waiting: WaitingDecryption): string {
         'If the election has opened, this is a made-up ceremony, and the answer can reveal its key.',
     ].join('\n')
   if (kind === 'tickets') return ticketsText(waiting)
+  if (waiting.isEarly) return `${oneLine(name)} (${election}): the coming count\n  ${markText(waiting)}`
   const why =
     reason === 'restored'
-      ? 'This home was restored from a backup after the earliest time at which the election could close. ' +
-        'If its trustee has decrypted another tally of this election since the backup was made, the two ' +
-        'together reveal votes. So do not allow it if a result of this election was ever published. ' +
-        'Check the number of voters, too: your permission also lifts trusteeMinVoters.'
+      ? `${markText(waiting)} Check the number of voters, too: your permission also lifts trusteeMinVoters.`
       : reason === 'no-copy'
         ? `${NO_COPY} Your permission also lifts trusteeMinVoters.`
         : 'Fewer voters have voted than trusteeMinVoters in node.yaml or the draft asks for. ' +
@@ -103,15 +114,22 @@ function waitingText(waiting: WaitingDecryption): string {
   ].join('\n')
 }
 
-function ticketsText({ election, name, closedAt, reason, successors = [] }: WaitingDecryption): string {
+function ticketsText({
+  election,
+  name,
+  closedAt,
+  reason,
+  cause,
+  successors = [],
+}: WaitingDecryption): string {
   const lines = [
     `${oneLine(name)} (${election}): voters who voted on paper, to be struck off by their tickets`,
   ]
   if (reason === 'restored')
     lines.push(
-      `  This home was restored from a backup after the exchange of ${closedAt}. ` +
-        'If its trustee has opened other tickets since the backup was made, ' +
-        'the two together can reveal which credential is whose.',
+      `  The trustee may have forgotten tickets that it opened after the exchange of ${closedAt}, because ` +
+        `${causeText(cause)}. Two different batches together can reveal which credential is whose. ` +
+        'Do not allow it if a strike may have begun in blocks that are now lost.',
     )
   if (reason === 'no-copy') lines.push(`  ${NO_COPY}`)
   if (successors.length > 0)

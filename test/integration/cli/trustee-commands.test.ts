@@ -193,6 +193,19 @@ describe('psephos trustee allow', () => {
       assert.equal(await decryptions.isAllowed(of, 'cc'), true)
     }))
 
+  it('asks whether a count may have begun, and names the true cause, also before the count', () =>
+    withStage(async (stage) => {
+      await done(init(stage, ...stage.home))
+      const marked = { ...waiting, reason: 'restored', cause: 'copy-behind' } as const
+      for (const one of [marked, { ...marked, isEarly: true }, { ...waiting, reason: 'no-copy' }] as const) {
+        await openDecryptions(stage.at('notary')).showWaiting([one])
+        const { stdout } = await runCommand(['trustee', 'allow', '--home', stage.at('notary')])
+        assert.match(stdout, /live copy .*lack.* may have begun before, even if no result was published/)
+        assert.doesNotMatch(stdout, /restored/)
+        assert.equal(stdout.includes('in the sum'), !('isEarly' in one))
+      }
+    }))
+
   it('shows the successors who may have signed for tickets, also in a restored home', () =>
     withStage(async (stage) => {
       await done(init(stage, ...stage.home))
@@ -203,7 +216,7 @@ describe('psephos trustee allow', () => {
         ])
         const { stdout } = await runCommand(['trustee', 'allow', '--home', stage.at('notary')])
         assert.match(stdout, /as successors.*Court: dd\n/s)
-        assert.equal(/restored from a backup/.test(stdout), reason === 'restored')
+        assert.equal(/may have forgotten/.test(stdout), reason === 'restored')
       }
     }))
 

@@ -135,6 +135,21 @@ describe('T22 the only validator, whose live copy is off', () => {
     )
 
   it(
+    'names the one of two copies that is off, and goes on by itself when that is back',
+    inWorld(1, async (world, validator) => {
+      const second = new RollbackMachine(world, 'second copy')
+      validator.peers = [...validator.peers, addressOf(second)]
+      await shutDown(world, validator)
+      validator.start()
+      await world.until(() => waitingOf(validator).includes(`${second.peer} does not answer`))
+      const { height } = validator
+      second.start()
+      await world.until(() => validator.height > height)
+      assert.equal(await openDecryptions(HOME, validator.files).restoredAt(), undefined)
+    }),
+  )
+
+  it(
     'does not trust the record of a shutdown in a snapshot, if the copy has later blocks',
     inWorld(1, async (world, validator, copy) => {
       await shutDown(world, copy)

@@ -2,7 +2,7 @@
 
 import { strict as assert } from 'node:assert'
 import { choiceElectionOf, type PlanChange } from '../../../core/ledger/index.ts'
-import { memoryDecryptions } from '../../../node/home/trustee-decryptions.ts'
+import { memoryDecryptions, type WaitingDecryption } from '../../../node/home/trustee-decryptions.ts'
 import { SILENT } from '../../../node/index.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 import { aRequest, aSignature, atSecond } from '../../support/ledger/changes.ts'
@@ -29,8 +29,8 @@ const DRAFT = aDraftWith(
 )
 const { uuid } = DRAFT
 
-/** Holds an election until it closes at `to`. Three voters vote, and some are struck off after the move. */
-async function closedAt(to: number, onPaper: readonly number[] = []): Promise<NodeChain> {
+/** Opens an election, in which three voters vote. */
+async function opened(): Promise<NodeChain> {
   const genesis = aGenesis({ validators: 4 })
   const on = await aNodeChain({ genesis, signers: [0, 1, 2] })
   const trustee = startTrusteeOn(on, 'City')
@@ -42,6 +42,12 @@ async function closedAt(to: number, onPaper: readonly number[] = []): Promise<No
   await passTo(on, DRAFT.opensAt)
   const election = choiceElectionOf(recordOn(on, uuid))!
   await on.extend([0, 1, 2].map((voter) => cast(aBallot(election, voter, [[1, 0]]))))
+  return on
+}
+
+/** Holds an election until it closes at `to`. Some voters are struck off after the move. */
+async function closedAt(to: number, onPaper: readonly number[] = []): Promise<NodeChain> {
+  const on = await opened()
   const move: PlanChange = { kind: 'move', from: PLANNED, to }
   await on.extend([1, 2].map((registrar) => aSignature(chainViewOf(on), uuid, registrar, aRequest(move))))
   if (onPaper.length > 0)
@@ -64,6 +70,34 @@ async function decryptsAt(
   await trustee.stop()
   return shown.decryptions.length > 0
 }
+
+describe('a trustee whose home is marked during the voting', () => {
+  it('T22 asks at once if the election can have closed, and an answer holds until the next mark', async () => {
+    const on = await opened()
+    const [inside, alone, unaffected] = [memoryDecryptions(), memoryDecryptions(), memoryDecryptions()]
+    for (const home of [inside, alone]) await home.markRestored(EARLIEST, 'copy-behind')
+    await unaffected.markRestored(EARLIEST - 1)
+    const trustee = startTrusteeOn(on, 'City', { decryptions: inside })
+    await on.clock.settle()
+    await trustee.stop()
+    for (const decryptions of [alone, unaffected]) await decryptsAt(on, EARLIEST, { decryptions })
+    assert.deepEqual(await unaffected.waiting(), [])
+    for (const home of [inside, alone]) {
+      const [{ election, cause, isEarly, hash, ...of }] = (await home.waiting()) as [WaitingDecryption]
+      assert.deepEqual([election, cause, isEarly], [uuid, 'copy-behind', true])
+      await home.allow({ ...of, election }, hash)
+    }
+
+    await passTo(on, PLANNED)
+    assert.equal(await decryptsAt(on, LATE, { decryptions: alone, minVoters: 4 }), false)
+    assert.equal(await decryptsAt(on, LATE, { decryptions: alone }), true)
+    // The clock is as old as the disk.
+    await inside.markRestored(EARLIEST, 'rolled-back')
+    assert.equal(await decryptsAt(on, LATE, { decryptions: inside }), false)
+    const waiting = (await inside.waiting()).map(({ cause, voters }) => [cause, voters])
+    assert.deepEqual(waiting, [['rolled-back', 3]])
+  })
+})
 
 describe('a trustee of an election whose closing has moved', () => {
   for (const [what, to] of Object.entries({ earlier: EARLY, later: LATE }))

@@ -227,7 +227,7 @@ describe('trustees that run alone', () => {
     await late.markRestored(closesAt)
     const shown = await showChain(network)
     for (const line of await look(shown, stage, clock, { decryptions: late }))
-      assert.match(line, /was restored after/)
+      assert.match(line, /may have forgotten that it has decrypted/)
     assert.equal(shown.decryptions.length, 0)
     assert.deepEqual(await look(shown, stage, clock, { decryptions: early }), [])
     assert.equal(shown.decryptions.length, NAMES.length)

@@ -217,6 +217,7 @@ export function createClientBoard(
       if (await look()) tell(true, '')
       return [...own.values()].filter(({ record }) => mayHaveDuty(record))
     },
+    live: ownRecords,
     resting: () => ownRecords().filter((one) => !isDraft(one)),
     batches: async () => {
       const elections = ownRecords().filter((election) => batchesOf(election).length > 0)

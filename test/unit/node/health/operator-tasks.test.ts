@@ -14,6 +14,7 @@ import {
   type OperatorTask,
   tasksOf,
 } from '../../../../node/health/operator-tasks.ts'
+import { installCommand } from '../../../../node/home/service.ts'
 import { aPresence } from '../../../support/node/vitals.ts'
 
 const DAY_MS = 86_400_000
@@ -51,6 +52,9 @@ const tasks = ({ home, ...node }: Changes): readonly OperatorTask[] =>
 const waiting = (reason: 'restored' | 'few-voters' | 'no-copy', name = 'The bridge'): Changes => ({
   home: { waiting: [{ election: 'TheBridgeVote27', name, kind: 'tally', reason }] },
 })
+const EARLY: Changes = {
+  home: { waiting: [{ ...waiting('restored').home!.waiting![0]!, cause: 'copy-behind', isEarly: true }] },
+}
 const failed = (isDamage: boolean): Changes => ({
   home: { backup: { good: GOOD, failed: { at: NOW, isDamage, reason: 'it broke' } } },
 })
@@ -84,6 +88,7 @@ describe("the operator's tasks", () => {
     const cases: readonly (readonly [string, Changes])[] = [
       ['', {}],
       ['decryption now', waiting('few-voters')],
+      ['decryption soon', EARLY],
       ['damage now', failed(true)],
       ['damage now', { home: { damage: { at: NOW, uuid: 'TheBridgeVote27', name: 'The bridge' } } }],
       ['backup soon', failed(false)],
@@ -166,6 +171,11 @@ describe("the operator's tasks", () => {
     for (const [expected, changes] of cases) assert.equal(tasks(changes)[0]?.command, `psephos ${expected}`)
   })
 
+  it('install a release in the way in which this one was installed', () => {
+    assert.match(tasks(decided(6, false))[0]!.command, /^npm install/)
+    assert.match(installCommand('file:///usr/lib/psephos/dist/program/main.js'), /^apt install/)
+  })
+
   it('give for a near limit only a command that the network takes now', () => {
     const amendments: Changes = {
       protocol: { version: 5, knownTo: 6 },
@@ -188,12 +198,13 @@ describe("the operator's tasks", () => {
 
   it('say what to mind before the command', () => {
     const cases: readonly (readonly [RegExp, Changes])[] = [
-      [/restored\. Do not allow it if a result of this election was ever published\.$/, waiting('restored')],
+      [/restored.*\. Do not allow it if a count of this election may have begun/, waiting('restored')],
+      [/will wait for your permission, because the live copy lacked blocks/, EARLY],
       [/because few voters have voted\.$/, waiting('few-voters')],
       [/it broke\. Stop the node first\.$/, failed(true)],
       [/Stop the node first\.$/, situation('restored', 1)],
       [/first: kill 7$/, { ...situation('restored', 1), home: { stop: 'kill 7' } }],
-      [/Start the copy\. .* never if a result/, waiting('no-copy')],
+      [/Start the copy\. .* may have begun/, waiting('no-copy')],
       [/University .* lapses after height 700\.$/, motion(true)],
       [/expired 2 days ago, .*port 80 is closed\. .*open it\.$/, certificate(90, -2 * DAY_MS, PROBLEM)],
     ]

@@ -35,7 +35,7 @@ import { type MachineReadings, watchMachine, withReadings } from './health/machi
 import type { HomeFacts } from './health/operator-tasks.ts'
 import { PeerReleases } from './health/peer-releases.ts'
 import { dataPaths, genesisPath, type Home } from './home/home.ts'
-import { damageNoter, loadNote } from './home/notes.ts'
+import { createDamageNote, loadNote } from './home/notes.ts'
 import { createReload } from './home/reload.ts'
 import { inForce } from './home/settings.ts'
 import { openDecryptions } from './home/trustee-decryptions.ts'
@@ -108,6 +108,7 @@ export async function startDaemon(options: {
   const clock = systemClock
   const shares = socketShares(await readFileLimit(), settings)
   const opener = new PortOpener({ clock, log: (level, message, fields) => logger[level](message, fields) })
+  const { close: closeNote, ...damage } = await createDamageNote(directory, clock)
   const close = async (hasFailed: boolean): Promise<void> => {
     await opener.stop()
     // A node that has failed must not go on signing while its clients wait for their responses.
@@ -115,6 +116,7 @@ export async function startDaemon(options: {
     await Promise.all([web?.stop(graceMs), http?.stop(graceMs)])
     await keeper.stop()
     await node?.stop()
+    await closeNote()
   }
   const lifetime = createLifetime('node', close, { logger, directory })
   let ports: Awaited<ReturnType<typeof openPorts>>
@@ -140,7 +142,7 @@ export async function startDaemon(options: {
       ports.machine!,
       daemonReadings(shares.pages < 1, { clock, logger, opener, web: () => web }),
     )
-    const watching = { machine, releases: new PeerReleases(ports), onDamage: damageNoter(directory, clock) }
+    const watching = { machine, releases: new PeerReleases(ports), ...damage }
     node = await startNode(
       { ...home, ...settings, releaseName, pin: keeper.pin() },
       { ...ports, peers: () => settings.peers, machineTime: machineTimeOf(home), ...watching },

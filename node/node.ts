@@ -7,16 +7,24 @@ import { toHex } from '../core/base/index.ts'
 import { arithmetic, createSigner, type Random } from '../core/crypto/index.ts'
 import type { Genesis, Release } from '../core/ledger/index.ts'
 import type { SentLightBlock, Transport } from '../network/index.ts'
-import { type Database, type LastSigned, MAX_WAL_BYTES, type WriteAheadLog } from '../storage/index.ts'
+import {
+  type ChainStore,
+  type Database,
+  type LastSigned,
+  MAX_WAL_BYTES,
+  type WriteAheadLog,
+} from '../storage/index.ts'
 import { BlockSync } from './block-sync/block-sync.ts'
 import { type BoardArchive, createBallotArchive } from './chain/ballot-archive.ts'
 import { BallotRecheck } from './chain/ballot-recheck.ts'
 import { Chain, type CheckpointPin, type CommittedBlock, type CommonDependencies } from './chain/chain.ts'
 import { CountReviewer } from './chain/count-reviewer.ts'
+import { unlessDamaged } from './chain/damaged-block.ts'
 import type { ListDamage } from './chain/list-loader.ts'
 import { openStoredChain } from './chain/migration.ts'
 import { UpgradeWatch } from './chain/protocol-upgrade.ts'
 import type { StartCacheFile } from './chain/start-cache-file.ts'
+import { StoredBlocks } from './chain/stored-blocks.ts'
 import { ConsensusReactor } from './consensus/reactor.ts'
 import { ValidatorSets } from './consensus/validator-sets.ts'
 import { NodeError } from './error.ts'
@@ -111,6 +119,10 @@ export interface NodePorts {
   readonly meter?: Meter
   /** Is told if the stored roll or board of an ended election proves damaged. The node keeps running. */
   readonly onDamage?: (damage: ListDamage) => void
+  /** Is told the heights of all damaged blocks whenever they change. The node keeps running. */
+  readonly onDamagedBlocks?: (heights: readonly number[]) => void
+  /** The heights that an earlier run has told last. The node checks them again. */
+  readonly damagedBlocks?: readonly number[]
 }
 
 export interface RunningNode {
@@ -199,7 +211,7 @@ type Parts = Awaited<ReturnType<typeof createParts>>
 
 /** Creates all parts of a node, each after the parts that it depends on. */
 async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (error: unknown) => void) {
-  const { name, genesis, networkId, keys, release, pin } = options
+  const { name, networkId, keys, pin } = options
   const {
     machineTime,
     transport,
@@ -215,20 +227,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
   const guarded = machineTime && guardClock(ports.clock, machineTime.uptimeMs)
   const clock = guarded ?? ports.clock
   const logger = ports.logger.child({ node: name })
-  const store = await openStoredChain(ports.database, networkId, { clock, logger })
-  const ballots = createBallotArchive(store)
-  const onDamage = (damage: ListDamage): void => {
-    const { uuid: election, reason } = damage
-    logger.error('an ended election is damaged on disk: stop the node, and run psephos repair', {
-      election,
-      reason,
-    })
-    ports.onDamage?.(damage)
-  }
-  const chain = await Chain.open(
-    { genesis, networkId, ...(release && { release }) },
-    { store, verifier, ballots, clock, pin, onDamage, startCache: ports.startCache },
-  )
+  const { store, ballots, chain, blocks, soundBlocks } = await openChain(options, ports, logger)
   const validatorSets = new ValidatorSets(keys.validator && createSigner(keys.validator), chain)
   const network = { networkId, validatorSets, pin }
   const upgrades = new UpgradeWatch(chain, logger)
@@ -236,7 +235,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
   const common = { clock, chain, mempool, transport, logger, onFailure }
   const publish = publisherOn(transport, logger)
   const ownTransactions = new OwnTransactions({ clock, mempool, publish })
-  const sync = new BlockSync(network, common)
+  const sync = new BlockSync(network, { ...common, blocks })
   const rest = new RestScheduler(network, { ...common, wal, publish, sync })
   const consensus = new ConsensusReactor(network, keys.validator, {
     ...common,
@@ -250,7 +249,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     takeOver: (slot) => recovery.takeOver(slot),
   })
   const lastStop = await ports.guards?.loadStop()
-  const copies = new LiveCopies(validatorSets, { ...common, store, peers, lastStop })
+  const copies = new LiveCopies(validatorSets, { ...common, store: soundBlocks, peers, lastStop })
   const { reviewer, trustee } = createCounting(options, ports, { ...common, ballots, decryptions, copies })
   const onMayAct = (mayAct: boolean): void => {
     for (const part of [rest, consensus, reviewer, trustee]) part?.allow(mayAct)
@@ -273,7 +272,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     onUnlocked: () => rest.call(),
     onCopied: () => trustee?.look(),
   })
-  const recheck = new BallotRecheck({ ...common, store, verifier, onDone: () => trustee?.look() })
+  const recheck = new BallotRecheck({ ...common, store, blocks, verifier, onDone: () => trustee?.look() })
   return {
     ...common,
     ...network,
@@ -288,6 +287,8 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     releases: ports.releases,
     startedAt: clock.monotonic(),
     store,
+    blocks,
+    soundBlocks,
     ballots,
     upgrades,
     publish,
@@ -309,6 +310,45 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     recheck,
     heights: watchHeights(validatorSets, { clock, consensus, logger }),
   }
+}
+
+/** Opens the chain and its readers. The store that it returns has no `block`, so all parts use `blocks`. */
+async function openChain(
+  { genesis, networkId, release, pin }: NodeOptions,
+  ports: NodePorts,
+  logger: Logger,
+) {
+  const { clock, verifier, startCache } = ports
+  const store = await openStoredChain(ports.database, networkId, { clock, logger })
+  const ballots = createBallotArchive(store, { block: (height) => blocks.block(height) })
+  const awaitMend = (height: number): Promise<boolean> => blocks.awaitMend(height)
+  const onDamage = (damage: ListDamage): void => {
+    const { uuid: election, reason } = damage
+    logger.error('an ended election is damaged on disk: stop the node, and run psephos repair', {
+      election,
+      reason,
+    })
+    ports.onDamage?.(damage)
+  }
+  const chain = await Chain.open(
+    { genesis, networkId, ...(release && { release }) },
+    { store, verifier, ballots, clock, pin, onDamage, awaitMend, startCache },
+  )
+
+  const blocks: StoredBlocks = new StoredBlocks({
+    store,
+    chain,
+    clock,
+    logger,
+    onChange: ports.onDamagedBlocks,
+  })
+  await blocks.start(ports.damagedBlocks)
+  /** For the parts to which a damaged block is the same as a missing one. */
+  const soundBlocks = {
+    height: () => chain.height(),
+    block: (height: number) => unlessDamaged(blocks.block(height)),
+  }
+  return { store: store as Omit<ChainStore, 'block'>, ballots, chain, blocks, soundBlocks }
 }
 
 /**
@@ -345,7 +385,7 @@ async function start(parts: Parts): Promise<void> {
   ownTransactions.start()
   await clockCheck?.start()
   await recovery.start()
-  await consensus.start(parts.store)
+  await consensus.start(parts.soundBlocks)
   await transport.start()
   rest.start()
   parts.logger.info('started', {
@@ -381,6 +421,7 @@ async function start(parts: Parts): Promise<void> {
 async function stop(parts: Parts): Promise<void> {
   parts.clockCheck?.stop()
   parts.rest.stop()
+  parts.blocks.stop()
   await parts.trustee?.stop()
   await parts.reviewer.stop()
   await parts.sync.stop()

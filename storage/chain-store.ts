@@ -151,6 +151,11 @@ class DatabaseChainStore implements ChainStore {
     return { block: unpacked, certificate }
   }
 
+  async replace(height: number, stored: Pick<FinalisedHeight, 'block' | 'certificate'>): Promise<void> {
+    assert(height >= 1 && height <= this.#height, 'only a stored block is replaced')
+    await this.#database.write(blockOperations(uint64(height), stored))
+  }
+
   async locations(id: Uint8Array): Promise<readonly TransactionLocation[]> {
     return id.length === ID_BYTES ? this.#locationsIn(locationsOf(id), id) : []
   }
@@ -211,12 +216,21 @@ class DatabaseChainStore implements ChainStore {
 
 const NO_VALUE = new Uint8Array(0)
 
+function blockOperations(
+  height: Uint8Array,
+  { block, certificate }: Pick<FinalisedHeight, 'block' | 'certificate'>,
+): BatchOperation[] {
+  return [
+    { type: 'put', key: keyIn(BUCKET.block, height), value: pack(block) },
+    { type: 'put', key: keyIn(BUCKET.certificate, height), value: certificate },
+  ]
+}
+
 function operationsOf(finalised: FinalisedHeight): BatchOperation[] {
   const height = uint64(finalised.height)
   const operations: BatchOperation[] = [
     { type: 'put', key: keyIn(BUCKET.lastHeight), value: height },
-    { type: 'put', key: keyIn(BUCKET.block, height), value: pack(finalised.block) },
-    { type: 'put', key: keyIn(BUCKET.certificate, height), value: finalised.certificate },
+    ...blockOperations(height, finalised),
   ]
   for (const key of locationKeys(finalised.transactionIds, height))
     operations.push({ type: 'put', key, value: NO_VALUE })

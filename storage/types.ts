@@ -120,6 +120,8 @@ export interface ChainStore {
    * Returns a finalised block with its certificate; undefined if the height is above `height()` or below 1.
    */
   block(height: number): Promise<{ readonly block: Uint8Array; readonly certificate: Uint8Array } | undefined>
+  /** Overwrites the block and certificate of a stored height durably, to mend damage. */
+  replace(height: number, stored: Pick<FinalisedHeight, 'block' | 'certificate'>): Promise<void>
   /**
    * Returns the positions in the chain where the transaction with this id might be. There is rarely more than
    * one. The caller must check the full id of the transaction at each position, because the index stores only

@@ -24,11 +24,13 @@ import { quorum } from '../../consensus/index.ts'
 import { equalBytes } from '../../core/base/index.ts'
 import { decodeStatus, NetworkError, type PeerName } from '../../network/index.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
+import type { StoredBlocks } from '../chain/stored-blocks.ts'
 import type { ConsensusOptions } from '../consensus/validator-sets.ts'
 import { NodeError } from '../error.ts'
 import { linkAbort } from '../system/linked-abort.ts'
 import { sleep, type Timer } from '../system/time/clock.ts'
 import { BlockFetcher } from './block-fetcher.ts'
+import { keepMending } from './block-mender.ts'
 import {
   BLOCKS_TIMEOUT_MS,
   FLOWING_STATUS_INTERVAL_MS,
@@ -71,9 +73,13 @@ export interface BlockSyncListener {
   ) => Promise<void>
 }
 
+interface BlockSyncDependencies extends CommonDependencies {
+  readonly blocks: StoredBlocks
+}
+
 export class BlockSync {
   readonly #options: ConsensusOptions
-  readonly #dependencies: CommonDependencies
+  readonly #dependencies: BlockSyncDependencies
   readonly #peerHeights: PeerHeights
   readonly #fetching: BlockFetcher
   readonly #stopping = new AbortController()
@@ -97,7 +103,7 @@ export class BlockSync {
   #graceTimer: Timer | undefined
   #loops: readonly Promise<void>[] = []
 
-  constructor(options: ConsensusOptions, dependencies: CommonDependencies) {
+  constructor(options: ConsensusOptions, dependencies: BlockSyncDependencies) {
     this.#options = options
     this.#dependencies = dependencies
     this.#peerHeights = new PeerHeights(dependencies)
@@ -115,7 +121,9 @@ export class BlockSync {
     setMaxListeners(Number.POSITIVE_INFINITY, this.#stopping.signal)
     this.#startedAt = this.#dependencies.clock.monotonic()
     this.#fetching.start()
-    this.#loops = [this.#keepAsking(), this.#keepFetching()].map((loop) => this.#guarded(loop))
+    const dependencies = { ...this.#dependencies, peerHeights: this.#peerHeights }
+    const mending = keepMending(this.#options, dependencies, this.#stopping.signal)
+    this.#loops = [this.#keepAsking(), this.#keepFetching(), mending].map((loop) => this.#guarded(loop))
   }
 
   #guarded(work: Promise<void>): Promise<void> {

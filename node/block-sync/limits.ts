@@ -89,6 +89,10 @@ export const SYNC_PROGRESS_MS = 5000
 export const SYNC_AVOID_MS = 30_000
 /** How long the node stops asking a peer for blocks after the peer has answered a request with no blocks. */
 export const SYNC_PATIENCE_MS = 2000
+/** How long the node waits before it asks its peers again for a block that is damaged on its disk. */
+export const MEND_RETRY_MS = 5000
+/** Maximum number of peers that are asked for a damaged block in one attempt. */
+export const MAX_MEND_PEERS = 16
 /** Maximum number of peers whose heights are remembered. */
 export const MAX_KNOWN_PEERS = 1024
 

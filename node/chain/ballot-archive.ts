@@ -1,13 +1,17 @@
 /**
  * Reads finalised transactions from the chain store by id. Caches a few decoded blocks, because callers often
  * read neighbouring transactions.
+ *
+ * An id covers all bytes of its transaction, so a transaction that has its id is sound, even if the rest of
+ * its block is not. Only if the indexed place has something else, the whole block is checked
+ * (`stored-blocks.ts`). Each read can then reject with a `DamagedBlockError`.
  */
 import { assert, equalBytes, LruMap, toHex } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import { type AnyBallot, anyBallotJson, ballotId } from '../../core/election/index.ts'
 import type { Block, Transaction } from '../../core/ledger/index.ts'
 import { decodeBlock, decodeTransaction, encodeTransaction, transactionId } from '../../core/ledger/index.ts'
-import type { ChainStore } from '../../storage/index.ts'
+import { type ChainStore, StorageError } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'
 import { MAX_CACHED_BLOCKS } from './limits.ts'
 
@@ -42,34 +46,30 @@ interface Found {
   readonly index: number
 }
 
-export function createBallotArchive(store: ChainStore): BoardArchive {
+/** `checked` reads the blocks of `store`, and rejects if one is damaged. */
+export function createBallotArchive(
+  store: Pick<ChainStore, 'block' | 'locations'>,
+  checked: Pick<ChainStore, 'block'> = store,
+): BoardArchive {
   const blocks = new LruMap<Block>(MAX_CACHED_BLOCKS)
 
-  const block = async (height: number): Promise<Block> => {
-    const known = blocks.get(String(height))
-    if (known !== undefined) return known
-    const stored = await store.block(height)
-    const decoded = stored === undefined ? undefined : decodeBlock(stored.block)
-    if (decoded === undefined || !decoded.ok) {
-      throw new NodeError('storage-damaged', `the stored block of height ${height} cannot be read`)
-    }
+  const load = async (height: number, from: typeof checked): Promise<Block | undefined> => {
+    const stored = await from.block(height)
+    const decoded = stored && decodeBlock(stored.block)
+    if (!decoded?.ok) return undefined
     blocks.set(String(height), decoded.value)
     return decoded.value
   }
+  const loadUnchecked = (height: number): Promise<Block | undefined> =>
+    load(height, store).catch((error: unknown) => {
+      if (error instanceof StorageError && error.code === 'damaged') return undefined
+      throw error
+    })
   const find = async (id: Uint8Array): Promise<Found | undefined> => {
     for (const { height, index } of await store.locations(id)) {
-      const found = await block(height)
-      const encoded = found.transactions[index]
-      if (encoded === undefined) {
-        throw new NodeError('storage-damaged', `the indexed block does not have transaction ${toHex(id)}`)
-      }
-      const decoded = decodeTransaction(encoded)
-      assert(decoded.ok, 'finalised transactions decode')
-      if (equalBytes(transactionId(decoded.value), id))
-        return { encoded, transaction: decoded.value, block: found, index }
-      if (decoded.value.kind !== 'ballot' || !equalBytes(ballotId(decoded.value.ballot), id)) continue
-      const transaction = { kind: 'ballot', ballot: decoded.value.ballot } as const
-      return { encoded: encodeTransaction(transaction), transaction, block: found, index }
+      const unchecked = blocks.get(String(height)) ?? (await loadUnchecked(height))
+      const found = foundIn(unchecked, index, id) ?? foundIn(await load(height, checked), index, id)
+      if (found !== undefined) return found
     }
     return undefined
   }
@@ -103,6 +103,19 @@ export function createBallotArchive(store: ChainStore): BoardArchive {
       }
     },
   }
+}
+
+/** Returns the transaction at this index of a block, if it or its ballot has this id. */
+function foundIn(block: Block | undefined, index: number, id: Uint8Array): Found | undefined {
+  const encoded = block?.transactions[index]
+  if (block === undefined || encoded === undefined) return undefined
+  const decoded = decodeTransaction(encoded)
+  if (!decoded.ok) return undefined
+  if (equalBytes(transactionId(decoded.value), id))
+    return { encoded, transaction: decoded.value, block, index }
+  if (decoded.value.kind !== 'ballot' || !equalBytes(ballotId(decoded.value.ballot), id)) return undefined
+  const transaction = { kind: 'ballot', ballot: decoded.value.ballot } as const
+  return { encoded: encodeTransaction(transaction), transaction, block, index }
 }
 
 /** Returns the JSON and position of the ballot with this id, if it closely follows `index` in the block. */

@@ -22,11 +22,14 @@ import { SYNC_PROGRESS_MS } from '../block-sync/limits.ts'
 import { NodeError } from '../error.ts'
 import { type BallotJob, type BallotVerifier, ballotJob } from '../verifier/verifier.ts'
 import type { CommonDependencies } from './chain.ts'
+import { unlessDamaged } from './damaged-block.ts'
 import { unproven } from './divergence.ts'
 import { RECHECK_BALLOTS, RECHECK_BLOCKS } from './limits.ts'
+import type { StoredBlocks } from './stored-blocks.ts'
 
 export interface BallotRecheckDependencies extends Omit<CommonDependencies, 'transport'> {
-  readonly store: ChainStore
+  readonly store: Pick<ChainStore, 'height' | 'proofsVerifiedTo' | 'markProofsVerified'>
+  readonly blocks: StoredBlocks
   readonly verifier: BallotVerifier
   /** Called each time the recheck reaches the last block. At that point all proofs are verified. */
   readonly onDone: () => void
@@ -35,15 +38,14 @@ export interface BallotRecheckDependencies extends Omit<CommonDependencies, 'tra
 export class BallotRecheck {
   readonly #dependencies: BallotRecheckDependencies
   readonly #stopped: Promise<'stopped'>
-  #stop: () => void = () => {}
-  #isStopped = false
+  readonly #stopping = new AbortController()
   #isAllowed = false
   #work: Promise<void> | undefined
 
   constructor(dependencies: BallotRecheckDependencies) {
     this.#dependencies = dependencies
     this.#stopped = new Promise((resolve) => {
-      this.#stop = () => resolve('stopped')
+      this.#stopping.signal.addEventListener('abort', () => resolve('stopped'))
     })
   }
 
@@ -65,8 +67,7 @@ export class BallotRecheck {
    * verified again after a restart.
    */
   async stop(): Promise<void> {
-    this.#isStopped = true
-    this.#stop()
+    this.#stopping.abort()
     await this.#work
   }
 
@@ -74,8 +75,8 @@ export class BallotRecheck {
     if (this.#work !== undefined || !this.#mayWork() || !this.#isBehind()) return
     this.#work = this.#run()
       .catch((error: unknown) => {
-        if (this.#isStopped) return
-        this.#isStopped = true
+        if (this.#stopping.signal.aborted) return
+        this.#stopping.abort()
         this.#dependencies.onFailure(error)
       })
       .finally(() => {
@@ -85,7 +86,7 @@ export class BallotRecheck {
   }
 
   #mayWork(): boolean {
-    return this.#isAllowed && !this.#isStopped
+    return this.#isAllowed && !this.#stopping.signal.aborted
   }
 
   #isBehind(): boolean {
@@ -120,9 +121,16 @@ export class BallotRecheck {
    * is stopping.
    */
   async #verifyBlock(height: number): Promise<number | undefined> {
-    const { store, verifier } = this.#dependencies
-    const stored = await store.block(height)
-    const jobs = stored === undefined ? undefined : this.#jobsOf(height, stored.block)
+    const { blocks, verifier } = this.#dependencies
+    const { signal } = this.#stopping
+    let stored = await unlessDamaged(blocks.block(height))
+    while (stored === undefined) {
+      await blocks.awaitMend(height, signal)
+      if (signal.aborted) return undefined
+      stored = await unlessDamaged(blocks.block(height))
+    }
+
+    const jobs = this.#jobsOf(height, stored.block)
     if (jobs === undefined)
       throw new NodeError('storage-damaged', `the stored block of height ${height} cannot be read`)
     for (let at = 0; at < jobs.length; at += RECHECK_BALLOTS) {

@@ -53,6 +53,7 @@ import type { Logger } from '../system/log/logger.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { type BallotVerifier, ballotJob } from '../verifier/verifier.ts'
 import type { BallotArchive } from './ballot-archive.ts'
+import { DamagedBlockError, unlessDamaged } from './damaged-block.ts'
 import { fork, offCheckpoint } from './divergence.ts'
 import { MAX_EXECUTED_BLOCKS, MAX_VERIFIED_IDS } from './limits.ts'
 import { ListLoader, type ListLoaderDependencies } from './list-loader.ts'
@@ -117,6 +118,8 @@ export interface ChainDependencies extends ListLoaderDependencies {
   readonly store: ChainStore
   readonly verifier: BallotVerifier
   readonly ballots: BallotArchive
+  /** Waits for a damaged block to be fetched again, and returns whether it was (`stored-blocks.ts`). */
+  readonly awaitMend?: (height: number) => Promise<boolean>
   readonly clock: Clock
 }
 
@@ -128,6 +131,11 @@ export interface CommonDependencies {
   readonly logger: Logger
   /** Called with a fatal error. The function must stop the node. */
   readonly onFailure: (error: unknown) => void
+}
+
+interface Inputs {
+  readonly isVerified: (id: string) => boolean
+  readonly ballots: ReadonlyMap<string, AnyBallot>
 }
 
 /** Returns the same object until the next block, because answers cache their proofs by state. */
@@ -226,8 +234,14 @@ export class Chain {
     return this.height() < (this.#dependencies.pin?.height ?? 0)
   }
 
+  /** Returns undefined before the first block, and while the last block is damaged. */
   head(): CertifiedHeader | undefined {
     return this.#head
+  }
+
+  /** Withholds the last block's header and certificate because they are damaged, or sets the sound ones. */
+  replaceHead(head: CertifiedHeader | undefined): void {
+    this.#head = head
   }
 
   /** Returns the time, on the monotonic clock, at which the last block was committed or loaded. */
@@ -269,7 +283,7 @@ export class Chain {
 
   /**
    * Builds the next block from the candidate transactions. Also returns the candidates that the ledger
-   * rejected, with the reasons.
+   * rejected, with the reasons. A candidate that needs a damaged ballot is left for a later block.
    */
   async build(
     candidates: readonly Decoded[],
@@ -277,8 +291,8 @@ export class Chain {
   ): Promise<{ readonly block: ExecutedBlock; readonly rejected: ReadonlyMap<string, Rejection> }> {
     const state = this.#state
     demandKnownVersion(state)
-    const inputs = await this.#inputs(state, candidates)
-    const built = buildWholeBlock(state, candidates, time, inputs)
+    const { usable, inputs } = await this.#usableInputs(state, candidates)
+    const built = buildWholeBlock(state, usable, time, inputs)
     const { execution } = built
     const remembered = this.#remember({ ...built.block, execution, areProofsDeferred: false })
     const rejected = new Map(built.rejected.map(({ id, rejection }) => [toHex(id), rejection] as const))
@@ -318,7 +332,7 @@ export class Chain {
     const deferred = new Set(proofsBy === 'certificate' ? unverified.map(({ id }) => id) : [])
     const proofs = proofsBy === 'certificate' ? ok(undefined) : await this.#verifyBallots(state, unverified)
     if (!proofs.ok) return proofs
-    const inputs = await this.#inputs(state, block.transactions, deferred)
+    const inputs = await this.#awaitInputs(state, block.transactions, deferred)
     const execution = executeWholeBlock(state, block, inputs)
     if (!execution.ok) return execution
     const areProofsDeferred = deferred.size > 0
@@ -429,14 +443,43 @@ export class Chain {
     return ok(undefined)
   }
 
+  /** Loads the inputs of all candidates, apart from those that need a damaged ballot. */
+  async #usableInputs(
+    state: State,
+    candidates: readonly Decoded[],
+  ): Promise<{ readonly usable: readonly Decoded[]; readonly inputs: Inputs }> {
+    const inputs = await unlessDamaged(this.#inputs(state, candidates))
+    if (inputs !== undefined) return { usable: candidates, inputs }
+
+    const usable: Decoded[] = []
+    for (const candidate of candidates)
+      if (await unlessDamaged(this.#inputs(state, [candidate]))) usable.push(candidate)
+    return this.#usableInputs(state, usable)
+  }
+
+  /** Loads the inputs of a block. Rejects with `storage-damaged` if no peer mends a block that it needs. */
+  async #awaitInputs(
+    state: State,
+    transactions: readonly Decoded[],
+    deferred: ReadonlySet<string>,
+  ): Promise<Inputs> {
+    for (;;) {
+      try {
+        return await this.#inputs(state, transactions, deferred)
+      } catch (error) {
+        if (!(error instanceof DamagedBlockError)) throw error
+        if (await this.#dependencies.awaitMend?.(error.height)) continue
+        const what = `block ${error.height} is damaged, no peer has sent it, and the next block needs it`
+        throw new NodeError('storage-damaged', what)
+      }
+    }
+  }
+
   async #inputs(
     state: State,
     transactions: readonly Decoded[],
     deferred: ReadonlySet<string> = new Set(),
-  ): Promise<{
-    readonly isVerified: (id: string) => boolean
-    readonly ballots: ReadonlyMap<string, AnyBallot>
-  }> {
+  ): Promise<Inputs> {
     const ballots = new Map<string, AnyBallot>()
     const plain = transactions.map(({ transaction }) => transaction)
     for (const id of neededBallots(state, plain)) {

@@ -22,6 +22,7 @@ import type { PublicHome } from '../home/home.ts'
 import type { RunningNode } from '../node.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { CheckpointPin } from './chain.ts'
+import { unlessDamaged } from './damaged-block.ts'
 import { offCheckpoint } from './divergence.ts'
 
 export class CheckpointUpdater {
@@ -81,10 +82,15 @@ export class CheckpointUpdater {
       if (this.#isStopped) return
       const state = node.chain.state()
       const heights = setEnds(state, 1, state.head.height, CHECKPOINT_CHANGES_MAX)
-      for (const height of heights.slice(this.#own.length))
-        this.#own.push(unwrap(lightBlockOf(await node.lightBlock(height))))
+      for (const height of heights.slice(this.#own.length)) {
+        const stored = await unlessDamaged(node.lightBlock(height))
+        // The file stands in for a damaged block, because the node must start to fetch that block again.
+        const change = stored ? unwrap(lightBlockOf(stored)) : this.#checkpoint.changes[this.#own.length]
+        if (change?.header.height !== height) break
+        this.#own.push(change)
+      }
       const present = genesisAt(state, state.head.height + 1).validators
-      const addresses = genesisAt(state, (heights.at(-1) ?? 0) + 1).validators.map(
+      const addresses = genesisAt(state, (this.#own.at(-1)?.header.height ?? 0) + 1).validators.map(
         (one) => (present.find(({ publicKey }) => equalBytes(publicKey, one.publicKey)) ?? one).addresses,
       )
       const own = { changes: [...this.#own], addresses }

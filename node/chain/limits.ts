@@ -26,6 +26,17 @@ export const RECHECK_BLOCKS = 256
 export const MAX_EXECUTED_BLOCKS = 8
 /** Maximum number of decoded blocks that are cached for reading finalised ballots by id. */
 export const MAX_CACHED_BLOCKS = 8
+/** Maximum number of the newest blocks that are served from memory. Peers that keep up ask for no others. */
+export const MAX_FRESH_BLOCKS = 4
+/** Maximum number of stored blocks that the node remembers as checked. Each takes about 150 bytes. */
+export const MAX_CHECKED_BLOCKS = 4096
+/**
+ * Maximum number of damaged blocks that the node notes and fetches again. Their heights fit into a note of
+ * the home. It refuses further ones too, and notes them at a later read.
+ */
+export const MAX_DAMAGED_BLOCKS = 1024
+/** How long an execution waits for a damaged block to be fetched again. That is enough for a silent peer. */
+export const MEND_WAIT_MS = 25_000
 
 /**
  * Number of recent blocks used for the average block interval, from which the time until an upgrade is

@@ -85,7 +85,7 @@ export class LatestVotes {
    * Older statements are not needed, because a validator that restarts could only contradict its recent
    * votes.
    */
-  async recall(store: ChainStore, wal: WriteAheadLog): Promise<void> {
+  async recall(store: Pick<ChainStore, 'height' | 'block'>, wal: WriteAheadLog): Promise<void> {
     for (const record of wal.records()) {
       const decoded = decodeRecord(record)
       if (decoded.ok && decoded.value.input.type === 'message') this.noteMessage(decoded.value.input.message)

@@ -102,7 +102,7 @@ export class ConsensusReactor {
   }
 
   /** Recovers the current height from the WAL. The node sends no vote until `allow(true)` is called. */
-  async start(store: ChainStore): Promise<void> {
+  async start(store: Pick<ChainStore, 'height' | 'block'>): Promise<void> {
     await this.#latestVotes.recall(store, this.#dependencies.wal)
     await this.#runner.start()
   }

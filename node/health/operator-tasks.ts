@@ -174,13 +174,22 @@ function stopFirst(home: HomeFacts | undefined): string {
 
 function damageTasks({ home, now, atHome }: Facts): ReturnType<Rule> {
   const [failed, damage] = [home?.backup?.failed, home?.damage]
-  const found = failed?.isDamage
-    ? `A backup found damage ${durationText(now - failed.at)} ago: ${sentence(failed.reason)}`
-    : damage &&
-      `The node found damage ${durationText(now - damage.at)} ago in the ended election "${damage.name}" ` +
-        `(${damage.uuid}), and cannot serve its receipts or its archive.`
-  if (found === undefined) return []
-  return [{ urgency: 'now', text: `${found} ${stopFirst(home)}`, command: shell`psephos repair ${atHome}` }]
+  const task = (found: string, backup?: string): ReturnType<Rule> => {
+    const command = shell`psephos repair ${atHome} ${optionArgs('--backup', backup)}`
+    return [{ urgency: 'now', text: `${found} ${stopFirst(home)}`, command }]
+  }
+  const found = damage && `The node found damage ${durationText(now - damage.at)} ago in`
+  const [first, ...others] = damage?.blocks ?? []
+  if (first !== undefined) {
+    const blocks = `block ${first}${others.length > 0 ? ` and ${others.length} more` : ''}`
+    const advice = 'It asks its peers for a sound copy. Repair it only if this task stays for a minute.'
+    return task(`${found} ${blocks}. ${advice}`, home?.backup?.good?.place)
+  }
+  if (failed?.isDamage)
+    return task(`A backup found damage ${durationText(now - failed.at)} ago: ${sentence(failed.reason)}`)
+  if (damage?.uuid === undefined) return []
+  const election = `the ended election "${damage.name}" (${damage.uuid})`
+  return task(`${found} ${election}, and cannot serve its receipts or its archive.`)
 }
 
 function clockTasks({ node, atHome }: Facts): ReturnType<Rule> {

@@ -12,7 +12,7 @@ import { systemFiles } from '../../storage/index.ts'
 import { KIB } from '../limits.ts'
 import { replaceFile } from '../system/files/durable-writes.ts'
 
-/** Maximum size of a note, which has a few times, two sentences and a list of indexes. */
+/** Maximum size of a note, which has a few times, two sentences and a list of indexes or heights. */
 const MAX_NOTE_BYTES = 16 * KIB
 
 /** When a backup began that was read back whole, its last block, and its directory. */
@@ -44,8 +44,15 @@ export interface HomeNotes {
     /** The last attempt, if it failed. `isDamage` means that the home itself is damaged. */
     readonly failed?: { readonly at: number; readonly isDamage: boolean; readonly reason: string } | undefined
   }
-  /** The ended election whose roll or board the running node has last found damaged. A repair removes it. */
-  readonly damage: { readonly at: number; readonly uuid: string; readonly name: string }
+  /** What the running node has found damaged. A repair removes it. */
+  readonly damage: {
+    readonly at: number
+    /** The last ended election with a damaged roll or board. */
+    readonly uuid?: string | undefined
+    readonly name?: string | undefined
+    /** The heights of the damaged blocks that no peer has sent yet. */
+    readonly blocks?: readonly number[] | undefined
+  }
   /** What the clock showed when the operator confirmed it (`../health/clock-check.ts`). */
   readonly clock: { readonly at: number }
   readonly certificate: {
@@ -76,7 +83,12 @@ const SCHEMAS: { readonly [K in keyof HomeNotes]: z.ZodType<HomeNotes[K]> } = {
       .catch(undefined),
     failed: z.object({ at: z.number(), isDamage: z.boolean(), reason: z.string() }).optional(),
   }),
-  damage: z.object({ at: z.number(), uuid: z.string(), name: z.string() }),
+  damage: z.object({
+    at: z.number(),
+    uuid: z.string().optional(),
+    name: z.string().optional(),
+    blocks: z.array(COUNT).optional(),
+  }),
   clock: z.object({ at: z.number() }),
   certificate: z.object({
     served: z.object({ beginsAt: z.number(), expiresAt: z.number() }).optional(),
@@ -117,14 +129,34 @@ export function removeNote(home: string, kind: keyof HomeNotes): Promise<void> {
   return rm(join(home, NOTE_FILES[kind]), { force: true })
 }
 
-/** Returns a function that saves the note `damage`. If that fails, only the log reports the damage. */
-export function damageNoter(
-  home: string,
-  clock: { now(): number },
-): (election: Omit<HomeNotes['damage'], 'at'>) => void {
+/** The ports through which a node keeps the note `damage` (`NodePorts`). */
+export interface DamageNote {
+  readonly damagedBlocks: readonly number[]
+  onDamage(election: { readonly uuid: string; readonly name: string }): void
+  onDamagedBlocks(heights: readonly number[]): void
+  /** Waits for the running write. */
+  close(): Promise<void>
+}
+
+/** Takes over the note `damage`. If it cannot be saved, only the log reports the damage. */
+export async function createDamageNote(home: string, clock: { now(): number }): Promise<DamageNote> {
   const writes = new Mutex()
-  return ({ uuid, name }) =>
-    void writes
-      .runExclusive(() => saveNote(home, 'damage', { at: clock.now(), uuid, name }))
-      .catch(() => undefined)
+  let note = await loadNote(home, 'damage')
+  let saved = note
+  const save = async (): Promise<void> => {
+    if (saved === note) return
+    saved = note
+    await (note === undefined ? removeNote(home, 'damage') : saveNote(home, 'damage', note))
+  }
+  const change = (fields: Omit<HomeNotes['damage'], 'at'>): void => {
+    const next = { ...note, ...fields, at: note?.at ?? clock.now() }
+    note = next.uuid === undefined && next.blocks?.length === 0 ? undefined : next
+    writes.runExclusive(save).catch(() => undefined)
+  }
+  return {
+    damagedBlocks: note?.blocks ?? [],
+    onDamage: ({ uuid, name }) => change({ uuid, name }),
+    onDamagedBlocks: (blocks) => change({ blocks }),
+    close: () => writes.runExclusive(async () => {}),
+  }
 }

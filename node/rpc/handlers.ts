@@ -27,6 +27,8 @@ import type { ChainStore, LastSigned } from '../../storage/index.ts'
 import type { BlockSync } from '../block-sync/block-sync.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
+import { unlessDamaged } from '../chain/damaged-block.ts'
+import type { StoredBlocks } from '../chain/stored-blocks.ts'
 import type { ConsensusReactor } from '../consensus/reactor.ts'
 import type { ValidatorSets } from '../consensus/validator-sets.ts'
 import { type Diagnostics, reportForPeers } from '../health/diagnostics.ts'
@@ -46,7 +48,8 @@ import { createAroundHandler, createEnvelopesHandler, type RelayDependencies } f
 import { createWatchHandler, type WatchDependencies } from './watch.ts'
 
 export interface RpcDependencies extends Omit<CommonDependencies, 'logger' | 'onFailure'>, RelayDependencies {
-  readonly store: ChainStore
+  readonly store: Pick<ChainStore, 'heightsOf' | 'heightsWithId'>
+  readonly blocks: StoredBlocks
   readonly ballots: BoardArchive
   readonly mempool: Mempool
   readonly consensus: ConsensusReactor
@@ -60,7 +63,7 @@ export interface RpcDependencies extends Omit<CommonDependencies, 'logger' | 'on
 
 /** Registers the handlers of all protocols. */
 export function registerRpcHandlers(dependencies: RpcDependencies): void {
-  const { transport, chain } = dependencies
+  const { transport, chain, blocks } = dependencies
   serveElectionQueries(transport, dependencies)
   serveChain(dependencies)
   serveNode(dependencies)
@@ -81,20 +84,24 @@ export function registerRpcHandlers(dependencies: RpcDependencies): void {
       yield await dependencies.envelopes.answer(accepted(decodeEnvelopesRequest(request)), host, signal)
     }),
   )
-  transport.handle('light', (_from, request) =>
-    lightResponse(accepted(decodeLightRequest(request)), dependencies),
-  )
+  transport.handle('light', (from, request, signal) => {
+    const takeTurn = () => transport.takeTurn?.(from, 'requests', signal)
+    return lightResponse(accepted(decodeLightRequest(request)), { chain, blocks, takeTurn })
+  })
 }
 
 /** Serves blocks and transactions, and accepts submitted transactions. */
 function serveChain(dependencies: RpcDependencies): void {
-  const { transport, store, ballots, consensus } = dependencies
-  transport.handle('blocks', async function* (peer, request) {
+  const { transport, store, blocks, ballots, consensus } = dependencies
+  transport.handle('blocks', async function* (peer, request, signal) {
     const { from, count } = accepted(decodeBlocksRequest(request))
-    dependencies.copies.noteMissing(peer, from)
+    // A copy that asks for a single old block mends its disk, and is not behind.
+    if (count > 1) dependencies.copies.noteMissing(peer, from)
     let left = MAX_BLOCKS_RESPONSE_BYTES
     for (let height = from; height < from + count; height++) {
-      const stored = await store.block(height)
+      // A damaged block ends the response. The peer gets the refusal when it asks for the rest.
+      const reading = blocks.block(height, () => transport.takeTurn?.(peer, 'requests', signal))
+      const stored = await (height === from ? reading : unlessDamaged(reading))
       if (stored === undefined) return
       const chunk = encodeCertifiedBlock(stored)
       left -= chunk.length
@@ -136,7 +143,11 @@ function serveChain(dependencies: RpcDependencies): void {
  * Answers the `acts` protocol. Returns the heights of the blocks that contain transactions about `subject`,
  * which may be an election, for example.
  */
-async function actHeights(store: ChainStore, subject: string, from: number): Promise<readonly number[]> {
+async function actHeights(
+  store: RpcDependencies['store'],
+  subject: string,
+  from: number,
+): Promise<readonly number[]> {
   const beginning = idInSubject(subject)
   if (beginning === undefined) return store.heightsOf(subjectOf(subject), from, MAX_ACT_HEIGHTS)
   const heights = await store.heightsWithId(beginning, MAX_ACT_HEIGHTS)

@@ -8,12 +8,13 @@ import { assert } from '../../core/base/index.ts'
 import { decodeHeaderOf, encodeHeader, setEnds, validatorsAt } from '../../core/ledger/index.ts'
 import type { LightRequest, SentLightBlock } from '../../network/index.ts'
 import { encodeLightBlock, MAX_LIGHT_BLOCKS, NetworkError } from '../../network/index.ts'
-import type { ChainStore } from '../../storage/index.ts'
 import type { Chain } from '../chain/chain.ts'
+import type { StoredBlocks, TakeTurn } from '../chain/stored-blocks.ts'
 
 interface Source {
   readonly chain: Pick<Chain, 'state' | 'head'>
-  readonly store: Pick<ChainStore, 'block'>
+  readonly blocks: Pick<StoredBlocks, 'block'>
+  readonly takeTurn?: TakeTurn
 }
 
 /**
@@ -21,9 +22,8 @@ interface Source {
  * fit into one response, the client must request the rest.
  */
 export async function* lightResponse({ from, to }: LightRequest, source: Source): AsyncGenerator<Uint8Array> {
-  const head = source.chain.head()
-  if (head === undefined) throw new NetworkError('refused', 'there is no block yet: try again in a moment')
-  const newest = head.header.height
+  const newest = source.chain.state().head.height
+  if (newest === 0) throw new NetworkError('refused', 'there is no block yet: try again in a moment')
   const target = to === 0 ? newest : to
   if (target > newest) throw new NetworkError('refused', `no block ${target} yet, the newest is ${newest}`)
   for (const height of [...setEnds(source.chain.state(), from + 1, target - 1, MAX_LIGHT_BLOCKS - 1), target])
@@ -31,12 +31,13 @@ export async function* lightResponse({ from, to }: LightRequest, source: Source)
 }
 
 /** Returns the light block at a height that the chain has reached. */
-export async function lightBlockAt(height: number, { chain, store }: Source): Promise<SentLightBlock> {
+export async function lightBlockAt(height: number, source: Source): Promise<SentLightBlock> {
+  const { chain } = source
   const [state, head] = [chain.state(), chain.head()]
   const signed =
     height === head?.header.height
       ? { header: encodeHeader(head.header), certificate: head.certificate }
-      : await storedHeader(height, store)
+      : await storedHeader(height, source)
   const ends = setEnds(state, height, height, 1).length > 0
   const nextValidators = ends ? validatorsAt(state, height + 1) : []
   return { ...signed, validators: validatorsAt(state, height), nextValidators }
@@ -44,9 +45,9 @@ export async function lightBlockAt(height: number, { chain, store }: Source): Pr
 
 async function storedHeader(
   height: number,
-  store: Source['store'],
+  { blocks, takeTurn }: Source,
 ): Promise<Pick<SentLightBlock, 'header' | 'certificate'>> {
-  const found = await store.block(height)
+  const found = await blocks.block(height, takeTurn)
   assert(found !== undefined, 'a chain has every block up to its head')
   const header = decodeHeaderOf(found.block)
   assert(header.ok, 'a stored block has a header')

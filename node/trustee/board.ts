@@ -27,6 +27,7 @@ import type { SubmitOutcome } from '../../network/index.ts'
 import type { BallotArchive } from '../chain/ballot-archive.ts'
 import type { Chain } from '../chain/chain.ts'
 import type { CountReviewer } from '../chain/count-reviewer.ts'
+import { unlessDamaged } from '../chain/damaged-block.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 
 /**
@@ -147,7 +148,7 @@ export function createChainBoard({
       return rows === undefined ? refuse('later', 'not all shuffles are verified yet') : ok(rows)
     },
     transaction: async (id) => {
-      const bytes = await ballots.transaction(id)
+      const bytes = await unlessDamaged(ballots.transaction(id))
       const decoded = bytes && decodeTransaction(bytes)
       return decoded?.ok === true ? decoded.value : undefined
     },

@@ -6,6 +6,7 @@ import { unwrap } from '../../../core/base/index.ts'
 import { CheckpointUpdater } from '../../../node/chain/checkpoint-updater.ts'
 import { checkpointPath } from '../../../node/home/checkpoint.ts'
 import { SILENT } from '../../../node/index.ts'
+import { BUCKET, keyIn, uint64 } from '../../../storage/buckets.ts'
 import { keyOf } from '../../support/basics/parties.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aMotionFor, aPublication } from '../../support/ledger/governance-builders.ts'
@@ -74,6 +75,16 @@ describe('a node with a checkpoint', () => {
       )
       await keeper.update(node)
       assert.deepEqual([(await storedIn(home, real)).changes.length, failures], [1, []])
+    }))
+
+  it('keeps its file if the block of a change is damaged on its disk', () =>
+    withCheckpoint(async (real, home) => {
+      const before = await storedIn(home, real)
+      await real.stop(0)
+      await real.disks[0]!.database.write([{ type: 'remove', key: keyIn(BUCKET.block, uint64(CHANGE)) }])
+      const { node } = await real.start(0)
+      await (await aKeeper(real, home)).update(node)
+      assert.deepEqual(await storedIn(home, real), before)
     }))
 
   it('writes the addresses that a validator has published since the last change', () =>

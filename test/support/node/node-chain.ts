@@ -13,8 +13,10 @@ import {
 } from '../../../core/ledger/index.ts'
 import { type BoardArchive, createBallotArchive } from '../../../node/chain/ballot-archive.ts'
 import { Chain } from '../../../node/chain/chain.ts'
+import { StoredBlocks } from '../../../node/chain/stored-blocks.ts'
 import { Mempool, type MempoolOptions } from '../../../node/mempool/mempool.ts'
 import { type Meter, NO_METER } from '../../../node/metrics/meter.ts'
+import { SILENT } from '../../../node/system/log/logger.ts'
 import type { BallotVerifier } from '../../../node/verifier/verifier.ts'
 import { type ChainStore, openChainStore } from '../../../storage/index.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
@@ -39,6 +41,7 @@ export interface NodeChain {
   readonly networkId: Uint8Array
   readonly clock: ManualClock
   readonly store: ChainStore
+  readonly blocks: StoredBlocks
   readonly ballots: BoardArchive
   readonly verifier: BallotVerifier
   readonly chain: Chain
@@ -80,6 +83,7 @@ export async function aNodeChain(options: NodeChainOptions = {}): Promise<NodeCh
     networkId,
     clock,
     store,
+    blocks: new StoredBlocks({ store, chain, clock, logger: SILENT }),
     ballots,
     verifier,
     chain,

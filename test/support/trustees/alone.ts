@@ -50,7 +50,7 @@ export interface ShownChain {
 
 /** Shows a chain to all clients. */
 export async function showChain(on: NodeChain): Promise<ShownChain> {
-  const { clock, chain, ballots, store } = on
+  const { clock, chain, ballots, blocks } = on
   const hub = createMemoryHub({ now: () => clock.now() })
   const submitted: Transaction[] = []
   const decryptions = new Map<string, TransactionOf<'partialDecryption'>>()
@@ -61,7 +61,7 @@ export async function showChain(on: NodeChain): Promise<ShownChain> {
     serveElectionQueries(transport, { chain, clock })
     const archive = createArchiveHandler({ chain, ballots, clock })
     transport.handle('light', (_from, request) =>
-      lightResponse(accepted(decodeLightRequest(request)), { chain, store }),
+      lightResponse(accepted(decodeLightRequest(request)), { chain, blocks }),
     )
     transport.handle('transactions', async function* (_from, request) {
       for (const id of accepted(decodeIds(request))) {

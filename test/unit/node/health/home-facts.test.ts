@@ -2,11 +2,12 @@ import { strict as assert } from 'node:assert'
 import { statSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { genesisFile } from '../../../../core/ledger/index.ts'
+import { MAX_DAMAGED_BLOCKS } from '../../../../node/chain/limits.ts'
 import { loadHomeFacts } from '../../../../node/health/home-facts.ts'
 import { MAX_TASKS_OF_A_KIND } from '../../../../node/health/limits.ts'
 import { tasksOf } from '../../../../node/health/operator-tasks.ts'
 import { createHome, type Home, homeKeyFiles, type PublicHome } from '../../../../node/home/home.ts'
-import { NOTE_FILES, saveNote } from '../../../../node/home/notes.ts'
+import { createDamageNote, type DamageNote, NOTE_FILES, saveNote } from '../../../../node/home/notes.ts'
 import { openDecryptions, type WaitingDecryption } from '../../../../node/home/trustee-decryptions.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { aGenesis, privateKeyOf } from '../../../support/ledger/ledger-builders.ts'
@@ -56,6 +57,29 @@ describe('the files of a home', () => {
       for (const file of ['trustee/waiting.json', NOTE_FILES.backup])
         writeFileSync(join(home.directory, file), '{')
       assert.deepEqual(await codesOf(home), [])
+    }))
+
+  it('name damaged blocks and the last backup until the blocks are mended, and keep a damaged election', () =>
+    withHome(false, async (home) => {
+      const { directory } = home
+      const tasksAfter = async (change: (note: DamageNote) => void): Promise<string> => {
+        const note = await createDamageNote(directory, Date)
+        change(note)
+        await note.close()
+        const tasks = tasksOf(undefined, await loadHomeFacts(home), Date.now())
+        return tasks.map(({ text, command }) => `${text} ${command}`).join()
+      }
+      await saveNote(directory, 'backup', { good: { at: 0, height: 9, place: '/mnt/one' } })
+      const most = Array.from({ length: MAX_DAMAGED_BLOCKS }, (_, i) => 1e12 + i)
+      assert.match(await tasksAfter((note) => note.onDamagedBlocks(most)), /and 1023 more/)
+      assert.match(
+        await tasksAfter((note) => note.onDamagedBlocks([7])),
+        /block 7\. .*repair --home \S+ --backup \/mnt\/one$/,
+      )
+      assert.deepEqual((await createDamageNote(directory, Date)).damagedBlocks, [7])
+      assert.equal(await tasksAfter((note) => note.onDamagedBlocks([])), '')
+      await tasksAfter((note) => note.onDamage({ uuid: 'TheBridgeVote27', name: 'The bridge' }))
+      assert.match(await tasksAfter((note) => note.onDamagedBlocks([])), /The bridge.*repair --home \S+$/)
     }))
 
   it('tell of a certificate only while the pages have one', () =>

@@ -42,14 +42,14 @@ describe("a node's response to a light client", () => {
   it('reads one block of the store, and none for the newest', async () => {
     const on = await aLongChain()
     const read: number[] = []
-    const store = {
+    const blocks = {
       block: (height: number) => {
         read.push(height)
-        return on.store.block(height)
+        return on.blocks.block(height)
       },
     }
     const count = async (request: LightRequest): Promise<void> => {
-      for await (const _ of lightResponse(request, { chain: on.chain, store }));
+      for await (const _ of lightResponse(request, { chain: on.chain, blocks }));
     }
     await count({ from: 0, to: 0 })
     assert.deepEqual(read, [])

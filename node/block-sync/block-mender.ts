@@ -1,0 +1,103 @@
+/**
+ * Fetches the blocks again that are damaged on this node's disk (`../chain/stored-blocks.ts`). It asks one
+ * peer after the other, and repeats that until a peer has the block. The highest block comes first, because
+ * each block names the id of its parent.
+ *
+ * It runs apart from `block-fetcher.ts`, because an import can wait for a ballot in a damaged block.
+ */
+import {
+  type CertifiedBlock,
+  decodeCertifiedBlock,
+  encodeBlocksRequest,
+  NetworkError,
+  type PeerName,
+} from '../../network/index.ts'
+import { type BlockImportOptions, proveBlock } from '../chain/block-import.ts'
+import type { CommonDependencies } from '../chain/chain.ts'
+import type { StoredBlocks } from '../chain/stored-blocks.ts'
+import { linkAbort } from '../system/linked-abort.ts'
+import { sleep } from '../system/time/clock.ts'
+import { BLOCKS_TIMEOUT_MS, MAX_MEND_PEERS, MEND_RETRY_MS } from './limits.ts'
+import type { PeerHeights } from './peer-heights.ts'
+
+interface Dependencies extends Pick<CommonDependencies, 'clock' | 'transport' | 'logger'> {
+  readonly blocks: StoredBlocks
+  readonly peerHeights: PeerHeights
+}
+
+/** Mends blocks until the signal is aborted. Rejects if the disk fails. */
+export async function keepMending(
+  options: BlockImportOptions,
+  dependencies: Dependencies,
+  signal: AbortSignal,
+): Promise<void> {
+  const { blocks, clock } = dependencies
+  while (!signal.aborted) {
+    const changed = blocks.nextChange()
+    if (blocks.damaged().length === 0) await untilAborted(changed, signal)
+    else {
+      await mendAll(options, dependencies, signal)
+      await sleep(clock, MEND_RETRY_MS, changed, signal)
+    }
+  }
+}
+
+/** Asks for each damaged block once. A silent peer is not asked for the further ones. */
+async function mendAll(
+  options: BlockImportOptions,
+  dependencies: Dependencies,
+  signal: AbortSignal,
+): Promise<void> {
+  const { blocks, peerHeights } = dependencies
+  const silent = new Set<PeerName>()
+  for (const height of blocks.damaged().toReversed()) {
+    const peers = peerHeights.above(height - 1).filter(({ peer }) => !silent.has(peer))
+    if (peers.length === 0 || signal.aborted) continue
+    const id = await blocks.readId(height)
+    if (id === undefined) continue
+
+    for (const { peer } of peers.slice(0, MAX_MEND_PEERS)) {
+      const sent = await fetchBlock(peer, height, dependencies, signal)
+      if (sent === 'silent') silent.add(peer)
+      if (typeof sent === 'string') continue
+      // A wrong block gets no penalty, because an older release sends its own damaged blocks unchecked.
+      const proven = proveBlock(sent, options)
+      if (!proven.ok || proven.value.id !== id) continue
+      await blocks.replace(proven.value)
+      break
+    }
+  }
+}
+
+async function fetchBlock(
+  peer: PeerName,
+  height: number,
+  { clock, transport, logger }: Dependencies,
+  signal: AbortSignal,
+): Promise<CertifiedBlock | 'lacking' | 'silent'> {
+  const ends = linkAbort(signal)
+  const timer = clock.setTimer(BLOCKS_TIMEOUT_MS, ends.abort)
+  try {
+    const request = encodeBlocksRequest({ from: height, count: 1 })
+    for await (const chunk of transport.request(peer, 'blocks', request, ends.signal)) {
+      const certified = decodeCertifiedBlock(chunk)
+      return certified.ok ? certified.value : 'lacking'
+    }
+    return 'lacking'
+  } catch (error) {
+    if (!(error instanceof NetworkError)) throw error
+    logger.debug('a peer sent no blocks', { peer, code: error.code })
+    return error.code === 'refused' ? 'lacking' : 'silent'
+  } finally {
+    timer.cancel()
+    ends.letGo()
+  }
+}
+
+function untilAborted(...signals: readonly AbortSignal[]): Promise<void> {
+  const ends = linkAbort(...signals)
+  return new Promise<void>((resolve) => {
+    if (ends.signal.aborted) resolve()
+    else ends.signal.addEventListener('abort', () => resolve())
+  }).finally(ends.letGo)
+}

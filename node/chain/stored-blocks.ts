@@ -1,0 +1,168 @@
+/**
+ * Reads final blocks from the disk for all parts of a running node, and checks each like a block from a peer:
+ * its transactions must match its header, and a quorum must have signed it. A block that fails, is missing or
+ * cannot be decoded is damaged. The node refuses it, tells the operator, and keeps running.
+ * `../block-sync/block-mender.ts` fetches it again.
+ *
+ * The newest blocks come from memory, so a commit and the peers that follow it pay nothing. A block that was
+ * checked lately is only hashed, so that a crowd of light clients does not repeat the same signature checks.
+ */
+import { createHash } from 'node:crypto'
+import { encodeCertificate } from '../../consensus/index.ts'
+import { type CodedError, LruMap, ok, type Result, refuse, toHex, unwrap } from '../../core/base/index.ts'
+import { decodeHeaderOf } from '../../core/ledger/index.ts'
+import type { CertifiedBlock } from '../../network/index.ts'
+import { type ChainStore, StorageError } from '../../storage/index.ts'
+import { ValidatorSets } from '../consensus/validator-sets.ts'
+import { sleep } from '../system/time/clock.ts'
+import { type ProvenBlock, proveBlock } from './block-import.ts'
+import type { CommonDependencies } from './chain.ts'
+import { DamagedBlockError, unlessDamaged } from './damaged-block.ts'
+import { MAX_CHECKED_BLOCKS, MAX_DAMAGED_BLOCKS, MAX_FRESH_BLOCKS, MEND_WAIT_MS } from './limits.ts'
+
+export interface StoredBlocksDependencies extends Pick<CommonDependencies, 'chain' | 'clock' | 'logger'> {
+  readonly store: Pick<ChainStore, 'block' | 'replace'>
+  /** Is called with the heights of all damaged blocks whenever they change. */
+  readonly onChange?: ((heights: readonly number[]) => void) | undefined
+}
+
+/** Waits for a peer's share of the main thread (`Transport.takeTurn`). */
+export type TakeTurn = () => Promise<void> | undefined
+
+export class StoredBlocks {
+  readonly #dependencies: StoredBlocksDependencies
+  readonly #validatorSets: ValidatorSets
+  readonly #fresh = new Map<number, CertifiedBlock>()
+  /** The hashes of the blocks and certificates that have passed the check, by height. */
+  readonly #checked = new LruMap<string>(MAX_CHECKED_BLOCKS)
+  readonly #damaged = new Set<number>()
+  readonly #stopping = new AbortController()
+  #changed = new AbortController()
+
+  constructor(dependencies: StoredBlocksDependencies) {
+    const { chain } = dependencies
+    this.#dependencies = dependencies
+    this.#validatorSets = new ValidatorSets(undefined, chain)
+    chain.onCommit(({ height, block, certificate }) => {
+      this.#fresh.set(height, { block: block.bytes, certificate })
+      this.#fresh.delete(height - MAX_FRESH_BLOCKS)
+    })
+  }
+
+  /** Checks the last block, and those that an earlier run has found damaged. Call it before serving. */
+  async start(noted: readonly number[] = []): Promise<void> {
+    const { chain, onChange } = this.#dependencies
+    const head = await unlessDamaged(this.block(chain.height()))
+    if (head === undefined) chain.replaceHead(undefined)
+    else this.#fresh.set(chain.height(), head)
+
+    for (const height of noted) await unlessDamaged(this.block(height))
+    if (noted.length > 0) onChange?.(this.damaged())
+  }
+
+  /** Ends the waits for damaged blocks. */
+  stop(): void {
+    this.#stopping.abort()
+  }
+
+  /**
+   * Reads a final block with its certificate; undefined if the chain has no such height. Rejects with a
+   * {@link DamagedBlockError}. A read for a peer passes `takeTurn`, which precedes the costly checks.
+   */
+  async block(height: number, takeTurn?: TakeTurn): Promise<CertifiedBlock | undefined> {
+    if (height < 1 || height > this.#dependencies.chain.height()) return undefined
+    if (this.#damaged.has(height)) throw new DamagedBlockError(height)
+    const fresh = this.#fresh.get(height)
+    if (fresh !== undefined) return fresh
+
+    const loaded = await this.#load(height, takeTurn)
+    if (loaded.ok) return loaded.value
+    this.#noteDamage(height, loaded.error.detail)
+    throw new DamagedBlockError(height)
+  }
+
+  /** Lists the heights of the blocks that are known to be damaged, in ascending order. */
+  damaged(): readonly number[] {
+    return [...this.#damaged].sort((a, b) => a - b)
+  }
+
+  /** Returns a signal that is aborted at the next change of {@link damaged}. */
+  nextChange(): AbortSignal {
+    return this.#changed.signal
+  }
+
+  /** Waits up to `MEND_WAIT_MS` for a damaged block to be replaced. Returns whether to read it again. */
+  async awaitMend(height: number, signal: AbortSignal = this.#stopping.signal): Promise<boolean> {
+    const { clock } = this.#dependencies
+    const until = clock.monotonic() + MEND_WAIT_MS
+    const isPending = (): boolean => this.#damaged.has(height) || this.#damaged.size >= MAX_DAMAGED_BLOCKS
+    while (isPending() && clock.monotonic() < until && !signal.aborted)
+      await sleep(clock, until - clock.monotonic(), this.nextChange(), signal)
+    return !isPending()
+  }
+
+  /** Reads the id that this chain has at a height, without that block. Undefined if the next is damaged. */
+  async readId(height: number): Promise<string | undefined> {
+    const { head } = this.#dependencies.chain.state()
+    if (height === head.height) return toHex(head.id)
+    const next = await unlessDamaged(this.block(height + 1))
+    return next && toHex(unwrap(decodeHeaderOf(next.block)).parent)
+  }
+
+  /**
+   * Stores a block in place of a damaged one. It must have the id that {@link readId} gives, because former
+   * validators can certify another block for an old height.
+   */
+  async replace({ height, bytes, certificate }: ProvenBlock): Promise<void> {
+    const { store, chain, logger } = this.#dependencies
+    const certified = { block: bytes, certificate: encodeCertificate(certificate) }
+    await store.replace(height, certified)
+
+    if (height === chain.height())
+      chain.replaceHead({ header: unwrap(decodeHeaderOf(bytes)), certificate: certified.certificate })
+    logger.warn('a damaged block was fetched again: check the disk', { height })
+    this.#damaged.delete(height)
+    this.#tellChange()
+  }
+
+  async #load(height: number, takeTurn?: TakeTurn): Promise<Result<CertifiedBlock, CodedError>> {
+    const { store, chain } = this.#dependencies
+    let stored: CertifiedBlock | undefined
+    try {
+      stored = await store.block(height)
+    } catch (error) {
+      if (error instanceof StorageError && error.code === 'damaged') return refuse(error.code, error.message)
+      throw error
+    }
+    if (stored === undefined) return refuse('damaged', 'it is missing')
+
+    const hash = createHash('sha256').update(stored.block).update(stored.certificate).digest('base64')
+    const isChecked = (): boolean => this.#checked.get(String(height)) === hash
+    if (!isChecked()) await takeTurn?.()
+    if (isChecked()) return ok(stored)
+
+    const { networkId } = chain.state()
+    const proven = proveBlock(stored, { networkId, validatorSets: this.#validatorSets })
+    if (!proven.ok) return proven
+    if (proven.value.height !== height) return refuse('damaged', `it has height ${proven.value.height}`)
+    this.#checked.set(String(height), hash)
+    return ok(stored)
+  }
+
+  #noteDamage(height: number, reason: string): void {
+    if (this.#damaged.has(height) || this.#damaged.size >= MAX_DAMAGED_BLOCKS) return
+    this.#dependencies.logger.error('a block is damaged on disk: the node asks its peers for it', {
+      height,
+      reason,
+    })
+    this.#damaged.add(height)
+    this.#tellChange()
+  }
+
+  #tellChange(): void {
+    const changed = this.#changed
+    this.#changed = new AbortController()
+    changed.abort()
+    this.#dependencies.onChange?.(this.damaged())
+  }
+}

@@ -11,7 +11,7 @@ export type PsephosErrorCode =
   | 'wrong-network'
   /** No peer answers, or this platform cannot connect to any of the addresses. */
   | 'no-peer'
-  /** No peer gave an answer with valid proofs. */
+  /** No peer gave an answer with valid proofs, or all peers are behind a block that the client knows. */
   | 'untrusted-answer'
   /** A quorum signed two conflicting chains. All later calls on this client fail. */
   | 'fork'

@@ -59,6 +59,7 @@ export {
   signedHead,
   type TrustedHead,
 } from './light/light-block.ts'
+export { ReachedHeights } from './light/reached-heights.ts'
 export type { LightSyncResult } from './light/sync.ts'
 export {
   type ForkEvidence,
@@ -103,6 +104,7 @@ export type { BallotStore } from './voting/pending-ballots.ts'
 export { credentialOf, notOnRoll } from './voting/prepare.ts'
 export { verifyReceipt } from './voting/receipt.ts'
 export { joinReceipts, splitReceipts } from './voting/receipt-file.ts'
+export { isOfFormerValidators } from './voting/receipt-status.ts'
 export { notOpenText } from './voting/rejections.ts'
 export * from './voting/schedule.ts'
 export { summariseSubmission } from './voting/submit.ts'

@@ -14,6 +14,8 @@ export const SHORT_GRACE_MS = 500
  * steps of a key ceremony.
  */
 export const LATE_FOR_MS = 60_000
+/** How long a peer that lied is not asked. The ban ends, because a damaged disk looks like a lie. */
+export const BAN_MS = 60_000
 /**
  * How long a request to a late peer may continue after the client has stopped waiting for it. This equals the
  * time that a peer has to answer a submission.
@@ -137,8 +139,6 @@ export const POLL_INTERVAL_MAX_MS = 2000
 export const HEADER_BATCH_MIN = 8
 /** How long a program that follows an election or the blocks waits at least between two reads. */
 export const FOLLOW_PAUSE_MS = 1000
-/** Maximum number of reads for a record that is as new as a proof. They outlast a web server's cache. */
-export const RECORD_READS_MAX = 12
 /** How long a telephone in a meeting waits at least before it asks again about the motions. */
 export const MEETING_PAUSE_MS = 800
 /**
@@ -350,8 +350,10 @@ export const STALE_AFTER_MS = 30_000
 export const CHECKPOINT_CHANGES_MAX: number = STORED_ENDS_MAX
 /** Maximum bytes of a checkpoint's file. The most changes of the most validators take 13 MB. */
 export const CHECKPOINT_BYTES_MAX: number = 16 * 1024 * 1024
-/** Maximum number of times that a read is repeated because all peers are behind a change of validators. */
-export const BEHIND_REPEATS_MAX = 8
+/** How long a read is repeated while all peers are behind. It outlasts the cache of an older web server. */
+export const BEHIND_WAIT_MS = 3000
+/** Maximum number of those repeats. */
+export const BEHIND_REPEATS_MAX: number = BEHIND_WAIT_MS / POLL_INTERVAL_MS
 /**
  * Minimum number of validators at the checkpoint or genesis for trusting one node. Of fewer, one key is more
  * than a third.

@@ -39,11 +39,12 @@ import { electionWithoutVotes, readElection, withVotes } from './queries/certifi
 import { type CertifiedElectionList, listCurrentElections, listElections } from './queries/elections.ts'
 import { readExchanges } from './queries/exchanges.ts'
 import { knownValidators, validatorAddresses } from './rpc/validator-addresses.ts'
-import type { CertifiedElection, TrustRoot, VerifiedReceipt } from './types.ts'
+import type { CertifiedElection, TrustRoot } from './types.ts'
 import { resumeBallot } from './voting/cast.ts'
 import { lookUpElection, lookUpPaper } from './voting/look-up.ts'
 import { credentialOf, prepareBallot } from './voting/prepare.ts'
 import { verifyReceipt } from './voting/receipt.ts'
+import { readReceiptStatus } from './voting/receipt-status.ts'
 
 /** The parts that differ between Node.js and web pages. */
 export interface ClientPlatform
@@ -87,7 +88,6 @@ function lightClientOf({ network, reader, close }: Session): LightClient {
 export async function openVoter(options: OpenOptions, platform: ClientPlatform): Promise<Voter> {
   const session = await openSession(options, platform)
   const { network, trust, reader, close } = session
-  const verified = (receipt: string): VerifiedReceipt => orThrow(verifyReceipt(receipt, trust))
   /** The election that was read last. It is cached because the voter usually votes in it next. */
   let known: CertifiedElection | undefined
   /** The ballot papers that were found last. */
@@ -181,10 +181,7 @@ export async function openVoter(options: OpenOptions, platform: ClientPlatform):
       // `reader()` throws after `close`, which ends the asking.
       return fetchReturnCodes({ ...reader(), sleep: (ms) => reader().sleep(ms) }, order, known)
     },
-    check: async (receipt) => {
-      const { election, tracker, credential } = verified(receipt)
-      return readBallotStatus(reader(), election, ballotIdOf(tracker), credential, known)
-    },
+    check: async (receipt) => readReceiptStatus(reader(), receipt, known),
     ballotOf,
     find: async ({ election, tracker }) =>
       readBallotStatus(reader(), election, ballotIdOf(tracker), undefined, known),
@@ -219,7 +216,7 @@ export async function openVoter(options: OpenOptions, platform: ClientPlatform):
       return prepareExchange(reader(), election, credential)
     },
     verify: (receipt) => {
-      const { credential, weight, ...content } = verified(receipt)
+      const { credential, weight, ...content } = orThrow(verifyReceipt(receipt, trust))
       return content
     },
     close,

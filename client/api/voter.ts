@@ -143,7 +143,10 @@ export interface Voter extends LogInVoter {
    * the `opening` only in memory or `sessionStorage`; `resume` does not return it.
    */
   returnCodes(order: DigitsOrder): Promise<readonly QuestionDigits[]>
-  /** Verifies a receipt, then reads the current certified status of its ballot. */
+  /**
+   * Verifies a receipt, then reads the current certified status of its ballot. Fails with `untrusted-answer`
+   * if no peer has reached the receipt's height.
+   */
   check(receipt: string): Promise<Standing>
   /**
    * Reads the current certified status of a credential, and which ballot counts for it. The voter needs

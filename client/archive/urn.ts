@@ -65,7 +65,7 @@ export async function readUrn(
   if (!needsUrn(record)) return undefined
   const source = archive instanceof Uint8Array ? sourceOf(archive) : archive
   // Older acts would lack signatures, so that one peer could make an honest record look forged.
-  const records = await readActs(reader, record.draft.uuid, height)
+  const records = await readActs({ ...reader, minHeight: height }, record.draft.uuid)
   await verifyChanges(reader, record, records.acts)
   const spares = await sparesOf(reader, record, records.acts, source)
   const isFinal = hasFinalTally(record)

@@ -11,6 +11,7 @@ import type { Database } from '../../storage/index.ts'
 import { orThrow } from '../error.ts'
 import { HeaderClient } from '../light/light-client.ts'
 import { openLightStore } from '../light/trusted-store.ts'
+import { systemSleep } from '../rpc/hedged-request.ts'
 import { createPeerSet } from '../rpc/peer-set.ts'
 import type { VotingReader } from '../voting/cast.ts'
 import { databaseBallotStore, memoryBallotStore, pendingBallots } from '../voting/pending-ballots.ts'
@@ -110,7 +111,7 @@ export function createReader(options: ClientOptions, dependencies: ClientDepende
     random: dependencies.random ?? randomBytes,
     now: dependencies.now ?? (() => performance.now()),
     timeOfDay: dependencies.wallClock ?? dependencies.timeOfDay ?? (() => 0),
-    sleep: dependencies.sleep ?? ((ms) => new Promise((resolve) => setTimeout(resolve, ms))),
+    sleep: dependencies.sleep ?? systemSleep,
     onWarning,
     onBusy: dependencies.onBusy,
     inLineMs: dependencies.inLineMs,

@@ -50,6 +50,7 @@ export { readStruckOff as struckOff } from '../records/struck-off.ts'
 export { fetchReceipt as receipt, resumeBallot as resume } from '../voting/cast.ts'
 export { findPapers as papers } from '../voting/papers.ts'
 export { castVote as vote } from '../voting/prepare.ts'
+export { readReceiptStatus as receiptStatus } from '../voting/receipt-status.ts'
 export {
   fetchReturnCodes as returnCodes,
   fetchReturnMembers as returnMembers,

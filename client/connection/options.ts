@@ -1,6 +1,7 @@
 /** Defines a client's options, and the dependencies that its caller provides. */
 import type { Random } from '../../core/crypto/index.ts'
 import type { Transport } from '../../network/index.ts'
+import type { ReachedHeights } from '../light/reached-heights.ts'
 import type { LightStore } from '../light/trusted-store.ts'
 import type { TrustLevel } from '../light/verify-header.ts'
 import type { StartTimer } from '../rpc/hedged-request.ts'
@@ -59,6 +60,8 @@ export interface ClientDependencies {
   readonly timeOfDay?: (() => number) | undefined
   /** Stores trusted block headers. Default: a store in memory that starts from the genesis. */
   readonly store?: LightStore | undefined
+  /** The heights below which the client does not go. Default: those that it verifies itself. */
+  readonly reached?: ReachedHeights | undefined
   /** Stores signed ballots until they are final. Default: in memory. */
   readonly shelf?: BallotStore | undefined
   /** Receives a warning message about each peer that lied, or that did not answer while others did. */

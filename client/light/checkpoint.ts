@@ -127,5 +127,9 @@ export function isOutdated({ header }: Pick<SignedHead, 'header'>, trusted: read
  * Refuses an outdated head. Its peer has not lied: an honest node is behind for a moment after each change.
  */
 export function refuseOutdated({ header }: Pick<SignedHead, 'header'>): Result<never, CodedError<'behind'>> {
-  return refuse('behind', `answers at height ${header.height}, but the validators have changed since`)
+  const advice = 'if that change is false, give a checkpoint from an institution that you trust'
+  return refuse(
+    'behind',
+    `answers at height ${header.height}, but the validators have changed since (${advice})`,
+  )
 }

@@ -5,8 +5,8 @@
  *
  * Two heads at the same height are either the same block or proof of a fork. If the heights differ, the peer
  * with the higher head is asked for its block at the lower height. If that peer does not reply, its response
- * to the current query is discarded. If the peer sends a block that was never certified, the client never
- * asks that peer again.
+ * to the current query is discarded. If the peer sends a block that was never certified, the client
+ * bans that peer.
  *
  * A forger can show the true block at the lower height. So if the higher head has other validators than the
  * lower one announces, the higher head must also be verified from the lower one.

@@ -13,11 +13,17 @@
  * calls, because people must decide which chain is the real one.
  */
 import { type CodedError, equalBytes, ok, type Result } from '../../core/base/index.ts'
-import { longestHeartbeatMs, longestRestMs, NEWEST_VERSION } from '../../core/ledger/index.ts'
+import {
+  type BlockHeader,
+  longestHeartbeatMs,
+  longestRestMs,
+  NEWEST_VERSION,
+} from '../../core/ledger/index.ts'
 import type { CertifiedHead, PeerName } from '../../network/index.ts'
 import type { ClientDependencies, ClientOptions } from '../connection/options.ts'
 import type { ClientError } from '../error.ts'
 import { CACHED_HEADS_MAX, MAX_DRIFT_MS, READ_PEERS, SAFE_VALIDATORS, WITNESS_MS } from '../limits.ts'
+import { systemSleep } from '../rpc/hedged-request.ts'
 import { createPeerSet, type PeerQuery, type PeerSet } from '../rpc/peer-set.ts'
 import type { QueryWaitRules } from '../rpc/query.ts'
 import { AncestryVerifier } from './ancestry.ts'
@@ -35,6 +41,7 @@ import {
   type TrustedHead,
 } from './light-block.ts'
 import { NetworkClock } from './network-clock.ts'
+import { ReachedHeights } from './reached-heights.ts'
 import { type LightSyncResult, syncToLatest } from './sync.ts'
 import { type ForkEvidence, forkError, type LightStore, memoryLightStore } from './trusted-store.ts'
 import { isExpired } from './verify-header.ts'
@@ -55,8 +62,7 @@ export class HeaderClient {
   readonly #verified = new Map<string, { readonly whole: SignedHeader; readonly certificate: Uint8Array }>()
   readonly #deviceTime: () => number
   readonly #clock: NetworkClock
-  /** The highest head of a response. */
-  #highest = 0
+  readonly #reached: ReachedHeights
   #hasWarnedOfClock = false
 
   /**
@@ -77,6 +83,7 @@ export class HeaderClient {
     this.#store = dependencies.store ?? memoryLightStore(trust)
     this.#peers = peers
     this.#start = trustedStart(trust)
+    this.#reached = dependencies.reached ?? new ReachedHeights()
     this.#lineage = new AncestryVerifier(options, this.#store, peers, dependencies.wallClock)
     this.#deviceTime = dependencies.wallClock ?? dependencies.timeOfDay ?? (() => 0)
     this.#clock = new NetworkClock(dependencies.now ?? (() => performance.now()), this.#deviceTime)
@@ -91,6 +98,13 @@ export class HeaderClient {
    */
   head(): TrustedHead {
     return this.#store.newest()
+  }
+
+  /** Returns a function that gives the height that a head must reach, by the heads verified so far. */
+  reachedHeights(): (header: BlockHeader) => number {
+    const stored = this.#store.blocks().at(-1)
+    if (stored !== undefined) this.#reached.record(stored.header)
+    return this.#reached.snapshot()
   }
 
   /** Returns the light blocks that link the genesis to a verified head, as far as the store has them. */
@@ -143,18 +157,16 @@ export class HeaderClient {
 
   /**
    * Returns a predicate that tells whether a verified head of one peer needs no second response. Such a head
-   * is fresh, and is not below a head that the client has seen before this call. It was also compared with a
-   * recent head of another peer, or {@link isOwnHead} holds. Returns undefined if no peer's head can be
-   * enough.
+   * is fresh. It was also compared with a recent head of another peer, or {@link isOwnHead} holds. Returns
+   * undefined if no peer's head can be enough.
    */
   reliesOn(): ((head: SignedHead, peer: PeerName) => boolean) | undefined {
-    const [time, height] = [this.#latestTime(), Math.max(this.#highest, this.head().height)]
+    const time = this.#latestTime()
     const witnesses = (): readonly PeerName[] => this.#witnesses.since(time - WITNESS_MS)
     const hasTwo = this.#clock.isConfirmed() && witnesses().length >= READ_PEERS
     if (!hasTwo && !this.hasOwnNode) return undefined
     return (head, peer) =>
       this.#isFresh(head, time) &&
-      head.header.height >= height &&
       (this.isOwnHead(head, peer) || (hasTwo && witnesses().some((other) => other !== peer)))
   }
 
@@ -189,7 +201,8 @@ export class HeaderClient {
    * Follows the chain to the newest head that the peers report, and stores that head. Asks at least two
    * peers. Fails with `fork` if the peers contradict each other or the store. Fails with `expired` if the
    * trusted head is older than the trusting period. Fails with `untrusted-answer` if the stored head is above
-   * all peers' heads and does not follow from the highest. Rejects if the signal is aborted.
+   * all peers' heads and does not follow from the highest, or if a read has shown a higher head than both.
+   * Rejects if the signal is aborted.
    */
   async sync({
     signal,
@@ -198,10 +211,12 @@ export class HeaderClient {
   } = {}): Promise<Result<LightSyncResult, ClientError>> {
     const refused = this.#refusal()
     if (refused !== undefined) return { ok: false, error: refused }
+    const { now = () => performance.now(), sleep = systemSleep } = this.#dependencies
+    const asker = { peers: this.#peers, light: this, now, sleep }
     const parts = {
       trust: this.#options.trust,
       store: this.#store,
-      peers: this.#peers,
+      asker,
       lineage: this.#lineage,
       witnesses: this.#witnesses,
       waitRules: this.waitRules<LightBlock>((head) => head),
@@ -304,7 +319,7 @@ export class HeaderClient {
     // Compare a cached head, too, because its peer may have evaded the first comparison.
     const held = await this.#witnesses.hold(whole.value, peer, isCompared)
     if (!held.ok) return held
-    this.#highest = Math.max(this.#highest, height)
+    this.#reached.record(signed.header)
     return ok(signed)
   }
 

@@ -4,19 +4,14 @@ import type { PeerName } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
 import type { ClientError } from '../error.ts'
 import { LIGHT_PEERS_MAX, READ_PEERS, STALE_AFTER_MS } from '../limits.ts'
-import {
-  noResponseError,
-  type PeerQuery,
-  type PeerResponse,
-  type PeerResponses,
-  type PeerSet,
-} from '../rpc/peer-set.ts'
+import { noResponseError, type PeerQuery, type PeerResponse, type PeerResponses } from '../rpc/peer-set.ts'
 import type { QueryWaitRules } from '../rpc/query.ts'
 import type { TrustRoot } from '../types.ts'
 import type { AncestryVerifier } from './ancestry.ts'
 import { refuseOutdated, trustedStart } from './checkpoint.ts'
 import type { ForkDetector } from './fork-detector.ts'
 import type { LightBlock, TrustedHead } from './light-block.ts'
+import { type CurrentAsker, queryCurrent } from './reached-heights.ts'
 import { forkError, type LightStore } from './trusted-store.ts'
 import { type LightTrace, lightBlockQuery, lightBlocksOf } from './verify-skipping.ts'
 
@@ -37,7 +32,7 @@ export interface LightSyncResult {
 interface Parts {
   readonly trust: TrustRoot
   readonly store: LightStore
-  readonly peers: PeerSet
+  readonly asker: CurrentAsker
   readonly lineage: AncestryVerifier
   readonly witnesses: ForkDetector
   readonly waitRules: QueryWaitRules<LightBlock>
@@ -57,7 +52,7 @@ export async function syncToLatest(
   parts: Parts,
   signal?: AbortSignal,
 ): Promise<Result<LightSyncResult, ClientError>> {
-  const { store, peers, lineage } = parts
+  const { store, asker, lineage } = parts
   const trusted = store.newest()
   const before = { ...lineage.cost }
   let blocks = 0
@@ -77,11 +72,17 @@ export async function syncToLatest(
       return shown
     },
   }
-  let found = await peers.query(query, READ_PEERS)
+  // The stored head is the result if a peer's head is lower.
+  const stored = store.blocks().at(-1)
+  const ask = (enough: number): Promise<PeerResponses<Shown>> =>
+    queryCurrent(asker, query, enough, ({ target }) =>
+      stored !== undefined && target.header.height < trusted.height ? stored.header : target.header,
+    )
+  let found = await ask(READ_PEERS)
   // The first two peers may be behind, or may be withholding blocks.
   const first = highestFirst(found)[0]?.value.target
   if (first !== undefined && (isStale(parts, first) || !lineage.leadsToHead(first)))
-    found = await peers.query(query, LIGHT_PEERS_MAX)
+    found = await ask(LIGHT_PEERS_MAX)
   signal?.throwIfAborted()
   const fork = store.fork()
   if (fork !== undefined) return { ok: false, error: forkError(fork) }

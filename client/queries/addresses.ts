@@ -7,7 +7,7 @@ import { validatorAddresses } from '../rpc/validator-addresses.ts'
 import type { ChainReader } from './certified-reads.ts'
 import { readGenesis } from './offices.ts'
 
-/** Returns the certified addresses of the validators of the next block. */
+/** Returns the certified addresses of the validators of the next block. A peer that lags may name them. */
 export async function fetchAddresses(reader: ChainReader): Promise<readonly string[]> {
-  return validatorAddresses((await readGenesis(reader)).next.validators)
+  return validatorAddresses((await readGenesis({ ...reader, mayGoBack: true })).next.validators)
 }

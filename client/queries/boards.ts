@@ -40,14 +40,9 @@ export async function readGrowth(reader: ChainReader, earlier: BoardMark): Promi
   const { uuid, ballots } = earlier
   requireUuid(uuid)
   const proved = await retryWhileLoading(reader, () =>
-    queryProved(reader, 'growth', encodeGrowthRequest({ uuid, ballots }), {
+    queryProved({ ...reader, minHeight: earlier.height }, 'growth', encodeGrowthRequest({ uuid, ballots }), {
       decode: decodeBoardGrowthProof,
-      verify: ({ header: { height, stateRoot } }, proof) => {
-        // A peer that has not reached the height of `earlier` cannot prove that the board grew. It has not
-        // lied, so throw instead of returning a refusal.
-        if (height < earlier.height) throw new Error(`is at height ${height}, below ${earlier.height}`)
-        return verifyBoardGrowth(stateRoot, uuid, earlier, proof)
-      },
+      verify: ({ header }, proof) => verifyBoardGrowth(header.stateRoot, uuid, earlier, proof),
     }),
   )
   const { doesExtend, board, height } = requireElection(uuid, proved)

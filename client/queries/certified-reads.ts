@@ -1,8 +1,9 @@
 /**
  * Reads certified data from peers. The client asks two peers, if there are two, and uses the response with
  * the newest certified head (signed block header). A peer can always prove either that something exists or
- * that it does not, so one honest peer is enough. A peer whose response proves neither has lied, and is not
- * asked again.
+ * that it does not, so one honest peer is enough. A peer whose response proves neither has lied, and is
+ * banned for a minute. No read is older than a head that the client has verified before
+ * (`client/light/reached-heights.ts`).
  *
  * All reads throw a `PsephosError` if they fail.
  *
@@ -12,7 +13,8 @@
  *   the heads of two nodes (`client/light/network-clock.ts`). If the network was idle when they answered and
  *   the device's clock is slow, too, a node can hide up to one rest (ten minutes), or the length of a
  *   standstill.
- * - If all other nodes fail, the client uses one node's response, however old it is.
+ * - If all other nodes fail, a client that has seen no higher head uses one node's response, however old it
+ *   is.
  * - If two nodes agree on an old block, the client believes them. `light sync` shows the block's age.
  * - An idle network has no fresh block. If the client then knows only two nodes, either can delay every read.
  * - One node's fresh response suffices to learn that a voter may vote, if the client has compared that node's
@@ -60,15 +62,13 @@ import type { ReadAt } from '../api.ts'
 import { errorOf, PsephosError } from '../error.ts'
 import type { SignedHead } from '../light/light-block.ts'
 import type { HeaderClient } from '../light/light-client.ts'
+import { queryCurrent } from '../light/reached-heights.ts'
 import { forkError } from '../light/trusted-store.ts'
 import {
-  BEHIND_REPEATS_MAX,
   CACHED_VOTES_PIECES_MAX,
-  POLL_INTERVAL_MS,
   READ_AWAY_MS,
   READ_IN_LINE_MS,
   READ_PEERS,
-  RECORD_READS_MAX,
   RESPONSE_BYTES_MAX,
 } from '../limits.ts'
 import { noResponseError, type PeerQuery, type PeerResponses, type PeerSet } from '../rpc/peer-set.ts'
@@ -89,6 +89,10 @@ export interface ChainReader {
   readonly onBusy?: (() => void) | undefined
   /** How long a voter's read is repeated while peers are busy. Default: `READ_IN_LINE_MS`. */
   readonly inLineMs?: number | undefined
+  /** A height that reads must reach, such as that of a receipt. Set it only in a copy for one call. */
+  readonly minHeight?: number | undefined
+  /** Whether reads may be older than earlier ones. Only the search for further peers needs that. */
+  readonly mayGoBack?: boolean
 }
 
 /** The functions that decode a proof and verify it against a certified block header. */
@@ -171,20 +175,17 @@ export async function checkProof<P, T>(
 
 /**
  * Asks peers until `enough` of them have given a certified response. Gives up on slow peers only after it has
- * a response from a recent block. Asks again after a pause if the only responses are from before a change of
- * validators.
+ * a response from a recent block. The newest response reaches `minHeight`, and each head that the client
+ * verified before the call.
  */
-export async function queryCertified<T extends ProvedValue<unknown>>(
-  { peers, light, sleep }: ChainReader,
+export function queryCertified<T extends ProvedValue<unknown>>(
+  reader: ChainReader,
   query: PeerQuery<T>,
   enough: number,
 ): Promise<PeerResponses<T>> {
-  for (let repeats = 0; ; repeats++) {
-    const found = await peers.query({ ...query, ...light.waitRules<T>(({ head }) => head) }, enough)
-    const isBehind = found.answers.length === 0 && found.silent.some((fault) => fault.isBehind)
-    if (!isBehind || repeats >= BEHIND_REPEATS_MAX || light.fork() !== undefined) return found
-    await sleep(POLL_INTERVAL_MS)
-  }
+  const timed = { ...query, ...reader.light.waitRules<T>(({ head }) => head) }
+  if (reader.mayGoBack) return reader.peers.query(timed, enough)
+  return queryCurrent(reader, timed, enough, ({ head }) => head.header)
 }
 
 /** Asks two peers and returns the response from the newer block. */
@@ -350,21 +351,6 @@ function pieceQuery(id: Uint8Array): PeerQuery<Uint8Array> {
         : refuse('bad-proof', 'sends other votes than the certified ones')
     },
   }
-}
-
-/** Reads an election at `height` or later. It can take a moment, because web servers cache elections. */
-export async function electionSince(
-  reader: ChainReader,
-  uuid: string,
-  height: number,
-): Promise<CertifiedElection> {
-  for (let reads = 0; reads < RECORD_READS_MAX; reads++) {
-    const read = await readElection(reader, uuid)
-    if (read.height >= height) return read
-    await reader.sleep(POLL_INTERVAL_MS)
-  }
-  const text = `no peer shows election ${uuid} at height ${height}; try again, or name other peers`
-  throw new PsephosError('untrusted-answer', text)
 }
 
 /**

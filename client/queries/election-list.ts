@@ -99,7 +99,7 @@ export async function fetchSelection(
     const answered = await queryCertified(reader, query, READ_PEERS)
     const answers = isRefused && answered.answers.length === 0 ? [] : credibleResponses(reader, answered)
     if (!rulesOutHiding(reader, answered)) return fetchList(reader, 0)
-    pages.push(...answers)
+    pages.push(...(await withUpdates(reader, answers)))
     from = Math.min(...answers.filter(({ value }) => !isAtEnd(value)).map(({ value }) => endOf(value)))
   }
   // A peer that is behind does not vouch for the elections that were drafted since.
@@ -107,6 +107,32 @@ export async function fetchSelection(
   const shortest = Math.min(...lengths)
   if (shortest < Math.max(...lengths)) pages.push(await fetchList(reader, Math.max(0, shortest - 1)))
   return merged(pages)
+}
+
+/**
+ * Adds a newer state of each election that only a lower peer has listed, because the higher peer may have left
+ * it out for having ended. Returns the oldest page first.
+ */
+async function withUpdates(
+  reader: ChainReader,
+  answers: readonly ProvedValue<ElectionListPage>[],
+): Promise<readonly ProvedValue<ElectionListPage>[]> {
+  const pages = [...answers].sort((a, b) => a.head.header.height - b.head.header.height)
+  const height = pages.at(-1)?.head.header.height
+  const outdated = new Set<number>()
+  for (const { head, value } of pages)
+    for (const { place } of value.entries) outdated[head.header.height === height ? 'delete' : 'add'](place)
+
+  while (outdated.size > 0) {
+    const from = Math.min(...outdated)
+    const { head, value } = await queryNewest(reader, pageQuery(reader, from))
+    pages.push({
+      head,
+      value: { ...value, entries: value.entries.filter(({ place }) => outdated.delete(place)) },
+    })
+    outdated.delete(from)
+  }
+  return pages
 }
 
 /** Whether no single peer can have kept an election out of these responses. */
@@ -163,12 +189,11 @@ async function fetchLive(
   for (let from = 0; from < Number.POSITIVE_INFINITY; ) {
     const answered = await queryCertified(reader, pageQuery(reader, LIVE_FROM + from), READ_PEERS)
     if (!rulesOutHiding(reader, answered)) return undefined
-    const oldestFirst = credibleResponses(reader, answered).sort(
-      (a, b) => a.head.header.height - b.head.header.height,
-    )
-    from = Number.POSITIVE_INFINITY
-    for (const { value } of oldestFirst) {
+    const answers = credibleResponses(reader, answered)
+    for (const { value } of await withUpdates(reader, answers))
       for (const entry of value.entries) found.set(entry.place, entry)
+    from = Number.POSITIVE_INFINITY
+    for (const { value } of answers) {
       if (!isAtEnd(value)) from = Math.min(from, endOf(value))
       long.length = Math.max(long.length, value.length)
     }

@@ -61,9 +61,7 @@ export async function* followElection(
         pauseMs: FOLLOW_PAUSE_MS,
         isDue: () => watch.changedAt() > read.height,
       })
-      // A peer that catches up can show an older state, or not have the election yet.
-      const now = await patiently(() => unlessUnknown(readElection(reader, uuid)))
-      if (now !== undefined && now.height > read.height) read = now
+      read = await patiently(() => readElection(reader, uuid))
     }
   }
   signal?.addEventListener('abort', watch.release)

@@ -69,7 +69,6 @@ export async function followMeeting(
     const first = await unlessUnknown(client.election(known?.record.draft.uuid ?? uuids[i]!))
     if (first === undefined) return
     const { read } = await latestCopy((uuid) => client.election(uuid), first)
-    if (known !== undefined && read.height < known.height) return
     const counts = hasResult(read.record) ? recount(read.record, read.ceremony) : undefined
     if (counts?.ok === false)
       throw new PsephosError('result-wrong', `${read.record.draft.uuid}: ${counts.error.detail}`)
@@ -86,8 +85,7 @@ export async function followMeeting(
   }
   for (let i = 0; i < uuids.length && i <= motions.length; i++)
     if (!hasEnded(motions[i]?.record)) await update(i)
-  const isOlder = before !== undefined && roster.height < before.roster.height
-  return { id, roster: isOlder ? before.roster : roster, uuids, motions }
+  return { id, roster, uuids, motions }
 }
 
 function stageOf({ record, time }: CertifiedElection): MotionStage {

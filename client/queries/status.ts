@@ -20,7 +20,7 @@ import {
 } from '../../core/ledger/index.ts'
 import type { VoterStatus, WhyInvalid } from '../api.ts'
 import type { CertifiedElection } from '../types.ts'
-import { type ChainReader, electionSince, electionWithoutVotes } from './certified-reads.ts'
+import { type ChainReader, electionWithoutVotes } from './certified-reads.ts'
 
 /** A credential on an election's roll, as proved at one height. */
 export interface ProvedCredential {
@@ -50,7 +50,7 @@ export async function whyInvalidOf(
   const mayBeRemoved = isStruckOff && maxRemovals(read.record) > 0
   if (provisionsOf(read.record).spares === undefined && !mayBeRemoved) return undefined
   const isInDoubt = isStruckOff || read.record.roll === undefined || isUnusedSpare(read.record, place)
-  if (isInDoubt && read.height < height) read = await electionSince(reader, election, height)
+  if (isInDoubt && read.height < height) read = await electionWithoutVotes(reader, election)
   const change = revocationOf(read.record, credential)?.request.change
   if (change !== undefined && 'credential' in change) return change.kind
   return isUnusedSpare(read.record, place) ? 'spare' : undefined

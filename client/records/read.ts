@@ -26,7 +26,7 @@ import {
 import { errorOf } from '../error.ts'
 import { LIGHT_PEERS_MAX, READ_PEERS, RESPONSE_BYTES_MAX } from '../limits.ts'
 import { readOldBlocks, type VerifiedBlock } from '../queries/blocks.ts'
-import { type ChainReader, electionSince, oneChunk } from '../queries/certified-reads.ts'
+import { type ChainReader, oneChunk, readElection } from '../queries/certified-reads.ts'
 import { readGenesis, readValidators } from '../queries/offices.ts'
 import { noResponseError, type PeerQuery } from '../rpc/peer-set.ts'
 import type { CertifiedElection } from '../types.ts'
@@ -51,15 +51,13 @@ export async function readRecords(reader: ChainReader, uuid: string): Promise<El
 
 /**
  * Reads only the acts that are transactions, without derived events such as the opening. Checks against the
- * election's record that no act is missing, and fails like {@link readRecords}. The acts reach at least up to
- * `height`.
+ * election's record that no act is missing, and fails like {@link readRecords}.
  */
 export async function readActs(
   reader: ChainReader,
   uuid: string,
-  height = 0,
 ): Promise<Pick<ElectionRecords, 'read' | 'genesis' | 'acts'>> {
-  const { read, genesis, collection } = await findActs(reader, uuid, height)
+  const { read, genesis, collection } = await findActs(reader, uuid)
   return { read, genesis, acts: collection.acts() }
 }
 
@@ -68,8 +66,8 @@ interface FoundActs extends Pick<ElectionRecords, 'read' | 'genesis'> {
   readonly convictions: readonly Conviction[]
 }
 
-async function findActs(reader: ChainReader, uuid: string, since = 0): Promise<FoundActs> {
-  const read = await electionSince(reader, uuid, since)
+async function findActs(reader: ChainReader, uuid: string): Promise<FoundActs> {
+  const read = await readElection(reader, uuid)
   const validators = await readValidators(reader)
   const convictions = validators.convictions.filter(({ height }) => height <= read.height)
   const genesis = await readGenesis(reader)

@@ -17,6 +17,10 @@ export const systemTimer: StartTimer = (afterMs, callback) => {
   return { cancel: () => clearTimeout(timer) }
 }
 
+export function systemSleep(ms: number): Promise<void> {
+  return new Promise((resolve) => setTimeout(resolve, ms))
+}
+
 export interface HedgedRequest<P> {
   readonly waiting: P[]
   /**

@@ -1,6 +1,6 @@
 /**
  * Manages a client's peers. The client dials peers when it needs them, and asks several at once. If a peer
- * lies, the client never asks it again.
+ * lies, the client does not ask it for `BAN_MS`.
  *
  * Two addresses of the same peer count as one peer, so that a peer cannot confirm its own answer. A peer that
  * does not answer goes to the back of the queue for the next query. If the peer also kept the client
@@ -9,7 +9,7 @@
 import type { CodedError, Result } from '../../core/base/index.ts'
 import { NetworkError, type PeerName, PROTOCOL_LIMITS, type Transport } from '../../network/index.ts'
 import type { ClientError } from '../error.ts'
-import { ADDRESSES_MAX, ENDING_REQUESTS, GRACE_MS, LATE_FOR_MS, SHORT_GRACE_MS } from '../limits.ts'
+import { ADDRESSES_MAX, BAN_MS, ENDING_REQUESTS, GRACE_MS, LATE_FOR_MS, SHORT_GRACE_MS } from '../limits.ts'
 import { type StartTimer, sendHedged, systemTimer } from './hedged-request.ts'
 import {
   anySignal,
@@ -32,7 +32,7 @@ export interface PeerFailure {
   readonly isBusy?: true
   /** Set if a proxy answers that it does not reach the peer. */
   readonly isAway?: true
-  /** Set if the peer answered from before the last change of validators. */
+  /** Set if the peer answered from below a height that the client requires. */
   readonly isBehind?: true
 }
 
@@ -82,7 +82,7 @@ export interface PeerSet {
    * and never fails.
    */
   preconnect(count: number): void
-  /** Excludes this peer from all future queries. */
+  /** Excludes this peer from all queries for `BAN_MS`. */
   ban(peer: PeerName, detail: string): void
   /**
    * Discards this peer's response to the current query, because the peer did not send what is needed to
@@ -108,6 +108,11 @@ interface KnownPeer {
   hasTimedOut?: boolean
   /** Set if the client has found the address itself. */
   readonly isLearned?: true
+}
+
+interface Ban {
+  readonly detail: string
+  readonly until: number
 }
 
 export interface PeerSetOptions {
@@ -139,7 +144,7 @@ export function createPeerSet(
   { rotates = false, more, now = () => performance.now(), setTimer = systemTimer }: PeerSetOptions = {},
 ): PeerSet {
   let entries: KnownPeer[] = [...new Set(addresses)].slice(0, ADDRESSES_MAX).map((address) => ({ address }))
-  const left = new Map<PeerName, string>()
+  const bans = new Map<PeerName, Ban>()
   const doubted = new Map<PeerName, Set<string>>()
   /** The peers that did not know a protocol of this release. */
   const older = new Set<PeerName>()
@@ -170,9 +175,14 @@ export function createPeerSet(
     return order.sort((a, b) => lateness(a) - lateness(b))
   }
 
+  const activeBan = (peer: PeerName): Ban | undefined => {
+    if (now() >= (bans.get(peer)?.until ?? 0)) bans.delete(peer)
+    return bans.get(peer)
+  }
+
   const leaveOut = (peer: PeerName, detail: string): void => {
-    if (left.has(peer)) return
-    left.set(peer, detail)
+    if (activeBan(peer) !== undefined) return
+    bans.set(peer, { detail, until: now() + BAN_MS })
     warn?.(`peer ${peer} is left out: ${detail}`)
   }
 
@@ -220,8 +230,8 @@ export function createPeerSet(
     let peer = entry.name ?? entry.address
     try {
       peer = await reach(entry, query.signal)
-      const lie = left.get(peer)
-      if (lie !== undefined) return { kind: 'lie', fault: { peer, detail: lie } }
+      const ban = activeBan(peer)
+      if (ban !== undefined) return { kind: 'lie', fault: { peer, detail: ban.detail } }
       if (asked.has(peer)) return { kind: 'again' }
       asked.add(peer)
       doubted.delete(peer)
@@ -282,11 +292,15 @@ export function createPeerSet(
     const sender = 'read' in query ? undefined : query.received?.peer
     const isSender = ({ name }: KnownPeer): number => Number(sender !== undefined && name === sender)
     const waiting = inOrder(query.askedLast).sort((a, b) => isSender(b) - isSender(a))
-    const { settles = (values) => values.length > 0, suffices } = query
-    const found = (): PeerResponses<T> => summary([...outcomes.values()], left, doubted)
+    const { settles = (values) => values.length > 0, suffices, isCurrent = () => true } = query
+    const found = (): PeerResponses<T> => summary([...outcomes.values()], bans, doubted)
     const isSettled = (): boolean => settles(found().answers.map(({ value }) => value))
-    const wanted = (): number =>
-      suffices && found().answers.every(({ value, peer }) => suffices(value, peer)) ? 1 : enough
+    const wanted = (): number => {
+      const { answers } = found()
+      if (suffices && answers.every(({ value, peer }) => isCurrent(value) && suffices(value, peer))) return 1
+      const areBehind = answers.length > 0 && !answers.some(({ value }) => isCurrent(value))
+      return areBehind ? Math.max(enough, answers.length + 1) : enough
+    }
     const askedAt = new Map<KnownPeer, number>()
     /**
      * How long the first sufficient response took. Another peer counts as late only if it takes longer than
@@ -377,7 +391,7 @@ export function createPeerSet(
  */
 function summary<T>(
   outcomes: readonly (PeerResult<T> | undefined)[],
-  left: ReadonlyMap<PeerName, string>,
+  bans: ReadonlyMap<PeerName, Ban>,
   doubted: ReadonlyMap<PeerName, ReadonlySet<string>>,
 ): PeerResponses<T> {
   const [answers, lies, silent]: [PeerResponse<T>[], PeerFailure[], PeerFailure[]] = [[], [], []]
@@ -389,7 +403,7 @@ function summary<T>(
     if (outcome?.kind !== 'answer') continue
     const { peer, value } = outcome
     const [doubt] = doubted.get(peer) ?? []
-    if (left.has(peer)) lies.push({ peer, detail: left.get(peer)! })
+    if (bans.has(peer)) lies.push({ peer, detail: bans.get(peer)!.detail })
     else if (doubt !== undefined) silent.push({ peer, detail: doubt })
     else answers.push({ peer, value })
   }
@@ -408,9 +422,7 @@ export function noResponseError({ lies, silent, unknownVersion }: PeerResponses<
   if (silent.some(({ isBehind }) => isBehind))
     return {
       code: 'untrusted-answer',
-      detail:
-        'the peers are behind, or this client knows a false change of validators; try again, name other ' +
-        `peers, or give a checkpoint from an institution that you trust: ${tried}`,
+      detail: `the peers are behind; try again in a moment, or name other peers: ${tried}`,
     }
   return { code: 'no-peer', detail: `no peer answers; check the connection and the addresses: ${tried}` }
 }

@@ -23,6 +23,8 @@ interface QueryBase<T> {
   readonly awaitsLate?: boolean | undefined
   /** If set, the client asks one peer first, and asks more only if this is false for that peer's response. */
   readonly suffices?: ((value: T, peer: PeerName) => boolean) | undefined
+  /** If set, the client asks further peers until this is true for a response. No other response suffices. */
+  readonly isCurrent?: ((value: T) => boolean) | undefined
   /** Peers to ask after all others, only if they are still needed. */
   readonly askedLast?: ReadonlySet<PeerName> | undefined
   /** Peers not to ask. */
@@ -79,7 +81,7 @@ export interface ChangeHint extends Pick<PeerQuery<unknown>, 'received' | 'asked
 /** A request whose whole response is kept in memory. */
 export type BufferedQuery = Omit<
   PeerQuery<unknown>,
-  'check' | 'settles' | 'suffices' | 'ofOlderNode' | 'received'
+  'check' | 'settles' | 'suffices' | 'isCurrent' | 'ofOlderNode' | 'received'
 >
 
 /**

@@ -167,7 +167,7 @@ class Agenda {
     const known = this.#meeting.members[number]
     if (value !== undefined && courseText(value) !== (known && courseOf(known)))
       return this.#read(number, head.header.height)
-    this.#heights[number] = Math.max(this.#heights[number]!, head.header.height)
+    this.#heights[number] = head.header.height
   }
 
   /** Reads a member that has changed at the height `since`. */
@@ -175,7 +175,7 @@ class Agenda {
     const { members, credential } = this.#meeting
     const uuid = this.#uuidOf(number)!
     const member = await motionOf(this.#reader, uuid, credential, this.#watch.newsOf(uuid, since))
-    if (member === undefined || member.election.height <= this.#heights[number]!) return
+    if (member === undefined) return
     const isNew = number === members.length
     if (isNew) this.#heights.push(this.#heights[number]!)
     members[number] = member

@@ -139,9 +139,8 @@ export async function provedRejection(
     return new PsephosError('unknown-credential', `this credential is not on the roll of election ${uuid}`)
   const read = await electionWithoutVotes(reader, uuid)
   const { height, time } = head.header
-  // A waiting count proves nothing if it began after the proof about the ballot, or may have ended before
-  // that proof.
-  const isHeld = read.height >= height && time >= closingOf(read.record)
+  // A waiting count proves nothing if it began after the proof about the ballot.
+  const isHeld = time >= closingOf(read.record)
   const closed = isHeld || isVoid(read.record) ? notOpenText(read.record) : undefined
   if (closed !== undefined) return new PsephosError('not-open', closed)
   if (!isUnderWay(election)) return undefined

@@ -9,6 +9,7 @@ import {
   type BallotName,
   invalidText,
   isBallotName,
+  isOfFormerValidators,
   notOpenText,
   parseBallotName,
   type Standing,
@@ -80,13 +81,12 @@ async function checkBallot(
   const { client, trust } = connection
   const receipt = text === undefined ? undefined : orFail(verifyReceipt(text, trust))
   const { uuid, ballotId } = receipt === undefined ? nameOf(name, trust) : ballotOf(receipt)
-  const [read, election] = await Promise.all([
-    asResult(client.ballotStatus(uuid, ballotId, receipt?.credential)),
-    asResult(client.election(uuid)),
-  ])
-  const proved = orFail(read)
-  const { record } = orFail(election)
-  const isOld = text !== undefined && !proved.isOnBoard && isOfFormerValidators(text, connection)
+  const proved = orFail(
+    await asResult(text === undefined ? client.ballotStatus(uuid, ballotId) : client.receiptStatus(text)),
+  )
+  const { record } = orFail(await asResult(client.election(uuid)))
+  const isOld =
+    text !== undefined && !proved.isOnBoard && isOfFormerValidators(text, { trust, light: client.light })
   const standing = { status: statusOf({ ...record, phase: proved.phase }), ...proved }
   return { standing, record, failure: failureOf(standing, receipt && { ...receipt, isOld }, record) }
 }
@@ -117,18 +117,6 @@ function checkFields({ standing, record, failure }: CheckedBallot): BallotFields
     height,
     time: isoTime(standing.time),
   }
-}
-
-/**
- * Whether former validators could have signed a receipt, by the changes that the client knows after its read.
- */
-function isOfFormerValidators(
-  text: string,
-  { client, trust }: Pick<NetworkConnection, 'client' | 'trust'>,
-): boolean {
-  const checkpoint = client.light.learnedCheckpoint()
-  const verified = verifyReceipt(text, { ...trust, checkpoint })
-  return !verified.ok || verified.value.isOld === true
 }
 
 function nameOf(text: string, { networkId }: TrustRoot): BallotName {
@@ -184,7 +172,7 @@ function failureOf(
         'former validators forged the receipt, or the ballot was dropped. Keep the receipt, tell the ' +
         "registrars, and ask for an audit of the election's archive",
     )
-  if (receipt !== undefined && height >= receipt.height)
+  if (receipt !== undefined)
     return new OfficeError(
       'board-changed',
       `the receipt proves that the ballot was on the board at height ${receipt.height}, ` +

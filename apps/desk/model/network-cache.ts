@@ -15,6 +15,7 @@ import {
   type Client,
   followMeeting,
   type MeetingProceedings,
+  ReachedHeights,
   type TrustRoot,
   unlessUnknown,
 } from '../../../client/index.ts'
@@ -76,6 +77,8 @@ export class NetworkCache {
   readonly #entries = new Map<string, CachedReading>()
   readonly #stop = new AbortController()
   readonly #quiet: Pick<Reporter, 'signal' | 'warn'> = { warn: () => {}, signal: () => this.#stop.signal }
+  /** All connections share their verified heights, so that a new one shows no older state. */
+  readonly #shared = { reached: new ReachedHeights() }
   #connection: ReturnType<typeof openClient> | undefined
   #answeredAt = 0
   #isSilent = false
@@ -203,7 +206,7 @@ export class NetworkCache {
     const { proposed } = this.addresses
     if (proposed === undefined || this.#stop.signal.aborted) return
     const move = async (): Promise<void> => {
-      await withClient(this.trust, proposed, this.#quiet, ({ client }) => client.governance())
+      await withClient(this.trust, proposed, this.#quiet, ({ client }) => client.governance(), this.#shared)
       if (this.addresses.proposed?.join() !== proposed.join()) return
       this.addresses.take(proposed)
       this.#movedAt = Date.now()
@@ -239,7 +242,7 @@ export class NetworkCache {
 
   /** Runs work that sends transactions, on a connection of its own. Later reads ask the network again. */
   whileSending<T>(reporter: Reporter, send: (connection: NetworkConnection) => Promise<T>): Promise<T> {
-    return withClient(this.trust, this.peers, reporter, send).finally(() => this.forgetAll())
+    return withClient(this.trust, this.peers, reporter, send, this.#shared).finally(() => this.forgetAll())
   }
 
   async stop(): Promise<void> {
@@ -291,7 +294,7 @@ export class NetworkCache {
 
   /** Returns the desk's open connection. */
   connection(): Promise<NetworkConnection> {
-    this.#connection ??= openClient(this.trust, this.peers, this.#quiet)
+    this.#connection ??= openClient(this.trust, this.peers, this.#quiet, this.#shared)
     const connection = this.#connection
     return connection.catch((error: unknown) => {
       if (this.#connection === connection) this.#connection = undefined

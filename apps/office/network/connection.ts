@@ -62,7 +62,7 @@ async function withCheckpoint(
 }
 
 type MoreOptions = Partial<
-  Pick<ClientDependencies, 'store' | 'shelf' | 'wallClock' | 'inLineMs'> &
+  Pick<ClientDependencies, 'store' | 'shelf' | 'wallClock' | 'inLineMs' | 'reached'> &
     Pick<ClientOptions, 'trustingPeriodMs' | 'canDial'>
 >
 

@@ -3,10 +3,11 @@ import { strict as assert } from 'node:assert'
 import { setImmediate } from 'node:timers/promises'
 import type { OwnPaper, Voter } from '../../../client/api.ts'
 import { followMeeting, type MeetingProceedings } from '../../../client/index.ts'
-import { MEETING_PAUSE_MS, RECORD_READS_MAX } from '../../../client/limits.ts'
+import { BEHIND_REPEATS_MAX, MEETING_PAUSE_MS } from '../../../client/limits.ts'
 import type { ElectionSeries } from '../../../core/election/rules/index.ts'
 import { memberUuid, seriesId, statusOf } from '../../../core/ledger/index.ts'
 import type { ElectionResponse, PeerLies } from '../../support/client/certified-peers.ts'
+import { aSleepClock } from '../../support/client/certified-peers.ts'
 import { aClientOn, declare } from '../../support/client/ending-scenes.ts'
 import {
   ADA,
@@ -102,12 +103,12 @@ describe('a voter whose election changes', () => {
       cached ??= answer
       return stale-- > 0 ? cached : answer
     }
-    const voter = await aVoterOn(chain, [{ election: caching }], { sleep: () => setImmediate() })
+    const voter = await aVoterOn(chain, [{ election: caching }], aSleepClock())
     await voter.election(election)
     replaceCode(chain, election, ADA)
-    stale = RECORD_READS_MAX - 1
+    stale = BEHIND_REPEATS_MAX
     assert.equal((await voter.ballotOf({ election, credential: ADA })).whyInvalid, 'replace')
-    stale = RECORD_READS_MAX
+    stale = BEHIND_REPEATS_MAX + 1
     await assert.rejects(voter.ballotOf({ election, credential: ADA }), { code: 'untrusted-answer' })
     await voter.close()
   })

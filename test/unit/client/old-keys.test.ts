@@ -221,6 +221,11 @@ describe('a receipt, verified with a checkpoint,', () => {
     )
   })
 
+  it('is found missing, not ahead of the peers, if the founder has forged it far in the future', async () => {
+    const client = await aClientOf(bare, [real, real])
+    assert.equal((await client.receiptStatus(await receiptOf(bare, forged.high))).isOnBoard, false)
+  })
+
   it('is never genuine if the founder has forged it', async () => {
     const verdicts: Record<string, readonly string[]> = {}
     for (const [kind, chain] of Object.entries(forged)) {

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { ADDRESSES_MAX, ENDING_REQUESTS } from '../../../client/limits.ts'
+import { ADDRESSES_MAX, BAN_MS, ENDING_REQUESTS } from '../../../client/limits.ts'
 import { createPeerSet, type PeerQuery } from '../../../client/rpc/peer-set.ts'
 import { createSemaphore } from '../../../client/rpc/semaphore.ts'
 import { ok, refuse } from '../../../core/base/index.ts'
@@ -158,6 +158,17 @@ describe("a client's peers", () => {
     assert.deepEqual(found.lies, [{ peer: 'a', detail: 'a false proof' }])
     assert.deepEqual(asked, ['a', 'b', 'b'])
     assert.deepEqual(warnings, ['peer a is left out: a false proof'])
+  })
+
+  it('asks a banned peer again after a minute', async () => {
+    const { transport } = aTransport((address) => address)
+    let now = 5
+    const peers = createPeerSet(['a'], transport, undefined, { now: () => now })
+    peers.ban('a', 'a damaged block')
+    now += BAN_MS - 1
+    assert.equal((await peers.query(question, 1)).lies.length, 1)
+    now += 1
+    assert.equal((await peers.query(question, 1)).answers.length, 1)
   })
 
   it('takes answers up to their limits and not beyond', async () => {

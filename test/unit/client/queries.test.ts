@@ -189,7 +189,7 @@ describe('a query of a client', () => {
   it('does not take a peer for a liar that is behind the board that is asked about', async () => {
     const { client, warnings } = await aClientOf(SCENE, [{ view: SCENE.view }])
     const late = await asResult(client.extends({ ...earlier, height: at.height + 1 }))
-    assert.ok(!late.ok && late.error.code === 'no-peer')
+    assert.ok(!late.ok && late.error.detail.startsWith('the peers are behind'))
     assert.deepEqual(warnings, [])
   })
 })

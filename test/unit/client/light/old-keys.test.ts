@@ -4,8 +4,9 @@
 import { strict as assert } from 'node:assert'
 import { orThrow } from '../../../../client/error.ts'
 import { forkFile, verifyForkFile } from '../../../../client/light/fork-file.ts'
-import { certifiedHead } from '../../../../client/light/light-block.ts'
+import { certifiedHead, type SignedHead } from '../../../../client/light/light-block.ts'
 import { HeaderClient } from '../../../../client/light/light-client.ts'
+import { queryCurrent } from '../../../../client/light/reached-heights.ts'
 import { type LightStore, memoryLightStore, openLightStore } from '../../../../client/light/trusted-store.ts'
 import { lightBlockQuery } from '../../../../client/light/verify-skipping.ts'
 import { createPeerSet, type PeerQuery } from '../../../../client/rpc/peer-set.ts'
@@ -46,13 +47,18 @@ function aRead(sources: readonly Source[], store: LightStore, wanted = 2): () =>
   const light = new HeaderClient({ trust: chain.trust, peers: [] }, { transport, store }, peers)
   return async () => {
     let turn: Promise<unknown> = Promise.resolve()
-    const check: PeerQuery<{ readonly id: string }>['check'] = (_, peer) => {
+    const check: PeerQuery<SignedHead>['check'] = (_, peer) => {
       const own = sources[Number(peer)]!.chain
       const verified = turn.then(() => light.verify(certifiedHead(own.light(own.height)), peer))
       turn = verified.catch(() => undefined)
       return verified
     }
-    const { answers } = await peers.query({ ...lightBlockQuery({ from: 0, to: 1 }), check }, wanted)
+    const { answers } = await queryCurrent(
+      { peers, light, now: () => 0, sleep: async () => {} },
+      { ...lightBlockQuery({ from: 0, to: 1 }), check },
+      wanted,
+      ({ header }) => header,
+    )
     if (light.fork() !== undefined) return 'fork'
     return [...new Set(answers.map(({ value }) => value.id === chain.light(chain.height).id))].join()
   }

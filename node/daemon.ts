@@ -59,6 +59,7 @@ import { startThread } from './system/threads/start-thread.ts'
 import { type Clock, systemClock } from './system/time/clock.ts'
 import { fetchNtpState, type MachineTime } from './system/time/machine-time.ts'
 import { createVerifierPool } from './verifier/verifier-pool.ts'
+import { refuseApiWhileBehind } from './web/api/catching-up.ts'
 import { otherHosts } from './web/hosts.ts'
 import { parseHttpListen, type RunningWeb, startWeb } from './web/index.ts'
 import { STOP_GRACE_MS } from './web/limits.ts'
@@ -166,6 +167,7 @@ export async function startDaemon(options: {
         ...home,
         ...ports,
         ...parts,
+        answer: refuseApiWhileBehind(ports.answer, node.isProvenBehind),
         settings: pages,
         genesis: file,
         checkpoint: keeper.file(),

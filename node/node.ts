@@ -131,6 +131,8 @@ export interface RunningNode {
   vitals(): Vitals
   /** Whether the node expects no block for now, even if it hears no quorum. */
   isResting(): boolean
+  /** Whether verified blocks show that the node is behind. */
+  readonly isProvenBehind: () => boolean
   readonly chain: Chain
   readonly mempool: Mempool
   /** Returns the light block at a height that the chain has reached. */
@@ -195,6 +197,7 @@ async function assemble(
     diagnostics,
     vitals,
     isResting: () => parts.rest.isResting,
+    isProvenBehind: () => parts.sync.isProvenBehind,
     chain,
     mempool,
     lightBlock: (height) => lightBlockAt(height, parts),

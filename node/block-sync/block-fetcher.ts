@@ -70,6 +70,7 @@ export class BlockFetcher {
    */
   #behindAt = 0
   #isBehind = false
+  #hasLagged = false
   /**
    * The first height for which the validator set is not known yet. Blocks from this height on are not
    * requested, because their certificates cannot be checked.
@@ -101,6 +102,11 @@ export class BlockFetcher {
    */
   get mayBeBehind(): boolean {
     return this.#dependencies.clock.monotonic() - this.#behindAt < BLOCKS_TIMEOUT_MS
+  }
+
+  /** Like {@link mayBeBehind}, but only after a fetched block, and not after the start. */
+  get wasJustBehind(): boolean {
+    return this.#hasLagged && this.mayBeBehind
   }
 
   /**
@@ -182,7 +188,9 @@ export class BlockFetcher {
     const { clock } = this.#dependencies
     const isBehind = this.#highestProven > imported + 1
     if (isBehind) this.#isBehind = true
-    if (isBehind || this.#isHeadOld()) this.#behindAt = clock.monotonic()
+    if (!isBehind && !this.#isHeadOld()) return
+    this.#behindAt = clock.monotonic()
+    this.#hasLagged = true
   }
 
   /**

@@ -153,6 +153,16 @@ export class BlockSync {
     return this.#isCaughtUp
   }
 
+  /**
+   * Whether verified blocks show that this node is behind. A peer's claim counts only while such blocks keep
+   * arriving, because a node with a slow connection never holds two of them at once.
+   */
+  get isProvenBehind(): boolean {
+    const { chain } = this.#dependencies
+    if (this.#fetching.isBehind || chain.isBelowPin()) return true
+    return this.#fetching.wasJustBehind && this.#peerHeights.above(chain.height() + 1).length > 0
+  }
+
   /** Whether a peer is a node rather than a client. Only nodes answer status requests. */
   isNode(peer: PeerName): boolean {
     return this.#peerHeights.hasAnswered(peer)

@@ -8,6 +8,7 @@ import { type Client, type ClientError, connect, wrapReader } from '../../../cli
 import { type Result, toHex, unwrap } from '../../../core/base/index.ts'
 import { parseGenesis } from '../../../core/ledger/index.ts'
 import { type HttpResponder, NetworkError, type Protocol, type Transport } from '../../../network/index.ts'
+import { API_CLIENT as NODE } from './catching-up.ts'
 
 /** A value that the client library read, with the node's raw responses that prove the value. */
 export interface ProvenValue<T> {
@@ -55,8 +56,6 @@ export async function openApiReader(
     return { value: answer.value, answerTo: (...request) => kept.get(keyOf(...request)) ?? [] }
   }
 }
-
-const NODE = 'this node'
 
 function keyOf(protocol: Protocol, request?: Uint8Array): string {
   return request === undefined ? protocol : `${protocol} ${toHex(request)}`

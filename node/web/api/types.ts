@@ -92,7 +92,7 @@ export type ApiErrorCode =
   | 'no-companion'
   /** The method is neither GET nor HEAD. */
   | 'read-only'
-  /** The node cannot answer now. */
+  /** The node cannot answer now, for example because it is catching up. */
   | 'unavailable'
 
 export interface ApiFailure {

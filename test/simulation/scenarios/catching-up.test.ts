@@ -4,7 +4,7 @@ import { decodeMessage } from '../../../consensus/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { blockId, type Genesis, stateRoot } from '../../../core/ledger/index.ts'
 import { decodeEnvelope, type RequestHandler, type Transport } from '../../../network/index.ts'
-import { SYNC_BATCH_BLOCKS, SYNC_RANGES } from '../../../node/block-sync/limits.ts'
+import { BLOCKS_TIMEOUT_MS, SYNC_BATCH_BLOCKS, SYNC_RANGES } from '../../../node/block-sync/limits.ts'
 import { sleep } from '../../../node/index.ts'
 import { aCertificate, certified } from '../../support/ledger/forged-blocks.ts'
 import {
@@ -98,6 +98,33 @@ describe('a node far behind', () => {
     await aPeer(network.hub, 'fast', made)
     await network.runUntil(() => node.node.chain.height() === LENGTH, 60_000, 'the head')
     assertAtHead(node, made)
+    await network.stopAll()
+  })
+
+  it('knows that it is behind by old blocks that arrive, but not by a claim', async () => {
+    const { network, made } = aStage()
+    await network.run(60_000)
+    await aPeer(network.hub, 'boaster', made, async function* () {}, 1_000_000)
+    const { node } = await network.start(VALIDATOR)
+    const isEverBehind = async (): Promise<boolean> => {
+      for (let i = 0; i < 20 && !node.isProvenBehind(); i++) await network.run(100)
+      return node.isProvenBehind()
+    }
+    assert.equal(await isEverBehind(), false)
+
+    await aPeer(network.hub, 'slow', made, async function* (_from, request) {
+      const { from, to } = rangeOf(request)
+      for (const payload of made.payloads.slice(from - 1, to - 1)) {
+        await sleep(network.clock, 500)
+        yield payload
+      }
+    })
+    await network.runUntil(() => node.chain.height() > 1, 60_000, 'two blocks')
+    assert.ok(node.isProvenBehind())
+    await aPeer(network.hub, 'fast', made)
+    await network.runUntil(() => node.chain.height() === LENGTH, 60_000, 'the head')
+    await network.run(BLOCKS_TIMEOUT_MS)
+    assert.equal(await isEverBehind(), false)
     await network.stopAll()
   })
 

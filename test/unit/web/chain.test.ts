@@ -6,6 +6,7 @@ import { get, type IncomingMessage } from 'node:http'
 import { gunzipSync } from 'node:zlib'
 import { genesisFile } from '../../../core/ledger/index.ts'
 import { type HttpResponder, NetworkError } from '../../../network/index.ts'
+import { refuseApiWhileBehind } from '../../../node/web/api/catching-up.ts'
 import { openApiReader } from '../../../node/web/api/chain-reader.ts'
 import { sendArchive } from '../../../node/web/api/download.ts'
 import { type Api, type ApiResponse, createApi } from '../../../node/web/api/routes.ts'
@@ -22,6 +23,7 @@ import { aBridge } from '../../support/node/bridge.ts'
 async function anApi(
   chain: TestChain,
   before: (protocol: string) => unknown = () => undefined,
+  isBehind = (): boolean => false,
 ): Promise<Api> {
   const hub = createMemoryHub()
   const peer = await aPeer(hub, 'node', () => viewOf(chain))
@@ -33,7 +35,10 @@ async function anApi(
     yield* transport.request(id, protocol, request, signal)
   }
   return createApi(
-    await openApiReader({ genesis: genesisFile(chain.genesis), networkId: chain.networkId }, answer),
+    await openApiReader(
+      { genesis: genesisFile(chain.genesis), networkId: chain.networkId },
+      refuseApiWhileBehind(answer, isBehind),
+    ),
   )
 }
 
@@ -41,6 +46,20 @@ async function outcome(api: Api, address: string, host?: string): Promise<string
   const { code, status } = (await api(address, true, host)) as ApiResponse
   return code ?? status
 }
+
+describe('api/ of a node that is behind', () => {
+  it('is unavailable until the node has caught up', async () => {
+    const chain = aChain()
+    extend(chain, [])
+    let isBehind = true
+    const api = await anApi(chain, undefined, () => isBehind)
+    const addresses = ['head.json', 'elections.json', 'blocks/2.json', `elections/${aDraft().uuid}.json`]
+    const outcomes = () => Promise.all(addresses.map((address) => outcome(api, address)))
+    assert.deepEqual(new Set(await outcomes()), new Set(['unavailable']))
+    isBehind = false
+    assert.deepEqual(await outcomes(), [200, 200, 'unknown-block', 'unknown-election'])
+  })
+})
 
 describe('blocks below api/', () => {
   it('are there as soon as the node has them', async () => {

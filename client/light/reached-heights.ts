@@ -9,7 +9,6 @@ import { toHex } from '../../core/base/index.ts'
 import type { BlockHeader } from '../../core/ledger/index.ts'
 import { BEHIND_REPEATS_MAX, BEHIND_WAIT_MS, POLL_INTERVAL_MS } from '../limits.ts'
 import type { PeerQuery, PeerResponses, PeerSet } from '../rpc/peer-set.ts'
-import type { HeaderClient } from './light-client.ts'
 
 /** The highest verified height of each set of validators. Clients of one network may share it. */
 export class ReachedHeights {
@@ -31,7 +30,7 @@ export class ReachedHeights {
 /** The parts of a client that {@link queryCurrent} needs. */
 export interface CurrentAsker {
   readonly peers: PeerSet
-  readonly light: HeaderClient
+  readonly light: { reachedHeights(): (header: BlockHeader) => number; fork(): unknown }
   readonly now: () => number
   readonly sleep: (ms: number) => Promise<void>
   /** A further height that a response must reach, only in this call. */

@@ -85,6 +85,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'client/queries/ballots.ts readStatus': 'readBallot, readElection',
   'client/queries/ballots.ts readBallotPosition': 'readBallot',
   'client/queries/ballots.ts readBallotStatus': 'readTransaction, readBallot',
+  'client/voting/receipt-status.ts readReceiptStatus': 'readTransaction, readBallot',
   'client/queries/ballots.ts readCounting': 'readBallot, readTransaction',
   'client/queries/exchanges.ts readExchanges': 'readElection',
   'client/queries/exchanges.ts readIfThere': 'readElection',

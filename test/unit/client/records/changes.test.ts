@@ -242,7 +242,10 @@ describe('the verification of changes', () => {
     make(scene, replacing(1, 6))
     const exported = await (await aClient(scene)).export(scene.uuid)
     const urn = await asResult(behind.urn(exported))
-    assert.match(urn.ok ? 'accepted' : `${urn.error.code}: ${urn.error.detail}`, /^untrusted-answer: no peer/)
+    assert.match(
+      urn.ok ? 'accepted' : `${urn.error.code}: ${urn.error.detail}`,
+      /^untrusted-answer: the peers are behind/,
+    )
   })
 
   it("refuses a tally that keeps the thief's ballot", async () => {

@@ -36,6 +36,7 @@ import {
   settleFiles,
   settleKnownTables,
 } from './manifest.ts'
+import { loadDirectoryIds } from './presence.ts'
 import { rotate } from './rotation.ts'
 
 interface BackupOptions {
@@ -76,8 +77,10 @@ export async function backupHome(options: BackupOptions): Promise<Backup> {
   await refuseBackup(home)
   try {
     const made = await copyHome(options)
+    const place = resolve(out)
+    const noted = { at, height: made.manifest.height, place, directoryIds: await loadDirectoryIds(place) }
     await note(home, async (before) => ({
-      ...(await noteAfter(before, made, { at, height: made.manifest.height, place: resolve(out) })),
+      ...(await noteAfter(before, made, noted)),
       verified: made.history?.present,
     }))
     const rotates = keep !== undefined && made.missingKeys.length === 0

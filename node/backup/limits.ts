@@ -14,3 +14,5 @@ export const BACKUP_SLACK_BYTES: number = 32 * MIB
 export const MAX_NOTED_REASON_LENGTH = 600
 /** How long a backup may take. An unfinished copy of this age was left by a killed process. */
 export const MAX_BACKUP_MS = 86_400_000
+/** How long the list of tasks waits for the disk of the last backup. */
+export const PRESENCE_TIMEOUT_MS = 1000

@@ -1,5 +1,6 @@
 /** Reads the facts in a home from which its operator's tasks follow (`operator-tasks.ts`). */
 import { stat } from 'node:fs/promises'
+import { isBackupGone } from '../backup/presence.ts'
 import { checkpointPath } from '../home/checkpoint.ts'
 import { homeKeyFiles, type PublicHome } from '../home/home.ts'
 import { chosenBackupFolder, loadNote } from '../home/notes.ts'
@@ -34,6 +35,7 @@ export async function loadHomeFacts({
     waiting,
     ...(damage && { damage }),
     backup,
+    isBackupGone: backup?.good !== undefined && (await isBackupGone(backup.good)),
     backupFolder,
     changedAt,
     certificate,

@@ -9,7 +9,7 @@
 import { dirname } from 'node:path'
 import { durationText, listText, optionArgs, shell } from '../../core/base/index.ts'
 import { applies } from '../../core/ledger/index.ts'
-import type { HomeNotes } from '../home/notes.ts'
+import type { HomeNotes, NotedBackup } from '../home/notes.ts'
 import { installCommand } from '../home/service.ts'
 import { causeText, SECOND_COUNT_WARNING } from '../home/trustee-advice.ts'
 import type { WaitingDecryption } from '../home/trustee-decryptions.ts'
@@ -70,6 +70,8 @@ export interface HomeFacts {
   >[]
   readonly damage?: HomeNotes['damage'] | undefined
   readonly backup?: HomeNotes['backup'] | undefined
+  /** Whether the last good backup has certainly been deleted or moved. */
+  readonly isBackupGone?: boolean
   /** The folder for backups that `psephos setup` was given. */
   readonly backupFolder?: string | undefined
   /** When a key or the checkpoint last changed. Absent if the home has nothing that needs a backup. */
@@ -172,6 +174,10 @@ function stopFirst(home: HomeFacts | undefined): string {
   return home?.stop === undefined ? 'Stop the node first.' : `Stop the node first: ${home.stop}`
 }
 
+function presentBackup(home: HomeFacts | undefined): NotedBackup | undefined {
+  return home?.isBackupGone ? undefined : home?.backup?.good
+}
+
 function damageTasks({ home, now, atHome }: Facts): ReturnType<Rule> {
   const [failed, damage] = [home?.backup?.failed, home?.damage]
   const task = (found: string, backup?: string): ReturnType<Rule> => {
@@ -183,7 +189,7 @@ function damageTasks({ home, now, atHome }: Facts): ReturnType<Rule> {
   if (first !== undefined) {
     const blocks = `block ${first}${others.length > 0 ? ` and ${others.length} more` : ''}`
     const advice = 'It asks its peers for a sound copy. Repair it only if this task stays for a minute.'
-    return task(`${found} ${blocks}. ${advice}`, home?.backup?.good?.place)
+    return task(`${found} ${blocks}. ${advice}`, presentBackup(home)?.place)
   }
   if (failed?.isDamage)
     return task(`A backup found damage ${durationText(now - failed.at)} ago: ${sentence(failed.reason)}`)
@@ -287,7 +293,7 @@ function advised(advice: string): string {
 }
 
 function backupTasks({ home, now, atHome }: Facts): ReturnType<Rule> {
-  const { good, keyless } = home?.backup ?? {}
+  const [good, keyless] = [presentBackup(home), home?.backup?.keyless]
   // A key that has come back is newer than the backup without it.
   if (good !== undefined && keyless !== undefined && keyless.at > Math.max(good.at, home?.changedAt ?? 0)) {
     const text =
@@ -298,11 +304,15 @@ function backupTasks({ home, now, atHome }: Facts): ReturnType<Rule> {
   if (home?.changedAt === undefined) return []
   const text = backupText(home, home.changedAt, now)
   if (text === undefined) return []
-  const known = good === undefined ? home.backupFolder : dirname(good.place)
+  const known = home.backup?.good === undefined ? home.backupFolder : dirname(home.backup.good.place)
   return [{ urgency: 'soon', text, command: shell`psephos backup ${atHome} --into ${known ?? 'FOLDER'}` }]
 }
 
-function backupText({ backup, backupFolder }: HomeFacts, changedAt: number, now: number): string | undefined {
+function backupText(
+  { backup, backupFolder, isBackupGone }: HomeFacts,
+  changedAt: number,
+  now: number,
+): string | undefined {
   const { good, failed } = backup ?? {}
   // A damaged home must be repaired before it can have a backup.
   if (failed?.isDamage === true) return undefined
@@ -310,6 +320,7 @@ function backupText({ backup, backupFolder }: HomeFacts, changedAt: number, now:
     return `The last backup failed ${durationText(now - failed.at)} ago: ${sentence(failed.reason)}`
   if (good === undefined)
     return `This home has no checked backup.${backupFolder ? '' : ' Choose a FOLDER on another disk.'}`
+  if (isBackupGone) return `The last checked backup is no longer in ${good.place}.`
   if (changedAt > good.at) return 'The validators or the keys have changed since the last backup.'
   const ageMs = now - good.at
   const age = `The last checked backup is ${durationText(ageMs)} old.`

@@ -20,6 +20,8 @@ export interface NotedBackup {
   readonly at: number
   readonly height: number
   readonly place: string
+  /** By these the backup is known to be gone (`../backup/presence.ts`). Older releases note none. */
+  readonly directoryIds?: readonly string[] | undefined
 }
 
 /**
@@ -71,7 +73,14 @@ export const NOTE_FILES: Readonly<Record<keyof HomeNotes, string>> = {
 }
 
 const COUNT = z.int().nonnegative()
-const NOTED = z.object({ at: z.number(), height: z.number(), place: z.string() }).optional()
+const NOTED = z
+  .object({
+    at: z.number(),
+    height: z.number(),
+    place: z.string(),
+    directoryIds: z.array(z.string()).optional(),
+  })
+  .optional()
 
 const SCHEMAS: { readonly [K in keyof HomeNotes]: z.ZodType<HomeNotes[K]> } = {
   backup: z.object({

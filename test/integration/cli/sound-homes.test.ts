@@ -8,6 +8,7 @@ import {
   mkdtempSync,
   readdirSync,
   readFileSync,
+  renameSync,
   rmSync,
   symlinkSync,
   truncateSync,
@@ -128,6 +129,31 @@ describe('the check of a home', () => {
       assert.match((await run('restore ./bad --home ./new')).stderr, /--without-chain/)
       assert.match((await done('restore ./bad --home ./new --without-chain')).stdout, /--give-up-after 0/)
       assert.deepEqual(readFileSync(at('new/keys/trustee.seed')), readFileSync(at('home/keys/trustee.seed')))
+    }))
+
+  it('makes a task of a backup that is deleted, but not of one whose disk is replaced or hidden', () =>
+    withScene(1, async ({ at, done }) => {
+      const texts = async (): Promise<string> =>
+        tasksOf(undefined, await loadHomeFacts(await readHome(at('home'))), Date.now())
+          .map(({ text }) => text)
+          .join()
+      mkdirSync(at('disk/backups'), { recursive: true })
+      await done('backup --home ./home --out ./disk/backups/one')
+      const isLocal = (await loadNote(at('home'), 'backup'))!.good!.directoryIds!.length > 0
+      const gone = isLocal ? /no longer in .*one/ : /^(?!.*no longer)/
+      assert.doesNotMatch(await texts(), /no longer/)
+
+      // An empty mount point or a private folder of a sandbox has the same path, and is another directory.
+      renameSync(at('disk'), at('unplugged'))
+      mkdirSync(at('disk'))
+      assert.doesNotMatch(await texts(), /no longer/)
+      rmSync(at('disk'), { recursive: true })
+      renameSync(at('unplugged'), at('disk'))
+
+      for (const path of ['disk/backups/one/backup.json', 'disk/backups/one', 'disk/backups']) {
+        rmSync(at(path), { recursive: true })
+        assert.match(await texts(), gone, path)
+      }
     }))
 
   for (const [what, damage] of [

@@ -35,6 +35,10 @@ export type NodeErrorCode =
   | 'storage-failed'
   | 'storage-damaged'
   | 'storage-missing'
+  /** The operator has confirmed another block than the home's last one. */
+  | 'other-block'
+  /** The operator has confirmed a block, but the node does not wait for that. */
+  | 'not-waiting'
   /**
    * Another node signs with this validator's key, or this home is an old copy: see
    * `consensus/twin-detection.ts`.

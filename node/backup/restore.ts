@@ -18,7 +18,6 @@ import { type CheckedHome, checkHome, damageOfCopy } from '../repair/check-home.
 import { aheadOf, planRepair } from '../repair/plan.ts'
 import { gatherRepairContext, type RepairContextOptions } from '../repair/repair-context.ts'
 import { markRestored } from '../repair/restored-home.ts'
-import { canQueryOthers } from '../repair/signing-recovery.ts'
 import { createDirectory } from '../system/files/durable-writes.ts'
 import { throwNodeError } from '../system/process/lifetime.ts'
 import {
@@ -167,7 +166,7 @@ async function settleHome(
     { ...checked, findings },
     { ...options, backup, asksOwnAddress: false },
   )
-  const canAsk = canQueryOthers(aheadOf(story)?.validators.length ?? members.count)
+  const canAsk = (aheadOf(story)?.validators.length ?? members.count) > 1
   const vote = files.hasValidatorKey ? (canAsk ? 'waits' : 'alone') : 'observes'
   return { ...restored, vote, advice: adviceFor(planRepair(story), story) }
 }

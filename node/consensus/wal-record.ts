@@ -17,7 +17,7 @@ import {
   utf8,
 } from '../../core/base/index.ts'
 import { codec } from '../../core/base/ssz/index.ts'
-import { MAX_WAL_RECORD_BYTES } from '../../storage/index.ts'
+import { MAX_WAL_RECORD_BYTES, type WriteAheadLog } from '../../storage/index.ts'
 
 /** An input of the consensus core, with the encoded block if no earlier record contains that block. */
 export interface WalRecord {
@@ -35,6 +35,11 @@ export const SILENCE: Uint8Array = utf8('psephos/silent-height/1')
 export function isSilent(records: readonly Uint8Array[]): boolean {
   const [first] = records
   return first !== undefined && equalBytes(first, SILENCE)
+}
+
+/** Whether a WAL keeps its validator from voting on the block after this height. */
+export function isBarred(wal: Pick<WriteAheadLog, 'height' | 'records'>, height: number): boolean {
+  return wal.height() + (isSilent(wal.records()) ? 1 : 0) > height + 1
 }
 
 /**

@@ -150,7 +150,7 @@ export interface Diagnostics {
   readonly faults?: Incidents
   /** The live copies, if this node is the only validator. Older releases report none. */
   readonly liveCopies?: readonly CopyReport[]
-  /** Whether the validator signs nothing until a live copy answers or the operator consents. */
+  /** Whether the validator signs nothing until further nodes answer or the operator confirms its last block. */
   readonly awaitsConsent?: boolean
   /** The limits over the network's life of which most is used. Older releases report none. */
   readonly nearLimits?: readonly LifetimeUsage[]

@@ -14,6 +14,7 @@ import { installCommand } from '../home/service.ts'
 import { causeText, SECOND_COUNT_WARNING } from '../home/trustee-advice.ts'
 import type { WaitingDecryption } from '../home/trustee-decryptions.ts'
 import { CLOCK_HOLD_MS } from '../limits.ts'
+import { blockName } from '../repair/consent.ts'
 import { closedPortText } from '../web/closed-port.ts'
 import { doubtText } from './checks.ts'
 import type { Diagnostics } from './diagnostics.ts'
@@ -85,6 +86,7 @@ export type NodeFacts = Pick<
   | 'peerId'
   | 'role'
   | 'height'
+  | 'blockId'
   | 'isCatchingUp'
   | 'protocol'
   | 'motions'
@@ -344,23 +346,17 @@ function copyTasks({ node, atHome }: Facts): ReturnType<Rule> {
   })
 }
 
-function recoveryTasks({ node, home, atHome }: Facts): ReturnType<Rule> {
+function recoveryTasks({ node, atHome }: Facts): ReturnType<Rule> {
   if (node?.awaitsConsent === true) {
+    const block = blockName(node.height, node.blockId)
     const text =
-      'The validator signs nothing, because no live copy has confirmed that this disk has all blocks. ' +
-      'Go on without that only if every other copy of the chain is lost.'
-    return [{ urgency: 'now', text, command: shell`psephos repair ${atHome} --without-copy` }]
+      `The validator signs nothing, because it cannot prove that block ${block} is the last one. Start every ` +
+      'other node that still has a disk, and compare the last blocks by telephone. Only if none has a later one:'
+    return [{ urgency: 'now', text, command: shell`psephos repair ${atHome} --confirm-block ${block}` }]
   }
-  const has = (code: string): boolean => node?.situations.some((one) => one.code === code) === true
-  const isLone = node?.validators.length === 1
-  if (!has('restored') && !(isLone && has('behind-journal'))) return []
-  const why = has('restored') ? 'its home was restored' : 'it has signed blocks that its chain lacks'
-  const needsRepair = isLone && (node.liveCopies ?? []).length === 0
-  const [advice, command] = needsRepair
-    ? [stopFirst(home), 'repair']
-    : ['If this lasts, do what the line "It waits" of its status says.', 'status']
-  const text = `The validator has no vote, because ${why}. ${advice}`
-  return [{ urgency: 'now', text, command: shell`psephos ${command} ${atHome}` }]
+  if (!node?.situations.some(({ code }) => code === 'restored')) return []
+  const text = 'The validator has no vote yet, because its home was restored. If this lasts, look again:'
+  return [{ urgency: 'now', text, command: shell`psephos status ${atHome}` }]
 }
 
 function releaseTasks({ node }: Facts): ReturnType<Rule> {

@@ -19,7 +19,7 @@ import type { PeerName, Pulse, ValidationResult } from '../../network/index.ts'
 import type { WriteAheadLog } from '../../storage/index.ts'
 import type { CommittedBlock } from '../chain/chain.ts'
 import type { ConsensusOptions, OwnSeat } from '../consensus/validator-sets.ts'
-import { isSilent } from '../consensus/wal-record.ts'
+import { isBarred } from '../consensus/wal-record.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import type { Timer } from '../system/time/clock.ts'
 import { CLOCK_STEP_MS, MIN_AWAKE_BLOCKS, PULSE_INTERVAL_MS, REST_LOOK_MS } from './limits.ts'
@@ -138,7 +138,7 @@ export class RestScheduler {
    * Begins a rest after the last block, if the ledger allows one and no validator has asked for more blocks.
    */
   #follow(): void {
-    const { chain, clock, mempool } = this.#dependencies
+    const { chain, clock, mempool, wal } = this.#dependencies
     const now = clock.monotonic()
     this.#until = restsUntil(chain.state())
     this.#slowdownMs = heartbeatAfter(chain.state()) - this.#usualHeartbeatMs()
@@ -147,7 +147,7 @@ export class RestScheduler {
     else if (this.#isSlow()) this.#span = { from: now, to: now + this.#slowdownMs }
     this.#pulseDueAt = now + REST_LOOK_MS + (this.isResting ? 0 : this.heartbeatMs)
     if (this.isResting && Number.isFinite(mempool.dueAt())) this.call()
-    if ((this.isResting || this.#isSlow()) && this.#mustPassHeights()) this.call()
+    if ((this.isResting || this.#isSlow()) && isBarred(wal, chain.height())) this.call()
     if (this.#timer === undefined && restTimesOf(chain.state()) !== undefined) this.#keepLooking()
   }
 
@@ -185,11 +185,6 @@ export class RestScheduler {
     if (clock.monotonic() - chain.committedAt() < REST_LOOK_MS || mempool.dueAt() > clock.now()) return
     if (this.#waitingAt === chain.height()) this.#callForTransaction()
     this.#waitingAt = chain.height()
-  }
-
-  #mustPassHeights(): boolean {
-    const { wal, chain } = this.#dependencies
-    return wal.height() + (isSilent(wal.records()) ? 1 : 0) > chain.height() + 1
   }
 
   #wake(height: number): void {

@@ -3,12 +3,11 @@
  * and `restore` print these as `loss` and `next`.
  */
 import { listText, optionArgs, shell } from '../../core/base/index.ts'
-import { type CopyWait, OperatorConsent } from './consent.ts'
+import type { ConsentWait, LiveElection } from './consent.ts'
 import type { OtherNode, RespondingNode } from './peer-heads.ts'
 import {
   aheadOf,
   areCopiesEnough,
-  canOthersGoOn,
   finalHeight,
   type HomeState,
   heightOf,
@@ -19,16 +18,7 @@ import {
   rivalOf,
 } from './plan.ts'
 import { slotText } from './signed-slots.ts'
-
-/** An election that took ballots at the chain's last block, or was about to. */
-export interface LiveElection {
-  readonly uuid: string
-  readonly name: string
-  /** The number of ballots in the home's chain. */
-  readonly ballots: number
-  /** Whether its closing has passed by this machine's clock. */
-  readonly hasClosed: boolean
-}
+import { canOthersGoOn } from './signing-recovery.ts'
 
 /** A home's state, with the facts that only the texts need. */
 export interface RepairContext extends HomeState {
@@ -39,7 +29,8 @@ export interface RepairContext extends HomeState {
   /** The folder for new backups, and the backup from which to take files, or placeholders for them. */
   readonly backupFolder: string
   readonly fileBackup: string
-  /** The time of the last block. */
+  /** The name and time of the last block. */
+  readonly block: string | undefined
   readonly time: number | undefined
   readonly elections: readonly LiveElection[]
 }
@@ -74,12 +65,10 @@ export function adviceFor(plan: RepairPlan, story: RepairContext): RepairAdvice 
   }
   if (plan.isLoss) {
     const backUp = shell`psephos backup --home ${story.home} --into ${story.backupFolder}`
-    const { next, way } = wayOf('Start the node, and make a new backup:', story.start, backUp)
-    return { ...lossOf(story), next, way: [...way, ...silentCopyLines(story)] }
+    return { ...lossOf(story), ...wayOf('Start the node, and make a new backup:', story.start, backUp) }
   }
-  const { next, way } = wayOf(startText(plan.steps, story), story.start)
   const lines = [...(story.isKeyInUse ? [STOP_THE_OTHER] : []), ...othersLines(story)]
-  return { lines, next, way: [...way, ...silentCopyLines(story)] }
+  return { lines, ...wayOf(startText(plan.steps, story), story.start) }
 }
 
 const STOP_THE_OTHER = 'Go on only if no other machine ever runs with these keys again.'
@@ -90,33 +79,47 @@ function startText(steps: readonly RepairStep[], story: RepairContext): string {
   return areCopiesEnough(story)
     ? 'Start the node. It takes the missing blocks from its live copy, and goes on from there:'
     : 'Start the node. It fetches the missing blocks, asks the other validators how far it may have\n' +
-        'signed, and votes again a few blocks later:'
+        'signed, and votes again. If too few answer, psephos status says what to do:'
 }
 
-function hasSilentCopy({ copies = [] }: RepairContext): boolean {
-  return copies.some(({ is }) => is === 'silent')
-}
-
-function silentCopyLines(story: RepairContext): readonly string[] {
-  const text = 'It signs nothing until its live copy answers. Only if the copy is lost, then run:'
-  return hasSilentCopy(story) ? wayOf(text, new OperatorConsent(story.home).command).way : []
-}
-
-/** Says what the operator risks by letting a running validator go on without its live copy. */
-export function consentText({ copies, height, time }: CopyWait): string {
+/** Says what the operator confirms, and what is lost if that is wrong. */
+export function consentText(wait: ConsentWait): string {
+  const { copies, validators = [], missing = [], elections = [] } = wait
   return [
-    ...copies.map((address) => `The live copy ${address} has not confirmed this node's chain.`),
-    `The chain ends with block ${height} of ${timeText(time)}.`,
-    'If the node ran later than that, its disk is an old one. If it then signs again from here:',
-    LOST_BALLOTS,
-    FORKED_NODES,
+    `The chain ends with block ${wait.block ?? wait.height} of ${timeText(wait.time)}.`,
+    ...copies.map((address) => `The live copy ${address} has not confirmed it.`),
+    ...callLines(validators),
+    ...missing.map(
+      (name) => `${name} has told no height. Go on only if it is restored, too, or lost for good.`,
+    ),
+    '',
+    ...lossLines({ after: wait.height, upTo: wait.lostUpTo, elections }),
     'In any case, the trustee will ask you before it decrypts an election that may have closed by now.',
   ].join('\n')
 }
 
-const LOST_BALLOTS =
-  '  - Every ballot and act that became final later is lost, although voters have receipts for them.'
-const FORKED_NODES = '  - Nodes, desks and voters that have seen a later block stop with "fork".'
+function callLines(validators: readonly string[]): readonly string[] {
+  return [
+    STOP_THE_OLD,
+    ...(validators.length === 0
+      ? []
+      : [`Call ${listText(validators)}. No node or copy may have a later block.`]),
+    'If other institutions have joined since, the network may run without this node, and it would sign a\n' +
+      "second chain. Call them first. The clerk's desk or any voter's page shows the present validators.",
+  ]
+}
+
+function lossLines({ after, upTo, elections }: BlockLoss): readonly string[] {
+  return [
+    upTo === undefined
+      ? 'If a later block was ever final, and it signs again from here:'
+      : `Blocks ${after + 1} to ${upTo} were final, by its own signatures. If it signs again from here:`,
+    '  - Every ballot and act that became final later is lost, although voters have receipts for them.',
+    ...elections.flatMap(electionLines),
+    '  - Elections that were drafted later are lost whole.',
+    '  - Nodes, desks and voters that have seen a later block stop with "fork".',
+  ]
+}
 
 function wayOf(text: string, ...next: readonly string[]): Pick<RepairAdvice, 'next' | 'way'> {
   return { next, way: [text, ...next.map((command) => `  ${command}`)] }
@@ -179,31 +182,18 @@ function lossOf(story: RepairContext): Pick<RepairAdvice, 'lines' | 'loss'> {
   const { database, guards, members, time, elections, others } = story
   const after = heightOf(database)
   const final = (guards && finalHeight(database, guards)) ?? 0
-  const upTo = final > after ? final : undefined
-  const who = members.isLone
-    ? 'this is the only validator'
-    : 'the network cannot go on without this validator'
-  const end =
-    time === undefined ? 'It has no block' : `Its chain ends with block ${after} of ${timeText(time)}`
+  const loss = { after, upTo: final > after ? final : undefined, elections }
   const lines = [
-    STOP_THE_OLD,
-    members.isLone
-      ? 'If other institutions have joined since, the network runs without this node, and it would sign a\n' +
-        "second chain. Call them first. The clerk's desk or any voter's page shows the present validators."
-      : 'Go on only if the other validator was restored, too, or has lost its blocks. Call first.',
-    '',
-    `By its own files, ${who}. ${end}.`,
+    time === undefined
+      ? 'The home has no block.'
+      : `The chain ends with block ${after} of ${timeText(time)}.`,
+    ...callLines(members.isLone ? [] : ['the other validator']),
     ...(members.isJoinDecided ? ['This chain has decided that another validator joins.'] : []),
     ...(others.length === 0 ? ['No other node is known.'] : othersLines(story)),
     '',
-    'If it signs again from here:',
-    LOST_BALLOTS,
-    ...elections.flatMap(electionLines),
-    '  - Elections that were drafted later are lost whole.',
-    ...(upTo === undefined ? [] : [`  - Blocks ${after + 1} to ${upTo} are lost, by its own record.`]),
-    FORKED_NODES,
+    ...lossLines(loss),
   ]
-  return { lines, loss: { after, upTo, elections } }
+  return { lines, loss }
 }
 
 function electionLines({ name, uuid, ballots, hasClosed }: LiveElection): readonly string[] {
@@ -211,7 +201,7 @@ function electionLines({ name, uuid, ballots, hasClosed }: LiveElection): readon
   if (!hasClosed) return [`${kept} Tell the registrars that later voters must vote again.`]
   return [
     `${kept} It has closed, and must be held again if it loses any.`,
-    '    If its result was published, do not allow another: the difference reveals votes.',
+    '    If its count may have begun, do not allow another: the difference reveals votes.',
   ]
 }
 
@@ -229,20 +219,18 @@ function lossError(story: RepairContext): RepairAdvice {
           restoreCommand(story),
         )
       : { next: [], way: [] }
-  const copy = hasSilentCopy(story)
+  const copy = story.copies?.some(({ is }) => is === 'silent')
     ? wayOf('Start the live copy, and look again:', repairCommand(story))
     : { next: [], way: [] }
   const ask = wayOf(
     'If any other node may have the chain, ask it:',
     repairCommand(story, { address: 'ADDRESS' }),
   )
-  const giveUp = wayOf(
-    'Only if none has, give up the later blocks:',
-    repairCommand(story) + shell` --give-up-after ${height}`,
-  )
+  const confirm = shell`--confirm-block ${story.block ?? 'BLOCK'}`
+  const giveUp = wayOf('Only if none has, give up the later blocks:', `${repairCommand(story)} ${confirm}`)
   const detail =
     `final blocks above ${height} may exist, and would be lost with their ballots. Ask a node that has ` +
-    shell`them with --peer ADDRESS. Only if there is none, consent with --give-up-after ${height}`
+    `them with --peer ADDRESS. Only if there is none, consent with ${confirm}`
   return {
     ...lossOf(story),
     next: [...better.next, ...copy.next, ...ask.next],
@@ -324,16 +312,10 @@ function obstacleAdvice(obstacle: RepairObstacle, story: RepairContext): RepairA
 const REFUSALS = {
   'not-restored':
     'this home was not restored from a backup, or votes again already: repair it without --first',
-  'height-unknown':
-    'the database and the guards are damaged, so it is unknown what this validator signed: make a new home ' +
-    'with psephos restore, whose node asks the other validator',
+  'height-unknown': 'the database is damaged, so its last block is unknown: repair without --alone',
   'not-alone':
     'the other validators are a quorum without this one, and may finalise what it voted for: repair ' +
     'without --alone, and they will finalise the height',
-  'others-too-few':
-    'this validator may have voted at the current height and must not vote there again, and the other ' +
-    'validators are fewer than a quorum: the network would stop. If no other node has a block above ' +
-    'the height of this database, repeat the command with --alone',
 } as const
 
 /** Describes the steps of a plan. */
@@ -360,16 +342,12 @@ function stepText(step: RepairStep, { members }: HomeState): string {
     case 'bar':
       return step.isSilent
         ? `sign nothing up to height ${step.height}: writes a last-signed record and a journal that ` +
-            `prevent it${canOthersGoOn(members) ? '; the other validators finalise these heights' : ''}`
+            `prevent it${canOthersGoOn(members.count) ? '; the other validators finalise these heights' : ''}`
         : `begin the journal anew and go on: the last-signed record stays, ${slotText(step.recorded)}`
     case 'ask-others':
       return 'mark the home as restored, so that it signs nothing until it knows how far the chain is'
     case 'go-first':
-      return (
-        'vote again before the other validators that were restored, as soon as all others have told their ' +
-        'heights. Do this on one validator only. Each other validator must run, unless it was restored, ' +
-        'too, or is lost for good'
-      )
+      return 'vote again before the other restored validators. Do this on one validator only'
     case 'try-on-copy':
       return (
         'recover a copy of the database first, because no other node is known to have the chain; if a ' +

@@ -1,52 +1,94 @@
 /**
- * Carries the operator's consent to a running validator that waits for its live copy. The node describes its
- * wait in `data/copy-wait`, with a random name for this run. `psephos repair --without-copy` writes that name
- * to `data/consent`. So only the home's owner can consent, and a consent on an old disk is worthless.
+ * Carries the operator's consent to a running validator that cannot prove that it has the last block. The node
+ * describes its wait in `data/copy-wait`, with a random name for this run and this block.
+ * `psephos repair --confirm-block` writes that name to `data/consent`. So only the home's owner can consent,
+ * and a consent is worthless on an old disk, or after a further block.
  */
 import * as z from 'zod'
-import { fromJson, fromUtf8, shell, utf8 } from '../../core/base/index.ts'
+import { fromJson, fromUtf8, utf8 } from '../../core/base/index.ts'
+import { closingOf, elections, type State, statusOf } from '../../core/ledger/index.ts'
 import { type DurableFiles, systemFiles } from '../../storage/index.ts'
 import { type DataPaths, dataPaths } from '../home/home.ts'
 import { MAX_MARK_BYTES } from './limits.ts'
 
-export interface CopyWait {
+const ELECTION = z.object({ uuid: z.string(), name: z.string(), ballots: z.number(), hasClosed: z.boolean() })
+
+/** An election that took ballots at the chain's last block, or was about to. `hasClosed` is by the clock. */
+export interface LiveElection {
+  readonly uuid: string
+  readonly name: string
+  readonly ballots: number
+  readonly hasClosed: boolean
+}
+
+/** Nodes of release 0.7 write only the first five fields. */
+export interface ConsentWait {
   readonly run: string
-  /** The addresses of the copies that have not confirmed the chain. */
+  /** The addresses of the live copies that have not confirmed the chain. */
   readonly copies: readonly string[]
   /** The addresses of the copies that were behind this disk, although they may have caught up since. */
   readonly lagged?: readonly string[] | undefined
-  /** The height and time of the node's last block. */
+  /** The height, time and name of the node's last block. */
   readonly height: number
   readonly time: number
+  readonly block?: string | undefined
+  /** The names of the other validators, and of those that have not told their heights. */
+  readonly validators?: readonly string[] | undefined
+  readonly missing?: readonly string[] | undefined
+  /** The last block that was final by the validator's own signatures, if its chain lacks that block. */
+  readonly lostUpTo?: number | undefined
+  readonly elections?: readonly LiveElection[] | undefined
 }
 
+const NAMES = z.array(z.string())
 const WAIT = z.object({
   run: z.string(),
-  copies: z.array(z.string()),
-  lagged: z.array(z.string()).optional(),
+  copies: NAMES,
+  lagged: NAMES.optional(),
   height: z.number(),
   time: z.number(),
+  block: z.string().optional(),
+  validators: NAMES.optional(),
+  missing: NAMES.optional(),
+  lostUpTo: z.number().optional(),
+  elections: z.array(ELECTION).optional(),
 })
 
+/** The command of release 0.7 writes only `run`. It names no block, so it cannot consent among several. */
+function consentTo({ run, validators = [] }: ConsentWait): string {
+  return validators.length === 0 ? run : `${run} confirmed`
+}
+
+/** Returns the name by which operators compare a block: its height, and the start of its id. */
+export function blockName(height: number, blockId: string): string {
+  return `${height}-${blockId.slice(0, 8)}`
+}
+
+export function listLiveElections(state: State, now: number): readonly LiveElection[] {
+  return elections(state)
+    .filter((record) => ['frozen', 'open', 'on-hold'].includes(statusOf(record)))
+    .map((record) => {
+      const { uuid, name } = record.draft
+      return { uuid, name, ballots: record.ballots, hasClosed: closingOf(record) <= now }
+    })
+}
+
 export class OperatorConsent {
-  /** The command with which the operator consents. */
-  readonly command: string
   readonly #paths: DataPaths
   readonly #files: DurableFiles
 
   constructor(home: string, files: DurableFiles = systemFiles) {
-    this.command = shell`psephos repair --home ${home} --without-copy`
     this.#paths = dataPaths(home)
     this.#files = files
   }
 
   /** Loads the wait of the running node, or the one that its last run did not end. */
-  async loadWait(): Promise<CopyWait | undefined> {
+  async loadWait(): Promise<ConsentWait | undefined> {
     const bytes = await this.#files.read(this.#paths.copyWait, MAX_MARK_BYTES)
     return bytes && WAIT.safeParse(fromJson(bytes)).data
   }
 
-  saveWait(wait: CopyWait): Promise<void> {
+  saveWait(wait: ConsentWait): Promise<void> {
     return this.#files.replace(this.#paths.copyWait, utf8(`${JSON.stringify(wait)}\n`))
   }
 
@@ -55,12 +97,12 @@ export class OperatorConsent {
     await this.#files.remove(this.#paths.consent)
   }
 
-  give({ run }: CopyWait): Promise<void> {
-    return this.#files.replace(this.#paths.consent, utf8(run))
+  give(wait: ConsentWait): Promise<void> {
+    return this.#files.replace(this.#paths.consent, utf8(consentTo(wait)))
   }
 
-  async isGiven({ run }: CopyWait): Promise<boolean> {
+  async isGiven(wait: ConsentWait): Promise<boolean> {
     const bytes = await this.#files.read(this.#paths.consent, MAX_MARK_BYTES)
-    return bytes !== undefined && fromUtf8(bytes) === run
+    return bytes !== undefined && fromUtf8(bytes) === consentTo(wait)
   }
 }

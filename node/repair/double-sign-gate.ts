@@ -7,38 +7,46 @@
  *    through `signing-recovery.ts`. That happens at most once in a run. Any further unknown signature comes
  *    from a running twin, and stops the node (`../consensus/twin-detection.ts`).
  * 2. One of several validators waits until a peer has told it its last statement, and until it has that
- *    peer's blocks. After a recovery's silent height it asks again, because a twin would have voted there.
+ *    peer's blocks. It gives the other validators a moment to answer, too, because the first peer may have an
+ *    old disk. After a recovery's silent height it asks again, because a twin would have voted there.
  * 3. The only validator waits until it has the blocks of all its live copies, or the operator consents. If it
  *    goes on without a copy's answer, its trustee counts as restored. The same holds if all copies may
  *    have lost blocks (`clean-stop.ts`), and a restored home then needs consent.
  * 4. A validator that every block needs cannot skip a height to listen for a twin. So it ends a recovery only
  *    after the chain has stood still for a while.
  * 5. Rule 4 misses a resting twin. Twins also share a peer id, so a live copy may get the blocks of neither.
- *    So the only validator with a copy dials its own published addresses before it listens there.
+ *    So the only validator with a copy or a restored home dials its own addresses before it listens there.
+ * 6. If a validator may not vote at the next height and no block comes, its operator can confirm the last one.
  *
  * Remaining risks (docs/security/risks.md):
+ * - Old disks that make a quorum go on by themselves if no node with a later signature of theirs answers.
  * - A machine that resumes with its memory does not start. It stops at the first later signature that it
  *   hears, but the only validator may have signed other blocks by then.
  * - Rule 5 misses a twin that cannot be dialled, as behind a sentry. Both may then sign a chain each.
  */
+import { MAX_ROUND } from '../../consensus/index.ts'
 import { listText, Mutex, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
-import { heartbeatAfter } from '../../core/ledger/index.ts'
+import { type Genesis, heartbeatAfter } from '../../core/ledger/index.ts'
 import type { PeerName } from '../../network/index.ts'
 import { peerAt, usableAddresses } from '../../network/multiaddrs.ts'
-import { compareSlots, type SigningSlot } from '../../storage/index.ts'
+import type { SigningSlot } from '../../storage/index.ts'
 import type { PeerHead } from '../block-sync/block-sync.ts'
+import { START_WAIT_MS, STATUS_INTERVAL_MS } from '../block-sync/limits.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
 import { slotOf } from '../consensus/consensus-message.ts'
 import type { ConsensusReactor } from '../consensus/reactor.ts'
 import { keyInUse } from '../consensus/twin-detection.ts'
 import type { ConsensusOptions } from '../consensus/validator-sets.ts'
+import { isBarred } from '../consensus/wal-record.ts'
+import { isPeerOf } from '../gossip/validator-peers.ts'
 import type { DecryptionRecords, MarkCause } from '../home/trustee-decryptions.ts'
-import type { CopyWait } from './consent.ts'
-import { COPY_PATIENCE_MS, MAX_UNEXPLAINED_GROWTHS } from './limits.ts'
+import { blockName, type ConsentWait, listLiveElections } from './consent.ts'
+import { MAX_NAMED_ELECTIONS, MAX_UNEXPLAINED_GROWTHS, PATIENCE_MS } from './limits.ts'
 import type { LiveCopies, LiveCopy } from './live-copies.ts'
 import type { HomeGuards, VotingStart } from './restored-home.ts'
-import { SigningRecovery } from './signing-recovery.ts'
+import { COMMIT_STEP } from './signed-slots.ts'
+import { canOthersGoOn, resumeAfter, SigningRecovery } from './signing-recovery.ts'
 
 interface Dependencies extends CommonDependencies {
   /** Without guards, the gate is always open. */
@@ -70,9 +78,13 @@ export class DoubleSignGate {
   /** Rule 2: the silent height, or 0, and the lowest head from there on that a peer has named. */
   #silentHeight = 0
   #lowestHead = Number.POSITIVE_INFINITY
-  /** Rule 3: the wait on disk, which can be of an earlier run, and the name of this run. */
-  #wait: CopyWait | undefined
+  /** Rule 2: when the first peer answered, and the names of the validators that have answered. */
+  #firstAnswerAt = Number.POSITIVE_INFINITY
+  readonly #answered = new Set<string>()
+  /** Rules 3 and 6: the wait on disk, which can be of an earlier run, and the name of this run. */
+  #wait: ConsentWait | undefined
   #run: string | undefined
+  #consentedAt: number | undefined
   #isCleared = false
   #hasWarned = false
   /** Rule 4: since when the chain stands at which height, and how often it has grown. */
@@ -88,15 +100,18 @@ export class DoubleSignGate {
 
   /** Call it before the transport starts. Rejects with `key-in-use`. */
   async start(): Promise<void> {
-    const { guards } = this.#dependencies
-    this.#wait = await guards?.consent.loadWait()
-    if (guards !== undefined && this.copies().length > 0) await this.#refuseTwin(guards)
-    if (guards?.isLocked) this.#recover(guards)
+    const { guards, copies, logger } = this.#dependencies
+    if (guards === undefined) return
+    this.#wait = await guards.consent.loadWait()
+    if (this.copies().length > 0 || (copies.isLone && guards.isLocked)) await this.#refuseTwin(guards)
+    if (!guards.isLocked) return
+    logger.warn('this home was restored: no vote until it knows the last block')
+    this.#recover(guards)
   }
 
   async #refuseTwin(guards: HomeGuards): Promise<void> {
     const { findRunning, transport } = this.#dependencies
-    const published = usableAddresses(this.#options.validatorSets.genesis().validators[0]!.addresses)
+    const published = usableAddresses(this.#validators[0]!.addresses)
     const twin = await findRunning?.(published.filter((address) => peerAt(address) === transport.self))
     if (twin === undefined) return
     await guards.markKeyInUse()
@@ -112,41 +127,60 @@ export class DoubleSignGate {
     return this.#dependencies.copies.list()
   }
 
+  /** Whether the node has all known blocks, and no rule keeps it from signing and decrypting. */
+  get mayAct(): boolean {
+    return this.#mayAct
+  }
+
   /** Whether the peers must be polled even during a rest. */
   get needsAnswers(): boolean {
     return this.#dependencies.guards?.isLocked === true || !this.#isOpen || this.copies().length > 0
   }
 
-  /** Whether the validator waits for something that `psephos repair --without-copy` can replace. */
+  /** Whether the validator waits for something that `psephos repair --confirm-block` can replace. */
   get awaitsConsent(): boolean {
-    return this.#consentReason() !== undefined
+    const isShown = this.#run !== undefined && this.#wait?.height === this.#dependencies.chain.height()
+    return isShown && (this.#copiesText() !== undefined || this.#isStalled)
   }
 
   /** Says why the validator has no vote, unless it only waits for its first peer. */
   get waiting(): string | undefined {
-    const reason = this.#consentReason()
-    if (reason !== undefined) return `${reason}, run psephos repair --home DIR --without-copy`
-    const waiting = this.#recovery?.waiting
-    if (waiting === undefined || (this.#still === undefined && this.copies().length === 0)) return waiting
+    const { guards } = this.#dependencies
+    const ofCopies = this.#copiesText()
+    if (ofCopies !== undefined) return ofCopies
+    if (guards?.isLocked !== true)
+      return this.#isStalled
+        ? 'this validator may have signed after its last block, and no block comes'
+        : undefined
+    if (this.#still === undefined && this.copies().length === 0) return this.#recovery?.waiting
     return 'this home was restored: it votes again in a moment, unless another machine signs with its key'
   }
 
-  #consentReason(): string | undefined {
+  /** Says why the live copies cannot end the wait, if they cannot. */
+  #copiesText(): string | undefined {
     if (this.#isOpen || this.copies().length === 0) return undefined
-    const missing = this.#unconfirmed().filter((one) => one.hasOtherChain || one.silentMs >= COPY_PATIENCE_MS)
-    const texts = missing.map(
-      ({ peer, hasOtherChain }) => `${peer} ${hasOtherChain ? 'has another chain' : 'does not answer'}`,
-    )
+    const missing = this.#unconfirmed()
+      .filter(({ hasOtherChain, silentMs }) => hasOtherChain || silentMs >= PATIENCE_MS)
+      .map(({ peer, hasOtherChain }) => `${peer} ${hasOtherChain ? 'has another chain' : 'does not answer'}`)
     if (missing.length > 0)
-      return (
-        'no vote until the live copy has confirmed that this disk is not an old one: ' +
-        `${listText(texts)}. Start the copy. Only if it is lost`
-      )
+      return `no vote until the live copy has confirmed that this disk is not an old one: ${listText(missing)}`
     if (this.#unconfirmed().length > 0 || this.#recovery === undefined) return undefined
-    const { lacksOwnBlock } = this.#recovery
-    if (!lacksOwnBlock && !this.#haveAllLagged) return undefined
-    const has = lacksOwnBlock ? 'has' : 'may have'
-    return `this validator ${has} signed blocks that its live copy lacks. Only if no other node has them`
+    if (this.#lostUpTo !== undefined) return 'this validator has signed blocks that its live copy lacks'
+    return this.#haveAllLagged ? 'this validator may have signed blocks that its live copy lacks' : undefined
+  }
+
+  /** Rule 6. One of several validators first needs a peer, which may have later blocks. */
+  get #isStalled(): boolean {
+    const { guards, chain, clock, copies } = this.#dependencies
+    const { validatorSets } = this.#options
+    if (guards === undefined || !this.#isCaughtUp || !isBarred(guards.wal, chain.height())) return false
+    if (validatorSets.selfAt(chain.height() + 1) === undefined) return false
+    if (copies.isLone ? guards.isLocked && this.copies().length > 0 : this.#firstAnswerAt > clock.monotonic())
+      return false
+    // The others may need a few rounds to pass a silent height.
+    const { heartbeatMs, roundTimeoutMs } = validatorSets.genesis().parameters
+    const usualMs = guards.isLocked ? 0 : heartbeatMs + this.#validators.length * roundTimeoutMs
+    return clock.monotonic() - chain.committedAt() >= usualMs + PATIENCE_MS
   }
 
   /** Takes the word of `BlockSync` on whether the node has all blocks that it knows of. */
@@ -157,44 +191,55 @@ export class DoubleSignGate {
 
   /** Begins a recovery because of an unknown signature of this key. Returns false if it is too late. */
   takeOver(slot: SigningSlot): boolean {
-    const { guards, consensus, logger } = this.#dependencies
+    const { guards, logger } = this.#dependencies
     if (guards === undefined || guards.hasSigned || this.#recovery !== undefined) return false
     logger.warn('this home is older than a signature of its key: it recovers as a restored one', { ...slot })
-    guards.lock()
     this.#isOld = true
-    this.#isMarking = true
+    this.#lock(guards)
+    this.#post(() => this.#markRestored(guards, 'rolled-back'))
+    return true
+  }
+
+  #lock(guards: HomeGuards): void {
+    guards.lock()
     this.#isCleared = false
+    this.#consentedAt = undefined
+    this.#isMarking = true
     this.#recover(guards)
     this.#update()
-    this.#post(async () => {
-      // The trustee comes first, because a home with the other mark does not get here again.
-      await this.#markTrustee('rolled-back')
-      await guards.markRestored()
-      await consensus.locked()
-      this.#isMarking = false
-    })
-    return true
+  }
+
+  async #markRestored(guards: HomeGuards, cause: MarkCause): Promise<void> {
+    // The trustee comes first, because a home with the other mark does not get here again.
+    await this.#markTrustee(cause)
+    await guards.markRestored()
+    await this.#dependencies.consensus.locked()
+    this.#isMarking = false
   }
 
   /** Asks a peer that has just named its head for all else that the rules need. */
   async ask(peer: PeerName, head: PeerHead, signal: AbortSignal): Promise<void> {
-    const { consensus, copies, guards } = this.#dependencies
+    const { consensus, copies, guards, clock } = this.#dependencies
     const isAgain = guards !== undefined && !guards.hasSigned && this.#recovery !== undefined
     if (!(await consensus.askForOwnVote(peer, signal, isAgain && !this.#isCleared))) return
     if (head.height >= this.#silentHeight) this.#lowestHead = Math.min(head.height, this.#lowestHead)
+    this.#firstAnswerAt = Math.min(clock.monotonic(), this.#firstAnswerAt)
+    for (const validator of this.#validators)
+      if (isPeerOf(validator, peer)) this.#answered.add(validator.name)
     copies.hear(peer, head)
-    if (!copies.isLone && !this.#isMarking) await this.#recovery?.ask(peer, signal)
+    if (guards?.isLocked && !copies.isLone && !this.#isMarking) await this.#recovery?.ask(peer, signal)
     this.look()
   }
 
   /** Applies the rules again. After a commit, call it before consensus begins the next height. */
   look(): void {
-    const { copies, guards, onCopied } = this.#dependencies
+    const { copies, guards, chain, onCopied } = this.#dependencies
     this.#update()
-    if (guards === undefined || !copies.isLone) return
+    if (guards === undefined) return
+    if (!copies.isLone && this.#wait === undefined && !isBarred(guards.wal, chain.height())) return
     this.#post(async () => {
       if (await copies.compare()) onCopied()
-      if (!this.#isOpen) await this.#awaitCopies(guards)
+      await this.#decide(guards)
     })
   }
 
@@ -211,14 +256,39 @@ export class DoubleSignGate {
   }
 
   get #isOpen(): boolean {
-    const { guards, copies, chain } = this.#dependencies
+    const { guards, copies, chain, clock } = this.#dependencies
     if (guards === undefined || guards.hasSigned) return true
     if (this.#isMarking) return false
     if (copies.isLone) return this.#isCleared
     // In these two cases the guards prevent any vote, and the trustee follows a chain that others certify.
     if (guards.isLocked || chain.height() < this.#silentHeight) return true
-    const isNew = guards.lastSigned.last() === undefined
-    return isNew || this.#lowestHead <= chain.height()
+    if (guards.lastSigned.last() === undefined) return true
+    const haveAllAnswered = this.#answered.size >= this.#validators.length - 1
+    const hasWaited = clock.monotonic() - this.#firstAnswerAt >= START_WAIT_MS
+    return this.#lowestHead <= chain.height() && (haveAllAnswered || hasWaited)
+  }
+
+  get #validators(): Genesis['validators'] {
+    return this.#options.validatorSets.genesis().validators
+  }
+
+  /** The last slots in which this key is known to have signed, by the peers and by the own record. */
+  get #signed(): readonly SigningSlot[] {
+    const { consensus, guards } = this.#dependencies
+    const heard = consensus.ownVote()
+    const recorded = guards?.isLocked ? guards.recordedSlot : guards?.lastSigned.last()
+    return [heard && slotOf(heard), recorded].filter((slot) => slot !== undefined)
+  }
+
+  /** The last block that was final by this key's signatures, if the chain lacks it. */
+  get #lostUpTo(): number | undefined {
+    const { chain, copies } = this.#dependencies
+    const finals = this.#signed.map(({ height, round, step }) => {
+      if (copies.isLone) return step === COMMIT_STEP ? height : height - 1
+      return round === MAX_ROUND ? 0 : height - 1
+    })
+    const upTo = Math.max(0, ...finals)
+    return upTo > chain.height() ? upTo : undefined
   }
 
   #unconfirmed(): readonly LiveCopy[] {
@@ -236,78 +306,118 @@ export class DoubleSignGate {
     return this.copies().length > 0 && this.#lagged().length === this.copies().length
   }
 
-  async #awaitCopies(guards: HomeGuards): Promise<void> {
-    const wait = await this.#showWait(guards)
-    const hasConsent = wait !== undefined && (await guards.consent.isGiven(wait))
-    if (hasConsent) await this.#markTrustee('without-copy')
-    // A consent gives up no block that a copy offers.
-    const isAwaited = ({ isAhead, silentMs }: LiveCopy): boolean =>
-      !hasConsent || (isAhead && silentMs < COPY_PATIENCE_MS)
-    if (!this.#isCaughtUp || this.#isMarking || this.#unconfirmed().some(isAwaited)) return
-    if (this.#haveAllLagged && !hasConsent) {
-      if (guards.isLocked) return
-      this.#dependencies.logger.warn(
-        'the live copy was behind this disk: the trustee asks before it decrypts',
-      )
-      await this.#markTrustee('copy-behind')
-    } else if (this.copies().length > 0) await this.#recovery?.openAlone(hasConsent)
-    if (guards.isLocked) return
-    if (hasConsent) this.#dependencies.logger.warn('the operator lets this validator go on without its copy')
-    this.#isCleared = true
-    if (wait !== undefined) await guards.consent.endWait()
+  /** Ends the wait of a start or a recovery, if the rules allow it. */
+  async #decide(guards: HomeGuards): Promise<void> {
+    const { copies, chain } = this.#dependencies
+    if (this.#isMarking) return
+    const awaitsCopies = copies.isLone && !this.#isOpen
+    const hasConsent = await this.#readConsent(guards, awaitsCopies)
+    if (hasConsent) await this.#markTrustee(awaitsCopies ? 'without-copy' : 'restored')
+    if (awaitsCopies && !(await this.#acceptCopies(guards, hasConsent))) return
+
+    if (hasConsent && !guards.isLocked && isBarred(guards.wal, chain.height())) {
+      this.#lock(guards)
+      return this.#markRestored(guards, 'restored')
+    }
+    if (this.#isMarking) return
+    if (guards.isLocked) {
+      const start = this.#findStart(hasConsent)
+      if (start === undefined) return
+      await this.#unlock(guards, start)
+    } else if (!awaitsCopies && this.#isStalled) return
+
+    this.#isCleared ||= copies.isLone || (hasConsent && this.#silentHeight === 0)
+    if (this.#wait !== undefined) await guards.consent.endWait()
     this.#wait = undefined
   }
 
-  /** Keeps the wait on disk up to date, and returns it. Returns undefined if there never was a copy. */
-  async #showWait({ consent }: HomeGuards): Promise<CopyWait | undefined> {
-    const { chain, random, logger } = this.#dependencies
+  /** Rule 3: returns whether the node has all that its copies can give. */
+  async #acceptCopies(guards: HomeGuards, hasConsent: boolean): Promise<boolean> {
+    // A consent gives up no block that a copy offers.
+    const isAwaited = ({ isAhead, silentMs }: LiveCopy): boolean =>
+      !hasConsent || (isAhead && silentMs < PATIENCE_MS)
+    if (!this.#isCaughtUp || this.#unconfirmed().some(isAwaited)) return false
+    if (!this.#haveAllLagged || hasConsent) return true
+    if (guards.isLocked) return false
+
+    this.#dependencies.logger.warn('the live copy was behind this disk: the trustee asks before it decrypts')
+    await this.#markTrustee('copy-behind')
+    return true
+  }
+
+  /** Returns the start that the other validators or the copies prove, or else the one after a consent. */
+  #findStart(hasConsent: boolean): VotingStart | undefined {
+    const resumed = resumeAfter(this.#dependencies.chain.height(), this.#signed)
+    const isProvedByCopies = this.copies().length > 0 && this.#lostUpTo === undefined
+    const proved = isProvedByCopies ? resumed : this.#recovery?.findStart(this.#signed)
+    if (hasConsent) return proved ?? resumed
+    return proved && (canOthersGoOn(this.#validators.length) || this.#standsStill()) ? proved : undefined
+  }
+
+  /** Returns whether the operator has confirmed the last block, and the peers were polled again since then. */
+  async #readConsent(guards: HomeGuards, awaitsCopies: boolean): Promise<boolean> {
+    const { clock, chain } = this.#dependencies
+    const hasCopies = awaitsCopies && (this.copies().length > 0 || this.#wait !== undefined)
+    const wait = hasCopies || this.#isStalled ? await this.#showWait(guards) : undefined
+    const isGiven =
+      wait !== undefined && (await guards.consent.isGiven(wait)) && wait.height === chain.height()
+    this.#consentedAt = isGiven ? (this.#consentedAt ?? clock.monotonic()) : undefined
+    return this.#consentedAt !== undefined && clock.monotonic() - this.#consentedAt >= STATUS_INTERVAL_MS
+  }
+
+  /** Keeps the wait on disk up to date, and returns it. */
+  async #showWait({ consent, isLocked }: HomeGuards): Promise<ConsentWait> {
+    const { chain, clock, random, logger } = this.#dependencies
     const named = this.copies().map(({ address }) => address)
-    if (named.length === 0 && this.#wait === undefined) return undefined
     // An operator who takes an awaited copy out of the settings goes on without its answer, too.
     if (this.#wait?.copies.some((address) => !named.includes(address)))
       await this.#markTrustee('without-copy')
+
+    const { height, time, id } = chain.state().head
+    const block = blockName(height, toHex(id))
+    const self = this.#options.validatorSets.selfAt(height + 1)?.index
     this.#run ??= toHex(random(16))
-    const { height, time } = chain.state().head
-    const copies = this.#unconfirmed().map(({ address }) => address)
-    const wait = { run: this.#run, copies, lagged: this.#lagged(), height, time }
+    const wait = {
+      run: `${this.#run} ${block}`,
+      copies: this.#unconfirmed().map(({ address }) => address),
+      lagged: this.#lagged(),
+      height,
+      time,
+      block,
+      validators: this.#validators.filter((_, index) => index !== self).map(({ name }) => name),
+      missing: isLocked ? this.#recovery?.missing : undefined,
+      lostUpTo: this.#lostUpTo,
+      elections: listLiveElections(chain.state(), clock.now()).slice(0, MAX_NAMED_ELECTIONS),
+    }
     if (JSON.stringify(wait) !== JSON.stringify(this.#wait)) await consent.saveWait(wait)
     this.#wait = wait
+
     if (this.awaitsConsent && !this.#hasWarned) {
       this.#hasWarned = true
-      logger.warn('no vote until the live copy has answered', { copies, command: consent.command })
+      logger.warn('no vote yet: psephos status says what to do', { reason: this.waiting })
     }
     return wait
   }
 
-  #recover(guards: HomeGuards): void {
-    const { consensus, copies } = this.#dependencies
-    this.#recovery = new SigningRecovery(this.#options, {
-      ...this.#dependencies,
-      goesFirst: guards.goesFirst,
-      hasCopies: copies.list().length > 0,
-      lastSlot: () => {
-        const heard = consensus.ownVote()
-        const slots = [heard && slotOf(heard), guards.recordedSlot].filter((slot) => slot !== undefined)
-        return slots.sort(compareSlots).at(-1)
-      },
-      onOwnVote: (bytes) => consensus.hearOwnVote(bytes),
-      standsStill: () => this.#standsStill(),
-      open: (start) => this.#unlock(guards, start),
-    })
+  #recover({ goesFirst }: HomeGuards): void {
+    const onOwnVote = (bytes: Uint8Array): void => this.#dependencies.consensus.hearOwnVote(bytes)
+    this.#recovery = new SigningRecovery(this.#options, { ...this.#dependencies, goesFirst, onOwnVote })
   }
 
   async #unlock(guards: HomeGuards, start: VotingStart): Promise<void> {
-    const { consensus, copies, onUnlocked } = this.#dependencies
+    const { consensus, copies, logger, onUnlocked } = this.#dependencies
     // The clock may be as old as the disk, but the chain's time is now up to date.
     if (this.#isOld || copies.isLone) await this.#markTrustee(this.#isOld ? 'rolled-back' : 'restored')
     await guards.unlock(start)
-    if (start.isSilent) {
-      this.#silentHeight = guards.wal.height()
-      this.#lowestHead = Number.POSITIVE_INFINITY
-    }
+    this.#silentHeight = start.isSilent ? guards.wal.height() : 0
+    if (start.isSilent) this.#lowestHead = Number.POSITIVE_INFINITY
     this.#update()
     consensus.unlocked()
     onUnlocked()
+
+    const { height, round } = start.recorded.slot
+    const fields = { signedUpTo: height, round: round === MAX_ROUND ? undefined : round }
+    logger.info('this validator votes again above everything that it may have signed', fields)
   }
 
   #standsStill(): boolean {

@@ -6,8 +6,12 @@ export const MAX_REPORTED_ERRORS = 50
 export const QUERY_OTHERS_MS = 20_000
 /** How long a start waits for a twin's answer. Only a firewall that drops packets makes it wait so long. */
 export const FIND_TWIN_MS = 5000
-/** How long a validator waits for a live copy before it turns to the operator. */
-export const COPY_PATIENCE_MS = 10_000
+/** How long a validator waits for other nodes before it turns to the operator. */
+export const PATIENCE_MS = 10_000
+/** How long `repair --confirm-block` waits for the node to act. */
+export const CONSENT_EFFECT_MS = 30_000
+/** Maximum number of elections that are named before a consent. */
+export const MAX_NAMED_ELECTIONS = 100
 /** Maximum number of blocks that a running copy misses because its validator stops. */
 export const MAX_COPY_LAG = 2
 /** Maximum number of decryptions whose wait for a live copy is remembered. A forgotten one waits anew. */

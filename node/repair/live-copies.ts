@@ -21,7 +21,7 @@ import { isPeerOf } from '../gossip/validator-peers.ts'
 import type { Clock } from '../system/time/clock.ts'
 import type { CopyStatus } from '../trustee/board.ts'
 import type { CleanStop } from './clean-stop.ts'
-import { COPY_PATIENCE_MS, MAX_AWAITED_DECRYPTIONS, MAX_COPY_LAG } from './limits.ts'
+import { MAX_AWAITED_DECRYPTIONS, MAX_COPY_LAG, PATIENCE_MS } from './limits.ts'
 
 export interface LiveCopy {
   readonly address: string
@@ -168,6 +168,6 @@ export class LiveCopies {
     const awaited = this.#awaited.get(name) ?? { height: chain.height(), at: clock.monotonic() }
     this.#awaited.set(name, awaited)
     if (this.list().every(({ height = 0 }) => height >= awaited.height)) return 'yes'
-    return clock.monotonic() - awaited.at < COPY_PATIENCE_MS ? 'soon' : 'overdue'
+    return clock.monotonic() - awaited.at < PATIENCE_MS ? 'soon' : 'overdue'
   }
 }

@@ -12,16 +12,15 @@
  *   would have to name that block. So it must not sign again at any height where it may have voted, and a
  *   barrier ensures this. A validator signs only at the height after its last block, and it first stores that
  *   block durably. So the barrier goes at the database's height + 1, or at the height in a sound guard if
- *   that is higher. The other validators must finalise these heights. If they are fewer than a quorum, the
- *   operator must state that no other node has a later block.
- * - If both guards are lost, the home knows as little as a restored one, and is marked as such. Its node then
- *   asks the other validators (`signing-recovery.ts`).
+ *   that is higher. The other validators must finalise these heights.
+ * - If they are no quorum, or both guards are lost, the home is marked as restored. Its node then finds the
+ *   way back (`signing-recovery.ts`).
  * - If the database is damaged, LevelDB recovers what it can. If the result is not a complete chain, the
  *   database is set aside, and the node fetches the chain from the network. A lone validator's chain is set
  *   aside only if another node has all of it, or if the operator says so.
  * - A lone validator is a quorum, so it can sign a second chain. It goes on by itself only if its guards show
  *   that its database has every final block. Otherwise it fetches later blocks from any node that has them,
- *   and then needs consent to give up the rest. The consent names the height. If all its live copies
+ *   and then needs consent to give up the rest. The consent names the block. If all its live copies
  *   answer, its node does that by itself (`double-sign-gate.ts`).
  * - A home that has stopped with `key-in-use` is treated as a restored one.
  */
@@ -32,7 +31,7 @@ import type { KnownValidators } from './check-home.ts'
 import type { FileDamage } from './check-keys.ts'
 import type { OtherNode, RespondingNode } from './peer-heads.ts'
 import { barrierAt, COMMIT_STEP } from './signed-slots.ts'
-import { canGoFirst } from './signing-recovery.ts'
+import { canOthersGoOn } from './signing-recovery.ts'
 
 export interface KnownBackup {
   readonly place: string
@@ -54,11 +53,11 @@ export interface HomeState extends DataConditions {
   readonly backup?: KnownBackup | undefined
 }
 
-/** The operator's options of `psephos repair`. */
+/** The operator's options of `psephos repair`. No advice names `alone`, `first` and `signedUpTo` any more. */
 export interface RepairChoices {
   /** States that no other node has a later block than this home's database. */
   readonly alone?: boolean | undefined
-  /** Consents to the loss of all blocks above this height. */
+  /** Consents to the loss of all blocks above this height. `--confirm-block` sets it, too. */
   readonly giveUpAfter?: number | undefined
   /** States that another node has the right chain. */
   readonly fetch?: boolean | undefined
@@ -100,7 +99,6 @@ export type RepairObstacle =
   /** The operator would go on from this chain, but another node has a later block. */
   | 'behind'
   | 'height-unknown'
-  | 'others-too-few'
   | 'not-alone'
   | 'not-restored'
   | 'cannot-go-first'
@@ -154,11 +152,6 @@ export function needsBackup({ kind }: FileDamage): boolean {
   return kind === 'file' || kind === 'missing-key'
 }
 
-/** Whether the other validators are a quorum without this one. */
-export function canOthersGoOn({ count }: Pick<KnownValidators, 'count'>): boolean {
-  return count - 1 >= quorum(count)
-}
-
 function planData(state: HomeState, choices: RepairChoices): RepairPlan {
   const { database, guards, members, isRestored } = state
   if (state.runsAt !== undefined) return refused('key-in-use')
@@ -169,7 +162,9 @@ function planData(state: HomeState, choices: RepairChoices): RepairPlan {
   }
   if (choices.first) {
     if (!isRestored) return refused('not-restored')
-    return canGoFirst(members.count) ? planned([{ act: 'go-first' }]) : refused('cannot-go-first')
+    // Every quorum must have one of the quorum - 1 validators that answer.
+    const canGoFirst = 2 * quorum(members.count) >= members.count + 2
+    return canGoFirst ? planned([{ act: 'go-first' }]) : refused('cannot-go-first')
   }
   if (rivalOf(state) !== undefined) {
     const mark: readonly RepairStep[] = guards === undefined ? [] : [{ act: 'ask-others' }]
@@ -189,7 +184,7 @@ function planData(state: HomeState, choices: RepairChoices): RepairPlan {
   if (isRestored && !wouldGoOn && areCopiesEnough(state)) return planned([])
   const mayLose = members.isLone
     ? choices.signedUpTo !== undefined || (reachedOf(state) ?? Number.POSITIVE_INFINITY) > height
-    : isRestored && wouldGoOn && !canOthersGoOn(members) && database.is === 'sound'
+    : isRestored && wouldGoOn && !canOthersGoOn(members.count) && database.is === 'sound'
   if (mayLose) return planLoss(state, guards, choices)
   const plan = planGuards(state, guards, choices)
   return plan.ok ? planned([...plan.steps, ...mend]) : plan
@@ -243,16 +238,14 @@ function planGuards(state: HomeState, guards: GuardConditions, choices: RepairCh
     if (journal.is === 'sound' && !isOutOfDate(database, guards) && journal.implies !== undefined)
       return planned([{ act: 'write-record', recorded: journal.implies }])
   }
-  if (!canOthersGoOn(members)) {
-    if (!alone && !members.isLone) return refused('others-too-few')
+  if (members.isLone || (alone && !canOthersGoOn(members.count)))
     return database.is === 'sound'
       ? planned([barUpTo(database.height, recordOf(guards))])
       : refused('height-unknown')
-  }
   if (alone) return refused('not-alone')
   // A WAL below the chain's height does not show what the validator signed at later heights.
-  const isJournalOfNow = walHeight(guards) >= Math.max(1, heightOf(database))
-  if (!isJournalOfNow && lastSigned.is !== 'sound' && signedUpTo === undefined)
+  const knowsHeight = walHeight(guards) >= Math.max(1, heightOf(database)) || lastSigned.is === 'sound'
+  if (signedUpTo === undefined && !(knowsHeight && canOthersGoOn(members.count)))
     return planned([{ act: 'ask-others' }])
   const next = database.is === 'sound' ? database.height + 1 : 0
   const height = Math.max(walHeight(guards), recordOf(guards)?.slot.height ?? 0, signedUpTo ?? 0, next)

@@ -1,18 +1,19 @@
 /** Gathers what a plan of recovery depends on: the checked home, its notes, and other nodes' answers. */
 import { readdir } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { shell } from '../../core/base/index.ts'
-import { closingOf, elections, type State, statusOf } from '../../core/ledger/index.ts'
+import { shell, toHex } from '../../core/base/index.ts'
 import { peerAt } from '../../network/multiaddrs.ts'
 import { hashIn, loadManifest } from '../backup/manifest.ts'
 import { BACKUP_MANIFEST, exists } from '../home/home.ts'
 import { chosenBackupFolder, loadNote } from '../home/notes.ts'
 import { serviceCommands } from '../home/service.ts'
-import type { LiveElection, RepairContext } from './advice.ts'
+import type { RepairContext } from './advice.ts'
 import type { CheckedHome } from './check-home.ts'
+import { blockName, listLiveElections } from './consent.ts'
 import { copiesAmong } from './live-copies.ts'
 import { queryOtherNodes } from './peer-heads.ts'
-import { canOthersGoOn, type KnownBackup, planRepair, type RepairChoices } from './plan.ts'
+import { type KnownBackup, planRepair, type RepairChoices } from './plan.ts'
+import { canOthersGoOn } from './signing-recovery.ts'
 
 export interface RepairContextOptions {
   /** The home's path in commands. A home that is being restored does not lie there yet. */
@@ -47,6 +48,7 @@ export async function gatherRepairContext(
   const folder = good === undefined ? await chosenBackupFolder(directory) : dirname(good.place)
   const ceremonies = await readdir(join(directory, 'trustee', 'ceremonies')).catch(() => [])
   const isNotedThere = noted !== undefined && (await exists(join(noted.place, BACKUP_MANIFEST)))
+  const lastId = chain.state?.head.id ?? files.trust?.networkId
   const story: RepairContext = {
     ...findings,
     members,
@@ -59,12 +61,14 @@ export async function gatherRepairContext(
       : serviceCommands(home, directory).start,
     backupFolder: folder ?? 'FOLDER',
     fileBackup: good && (await hasMissingKeys(good.place, checked)) ? good.place : 'BACKUP',
+    block: lastId && blockName(chain.height, toHex(lastId)),
     time: chain.height > 0 ? chain.state?.head.time : undefined,
-    elections: chain.state === undefined ? [] : liveElections(chain.state, options.now),
+    elections: chain.state === undefined ? [] : listLiveElections(chain.state, options.now),
   }
   if (files.trust === undefined || findings.faults.some(({ kind }) => kind === 'file')) return story
   const plan = planRepair(story, options.choices)
-  const isAtStake = files.hasValidatorKey && !canOthersGoOn(members) && (!plan.ok || plan.steps.length > 0)
+  const isAtStake =
+    files.hasValidatorKey && !canOthersGoOn(members.count) && (!plan.ok || plan.steps.length > 0)
   const peers = members.isLone ? (files.settings?.peers ?? []) : []
   const self = { key: files.validator, peer: files.peerId }
   const copies = copiesAmong(peers, chain.state ?? files.trust, self).map(peerAt)
@@ -88,13 +92,4 @@ async function hasMissingKeys(backup: string, { findings: { faults } }: CheckedH
     manifest !== undefined &&
     faults.every(({ kind, path }) => kind !== 'missing-key' || hashIn(manifest, path))
   )
-}
-
-function liveElections(state: State, now: number): readonly LiveElection[] {
-  return elections(state)
-    .filter((record) => ['frozen', 'open', 'on-hold'].includes(statusOf(record)))
-    .map((record) => {
-      const { uuid, name } = record.draft
-      return { uuid, name, ballots: record.ballots, hasClosed: closingOf(record) <= now }
-    })
 }

@@ -21,6 +21,7 @@ import {
 } from '../../storage/index.ts'
 import { loadManifest } from '../backup/manifest.ts'
 import { SILENCE } from '../consensus/wal-record.ts'
+import { NodeError } from '../error.ts'
 import { dataPaths, exists, once, readHome } from '../home/home.ts'
 import { loadNote, removeNote, saveNote } from '../home/notes.ts'
 import { DECRYPTED_PATH, openDecryptions } from '../home/trustee-decryptions.ts'
@@ -33,15 +34,18 @@ import { checkDatabase } from './check-data.ts'
 import { checkFiles } from './check-files.ts'
 import { type CheckedHome, checkHome } from './check-home.ts'
 import { isAsInBackup } from './compare-backup.ts'
-import { type CopyWait, OperatorConsent } from './consent.ts'
+import { type ConsentWait, OperatorConsent } from './consent.ts'
 import { needsBackup, planRepair, type RepairChoices, type RepairPlan, type RepairStep } from './plan.ts'
 import { gatherRepairContext, type RepairContextOptions } from './repair-context.ts'
 import { loadReplacementFiles, type ReplacementFiles } from './replacement-files.ts'
 import { markFirst, markRestored, unmarkRestored } from './restored-home.ts'
+import { canOthersGoOn } from './signing-recovery.ts'
 
 export interface RepairOptions
   extends Pick<RepairContextOptions, 'home' | 'peers' | 'now' | 'onAsk' | 'lacksPassphrase'> {
   readonly choices: RepairChoices
+  /** The name of the block that the operator confirms. */
+  readonly confirmBlock?: string | undefined
   readonly ask: PassphraseProvider
   /** Whether to open encrypted keys even if the plan does not depend on them. */
   readonly opensKeys: boolean
@@ -60,8 +64,8 @@ export interface Repair {
   close(): Promise<void>
 }
 
-/** Returns the wait of a running validator for its live copy, or undefined if no node waits in this home. */
-export async function runningWait(home: string): Promise<CopyWait | undefined> {
+/** Returns the wait of a running validator for a consent, or undefined if no node waits in this home. */
+export async function runningWait(home: string): Promise<ConsentWait | undefined> {
   const wait = await new OperatorConsent(home).loadWait()
   if (wait === undefined) return undefined
   try {
@@ -72,13 +76,24 @@ export async function runningWait(home: string): Promise<CopyWait | undefined> {
   }
 }
 
+/** Throws `other-block` unless the operator has named the home's last block. */
+export function requireBlock(confirmed: string, last: string | undefined): void {
+  if (confirmed === last) return
+  const detail = `the last block of this home is ${last ?? 'unknown'}, not ${confirmed}: compare again`
+  throw new NodeError('other-block', detail)
+}
+
 /** Checks a home and plans. Rejects with a `NodeError`, such as `home-in-use` if a daemon is running. */
 export function openRepair(options: RepairOptions): Promise<Repair> {
-  return look({ ...options, ask: once(options.ask) }).catch(throwNodeError)
+  return look({ ...options, ask: once(options.ask) }).catch((error: unknown) => {
+    const isRunning = error instanceof StorageError && error.code === 'locked'
+    if (!isRunning || options.confirmBlock === undefined) return throwNodeError(error)
+    throw new NodeError('not-waiting', 'the running node needs no confirmation now: see psephos status')
+  })
 }
 
 async function look(options: RepairOptions): Promise<Repair> {
-  const { home, choices, ask, onHeight } = options
+  const { home, choices, confirmBlock, ask, onHeight } = options
   const files = await checkFiles(home)
   // A home without a network has nothing to repair, and this reader says so.
   if (files.trust === undefined && !files.faults.some(needsBackup)) await readHome(home)
@@ -87,7 +102,11 @@ async function look(options: RepairOptions): Promise<Repair> {
   try {
     const judged = await withBackupsWord(checked, choices.backup)
     const story = await gatherRepairContext(judged, { ...options, asksOwnAddress: true })
-    const plan = planRepair(story, choices)
+    if (confirmBlock !== undefined && canOthersGoOn(story.members.count))
+      throw new NodeError('not-waiting', 'start the node first: it must hear the other validators')
+    if (confirmBlock !== undefined) requireBlock(confirmBlock, story.block)
+    const giveUpAfter = confirmBlock === undefined ? choices.giveUpAfter : checked.chain.height
+    const plan = planRepair(story, { ...choices, giveUpAfter })
     const paths = plan.ok ? plan.steps.flatMap((step) => (step.act === 'take-file' ? [step.path] : [])) : []
     const taken =
       paths.length > 0 ? await loadReplacementFiles({ home, backup: choices.backup! }, paths, ask) : undefined

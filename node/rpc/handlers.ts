@@ -57,6 +57,7 @@ export interface RpcDependencies extends Omit<CommonDependencies, 'logger' | 'on
   readonly validatorSets: ValidatorSets
   readonly sync: Pick<BlockSync, 'isCaughtUp' | 'nodes'>
   readonly copies: Pick<LiveCopies, 'noteMissing'>
+  readonly recovery: { readonly mayAct: boolean }
   readonly envelopes: EnvelopeHandler
   readonly diagnostics: () => Diagnostics
 }
@@ -187,7 +188,8 @@ function serveNode(dependencies: RpcDependencies): void {
     const { nonce } = accepted(decodeReachedRequest(request))
     const { networkId, head } = chain.state()
     const self = validatorSets.selfAt(head.height + 1)
-    if (self === undefined || !sync.isCaughtUp || !mayReportHeight(lastSigned.last(), head.height)) return
+    const isCurrent = sync.isCaughtUp && dependencies.recovery.mayAct
+    if (self === undefined || !isCurrent || !mayReportHeight(lastSigned.last(), head.height)) return
     const signature = self.signer.sign(reachedBytes(networkId, nonce, head.height))
     const certificate = chain.head()?.certificate ?? new Uint8Array(0)
     yield encodeReached({ validator: self.index, signature, certificate })

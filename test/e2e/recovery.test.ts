@@ -54,6 +54,11 @@ async function untilHeight(home: string, height: number): Promise<void> {
   await until(`${home} has block ${height}`, async () => (await statusOf(home)).height >= height || undefined)
 }
 
+async function printedConsent(home: string): Promise<string | undefined> {
+  const { stdout } = await psephos(['status', '--home', home], { program: HERE })
+  return /psephos repair .* --confirm-block \S+/.exec(stdout)?.[0]
+}
+
 function edit(home: string, from: RegExp, to: string): void {
   const path = join(home, 'node.yaml')
   const settings = readFileSync(path, 'utf8')
@@ -209,32 +214,43 @@ describe('an operator who has lost a machine', () => {
       }
     }))
 
-  it('finds in the manual how to go on without a quorum, from a backup that is older than the election', () =>
+  it('T31 confirms the last block after three of four were lost, with backups from before the election', () =>
     withDirectoryAndClock(async (directory, skipTo) => {
       const town = await aTownHere(join(directory, 'town'), 4)
       const [home, at] = [town.homes[0] ?? '', (name: string): string => join(directory, name)]
       try {
-        await run(`backup --home ${town.homes[3]} --out ${at('BACKUP')}`)
+        for (const place of [2, 3]) await run(`backup --home ${town.homes[place]} --out ${at(`${place}`)}`)
         const election = await anElectionOpenAtOnce(town, 2, skipTo)
         const receipt = await vote(town, election, 0)
         const page = readFileSync(join(ROOT, 'docs', 'guides/recovery.md'), 'utf8')
-        const [restore = '', first = '', start = '', save = '', report = '', observe = ''] = commandsOf(
-          page,
-          'The quorum is lost for good',
-        )
-          .replace(/BACKUP|NEW|election\.bel|report\.html/g, at)
+        const [save = '', report = '', observe = ''] = commandsOf(page, 'The quorum is lost for good')
+          .replace(/election\.bel|report\.html/g, at)
           .replaceAll('UUID', election.uuid)
           .replaceAll('DIR', home)
           .split('\n')
-        for (const place of [2, 3]) await town.kill(place)
-        for (const line of [restore, first]) await psephosJson(wordsOf(line))
-        await during(start, () => vote(town, election, 1))
+
+        for (const place of [1, 2, 3]) await town.kill(place)
+        for (const place of [2, 3]) {
+          rmSync(town.homes[place]!, { recursive: true })
+          await run(`restore ${at(`${place}`)} --home ${town.homes[place]}`)
+          await town.start(place)
+        }
+        for (const place of [2, 3]) {
+          const command = await until('the status prints a command', () => printedConsent(town.homes[place]!))
+          assert.equal(
+            (await run(command.replace(/\d+-\w+$/, '1-00000000 --yes'))).error?.code,
+            'other-block',
+          )
+          assert.ok((await run(`${command} --yes`)).ok)
+          assert.equal((await run(`${command} --yes`)).error?.code, 'not-waiting')
+        }
+        await vote(town, election, 1)
 
         for (const line of [save, report]) await psephosJson(wordsOf(line))
-        // Each block and the result need the restored home.
-        const { result } = await during(start, () => skipToResult(town, election.uuid, skipTo))
+        // Each block and the result need both restored homes.
+        const { result } = await skipToResult(town, election.uuid, skipTo)
         assert.deepEqual(result, [[2n, 0n]])
-        for (const place of [0, 1]) await town.kill(place)
+        for (const place of [0, 2, 3]) await town.kill(place)
         await during(observe, () => psephosJson(['receipt', 'check', receipt, '--home', home]))
         assert.equal((await psephosJson<{ ballots: number }>(['audit', at('election.bel')])).ballots, 2)
       } finally {

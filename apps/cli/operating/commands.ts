@@ -63,45 +63,37 @@ Without a terminal, the command prints a frame every second as text.`)
     .runs(async () => (await import('./top.ts')).runTop)
 }
 
+const HEIGHTS = { min: 0, max: 999_999_999 }
+
 export function defineRepair(program: Command): void {
   program
     .command('repair')
     .summary('repair damaged or lost data')
     .description('show what is damaged or lost in a home, and repair it without forgetting what was signed')
-    .requiredOption('--home <dir>', "the node's home directory; no daemon may run in it")
+    .requiredOption('--home <dir>', "the node's home directory; stop its daemon, except for --confirm-block")
     .yes()
-    .number(
-      '--signed-up-to <height>',
-      'sign nothing up to this height, whatever the data says; a node finds this out by itself',
-      { min: 1, max: 999_999_999 },
-    )
+    .option('--confirm-block <block>', 'confirm that no node has a later block than this one')
     .option('--peer <multiaddr...>', 'further nodes to ask for their chain, such as a live copy')
     .option('--backup <dir>', 'a backup from which to take damaged keys, settings and other files')
-    .number('--give-up-after <height>', "consent to the loss of all blocks after the home's last one", {
-      min: 0,
-      max: 999_999_999,
-    })
-    .addOption(new Option('--thorough', 'has no effect: every check is thorough').hideHelp())
-    .option('--without-copy', 'while the only validator runs: let it go on without its live copy')
     .option('--fetch', 'another node has the right chain: this one may be set aside')
-    .option('--first', 'let this validator vote first, if several were restored and wait for each other')
-    .option('--alone', 'of two validators: the other waits, and has no block above this database')
+    .number('--signed-up-to <height>', 'deprecated: sign nothing up to this height', { ...HEIGHTS, min: 1 })
+    .number('--give-up-after <height>', 'deprecated: like --confirm-block for a stopped node', HEIGHTS)
+    .option('--without-copy', 'deprecated: like --confirm-block for the running only validator')
+    .option('--first', 'deprecated: let one of several restored validators vote first')
+    .option('--alone', 'deprecated: like --confirm-block for a stopped one of two validators')
+    .addOption(new Option('--thorough', 'has no effect: every check is thorough').hideHelp())
     .passphrase('of its keys, to check encrypted ones')
     .explain(`
 The command checks the files, the keys and every block, and says what to do next. Without --yes, it asks at
 the terminal; if there is none, it only reports. It deletes nothing: replaced data stays under a name with the
-date. If a validator has lost what it knew about a height, it never votes there again.
+date.
 
-The only validator of a network can lose final ballots. So the command asks the nodes that it knows for their
-chain. If none has the missing blocks, it says what is lost, and goes on only with --give-up-after.
-
-If restored validators wait for each other, psephos status says so. Then use --first for one of them, and only
-one. Each other validator must run, unless it was restored, too, or is lost for good.
-
-A home that was rolled back to a snapshot needs no repair: its node recovers when it starts.
-docs/guides/recovery.md has all cases.`)
+A validator with an old disk votes again by itself if it can prove that this is safe. Otherwise psephos status
+prints this command with --confirm-block. Compare that block with all other operators first, because ballots
+in any later block would be lost. docs/guides/recovery.md has all cases.`)
     .examples(
       'psephos repair --home ./town/node-1',
+      'psephos repair --home ./town/node-1 --confirm-block 1520-3fa29c1e',
       'psephos repair --home ./town/node-1 --backup /backup/2027-01-31T030000Z --yes',
       'psephos repair --home ./town/node-1 --peer /ip4/192.0.2.1/tcp/7000/p2p/12D3KooW...',
     )

@@ -2,9 +2,12 @@
  * `psephos repair --home DIR`: shows what is damaged or missing in a node's home directory, and how it can be
  * repaired. Makes the repair if the operator agrees.
  */
+import { setTimeout as sleep } from 'node:timers/promises'
 import { usableAddresses } from '../../../network/multiaddrs.ts'
 import { MAX_PEER_ADDRESSES } from '../../../node/home/index.ts'
 import {
+  CONSENT_EFFECT_MS,
+  type ConsentWait,
   conditionsText,
   consentText,
   type DataConditions,
@@ -14,6 +17,7 @@ import {
   type RepairAdvice,
   type RepairChoices,
   type RepairOptions,
+  requireBlock,
   runningWait,
   stepTexts,
 } from '../../../node/repair/index.ts'
@@ -28,6 +32,7 @@ interface Options extends RepairChoices, PromptOptions {
   readonly home: string
   readonly peer?: readonly string[]
   readonly withoutCopy?: boolean
+  readonly confirmBlock?: string
 }
 
 export const LOCKED_KEYS = 'The keys are encrypted; --passphrase-file checks them, too.'
@@ -35,41 +40,83 @@ export const LOCKED_KEYS = 'The keys are encrypted; --passphrase-file checks the
 /** Prints the findings. Repairs the home if `--yes` is given or the person at the terminal agrees. */
 export async function runRepair(options: Options, context: CommandContext): Promise<void> {
   const { home, passphraseFile, backup } = options
+  const confirmBlock = options.confirmBlock?.toLowerCase()
   requireOneChoice(options)
   const asking = peerCheckOptions(options, context)
-  if (options.withoutCopy) return goOnWithoutCopy(home, context)
+  const wait = confirmBlock !== undefined || options.withoutCopy ? await runningWait(home) : undefined
+  if (options.withoutCopy && (wait === undefined || wait.validators?.length))
+    throw usageError(`no running node waits for its live copy in ${home}: see what psephos status says`)
+  if (wait !== undefined) {
+    // A node of an older release tells only its height.
+    const last = wait.block ?? confirmBlock?.replace(/^\d+/, `${wait.height}`)
+    if (confirmBlock !== undefined) requireBlock(confirmBlock, last)
+    return giveConsent(home, wait, context)
+  }
+
   const lacksPassphrase = await isPassphraseLacking(home)
   const repair = await withHomePassphrase(options, context, (ask, isKept) => {
     const canAsk = isKept || context.terminal !== undefined
     const opensKeys = passphraseFile !== undefined || (backup !== undefined && canAsk)
-    return openRepair({ home, choices: options, ask, opensKeys, lacksPassphrase, ...asking })
+    return openRepair({ home, choices: options, confirmBlock, ask, opensKeys, lacksPassphrase, ...asking })
   })
   await offer(repair, home, context).finally(repair.close)
   if (lacksPassphrase) context.warn(OLD_PASSPHRASE)
 }
 
-async function goOnWithoutCopy(home: string, context: CommandContext): Promise<void> {
-  const wait = await runningWait(home)
-  if (wait === undefined)
-    throw usageError(`no running node waits for its live copy in ${home}: see what psephos status says`)
+async function giveConsent(home: string, wait: ConsentWait, context: CommandContext): Promise<void> {
+  const consent = new OperatorConsent(home)
   const text = consentText(wait)
   const done = await context.agrees(text)
-  if (done) await new OperatorConsent(home).give(wait)
-  context.say(
-    done
-      ? '\nThe node goes on in a moment. It waits again at its next start, so replace a lost copy.'
-      : '\nNothing was changed. To go on without the copy, repeat the command with --yes',
-  )
-  const report = {
+  if (done) {
+    await consent.give(wait)
+    context.say('', await awaitEffect(consent, wait, context))
+  } else context.say('\nNothing was changed. To confirm the block, repeat the command with --yes')
+
+  const advice = adviceFields({ lines: [text], way: [], next: [] })
+  const steps = [`go on after block ${wait.height}`]
+  context.end({
+    ok: true,
     found: { database: 'unchecked' },
     details: [],
-    ...adviceFields({ lines: [text], way: [], next: [] }),
+    ...advice,
+    steps,
+    done,
+    setAside: [],
+  })
+}
+
+/** Waits for the node, so that validators that are confirmed in a row act in that order. Returns the outcome. */
+async function awaitEffect(
+  consent: OperatorConsent,
+  given: ConsentWait,
+  context: CommandContext,
+): Promise<string> {
+  context.progress('waiting for the node')
+  const end = systemClock.monotonic() + CONSENT_EFFECT_MS
+  let wait: ConsentWait | undefined = given
+  while (wait?.run === given.run && systemClock.monotonic() < end) {
+    await sleep(200)
+    wait = await consent.loadWait()
   }
-  context.end({ ok: true, ...report, steps: ['go on without the live copy'], done, setAside: [] })
+
+  if (wait?.run === given.run)
+    return 'The consent is recorded. The node has not acted on it yet: see psephos status'
+  if (wait !== undefined)
+    throw new OfficeError('other-block', 'the node has restarted or got a later block: see psephos status')
+  if (given.validators?.length) return 'The validator is back. Blocks come once a quorum of validators votes.'
+  const again = given.copies.length > 0 ? ' It waits again at its next start, so replace a lost copy.' : ''
+  return `The validator is back.${again}`
 }
 
 function requireOneChoice(options: Options): void {
-  const { alone, signedUpTo, first, giveUpAfter, fetch, backup, peer, withoutCopy } = options
+  const { alone, signedUpTo, first, giveUpAfter, fetch, backup, peer, withoutCopy, confirmBlock } = options
+  if (confirmBlock !== undefined && !/^\d+-[0-9a-f]{8}$/i.test(confirmBlock))
+    throw usageError('--confirm-block takes the block as psephos status prints it, like 1520-3fa29c1e')
+  if (
+    confirmBlock !== undefined &&
+    (alone ?? signedUpTo ?? first ?? giveUpAfter ?? withoutCopy) !== undefined
+  )
+    throw usageError('--confirm-block replaces --first, --alone and their relatives: give it without them')
   if (withoutCopy && (alone ?? signedUpTo ?? first ?? giveUpAfter ?? fetch ?? backup ?? peer) !== undefined)
     throw usageError(
       'give --without-copy by itself: it is for a running node, and repairs need a stopped one',

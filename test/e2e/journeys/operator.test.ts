@@ -55,12 +55,8 @@ describe('an operator', () => {
       await operator.runs(`psephos db ${command} --home DIR`)
 
     await operator.runs('mv DIR lost')
-    await operator.runs(
-      operator
-        .looksUp('recovery', 'psephos restore')
-        .replace(/\/backup\S+/, '"$(ls -d backups/2* | tail -1)"'),
-    )
-    await operator.pastes('psephos repair --home "City hall" --give-up-after', AGREE)
+    await operator.runs('psephos restore "$(ls -d backups/2* | tail -1)" --home DIR')
+    await operator.pastes('psephos repair --home "City hall" --confirm-block', AGREE)
     await operator.pastes('psephos setup')
     await operator.starts(terminal.advice('psephos start'), 'is ready')
     await operator.follows('validators', 'propose parameter')

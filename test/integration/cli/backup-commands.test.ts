@@ -198,7 +198,7 @@ describe('psephos restore', () => {
       await runCommand(['backup', '--home', home, '--out', copy])
       assert.match(
         (await runCommand(['restore', copy, '--home', restored])).stdout,
-        new RegExp(`have joined.*Every ballot.*--peer ADDRESS.*--give-up-after ${height}`, 's'),
+        new RegExp(`have joined.*Every ballot.*--peer ADDRESS.*--confirm-block ${height}-`, 's'),
       )
       const repair = await runCommand(['repair', '--home', restored, '--alone', '--yes'])
       assert.equal(repair.exitCode, 0, repair.stderr)

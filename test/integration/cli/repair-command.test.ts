@@ -112,11 +112,9 @@ describe('psephos repair', () => {
       assert.deepEqual((await report('--home', home)).steps, [])
     }))
 
-  it('does not stop a network for ever: one that needs this validator is asked about first', () =>
+  it('does not stop a network for ever: one that needs this validator asks the other, or has --alone', () =>
     withHome(2, async (home) => {
-      const run = await runCommand(['repair', '--home', home, '--yes'])
-      assert.equal(run.exitCode, 1)
-      assert.match(run.stderr, /error: others-too-few: .*--alone/)
+      assert.match((await report('--home', home)).steps.join(), /^mark the home as restored/)
       const { steps } = await report('--home', home, '--yes', '--alone')
       assert.match(steps.join(), /begin the journal anew and go on: the last-signed record stays/)
       const { wal, lastSigned } = await openGuards(dataPaths(home), 0)
@@ -161,6 +159,20 @@ describe('psephos repair', () => {
         await wal.close()
         await lastSigned.close()
       }
+    }))
+
+  it('T31 confirms only the last block of a stopped home', () =>
+    withHome(1, async (home) => {
+      await markRestored(dataPaths(home), 'Restored.')
+      const confirm = (block: string) =>
+        runCommand(['repair', '--home', home, '--confirm-block', block, '--yes'])
+      assert.match((await confirm('0')).stderr, /^error: usage: .*like 1520-3fa29c1e/)
+      const { stderr } = await confirm('0-00000000')
+      assert.ok(await isRestored(dataPaths(home)))
+      const [, block = ''] =
+        /^error: other-block: the last block of this home is (\S+), not/m.exec(stderr) ?? []
+      assert.equal((await confirm(block.toUpperCase())).exitCode, 0)
+      assert.ok(!(await isRestored(dataPaths(home))))
     }))
 
   it('T31 lets one of several restored validators go first, and no home that was not restored', () =>

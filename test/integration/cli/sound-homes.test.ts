@@ -127,7 +127,7 @@ describe('the check of a home', () => {
       )
 
       assert.match((await run('restore ./bad --home ./new')).stderr, /--without-chain/)
-      assert.match((await done('restore ./bad --home ./new --without-chain')).stdout, /--give-up-after 0/)
+      assert.match((await done('restore ./bad --home ./new --without-chain')).stdout, /--confirm-block 0-/)
       assert.deepEqual(readFileSync(at('new/keys/trustee.seed')), readFileSync(at('home/keys/trustee.seed')))
     }))
 

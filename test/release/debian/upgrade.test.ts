@@ -22,7 +22,7 @@ import {
 describe('the Debian package after that of the newest release', () => {
   const media = mediaOfSuite('old', 'new')
 
-  it('keeps an election behind a sentry through an upgrade, a restore, a reboot and a rollback of the disk', () =>
+  it('keeps an election behind a sentry through an upgrade, a reboot, a rollback, and a restore of all nodes', () =>
     withMachines(media(), ['sentry', 'city'], async (copy, city) => {
       let root = await logIn(city)
       await install(root, 'old')
@@ -32,7 +32,7 @@ describe('the Debian package after that of the newest release', () => {
       await root.runs('psephos setup')
       await addCopy(root, copy, ` ${OWN_TLS}`)
       assert.equal(await copy.ask('echo > /dev/tcp/city.test/7000'), undefined)
-      await restore(city, root)
+      await holds(copy, `psephos backup --home ${HOME} --out /root/saved`)
       const election = await openElection(city, root)
 
       await missNight(root)
@@ -47,18 +47,19 @@ describe('the Debian package after that of the newest release', () => {
       await Promise.all([city.halt(), copy.halt()])
       await rollBack()
       root = await logIn(city, election)
-      await holds(city, `psephos status --home ${HOME} | grep -e --without-copy`)
+      await holds(city, `psephos status --home ${HOME} | grep -e --confirm-block`)
       assert.ok((await heightAt(city)) < height)
-      await copy.boot()
+      const keeper = await logIn(copy)
       await holds(city, 'journalctl -b -u psephos@node | grep "votes again"')
+
+      await restoreAll(city, root, keeper)
       await vote(root, '2-Ben')
       await townAt(city, root).closes()
       await townAt(city, root).reaches('tallied')
       await root.follows('elections', 'election result')
       await root.sees(/No 2 /)
-
-      await copy.halt()
-      await goOnWithoutCopy(city, root)
+      await root.follows('validators', 'propose parameter')
+      await root.runs('psephos setup --live-copy none', AGREE)
     }))
 })
 
@@ -69,22 +70,16 @@ async function missNight(root: TerminalUser): Promise<void> {
   await root.runs('touch -d "2 days ago" /var/lib/systemd/timers/stamp-psephos-backup@node.timer')
 }
 
-/** Replaces the home by a backup that only root can read. */
-async function restore(machine: SystemdMachine, root: TerminalUser): Promise<void> {
-  await root.runs('psephos backup --home DIR --out saved && systemctl stop psephos@node && rm -r DIR')
-  await root.runs('journalctl --rotate --vacuum-size=1')
-  await root.runs('psephos restore saved --home DIR')
-  await root.pastes('systemctl start')
-  await holds(machine, 'journalctl -u psephos@node | grep "votes again"')
-}
+/** Replaces both homes by backups that only root can read. The copy's is older than the election. */
+async function restoreAll(city: SystemdMachine, root: TerminalUser, keeper: TerminalUser): Promise<void> {
+  await root.runs('systemctl stop psephos@node && psephos backup --home DIR --out /root/saved')
+  for (const user of [keeper, root]) {
+    await user.runs('systemctl stop psephos@node && rm -r DIR && psephos restore /root/saved --home DIR')
+    await user.runs('systemctl start psephos@node')
+  }
 
-async function goOnWithoutCopy(machine: SystemdMachine, root: TerminalUser): Promise<void> {
-  await root.runs('systemctl restart psephos@node')
-  const height = await heightAt(machine)
-  await holds(machine, `psephos status --home ${HOME} | grep -e --without-copy`)
+  await holds(city, `psephos status --home ${HOME} | grep -e --confirm-block`)
   await root.runs('psephos status --home DIR')
-  await root.pastes(`psephos repair --home ${HOME} --without-copy`, AGREE)
-  await root.follows('validators', 'propose parameter')
-  assert.ok((await heightAt(machine)) > height)
-  await root.runs('psephos setup --live-copy none', AGREE)
+  await root.pastes(`psephos repair --home ${HOME} --confirm-block`, AGREE)
+  await root.sees('The validator is back')
 }

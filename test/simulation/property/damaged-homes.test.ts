@@ -47,6 +47,7 @@ interface Original extends Content {
 interface Printed {
   readonly ok: boolean
   readonly done?: boolean
+  readonly advice?: string
   readonly next?: readonly string[]
   readonly loss?: { readonly after: number; readonly upTo?: number }
   readonly error?: { readonly code: string; readonly detail: string }
@@ -156,7 +157,7 @@ async function follow(
     if (args[0] === 'start') return requireContent(original, home, keptBlocks).then(() => ({ verdict, home }))
     const { stdout } = await runCommand([...args, ...(args[0] === 'repair' ? ['--yes'] : []), '--json'])
     said.push(line, stdout)
-    const { ok, done, next = [], loss, error } = JSON.parse(stdout) as Printed
+    const { ok, done, next = [], advice, loss, error } = JSON.parse(stdout) as Printed
     if (error?.code === 'backup-invalid' && line === first) {
       assert.ok(error.detail.includes(file) || file === 'backup.json', 'the refusal names the file')
       assert.ok(!existsSync(home), 'no half of a home is left')
@@ -174,13 +175,13 @@ async function follow(
       ok || loss !== undefined || names.some((name) => error?.detail.includes(name)),
       'the refusal names the file or the loss',
     )
-    assert.ok(next.length > 0 && !/--give-up-after|--alone|--fetch/.test(next.join()), 'the advice is safe')
+    assert.ok(next.length > 0 && !/--confirm-block|--fetch/.test(next.join()), 'the advice is safe')
     line = next[0]!.replace('psephos ', '')
     // No other node exists. Every other home gives up its lost blocks although a backup has them.
     const givesUp = line.endsWith('ADDRESS') || (error?.code === 'others-too-few' && loss!.after % 2 === 0)
     if (!givesUp) continue
     keptBlocks = loss!.after
-    line = `repair --home ${home} --give-up-after ${keptBlocks}`
+    line = `repair --home ${home} ${/--confirm-block \S+/.exec(`${advice}`)}`
   }
   return assert.fail('the advice does not end')
 }

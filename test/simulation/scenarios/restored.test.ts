@@ -6,7 +6,7 @@
 import { strict as assert } from 'node:assert'
 import { dataPaths } from '../../../node/home/home.ts'
 import { NodeError } from '../../../node/index.ts'
-import { HomeGuards, markFirst, markRestored } from '../../../node/repair/restored-home.ts'
+import { HomeGuards, markRestored } from '../../../node/repair/restored-home.ts'
 import {
   type BatchOperation,
   type Database,
@@ -106,11 +106,10 @@ function overheard(
 }
 
 /** As a daemon opens a restored home; the record may be on disk late. */
-function marked({ written = Promise.resolve(), goesFirst = false } = {}): Restore {
+function marked({ written = Promise.resolve() } = {}): Restore {
   return async (database) => {
     const files = memoryFiles()
     await markRestored(dataPaths('home'), 'Restored.', files)
-    if (goesFirst) await markFirst(dataPaths('home'), files)
     const remove = (path: string): Promise<void> => written.then(() => files.remove(path))
     const guards = await HomeGuards.open('home', 0, { ...files, remove })
     return { database, wal: guards.wal, lastSigned: guards.lastSigned, guards }
@@ -135,7 +134,7 @@ interface BothOutcome {
 
 /**
  * Takes backups of two running validators of four, cuts the power of both at one moment, restores both, and
- * sees that they wait; then one of them goes first.
+ * sees that they wait; then an operator confirms the last block.
  */
 async function bothRestoredAfter(moment: number): Promise<BothOutcome> {
   const network = aNodeNetwork(4)
@@ -180,26 +179,24 @@ async function bothRestoredAfter(moment: number): Promise<BothOutcome> {
   await transport.stop()
   await network.stop(LATE)
   watched.length = 0
-  const restore = async (index: number, goesFirst = false): Promise<void> => {
+  const restore = async (index: number): Promise<HomeGuards> => {
     const mouth = withFaults(network.hub.transport(nameOf(index)), {
       onPublish: async (topic, payload) => {
         if (topic === 'consensus') checker.hear(payload)
       },
     })
-    await start(index, {
-      ...(await marked({ goesFirst })(await copyOf(backups.get(index)!))),
-      transport: mouth,
-    })
+    const disk = await marked()(backups.get(index)!)
+    await start(index, { ...disk, transport: mouth })
+    return disk.guards!
   }
-  for (const index of [VICTIM, LATE]) await restore(index)
+  const [{ consent }] = [await restore(VICTIM), await restore(LATE)]
   await network.run(10_000)
   const height = network.height(0)
   await network.run(60_000)
   assert.equal(minHeight(network), height, 'nothing becomes final while both wait')
   const waiting = network.running.get(VICTIM)?.node.diagnostics().waiting ?? ''
-  assert.match(waiting, /2 have, without validator 4\. .*psephos repair --first/)
-  await network.stop(VICTIM)
-  await restore(VICTIM, true)
+  assert.match(waiting, /2 have, without validator 4/)
+  await consent.give((await consent.loadWait())!)
   await network.runUntil(() => minHeight(network) > height + 6, 120_000, 'both vote again')
   await network.stop(0)
   const last = minHeight(network)
@@ -238,7 +235,7 @@ describe('T31 a validator that was restored from a backup', () => {
     assert.notDeepEqual(found, [])
   })
 
-  it('T31 goes first of two, and contradicts neither itself nor a final block, at whichever moment both machines died', async () => {
+  it('T31 is confirmed as one of two, and contradicts neither itself nor a final block, at whichever moment both machines died', async () => {
     const { before, moments } = await bothRestoredAfter(NEVER)
     assert.ok(moments > before + 30, 'heights after the backup have many moments')
     for (let moment = before + 6; moment < before + 30; moment += MOMENT_STEP) {
@@ -309,7 +306,7 @@ describe('T31 a validator that was restored from a backup', () => {
     const { node } = await network.start(0, await marked()(memoryDatabase()))
     await network.run(60_000)
     assert.equal(node.chain.height(), 0)
-    assert.match(node.diagnostics().waiting ?? '', /too few other validators.*psephos repair --home DIR$/)
+    assert.equal(node.diagnostics().awaitsConsent, true)
     await network.stopAll()
   })
 })

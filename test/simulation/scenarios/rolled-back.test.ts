@@ -2,10 +2,13 @@
 import { strict as assert } from 'node:assert'
 import { dataPaths } from '../../../node/home/home.ts'
 import { openDecryptions } from '../../../node/home/trustee-decryptions.ts'
+import { consentText } from '../../../node/repair/advice.ts'
 import { OperatorConsent } from '../../../node/repair/consent.ts'
 import { markRestored } from '../../../node/repair/restored-home.ts'
+import { saveLastSigned, saveWal } from '../../../storage/index.ts'
 import { withMemoized } from '../../support/basics/memoized-arithmetic.ts'
 import { createDice } from '../../tools/simulate/dice.ts'
+import { blockToConfirm } from '../../tools/simulate/rollbacks/operators.ts'
 import { PROFILES, runRollback } from '../../tools/simulate/rollbacks/run.ts'
 import {
   addressOf,
@@ -100,6 +103,52 @@ describe('T31 a node whose disk was put back', () => {
       first.start()
       const { highest } = world.checkers
       await world.until(() => (second.node!.vitals().validators[0]!.lastHeard?.height ?? 0) > highest + 1)
+    }),
+  )
+})
+
+describe('T31 validators that may not vote at the next height', () => {
+  const bar = async (machine: RollbackMachine, height: number): Promise<void> => {
+    machine.kill()
+    const [{ files }, paths] = [await machine.atRest(), dataPaths(HOME)]
+    await saveLastSigned(
+      paths.lastSigned,
+      { slot: { height, round: 0, step: 2 }, hash: new Uint8Array(32) },
+      files,
+    )
+    await saveWal(paths.journal, height, [], files)
+    machine.start()
+  }
+
+  for (const [n, barred] of [
+    [1, 1],
+    [4, 2],
+  ] as const)
+    it(
+      `say which blocks are lost, and go on after a consent: ${barred} of ${n}`,
+      inWorld(n, async (world, first) => {
+        const { height } = first
+        for (const machine of world.machines.slice(0, barred)) await bar(machine, height + 9)
+        await world.until(() => blockToConfirm(first) !== undefined)
+        const consent = new OperatorConsent(HOME, first.files)
+        const wait = (await consent.loadWait())!
+        assert.match(consentText(wait), new RegExp(`Blocks ${wait.height + 1} to ${height + 8} were final`))
+        await consent.give(wait)
+        await world.until(() => first.height > wait.height + 1)
+      }),
+    )
+
+  it(
+    'take no consent from the command of release 0.7, which names no block',
+    inWorld(4, async (world, first, second) => {
+      const barredTo = first.height + 9
+      for (const machine of [first, second]) await bar(machine, barredTo)
+      await world.until(() => blockToConfirm(first) !== undefined)
+      const consent = new OperatorConsent(HOME, first.files)
+      const { run, copies, height, time } = (await consent.loadWait())!
+      await consent.give({ run, copies, height, time })
+      await world.run(30_000)
+      assert.equal(first.height, height)
     }),
   )
 })
@@ -204,7 +253,7 @@ describe('T22 the only validator, whose live copy is off', () => {
         for (const machine of [validator, copy]) machine.start()
         await world.run(15_000)
         assert.deepEqual([validator.height, copy.height], [height, height])
-        assert.match(waitingOf(validator), /may have signed.*--without-copy$/)
+        assert.match(waitingOf(validator), /may have signed blocks that its live copy lacks/)
       }
       const consent = new OperatorConsent(HOME, validator.files)
       await consent.give((await consent.loadWait())!)
@@ -218,7 +267,7 @@ describe('T22 the only validator, whose live copy is off', () => {
       copy.kill()
       const { height } = validator
       validator.start()
-      await world.until(() => waitingOf(validator).endsWith('--without-copy'))
+      await world.until(() => blockToConfirm(validator) !== undefined)
       const consent = new OperatorConsent(HOME, validator.files)
       await consent.give((await consent.loadWait())!)
       const snapshot = [...validator.writes]

@@ -7,7 +7,10 @@ import {
   type ContradictionChecker,
 } from '../../../support/consensus/contradictions.ts'
 
-export const CHECKERS = ['one-chain', 'one-tally', 'return'] as const
+export const CHECKERS = ['one-chain', 'one-tally', 'true-time', 'return'] as const
+
+/** A prepared block keeps its time through an outage. Wrong clocks are wrong by more than this. */
+const MAX_TIME_ERROR_MS = 300_000
 
 export interface RollbackViolation {
   readonly checker: string
@@ -19,8 +22,11 @@ export class Checkers {
   readonly votes: ContradictionChecker = aContradictionChecker()
   /** The highest height that was ever final. */
   highest = 0
-  /** Whether any node has ever had the result. */
-  wasPublished = false
+  /** Whether blocks are lost in which the count may have begun. */
+  hasLostCount = false
+  /** Whether the election has a result of another tally than the one that was decrypted first. */
+  hasSecondResult = false
+  #hasClosed = false
   readonly #blocks = new Map<number, string>()
   #tally: string | undefined
 
@@ -32,13 +38,18 @@ export class Checkers {
     this.votes.hear(payload)
   }
 
-  watch({ chain, mempool }: RunningNode, uuid: string): void {
+  watch({ chain, mempool }: RunningNode, uuid: string, trueTime: () => number): void {
     chain.onCommit(({ height, block, state }) => {
       if ((this.#blocks.get(height) ?? block.id) !== block.id)
         this.convict('one-chain', `height ${height} has two final blocks`)
+      const aheadMs = state.head.time - trueTime()
+      if (!this.#blocks.has(height) && this.highest > 0 && Math.abs(aheadMs) > MAX_TIME_ERROR_MS)
+        this.convict('true-time', `block ${height} is ${aheadMs} ms ahead of the true time`)
       this.#blocks.set(height, block.id)
       this.highest = Math.max(height, this.highest)
-      this.wasPublished ||= electionRecord(state, uuid)?.phase === 'tallied'
+      const { phase, tally } = electionRecord(state, uuid) ?? {}
+      this.#hasClosed ||= phase === 'decrypting'
+      this.hasSecondResult ||= phase === 'tallied' && toHex(tally!) !== (this.#tally ?? toHex(tally!))
     })
     // A decryption counts as soon as it exists, even if it never becomes final.
     mempool.onAdded(({ transaction }) => {
@@ -51,10 +62,16 @@ export class Checkers {
     })
   }
 
+  /** Records that final blocks are lost now. */
+  noteLostCount(): void {
+    this.hasLostCount ||= this.#hasClosed
+  }
+
   /** Forgets the blocks above a height, because no disk has them any more. Returns whether there were any. */
   forgetAbove(height: number): boolean {
     const lost = [...this.#blocks.keys()].filter((one) => one > height)
     for (const one of lost) this.#blocks.delete(one)
+    if (lost.length > 0) this.noteLostCount()
     return lost.length > 0
   }
 }

@@ -21,7 +21,7 @@ const BUGS: readonly PlantedBug[] = [
     rule: 'its trustee decrypts only a tally that the live copy has, and asks after a consent',
     edits: [
       { file: 'node/repair/live-copies.ts', find: 'height >= awaited.height', replace: 'true' },
-      { file: GATE, find: 'if (hasConsent) await this.#markTrustee()', replace: '' },
+      { file: GATE, find: 'if (hasConsent) await this.#markTrustee(', replace: 'void (' },
     ],
     convictedBy: ['one-tally'],
     profile: 'copy-lost',

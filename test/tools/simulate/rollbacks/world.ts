@@ -15,6 +15,7 @@ import { peerNameOf, type Transport } from '../../../../network/index.ts'
 import { openDecryptions } from '../../../../node/home/trustee-decryptions.ts'
 import { type Logger, type RunningNode, startNode } from '../../../../node/index.ts'
 import { HomeGuards } from '../../../../node/repair/restored-home.ts'
+import type { NtpState } from '../../../../node/system/index.ts'
 import { type DurableFiles, memoryLastSigned, memoryWal, storedHeight } from '../../../../storage/index.ts'
 import { memoizeByKey } from '../../../support/basics/memoized-arithmetic.ts'
 import { memoizeSignatures } from '../../../support/consensus/memoized-signatures.ts'
@@ -62,7 +63,13 @@ export class RollbackMachine {
   peers: readonly string[] = []
   /** Whether its disk and its requests take time, so that it can die between two steps. */
   isSlow = false
+  /** Whether it never starts again. */
+  isLost = false
+  /** The error of its wall clock, and what its system says about NTP. */
+  wrongMs = 0
+  ntp: NtpState = 'unknown'
   node: RunningNode | undefined
+  guards: HomeGuards | undefined
   files: DurableFiles | undefined
   /** Why the node has last stopped by itself. */
   failure: unknown
@@ -86,6 +93,15 @@ export class RollbackMachine {
 
   get election(): ElectionRecord | undefined {
     return this.node && electionRecord(this.node.chain.state(), UUID)
+  }
+
+  /** Opens the disk of a machine that is off. */
+  atRest(): ReturnType<typeof openDisk> {
+    return openDisk(this.writes, async () => {})
+  }
+
+  async heightOnDisk(): Promise<number> {
+    return storedHeight((await this.atRest()).database)
   }
 
   /** Begins to start the node. It runs once the world's clock does. */
@@ -127,7 +143,7 @@ export class RollbackMachine {
     const [name, seat] = [this.#name, this.#seat]
     const clock = processClock(
       this.#world.clock,
-      () => 0,
+      () => this.wrongMs,
       () => life.isDead,
     )
     const wait = async (maxMs: number): Promise<void> => {
@@ -139,6 +155,7 @@ export class RollbackMachine {
     this.files = files
     const guards =
       seat === undefined ? undefined : await HomeGuards.open(HOME, await storedHeight(database), files)
+    this.guards = guards
     const transport: Transport = {
       ...withFaults(life.transport, {
         onPublish: async (topic, payload) => {
@@ -157,6 +174,7 @@ export class RollbackMachine {
       { name, genesis, networkId, keys },
       {
         clock,
+        machineTime: { fetchNtpState: async () => this.ntp, loadConfirmation: async () => undefined },
         transport,
         database,
         wal: guards?.wal ?? memoryWal(),
@@ -171,7 +189,7 @@ export class RollbackMachine {
       fail,
     )
     if (life.isDead) return
-    checkers.watch(node, UUID)
+    checkers.watch(node, UUID, () => this.#world.clock.now())
     this.node = node
   }
 
@@ -199,7 +217,12 @@ export class RollbackWorld {
     const seats = Array.from({ length: n }, (_, seat) => seat)
     const clock = new VirtualClock(now)
     this.options = options
-    this.genesis = aGenesis({ validators: n, trustees: seats.map(trusteeAt) })
+    const addresses = seats.map(nameOf).map((name) => [name, [addressOf({ peer: peerOf(name) })]])
+    this.genesis = aGenesis({
+      validators: n,
+      trustees: seats.map(trusteeAt),
+      addresses: Object.fromEntries(addresses),
+    })
     this.networkId = networkIdOf(genesisFile(this.genesis))
     this.clock = clock
     this.hub = createMemoryHub(
@@ -225,7 +248,7 @@ export class RollbackWorld {
   }
 }
 
-export function addressOf({ peer }: RollbackMachine): string {
+export function addressOf({ peer }: Pick<RollbackMachine, 'peer'>): string {
   return `/ip4/192.0.2.1/tcp/7000/p2p/${peer}`
 }
 

@@ -155,9 +155,9 @@ describe('the plan of a repair', () => {
     assert.deepEqual(steps, [{ act: 'write-record', recorded: slotAt(HEAD + 1) }, mend])
   })
 
-  it('leaves a network that needs this validator alone, until the operator vouches for it', () => {
+  it('bars no height that the network needs this validator for', () => {
     const findings = { database, journal: missing, lastSigned }
-    assert.equal(refusalOf(findings, { count: 2 }), 'others-too-few')
+    assert.deepEqual(stepsOf(findings, { count: 2 }), [ASK])
     const [step] = stepsOf(findings, { count: 2, alone: true })
     // The record still stands above what is barred, and is never lowered.
     assert.deepEqual(step, { act: 'bar', height: HEAD, recorded: slotAt(HEAD + 1), isSilent: false })

@@ -1,13 +1,11 @@
 import { strict as assert } from 'node:assert'
-import { encodeCertificate, MAX_ROUND, reachedBytes, type Signed } from '../../../../consensus/index.ts'
+import { encodeCertificate, MAX_ROUND, reachedBytes } from '../../../../consensus/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { sign } from '../../../../core/crypto/index.ts'
 import { genesisFile, networkIdOf } from '../../../../core/ledger/index.ts'
 import { decodeReachedRequest, encodeReached, type Transport } from '../../../../network/index.ts'
-import { slotOf } from '../../../../node/consensus/consensus-message.ts'
 import { SILENT } from '../../../../node/index.ts'
-import type { VotingStart } from '../../../../node/repair/restored-home.ts'
-import { mayReportHeight, SigningRecovery } from '../../../../node/repair/signing-recovery.ts'
+import { mayReportHeight, resumeAfter, SigningRecovery } from '../../../../node/repair/signing-recovery.ts'
 import { fixedValidatorSets } from '../../../support/consensus/fixed-validator-sets.ts'
 import { aCertificate } from '../../../support/ledger/forged-blocks.ts'
 import { aGenesis, privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
@@ -20,12 +18,6 @@ const genesis = aGenesis({ validators: 4 })
 const networkId = networkIdOf(genesisFile(genesis))
 const { chain } = aLongChain(genesis, 12)
 
-/** An operator's word, and what others have heard of the restored validator. */
-interface Circumstances {
-  readonly goesFirst?: boolean
-  readonly lastHeard?: Signed
-}
-
 /** What a validator says that stands at a height; `changes` make a liar of it. */
 interface Answer {
   readonly validator: number
@@ -37,17 +29,13 @@ interface Answer {
 
 interface Scene {
   readonly recovery: SigningRecovery
-  readonly opened: readonly number[]
-  readonly beginnings: readonly VotingStart[]
   readonly transport: Transport
   /** Has a peer of its own give this answer. */
   answer(answer: Answer): Promise<void>
 }
 
-async function aScene({ goesFirst = false, lastHeard }: Circumstances = {}): Promise<Scene> {
+async function aScene(goesFirst = false): Promise<Scene> {
   const hub = createMemoryHub({ now: () => 0 })
-  const opened: number[] = []
-  const beginnings: VotingStart[] = []
   const transport = hub.transport('restored')
   await transport.start()
   const recovery = new SigningRecovery(
@@ -55,24 +43,15 @@ async function aScene({ goesFirst = false, lastHeard }: Circumstances = {}): Pro
     {
       chain: { height: () => 0 },
       goesFirst,
-      hasCopies: false,
       transport,
       random: seededRandom('nonces'),
       logger: SILENT,
-      lastSlot: () => lastHeard && slotOf(lastHeard.statement),
       onOwnVote: () => {},
-      standsStill: () => true,
-      open: async (beginning) => {
-        opened.push(beginning.recorded.slot.height)
-        beginnings.push(beginning)
-      },
     },
   )
   let peers = 0
   return {
     recovery,
-    opened,
-    beginnings,
     transport,
     answer: async (answer) => {
       const peer = hub.transport(`peer ${peers++}`)
@@ -102,15 +81,15 @@ function certificateAt(height: number, signers: readonly number[] = [0, 1, 2]): 
 
 describe('the recovery of a restored validator', () => {
   it('T31 is known when a quorum of the others has answered: two above the highest', async () => {
-    const { recovery, opened, transport, answer } = await aScene()
-    assert.match(recovery.waiting ?? '', /until 3 other validators.*0 have/)
+    const { recovery, transport, answer } = await aScene()
+    assert.match(recovery.waiting, /until 3 other validators.*0 have/)
     await answer({ validator: 0, height: 7 })
     await answer({ validator: 1, height: 9 })
     await answer({ validator: 1, height: 9 })
-    assert.deepEqual(opened, [], 'who answers twice counts once')
+    assert.equal(recovery.findStart([]), undefined, 'who answers twice counts once')
     await answer({ validator: 2, height: 0 })
-    assert.deepEqual(opened, [11])
-    assert.equal(recovery.waiting, undefined)
+    const { recorded, height, isSilent } = recovery.findStart([])!
+    assert.deepEqual([recorded.slot, height, isSilent], [{ height: 11, round: MAX_ROUND, step: 3 }, 12, true])
     assert.equal(transport.peers().length, 4)
   })
 
@@ -126,48 +105,29 @@ describe('the recovery of a restored validator', () => {
     it(`T32 takes no answer with ${what}, and lets go of who gives it`, async () => {
       const { recovery, transport, answer } = await aScene()
       await answer({ validator: 0, height: 9, ...lie })
-      assert.match(recovery.waiting ?? '', /0 have/)
+      assert.match(recovery.waiting, /0 have/)
       assert.deepEqual(transport.peers(), [])
     })
 
-  it('T31 of the one that goes first is known with an answer less, and ends above the round in which it was heard', async () => {
-    const heard = (height: number): Signed => ({
-      validator: SELF,
-      signature: new Uint8Array(64),
-      statement: {
-        kind: 'commit',
-        height,
-        round: 4,
-        blockId: '00'.repeat(32),
-      },
-    })
-    for (const [height, slot] of [
-      [9, { height: 9, round: MAX_ROUND, step: 3 }],
-      [10, { height: 10, round: 5, step: 0 }],
-    ] as const) {
-      const { beginnings, answer } = await aScene({ goesFirst: true, lastHeard: heard(height) })
-      await answer({ validator: 0, height: 9 })
-      assert.deepEqual(beginnings, [])
-      await answer({ validator: 1, height: 7 })
-      assert.deepEqual(beginnings, [
-        { recorded: { slot, hash: new Uint8Array(32) }, height: 10, isSilent: false },
-      ])
-    }
-    const { recovery, beginnings, answer } = await aScene({ goesFirst: true, lastHeard: heard(11) })
-    for (const validator of [0, 1]) await answer({ validator, height: 9 })
-    assert.deepEqual(beginnings, [], 'a height that nobody else has come to')
-    assert.match(recovery.waiting ?? '', /cannot go first.*Let another restored validator/)
+  it('T31 needs an answer less after --first, unless it has signed at a height that no other has reached', async () => {
+    const { recovery, answer } = await aScene(true)
+    await answer({ validator: 0, height: 9 })
+    assert.equal(recovery.findStart([]), undefined)
+    await answer({ validator: 1, height: 7 })
+    assert.deepEqual(recovery.findStart([]), resumeAfter(9, []))
+    assert.equal(recovery.findStart([{ height: 11, round: 0, step: 1 }]), undefined)
+    assert.equal(recovery.findStart([{ height: 10, round: MAX_ROUND, step: 3 }]), undefined)
   })
 
-  it('says what to do where it may wait for another restored one', async () => {
-    const { recovery, answer } = await aScene()
-    await answer({ validator: 0, height: 7 })
-    assert.doesNotMatch(recovery.waiting ?? '', /--first/)
-    await answer({ validator: 1, height: 7 })
-    assert.match(
-      recovery.waiting ?? '',
-      /2 have, without validator 3\. .*stop one restored validator, and one only, .*--first/,
-    )
+  it('T31 resumes after a confirmed block, above every round in which it was heard', () => {
+    const slotAfter = (...signed: readonly (readonly [number, number])[]): unknown =>
+      resumeAfter(
+        9,
+        signed.map(([height, round]) => ({ height, round, step: 2 })),
+      ).recorded.slot
+    assert.deepEqual(slotAfter([9, 4]), { height: 9, round: MAX_ROUND, step: 3 })
+    assert.deepEqual(slotAfter([10, 4], [10, 1]), { height: 10, round: 5, step: 0 })
+    assert.deepEqual(slotAfter([10, 4], [10, MAX_ROUND]), { height: 10, round: 5, step: 0 })
   })
 
   it('is told by validators that are not behind what they have signed', () => {

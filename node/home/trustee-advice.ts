@@ -3,7 +3,7 @@ import type { MarkCause } from './trustee-decryptions.ts'
 
 /** One trustee's decryption can already give the tally, so a missing result proves nothing. */
 export const SECOND_COUNT_WARNING =
-  'Do not allow it if a count of this election may have begun before, even if no result was published.'
+  'Do not allow it if a count of this election may have begun in blocks that are lost, even without a result.'
 
 const CAUSES: Readonly<Record<MarkCause, string>> = {
   restored: 'this home was restored or repaired',

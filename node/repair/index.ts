@@ -3,6 +3,7 @@
 export { type Backup, backupHome } from '../backup/backup.ts'
 export { compactDatabase, type DatabaseFigures, databaseFigures } from '../backup/database-maintenance.ts'
 export { namedFiles } from '../backup/inventory.ts'
+export { takeLostBlocks } from '../backup/lost-blocks.ts'
 export { type BackupManifest, loadManifest } from '../backup/manifest.ts'
 export { restoreHome, unpackBackup } from '../backup/restore.ts'
 export { datedName } from '../backup/rotation.ts'

@@ -190,8 +190,10 @@ function serveNode(dependencies: RpcDependencies): void {
     const self = validatorSets.selfAt(head.height + 1)
     const isCurrent = sync.isCaughtUp && dependencies.recovery.mayAct
     if (self === undefined || !isCurrent || !mayReportHeight(lastSigned.last(), head.height)) return
+    // The certificate is missing while the last block is damaged.
+    const certificate = head.height === 0 ? new Uint8Array(0) : chain.head()?.certificate
+    if (certificate === undefined) return
     const signature = self.signer.sign(reachedBytes(networkId, nonce, head.height))
-    const certificate = chain.head()?.certificate ?? new Uint8Array(0)
     yield encodeReached({ validator: self.index, signature, certificate })
   })
   transport.handle('around', createAroundHandler(dependencies))

@@ -74,7 +74,7 @@ export function defineRepair(program: Command): void {
     .yes()
     .option('--confirm-block <block>', 'confirm that no node has a later block than this one')
     .option('--peer <multiaddr...>', 'further nodes to ask for their chain, such as a live copy')
-    .option('--backup <dir>', 'a backup from which to take damaged keys, settings and other files')
+    .option('--backup <dir>', 'a backup from which to take damaged blocks, keys, settings and other files')
     .option('--fetch', 'another node has the right chain: this one may be set aside')
     .number('--signed-up-to <height>', 'deprecated: sign nothing up to this height', { ...HEIGHTS, min: 1 })
     .number('--give-up-after <height>', 'deprecated: like --confirm-block for a stopped node', HEIGHTS)

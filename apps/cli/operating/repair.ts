@@ -4,7 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { usableAddresses } from '../../../network/multiaddrs.ts'
-import { MAX_PEER_ADDRESSES } from '../../../node/home/index.ts'
+import { MAX_PEER_ADDRESSES, once } from '../../../node/home/index.ts'
 import {
   CONSENT_EFFECT_MS,
   type ConsentWait,
@@ -20,6 +20,7 @@ import {
   requireBlock,
   runningWait,
   stepTexts,
+  takeLostBlocks,
 } from '../../../node/repair/index.ts'
 import { systemClock } from '../../../node/system/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
@@ -54,13 +55,45 @@ export async function runRepair(options: Options, context: CommandContext): Prom
   }
 
   const lacksPassphrase = await isPassphraseLacking(home)
-  const repair = await withHomePassphrase(options, context, (ask, isKept) => {
+  const repair = await withHomePassphrase(options, context, async (ask, isKept) => {
     const canAsk = isKept || context.terminal !== undefined
     const opensKeys = passphraseFile !== undefined || (backup !== undefined && canAsk)
-    return openRepair({ home, choices: options, confirmBlock, ask, opensKeys, lacksPassphrase, ...asking })
+    const look = {
+      home,
+      choices: options,
+      confirmBlock,
+      ask: once(ask),
+      opensKeys,
+      lacksPassphrase,
+      ...asking,
+    }
+    const first = await openRepair(look)
+    if (backup === undefined || first.story.database.is !== 'damaged') return first
+    await first.close()
+    await offerBlocks(home, backup, context)
+    return openRepair(look)
   })
   await offer(repair, home, context).finally(repair.close)
   if (lacksPassphrase) context.warn(OLD_PASSPHRASE)
+}
+
+/** Takes damaged blocks from a backup. Fails if a person says no, so that no worse way is offered next. */
+async function offerBlocks(home: string, backup: string, context: CommandContext): Promise<void> {
+  const agrees = async (heights: readonly number[]): Promise<boolean> => {
+    const more = heights.length > 1 ? ` and ${heights.length - 1} more` : ''
+    if (await context.agrees(`Block ${heights[0]}${more} can be taken from ${backup}. That loses no block.`))
+      return true
+    if (context.terminal === undefined) return false
+    throw new OfficeError('not-confirmed', 'nothing was changed')
+  }
+  const taken = await takeLostBlocks({ home, backup, agrees, onHeight: heightsTo(context) }).catch(
+    (error) => {
+      if (error.code !== 'backup-invalid') throw error
+      context.warn(`no block can be taken from ${backup}: ${error.message}`)
+      return []
+    },
+  )
+  if (taken.length > 0) context.say('Done.', '')
 }
 
 async function giveConsent(home: string, wait: ConsentWait, context: CommandContext): Promise<void> {

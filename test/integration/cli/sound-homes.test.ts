@@ -131,6 +131,25 @@ describe('the check of a home', () => {
       assert.deepEqual(readFileSync(at('new/keys/trustee.seed')), readFileSync(at('home/keys/trustee.seed')))
     }))
 
+  it("takes the only validator's damaged block from a backup, if the operator agrees", () =>
+    withScene(1, async ({ at, run, done }) => {
+      await done('backup --home ./home --out ./good')
+      await rot(at('home'))
+      assert.match(
+        (await run('repair --home ./home --backup ./good')).stdout,
+        /can be taken.*Nothing was changed.*--yes/s,
+      )
+      assert.equal((await run('db check --home ./home')).exitCode, 1)
+
+      const { stdout } = await done('repair --home ./home --backup ./good --yes')
+      assert.match(stdout, /Block 2 can be taken.*psephos start/s)
+      await done('db check --home ./home')
+      assert.deepEqual(
+        readdirSync(at('home/data')).filter((name) => /unpacked|aside/.test(name)),
+        [],
+      )
+    }))
+
   it('makes a task of a backup that is deleted, but not of one whose disk is replaced or hidden', () =>
     withScene(1, async ({ at, done }) => {
       const texts = async (): Promise<string> =>

@@ -200,7 +200,10 @@ describe('psephos trustee allow', () => {
       for (const one of [marked, { ...marked, isEarly: true }, { ...waiting, reason: 'no-copy' }] as const) {
         await openDecryptions(stage.at('notary')).showWaiting([one])
         const { stdout } = await runCommand(['trustee', 'allow', '--home', stage.at('notary')])
-        assert.match(stdout, /live copy .*lack.* may have begun before, even if no result was published/)
+        assert.match(
+          stdout,
+          /live copy .*lack.* may have begun in blocks that are lost, even without a result/,
+        )
         assert.doesNotMatch(stdout, /restored/)
         assert.equal(stdout.includes('in the sum'), !('isEarly' in one))
       }

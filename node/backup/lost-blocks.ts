@@ -1,0 +1,81 @@
+/**
+ * Finds in a backup the blocks that are damaged in a home, for `psephos repair --backup`. Unlike a restore,
+ * that keeps the blocks that came after the backup.
+ */
+import { mkdtemp, rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { equalBytes } from '../../core/base/index.ts'
+import type { CertifiedBlock } from '../../network/index.ts'
+import type { ChainStore } from '../../storage/index.ts'
+import { proveBlock } from '../chain/block-import.ts'
+import { dataPaths } from '../home/home.ts'
+import { damageOf, type OnHeight } from '../repair/check-chain.ts'
+import type { CheckedDatabase } from '../repair/check-data.ts'
+import { checkHome } from '../repair/check-home.ts'
+import { throwNodeError } from '../system/process/lifetime.ts'
+import { loadManifest } from './manifest.ts'
+import { unpackBackup } from './restore.ts'
+
+interface Options {
+  readonly home: string
+  readonly backup: string
+  readonly onHeight?: OnHeight
+  /** Asks the operator whether to replace the blocks of these heights. */
+  readonly agrees: (heights: readonly number[]) => Promise<boolean>
+}
+
+/**
+ * Replaces the damaged blocks of a stopped home by those of a backup, and returns their heights. Replaces
+ * none if the backup has another chain. Rejects with `backup-invalid` if it is damaged.
+ */
+export async function takeLostBlocks({
+  home,
+  backup,
+  onHeight,
+  agrees,
+}: Options): Promise<readonly number[]> {
+  const manifest = await loadManifest(backup)
+  const { chain } = await checkHome(home, { onHeight }).catch(throwNodeError)
+  let draft: string | undefined
+  let saved: CheckedDatabase | undefined
+  try {
+    if (chain.store === undefined || chain.count === 0) return []
+    draft = await mkdtemp(join(dataPaths(home).data, 'unpacked-'))
+    saved = (await unpackBackup(manifest, draft, { backup, ...(onHeight && { onHeight }) })).chain
+    const heights = await findLost(chain.store, saved)
+    if (heights.length === 0 || !(await agrees(heights))) return []
+
+    for (const height of heights) await chain.store.replace(height, (await saved.store!.block(height))!)
+    return heights
+  } finally {
+    await saved?.close()
+    if (draft !== undefined) await rm(draft, { recursive: true, force: true })
+    await chain.close()
+  }
+}
+
+/** Lists the heights at which only the backup has a sound block. Lists none if the chains differ. */
+async function findLost(own: ChainStore, { store, sets }: CheckedDatabase): Promise<readonly number[]> {
+  if (store === undefined || sets === undefined) return []
+  const lost: number[] = []
+  let shared = 0
+  for (let height = 1; height <= Math.min(own.height(), store.height()); height++) {
+    const saved = (await store.block(height))!
+    const stored = await loadUnlessDamaged(own, height)
+    const isSame = stored !== undefined && equalBytes(stored.block, saved.block)
+    if (isSame) shared++
+    if (isSame && equalBytes(stored.certificate, saved.certificate)) continue
+
+    const proven = stored && proveBlock(stored, sets.rules)
+    if (!proven?.ok || proven.value.height !== height) lost.push(height)
+    else if (!isSame) return []
+  }
+  return shared === 0 ? [] : lost
+}
+
+function loadUnlessDamaged(store: ChainStore, height: number): Promise<CertifiedBlock | undefined> {
+  return store.block(height).catch((error: unknown) => {
+    if (damageOf(error) === undefined) throw error
+    return undefined
+  })
+}

@@ -177,3 +177,6 @@ export const ADMISSION_BLOCKS_MIN = 12
 export const LONE_MOTION_BLOCKS = 60
 /** How long validators get at least to approve an upgrade, unless theirs is a test network. */
 export const UPGRADE_APPROVAL_MS = 86_400_000
+
+/** Maximum number of attempts to notify systemd. Each fails if a busy systemd takes over 5 seconds. */
+export const NOTIFY_ATTEMPTS_MAX = 6

@@ -5,6 +5,7 @@ import { hasUnit, serviceCommands } from '../../node/home/index.ts'
 import { hasSystemd, NodeError } from '../../node/system/index.ts'
 import type { Invocation } from './command.ts'
 import type { CommandContext } from './context.ts'
+import { NOTIFY_ATTEMPTS_MAX } from './limits.ts'
 import { asHomeOwner, otherOwner } from './operating/owner.ts'
 import { startUnit } from './setup/systemd.ts'
 
@@ -60,12 +61,20 @@ async function notifying(
   run: (context: CommandContext) => Promise<void>,
 ): Promise<void> {
   const failed = new AbortController()
+  const notify = (attempt: number): void => {
+    execFile('systemd-notify', ['--ready'], (error) => {
+      // When systemd stops the unit, it also ends this child.
+      if (error === null || context.signal().aborted) return
+      if (attempt < NOTIFY_ATTEMPTS_MAX) notify(attempt + 1)
+      else failed.abort(error)
+    })
+  }
   await run({
     ...context,
     signal: () => AbortSignal.any([context.signal(), failed.signal]),
     end: (result) => {
       context.end(result)
-      if ('ready' in result) execFile('systemd-notify', ['--ready'], (error) => error && failed.abort(error))
+      if ('ready' in result) notify(1)
     },
   })
   if (!failed.signal.aborted) return

@@ -3,7 +3,8 @@
  * verified before the call. Otherwise an honest peer that lags could deny a ballot that the client has seen.
  *
  * A response need only reach the heads of the validators that its own head announces. Former validators can
- * sign any height, and must not make honest peers look behind. `isOutdated` refuses the responses from before a change of validators.
+ * sign any height, and must not make honest peers look behind. `isOutdated` refuses the responses from before
+ * a change of validators.
  */
 import { toHex } from '../../core/base/index.ts'
 import type { BlockHeader } from '../../core/ledger/index.ts'

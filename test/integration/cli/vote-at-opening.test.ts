@@ -22,8 +22,8 @@ describe('a vote just after the opening', () => {
     const behind = viewOf(chain)
     extend(chain, [], opensAt)
     return withChainCommands(chain, async ({ path, write }) => {
-      const views = [viewOf(chain)]
-      const peer = await aWebPeer(chain.networkId, () => views.pop() ?? behind)
+      const views = [viewOf(chain), behind]
+      const peer = await aWebPeer(chain.networkId, () => views.shift() ?? viewOf(chain))
       const network = ['--genesis', path('genesis.json'), '--peer', peer.address]
       const { stderr } = await runCommand(
         ['vote', uuid, '--credential', write('code.txt', code), ...network],

@@ -52,12 +52,15 @@ export function createBallotArchive(
   checked: Pick<ChainStore, 'block'> = store,
 ): BoardArchive {
   const blocks = new LruMap<Block>(MAX_CACHED_BLOCKS)
+  /** The cached blocks that have passed the check, so that wrong ids do not cause further reads. */
+  const sound = new WeakSet<Block>()
 
   const load = async (height: number, from: typeof checked): Promise<Block | undefined> => {
     const stored = await from.block(height)
     const decoded = stored && decodeBlock(stored.block)
     if (!decoded?.ok) return undefined
     blocks.set(String(height), decoded.value)
+    if (from === checked) sound.add(decoded.value)
     return decoded.value
   }
   const loadUnchecked = (height: number): Promise<Block | undefined> =>
@@ -67,8 +70,10 @@ export function createBallotArchive(
     })
   const find = async (id: Uint8Array): Promise<Found | undefined> => {
     for (const { height, index } of await store.locations(id)) {
-      const unchecked = blocks.get(String(height)) ?? (await loadUnchecked(height))
-      const found = foundIn(unchecked, index, id) ?? foundIn(await load(height, checked), index, id)
+      const block = blocks.get(String(height)) ?? (await loadUnchecked(height))
+      const isSound = block !== undefined && sound.has(block)
+      const found =
+        foundIn(block, index, id) ?? (isSound ? undefined : foundIn(await load(height, checked), index, id))
       if (found !== undefined) return found
     }
     return undefined

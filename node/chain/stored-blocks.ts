@@ -122,6 +122,7 @@ export class StoredBlocks {
       chain.replaceHead({ header: unwrap(decodeHeaderOf(bytes)), certificate: certified.certificate })
     logger.warn('a damaged block was fetched again: check the disk', { height })
     this.#damaged.delete(height)
+    await unlessDamaged(this.block(height - 1))
     this.#tellChange()
   }
 
@@ -150,7 +151,13 @@ export class StoredBlocks {
   }
 
   #noteDamage(height: number, reason: string): void {
-    if (this.#damaged.has(height) || this.#damaged.size >= MAX_DAMAGED_BLOCKS) return
+    if (this.#damaged.has(height)) return
+    // A run of damaged blocks is mended from its top, so the highest ones stay.
+    if (this.#damaged.size >= MAX_DAMAGED_BLOCKS) {
+      const lowest = Math.min(...this.#damaged)
+      if (height < lowest) return
+      this.#damaged.delete(lowest)
+    }
     this.#dependencies.logger.error('a block is damaged on disk: the node asks its peers for it', {
       height,
       reason,

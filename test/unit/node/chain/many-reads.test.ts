@@ -1,0 +1,56 @@
+/** The checked reads of stored blocks, at their limits. */
+import { strict as assert } from 'node:assert'
+import { unwrap } from '../../../../core/base/index.ts'
+import { encodeBlock } from '../../../../core/ledger/index.ts'
+import type { CertifiedBlock } from '../../../../network/index.ts'
+import { createBallotArchive } from '../../../../node/chain/ballot-archive.ts'
+import { proveBlock } from '../../../../node/chain/block-import.ts'
+import type { Chain } from '../../../../node/chain/chain.ts'
+import { MAX_DAMAGED_BLOCKS } from '../../../../node/chain/limits.ts'
+import { StoredBlocks } from '../../../../node/chain/stored-blocks.ts'
+import { ValidatorSets } from '../../../../node/consensus/validator-sets.ts'
+import { SILENT } from '../../../../node/index.ts'
+import { systemClock } from '../../../../node/system/index.ts'
+import { viewOf } from '../../../support/client/certified-peers.ts'
+import { aChain, aGenesis, extend } from '../../../support/ledger/ledger-builders.ts'
+
+describe('the checked reads of stored blocks', () => {
+  it('lead through a run of more damaged blocks than can be noted', async () => {
+    const made = aChain(aGenesis({ validators: 1 }))
+    const height = MAX_DAMAGED_BLOCKS + 4
+    for (let count = 0; count < height; count++) extend(made, [])
+    const sound = viewOf(made).certified
+    const disk = new Map<number, CertifiedBlock>([[height, sound[height - 1]!]])
+    const store = {
+      block: async (at: number) => disk.get(at),
+      replace: async (at: number, block: CertifiedBlock) => void disk.set(at, block),
+    }
+    const chain = { state: () => made.state, height: () => height, onCommit: () => {} } as unknown as Chain
+    const blocks = new StoredBlocks({ store, chain, logger: SILENT, clock: systemClock })
+    const rules = { networkId: made.networkId, validatorSets: new ValidatorSets(undefined, chain) }
+
+    await assert.rejects(blocks.block(1))
+    for (let steps = 0; steps < 2 * height && blocks.damaged().length > 0; steps++) {
+      const top = blocks.damaged().at(-1)!
+      if ((await blocks.readId(top)) !== undefined)
+        await blocks.replace(unwrap(proveBlock(sound[top - 1]!, rules)))
+    }
+    assert.equal(disk.size, height)
+  })
+
+  it('T32 check a block once, however many wrong ids point to it', async () => {
+    const made = aChain()
+    extend(made, [])
+    let reads = 0
+    const block = async (): Promise<CertifiedBlock> => {
+      reads++
+      return { block: encodeBlock(made.blocks[0]!), certificate: new Uint8Array() }
+    }
+    const archive = createBallotArchive(
+      { block, locations: async () => [{ height: 1, index: 0 }] },
+      { block },
+    )
+    for (let byte = 0; byte < 20; byte++) await archive.transaction(new Uint8Array(32).fill(byte))
+    assert.equal(reads, 2)
+  })
+})

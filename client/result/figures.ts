@@ -142,6 +142,9 @@ export function lacksPaperDetails(figures: Pick<ElectionFigures, 'paper'>): bool
  * Returns the eligible voters that the rules state. Undefined for a part of a poll, because its rules state
  * those of all electorates together.
  */
-export function statedEligible({ rules, isPart }: ElectionFigures): ElectionRules['eligible'] {
+export function statedEligible({
+  rules,
+  isPart,
+}: Pick<ElectionFigures, 'rules' | 'isPart'>): ElectionRules['eligible'] {
   return isPart ? undefined : rules?.eligible
 }

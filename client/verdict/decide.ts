@@ -27,6 +27,7 @@ import {
 } from '../../core/election/verdict/index.ts'
 import type { Withdrawal } from '../../core/ledger/index.ts'
 import {
+  countEligible,
   type ElectionFigures,
   formerPaperGap,
   isQuorumUncertain,
@@ -36,7 +37,6 @@ import {
   type QuorumFigures,
   type ResultModel,
   resultModel,
-  statedEligible,
   type VerdictGap,
   type VotesResult,
 } from '../result/index.ts'
@@ -108,12 +108,6 @@ export function decide(figures: ElectionFigures, source: 'network' | 'archive' =
   }
 }
 
-function eligibleWeight(figures: ElectionFigures): bigint {
-  const onRoll = figures.roll?.totalWeight ?? 0n
-  const stated = BigInt(statedEligible(figures)?.weight ?? 0)
-  return stated > onRoll ? stated : onRoll
-}
-
 function isWeightUnderstated({ roll, rules }: ElectionFigures): boolean {
   if (roll === undefined || rules?.eligible === undefined) return false
   const { quorum, questions, eligible } = rules
@@ -136,10 +130,9 @@ function quorumFigures(
   { turnout, base }: ResultModel,
   bounds: UncertaintyBounds | undefined,
 ): QuorumFigures {
-  const eligible = counts === 'people' ? BigInt(turnout.eligible ?? 0) : eligibleWeight(figures)
   return {
     counts,
-    needed: typeof needs === 'number' ? BigInt(needs) : neededFor(needs, eligible),
+    needed: typeof needs === 'number' ? BigInt(needs) : neededFor(needs, countEligible(figures, counts)),
     reached: counts === 'people' ? turnout.voters.sum : (base?.votes ?? 0n) + (bounds?.sealedWeight ?? 0n),
   }
 }
@@ -199,7 +192,7 @@ function votesIn(
       blank: asked.rows.find(({ kind }) => kind === 'blank')?.sum ?? 0n,
       invalid: invalidIn(figures, index),
       ballots: result.base?.votes,
-      eligible: eligibleWeight(figures),
+      eligible: countEligible(figures, 'weights'),
     },
     lists: rows.map((row, list) => ({
       votes: out.includes(list) ? 0n : row.sum,

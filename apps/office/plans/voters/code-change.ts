@@ -38,6 +38,7 @@ import { type ElectionCodes, isLive, type VoterRegister } from '../../register/c
 import { exclusivePapers } from '../../register/rolls/series/allot.ts'
 import { type ChangePlan, changePlan } from '../changes/plan.ts'
 import { planRequests, type RequestSigner, registrarIndex } from '../changes/requests.ts'
+import { fetchLoweredHurdles } from './lowered-hurdles.ts'
 
 export interface VoterDecision {
   readonly kind: VoterChange['kind']
@@ -64,13 +65,13 @@ export interface VoterPlan extends ChangePlan {
  * before the register is loaded.
  */
 export async function planVoterChange(
-  client: Pick<Client, 'voter' | 'election'>,
+  client: Client,
   register: VoterRegister,
   decision: VoterDecision,
   signer: RequestSigner,
 ): Promise<VoterPlan> {
   const { kind, person, weight = 1n, newReason } = decision
-  const { elections, spare, problems } = await chooseCodes(client, register, decision, signer)
+  const { elections, spare, problems, removed } = await chooseCodes(client, register, decision, signer)
   const wishes = elections.map((codes) => ({
     record: codes.record,
     change: changeOn(register, codes, decision, spare ?? 0),
@@ -82,6 +83,8 @@ export async function planVoterChange(
   const summary: TranslatableMessage[] = [(t) => t.spares.acts[kind]({ name: labelOf(person) })]
   if (kind === 'add')
     summary.push((t) => t.spares.weight({ weight: votesText(weight, register.weightScale) }))
+  if (removed !== undefined)
+    for (const { record } of elections) summary.push(...(await fetchLoweredHurdles(client, record, removed)))
   const hasReturnCodes =
     ['replace', 'proxy'].includes(kind) && wishes.some(({ record }) => provisionsOf(record).returnCodes)
   return { ...changePlan(planRequests(wishes, reason, signer)), problems, summary, spare, hasReturnCodes }
@@ -97,6 +100,8 @@ async function chooseCodes(
   elections: readonly ElectionCodes[]
   spare?: number | undefined
   problems: readonly Problem[]
+  /** The weight of a removed voter. */
+  removed?: bigint
 }> {
   const { kind, person, papers } = decision
   const name = labelOf(person)
@@ -143,7 +148,7 @@ async function chooseCodes(
   if (hasBallot) problems.push({ code: 'has-ballot', message: (t) => t.spares.hasBallot })
   if (held !== undefined)
     problems.push({ code: 'has-spare', message: (t) => t.spares.held({ number: held }) })
-  if (kind === 'remove') return { elections, problems }
+  if (kind === 'remove') return { elections, problems, removed: weight }
   const seatIn = (record: ElectionRecord): number => registrarIndex(record, signer)
   const spare = await nextLetter(client, register, { person, weight, begun, elections, seatIn })
   if (spare === undefined)

@@ -1,0 +1,35 @@
+/** Tells a registrar how a removal changes the rules that depend on the eligible voters. */
+import { votesText } from '../../../../client/format/index.ts'
+import type { Client } from '../../../../client/index.ts'
+import { lowerHurdles } from '../../../../client/result/index.ts'
+import { dependsOnEligible } from '../../../../client/rules/index.ts'
+import { companionOf, type ElectionRecord, eligibleOf, isVoid } from '../../../../core/ledger/index.ts'
+import type { TranslatableMessage } from '../../diagnostics/message.ts'
+import { oneLine } from '../../format/text.ts'
+import { readFamily } from '../changes/scope.ts'
+
+/** Returns a line for each such quorum and majority. Those of a poll are shares of all its electorates. */
+export async function fetchLoweredHurdles(
+  client: Client,
+  record: ElectionRecord,
+  weight: bigint,
+): Promise<readonly TranslatableMessage[]> {
+  const { rules } = companionOf(record)
+  if (rules === undefined || !dependsOnEligible(rules)) return []
+  const { all, isPoll } = await readFamily(client, record.draft.uuid)
+  const rolls = (isPoll ? all.filter((one) => !isVoid(one)) : [record]).map(eligibleOf)
+  const roll = {
+    ...eligibleOf(record)!,
+    voters: rolls.reduce((sum, one) => sum + (one?.voters ?? 0), 0),
+    totalWeight: rolls.reduce((sum, one) => sum + (one?.totalWeight ?? 0n), 0n),
+  }
+
+  return lowerHurdles({ rules, roll }, { voters: 1, weight }).map(({ question, counts, before, after }) => {
+    // The numbers are unknown while an electorate has no roll.
+    const text = (needed: bigint): string =>
+      rolls.includes(undefined) ? '?' : votesText(needed, counts === 'weights' ? rules.weightScale : 1)
+    const name = question === undefined ? record.draft.name : record.draft.questions[question]!.question
+    const values = { name: oneLine(name), before: text(before), after: text(after) }
+    return (t) => t.spares[question === undefined ? 'quorum' : 'majority'](values)
+  })
+}

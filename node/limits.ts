@@ -12,8 +12,10 @@ export const MAX_LOG_BACKLOG_BYTES: number = 64 * KIB
 /** How long those lines wait before the next attempt. */
 export const LOG_RETRY_MS = 100
 
-/** Maximum step of the wall clock that a daemon believes at once, and difference between clocks that agree. */
+/** Maximum step of the wall clock that a daemon believes at once. */
 export const MAX_CLOCK_STEP_MS = 10_000
+/** Maximum difference between clocks that agree at a start. Without NTP, a clock drifts by seconds a week. */
+export const MAX_WITNESS_DIFFERENCE_MS = 120_000
 /** Maximum rate at which the wall clock may gain or lose without a jump. chrony slews by up to a twelfth. */
 export const MAX_CLOCK_SLEW = 0.1
 /**

@@ -135,7 +135,9 @@ export class ClockCheck {
     if (isConfirmed) this.#believe('the operator')
 
     if (this.#ntp !== 'synchronised') {
-      this.#ntp = await machineTime.fetchNtpState()
+      const ntp = await machineTime.fetchNtpState()
+      // One failed query must not end the wait for NTP.
+      if (ntp !== 'unknown') this.#ntp = ntp
       if (this.#ntp === 'synchronised') this.#believe('NTP')
     }
     this.#queriedAt = clock.monotonic()

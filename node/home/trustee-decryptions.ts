@@ -159,6 +159,7 @@ const DECRYPTED = z.looseObject({
   version: z.literal([1, 2]),
   restoredAt: z.iso.datetime().optional(),
   cause: z.string().optional(),
+  isUndated: z.boolean().optional(),
   decryptions: z.array(COUNTED.extend({ at: z.string() })),
 })
 type DecryptedFile = z.infer<typeof DECRYPTED>
@@ -256,11 +257,26 @@ export class DecryptionRecords {
     return { at: Date.parse(restoredAt), cause: cause as MarkCause | undefined }
   }
 
+  /**
+   * Returns the mark for a node that believes its clock. A mark is written before the clock is checked, and
+   * a time that is too early would allow a second count. So the first call after it raises its time to `now`.
+   */
+  datedMark(now: number): Promise<TrusteeMark | undefined> {
+    return this.#changes.runExclusive(async () => {
+      const { isUndated, ...file } = await this.#decrypted()
+      if (isUndated && file.restoredAt !== undefined) {
+        const restoredAt = new Date(Math.max(now, Date.parse(file.restoredAt))).toISOString()
+        await this.#write(DECRYPTED_PATH, { ...file, restoredAt })
+      }
+      return this.mark()
+    })
+  }
+
   /** Marks the home. The time grows even if the clock is old, so that earlier early permissions lapse. */
   markRestored(now: number, cause: MarkCause = 'restored'): Promise<void> {
     return this.#changes.runExclusive(async () => {
       const restoredAt = new Date(Math.max(now, ((await this.restoredAt()) ?? -1) + 1)).toISOString()
-      await this.#write(DECRYPTED_PATH, { ...(await this.#decrypted()), restoredAt, cause })
+      await this.#write(DECRYPTED_PATH, { ...(await this.#decrypted()), restoredAt, cause, isUndated: true })
     })
   }
 

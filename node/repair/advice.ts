@@ -84,26 +84,24 @@ function startText(steps: readonly RepairStep[], story: RepairContext): string {
 
 /** Says what the operator confirms, and what is lost if that is wrong. */
 export function consentText(wait: ConsentWait): string {
-  const { copies, validators = [], missing = [], elections = [] } = wait
+  const { copies, validators = [], elections = [] } = wait
   return [
     `The chain ends with block ${wait.block ?? wait.height} of ${timeText(wait.time)}.`,
     ...copies.map((address) => `The live copy ${address} has not confirmed it.`),
     ...callLines(validators),
-    ...missing.map(
-      (name) => `${name} has told no height. Go on only if it is restored, too, or lost for good.`,
-    ),
     '',
     ...lossLines({ after: wait.height, upTo: wait.lostUpTo, elections }),
     'In any case, the trustee will ask you before it decrypts an election that may have closed by now.',
   ].join('\n')
 }
 
+const ALL_MUST_RUN =
+  'Each node must run and be connected, unless it is lost for good.\nNo node or copy may have a later block.'
+
 function callLines(validators: readonly string[]): readonly string[] {
   return [
     STOP_THE_OLD,
-    ...(validators.length === 0
-      ? []
-      : [`Call ${listText(validators)}. No node or copy may have a later block.`]),
+    ...(validators.length === 0 ? [] : [`Call ${listText(validators)}. ${ALL_MUST_RUN}`]),
     'If other institutions have joined since, the network may run without this node, and it would sign a\n' +
       "second chain. Call them first. The clerk's desk or any voter's page shows the present validators.",
   ]

@@ -32,9 +32,8 @@ export interface ConsentWait {
   readonly height: number
   readonly time: number
   readonly block?: string | undefined
-  /** The names of the other validators, and of those that have not told their heights. */
+  /** The names of the other validators. */
   readonly validators?: readonly string[] | undefined
-  readonly missing?: readonly string[] | undefined
   /** The last block that was final by the validator's own signatures, if its chain lacks that block. */
   readonly lostUpTo?: number | undefined
   readonly elections?: readonly LiveElection[] | undefined
@@ -49,7 +48,6 @@ const WAIT = z.object({
   time: z.number(),
   block: z.string().optional(),
   validators: NAMES.optional(),
-  missing: NAMES.optional(),
   lostUpTo: z.number().optional(),
   elections: z.array(ELECTION).optional(),
 })

@@ -174,7 +174,8 @@ export class DoubleSignGate {
     const { guards, chain, clock, copies } = this.#dependencies
     const { validatorSets } = this.#options
     if (guards === undefined || !this.#isCaughtUp || !isBarred(guards.wal, chain.height())) return false
-    if (validatorSets.selfAt(chain.height() + 1) === undefined) return false
+    const knowsLaterBlock = (this.#recovery?.highest ?? 0) > chain.height()
+    if (knowsLaterBlock || validatorSets.selfAt(chain.height() + 1) === undefined) return false
     if (copies.isLone ? guards.isLocked && this.copies().length > 0 : this.#firstAnswerAt > clock.monotonic())
       return false
     // The others may need a few rounds to pass a silent height.
@@ -260,12 +261,11 @@ export class DoubleSignGate {
     if (guards === undefined || guards.hasSigned) return true
     if (this.#isMarking) return false
     if (copies.isLone) return this.#isCleared
-    // In these two cases the guards prevent any vote, and the trustee follows a chain that others certify.
-    if (guards.isLocked || chain.height() < this.#silentHeight) return true
     if (guards.lastSigned.last() === undefined) return true
     const haveAllAnswered = this.#answered.size >= this.#validators.length - 1
-    const hasWaited = clock.monotonic() - this.#firstAnswerAt >= START_WAIT_MS
-    return this.#lowestHead <= chain.height() && (haveAllAnswered || hasWaited)
+    if (!haveAllAnswered && clock.monotonic() - this.#firstAnswerAt < START_WAIT_MS) return false
+    // In the first two cases the guards prevent any vote, and the trustee follows a chain that others certify.
+    return guards.isLocked || chain.height() < this.#silentHeight || this.#lowestHead <= chain.height()
   }
 
   get #validators(): Genesis['validators'] {
@@ -366,7 +366,7 @@ export class DoubleSignGate {
   }
 
   /** Keeps the wait on disk up to date, and returns it. */
-  async #showWait({ consent, isLocked }: HomeGuards): Promise<ConsentWait> {
+  async #showWait({ consent }: HomeGuards): Promise<ConsentWait> {
     const { chain, clock, random, logger } = this.#dependencies
     const named = this.copies().map(({ address }) => address)
     // An operator who takes an awaited copy out of the settings goes on without its answer, too.
@@ -385,7 +385,6 @@ export class DoubleSignGate {
       time,
       block,
       validators: this.#validators.filter((_, index) => index !== self).map(({ name }) => name),
-      missing: isLocked ? this.#recovery?.missing : undefined,
       lostUpTo: this.#lostUpTo,
       elections: listLiveElections(chain.state(), clock.now()).slice(0, MAX_NAMED_ELECTIONS),
     }
@@ -406,8 +405,8 @@ export class DoubleSignGate {
 
   async #unlock(guards: HomeGuards, start: VotingStart): Promise<void> {
     const { consensus, copies, logger, onUnlocked } = this.#dependencies
-    // The clock may be as old as the disk, but the chain's time is now up to date.
-    if (this.#isOld || copies.isLone) await this.#markTrustee(this.#isOld ? 'rolled-back' : 'restored')
+    // The old machine may have run on after the restore.
+    if (copies.isLone && !this.#isOld) await this.#markTrustee('restored')
     await guards.unlock(start)
     this.#silentHeight = start.isSilent ? guards.wal.height() : 0
     if (start.isSilent) this.#lowestHead = Number.POSITIVE_INFINITY
@@ -435,11 +434,9 @@ export class DoubleSignGate {
     return now - this.#still.since >= blockMs + roundTimeoutMs
   }
 
+  /** The trustee dates the mark again, once the clock is checked. */
   async #markTrustee(cause: MarkCause): Promise<void> {
-    const { decryptions, clock, chain } = this.#dependencies
-    await decryptions?.markRestored(
-      Math.max(clock.wall?.() ?? 0, clock.now(), chain.state().head.time),
-      cause,
-    )
+    const { decryptions, chain } = this.#dependencies
+    await decryptions?.markRestored(chain.state().head.time, cause)
   }
 }

@@ -23,7 +23,7 @@
  *
  * - A1: no block after H was ever final,
  * - A2: no old machine of a restored validator runs, and
- * - A3: every other validator has told its height, unless it is restored, too, or lost for good.
+ * - A3: every other validator runs and is connected, unless it is lost for good.
  *
  * By A1, the old homes signed nothing after H + 1. Their votes at H + 1 could still complete a quorum in a
  * node that has kept them. By A3, such a node shows them, and takes part in the new rounds.
@@ -123,9 +123,9 @@ export class SigningRecovery {
     return { n: validators.length, answered: validators.length - 1 - missing.length, missing }
   }
 
-  /** The names of the validators that have not told their heights. */
-  get missing(): readonly string[] {
-    return this.#count().missing
+  /** The highest height that is known to be final. */
+  get highest(): number {
+    return Math.max(this.#dependencies.chain.height(), ...this.#heights.values())
   }
 
   /** Says which answers are missing. */
@@ -140,9 +140,9 @@ export class SigningRecovery {
 
   /** Returns the start that needs no consent, if there is one. `signed` has this key's known slots. */
   findStart(signed: readonly SigningSlot[]): VotingStart | undefined {
-    const { chain, goesFirst } = this.#dependencies
+    const { goesFirst } = this.#dependencies
     const { n, answered } = this.#count()
-    const highest = Math.max(chain.height(), ...this.#heights.values())
+    const { highest } = this
     if (answered >= quorum(n)) return afterSilence(barrierAt(highest + 2))
 
     const isEnough = (goesFirst || n === 2) && answered > 0 && answered === quorum(n) - 1

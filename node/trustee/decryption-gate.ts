@@ -153,7 +153,7 @@ export class DecryptionGate {
       (record) => awaitsTally(record) && trusteePlace(record.draft, this.#options.publicKey) !== undefined,
     )
     // A count reports an unreadable record.
-    const mark = coming.length === 0 ? undefined : await decryptions.mark().catch(() => undefined)
+    const mark = await this.#loadMark().catch(() => undefined)
 
     const early: WaitingDecryption[] = []
     for (const record of coming) {
@@ -167,6 +167,13 @@ export class DecryptionGate {
       this.#tell('', 'warn', EARLY_TEXT, { elections: early.length, cause: mark?.cause, command })
     }
     this.#early = early
+  }
+
+  /** Only a node checks its clock, so a trustee that runs alone keeps the time of its restore. */
+  #loadMark(): Promise<TrusteeMark | undefined> {
+    const { decryptions, clock, board } = this.#dependencies
+    if (!board.isExecuted) return decryptions.mark()
+    return decryptions.datedMark(Math.max(clock.wall?.() ?? 0, clock.now()))
   }
 
   /** Whether a count of the election may have begun before the mark, and the operator has not denied that. */
@@ -271,7 +278,7 @@ export class DecryptionGate {
     const { draft } = election
     const { decryptions, board } = this.#dependencies
     const { closesAt, uuid } = exchange.record.draft
-    const mark = await decryptions.mark()
+    const mark = await this.#loadMark()
     const isRestored = mark !== undefined && closesAt <= mark.at
     const successors = (board.isExecuted ? [] : successorsOf(election)).map(({ name, joining }) => ({
       name,
@@ -340,7 +347,7 @@ export class DecryptionGate {
     const minVoters = Math.max(this.#options.minVoters, leastVoters ?? 0, leastBallots ?? 0)
     const { at: _, ...rest } = decryption
     const { election, hash, voters } = decryption
-    const mark = await decryptions.mark()
+    const mark = await this.#loadMark()
     const isRestored = mark !== undefined && (await this.#isHeldBy(mark, record))
     const copied = this.#dependencies.board.copied?.(`${election} ${hash}`) ?? 'yes'
     if (copied === 'soon') return false

@@ -11,7 +11,8 @@
  *       other validators, and the peers in its settings, such as a live copy. A stranger is no witness.
  *    c. The machine has just booted, and its NTP service has not set the clock yet. This doubt ends after
  *       `NTP_WAIT_MS`, so an unreachable time server needs no operator.
- *    The length of an outage is no doubt, nor is a silent witness, nor a machine without NTP.
+ *    The length of an outage is no doubt, nor is a machine without NTP, nor a witness that has never
+ *    answered. A witness's last answer stays in force.
  * 3. Until the node believes the clock, it follows each step at once, and applies rule 2 to the new time.
  * 4. Afterwards it holds a jump forward (`guarded-clock.ts`), until rule 1 applies, a final block has the new
  *    time, or the jump has lasted for `CLOCK_HOLD_MS`. Witnesses end no hold: they may share the wrong step.
@@ -26,7 +27,7 @@
  * - The pause of a virtual machine may look like a jump. The only validator of a network then dates its
  *   blocks in the past during the hold, and takes ballots although the closing may have passed.
  */
-import { MAX_CLOCK_STEP_MS } from '../../limits.ts'
+import { MAX_CLOCK_STEP_MS, MAX_WITNESS_DIFFERENCE_MS } from '../../limits.ts'
 
 /** All times are in milliseconds since 1970. */
 export interface ClockEvidence {
@@ -53,7 +54,9 @@ export function findDoubt(evidence: ClockEvidence): ClockDoubt | undefined {
   if (wall < lastBlockTime && !isNear(wall, lastBlockTime))
     return { reason: 'last-block', aheadMs: wall - lastBlockTime }
 
-  const differing = witnessTimes.filter((time) => !isNear(time, wall)).sort((a, b) => a - b)
+  const differing = witnessTimes
+    .filter((time) => Math.abs(time - wall) > MAX_WITNESS_DIFFERENCE_MS)
+    .sort((a, b) => a - b)
   if (2 * differing.length >= witnessTimes.length + 1)
     return { reason: 'peers', aheadMs: wall - differing[Math.floor(differing.length / 2)]! }
 

@@ -153,6 +153,51 @@ describe('T31 validators that may not vote at the next height', () => {
   )
 })
 
+describe('the only validator, whose clock is wrong at the start', () => {
+  const HOUR_MS = 3_600_000
+  const correct = (machine: RollbackMachine): void =>
+    void Object.assign(machine, { wrongMs: 0, ntp: 'synchronised' })
+
+  it(
+    'T22 dates the mark of an old disk by the corrected clock',
+    inWorld(1, async (world, validator, copy) => {
+      const { closesAt } = validator.election!.draft
+      for (const machine of [validator, copy]) machine.kill()
+      await world.run(60_000)
+      copy.writes = []
+      Object.assign(validator, { wrongMs: -HOUR_MS, ntp: 'pending' })
+      for (const machine of [copy, validator]) machine.start()
+      await world.run(10_000)
+      const markedAt = async (): Promise<number> =>
+        (await openDecryptions(HOME, validator.files).restoredAt())!
+      assert.ok((await markedAt()) < closesAt)
+
+      correct(validator)
+      await world.run(10_000)
+      const dated = await markedAt()
+      assert.ok(dated > closesAt)
+      validator.start()
+      await world.run(10_000)
+      assert.equal(await markedAt(), dated)
+    }),
+  )
+
+  it(
+    'keeps waiting for NTP after a failed query',
+    inWorld(1, async (world, validator) => {
+      const { height } = validator
+      Object.assign(validator, { peers: [], wrongMs: 9 * HOUR_MS, ntp: 'pending' })
+      validator.start()
+      await world.run(1000)
+      validator.ntp = 'unknown'
+      await world.run(10_000)
+      assert.equal(validator.height, height)
+      correct(validator)
+      await world.until(() => validator.height > height)
+    }),
+  )
+})
+
 describe('T22 the only validator, whose live copy is off', () => {
   it(
     'makes blocks, but decrypts only once the copy has them',

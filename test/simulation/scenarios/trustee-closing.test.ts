@@ -77,6 +77,7 @@ describe('a trustee whose home is marked during the voting', () => {
     const [inside, alone, unaffected] = [memoryDecryptions(), memoryDecryptions(), memoryDecryptions()]
     for (const home of [inside, alone]) await home.markRestored(EARLIEST, 'copy-behind')
     await unaffected.markRestored(EARLIEST - 1)
+    await unaffected.datedMark(EARLIEST - 1)
     const trustee = startTrusteeOn(on, 'City', { decryptions: inside })
     await on.clock.settle()
     await trustee.stop()

@@ -24,8 +24,8 @@ export class Checkers {
   highest = 0
   /** Whether blocks are lost in which the count may have begun. */
   hasLostCount = false
-  /** Whether the election has a result of another tally than the one that was decrypted first. */
-  hasSecondResult = false
+  /** The public keys of the trustees that have decrypted a second tally, in hexadecimal. */
+  readonly secondDecryptors: Set<string> = new Set()
   #hasClosed = false
   readonly #blocks = new Map<number, string>()
   #tally: string | undefined
@@ -47,9 +47,7 @@ export class Checkers {
         this.convict('true-time', `block ${height} is ${aheadMs} ms ahead of the true time`)
       this.#blocks.set(height, block.id)
       this.highest = Math.max(height, this.highest)
-      const { phase, tally } = electionRecord(state, uuid) ?? {}
-      this.#hasClosed ||= phase === 'decrypting'
-      this.hasSecondResult ||= phase === 'tallied' && toHex(tally!) !== (this.#tally ?? toHex(tally!))
+      this.#hasClosed ||= electionRecord(state, uuid)?.phase === 'decrypting'
     })
     // A decryption counts as soon as it exists, even if it never becomes final.
     mempool.onAdded(({ transaction }) => {
@@ -57,8 +55,9 @@ export class Checkers {
       const { tally, voted, phase } = electionRecord(chain.state(), uuid)!
       if (phase === 'open') return
       this.#tally ??= toHex(tally!)
-      if (this.#tally !== toHex(tally!))
-        this.convict('one-tally', `a second tally of ${voted} voters is decrypted`)
+      if (this.#tally === toHex(tally!)) return
+      this.secondDecryptors.add(toHex(transaction.trustee))
+      this.convict('one-tally', `a second tally of ${voted} voters is decrypted`)
     })
   }
 

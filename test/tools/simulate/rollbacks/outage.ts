@@ -11,6 +11,9 @@ import { HOME, OPEN_MS, type RollbackMachine, type RollbackWorld } from './world
 /** A `backup` is marked as restored, and has no guards. A `snapshot` does not know that it is old. */
 type Fate = 'runs' | 'reboots' | 'snapshot' | 'backup' | 'lost'
 
+/** A disk with all blocks that starts so much later is still in time. */
+const GRACE_MS = 2000
+
 interface Planned {
   readonly machine: RollbackMachine
   readonly fate: Fate
@@ -22,13 +25,8 @@ export type BrokenAssumption =
   | 'a quorum started unaware'
   | 'a wrong clock has neither NTP nor a witness'
 
-export interface Outage {
-  readonly broken: BrokenAssumption | undefined
-  /** Whether every old disk is marked as restored. */
-  readonly isKnown: boolean
-}
-
-export async function causeOutage(world: RollbackWorld): Promise<Outage> {
+/** Returns the assumption that the outage has broken, if any. */
+export async function causeOutage(world: RollbackWorld): Promise<BrokenAssumption | undefined> {
   const { machines, clock, checkers } = world
   const { dice } = world.options
   const plan = planFates(world)
@@ -52,15 +50,16 @@ export async function causeOutage(world: RollbackWorld): Promise<Outage> {
 
   for (const { machine, fate } of down) {
     if (fate === 'snapshot' || fate === 'backup') machine.writes = machine.writes.slice(0, kept.get(machine))
-    if (fate === 'backup') await markAsRestore(machine, clock.now())
     machine.isLost = fate === 'lost'
   }
   for (const planned of down) if (planned.fate !== 'lost' && dice.chance(0.3)) spoilClock(world, planned)
+  for (const { machine, fate } of down)
+    if (fate === 'backup') await markAsRestore(machine, clock.now() + machine.wrongMs)
   const broken = await findBroken(world, plan)
   for (const { machine, fate, startsAfterMs } of down)
     if (fate !== 'lost') clock.after(startsAfterMs, () => machine.start())
   if (broken !== undefined) checkers.noteLostCount()
-  return { broken, isKnown: plan.every(({ fate }) => fate !== 'snapshot') }
+  return broken
 }
 
 function planFates({ machines, genesis, options: { dice } }: RollbackWorld): readonly Planned[] {
@@ -98,21 +97,21 @@ async function findBroken(
   { genesis, checkers }: RollbackWorld,
   plan: readonly Planned[],
 ): Promise<BrokenAssumption | undefined> {
+  const n = genesis.validators.length
+  const [{ machine: first }, copy] = plan as [Planned, Planned]
+  if (n === 1 && copy.fate === 'lost' && first.wrongMs !== 0 && first.ntp === 'unknown')
+    return 'a wrong clock has neither NTP nor a witness'
+
   const complete: Planned[] = []
   for (const planned of plan)
     if (planned.fate !== 'lost' && (await planned.machine.heightOnDisk()) >= checkers.highest)
       complete.push(planned)
   if (complete.length === 0) return 'no disk has every final block'
 
-  const n = genesis.validators.length
-  const [{ machine: first }, copy] = plan as [Planned, Planned]
-  if (n === 1 && copy.fate === 'lost' && first.wrongMs !== 0 && first.ntp === 'unknown')
-    return 'a wrong clock has neither NTP nor a witness'
-
   // The only validator waits for its copy, however late that starts.
   const firstMs = Math.min(...complete.map(({ startsAfterMs }) => startsAfterMs))
   const unaware = plan.filter(
-    ({ fate, startsAfterMs }) => fate !== 'lost' && fate !== 'backup' && startsAfterMs < firstMs,
+    ({ fate, startsAfterMs }) => fate !== 'lost' && fate !== 'backup' && startsAfterMs + GRACE_MS < firstMs,
   )
   const hasSnapshot = unaware.some(({ fate }) => fate === 'snapshot')
   return n > 1 && hasSnapshot && unaware.length >= quorum(n) ? 'a quorum started unaware' : undefined

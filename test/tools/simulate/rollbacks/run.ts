@@ -3,7 +3,9 @@
  * test/tools/simulate/README.md describes the profiles and checkers.
  */
 import { MAX_ROUND } from '../../../../consensus/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
 import { choiceElectionOf } from '../../../../core/ledger/index.ts'
+import { openDecryptions } from '../../../../node/home/trustee-decryptions.ts'
 import { memoizeByKey, withMemoized } from '../../../support/basics/memoized-arithmetic.ts'
 import { aBallot, cast } from '../../../support/ledger/ledger-builders.ts'
 import { createDice } from '../dice.ts'
@@ -11,9 +13,10 @@ import type { JudgedSeed } from '../workers.ts'
 import { hermetic } from '../world/hermetic.ts'
 import type { RollbackViolation } from './checkers.ts'
 import { Operators } from './operators.ts'
-import { causeOutage, type Outage } from './outage.ts'
+import { type BrokenAssumption, causeOutage } from './outage.ts'
 import {
   aWorld,
+  HOME,
   OPEN_MS,
   type RollbackMachine,
   type RollbackWorld,
@@ -53,30 +56,41 @@ export function runRollback(options: Options): Promise<RollbackOutcome> {
     const { notes } = operators
 
     planBallots(world, n)
-    const outage = profile === 'any' ? await causeOutage(world) : await rollBackOne(world, profile, notes)
-    await comeBack(world, operators, outage)
+    const broken = profile === 'any' ? await causeOutage(world) : await rollBackOne(world, profile, notes)
+    await comeBack(world, operators, broken)
     for (const machine of world.machines) machine.kill()
 
-    const violations = judge(world, outage, notes)
+    const violations = await judge(world, broken, notes)
     return { seed, profile, violation: violations[0], violations, notes: [...notes].sort() }
   }
   return withMemoized(() => hermetic(run))
 }
 
 /** Returns the violations that no broken assumption explains, and notes the others. */
-function judge(
-  { checkers, genesis }: RollbackWorld,
-  outage: Outage | undefined,
+async function judge(
+  { checkers, genesis, machines }: RollbackWorld,
+  broken: BrokenAssumption | undefined,
   notes: Set<string>,
-): readonly RollbackViolation[] {
-  const { violations, votes, hasSecondResult } = checkers
+): Promise<readonly RollbackViolation[]> {
+  const { violations, votes, secondDecryptors } = checkers
   if (genesis.validators.length > 1 && votes.contradictions.length > 0) notes.add('contradicted a vote')
-  if (outage?.broken === undefined) return violations
+  if (broken === undefined) return violations
 
-  notes.add(`ASSUMPTION BROKEN: ${outage.broken}`)
+  // A trustee that knows of its old disk asks first, whatever blocks are lost.
+  let hasMarkedDecrypted = false
+  for (const [seat, { publicKey }] of genesis.trustees.entries())
+    if (secondDecryptors.has(toHex(publicKey)))
+      hasMarkedDecrypted ||= (await openDecryptions(HOME, machines[seat]!.files).mark()) !== undefined
+  const isClockUnchecked = broken === 'a wrong clock has neither NTP nor a witness'
+  const excused: Readonly<Record<string, boolean>> = {
+    'one-chain': true,
+    'one-tally': !hasMarkedDecrypted,
+    return: machines.some(({ failure }) => failure !== undefined),
+  }
+
+  notes.add(`ASSUMPTION BROKEN: ${broken}`)
   for (const { checker } of violations) notes.add(`failed ${checker}`)
-  // A restored trustee asks first, whatever blocks are lost.
-  return outage.isKnown && hasSecondResult ? violations.filter(({ checker }) => checker === 'one-tally') : []
+  return isClockUnchecked ? [] : violations.filter(({ checker }) => !excused[checker])
 }
 
 const ballotOf = memoizeByKey(aBallot, (election, voter) => `${election.fingerprint} ${voter}`)
@@ -133,7 +147,7 @@ async function rollBackOne(world: RollbackWorld, profile: string, notes: Set<str
 async function comeBack(
   world: RollbackWorld,
   operators: Operators,
-  outage: Outage | undefined,
+  broken: BrokenAssumption | undefined,
 ): Promise<void> {
   const { checkers, clock } = world
   const [{ highest }, end] = [checkers, clock.now() + RETURN_MS]
@@ -146,7 +160,7 @@ async function comeBack(
     await operators.look()
     if (findLate() === undefined) return
     // Nodes that meet another chain stop for good.
-    if (outage?.broken !== undefined && machines.some(({ failure }) => failure !== undefined)) break
+    if (broken !== undefined && machines.some(({ failure }) => failure !== undefined)) break
   }
   const { failure, node, election, height } = machines.find((machine) => machine.failure) ?? findLate()!
   const why = failure ?? node?.diagnostics().waiting ?? `the election is ${election?.phase}`

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { checkNtp } from '../../../../apps/cli/doctor/peer.ts'
-import { CLOCK_HOLD_MS, MAX_CLOCK_STEP_MS } from '../../../../node/limits.ts'
+import { CLOCK_HOLD_MS, MAX_CLOCK_STEP_MS, MAX_WITNESS_DIFFERENCE_MS } from '../../../../node/limits.ts'
 import { findDoubt, isJumpCertified } from '../../../../node/system/time/clock-rule.ts'
 import { guardClock } from '../../../../node/system/time/guarded-clock.ts'
 import { ntpStateOf } from '../../../../node/system/time/machine-time.ts'
@@ -73,12 +73,12 @@ describe("a daemon's clock", () => {
 
 describe('the doubt about a clock', () => {
   const wall = 1000 * HOUR_MS
-  const [near, far] = [MAX_CLOCK_STEP_MS, MAX_CLOCK_STEP_MS + 1]
+  const [near, far] = [MAX_WITNESS_DIFFERENCE_MS, MAX_WITNESS_DIFFERENCE_MS + 1]
   // The last block and the witnesses are so many milliseconds ahead of the clock.
   for (const [what, blockMs, witnesses, reason] of [
     ['a long outage without witnesses', -500 * HOUR_MS, [], undefined],
-    ['differences at the limit', near, [-near], undefined],
-    ['a later block, although the witnesses agree', far, [0, 0], 'last-block'],
+    ['differences at the limit', MAX_CLOCK_STEP_MS, [-near], undefined],
+    ['a later block, although the witnesses agree', MAX_CLOCK_STEP_MS + 1, [0, 0], 'last-block'],
     ['a copy that differs', 0, [-far], 'peers'],
     ['one of three clocks that differs', 0, [0, far], undefined],
     ['two of four clocks that differ', 0, [0, far, -far], 'peers'],

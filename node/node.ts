@@ -234,7 +234,12 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
   const validatorSets = new ValidatorSets(keys.validator && createSigner(keys.validator), chain)
   const network = { networkId, validatorSets, pin }
   const upgrades = new UpgradeWatch(chain, logger)
-  const mempool = new Mempool({}, { chain, verifier, clock, meter, transport })
+  // A node that doubts its clock must not tell voters that an election has closed.
+  const now = (): number => (clockCheck?.doubt === undefined ? clock.now() : chain.state().head.time)
+  const mempool = new Mempool(
+    {},
+    { chain, verifier, clock: guarded ? { ...guarded, now } : clock, meter, transport },
+  )
   const common = { clock, chain, mempool, transport, logger, onFailure }
   const publish = publisherOn(transport, logger)
   const ownTransactions = new OwnTransactions({ clock, mempool, publish })
@@ -257,7 +262,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
   const onMayAct = (mayAct: boolean): void => {
     for (const part of [rest, consensus, reviewer, trustee]) part?.allow(mayAct)
   }
-  const clockCheck =
+  const clockCheck: ClockCheck | undefined =
     guarded &&
     new ClockCheck(
       { hasKeys: (keys.validator ?? keys.trusteeSeed) !== undefined },

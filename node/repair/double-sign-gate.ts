@@ -204,7 +204,6 @@ export class DoubleSignGate {
   #lock(guards: HomeGuards): void {
     guards.lock()
     this.#isCleared = false
-    this.#consentedAt = undefined
     this.#isMarking = true
     this.#recover(guards)
     this.#update()
@@ -315,9 +314,10 @@ export class DoubleSignGate {
     if (hasConsent) await this.#markTrustee(awaitsCopies ? 'without-copy' : 'restored')
     if (awaitsCopies && !(await this.#acceptCopies(guards, hasConsent))) return
 
+    // The new recovery has no answers yet. Those of validators that make no blocks would only bar it again.
     if (hasConsent && !guards.isLocked && isBarred(guards.wal, chain.height())) {
       this.#lock(guards)
-      return this.#markRestored(guards, 'restored')
+      await this.#markRestored(guards, 'restored')
     }
     if (this.#isMarking) return
     if (guards.isLocked) {

@@ -31,7 +31,8 @@
  * A1 fails unnoticed if the lost machines finalised H + 1 in their last moment. That block still wins if one
  * of its signers runs with its disk. A confirmed validator reports its height, and the proof goes before the
  * consent. So only as many vote at H + 1 as make exactly a quorum, and every decision needs that signer, which
- * names the block in its round changes [R6]. This assumes that it is honest, and that a relay hides nothing.
+ * names the block in its round changes [R6]. This assumes that it is honest, that a relay hides nothing, and
+ * that no validator is confirmed during its silence after a proof.
  *
  * Of two validators, every quorum has both. So one answer replaces the consent there. The released
  * `repair --first` is a consent in advance for the case that one answer is missing.
@@ -132,9 +133,10 @@ export class SigningRecovery {
   get waiting(): string {
     const { n, answered, missing } = this.#count()
     if (n === 1) return 'this home was restored, and no other validator can tell whether later blocks exist'
+    const needed = Math.min(quorum(n), n - 1)
     return (
-      `this home was restored, and has no vote until ${Math.min(quorum(n), n - 1)} other validators ` +
-      `have told their heights: ${answered} have, without ${listText(missing)}`
+      `this home was restored, and needs the heights of ${needed} other validators that may vote: it has ` +
+      `${answered}, and none from ${listText(missing)}`
     )
   }
 

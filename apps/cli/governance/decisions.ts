@@ -344,7 +344,7 @@ export function noticeLines(measure: Measure, { genesis }: GovernanceState): rea
     `This stretches the notice from ${durationText(noticeMs(before, down))} to ` +
       `${durationText(noticeMs(after, down))} on a quiet network${down > 0 ? ' with one validator down' : ''}.`,
     'Every later decision waits at least that long, also the removal of a stolen key, and undoing this one.',
-    `Without --at, it waits ${durationText((1 + APPROVAL_NOTICES) * noticeMs(after, down))}.`,
+    `A later motion without --at waits ${durationText((1 + APPROVAL_NOTICES) * noticeMs(after, down))}.`,
   ]
 }
 

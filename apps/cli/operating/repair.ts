@@ -102,8 +102,9 @@ async function giveConsent(home: string, wait: ConsentWait, context: CommandCont
   const done = await context.agrees(text)
   if (done) {
     await consent.give(wait)
-    context.say('', await awaitEffect(consent, wait, context))
-  } else context.say('\nNothing was changed. To confirm the block, repeat the command with --yes')
+    context.say('', 'The consent is recorded.')
+    context.say(await awaitEffect(consent, wait, context))
+  } else context.say(`\nNothing was changed.${context.terminal ? '' : ' To confirm the block, add --yes'}`)
 
   const advice = adviceFields({ lines: [text], way: [], next: [] })
   const steps = [`go on after block ${wait.height}`]
@@ -132,8 +133,7 @@ async function awaitEffect(
     wait = await consent.loadWait()
   }
 
-  if (wait?.run === given.run)
-    return 'The consent is recorded. The node has not acted on it yet: see psephos status'
+  if (wait?.run === given.run) return 'The node has not acted on it yet: see psephos status'
   if (wait !== undefined)
     throw new OfficeError('other-block', 'the node has restarted or got a later block: see psephos status')
   if (given.validators?.length) return 'The validator is back. Blocks come once a quorum of validators votes.'

@@ -397,7 +397,8 @@ describe('psephos governance', () => {
         assert.match(stderr, expected)
         assert.match(stderr, /not-confirmed: nothing was signed/)
       }
-      const stretch = /stretches the notice from 10 s to 100 min on a quiet network\..*it waits 42 h\./s
+      const stretch =
+        /stretches the notice from 10 s to 100 min on a quiet network\..*without --at waits 42 h\./s
       const slow = ['propose', 'parameter', 'heartbeatMs', '600000']
       await declined(stretch, 'validator 1', ...slow)
       await declined(/from 10 s to 60 min/, 'validator 1', 'propose', 'parameter', 'noticeBlocks', '3600')

@@ -195,7 +195,7 @@ async function bothRestoredAfter(moment: number): Promise<BothOutcome> {
   await network.run(60_000)
   assert.equal(minHeight(network), height, 'nothing becomes final while both wait')
   const waiting = network.running.get(VICTIM)?.node.diagnostics().waiting ?? ''
-  assert.match(waiting, /2 have, without validator 4/)
+  assert.match(waiting, /it has 2, and none from validator 4/)
   await consent.give((await consent.loadWait())!)
   await network.runUntil(() => minHeight(network) > height + 6, 120_000, 'both vote again')
   await network.stop(0)

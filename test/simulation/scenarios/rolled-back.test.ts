@@ -1,5 +1,6 @@
 /** Machines that start with an old disk, beside a twin, or behind a sentry. */
 import { strict as assert } from 'node:assert'
+import { choiceElectionOf } from '../../../core/ledger/index.ts'
 import { dataPaths } from '../../../node/home/home.ts'
 import { openDecryptions } from '../../../node/home/trustee-decryptions.ts'
 import { consentText } from '../../../node/repair/advice.ts'
@@ -7,6 +8,7 @@ import { OperatorConsent } from '../../../node/repair/consent.ts'
 import { markRestored } from '../../../node/repair/restored-home.ts'
 import { saveLastSigned, saveWal } from '../../../storage/index.ts'
 import { withMemoized } from '../../support/basics/memoized-arithmetic.ts'
+import { aBallot, cast } from '../../support/ledger/ledger-builders.ts'
 import { createDice } from '../../tools/simulate/dice.ts'
 import { blockToConfirm } from '../../tools/simulate/rollbacks/operators.ts'
 import { PROFILES, runRollback } from '../../tools/simulate/rollbacks/run.ts'
@@ -139,6 +141,22 @@ describe('T31 validators that may not vote at the next height', () => {
     )
 
   it(
+    'go on after a consent, although a validator with a wrong clock tells its height',
+    inWorld(3, async (world, first, second) => {
+      const third = world.machines[2]!
+      third.kill()
+      await markRestored(dataPaths(HOME), 'Restored.', (await third.atRest()).files)
+      second.wrongMs = 7_200_000
+      for (const machine of [second, third]) machine.start()
+      await world.until(() => blockToConfirm(third) !== undefined)
+      const { height } = first
+      const consent = new OperatorConsent(HOME, third.files)
+      await consent.give((await consent.loadWait())!)
+      await world.until(() => first.height > height)
+    }),
+  )
+
+  it(
     'take no consent from the command of release 0.7, which names no block',
     inWorld(4, async (world, first, second) => {
       const barredTo = first.height + 9
@@ -183,15 +201,17 @@ describe('the only validator, whose clock is wrong at the start', () => {
   )
 
   it(
-    'keeps waiting for NTP after a failed query',
+    'keeps waiting for NTP after a failed query, and refuses no ballot by that clock',
     inWorld(1, async (world, validator) => {
       const { height } = validator
       Object.assign(validator, { peers: [], wrongMs: 9 * HOUR_MS, ntp: 'pending' })
       validator.start()
       await world.run(1000)
       validator.ntp = 'unknown'
-      await world.run(10_000)
-      assert.equal(validator.height, height)
+      await world.run(1000)
+      validator.submit(cast(aBallot(choiceElectionOf(validator.election!)!, 0)))
+      await world.run(2000)
+      assert.deepEqual([validator.height, validator.node!.mempool.size], [height, 1])
       correct(validator)
       await world.until(() => validator.height > height)
     }),

@@ -82,7 +82,7 @@ function certificateAt(height: number, signers: readonly number[] = [0, 1, 2]): 
 describe('the recovery of a restored validator', () => {
   it('T31 is known when a quorum of the others has answered: two above the highest', async () => {
     const { recovery, transport, answer } = await aScene()
-    assert.match(recovery.waiting, /until 3 other validators.*0 have/)
+    assert.match(recovery.waiting, /heights of 3 other validators.*it has 0/)
     await answer({ validator: 0, height: 7 })
     await answer({ validator: 1, height: 9 })
     await answer({ validator: 1, height: 9 })
@@ -105,7 +105,7 @@ describe('the recovery of a restored validator', () => {
     it(`T32 takes no answer with ${what}, and lets go of who gives it`, async () => {
       const { recovery, transport, answer } = await aScene()
       await answer({ validator: 0, height: 9, ...lie })
-      assert.match(recovery.waiting, /0 have/)
+      assert.match(recovery.waiting, /it has 0/)
       assert.deepEqual(transport.peers(), [])
     })
 

@@ -23,12 +23,15 @@ function lineNumber(typed: string): number {
   return typed === 'none' ? 0 : Number(typed)
 }
 
-/** Parses `COLUMN=VALUE`. A repeated option adds a value. */
+/** Parses `COLUMN` or `COLUMN=VALUE`. A repeated option adds a value. */
 function rowSelection(typed: string, earlier?: RowSelection): RowSelection {
-  const [, column, value] = /^([^=]+)=(.*)$/s.exec(typed)?.map((part) => part.trim()) ?? []
-  if (!column) throw new InvalidArgumentError('Give a column and a value, such as Status=Active.')
+  const [, column, value] = /^([^=]+)(?:=(.*))?$/s.exec(typed)?.map((part) => part?.trim()) ?? []
+  if (!column)
+    throw new InvalidArgumentError('Give a column, or a column and a value, such as Status=Active.')
   if (earlier && earlier.column !== column) throw new InvalidArgumentError('Name the same column each time.')
-  return { column, values: [...(earlier?.values ?? []), value!] }
+  if (earlier && (earlier.values === undefined || value === undefined))
+    throw new InvalidArgumentError('Give the column once for its filled lines, or each time with a value.')
+  return value === undefined ? { column } : { column, values: [...(earlier?.values ?? []), value] }
 }
 
 function weightScale(typed: string): number {
@@ -76,8 +79,8 @@ export function listOptions(): readonly Option[] {
     ...columns,
     ...mappingOptions(),
     new Option(
-      '--only <column=value>',
-      'take only the lines with this value; repeat it for more values',
+      '--only <column[=value]>',
+      'take only the lines in which this column is filled, or has this value; repeat it for more values',
     ).argParser(rowSelection),
     new Option('--all-rows', 'confirm that no column selects lines, apart from that of --only'),
     new Option(

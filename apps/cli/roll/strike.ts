@@ -15,6 +15,7 @@ import { OfficeError } from '../../office/error.ts'
 import { oneLine, table } from '../../office/format/text.ts'
 import { consequenceLines } from '../../office/output/text/changes.ts'
 import { rankingsText, votersAre } from '../../office/output/text/paper-text.ts'
+import { type MarkedList, requireNoLostBallots } from '../../office/plans/voters/marked-list.ts'
 import {
   checkRegisters,
   isPaperBallotFor,
@@ -78,7 +79,7 @@ export async function runStrike(
   options: StrikeOptions,
   context: CommandContext,
 ): Promise<void> {
-  const findVoters = await confirmPaperList(id, file, options, context)
+  const { findVoters, list } = await confirmPaperList(id, file, options, context)
   await withOffice('registrar', options, context, (session) =>
     withElectorate(session, id, options, async ({ boxes, registers, added, doubts, originals = [] }) => {
       const count = added.filter(({ isSeen }) => !isSeen).length
@@ -109,6 +110,7 @@ export async function runStrike(
             )
       if (options.retract) return retract(session, id, boxes, voters, context)
       const plan = await planStrikes(session, boxes, voters, context)
+      if (list) await requireNoLostBallots(session, list, plan)
       const lines = [
         ...plan.records.map(({ draft }, i) => {
           const { credentials, tickets } = plan.content[i]!
@@ -147,7 +149,7 @@ export async function runUnstrike(
   options: StrikeOptions & { readonly reason?: string },
   context: CommandContext,
 ): Promise<void> {
-  const findVoters = await confirmPaperList(id, file, options, context)
+  const { findVoters } = await confirmPaperList(id, file, options, context)
   await withOffice('registrar', options, context, (session) =>
     withElectorate(session, id, options, async ({ boxes, registers, added, doubts }) => {
       const voters = await findVoters(registers, { ...options, added })
@@ -224,24 +226,31 @@ async function withElectorate(
   await use({ boxes: [{ read }], registers, added, doubts: await check(read, registers) })
 }
 
-/**
- * Reads a polling station's file without the network, and returns a function that finds its voters in the
- * registers. Throws if the user says that it was misread.
- */
+interface PaperFile {
+  /** Absent if the file has scanned codes. */
+  readonly list?: MarkedList
+  /** Finds the file's voters in the registers. */
+  findVoters(registers: readonly string[], known: PaperOptions): Promise<readonly PaperVoter[]>
+}
+
+/** Reads a polling station's file without the network. Throws if the user says that it was misread. */
 export async function confirmPaperList(
   uuid: string,
   file: string,
   { station, ...options }: ListOptions,
   prompter: ListPrompter,
-): Promise<(registers: readonly string[], known: PaperOptions) => Promise<readonly PaperVoter[]>> {
+): Promise<PaperFile> {
   if (station !== undefined) {
     const scans = await readScans(file, { uuid, station })
-    return (registers, known) => scannedVoters(uuid, scans, registers, known)
+    return { findVoters: (registers, known) => scannedVoters(uuid, scans, registers, known) }
   }
   const list = await confirmVoters(file, options, prompter, 'paper')
   // A saved mapping does not count as stated, because it can be a proposal that no clerk has checked.
   const stated = (['name', 'id', 'email'] as const).filter((role) => options[`${role}Column`] !== undefined)
-  return (registers, known) => readPaperVoters(uuid, list, registers, { ...known, stated }, prompter)
+  return {
+    list,
+    findVoters: (registers, known) => readPaperVoters(uuid, list, registers, { ...known, stated }, prompter),
+  }
 }
 
 const UNCONFIRMED = '. NOT CHECKED: no list of your own (--voters) shows that this is the same person'

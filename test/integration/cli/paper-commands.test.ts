@@ -17,7 +17,9 @@ import { inTemporaryDirectory } from '../../support/basics/temporary-directory.t
 import { type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { peersOfCommands } from '../../support/client/web-peers.ts'
 import {
+  aBallot,
   aDecryption,
+  beleniosOf,
   closeElection,
   extend,
   privateKeyOf,
@@ -26,6 +28,7 @@ import {
 } from '../../support/ledger/ledger-builders.ts'
 import {
   anExchangedElection,
+  credentialNumber,
   credentialOf,
   ELECTION,
   openElection,
@@ -147,6 +150,33 @@ describe('psephos roll strike', () => {
       ])
       assert.match(again.stderr, /^error: struck-off: .*tell the registrars/m)
     }))
+
+  it('stops if a column is open and an electronic ballot is at stake, until the rows are stated', () =>
+    inTown(async (town) => {
+      const { run, file, chain } = town
+      const list = file('paper.csv', 'Name,Note\nAda,\nBen,came back\n')
+      const strike = ['roll', 'strike', VOTERS_UUID, list, '--register', file('register.csv', REGISTER)]
+      assert.match((await run(strike, 1)).stdout, /2 voters/)
+      await vote(town)
+      const stopped = await run([...strike, '--yes'], 1)
+      assert.match(stopped.stderr, /^error: voters-invalid: .*would discard .* of "Ada"\. .*--all-rows/m)
+      assert.equal(recordOf(chain, VOTERS_UUID).paper, undefined)
+      assert.match((await run([...strike, '--only', 'Note'], 1)).stdout, /1 voters.*\n {2}Ben\n/)
+      assert.equal((await run([...strike, '--all-rows', '--yes'], 1)).exitCode, 0)
+      await run([...strike, '--all-rows', '--yes'], 2)
+      const again = await run([...strike, '--yes'], 3)
+      assert.deepEqual([again.exitCode, /"Note" is not used/.test(again.stderr)], [0, true])
+    }))
+
+  it('stops if a column is open and a ticket could belong to an electronic ballot', () => {
+    const chain = anExchangedElection({ voters: 2 })
+    openElection(chain)
+    extend(chain, [{ kind: 'ballot', ballot: aBallot(beleniosOf(chain, ELECTION), credentialNumber(1)) }])
+    return inTown(async ({ run, file }) => {
+      const list = file('paper.csv', `Name,Note\n${toHex(ticketOf(0))},came back\n${toHex(ticketOf(1))},\n`)
+      assert.match((await run(['roll', 'strike', ELECTION, list, '--yes'], 1)).stderr, /could discard/)
+    }, chain)
+  })
 
   it('takes a longer list again, and what it knows does no harm', () =>
     inTown(async ({ run, file, chain }) => {

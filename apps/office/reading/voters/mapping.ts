@@ -16,7 +16,8 @@ export const VOTER_ROLES: readonly VoterRole[] = ['name', 'id', 'email', 'weight
 /** The rows that have one of the `values` in a column. An empty text selects the empty cells. */
 export interface RowSelection {
   readonly column: ColumnName
-  readonly values: readonly string[]
+  /** Default: the rows in which the column is filled. */
+  readonly values?: readonly string[]
 }
 
 export interface VoterMapping extends TableMapping<VoterRole> {
@@ -35,7 +36,10 @@ export const VOTER_MAPPING = mappingSchema(VOTER_ROLES).extend({
   only: z
     .strictObject({
       column: COLUMN_NAME,
-      values: z.array(z.union([z.string(), z.number().transform(String)])).min(1),
+      values: z
+        .array(z.union([z.string(), z.number().transform(String)]))
+        .min(1)
+        .exactOptional(),
     })
     .exactOptional(),
   allRows: z.boolean().exactOptional(),

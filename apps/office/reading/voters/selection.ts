@@ -9,8 +9,8 @@ import { mappedColumns, namedColumns, typedColumn } from '../tables/mapping.ts'
 import type { TableRow } from '../tables/table.ts'
 import type { MappingOptions, RowSelection } from './mapping.ts'
 import { columnsText, type MappingWarning } from './proposal/mapping-warning.ts'
-import { isTick } from './proposal/marks.ts'
-import { groupValues, type ValueGroup, valueKey, valuesMessage } from './values.ts'
+import { isNumeral, isTick, maySayNo } from './proposal/marks.ts'
+import { groupValues, isFilled, type ValueGroup, valueKey, valuesMessage } from './values.ts'
 
 /** A selection as it applies to one table. */
 export interface AppliedSelection {
@@ -37,7 +37,7 @@ export function selectionOf(
   if (!found.ok)
     return ambiguousListError('voters-invalid', 'only', `${found.error.detail}. Choose the rows with --only`)
   const column = namedColumns({ only: found.value }, headings).only![0]!
-  return ok({ only: { column, values: only.values }, column: found.value[0]!, among })
+  return ok({ only: { ...only, column }, column: found.value[0]!, among })
 }
 
 /** Returns the numbers of those `rows` that have none of the selected values. */
@@ -61,7 +61,8 @@ function valuesOf({
   among,
 }: AppliedSelection): Record<'taken' | 'left', readonly ValueGroup[]> {
   const groups = new Map(groupsIn(among, column).map((group) => [valueKey(group.value), group]))
-  const wanted = new Map(only.values.map((value) => [valueKey(value), value]))
+  const values = only.values ?? [...groups.values()].map(({ value }) => value).filter(isFilled)
+  const wanted = new Map(values.map((value) => [valueKey(value), value]))
   return {
     taken: [...wanted].map(([key, value]) => groups.get(key) ?? { value, places: [] }),
     left: [...groups].flatMap(([key, group]) => (wanted.has(key) ? [] : [group])),
@@ -76,26 +77,48 @@ export function selectionMessage(
   const { taken, left } = valuesOf(selection)
   const columns = columnsText([selection.column], headings)
   return (t) =>
-    t.mapping.selected({ columns, taken: valuesMessage(taken)(t), left: valuesMessage(left)(t) || '0' })
+    t.mapping.selected({
+      columns,
+      taken: valuesMessage(taken)(t) || '0',
+      left: valuesMessage(left)(t) || '0',
+    })
 }
 
-/** Returns a warning if a selected value is in no row, or if only some kinds of tick are selected. */
+/** Returns a warning if the selection may take other rows than the user thinks. */
 export function selectionWarnings(
   selection: AppliedSelection | undefined,
   headings: readonly string[],
 ): readonly MappingWarning[] {
   if (selection === undefined) return []
   const { taken, left } = valuesOf(selection)
-  const absent = taken.filter(({ places }) => places.length === 0)
-  const splitsTicks = [taken, left].every((groups) => groups.some(({ value }) => isTick(value)))
-  if (absent.length === 0 && !splitsTicks) return []
+  const doubt = selection.only.values ? doubtOfValues(taken, left) : doubtOfFilled(taken, left)
+  if (doubt === undefined) return []
   return [
     {
       code: 'values-doubtful',
       message: selectionMessage(selection, headings),
       option: 'only',
-      advice: 'check the values, and give --only once for each value that is meant',
-      isBlocking: absent.length === taken.length,
+      advice: 'check the values, and give --only COLUMN=VALUE once for each value that is meant',
+      isBlocking: doubt === 'grave',
     },
   ]
+}
+
+type Doubt = 'grave' | 'slight' | undefined
+
+/** Doubts a value that is in no row, and a selection of only some kinds of tick or of empty cell. */
+function doubtOfValues(taken: readonly ValueGroup[], left: readonly ValueGroup[]): Doubt {
+  const absent = taken.filter(({ places }) => places.length === 0)
+  if (absent.length === taken.length) return 'grave'
+  const splits = (isOfKind: (value: string) => boolean): boolean =>
+    [taken, left].every((groups) => groups.some(({ value }) => isOfKind(value)))
+  return absent.length > 0 || splits(isTick) || splits((value) => !isFilled(value)) ? 'slight' : undefined
+}
+
+/** Doubts filled cells that may differ in their meaning, such as "Returned" and "Not returned". */
+function doubtOfFilled(taken: readonly ValueGroup[], left: readonly ValueGroup[]): Doubt {
+  const values = taken.map(({ value }) => value)
+  if (values.length === 0 || values.some(maySayNo)) return 'grave'
+  if (values.length === 1 || values.every((value) => isTick(value) || isNumeral(value))) return undefined
+  return left.length === 0 ? 'grave' : 'slight'
 }

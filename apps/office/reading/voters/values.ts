@@ -9,6 +9,17 @@ export interface ValueGroup {
   readonly places: readonly number[]
 }
 
+/** The rows that have one value, or without a `value`, all rows whose cell is filled. */
+export interface RowChoice {
+  readonly value?: string
+  readonly places: readonly number[]
+}
+
+/** Whether a cell has more than spaces and dashes. */
+export function isFilled(value: string): boolean {
+  return /[^\s\p{Cf}\p{Pd}−ー]/u.test(value)
+}
+
 /** Returns the key by which values are compared. It ignores case, spaces and leading zeros. */
 export function valueKey(value: string): string {
   return nameKey(value).replace(/^0+(?=\d+$)/, '')
@@ -32,11 +43,10 @@ export function groupValues(
 }
 
 /** Lists values with their numbers of rows, as in `"yes" (3), "no" (2)`. */
-export function valuesMessage(groups: readonly ValueGroup[]): TranslatableMessage {
+export function valuesMessage(groups: readonly RowChoice[]): TranslatableMessage {
   return (t) =>
-    someOf(
-      t,
-      groups,
-      ({ value, places }) => `${value === '' ? t.list.empty : `"${oneLine(value)}"`} (${places.length})`,
-    )
+    someOf(t, groups, ({ value, places }) => {
+      if (value === undefined) return `${t.list.filled} (${places.length})`
+      return `${value === '' ? t.list.empty : `"${oneLine(value)}"`} (${places.length})`
+    })
 }

@@ -3,7 +3,7 @@
  * also counts.
  */
 
-import { type Client, madeStrikes, type RecordedAct } from '../../../../client/index.ts'
+import { type CertifiedVoter, type Client, madeStrikes, type RecordedAct } from '../../../../client/index.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import {
   currentCredential,
@@ -73,21 +73,29 @@ export async function votedTwice(
   reporter: Reporter,
 ): Promise<readonly PaperVoter[]> {
   const { record } = await client.election(uuid)
-  const twice: PaperVoter[] = []
-  for (let from = 0; from < voters.length; from += AT_ONCE) {
+  const keys = voters.map(({ credential }) => credential)
+  const found = await lookUpVoters(client, record, keys, reporter)
+  const stranger = voters.find(({ isTicket }, i) => isTicket || !found[i]!.isOnRoll)
+  if (stranger === undefined) return voters.filter((_, i) => found[i]!.tracker !== undefined)
+  throw new OfficeError(
+    'credential-unknown',
+    `nobody can tell whether "${stranger.name}" also voted electronically: only the ticket is ` +
+      'known, not the credential. Take paper ballots out of the count that can still be told apart',
+  )
+}
+
+/** Asks the network about each credential, or about the one that has replaced it. */
+export async function lookUpVoters(
+  client: Client,
+  record: ElectionRecord,
+  credentials: readonly Uint8Array[],
+  reporter: Reporter,
+): Promise<readonly CertifiedVoter[]> {
+  const found: CertifiedVoter[] = []
+  for (let from = 0; from < credentials.length; from += AT_ONCE) {
     if (reporter.signal().aborted) interrupted(reporter.signal().reason)
-    const some = voters.slice(from, from + AT_ONCE)
-    const found = await Promise.all(
-      some.map(({ credential }) => client.voter(uuid, currentCredential(record, credential) ?? credential)),
-    )
-    const stranger = some.find(({ isTicket }, i) => isTicket || !found[i]!.isOnRoll)
-    if (stranger !== undefined)
-      throw new OfficeError(
-        'credential-unknown',
-        `nobody can tell whether "${stranger.name}" also voted electronically: only the ticket is ` +
-          'known, not the credential. Take paper ballots out of the count that can still be told apart',
-      )
-    twice.push(...some.filter((_, i) => found[i]!.tracker !== undefined))
+    const some = credentials.slice(from, from + AT_ONCE).map((key) => currentCredential(record, key) ?? key)
+    found.push(...(await Promise.all(some.map((key) => client.voter(record.draft.uuid, key)))))
   }
-  return twice
+  return found
 }

@@ -305,7 +305,7 @@ describe('an election for which release 0.5 read 00042 instead of M00042', () =>
           confirms: async () => true,
           warn: (text: string) => warnings.push(text),
         }
-        const findVoters = await confirmPaperList('', file, {}, prompter)
+        const { findVoters } = await confirmPaperList('', file, {}, prompter)
         assert.equal((await findVoters([], { added })).length, 1)
         assert.match(warnings.join(), warning)
         const { body } = await previewScreen(

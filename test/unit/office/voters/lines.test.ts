@@ -102,7 +102,7 @@ async function registered(bytes: Buffer, file: string): Promise<readonly string[
 
 async function scanned(bytes: Buffer, file: string): Promise<readonly string[]> {
   await writeFile(file, bytes)
-  const findVoters = await confirmPaperList(UUID, file, { station: '1' }, DESK)
+  const { findVoters } = await confirmPaperList(UUID, file, { station: '1' }, DESK)
   const voters = await findVoters([], {})
   return voters.map(({ credential }) => toHex(credential))
 }

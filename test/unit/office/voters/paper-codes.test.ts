@@ -27,7 +27,7 @@ const read = (lines: readonly string[], station?: string): Promise<readonly Pape
   inTemporaryDirectory(async (directory) => {
     const file = join(directory, 'codes.txt')
     await writeFile(file, lines.map((line) => `${line}\n`).join(''))
-    const findVoters = await confirmPaperList(
+    const { findVoters } = await confirmPaperList(
       UUID,
       file,
       { station },

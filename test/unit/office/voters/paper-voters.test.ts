@@ -61,7 +61,7 @@ function read(list: string, files: Files, columns = {}, user = {}): Promise<read
     }
     const options = 'voters.csv' in files ? { voters: path('voters.csv') } : {}
     const prompter = { progress() {}, include() {}, confirms: async () => true, warn() {}, ...user }
-    const findVoters = await confirmPaperList(UUID, path('../list.csv'), columns, prompter)
+    const { findVoters } = await confirmPaperList(UUID, path('../list.csv'), columns, prompter)
     return findVoters([path('register.csv')], options)
   })
 }
@@ -206,6 +206,7 @@ describe('a marked list of a polling station', () => {
     ['Name,Voted', ...marks.map((mark, i) => `${NAMES[i]},${mark}`)].join('\n')
   const owners = async (list: string, options = {}, user = {}) =>
     (await read(list, {}, options, user)).map(ownerOf).join()
+  const typing = (...answers: string[]) => ({ ask: async () => answers.shift() ?? assert.fail() })
 
   it('stops a script, and offers each value', async () => {
     for (const marks of ['yes,no', 'x,', 'Ja,NEIN,?', '1,0', 'TRUE,FALSE', 'J,N', 'no,no', '○,×'])
@@ -222,7 +223,7 @@ describe('a marked list of a polling station', () => {
   })
 
   it('lets a script go on with a warning if the values are no marks', async () => {
-    for (const marks of ['N,S,N', '1,2,1', 'post,,post']) {
+    for (const marks of ['N,S,N', '1,2,1', 'post,,post', 'Marie,,', 'called 3 times,-,']) {
       const warnings: string[] = []
       assert.equal(
         await owners(marked(...marks.split(',')), {}, { warn: (line: string) => warnings.push(line) }),
@@ -230,7 +231,10 @@ describe('a marked list of a polling station', () => {
       )
       assert.match(warnings.join(), /Column B "Voted" is not used/)
     }
-    assert.equal(await owners(marked('x', 'x'), {}, { warn: assert.fail }), 'Ada,Ben')
+    for (const marks of ['x,x', '9:41,9:52', '-,'])
+      assert.equal(await owners(marked(...marks.split(',')), {}, { warn: assert.fail }), 'Ada,Ben')
+    assert.equal(await owners(marked('9:41'), {}, { warn: assert.fail }), 'Ada')
+    assert.equal(await owners('Name,Email\nAda,v0@town.example\nBen,', {}, { warn: assert.fail }), 'Ada,Ben')
   })
 
   it('strikes off only the selected rows', async () => {
@@ -245,11 +249,27 @@ describe('a marked list of a polling station', () => {
     const [list, only] = ['Name,Station,Voted\nAda,N,x\nBen,N,\nJina,S,x', { column: 'B', values: ['N'] }]
     await assert.rejects(owners(list, { only }), /Column C "Voted"/)
     assert.equal(await owners(list, { only, allRows: true }), 'Ada,Ben')
-    await assert.rejects(owners(list, {}, { ask: async () => 'N' }), /Column C "Voted"/)
+    await assert.rejects(owners(list, {}, typing('N', '')), /Column C "Voted"/)
+    assert.equal(await owners(list, {}, typing('N', 'all')), 'Ada,Ben')
+  })
+
+  it('stops a script if some rows have a date, a time or a number, and takes the filled rows', async () => {
+    for (const mark of ['05/03/2027', '9:41 AM', 'B-0017', '17', '3 de mayo', '5月3日', '١٧']) {
+      const list = marked(mark, '–', `${mark}1`)
+      await assert.rejects(owners(list), /filled cell \(2\).*--all-rows.*--only B for its filled/, mark)
+      assert.equal(await owners(list, { only: { column: 'B' } }, { warn: assert.fail }), 'Ada,Jina')
+      assert.equal(await owners(list, {}, typing('#1, #2', 'filled')), 'Ada,Jina')
+    }
+    await assert.rejects(owners('Name,Mail\nAda,2027-05-03\nBen,'), /--all-rows/)
+  })
+
+  it('does not take a no for a filled row', async () => {
+    for (const marks of ['yes,no,', '1,0,', '9:41,absent,', 'Returned,Not returned', ',-'])
+      await assert.rejects(owners(marked(...marks.split(',')), { only: { column: 'B' } }), /=VALUE/, marks)
+    assert.equal(await owners(marked('x', '', '✓'), { only: { column: 'B' } }), 'Ada,Jina')
   })
 
   it('asks at a terminal until the answer is clear', async () => {
-    const typing = (...answers: string[]) => ({ ask: async () => answers.shift() ?? assert.fail() })
     assert.equal(await owners(marked('0', '1', '1'), {}, typing('', 'yes', '1')), 'Ben,Jina')
     assert.equal(await owners(marked('void', '', ''), {}, typing('#2')), 'Ben,Jina')
     assert.equal(await owners(marked('N', 'S', 'N'), {}, typing('all')), 'Ada,Ben,Jina')

@@ -5,6 +5,7 @@ import { userText } from '../../../../office/format/html.ts'
 import type { VoterListLayout } from '../../../../office/reading/voters/layout.ts'
 import type { MappingOptions } from '../../../../office/reading/voters/mapping.ts'
 import {
+  chosenRows,
   openColumns,
   openColumnWarning,
   valueColumns,
@@ -21,21 +22,25 @@ import { shortened } from './columns.ts'
 export function rowsFields(texts: Texts, layout: VoterListLayout, form?: SubmittedForm): PageContent {
   const t = texts.columns
   const { headings, selection, rows } = layout
-  const taken = selection?.only.values.map(valueKey) ?? []
+  const keys = selection?.only.values?.map(valueKey)
+  const isSelected = (value?: string): boolean =>
+    value === undefined ? keys === undefined : keys?.includes(valueKey(value)) === true
   return [
     paragraph(t.rowsStory),
     selection && rowsTexts(texts, layout).map((text) => paragraph(text)),
-    valueColumns(layout).map(({ column, groups }) =>
+    valueColumns(layout).map(({ column, choices }) =>
       fieldGroup(
         userText(columnsText([column], headings.map(shortened))),
-        groups.map(({ value, places }, i) => {
+        choices.map(({ value, places }, i) => {
           const name = `value-${column}-${i}`
-          const isTaken = column === selection?.column && taken.includes(valueKey(value))
-          const label = `${shortened(value) || t.emptyCell} (${places.length})`
+          const isTaken = column === selection?.column && isSelected(value)
+          const shown = value === undefined ? t.filledCell : shortened(value) || t.emptyCell
+          const label = `${shown} (${places.length})`
           return checkbox(name, label, form ? form.text(name) !== '' : isTaken)
         }),
       ),
     ),
+    selection && openColumns(layout).length > 0 && checkbox('settled', t.otherColumns, false),
     actions(
       button(t.tickedRows, 'rows'),
       button(t.allRows({ count: (selection?.among ?? rows).length }), 'all-rows', 'secondary'),
@@ -45,11 +50,11 @@ export function rowsFields(texts: Texts, layout: VoterListLayout, form?: Submitt
 
 /** Returns the ticked values; undefined unless they are all of one column. */
 export function rowsFrom(form: SubmittedForm, layout: VoterListLayout): MappingOptions['only'] {
-  const ticked = valueColumns(layout).flatMap(({ column, groups }) => {
-    const values = groups.flatMap(({ value }, i) => (form.text(`value-${column}-${i}`) ? [value] : []))
-    return values.length === 0 ? [] : [{ column: column + 1, values }]
-  })
-  return ticked.length === 1 ? ticked[0] : undefined
+  return chosenRows(
+    valueColumns(layout).flatMap(({ column, choices }) =>
+      choices.flatMap((choice, i) => (form.text(`value-${column}-${i}`) ? [{ column, ...choice }] : [])),
+    ),
+  )
 }
 
 /** Says which lines are taken, and names the open columns, apart from those with the headings `used`. */

@@ -242,9 +242,10 @@ async function answerIn(
     case 'rows rows': {
       const only = rowsFrom(form, layout)
       if (only === undefined) return { errors: { '': texts.columns.oneColumn } }
-      // A column of marks stays open if another column selects.
+      // If another column selects, a column of marks stays open until the clerk rules it out.
       const { allRows: _, ...others } = options
-      return { file, options: { ...others, only }, step: 'preview' }
+      const next = { ...others, only }
+      return { file, options: form.text('settled') ? { ...next, allRows: true } : next, step: 'preview' }
     }
     case 'rows all-rows': {
       const { only: _, ...others } = options

@@ -1,4 +1,7 @@
-/** Recognises a column of marks, such as yes and no, or x and empty. */
+/**
+ * Recognises marks, such as yes and no, x and empty, or a date. No list of words can be complete, so
+ * `open-columns.ts` also doubts the columns that have none of these.
+ */
 import { type ValueGroup, valueKey } from '../values.ts'
 
 const keysOf = (words: string): ReadonlySet<string> => new Set(words.split(/\s+/).map(valueKey))
@@ -17,6 +20,20 @@ const INITIALS = ['j n', 'n o', 'f t']
 /** Whether a cell says yes. */
 export function isTick(value: string): boolean {
   return YES.has(valueKey(value))
+}
+
+/** Whether a cell may say no. */
+export function maySayNo(value: string): boolean {
+  return NO.has(valueKey(value)) || SHORT_NO.has(valueKey(value))
+}
+
+/**
+ * Whether a cell looks like a date, a time or a number, such as "3 May 2027" or "B-0017". It must have as many
+ * numbers as words, unlike most notes and addresses.
+ */
+export function isNumeral(value: string): boolean {
+  const count = (pattern: RegExp): number => value.match(pattern)?.length ?? 0
+  return !/\S@\S/.test(value) && count(/\p{Nd}+/gu) >= Math.max(1, count(/[\p{L}\p{M}]{3,}/gu))
 }
 
 /** Whether most filled cells of a column are marks, and some row is not marked like the others. */

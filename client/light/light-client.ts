@@ -13,12 +13,7 @@
  * calls, because people must decide which chain is the real one.
  */
 import { type CodedError, equalBytes, ok, type Result } from '../../core/base/index.ts'
-import {
-  type BlockHeader,
-  longestHeartbeatMs,
-  longestRestMs,
-  NEWEST_VERSION,
-} from '../../core/ledger/index.ts'
+import { longestHeartbeatMs, longestRestMs, NEWEST_VERSION } from '../../core/ledger/index.ts'
 import type { CertifiedHead, PeerName } from '../../network/index.ts'
 import type { ClientDependencies, ClientOptions } from '../connection/options.ts'
 import type { ClientError } from '../error.ts'
@@ -100,11 +95,10 @@ export class HeaderClient {
     return this.#store.newest()
   }
 
-  /** Returns a function that gives the height that a head must reach, by the heads verified so far. */
-  reachedHeights(): (header: BlockHeader) => number {
-    const stored = this.#store.blocks().at(-1)
-    if (stored !== undefined) this.#reached.record(stored.header)
-    return this.#reached.snapshot()
+  /** Returns the heads verified so far, which a response about the present must reach. */
+  reachedHeights(): ReachedHeights {
+    this.#reached.recordStore(this.#store)
+    return this.#reached
   }
 
   /** Returns the light blocks that link the genesis to a verified head, as far as the store has them. */
@@ -197,6 +191,12 @@ export class HeaderClient {
     return this.#store.fork()
   }
 
+  /** The error with which calls fail after a fork, including one that has no proof at a single height. */
+  forkError(): ClientError | undefined {
+    const fork = this.fork()
+    return fork === undefined ? this.#reached.fork : forkError(fork)
+  }
+
   /**
    * Follows the chain to the newest head that the peers report, and stores that head. Asks at least two
    * peers. Fails with `fork` if the peers contradict each other or the store. Fails with `expired` if the
@@ -224,6 +224,7 @@ export class HeaderClient {
     }
     const followed = await syncToLatest(parts, signal)
     if (!followed.ok) return followed
+    this.#reached.recordStore(this.#store)
     for (const { time, peer } of followed.value.peers) this.#clock.record(time, peer)
     this.#warnOfClock(followed.value.head)
     return followed
@@ -259,7 +260,8 @@ export class HeaderClient {
     if (!verified.ok) return verified
     // A stored change may be false, unlike one in the checkpoint. So the head is compared first, which finds
     // the fork or takes the false change back.
-    if (isOutdated(signed.value, this.#store.blocks())) return refuseOutdated(signed.value)
+    if (isOutdated(signed.value, this.#store.blocks()) || this.#reached.isOutdated(signed.value))
+      return refuseOutdated(signed.value)
     this.#clock.record(signed.value.header.time, peer)
     return verified
   }
@@ -320,13 +322,14 @@ export class HeaderClient {
     const held = await this.#witnesses.hold(whole.value, peer, isCompared)
     if (!held.ok) return held
     this.#reached.record(signed.header)
+    this.#reached.recordStore(this.#store)
     return ok(signed)
   }
 
   /** If a fork is known or the trusted head has expired, returns the error with which calls must fail. */
   #refusal(): ClientError | undefined {
-    const fork = this.fork()
-    if (fork !== undefined) return forkError(fork)
+    const fork = this.forkError()
+    if (fork !== undefined) return fork
     const [newest, timing] = [this.head(), this.#lineage.timing()]
     if (timing === undefined || !isExpired(newest, timing)) return undefined
     return {

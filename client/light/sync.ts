@@ -11,8 +11,8 @@ import type { AncestryVerifier } from './ancestry.ts'
 import { refuseOutdated, trustedStart } from './checkpoint.ts'
 import type { ForkDetector } from './fork-detector.ts'
 import type { LightBlock, TrustedHead } from './light-block.ts'
-import { type CurrentAsker, queryCurrent } from './reached-heights.ts'
-import { forkError, type LightStore } from './trusted-store.ts'
+import { type CurrentAsker, contradicts, queryCurrent } from './reached-heights.ts'
+import type { LightStore } from './trusted-store.ts'
 import { type LightTrace, lightBlockQuery, lightBlocksOf } from './verify-skipping.ts'
 
 /** The outcome of following the chain. */
@@ -72,11 +72,13 @@ export async function syncToLatest(
       return shown
     },
   }
-  // The stored head is the result if a peer's head is lower.
+  // The stored head is the result if a peer's head is lower, and can be on the same chain.
   const stored = store.blocks().at(-1)
   const ask = (enough: number): Promise<PeerResponses<Shown>> =>
-    queryCurrent(asker, query, enough, ({ target }) =>
-      stored !== undefined && target.header.height < trusted.height ? stored.header : target.header,
+    queryCurrent(asker, query, enough, ({ target: { header } }) =>
+      stored !== undefined && header.height < trusted.height && !contradicts(header, stored.header)
+        ? stored.header
+        : header,
     )
   let found = await ask(READ_PEERS)
   // The first two peers may be behind, or may be withholding blocks.
@@ -84,8 +86,8 @@ export async function syncToLatest(
   if (first !== undefined && (isStale(parts, first) || !lineage.leadsToHead(first)))
     found = await ask(LIGHT_PEERS_MAX)
   signal?.throwIfAborted()
-  const fork = store.fork()
-  if (fork !== undefined) return { ok: false, error: forkError(fork) }
+  const fork = asker.light.forkError()
+  if (fork !== undefined) return { ok: false, error: fork }
   const shown = highestFirst(found)
   const best = shown[0]?.value
   if (best === undefined) return { ok: false, error: noResponseError(found) }

@@ -63,7 +63,6 @@ import { errorOf, PsephosError } from '../error.ts'
 import type { SignedHead } from '../light/light-block.ts'
 import type { HeaderClient } from '../light/light-client.ts'
 import { queryCurrent } from '../light/reached-heights.ts'
-import { forkError } from '../light/trusted-store.ts'
 import {
   CACHED_VOTES_PIECES_MAX,
   READ_AWAY_MS,
@@ -91,6 +90,8 @@ export interface ChainReader {
   readonly inLineMs?: number | undefined
   /** A height that reads must reach, such as that of a receipt. Set it only in a copy for one call. */
   readonly minHeight?: number | undefined
+  /** The time of the block at `minHeight`. A read that is not older need not reach that height. */
+  readonly minTime?: number | undefined
   /** Whether reads may be older than earlier ones. Only the search for further peers needs that. */
   readonly mayGoBack?: boolean
 }
@@ -203,8 +204,8 @@ export async function queryNewest<T extends ProvedValue<unknown>>(
  * because then nothing that it verified earlier can be trusted.
  */
 export function credibleResponses<T>({ light }: ChainReader, found: PeerResponses<T>): T[] {
-  const fork = light.fork()
-  if (fork !== undefined) throw errorOf(forkError(fork))
+  const fork = light.forkError()
+  if (fork !== undefined) throw errorOf(fork)
   if (found.answers.length > 0) return found.answers.map(({ value }) => value)
   const error = errorOf(noResponseError(found))
   if (found.silent.some(({ isBusy }) => isBusy)) busyErrors.add(error)

@@ -16,7 +16,6 @@ import {
 } from '../../network/index.ts'
 import type { CastBallot, CastProgress } from '../api.ts'
 import { errorOf, PsephosError } from '../error.ts'
-import { forkError } from '../light/trusted-store.ts'
 import {
   CAST_TIMEOUT_MS,
   GRACE_MS,
@@ -193,8 +192,8 @@ class Delivery {
     // Timers are slow in a hidden page.
     leaving?.addEventListener('abort', () => this.#wake(), { once: true })
     for (let waves = 0; ; ) {
-      const fork = light.fork()
-      if (fork !== undefined) throw errorOf(forkError(fork))
+      const fork = light.forkError()
+      if (fork !== undefined) throw errorOf(fork)
       if (this.#cast !== undefined) return this.#cast
       if (this.#failure !== undefined) throw this.#failure
       const leftMs = patience.deadline - now()

@@ -15,15 +15,15 @@ export function isOfFormerValidators(
   return !verified.ok || verified.value.isOld === true
 }
 
-/** Reads the status of a receipt's ballot, at the receipt's height or later. Throws if the receipt is invalid. */
+/** Reads the status of a receipt's ballot, at its height or time, or later. Throws if the receipt is invalid. */
 export async function readReceiptStatus(
   reader: ChainReader,
   json: string,
   known?: CertifiedElection,
 ): Promise<Standing> {
-  const { election, tracker, credential, height } = orThrow(verifyReceipt(json, reader.trust))
+  const { election, tracker, credential, height, time: minTime } = orThrow(verifyReceipt(json, reader.trust))
   const read = (minHeight: number): Promise<Standing> =>
-    readBallotStatus({ ...reader, minHeight }, election, ballotIdOf(tracker), credential, known)
+    readBallotStatus({ ...reader, minHeight, minTime }, election, ballotIdOf(tracker), credential, known)
   try {
     return await read(height)
   } catch (error) {

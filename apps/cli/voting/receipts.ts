@@ -172,14 +172,15 @@ function failureOf(
         'former validators forged the receipt, or the ballot was dropped. Keep the receipt, tell the ' +
         "registrars, and ask for an audit of the election's archive",
     )
+  const vote = provisionsOf(record).oneBallot ? 'cast your ballot' : 'vote again'
   if (receipt !== undefined)
     return new OfficeError(
-      'board-changed',
+      height < receipt.height ? 'ballot-missing' : 'board-changed',
       `the receipt proves that the ballot was on the board at height ${receipt.height}, ` +
-        `but a quorum certified the board without it at height ${height}. ` +
-        'Keep the receipt: it is evidence against more than a third of the validators',
+        `but a quorum has since certified the board without it, at height ${height}. ` +
+        'Either the network lost blocks when it was restored from backups, or more than a third of the ' +
+        `validators are faulty. Keep the receipt as evidence, tell the registrars, and ${vote} while voting is open`,
     )
-  const vote = provisionsOf(record).oneBallot ? 'cast your ballot' : 'vote again'
   return new OfficeError(
     'ballot-missing',
     'the ballot is not on the certified board. ' +

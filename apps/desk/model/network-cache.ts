@@ -77,8 +77,8 @@ export class NetworkCache {
   readonly #entries = new Map<string, CachedReading>()
   readonly #stop = new AbortController()
   readonly #quiet: Pick<Reporter, 'signal' | 'warn'> = { warn: () => {}, signal: () => this.#stop.signal }
-  /** All connections share their verified heights, so that a new one shows no older state. */
-  readonly #shared = { reached: new ReachedHeights() }
+  /** All connections share what they have verified, so that none shows an older state than another. */
+  #shared = { reached: new ReachedHeights() }
   #connection: ReturnType<typeof openClient> | undefined
   #answeredAt = 0
   #isSilent = false
@@ -99,6 +99,7 @@ export class NetworkCache {
 
   /** Starts again from a checkpoint that a person has vouched for, and forgets all that was read before. */
   async replaceCheckpoint(checkpoint: Checkpoint): Promise<void> {
+    this.#shared = { reached: new ReachedHeights() }
     this.#startFrom(checkpoint)
     await Promise.all([...this.#entries.values()].map(({ running }) => running))
     this.#entries.clear()

@@ -15,7 +15,8 @@ import {
   change,
   openWithCodes,
 } from '../../support/client/voters-with-codes.ts'
-import { aChain } from '../../support/ledger/ledger-builders.ts'
+import { aChain, aGenesis, extend } from '../../support/ledger/ledger-builders.ts'
+import { seat } from '../../support/light/old-keys.ts'
 
 const BEHIND = {
   code: 'untrusted-answer',
@@ -80,6 +81,81 @@ describe('a client whose only working peer is behind', () => {
     await openClient({ reached }).turnout(election)
     view = old
     await assert.rejects(openClient({ reached }).turnout(election), BEHIND)
+  })
+})
+
+/** The operators confirm an old block, and the network goes on below the height of a receipt. */
+const restoreOf = memoize(async (_: object) => {
+  const chain = aChain()
+  const election = openWithCodes(chain, { timeZone: 'UTC' })
+  const restored = aCopy(chain)
+  for (let i = 0; i < 3; i++) extend(chain, [], chain.state.head.time + 100)
+  const voter = await aVoterOn(chain)
+  const { receipt } = await voter.cast({ election, credential: ADA, answers: [[1, 0]] }).finally(voter.close)
+  extend(restored, [], chain.state.head.time + 20_000)
+  return { chain, restored, election, receipt }
+})
+const aRestore = () => restoreOf(BEHIND)
+
+describe('a network that has lost blocks in a restore', () => {
+  it('shows a new client that the ballot of a receipt is missing', async () => {
+    const { restored, receipt } = await aRestore()
+    const { voter, sleptMs } = await someLaggingPeers(restored, [() => viewOf(restored)])
+    assert.deepEqual([(await voter.check(receipt)).isOnBoard, sleptMs()], [false, 0])
+    await withChainCommands(aCopy(restored), async ({ run, write }) => {
+      const { stderr } = await run('receipt', 'check', write('receipt.json', receipt))
+      assert.match(stderr, /ballot-missing: .*restored from backups.*vote again/s)
+    })
+  })
+
+  it('stops the clients that have seen a lost block, even after it has passed that height', async () => {
+    const { chain, restored, election } = await aRestore()
+    let view = viewOf(chain)
+    const { openClient } = await someLaggingPeers(chain, [() => view, () => view])
+    const reached = new ReachedHeights()
+    const [reading, following] = [openClient({ reached }), openClient()]
+    await reading.turnout(election)
+    await following.light.sync()
+
+    view = viewOf(restored)
+    await assert.rejects(reading.turnout(election), { code: 'fork' })
+    const followed = await following.light.sync()
+    assert.equal(followed.ok || followed.error.code, 'fork')
+
+    const longer = aCopy(restored)
+    while (longer.state.head.height <= chain.state.head.height) extend(longer, [])
+    view = viewOf(longer)
+    await assert.rejects(openClient({ reached }).turnout(election), { code: 'fork' })
+  })
+})
+
+describe('clients that share their heights across a change of validators', () => {
+  it('do not go back, and former validators cannot stop them with a lower and later head', async () => {
+    const chain = aChain(aGenesis({ validators: 4, noticeBlocks: 2 }))
+    const election = openWithCodes(chain, { timeZone: 'UTC' })
+    const forged = aCopy(chain)
+    extend(chain, [])
+    extend(chain, [])
+    const founders = viewOf(aCopy(chain))
+    seat(chain, 5)
+    extend(chain, [])
+    const between = viewOf(aCopy(chain))
+    seat(chain, 6)
+    extend(chain, [])
+    extend(forged, [], chain.state.head.time + 1000)
+
+    let view = founders
+    const { openClient } = await someLaggingPeers(chain, [() => view])
+    const reached = new ReachedHeights()
+    const read = async (shown: PeerView): Promise<number> => {
+      view = shown
+      return (await openClient({ reached }).turnout(election)).height
+    }
+    await read(founders)
+    const height = await read(viewOf(chain))
+    for (const old of [founders, between, viewOf(forged)])
+      await assert.rejects(read(old), { code: 'untrusted-answer', message: /validators have changed since/ })
+    assert.equal(await read(viewOf(chain)), height)
   })
 })
 

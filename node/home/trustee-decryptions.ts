@@ -287,6 +287,7 @@ export class DecryptionRecords {
       decryptions: [],
       restoredAt: new Date(now).toISOString(),
       cause: 'restored',
+      isUndated: true,
     })
   }
 

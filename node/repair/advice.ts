@@ -96,7 +96,7 @@ export function consentText(wait: ConsentWait): string {
 }
 
 const ALL_MUST_RUN =
-  'Each node must run and be connected, unless it is lost for good.\nNo node or copy may have a later block.'
+  'Each node must be connected and have a right clock, unless it is lost for good.\nNo node or copy may have a later block.'
 
 function callLines(validators: readonly string[]): readonly string[] {
   return [
@@ -111,7 +111,7 @@ function lossLines({ after, upTo, elections }: BlockLoss): readonly string[] {
   return [
     upTo === undefined
       ? 'If a later block was ever final, and it signs again from here:'
-      : `Blocks ${after + 1} to ${upTo} were final, by its own signatures. If it signs again from here:`,
+      : `Blocks ${after + 1} to ${upTo} were final. If it signs again from here:`,
     '  - Every ballot and act that became final later is lost, although voters have receipts for them.',
     ...elections.flatMap(electionLines),
     '  - Elections that were drafted later are lost whole.',

@@ -34,7 +34,7 @@ export interface ConsentWait {
   readonly block?: string | undefined
   /** The names of the other validators. */
   readonly validators?: readonly string[] | undefined
-  /** The last block that was final by the validator's own signatures, if its chain lacks that block. */
+  /** The last block that is known to have been final, if the chain lacks it. */
   readonly lostUpTo?: number | undefined
   readonly elections?: readonly LiveElection[] | undefined
 }

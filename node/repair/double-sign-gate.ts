@@ -174,8 +174,7 @@ export class DoubleSignGate {
     const { guards, chain, clock, copies } = this.#dependencies
     const { validatorSets } = this.#options
     if (guards === undefined || !this.#isCaughtUp || !isBarred(guards.wal, chain.height())) return false
-    const knowsLaterBlock = (this.#recovery?.highest ?? 0) > chain.height()
-    if (knowsLaterBlock || validatorSets.selfAt(chain.height() + 1) === undefined) return false
+    if (validatorSets.selfAt(chain.height() + 1) === undefined) return false
     if (copies.isLone ? guards.isLocked && this.copies().length > 0 : this.#firstAnswerAt > clock.monotonic())
       return false
     // The others may need a few rounds to pass a silent height.
@@ -279,14 +278,14 @@ export class DoubleSignGate {
     return [heard && slotOf(heard), recorded].filter((slot) => slot !== undefined)
   }
 
-  /** The last block that was final by this key's signatures, if the chain lacks it. */
+  /** The last block that is known to have been final, if the chain lacks it. */
   get #lostUpTo(): number | undefined {
     const { chain, copies } = this.#dependencies
     const finals = this.#signed.map(({ height, round, step }) => {
       if (copies.isLone) return step === COMMIT_STEP ? height : height - 1
-      return round === MAX_ROUND ? 0 : height - 1
+      return height - (round === MAX_ROUND ? 2 : 1)
     })
-    const upTo = Math.max(0, ...finals)
+    const upTo = Math.max(this.#recovery?.highest ?? 0, ...finals)
     return upTo > chain.height() ? upTo : undefined
   }
 
@@ -405,8 +404,8 @@ export class DoubleSignGate {
 
   async #unlock(guards: HomeGuards, start: VotingStart): Promise<void> {
     const { consensus, copies, logger, onUnlocked } = this.#dependencies
-    // The old machine may have run on after the restore.
-    if (copies.isLone && !this.#isOld) await this.#markTrustee('restored')
+    // The chain's time is up to date now.
+    if (this.#isOld || copies.isLone) await this.#markTrustee(this.#isOld ? 'rolled-back' : 'restored')
     await guards.unlock(start)
     this.#silentHeight = start.isSilent ? guards.wal.height() : 0
     if (start.isSilent) this.#lowestHead = Number.POSITIVE_INFINITY

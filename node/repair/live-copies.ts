@@ -146,9 +146,7 @@ export class LiveCopies {
       const { claim } = known
       if (claim === undefined || claim.height > chain.height()) continue
       known.claim = undefined
-      const isOwn = await this.#has(claim)
-      if (isOwn === undefined) continue
-      known.hasOtherChain = !isOwn
+      known.hasOtherChain = !(await this.#has(claim))
       const height = known.hasOtherChain ? undefined : claim.height
       hasGrown ||= (height ?? 0) > (known.height ?? 0)
       known.height = height
@@ -156,13 +154,12 @@ export class LiveCopies {
     return hasGrown
   }
 
-  /** Returns undefined if this node's block of that height is damaged. */
-  async #has({ height, blockId: id }: PeerHead): Promise<boolean | undefined> {
+  async #has({ height, blockId: id }: PeerHead): Promise<boolean> {
     const { chain, store } = this.#dependencies
     if (height === chain.height()) return equalBytes(id, chain.state().head.id)
     if (height === 0) return true
     const stored = await store.block(height)
-    return stored && equalBytes(id, blockId(unwrap(decodeHeaderOf(stored.block))))
+    return stored !== undefined && equalBytes(id, blockId(unwrap(decodeHeaderOf(stored.block))))
   }
 
   /** Tells whether all copies have the chain as it was at the first call with this name. */

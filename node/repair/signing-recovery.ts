@@ -23,7 +23,7 @@
  *
  * - A1: no block after H was ever final,
  * - A2: no old machine of a restored validator runs, and
- * - A3: every other validator runs and is connected, unless it is lost for good.
+ * - A3: every other validator is connected and has a right clock, unless it is lost for good.
  *
  * By A1, the old homes signed nothing after H + 1. Their votes at H + 1 could still complete a quorum in a
  * node that has kept them. By A3, such a node shows them, and takes part in the new rounds.

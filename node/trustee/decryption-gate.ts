@@ -287,8 +287,9 @@ export class DecryptionGate {
     const copied = board.copied?.(toHex(sha256(concatAll(batch.tickets)))) ?? 'yes'
     if (!isRestored && successors.length === 0 && copied !== 'overdue') return copied === 'yes'
     const of = this.#of(draft.uuid, 'tickets')
-    // The hash does not name the batch, so that one permission covers all batches of the exchange.
-    const hash = toHex(sha256([uuid, ...successors.map((one) => one.publicKey)].join(' ')))
+    // The hash does not name the batch, so that one permission covers all batches until the next mark.
+    const keys = successors.map(({ publicKey }) => publicKey)
+    const hash = toHex(sha256([uuid, ...keys, ...(isRestored ? [mark.at] : [])].join(' ')))
     if (await decryptions.isAllowed(of, hash)) return true
     const closedAt = new Date(closesAt).toISOString()
     const voters = batch.tickets.length

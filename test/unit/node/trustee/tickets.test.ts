@@ -141,7 +141,14 @@ describe('the trustees of an exchange', () => {
     const [waiting] = await decryptions.waiting()
     assert.deepEqual([waiting?.kind, waiting?.reason, waiting?.election], ['tickets', 'restored', ELECTION])
     assert.equal(recordOn(on, ELECTION).tickets?.waiting, 1)
+
+    // A permission that is on a snapshot does not hold after the next mark.
+    await decryptions.markRestored(on.clock.now(), 'rolled-back')
     await decryptions.allow(waiting!, waiting!.hash)
+    for (let block = 0; block < 5; block++) await finaliseOne(on)
+    assert.equal(recordOn(on, ELECTION).tickets?.waiting, 1)
+    const [again] = await decryptions.waiting()
+    await decryptions.allow(again!, again!.hash)
     await openAll(on)
     assert.equal(recordOn(on, ELECTION).paper?.struck, 1)
   })

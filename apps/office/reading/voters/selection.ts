@@ -10,7 +10,7 @@ import type { TableRow } from '../tables/table.ts'
 import type { MappingOptions, RowSelection } from './mapping.ts'
 import { columnsText, type MappingWarning } from './proposal/mapping-warning.ts'
 import { isNumeral, isTick, maySayNo } from './proposal/marks.ts'
-import { groupValues, isFilled, type ValueGroup, valueKey, valuesMessage } from './values.ts'
+import { groupValues, isFilled, type RowChoice, type ValueGroup, valueKey, valuesMessage } from './values.ts'
 
 /** A selection as it applies to one table. */
 export interface AppliedSelection {
@@ -76,12 +76,21 @@ export function selectionMessage(
 ): TranslatableMessage {
   const { taken, left } = valuesOf(selection)
   const columns = columnsText([selection.column], headings)
+  const shown = selection.only.values ? taken : foldNumerals(taken)
   return (t) =>
     t.mapping.selected({
       columns,
-      taken: valuesMessage(taken)(t) || '0',
+      taken: valuesMessage(shown)(t) || '0',
       left: valuesMessage(left)(t) || '0',
     })
+}
+
+/** Shortens the values of the filled rows. Many dates would hide a remark among them. */
+function foldNumerals(groups: readonly ValueGroup[]): readonly RowChoice[] {
+  const isFolded = ({ value }: ValueGroup): boolean => isNumeral(value) && !maySayNo(value)
+  const words = groups.filter((group) => !isFolded(group))
+  const places = groups.filter(isFolded).flatMap((group) => group.places)
+  return places.length === 0 ? words : [{ places }, ...words]
 }
 
 /** Returns a warning if the selection may take other rows than the user thinks. */

@@ -286,7 +286,10 @@ describe('the mapping of a list at the desk', () => {
       assert.match(await press('rows', { 'value-1-0': 'yes', settled: 'yes' }), /voters<\/dt><dd>2/)
       const timed = await upload('Name;Came at\nPia Rook;9:41\nQuin Sala;-\nRex Tam;9:52\n', 'paper')
       assert.match(timed, /Which lines are meant.*Filled cell \(2\)/s)
-      assert.match(await press('rows', { 'value-1-0': 'yes' }), /Left out: .*-.* \(1\).*value="take"/s)
+      assert.match(
+        await press('rows', { 'value-1-0': 'yes' }),
+        /filled cell \(2\).*Left out: .*-.* \(1\).*value="take"/s,
+      )
       const asked = await upload('Name;Voted on paper\nPia Rook;no\nSala, Quin;yes\n', 'paper')
       assert.match(asked, /Which lines are meant/)
       assert.doesNotMatch(asked, /value="take"| checked/)

@@ -101,7 +101,7 @@ function defineEnding(election: Command): void {
     .option('--reason <text>', 'a public remark')
     .option(
       '--register <file...>',
-      'after a ballot paper was corrected: registers.zip and the register of the copy, to find revoked codes that have voted there',
+      'after a ballot paper was corrected: registers.zip and the register of the copy, if they have moved since you signed the rolls',
     )
     .explain(RELEASE_HELP)
     .examples('psephos election release UUID --key ./town/registrar-1.key --home ./town/node-1')

@@ -2,23 +2,15 @@
 
 import { reconciliationOf } from '../../../client/index.ts'
 import { isoTime, present, shell } from '../../../core/base/index.ts'
-import { type ElectionRecord, isRoster, isSeriesId } from '../../../core/ledger/index.ts'
-import { usageError } from '../../office/error.ts'
-import { oneLine } from '../../office/format/text.ts'
+import { type ElectionRecord, isRoster } from '../../../core/ledger/index.ts'
 import { notesOf } from '../../office/output/text/request-preview.ts'
 import { resultFields } from '../../office/output/text/result-text.ts'
-import { changePlan } from '../../office/plans/changes/plan.ts'
-import { planRequests } from '../../office/plans/changes/requests.ts'
 import {
   type NamedDeclaration,
   type NamedRelease,
   planNamedDeclaration,
   planNamedRelease,
 } from '../../office/plans/requests/by-name.ts'
-import { mayMissRevocations, missedRevocations } from '../../office/register/codes/changes/later-changes.ts'
-import { labelOf } from '../../office/register/codes/compare.ts'
-import { loadVoterRegister } from '../../office/register/codes/voter-register.ts'
-import { withPapersRegisters } from '../../office/register/rolls/series/people.ts'
 import type { SigningSession } from '../../office/signing/session.ts'
 import { confirmAndSign, leftOutJson } from '../change/signing.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
@@ -31,45 +23,9 @@ export function runRelease(
   options: EndingOptions & { readonly register?: readonly string[] },
   context: CommandContext,
 ): Promise<void> {
-  const { register, reason } = options
-  return withOffice('registrar', options, context, async (session) => {
-    const waiting = register && (await revokeMissed(session, id, register, context))
-    if (waiting) return context.end(waiting)
-    const plan = await planNamedRelease(session, id, reason)
-    if (register === undefined && isSeriesId(id) && mayMissRevocations(plan.records))
-      context.warn(
-        'a code was revoked on one ballot paper, and may have voted on a corrected one. To check that, add --register',
-      )
-    await release(session, id, plan, context)
-  })
-}
-
-/** Revokes the codes that a corrected paper has missed. Returns the report of a request that still waits, if any. */
-async function revokeMissed(
-  session: SigningSession,
-  id: string,
-  files: readonly string[],
-  context: CommandContext,
-) {
-  if (!isSeriesId(id))
-    throw usageError('--register is only for several ballot papers; give the id of their series')
-  const { client, key } = session
-  const missed = await withPapersRegisters(client, id, files, async (registers) =>
-    missedRevocations(client, await loadVoterRegister(registers)),
+  return withOffice('registrar', options, context, async (session) =>
+    release(session, id, await planNamedRelease(session, id, options.reason, options.register), context),
   )
-  const reports = []
-  for (const one of missed) {
-    context.warn(
-      `the revoked code of ${oneLine(labelOf(one.person))} has voted on "${oneLine(one.record.draft.name)}". ` +
-        'The registrars must revoke it there, too, before they release the count',
-    )
-    const plan = changePlan(planRequests([one], one.reason, key))
-    reports.push(await confirmAndSign(session, plan, notesOf(plan, id), context))
-  }
-  const waiting = reports.find(({ made }) => !made)
-  if (waiting)
-    context.say('The release is not signed. When the other registrars have given this command, repeat it.')
-  return waiting
 }
 
 /** Shows the reconciliation of each election, and signs the release of their counts. */
@@ -80,6 +36,13 @@ export async function release(
   context: CommandContext,
 ): Promise<void> {
   const reported = await confirmAndSign(session, plan, notesOf(plan, id), context)
+  const planNext = plan.planNext(reported.made)
+  if (planNext) return release(session, id, await planNext(session), context)
+  if (plan.revocation) {
+    context.say('The release is not signed. When the other registrars have given this command, repeat it.')
+    return context.end(reported)
+  }
+
   if (reported.made)
     context.say(
       'The count no longer waits for a release. To wait for the result: ' +

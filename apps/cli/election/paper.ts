@@ -15,13 +15,12 @@ import { countLines, figureText, valueText } from '../../office/output/text/pape
 import { fateText, paperText, paperView } from '../../office/output/text/paper-text.ts'
 import { readFamily } from '../../office/plans/changes/scope.ts'
 import { timeAfter } from '../../office/plans/changes/send.ts'
-import { reopeningProblems } from '../../office/plans/ending/release.ts'
 import { planTotals, signTotals, type TotalsPlan } from '../../office/plans/paper/paper-count.ts'
 import { type CountingSheet, differencesOf, sheetOf } from '../../office/reading/ballots/paper-figures.ts'
 import { readPaperCount, totalsFrom } from '../../office/reading/ballots/paper-files.ts'
 import { totalsOutcome } from '../../office/reading/chain/totals-status.ts'
 import type { SigningSession } from '../../office/signing/session.ts'
-import { requireApproval, warnOfProblems } from '../confirm.ts'
+import { requireApproval } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 
@@ -38,11 +37,10 @@ export async function runPaper(
       readPaperCount(bytes, (line) => context.warn(`${file}: ${oneLine(line)}`), sheetOf(record).weightScale),
     )
     const { totals, account } = await totalsFrom(file, count, record, context)
-    const plan = planTotals(record, key.publicKey, totals, timeAfter(time))
+    const { all } = await readFamily(client, uuid)
+    const plan = planTotals(record, key.publicKey, totals, timeAfter(time), all)
     if (sheetOf(record).hasDetails && totals.details === undefined) context.warn(WITHOUT_RANKINGS)
     if (!plan.isStated) {
-      const { all } = await readFamily(client, uuid)
-      warnOfProblems(context, { problems: reopeningProblems(all, timeAfter(time)) })
       const lines = [...account, ...planLines(session, record, plan)]
       const declined = 'no count was stated; correct the totals, then state them again'
       record = await signTotals(await requireApproval(context, plan, lines, declined), session)

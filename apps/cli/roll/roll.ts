@@ -230,7 +230,7 @@ async function showRolls(
   const series = options.voters && isSeriesId(id) ? (await fetchPapers(client, id)).series : undefined
   const list = await listInUse({ ...options, series }, context)
   if (list && series) await confirmAllotment(series, list, context)
-  const plan = await planRolls(client, id, file, { ...options, list }, context)
+  const plan = await planRolls(client, id, file, { ...options, list, notesPath: true }, context)
   for (const line of plan.rolls.flatMap(({ terms }) => terms))
     context.progress(completeCommands(line, context.given))
   warnOfProblems(context, plan)

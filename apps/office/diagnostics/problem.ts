@@ -10,6 +10,8 @@ export interface Problem {
   readonly message: TranslatableMessage
   /** What a command adds to the message, such as the option that settles the problem. */
   readonly advice?: string
+  /** Whether a program gets the problem as a warning, because released programs do not accept its code. */
+  readonly isAdvisory?: boolean
   /** The name of the ballot paper, and the message for several papers that have a problem with this code. */
   readonly shared?: { readonly name: string; readonly message: (names: string) => TranslatableMessage }
 }

@@ -176,7 +176,11 @@ export interface Registrar {
     change: Change | { readonly kind: 'move'; readonly to: number },
     options?: { readonly reason?: string; readonly mayRelease?: boolean },
   ): Promise<RequestPlan>
-  /** Plans to let the count of a closed election begin, like `psephos election release`. */
+  /**
+   * Plans to let the count of a closed election begin, like `psephos election release`. If a revoked code has
+   * voted on a corrected ballot paper, the plan has the problem `revoked-ballot`, and removes that ballot first.
+   * Once all such ballots are removed, the same `sign` plans and signs the release.
+   */
   planRelease(id: string, options?: { readonly reason?: string }): Promise<RequestPlan>
   /**
    * Plans to make a result final, like `psephos election declare`. A tie fails with `tie-open`, unless `lot`

@@ -100,6 +100,8 @@ interface Steps<P extends ActPlan, Shown, Outcome> {
   sign(plan: ApprovedPlan<P>, session: SigningSession): Promise<Outcome>
   /** Returns the outcome if the chain already has the whole act that was shown. Sends nothing. */
   earlier(plan: P, session: SigningSession): Promise<{ readonly outcome: Outcome } | undefined>
+  /** Returns the plan that the same `sign` goes on with, if the signed one has only prepared the act. */
+  next?(plan: P, outcome: Outcome): Promise<api.Plan<Outcome>> | undefined
 }
 
 /** Makes a plan, and returns it in the form that programs see. Its `sign` can be repeated. */
@@ -109,20 +111,22 @@ export function toPublicPlan<P extends ActPlan, Shown extends { readonly text: s
 ): Promise<api.Plan<Outcome> & Shown> {
   return officer.run(async (session) => {
     const plan = await steps.plan(session)
-    for (const warning of plan.warnings ?? []) session.reporter.warn(problemLine(warning))
+    const binding = plan.problems.filter(({ isAdvisory }) => !isAdvisory)
+    const advisory = plan.problems.filter(({ isAdvisory }) => isAdvisory)
+    for (const warning of [...advisory, ...(plan.warnings ?? [])]) session.reporter.warn(problemLine(warning))
     const hash = hashOfPlan(plan)
-    const problems = plan.problems.map((one) => ({
+    const problems = binding.map((one) => ({
       code: one.code,
       message: problemLine(one),
       ...present({ field: one.field }),
     }))
     const sign: api.Plan<Outcome>['sign'] = async (options = {}) => {
       const { accept } = checkArgument('options', SIGNING, options)
-      return officer.run(async (now) => {
+      const outcome = await officer.run(async (now) => {
         const earlier = () => steps.earlier(plan, now)
         const before = await earlier()
         if (before) return before.outcome
-        requireAccepted(plan, accept)
+        requireAccepted(binding, accept)
         try {
           return await steps.sign(approve(await steps.plan(now), hash), now)
         } catch (error) {
@@ -133,6 +137,7 @@ export function toPublicPlan<P extends ActPlan, Shown extends { readonly text: s
           throw error
         }
       })
+      return (await steps.next?.(plan, outcome))?.sign(options) ?? outcome
     }
     return {
       ...structuredClone({ ...steps.show(plan, session), elections: plan.elections, problems }),
@@ -142,7 +147,7 @@ export function toPublicPlan<P extends ActPlan, Shown extends { readonly text: s
   })
 }
 
-function requireAccepted({ problems }: ActPlan, accepted: readonly string[]): void {
+function requireAccepted(problems: ActPlan['problems'], accepted: readonly string[]): void {
   const open = problems.filter(({ code }) => !accepted.includes(code))
   if (open.length === 0) return
   const lines = open.map((one) => `\n${one.code}: ${problemLine(one)}`).join('')

@@ -9,6 +9,7 @@ import { leftOutLines, notesOf, previewLines, retractionLines } from '../output/
 import { changePlan, isMade, requireInTime, settledOutcomes, signChange } from '../plans/changes/plan.ts'
 import { electionsOf } from '../plans/changes/scope.ts'
 import {
+  type NamedRelease,
   planNamedChange,
   planNamedDeclaration,
   planNamedRelease,
@@ -76,7 +77,7 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
 }
 
 /** A plan without requests says here whether its act is made. By default, it is. */
-type EndedPlan = CosigningPlan & { readonly isMade?: boolean }
+type EndedPlan = CosigningPlan & Partial<Pick<NamedRelease, 'planNext'>> & { readonly isMade?: boolean }
 type Planner = (session: SigningSession, id: string, request: string) => Promise<EndedPlan>
 
 /** Lets a planner return an empty plan, if its request is gone because it has reached `goal`. */
@@ -95,7 +96,12 @@ function offerRequest(
   id: string,
   planOf: (session: SigningSession) => Promise<EndedPlan>,
 ): Promise<RequestPlan> {
-  const resultOf = (plan: EndedPlan, outcomes: readonly AnyStatus[], { genesis }: SigningSession) => ({
+  type Outcome = Awaited<ReturnType<RequestPlan['sign']>>
+  const resultOf = (
+    plan: EndedPlan,
+    outcomes: readonly AnyStatus[],
+    { genesis }: SigningSession,
+  ): Outcome => ({
     isMade: plan.isMade ?? isMade(plan, outcomes),
     requests: outcomes.map((one) => outcomeJson(one, genesis)),
   })
@@ -124,6 +130,10 @@ function offerRequest(
     earlier: async (plan, session) => {
       const outcomes = await earlierOutcomes(plan, session)
       return outcomes && { outcome: resultOf(plan, outcomes, session) }
+    },
+    next: (plan, { isMade }) => {
+      const planNext = plan.planNext?.(isMade)
+      return planNext && offerRequest(officer, id, planNext)
     },
   })
 }

@@ -122,7 +122,7 @@ export function rollPlanner(officer: Officer, publishes: boolean): Registrar['pl
       plan: async ({ client, key, reporter }) => {
         const own = { registrar: key.publicKey, signer: { key: officer.keyFile, signingKey: key } }
         const compared = { list, ...(register !== undefined && { register: [register] }) }
-        const input = { ...own, ...compared, publishes, isRepeatable: true }
+        const input = { ...own, ...compared, publishes, isRepeatable: true, notesPath: true }
         const plan = await planRolls(client, id, roll, input, reporter)
         const ofPapers = hasPapers ? allot((await fetchPapers(client, id)).series, list).doubts : []
         const problems = [

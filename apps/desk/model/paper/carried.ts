@@ -6,6 +6,7 @@ import {
   checkCarried,
   uncarriedAmong,
 } from '../../../office/plans/ending/carried-notes.ts'
+import type { Registers } from '../../../office/plans/ending/release.ts'
 import { paperVotersOf } from '../../../office/plans/voters/carried-strikes.ts'
 import {
   type MissedRevocation,
@@ -61,22 +62,26 @@ export async function uncarriedTicks(
   return (await compareWithOriginal(desk, home, copy))?.uncarried.map((voter) => ({ ...voter, ...own }))
 }
 
-/** Returns the voters who lack their strike, for each copy that this desk can check. */
-export async function uncarriedIn(
-  desk: Desk,
-  home: DeskElection,
-): Promise<ReadonlyMap<string, readonly KnownVoter[]>> {
-  const { client } = await desk.network!.connection()
-  const found = new Map<string, readonly KnownVoter[]>()
-  for (const record of recordsOf(home).filter(isCopy)) {
-    const uncarried = await checkCarried(client, record, async (copy) => {
-      const { uuid } = copy.draft
-      const file = await paperFileOf(home.papers ? home.folder : new ElectionFolder(desk.folder, uuid)).read()
-      return new Map(refusedIn(file)).has(uuid) ? 'void' : compareWithOriginal(desk, home, copy)
-    })
-    if (uncarried !== undefined) found.set(record.draft.uuid, uncarried)
+/** Gives a release the registers of these elections and series. */
+export function registersOf(desk: Desk, homes: readonly DeskElection[]): Registers<KnownVoter> {
+  return {
+    loadVoters: async (series) => {
+      const home = homes.find(({ uuid }) => uuid === series)
+      return home && changedRegisterOf(home)
+    },
+    findUncarried: async (record) => {
+      const home = homes.find((one) => recordsOf(one).some(({ draft }) => draft.uuid === record.draft.uuid))
+      if (home === undefined) return undefined
+      const { client } = await desk.network!.connection()
+      return checkCarried(client, record, async (copy) => {
+        const { uuid } = copy.draft
+        const file = await paperFileOf(
+          home.papers ? home.folder : new ElectionFolder(desk.folder, uuid),
+        ).read()
+        return new Map(refusedIn(file)).has(uuid) ? 'void' : compareWithOriginal(desk, home, copy)
+      })
+    },
   }
-  return found
 }
 
 /** Returns the ballots of corrected papers whose codes are revoked on another paper. */

@@ -15,7 +15,7 @@ import {
   takesBallots,
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
-import { reopenableAmong } from '../../../office/plans/ending/release.ts'
+import { reopenableAmong } from '../../../office/plans/changes/reopening.ts'
 import { recordsOf } from '../members.ts'
 import { mayLackStrikes } from '../paper/status.ts'
 import { hasTooFewBallots } from './ending.ts'

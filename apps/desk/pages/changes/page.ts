@@ -7,7 +7,7 @@ import { type ElectionRecord, isVoid, madeChanges } from '../../../../core/ledge
 import { textOf } from '../../../office/diagnostics/message.ts'
 import { type Html, userText } from '../../../office/format/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
-import { reopeningProblems } from '../../../office/plans/ending/release.ts'
+import { reopeningProblems } from '../../../office/plans/changes/reopening.ts'
 import { takesVoterChanges } from '../../../office/plans/voters/code-change.ts'
 import { registrarNames } from '../../../office/reading/chain/request-status.ts'
 import { requestsOf } from '../../../office/reading/chain/requests.ts'

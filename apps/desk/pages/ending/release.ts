@@ -7,29 +7,22 @@ import {
   countDeadlineOf,
   type ElectionRecord,
   hasCountBegun,
-  isRoster,
-  isSameAct,
   isVoid,
   seatOf,
-  statusOf,
 } from '../../../../core/ledger/index.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
-import { mergeProblems, type Problem } from '../../../office/diagnostics/problem.ts'
+import { mergeProblems } from '../../../office/diagnostics/problem.ts'
 import { html, userText } from '../../../office/format/html.ts'
-import { oneLine } from '../../../office/format/text.ts'
-import { type AnyPlan, changePlan } from '../../../office/plans/changes/plan.ts'
-import { planRequests } from '../../../office/plans/changes/requests.ts'
-import { differenceIn, planRelease, readOriginals } from '../../../office/plans/ending/release.ts'
+import type { AnyPlan } from '../../../office/plans/changes/plan.ts'
+import { loadReleaseFacts, planRelease, type ReleasePlan } from '../../../office/plans/ending/release.ts'
 import { planSignature } from '../../../office/plans/requests/cosign.ts'
 import { takesUnstrikes } from '../../../office/plans/voters/unstrike.ts'
 import { idOf } from '../../../office/reading/chain/request-status.ts'
 import { requestsOf } from '../../../office/reading/chain/requests.ts'
-import type { MissedRevocation } from '../../../office/register/codes/changes/later-changes.ts'
-import { labelOf } from '../../../office/register/codes/compare.ts'
 import { hashOfPlan } from '../../../office/signing/plan.ts'
 import { familyAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection, whyNoRecord } from '../../model/load-election.ts'
-import { missedIn, uncarriedIn } from '../../model/paper/carried.ts'
+import { registersOf } from '../../model/paper/carried.ts'
 import { lapsedIn } from '../../model/paper/late.ts'
 import { needsOwnSignature } from '../../model/paper/status.ts'
 import { votersHomeOf } from '../../model/spares.ts'
@@ -44,7 +37,6 @@ import {
   actions,
   facts,
   heading,
-  lead,
   link,
   linkButton,
   list,
@@ -88,50 +80,30 @@ async function answer(
   const [open] = asked.open
   if (!open && asked.signed.length > 0) return { title, body: await signedHtml(request, election, asked) }
   const closed = family.all.filter(awaitsCount)
-  const uncarried = new Map<string, readonly KnownVoter[]>()
+  const homes: DeskElection[] = []
   for (const id of new Set(await Promise.all(closed.map((one) => votersHomeOf(request, one))))) {
     const home = await loadElection(request, id)
     if (home === undefined || !isRegistrar(home.snapshot)) continue
     const obstacle = await strikesHtml(request, home)
     if (obstacle) return { title, body: obstacle }
-    const missed = await missedIn(request, home)
-    if (missed.length > 0) return revoking(request, election, missed, form)
-    for (const [copy, voters] of await uncarriedIn(request, home)) uncarried.set(copy, voters)
+    homes.push(home)
   }
-  if (uncounted.length > 0) return { title, body: totalsHtml(request, uncounted) }
-  const options = {
-    now,
-    originals: await readOriginals((await network!.connection()).client, closed),
-    uncarried: new Map([...uncarried].map(([copy, voters]) => [copy, voters.length])),
-  }
+
+  const { client } = await network!.connection()
+  const known = await loadReleaseFacts(client, election.uuid, registersOf(request, homes))
+  if (uncounted.length > 0 && known.missed.length === 0)
+    return { title, body: totalsHtml(request, uncounted) }
   const plan = open
-    ? planSignature(family, idOf(open[0]!), { publicKey }, options)
-    : planRelease(closed, { publicKey }, options)
-  // The desk asks about a difference whatever the draft provides.
-  const problems = [
-    ...plan.problems.filter(({ code }) => code !== 'paper-differs'),
-    ...plan.requests.flatMap(({ record }) => differenceIn(record)),
-    ...uncorrectedIn(family.all),
-  ]
-  return signing(request, election, { ...plan, problems }, family.all, [...uncarried.values()].flat(), form)
+    ? planSignature(family, idOf(open[0]!), { publicKey }, { ...known, now })
+    : planRelease(closed, { publicKey }, { ...known, now })
+  if (plan.revocation) return revoking(request, election, plan, plan.revocation, form)
+  return signing(request, election, plan, family.all, [...known.uncarried.values()].flat(), form)
 }
 
 /** Whether this page has signed, and has nothing to report about that. */
 function hasReleased({ work }: DeskPageRequest, { uuid }: DeskElection): boolean {
   const last = work.at(linkTo('release', { election: uuid }))
   return last?.state === 'done' && last.warnings.length === 0
-}
-
-/** Names the cancelled papers that no copy replaces yet. A meeting's motions are counted one by one anyway. */
-function uncorrectedIn(all: readonly ElectionRecord[]): readonly Problem[] {
-  if (all.some(isRoster)) return []
-  return all
-    .filter((one) => statusOf(one) === 'cancelled')
-    .map(({ draft }) => ({
-      code: 'paper-cancelled',
-      field: [draft.uuid],
-      message: (t) => t.ending.uncorrected({ name: oneLine(draft.name) }),
-    }))
 }
 
 /** Shows the figures for signing. If they are in doubt, first asks whether the clerk can put them right. */
@@ -229,29 +201,25 @@ function totalsHtml(
   return [paragraph(t.obstacles['no-totals']), list(links)]
 }
 
-/** Repeats a revocation in a corrected ballot paper. After the closing, only a removal can do that. */
+/** Shows the revocation that must come before the release. */
 async function revoking(
   request: DeskPageRequest,
   election: DeskElection,
-  missed: readonly MissedRevocation[],
+  plan: AnyPlan,
+  { record, reason, isSigned }: NonNullable<ReleasePlan['revocation']>,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
-  const { texts, now } = request
+  const { texts } = request
   const title = texts.elections.tasks.release
-  const asked = pendingRequestsFor('remove', [...new Set(missed.map(({ record }) => record))], election)
-  const next = missed.find(
-    ({ change }) => !asked.signed.flat().some((one) => isSameAct(one.request.change, change)),
-  )
-  if (next === undefined) return { title, body: await signedHtml(request, election, asked) }
-  const plan = changePlan(planRequests([next], next.reason, { publicKey: election.snapshot.registrar! }, now))
-  const summary = [
-    lead(userText(labelOf(next.person))),
-    paragraph(texts.ending.revoked),
-    facts([
-      [texts.plans.appliesTo, userText(next.record.draft.name)],
-      [texts.plans.reason, userText(next.reason)],
-    ]),
-  ]
+  if (isSigned)
+    return {
+      title,
+      body: await signedHtml(request, election, pendingRequestsFor('remove', [record], election)),
+    }
+  const summary = facts([
+    [texts.plans.appliesTo, userText(record.draft.name)],
+    [texts.plans.reason, userText(reason)],
+  ])
   return signingPage(
     request,
     { ...signingAt('release', election, plan), title, summary, button: texts.plans.sign },

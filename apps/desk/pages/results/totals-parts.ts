@@ -4,7 +4,6 @@ import { registrarsOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
 import { type Html, html, listed, userText } from '../../../office/format/html.ts'
-import { reopeningProblems } from '../../../office/plans/ending/release.ts'
 import {
   type JointTotalsPlan,
   joinTotals,
@@ -58,24 +57,22 @@ export function signing(
   all: readonly TotalsProgress[],
   form?: SubmittedForm,
 ): Promise<PageResponse> {
-  const { texts, now } = request
+  const { texts } = request
   const t = texts.paperTotals
   const namesOf = (some: readonly TotalsProgress[]): readonly string[] =>
     some.map(({ record }) => record.draft.name)
   const papers = all.filter(({ step }) => step === 'sign')
   const later = all.filter(({ step }) => step === 'first')
+  const group = familyIn(election.snapshot).all
   const plans = papers.map(({ record, registrar, sheet, typed }) =>
-    planTotals(record, registrar, totalsOf(sheet, typed)!, election.snapshot.now),
+    planTotals(record, registrar, totalsOf(sheet, typed)!, election.snapshot.now, group),
   )
   const hasFiles = papers.some(({ typed }) => typed.files !== undefined)
   const story = papers.every(({ isOnce }) => isOnce) ? t.compare : t.same
   const fields = { election: election.uuid }
   const page: SigningView<JointTotalsPlan> = {
     title: texts.elections.tasks.totals,
-    plan: {
-      ...joinTotals(plans, namesOf(papers)),
-      warnings: reopeningProblems(familyIn(election.snapshot).all, now),
-    },
+    plan: joinTotals(plans, namesOf(papers)),
     summary: [
       paragraph(hasFiles ? t.sameWithFile : story),
       papers.map((one, i) => [

@@ -5,13 +5,12 @@
  */
 
 import { type Client, reconciliationOf } from '../../../../client/index.ts'
-import { fromHex, toHex } from '../../../../core/base/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
 import {
   companionOf,
   currentCredential,
   type ElectionRecord,
   firstCredential,
-  isCopy,
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/index.ts'
@@ -27,25 +26,48 @@ interface Carried {
   readonly credential: Uint8Array
 }
 
-async function notesOf({ keyFile }: SigningSession): Promise<readonly (readonly string[])[]> {
-  const path = `${keyFile}.carried`
+/** The endings of the files beside a key. Each has one line of words for an election, which begins with its id. */
+type NotesFile = 'carried' | 'paths'
+
+async function notesOf(
+  { keyFile }: SigningSession,
+  file: NotesFile,
+): Promise<readonly (readonly string[])[]> {
+  const path = `${keyFile}.${file}`
   const text = keyFile !== undefined && (await exists(path)) ? await readText(path, ROLL_BYTES_MAX) : ''
   return text.split('\n').flatMap((line) => (line === '' ? [] : [line.split(' ')]))
 }
 
-/** Notes the voters whose paper ballots count in a copy: none if they are void. Skips a read-only folder. */
-export async function noteCarried(
+/** Loads the words that are noted for an election; undefined if it has no line. */
+export async function loadNote(
+  session: SigningSession,
+  file: NotesFile,
+  id: string,
+): Promise<readonly string[] | undefined> {
+  return (await notesOf(session, file)).find(([noted]) => noted === id)?.slice(1)
+}
+
+/** Replaces the line of an election. Skips a read-only folder. */
+export async function saveNote(
+  session: SigningSession,
+  file: NotesFile,
+  line: readonly string[],
+): Promise<void> {
+  const { keyFile } = session
+  if (keyFile === undefined || !(await canNote(keyFile))) return
+  await changeFile(`${keyFile}.${file}`, async () => {
+    const others = (await notesOf(session, file)).filter(([id]) => id !== line[0])
+    return [...others, line].map((words) => `${words.join(' ')}\n`).join('')
+  })
+}
+
+/** Notes the voters whose paper ballots count in a copy: none if they are void. */
+export function noteCarried(
   session: SigningSession,
   uuid: string,
   voters: readonly Carried[],
 ): Promise<void> {
-  const { keyFile } = session
-  if (keyFile === undefined || !(await canNote(keyFile))) return
-  await changeFile(`${keyFile}.carried`, async () => {
-    const others = (await notesOf(session)).filter(([copy]) => copy !== uuid)
-    const lines = [...others, [uuid, ...voters.map(({ credential }) => toHex(credential))]]
-    return lines.map((words) => `${words.join(' ')}\n`).join('')
-  })
+  return saveNote(session, 'carried', [uuid, ...voters.map(({ credential }) => toHex(credential))])
 }
 
 /** Returns those of the voters who lack a strike in a copy, unless they are removed or it was taken back. */
@@ -86,27 +108,4 @@ export async function checkCarried<V>(
   if (compared.found < reconciliationOf(original).struckOff + undecidedStrikes(original)) return undefined
   if (earlierPaperVoters(original, originals) === 0) return []
   return (await checkCarried(client, original, compare))?.length === 0 ? [] : undefined
-}
-
-/** Counts the voters who still lack their strike, for each copy that the notes can check. */
-export async function countUncarried(
-  session: SigningSession,
-  records: readonly ElectionRecord[],
-): Promise<ReadonlyMap<string, number>> {
-  const { client } = session
-  const counts = new Map<string, number>()
-  for (const record of records.filter(isCopy)) {
-    const uncarried = await checkCarried(client, record, async (copy) => {
-      const line = (await notesOf(session)).find(([noted]) => noted === copy.draft.uuid)
-      if (line === undefined) return undefined
-      if (line.length === 1) return 'void'
-      const voters = line
-        .slice(1)
-        .flatMap((key) => fromHex(key) ?? [])
-        .map((credential) => ({ credential }))
-      return { found: voters.length, uncarried: await uncarriedAmong(client, copy, voters) }
-    })
-    if (uncarried) counts.set(record.draft.uuid, uncarried.length)
-  }
-  return counts
 }

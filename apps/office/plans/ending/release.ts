@@ -1,37 +1,100 @@
-/** Plans the release of a count. `signChange` signs the plan. */
+/**
+ * Plans the release of a count, with all its checks. The desk, the commands and the library only show the plan,
+ * and sign it with `signChange`.
+ */
 import { type Client, reconciliationOf } from '../../../../client/index.ts'
 import {
   awaitsCount,
-  type CountRelease,
   companionOf,
   type ElectionRecord,
   hasCountBegun,
+  isCopy,
   isRoster,
+  isVoid,
   provisionsOf,
   releaseFigures,
-  tooFewBallots,
+  statusOf,
   uncertainBallots,
   undecidedStrikes,
   unfinishedStrikes,
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
-import { quotedList } from '../../diagnostics/message.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
 import { oneLine } from '../../format/text.ts'
-import { obstacleTo, waitingActs } from '../../reading/chain/request-status.ts'
-import { type ChangePlan, changePlan } from '../changes/plan.ts'
-import { planRequests, type RequestSigner } from '../changes/requests.ts'
+import { paperOf } from '../../reading/chain/papers.ts'
+import { obstacleTo, outcomeOf, waitingActs } from '../../reading/chain/request-status.ts'
+import {
+  type MissedRevocation,
+  mayMissRevocations,
+  missedRevocations,
+} from '../../register/codes/changes/later-changes.ts'
+import { labelOf } from '../../register/codes/compare.ts'
+import type { VoterRegister } from '../../register/codes/voter-register.ts'
+import { type AnyPlan, changePlan } from '../changes/plan.ts'
+import { planRequests, type RequestSigner, registrarIndex } from '../changes/requests.ts'
+import { readFamily } from '../changes/scope.ts'
 
-export type ReleasePlan = ChangePlan<CountRelease>
+export interface ReleasePlan extends AnyPlan {
+  /** Set if the plan revokes a code instead, because its ballot would count. Plan again after the signature. */
+  readonly revocation?: MissedRevocation & {
+    readonly isSigned: boolean
+    /** Whether another such code lacks this registrar's signature. */
+    readonly hasNext: boolean
+  }
+}
 
-export interface ReleaseOptions {
+/** A registrar's own knowledge of people. Its adapters read the desk's folder, or the notes beside a key. */
+export interface Registers<Voter = unknown> {
+  /** Loads the voters of a series of ballot papers; undefined without their register. */
+  loadVoters(series: string): Promise<VoterRegister | undefined>
+  /** Finds the paper voters of a copy's original who lack their strike; undefined if it cannot tell. */
+  findUncarried(copy: ElectionRecord): Promise<readonly Voter[] | undefined>
+}
+
+/** What the checks need beside the released elections. {@link loadReleaseFacts} returns it. */
+export interface ReleaseFacts<Voter = unknown> {
+  /** All elections of the poll, series or meeting. */
+  readonly group: readonly ElectionRecord[]
+  readonly originals: readonly ElectionRecord[]
+  /** For each copy that was compared with its original by person, the voters who lack their strike. */
+  readonly uncarried: ReadonlyMap<string, readonly Voter[]>
+  readonly missed: readonly MissedRevocation[]
+  /** Whether a revoked code may have voted, and the registers that could show it are missing. */
+  readonly mayHaveMissed: boolean
+}
+
+export interface ReleaseOptions extends Partial<ReleaseFacts> {
   /** Default: the reason of a waiting request, or else none. */
   readonly reason?: string | undefined
-  /** From {@link readOriginals}. The plan then says whether a copy lacks strikes of its original. */
-  readonly originals?: readonly ElectionRecord[]
-  /** For each copy that was compared with its original by person, the voters who lack their strike. */
-  readonly uncarried?: ReadonlyMap<string, number>
   readonly now?: number
+}
+
+/** Loads the facts about the whole group of an id, because the release of one member can start all counts. */
+export async function loadReleaseFacts<Voter>(
+  client: Client,
+  id: string,
+  registers: Registers<Voter>,
+): Promise<ReleaseFacts<Voter>> {
+  const { all: group } = await readFamily(client, id)
+  const copies = group.filter((record) => isCopy(record) && awaitsCount(record))
+
+  const uncarried = new Map<string, readonly Voter[]>()
+  for (const copy of copies) {
+    const voters = await registers.findUncarried(copy)
+    if (voters !== undefined) uncarried.set(copy.draft.uuid, voters)
+  }
+
+  const series = await paperOf(copies[0], client.election)
+  const voters = series && (await registers.loadVoters(series.id))
+  const known = voters?.elections.map(({ record }) => record.draft.uuid) ?? []
+  const isComplete = group.every((record) => isVoid(record) || known.includes(record.draft.uuid))
+  return {
+    group,
+    originals: await readOriginals(client, copies),
+    uncarried,
+    missed: voters ? await missedRevocations(client, voters) : [],
+    mayHaveMissed: series !== undefined && !isComplete && mayMissRevocations(group),
+  }
 }
 
 /** Reads the elections that these ones correct, followed by the originals of those. */
@@ -53,7 +116,9 @@ export function planRelease(
   signer: RequestSigner,
   options: ReleaseOptions = {},
 ): ReleasePlan {
-  const { reason, now = Date.now() } = options
+  const { reason, missed = [], now = Date.now() } = options
+  if (missed.length > 0) return planRevocation(missed, signer, now)
+
   const members = records.filter((record) => records.length === 1 || !isRoster(record))
   const wishes = members
     .filter((record) => record.ending?.release === undefined && !hasCountBegun(record))
@@ -65,8 +130,33 @@ export function planRelease(
   const possible = wishes.filter(({ record }) => !leftOut.some((one) => one.record === record))
   const isHopeless = leftOut.length === members.length
   const requests = planRequests(isHopeless ? wishes : possible, reason, signer, now)
-  const released = requests.map(({ record }) => record)
-  return { ...changePlan(requests), leftOut, ...releaseProblems(released, options) }
+  return checkRelease({ ...changePlan(requests), leftOut }, options)
+}
+
+/** Plans to repeat a revocation in a corrected ballot paper. After the closing, only a removal can do that. */
+export function planRevocation(
+  missed: readonly MissedRevocation[],
+  signer: RequestSigner,
+  now: number,
+): ReleasePlan {
+  const removals = missed.map((one) => {
+    const requests = planRequests([one], one.reason, signer, now)
+    const isSigned = outcomeOf(requests[0]!, now).signers.includes(registrarIndex(one.record, signer))
+    return { ...one, requests, isSigned }
+  })
+  const unsigned = removals.filter(({ isSigned }) => !isSigned)
+  const { requests, ...next } = unsigned[0] ?? removals[0]!
+
+  const problem: Problem = {
+    code: 'revoked-ballot',
+    field: [next.record.draft.uuid],
+    message: (t) => t.ending.revoked({ name: oneLine(labelOf(next.person)) }),
+  }
+  return {
+    ...changePlan(requests),
+    problems: [problem],
+    revocation: { ...next, hasNext: unsigned.length > 1 },
+  }
 }
 
 /** Returns the most voters that one original of a copy has struck off; 0 if the copy takes no paper. */
@@ -76,26 +166,42 @@ export function earlierPaperVoters(copy: WithCompanion, originals: readonly Elec
   return Math.max(reconciliationOf(original).struckOff, earlierPaperVoters(original, originals))
 }
 
-/** Lists the work that a release would cut off, and the figures that do not fit together. */
-export function releaseProblems(
-  records: readonly ElectionRecord[],
-  options: ReleaseOptions,
-): Required<Pick<ReleasePlan, 'problems' | 'warnings'>> {
-  const { originals = [], uncarried } = options
-  const unchecked = records.filter(
-    (one) => !uncarried?.has(one.draft.uuid) && earlierPaperVoters(one, originals) > 0,
-  )
-  return {
-    problems: records.flatMap((record) => [
-      ...unfinishedWork(record, options),
-      // Programs must accept each problem, so elections without this provision get no new one.
-      ...(provisionsOf(record).reconcile ? differenceIn(record) : []),
-    ]),
-    warnings: unchecked.map(({ draft }) => ({
+/** Adds the problems and warnings of a release to its plan. */
+export function checkRelease(plan: AnyPlan, options: ReleaseOptions): ReleasePlan {
+  const { group = [], originals = [], uncarried, mayHaveMissed } = options
+  const records = plan.requests.map(({ record }) => record)
+  if (records.length === 0) return plan
+
+  const problems = [
+    ...records.flatMap((record) => [...unfinishedWork(record, options), ...differenceIn(record)]),
+    ...uncorrectedIn(group),
+  ]
+  const warnings: Problem[] = records
+    .filter((one) => !uncarried?.has(one.draft.uuid) && earlierPaperVoters(one, originals) > 0)
+    .map(({ draft }) => ({
       code: 'copy-unchecked',
       message: (t) => t.ending.uncompared({ name: oneLine(draft.name) }),
-    })),
-  }
+    }))
+  if (mayHaveMissed)
+    warnings.push({
+      code: 'revocations-unchecked',
+      message: (t) => t.ending.mayBeRevoked,
+      advice: 'give them to psephos election release with --register',
+    })
+  return { ...plan, problems, warnings }
+}
+
+/** Names the cancelled elections that no copy replaces yet. A meeting's motions are counted one by one anyway. */
+function uncorrectedIn(group: readonly ElectionRecord[]): readonly Problem[] {
+  if (group.some(isRoster)) return []
+  return group
+    .filter((record) => statusOf(record) === 'cancelled')
+    .map(({ draft }) => ({
+      code: 'paper-cancelled',
+      field: [draft.uuid],
+      message: (t) => t.ending.uncorrected({ name: oneLine(draft.name) }),
+      isAdvisory: true,
+    }))
 }
 
 function unfinishedWork(
@@ -104,7 +210,7 @@ function unfinishedWork(
 ): readonly Problem[] {
   const { uuid } = record.draft
   const name = oneLine(record.draft.name)
-  const missing = uncarried?.get(uuid)
+  const missing = uncarried?.get(uuid)?.length
   const count =
     missing === undefined
       ? unfinishedStrikes(record, (other) => originals.find(({ draft }) => draft.uuid === other))
@@ -131,27 +237,14 @@ function unfinishedWork(
 }
 
 /** Returns a problem if an election's paper ballots and strikes differ in number or weight. */
-export function differenceIn(record: ElectionRecord): readonly Problem[] {
+function differenceIn(record: ElectionRecord): readonly Problem[] {
   const { struckOff: voters, paperBallots: ballots = voters } = reconciliationOf(record)
   if (ballots === voters && !uncertainBallots(record).weightDifference) return []
   const name = oneLine(record.draft.name)
   const message: Problem['message'] = ({ ending: t }) =>
     ballots === voters ? t.weightDiffers({ name }) : t.differs({ name, ballots, voters })
-  const problem = { code: 'paper-differs', field: [record.draft.uuid, ballots, voters], message }
+  const isAdvisory = !provisionsOf(record).reconcile
+  const problem = { code: 'paper-differs', field: [record.draft.uuid, ballots, voters], message, isAdvisory }
   if (ballots === voters) return [problem]
   return [{ ...problem, shared: { name, message: (names) => (t) => t.ending.severalDiffer({ names }) } }]
-}
-
-/** Returns the closed elections of a family that have too few ballots, while a reopening can bring more. */
-export function reopenableAmong(all: readonly ElectionRecord[], now: number): readonly ElectionRecord[] {
-  const closed = all.filter(awaitsCount)
-  if (closed.some(({ ending }) => ending?.totals ?? ending?.release)) return []
-  return closed.filter((one) => tooFewBallots(one) && now < (provisionsOf(one).closing?.latest ?? 0))
-}
-
-/** Says which reopenings the first agreed paper totals of a family would rule out. */
-export function reopeningProblems(all: readonly ElectionRecord[], now: number): readonly Problem[] {
-  const names = reopenableAmong(all, now).map(({ draft }) => oneLine(draft.name))
-  if (names.length === 0) return []
-  return [{ code: 'last-reopening', message: (t) => t.ending.lastReopening({ names: quotedList(t, names) }) }]
 }

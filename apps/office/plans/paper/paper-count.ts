@@ -26,6 +26,7 @@ import {
 } from '../../reading/chain/totals-status.ts'
 import type { ActPlan, ApprovedPlan } from '../../signing/plan.ts'
 import type { SigningSession } from '../../signing/session.ts'
+import { reopeningProblems } from '../changes/reopening.ts'
 import { planRequests } from '../changes/requests.ts'
 import { signRequests, timeAfter } from '../changes/send.ts'
 import { byElectorate } from '../drafts/plan.ts'
@@ -42,12 +43,16 @@ export interface TotalsPlan extends ActPlan<{ readonly totals: PaperTotals; read
   readonly signatures: SignatureProgress
 }
 
-/** Plans the statement of the registrar with this public key. Each ballot paper has totals of its own. */
+/**
+ * Plans the statement of the registrar with this public key. Each ballot paper has totals of its own. `group` has
+ * all elections of the poll or series.
+ */
 export function planTotals(
   record: ElectionRecord,
   registrar: Uint8Array,
   totals: PaperTotals,
   time: number,
+  group: readonly ElectionRecord[] = [record],
 ): TotalsPlan {
   const fault = totals.details && faultOfTotals(record, totals)
   if (fault !== undefined) throw new OfficeError('totals-invalid', fault)
@@ -67,6 +72,7 @@ export function planTotals(
     elections: [record.draft.uuid],
     content: { totals, number: (last?.number ?? 0) + 1 },
     problems,
+    warnings: reopeningProblems(group, time),
     isStated: applies('requests', record)
       ? nextSignature(record, registrar, totals, time) === undefined
       : signers.includes(seatOf(record, registrar)),
@@ -127,6 +133,7 @@ export function joinTotals(parts: readonly TotalsPlan[], names: readonly string[
       problemLine,
       named,
     ),
+    warnings: parts[0]?.warnings ?? [],
     parts,
   }
 }

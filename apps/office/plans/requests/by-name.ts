@@ -7,7 +7,6 @@ import { withdrawnName } from '../../../../client/changes/index.ts'
 import type { Client } from '../../../../client/index.ts'
 import { lastArgument, shell } from '../../../../core/base/index.ts'
 import {
-  awaitsCount,
   canBeVoided,
   companionOf,
   type ElectionRecord,
@@ -25,11 +24,11 @@ import type { SigningSession } from '../../signing/session.ts'
 import { type AnyPlan, type ChangePlan, planChange, planRetraction, requestsCalled } from '../changes/plan.ts'
 import type { ElectionFamily, WithdrawableCandidate } from '../changes/scope.ts'
 import { type ChangeIntent, candidatesOf, electionsOf, readFamily } from '../changes/scope.ts'
-import { countUncarried } from '../ending/carried-notes.ts'
 import { type DeclarationPlan, planDeclaration } from '../ending/declaration.ts'
 import { lotsFrom, requireDeclaredLot } from '../ending/named-lots.ts'
-import { planRelease, type ReleaseOptions, type ReleasePlan, readOriginals } from '../ending/release.ts'
+import { loadReleaseFacts, planRelease, type ReleasePlan } from '../ending/release.ts'
 import { type CosigningPlan, planSignature } from './cosign.ts'
+import { notedRegisters } from './noted-registers.ts'
 
 interface NamedCandidate {
   readonly name: string
@@ -45,6 +44,8 @@ export type NamedChange =
 export interface NamedRelease extends ReleasePlan {
   /** All elections of the id, also those that need no release. */
   readonly records: readonly ElectionRecord[]
+  /** Plans the step that follows the signature, if the plan is a revocation and the registrar can go on. */
+  planNext(isMade: boolean): ((session: SigningSession) => Promise<NamedRelease>) | undefined
 }
 
 /** Plans a change of plans. If all voting has ended, `close` releases the count, if `mayRelease`. */
@@ -63,27 +64,21 @@ export async function planNamedChange(
   return planChange(all, intentOf(all, id, change), reason, key)
 }
 
-/** Plans the release of the counts that wait. */
+/** Plans the release of the counts that wait. `files` stand in for the registers that are noted beside the key. */
 export async function planNamedRelease(
   session: SigningSession,
   id: string,
   reason: string | undefined,
+  files?: readonly string[],
 ): Promise<NamedRelease> {
   const records = await electionsOf(session.client, id)
-  return {
-    ...planRelease(records, session.key, { reason, ...(await aboutCopies(session, records)) }),
-    records,
-  }
-}
-
-async function aboutCopies(
-  session: SigningSession,
-  records: readonly ElectionRecord[],
-): Promise<ReleaseOptions> {
-  return {
-    originals: await readOriginals(session.client, records),
-    uncarried: await countUncarried(session, records.filter(awaitsCount)),
-  }
+  const facts = await loadReleaseFacts(session.client, id, notedRegisters(session, files))
+  const plan = planRelease(records, session.key, { reason, ...facts })
+  const planNext: NamedRelease['planNext'] = (isMade) =>
+    plan.revocation && (isMade || plan.revocation.hasNext)
+      ? (later) => planNamedRelease(later, id, reason, files)
+      : undefined
+  return { ...plan, records, planNext }
 }
 
 /** A poll has one verdict, so its electorates need the same candidates and lots, and are voided together. */
@@ -125,9 +120,12 @@ export async function planNamedSignature(
   session: SigningSession,
   id: string,
   request: string,
-): Promise<CosigningPlan> {
+): Promise<CosigningPlan | NamedRelease> {
   const family = await placesOf(session, id, request)
-  return planSignature(family, request, session.key, await aboutCopies(session, family.all))
+  const facts = await loadReleaseFacts(session.client, id, notedRegisters(session))
+  const plan = planSignature(family, request, session.key, facts)
+  // A revocation changes the figures, so the release needs a new request.
+  return plan.revocation ? planNamedRelease(session, id, undefined) : plan
 }
 
 /** Plans to take back a signature under a request. */

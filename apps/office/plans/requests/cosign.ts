@@ -3,13 +3,14 @@ import { applies, isAccepting } from '../../../../core/ledger/index.ts'
 import { usageError } from '../../error.ts'
 import { isChange } from '../../reading/chain/request-status.ts'
 import { totalsWarnings } from '../../reading/chain/totals-status.ts'
-import { type AnyPlan, changePlan, planCosigning, requestsCalled, signable } from '../changes/plan.ts'
+import { changePlan, planCosigning, requestsCalled, signable } from '../changes/plan.ts'
+import { reopeningProblems } from '../changes/reopening.ts'
 import type { RequestSigner } from '../changes/requests.ts'
 import type { ElectionFamily } from '../changes/scope.ts'
 import { contestsOf, type DeclaredContest, declarationProblems } from '../ending/declaration.ts'
-import { type ReleaseOptions, releaseProblems } from '../ending/release.ts'
+import { checkRelease, planRevocation, type ReleaseOptions, type ReleasePlan } from '../ending/release.ts'
 
-export interface CosigningPlan extends AnyPlan {
+export interface CosigningPlan extends ReleasePlan {
   /** The results that a declaration fixes, with its lots. */
   readonly contests?: readonly DeclaredContest[]
 }
@@ -21,7 +22,7 @@ export function planSignature(
   signer: RequestSigner,
   options: Omit<ReleaseOptions, 'reason'> = {},
 ): CosigningPlan {
-  const { now = Date.now() } = options
+  const { group = all, missed = [], now = Date.now() } = options
   const found = requestsCalled(id, all, now)
   if (found.some(isChange)) return planCosigning(all, id, signer)
   const parts = signable(found, signer)
@@ -33,8 +34,14 @@ export function planSignature(
       'this request is about voters, who must be found in your own register. ' +
         'Sign it with psephos roll unstrike',
     )
-  if (act.kind === 'release') return { ...plan, ...releaseProblems(records, options) }
-  if (act.kind === 'totals') return { ...plan, problems: totalsWarnings(records[0]!, act.totals) }
+  if (act.kind === 'release')
+    return missed.length > 0 ? planRevocation(missed, signer, now) : checkRelease(plan, options)
+  if (act.kind === 'totals')
+    return {
+      ...plan,
+      problems: totalsWarnings(records[0]!, act.totals),
+      warnings: reopeningProblems(group, now),
+    }
   if (act.kind !== 'declare') return plan
   const lots = parts.map(({ record, request: { change } }) => [
     record.draft.uuid,

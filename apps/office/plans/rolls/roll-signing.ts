@@ -3,7 +3,7 @@
  * series. All rolls are checked before any is signed. An interrupted signing can be repeated.
  */
 
-import { dirname } from 'node:path'
+import { dirname, resolve } from 'node:path'
 import type { Client, Custody } from '../../../../client/index.ts'
 import { equalBytes, shell, toHex } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
@@ -53,6 +53,7 @@ import type { SigningSession } from '../../signing/session.ts'
 import { readOrigin } from '../changes/scope.ts'
 import { custodyProblems } from '../drafts/custody.ts'
 import { readTerms } from '../drafts/terms.ts'
+import { saveNote } from '../ending/carried-notes.ts'
 import { replacementProblems, requireMakerFirst, requireMakersRegister, withOwnRegister } from './maker.ts'
 import {
   afterSigning,
@@ -74,6 +75,8 @@ export interface RollInput extends ListInput, ListedExchangeOptions {
   readonly publishes?: boolean
   /** Whether an election that has accepted this very roll is no error, unless it is void. */
   readonly isRepeatable?: boolean
+  /** Whether to note where the register of ballot papers is, so that a release finds it. */
+  readonly notesPath?: boolean
   /** What to do with the roll of a reserve exchange that is not needed so far. By default, it is a problem. */
   readonly earlyReserve?: 'refuse' | 'sign'
 }
@@ -102,6 +105,8 @@ export interface RollPlan
   readonly directory: string
   /** The path of the key beside which the compared registers are noted. */
   readonly notes: string | undefined
+  /** The id of a series or corrected paper and the path of its register, to be noted beside the key. */
+  readonly pathNote: readonly [id: string, path: string] | undefined
 }
 
 /** Checks `roll.json` for an election, or `registers.zip` for a series. A registrar signs no roll unseen. */
@@ -131,6 +136,11 @@ export function planRolls(
     const custody = await client.custody(elections[0]!)
     const problems = [...custodyProblems(custody), ...(input.registrar ? replacementProblems(rolls) : [])]
     for (const { code, message } of problems) collector.add(code, message)
+
+    // A release trusts only a register that this registrar has published or compared.
+    const isTrusted = publishes || rolls[0]!.compared === 'people'
+    const isNoted = input.notesPath && isTrusted && (papers || isCopy(rolls[0]!.record))
+    const path = papers ? file : (input.register?.[0] ?? (await registerIn(dirname(file))))
     return {
       act: 'roll',
       office: 'registrar' as const,
@@ -141,6 +151,7 @@ export function planRolls(
       custody,
       directory: dirname(file),
       notes: input.signer?.key,
+      pathNote: isNoted ? ([id, resolve(path)] as const) : undefined,
     }
   })
 }
@@ -313,13 +324,15 @@ async function checkExchanges(
 }
 
 /** Notes the compared registers beside the key. Fails if a roll was compared with another register before. */
-async function noteRegisters({ rolls, notes }: RollPlan, { key, reporter }: SigningSession): Promise<void> {
+async function noteRegisters({ rolls, notes, pathNote }: RollPlan, session: SigningSession): Promise<void> {
+  const { key, reporter } = session
   if (notes === undefined) return
   for (const { record, roll, registers, groups } of rolls) {
     const fingerprints = registers.map((register) => fingerprintOf(register, key))
     await fixRegisters(notes, record, roll.hash, fingerprints, reporter)
     if (groups) await noteHolders({ key: notes, signingKey: key }, groups.holders, groups.comparedRolls)
   }
+  if (pathNote) await saveNote(session, 'paths', pathNote)
 }
 
 /** Returns what {@link signRolls} would, if the chain has the registrar's signatures and no return key is due. */

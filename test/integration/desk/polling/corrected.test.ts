@@ -4,10 +4,8 @@ import { join } from 'node:path'
 import { namedIn, withClerkDecision } from '../../../../apps/desk/model/paper/copies.ts'
 import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../../../apps/desk/store/paper.ts'
-import { unwrap } from '../../../../core/base/index.ts'
-import { createBallot, credentialSecret } from '../../../../core/election/index.ts'
 import { type ElectionRecord, signTransaction } from '../../../../core/ledger/index.ts'
-import { type PapersScene, succeeded, WARD_LIST } from '../../../support/desk/ballot-papers.ts'
+import type { PapersScene } from '../../../support/desk/ballot-papers.ts'
 import {
   answer,
   change,
@@ -20,20 +18,16 @@ import {
   tickCy,
   withOpenPapers,
 } from '../../../support/desk/corrections.ts'
-import { plainCodes } from '../../../support/desk/plain-codes.ts'
 import { strike } from '../../../support/desk/registrar.ts'
 import { sharedScene } from '../../../support/desk/shared-scene.ts'
-import { codesIn, LIST, withSpares } from '../../../support/desk/spares.ts'
+import { LIST, withSpares } from '../../../support/desk/spares.ts'
 import {
   aChain,
   anOpenElection,
-  beleniosOf,
-  cast,
   extend,
   keyOf,
   privateKeyOf,
   recordOf,
-  seededRandom,
 } from '../../../support/ledger/ledger-builders.ts'
 
 const withPapersOpen = sharedScene<[PapersScene]>(withOpenPapers)
@@ -166,35 +160,4 @@ describe('an act that is partly made', () => {
       },
       { protocolVersion: 4 },
     ))
-})
-
-describe('a code that was replaced after the codes of a corrected ballot paper were made', () => {
-  it('must be revoked there before the release, if it has voted', () =>
-    withPapersOpen(async (scene) => {
-      const { id, chain, folder } = scene
-      const copy = await correctPaper(scene, 0, WARD_LIST, undefined, () =>
-        change(scene, 'replace', id, 'Cy', ...registerOf(scene, id)),
-      )
-      makeKey(scene, copy)
-      extend(chain, [], recordOf(chain, copy).draft.opensAt)
-      const secret = credentialSecret(copy, codesIn(plainCodes(folder, id, 'credentials.csv'))[3]!)
-      extend(chain, [
-        cast(unwrap(createBallot(beleniosOf(chain, copy), secret, [[1, 0]], seededRandom('thief')))),
-      ])
-      // A standstill over the closing lets the count wait.
-      extend(chain, [], recordOf(chain, copy).draft.closesAt)
-      const browser = await scene.restart()
-      const preview = await browser.open(`release?election=${id}`)
-      assert.match(preview.text, /Cy.*revoked on another ballot paper/s)
-      assert.match((await browser.sign(preview)).text, /You have signed/)
-      const [packed, own] = [
-        plainCodes(folder, id, 'registers.zip'),
-        plainCodes(folder, copy, 'register.csv'),
-      ]
-      const files = ['--register', packed, '--other-registers', own, '--out', `${folder}-voted.csv`]
-      assert.match(succeeded(await scene.as('', 'roll', 'voted', id, ...files)), /1 of 5 voters/)
-      succeeded(await scene.as('registrar 2', 'election', 'release', id, '--yes', '--register', packed, own))
-      assert.equal(recordOf(chain, copy).voted, 0)
-      assert.match(await see(scene, 'release', id), /Electronic ballots that count/)
-    }))
 })

@@ -12,7 +12,9 @@ import { checkedReason } from '../../../../apps/office/plans/changes/requests.ts
 import { planDeclaration } from '../../../../apps/office/plans/ending/declaration.ts'
 import { lotsFrom, requireDeclaredLot } from '../../../../apps/office/plans/ending/named-lots.ts'
 import { planRelease } from '../../../../apps/office/plans/ending/release.ts'
-import { idOf } from '../../../../apps/office/reading/chain/request-status.ts'
+import { planTotals } from '../../../../apps/office/plans/paper/paper-count.ts'
+import { planSignature } from '../../../../apps/office/plans/requests/cosign.ts'
+import { idOf, waitingActs } from '../../../../apps/office/reading/chain/request-status.ts'
 import { MAX_CHANGE_REASON_BYTES, statusOf } from '../../../../core/ledger/index.ts'
 import { aClosedMayor, countMayor } from '../../../support/client/declared.ts'
 import {
@@ -24,6 +26,7 @@ import {
   strike,
   yesOnPaper,
 } from '../../../support/client/ending-scenes.ts'
+import { soon, voted } from '../../../support/desk/ending.ts'
 import { agreed, frozenPoll, frozenWith, published, replacing } from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
 import { electorateDrafts, strikeOff } from '../../../support/ledger/endings.ts'
@@ -180,7 +183,7 @@ describe('the plan of a release', () => {
       agree(scene, CANCEL, [3])
       assert.deepEqual(problemsOf(plan()), [['strikes-unfinished', 2], ['request-waits']])
 
-      const uncarried = new Map([[uuid, 3]])
+      const uncarried = new Map([[uuid, ['Ada', 'Ben', 'Cy']]])
       assert.deepEqual(problemsOf(planRelease(recordsOf(scene), registrar(1), { uncarried }))[1], [
         'strikes-uncarried',
         3,
@@ -203,6 +206,30 @@ describe('the plan of a release', () => {
         assert.deepEqual(problemsOf(planRelease(recordsOf(scene), registrar(1))), problems),
       )
     })
+})
+
+describe('the plan of paper totals', () => {
+  it('tells the first and the further signers that it rules out a reopening', () => {
+    const chain = aChain()
+    const terms = soon(chain)
+    const closing = {
+      earliest: terms.closesAt!,
+      latest: terms.closesAt! + 86_400_000,
+      reopenMs: 0,
+      leastVoters: 3,
+    }
+    const provisions = { paper: true, release: true, reconcile: true, leastBallots: 3, closing } as const
+    const scene = { chain, uuid: voted(chain, [aDraftWith({ provisions }, terms)], 1, 0)[0]! }
+    extend(chain, [], terms.closesAt)
+    const totals = yesOnPaper(0)
+    const first = planTotals(recordOf(chain, scene.uuid), keyOf('registrar 1'), totals, terms.closesAt!)
+    agree(scene, { kind: 'totals', totals }, [1])
+    return atTimeOf(chain, () => {
+      const all = recordsOf(scene)
+      const second = planSignature({ all, isPoll: false }, idOf(waitingActs(all)[0]!), registrar(2))
+      for (const { warnings } of [first, second]) assert.equal(warnings?.[0]?.code, 'last-reopening')
+    })
+  })
 })
 
 describe('the plan of a declaration', () => {

@@ -8,7 +8,8 @@ import { type Companion, decodeCompanion, splitDescription } from '../../core/el
 import type { ElectionDraft, ElectionRecord } from '../../core/ledger/index.ts'
 import { readDescription } from '../queries/translations.ts'
 import type { ElectionFigures } from '../result/index.ts'
-import { claimedResult, ruleFigures, splitVotes } from './figures.ts'
+import { claimedResult, splitVotes } from './figures.ts'
+import { markArchived } from './gap.ts'
 
 export interface CheckedCompanion {
   /** `none` if the election names no companion. A file is ignored then. */
@@ -35,23 +36,22 @@ export function checkCompanion(
 
 /**
  * Returns the figures of an audited archive. `companion` must come from {@link checkCompanion}. The figures
- * give no verdict if a check has failed, or if the companion is named but not given.
+ * give no verdict if a check has failed, or if the archive lacks facts that could change the verdict.
  */
 export function auditFigures(report: AuditReport, companion: Companion | undefined): ElectionFigures {
-  const { election: uuid, name, description = '', roll, ballots, counted, countedWeight } = report
+  const { election: uuid, name, description = '', roll, ballots, countedWeight } = report
   const questions = report.outcomes.map(({ question }) => question)
-  return {
+  const counted: ElectionFigures = {
     uuid,
     name,
     description: readDescription(description).text,
     questions,
     ...splitVotes(questions, claimedResult(report)),
     ...(roll && { roll }),
-    ...(companion?.provisions?.spares !== undefined && { mayHaveSpares: true }),
     ballots,
-    voted: counted,
+    voted: report.counted,
     ...(countedWeight !== undefined && { votedWeight: countedWeight }),
-    ...ruleFigures({ uuid, description }, companion),
-    ...(!report.ok && { gap: 'unverified' }),
   }
+  const figures = markArchived(counted, description, companion)
+  return report.ok ? figures : { ...figures, gap: 'unverified' }
 }

@@ -3,34 +3,20 @@
 import type { AuditReport } from '../../core/election/audit/index.ts'
 import { type AnyQuestion, type AnyResult, isNumbers } from '../../core/election/internal.ts'
 import { type Companion, splitDescription } from '../../core/election/rules/index.ts'
-import { pollIdIn } from '../../core/ledger/record/poll-id.ts'
 import type { ElectionFigures } from '../result/figures.ts'
-import { dependsOnEligible } from '../rules/index.ts'
 
-/** Returns the rules for an archive's figures, and any reason why they give no verdict. */
-export function ruleFigures(
-  election: Pick<ElectionFigures, 'uuid' | 'description'>,
-  companion: Companion | undefined,
-): Pick<ElectionFigures, 'rules' | 'gap' | 'isPart'> {
-  const { provisions = {}, rules, corrects = '' } = companion ?? {}
-  const needsVoters = provisions.spares !== undefined && rules !== undefined && dependsOnEligible(rules)
-  const stated = statedRules(
-    election,
-    companion,
-    (pollIdIn(election.uuid) ?? pollIdIn(corrects)) !== undefined,
-  )
-  return provisions.withdrawals || needsVoters ? { ...stated, gap: 'changes' } : stated
-}
-
-/** Returns the rules that a companion states, and any reason why they give no verdict. */
+/**
+ * Returns the rules that a companion states, and any reason why they give no verdict. Rankings and grades have
+ * winners even without rules, so a part of a poll with such questions has that reason, too.
+ */
 export function statedRules(
-  { description }: Pick<ElectionFigures, 'description'>,
+  { description, questions }: Pick<ElectionFigures, 'description' | 'questions'>,
   companion: Companion | undefined,
   isPart: boolean,
 ): Pick<ElectionFigures, 'rules' | 'gap' | 'isPart'> {
-  if (companion === undefined) return splitDescription(description).hash === undefined ? {} : { gap: 'rules' }
-  const { rules } = companion
-  if (rules === undefined) return {}
+  if (companion === undefined && splitDescription(description).hash !== undefined) return { gap: 'rules' }
+  const rules = companion?.rules
+  if (rules === undefined) return isPart && questions.some(isNumbers) ? { gap: 'part-of-poll' } : {}
   return isPart ? { rules, gap: 'part-of-poll', isPart } : { rules }
 }
 

@@ -5,6 +5,7 @@ import {
   type CountingMethod,
   type CountSettings,
   countBallots,
+  type DecisiveTie,
   type MethodOutcome,
 } from '../../core/election/counting/index.ts'
 import { type NumbersQuestion, statedMethod } from '../../core/election/internal.ts'
@@ -25,7 +26,7 @@ export interface CountedNumbers {
   /** Set if a lot decides the ties that change who wins. It has the drawn order, or is empty. */
   readonly lot?: readonly number[]
   /** The answers that a lot must still order. `outcome` ends at their tie, and has the certain winners. */
-  readonly openTie?: { readonly answers: readonly number[]; readonly seats: number }
+  readonly openTie?: Omit<DecisiveTie, 'certain'> & { readonly seats: number }
 }
 
 /** Whether the lot broke this tie. Its question's other ties by order do not change who wins. */

@@ -138,7 +138,8 @@ export function winnersPart(
   const empty = seats - winners.length
   const won = names.length === 1 ? texts.winner({ name: names[0]! }) : texts.winners({ names: all(names) })
   if (openTie !== undefined) {
-    const tie = texts.openTie({ names: all(openTie.answers.map((answer) => name(answers[answer]!))) })
+    const write = openTie.isInconclusive ? texts.tooManyTies : texts.openTie
+    const tie = write({ names: all(openTie.answers.map((answer) => name(answers[answer]!))) })
     return { kind: 'text', lines: names.length === 0 ? [tie] : [won, tie], isResult: true }
   }
   return {

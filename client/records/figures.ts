@@ -69,15 +69,6 @@ export function recordFigures(record: ElectionRecord): ElectionFigures {
   }
 }
 
-/**
- * Returns the figures for people to read. An electorate's rankings then name no winner even if its poll has
- * no rules. Released JSON and declarations have that winner, so they use {@link recordFigures}.
- */
-export function shownFigures(record: ElectionRecord): ElectionFigures {
-  const figures = recordFigures(record)
-  return isElectorate(record) && figures.numbers ? { gap: 'part-of-poll', ...figures } : figures
-}
-
 /** Returns the figures that a turnout needs. The record may lack the votes of a large count. */
 export function turnoutFigures(record: ElectionRecord): ElectionFigures {
   const { result: _, ...withoutVotes } = record

@@ -1,4 +1,4 @@
 /** Gives the figures and the rows of a certified record, without loading the code of the network. */
 export * from '../verdict/result-rows.ts'
 export { differenceOf } from './compare-audit.ts'
-export { recordFigures, shownFigures } from './figures.ts'
+export { recordFigures } from './figures.ts'

@@ -33,6 +33,10 @@ export interface ElectionFigures {
   readonly paper?: PaperFigures
   /** The rules that decide the election, if its draft has any. */
   readonly rules?: ElectionRules
+  /** Set if the figures come from an archive, which does not show whether a lot has decided a tie. */
+  readonly isArchived?: true
+  /** Set if the figures come from an archive, and the draft does not rule out paper ballots. */
+  readonly mayLackPaper?: true
   /** Set if `roll` comes from an archive and may include spare codes, so that the turnout is unknown. */
   readonly mayHaveSpares?: true
   /** The candidates that have withdrawn, in the order of the ballot. Missing if there are none. */
@@ -147,4 +151,13 @@ export function statedEligible({
   isPart,
 }: Pick<ElectionFigures, 'rules' | 'isPart'>): ElectionRules['eligible'] {
   return isPart ? undefined : rules?.eligible
+}
+
+/**
+ * Returns an electorate's figures as if it stood alone, unless its poll has rules. Its rankings then have a
+ * winner of their own. Use it only for the released files that have this count: tables, ballots, declarations.
+ */
+export function asStandalone(figures: ElectionFigures): ElectionFigures {
+  const { gap, ...alone } = figures
+  return gap === 'part-of-poll' && figures.rules === undefined ? alone : figures
 }

@@ -2,7 +2,7 @@
 
 /** The reason why a verdict is withheld. */
 export type VerdictGap =
-  /** The count of the paper ballots is missing. */
+  /** The count of the paper ballots is missing. An archive never has it. */
   | 'paper'
   /** Paper ballots without a strike, strikes without a paper ballot, or sealed ballots could change it. */
   | 'uncertain'
@@ -24,7 +24,7 @@ export type VerdictGap =
   | 'other-rules'
   /** A candidate has withdrawn in only some electorates of the poll. */
   | 'other-candidates'
-  /** The draft allows spare codes or withdrawals, but the figures do not show the changes. */
+  /** An archive does not show the spare codes, removals, withdrawals or lot that could decide. */
   | 'changes'
   /** The record has failed a check. */
   | 'unverified'

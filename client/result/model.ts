@@ -98,14 +98,8 @@ export interface ResultTurnout {
   readonly weights?: { readonly roll: bigint; readonly voted: bigint }
 }
 
-/**
- * Computes the result from figures. Pass `archive` as `source` if the figures come from an archive, because
- * an archive does not show whether people voted on paper.
- */
-export function resultModel(
-  figures: ElectionFigures,
-  source: 'network' | 'archive' = 'network',
-): ResultModel {
+/** Computes the result from figures. */
+export function resultModel(figures: ElectionFigures): ResultModel {
   const { result, paper } = figures
   const lacksPaper = lacksPaperDetails(figures)
   const paperCounts = paper?.totals?.counts
@@ -116,7 +110,7 @@ export function resultModel(
     return { kind: 'votes', question, rows }
   })
   const votes = baseVotes(figures)
-  const scope = source === 'archive' || lacksPaperTotals(figures) ? 'electronic' : 'all'
+  const scope = figures.mayLackPaper || lacksPaperTotals(figures) ? 'electronic' : 'all'
   return {
     isTallied: result !== undefined,
     questions,

@@ -43,17 +43,26 @@ function countWithLot(ruled: RuledNumbers, first: CountedNumbers, drawn: readonl
 }
 
 /** Cuts a count off at its open tie, so that no screen shows what the order of the answers would decide. */
-function untilTie(counted: CountedNumbers, { answers, certain }: DecisiveTie): CountedNumbers {
+export function untilTie(counted: CountedNumbers, { certain, ...tie }: DecisiveTie): CountedNumbers {
+  const { answers } = tie
   const { winners, ties } = counted.outcome
   const isOpen = ({ by, answers: tied }: BrokenTie): boolean =>
     by === 'order' && tied.filter((answer) => answers.includes(answer)).length > 1
   const open = Math.max(0, ties.findIndex(isOpen))
   const outcome = { ...counted.outcome, winners: certain, ties: ties.slice(0, open) }
-  const tied = { ...counted, outcome, lot: [], openTie: { answers, seats: winners.length - certain.length } }
+  const tied = { ...counted, outcome, lot: [], openTie: { ...tie, seats: winners.length - certain.length } }
   if (outcome.kind !== 'rounds') return tied
   const [chosen] = ties[open]!.chosen
   const last = outcome.rounds.findIndex(({ excluded, transfer }) => (excluded ?? transfer?.from) === chosen)
   const { votes } = outcome.rounds.at(last)!
   const rounds = [...outcome.rounds.slice(0, last), { votes, elected: [], remaining: [] }]
   return { ...tied, outcome: { ...outcome, rounds } }
+}
+
+/** Returns a count that elects nobody, but keeps the tables that programs expect. */
+export function withoutWinners(counted: CountedNumbers): CountedNumbers {
+  const outcome = { ...counted.outcome, winners: [] }
+  if (outcome.kind !== 'rounds') return { ...counted, outcome }
+  const rounds = outcome.rounds.map((round) => ({ ...round, elected: [], remaining: [] }))
+  return { ...counted, outcome: { ...outcome, rounds } }
 }

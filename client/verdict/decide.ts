@@ -3,7 +3,7 @@
  * verdict is missing, or uncertain (uncertain.ts).
  */
 
-import { winnersStand } from '../../core/election/counting/index.ts'
+import { testMargin } from '../../core/election/counting/index.ts'
 import {
   abstentionsOf,
   baseOf,
@@ -68,9 +68,9 @@ interface Setting {
   readonly doubt: UncertaintyBounds | undefined
 }
 
-/** Decides an election or a poll. Pass `archive` as `source` if the figures come from an archive. */
-export function decide(figures: ElectionFigures, source: 'network' | 'archive' = 'network'): DecidedElection {
-  const result = resultModel(figures, source)
+/** Decides an election or a poll. */
+export function decide(figures: ElectionFigures): DecidedElection {
+  const result = resultModel(figures)
   const { rules, paper } = figures
   const bounds = boundsOf(figures)
   const quorum = rules?.quorum && quorumFigures(rules.quorum, figures, result, bounds)
@@ -89,8 +89,15 @@ export function decide(figures: ElectionFigures, source: 'network' | 'archive' =
       doubt: bounds,
     }
     const one = question.kind === 'votes' ? decideVotes(question, setting) : decideNumbers(question, setting)
+    if (figures.isArchived && one.verdict.status === 'tied') return { ...one, verdict: withheld('changes') }
     if (!isQuorumUncertain && !one.isUncertain) return one
-    return { ...one, isUncertain: true, ...(!isAccepted && { verdict: withheld('uncertain') }) }
+    const isInconclusive = one.isInconclusive === true && !isQuorumUncertain
+    return {
+      ...one,
+      isUncertain: true,
+      isInconclusive,
+      ...(!isAccepted && { verdict: withheld('uncertain') }),
+    }
   })
   return {
     ...result,
@@ -99,7 +106,7 @@ export function decide(figures: ElectionFigures, source: 'network' | 'archive' =
     ...(result.isTallied && gap === undefined && (!isQuorumUncertain || isAccepted) && quorum && { quorum }),
     ...(bounds && { uncertain: bounds.uncertainty }),
     ...(figures.finality && { finality: figures.finality }),
-    mayLackPaper: source === 'archive',
+    mayLackPaper: figures.mayLackPaper === true,
     isPaperUnfinished: paper?.isUnfinished === true,
     isPaperRestated: paper?.isRestated === true,
     undecidedStrikes: paper?.undecided ?? 0,
@@ -250,8 +257,9 @@ function decideNumbers(result: NumbersResult, setting: Setting): DecidedNumbers 
   const counted = countByRule(ruled)
   if (counted === undefined) return { ...ruled, verdict: NO_VERDICT }
   const verdict = countVerdict(ruled, counted, invalidIn(whole.figures, index) ?? 0n, lot)
-  const isUncertain =
-    doubt !== undefined &&
-    !winnersStand(counted, result.ballots, { tooMany: Number(doubt.tooMany), tooFew: Number(doubt.tooFew) })
-  return { ...ruled, verdict, ...(isUncertain && { isUncertain }) }
+  if (doubt === undefined) return { ...ruled, verdict }
+  const uncertainty = { tooMany: Number(doubt.tooMany), tooFew: Number(doubt.tooFew) }
+  const margin = testMargin(counted, result.ballots, uncertainty)
+  if (margin === 'firm') return { ...ruled, verdict }
+  return { ...ruled, verdict, isUncertain: true, isInconclusive: margin === 'unknown' }
 }

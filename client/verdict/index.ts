@@ -5,6 +5,7 @@
  */
 
 export type { VerdictChart } from './chart.ts'
+export { untilTie, withoutWinners } from './count.ts'
 export { decide } from './decide.ts'
 export {
   countJson,

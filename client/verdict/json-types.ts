@@ -31,7 +31,7 @@ export interface ElectionDecision {
     readonly offRoll: number
     readonly sentences: readonly string[]
   }
-  /** True for an archive, whose decision holds only if nobody voted on paper. */
+  /** True for an archive, unless its draft rules out paper. The decision then holds only without paper ballots. */
   readonly mayLackPaper: boolean
   /** A declared result never changes. Missing for an archive, and before protocol version 5. */
   readonly finality?: 'provisional' | 'declared'
@@ -85,6 +85,8 @@ export interface QuestionDecision {
   readonly reason?: VerdictGap
   /** Set if uncertain ballots could change the verdict. It is then withheld until they are accepted. */
   readonly isUncertain?: true
+  /** Set if psephos could not tell whether the uncertain ballots, or the open tie, change who wins. */
+  readonly isInconclusive?: true
   /** The verdict and its reasons in English. The wording may change. */
   readonly sentences: readonly string[]
   /**

@@ -7,7 +7,7 @@ import { blankIn, type CountedNumbers, isByLot } from '../counting/count-numbers
 import { countView } from '../counting/view.ts'
 import type { CountJson } from '../counting/view-types.ts'
 import { answerNames, namedBase } from '../rules/index.ts'
-import { countByRule } from './count.ts'
+import { countByRule, withoutWinners } from './count.ts'
 import type {
   DecidedList,
   DecidedTie,
@@ -43,6 +43,7 @@ export function decisionJson(decision: DecidedElection): ElectionDecision {
         ...(one.kind === 'votes' && votesFields(one)),
         ...(one.withdrawn.length > 0 && { withdrawn: withdrawnNames(one.question, one.withdrawn) }),
         ...(one.isUncertain && { isUncertain: true }),
+        ...(one.isInconclusive && { isInconclusive: true }),
         ...verdictFields(one),
       }
     }),
@@ -145,6 +146,7 @@ function verdictFields(one: DecidedQuestion): Fields {
       const undecided = openTie?.seats ?? 0
       return {
         winners: named(winners, names),
+        ...(openTie?.isInconclusive && { isInconclusive: true }),
         ties: namedTies(openTie ? [...ties, openTie] : ties, names),
         seats: { all: seats, undecided, empty: seats - winners.length - undecided },
       }
@@ -197,11 +199,7 @@ function namedTies(ties: readonly NumberedTie[], names: readonly string[]): read
 export function publishedCount(one: DecidedNumbers): CountedNumbers | undefined {
   if (one.verdict.kind === 'count') return one.verdict.counted
   const counted = countByRule(one)
-  if (counted === undefined) return undefined
-  const outcome = { ...counted.outcome, winners: [] }
-  if (outcome.kind !== 'rounds') return { ...counted, outcome }
-  const rounds = outcome.rounds.map((round) => ({ ...round, elected: [], remaining: [] }))
-  return { ...counted, outcome: { ...outcome, rounds } }
+  return counted && withoutWinners(counted)
 }
 
 /** Returns {@link publishedCount} as JSON. An exchange or an unknown method has only numbers of ballots. */

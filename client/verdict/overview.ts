@@ -124,7 +124,7 @@ function callOf(
 }
 
 function questionNotes(
-  { verdict, isUncertain }: DecidedQuestion,
+  { verdict, isUncertain, isInconclusive }: DecidedQuestion,
   { headline }: QuestionView,
   { verdict: t }: VerdictLocale,
 ): readonly string[] {
@@ -132,11 +132,14 @@ function questionNotes(
   return [
     // The first sentence names the winners. Further ones are about tied or empty seats.
     ...(winnersOf(verdict)?.length ? headline.slice(1) : []),
+    ...(verdict.kind === 'count' && verdict.counted.openTie?.isInconclusive ? headline : []),
     ...('emptySeats' in verdict && verdict.emptySeats > 0
       ? [t.emptySeats({ count: verdict.emptySeats })]
       : []),
     ...(breaker ? [t.overview[breaker]] : []),
-    ...(isUncertain && verdict.kind !== 'withheld' ? [t.uncertain.accepted] : []),
+    ...(isUncertain && verdict.kind !== 'withheld'
+      ? [t.uncertain[isInconclusive ? 'acceptedInconclusive' : 'accepted']]
+      : []),
   ]
 }
 

@@ -5,7 +5,7 @@ import { type AnyQuestion, type Counts, isNumbers } from '../../core/election/in
 import { type ElectionRecord, lacksTotals } from '../../core/ledger/index.ts'
 import { votesText } from '../format/index.ts'
 import { pollFigures, publishedPollFigures, recordFigures } from '../records/figures.ts'
-import { inChoiceOrder, rowName, type VoteAmounts } from '../result/index.ts'
+import { asStandalone, inChoiceOrder, rowName, type VoteAmounts } from '../result/index.ts'
 import type { CertifiedElectorate, CertifiedPoll } from '../types.ts'
 import { decide } from './decide.ts'
 import { ENGLISH_VERDICTS } from './texts.ts'
@@ -39,7 +39,7 @@ export function resultHeading(
 
 /** Returns the rows of an election's result, and then those of its verdict. */
 export function resultRows(record: ElectionRecord, result: Counts): readonly (readonly string[])[] {
-  const decision = decide({ ...recordFigures(record), result })
+  const decision = decide({ ...asStandalone(recordFigures(record)), result })
   return [...rowsOf(decision), ...verdictRows(decision)]
 }
 
@@ -64,7 +64,7 @@ export function pollRows(poll: CertifiedPoll): readonly (readonly string[])[] {
   return [
     ...total.map((row) => ['', ...row]),
     ...counted.flatMap(({ name, read }) =>
-      rowsOf(decide(recordFigures(read.record))).map((row) => [name, ...row]),
+      rowsOf(decide(asStandalone(recordFigures(read.record)))).map((row) => [name, ...row]),
     ),
     ...verdict.map((row) => ['', ...row]),
     ...warnings(OTHER_DESCRIPTION, poll.otherDescriptions),

@@ -28,7 +28,7 @@ export interface DecidedElection extends ResultModel {
   /** Missing without a result, for an archive, and before protocol version 5. */
   readonly finality?: ResultFinality
   readonly uncertain?: Uncertainty
-  /** Whether the figures come from an archive, which cannot show that people voted on paper. */
+  /** Whether the figures come from an archive, and the draft does not rule out paper ballots. */
   readonly mayLackPaper: boolean
   /** Whether a poll's sum has the paper ballots of only some electorates. */
   readonly isPaperUnfinished: boolean
@@ -51,6 +51,8 @@ export interface DecidedVotes extends VotesResult {
   readonly rule: QuestionRule
   /** Set if uncertain ballots could change the verdict. It is then withheld until they are accepted. */
   readonly isUncertain?: true
+  /** Whether it is uncertain only because psephos could not tell what these ballots change. */
+  readonly isInconclusive?: boolean
   readonly verdict: NoDecision | NoVerdict | MotionVerdict | SeatsVerdict | ListsVerdict | BudgetVerdict
   /** The votes of which the answers' percentages are shares. Missing if their number is unknown. */
   readonly base?: NamedBase & { readonly votes: bigint }
@@ -65,6 +67,8 @@ export interface DecidedNumbers extends NumbersResult {
   readonly rule: QuestionRule
   /** Set if uncertain ballots could change the verdict. It is then withheld until they are accepted. */
   readonly isUncertain?: true
+  /** Whether it is uncertain only because psephos could not tell what these ballots change. */
+  readonly isInconclusive?: boolean
   readonly verdict: NoDecision | NoVerdict | CountVerdict
 }
 

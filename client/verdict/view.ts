@@ -52,15 +52,27 @@ function questionView(one: DecidedQuestion, decision: DecidedElection, locale: V
   if (withdrawn.length > 0) reasons.unshift(locale.verdict.withdrawn({ names: locale.format.all(withdrawn) }))
   if (kind === 'no-quorum') reasons.push(...quorumFigureLines(decision, locale))
   if (decision.isWeightUnderstated && kind !== 'none') reasons.push(locale.verdict.weightUnderstated)
+  const headline = withheldLines(one, decision, locale) ?? content.headline
   const isConditional = decision.mayLackPaper && kind !== 'none' && kind !== 'withheld'
   if (isConditional) reasons.unshift(locale.counting.paperUnknown)
   return {
     question: one.question.question,
     ...content,
-    headline: isConditional ? byElectronic(content.headline, locale) : content.headline,
+    headline: isConditional ? byElectronic(headline, locale) : headline,
     reasons,
     rule: ruleLines(one.question, one.rule, locale),
   }
+}
+
+/** Says why a verdict is withheld, if the usual sentence for its gap would mislead. */
+function withheldLines(
+  { verdict, isInconclusive }: DecidedQuestion,
+  { mayLackPaper }: DecidedElection,
+  { verdict: t }: VerdictLocale,
+): readonly string[] | undefined {
+  if (verdict.kind !== 'withheld') return undefined
+  if (isInconclusive) return [t.uncertain.inconclusive]
+  return verdict.gap === 'paper' && mayLackPaper ? [t.paperNotArchived] : undefined
 }
 
 /** Starts the first sentence with its condition, so that nobody quotes the one without the other. */
@@ -198,12 +210,12 @@ export function uncertainLines(
 
 /** Says why a verdict stands although some ballots are uncertain. */
 function certaintyLines(
-  { verdict, isUncertain }: DecidedQuestion,
+  { verdict, isUncertain, isInconclusive }: DecidedQuestion,
   { uncertain }: DecidedElection,
   { verdict: t }: VerdictLocale,
 ): readonly string[] {
   if (uncertain === undefined || verdict.kind === 'withheld') return []
-  if (isUncertain) return [t.uncertain.accepted]
+  if (isUncertain) return [t.uncertain[isInconclusive ? 'acceptedInconclusive' : 'accepted']]
   return verdict.kind === 'none' ? [] : [t.uncertain.harmless]
 }
 

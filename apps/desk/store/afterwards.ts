@@ -1,7 +1,7 @@
 /** Uses `afterwards.json` to record which steps the clerk has completed after the election. */
 
 import * as z from 'zod'
-import { type ElectionFigures, shownFigures } from '../../../client/index.ts'
+import { type ElectionFigures, recordFigures } from '../../../client/index.ts'
 import { isoTime, toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import {
@@ -119,7 +119,7 @@ export async function checkedFigures(
   record: ElectionRecord,
 ): Promise<ElectionFigures> {
   const after = await afterwardsFile(folder).read()
-  return { ...shownFigures(record), ...(after.record?.problem !== undefined && { gap: 'unverified' }) }
+  return { ...recordFigures(record), ...(after.record?.problem !== undefined && { gap: 'unverified' }) }
 }
 
 /**

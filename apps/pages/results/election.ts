@@ -13,7 +13,7 @@ import {
   type ElectionFigures,
   keyHolder,
   readDescription,
-  shownFigures,
+  recordFigures,
   ticketSteps,
   trusteeViews,
 } from '../../../client/index.ts'
@@ -67,7 +67,7 @@ export function electionScreen(locale: ObserverLocale, view: ElectionView): Nigh
   const { read, genesis } = view
   const { record } = read
   const { draft } = record
-  const figures = shownFigures(record)
+  const figures = recordFigures(record)
   const description = readDescription(draft.description).text
   const exchange = exchangeIn(draft.questions)
   const { uuid, name: title } = draft

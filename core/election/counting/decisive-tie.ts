@@ -7,7 +7,7 @@
 import { remainingAnswers } from './ballots.ts'
 import { countBallots, type MethodCount } from './count.ts'
 import { MAX_TIE_BALLOTS, MAX_TIE_COUNTS } from './limits.ts'
-import { winnersStand } from './margins.ts'
+import { testMargin } from './margins.ts'
 import type { CountOutcome, NumbersBallot } from './types.ts'
 
 export interface DecisiveTie {
@@ -15,6 +15,8 @@ export interface DecisiveTie {
   readonly answers: readonly number[]
   /** The answers that win in every order. */
   readonly certain: readonly number[]
+  /** Set if there are too many ties to tell whether they change who wins. `answers` then has all answers. */
+  readonly isInconclusive?: true
 }
 
 /** A partial order: for each answer, all answers against which it wins a tie. */
@@ -26,17 +28,17 @@ interface Course {
   readonly winners: readonly number[]
 }
 
-/** Returns the tie that changes who wins, if any. It has all answers if there are too many ties to tell. */
+/** Returns the tie that changes who wins, if any. */
 export function decisiveTie(count: MethodCount, ballots: readonly NumbersBallot[]): DecisiveTie | undefined {
   const { kind, winners, ties } = count.outcome
   const tie = ties.find(({ by }) => by === 'order')
   if (tie === undefined) return undefined
   if (kind !== 'rounds')
     return { answers: tie.answers, certain: winners.filter((answer) => !tie.answers.includes(answer)) }
-  if (winnersStand(count, ballots, { tooMany: 0, tooFew: 0 })) return undefined
+  if (testMargin(count, ballots, { tooMany: 0, tooFew: 0 }) === 'firm') return undefined
   const remaining = remainingAnswers(count.settings)
   const courses = allCourses(count, ballots)
-  if (courses === undefined) return { answers: remaining, certain: [] }
+  if (courses === undefined) return { answers: remaining, certain: [], isInconclusive: true }
   const certain = winners.filter((answer) => courses.every((course) => course.winners.includes(answer)))
   return certain.length === winners.length ? undefined : { answers: deciding(remaining, courses), certain }
 }

@@ -21,7 +21,7 @@ export {
 } from './equal-shares.ts'
 export { addFractions, compareFractions, decimalText } from './fraction.ts'
 export { countMajorityJudgment, type GradeSettings, type GradesOutcome } from './majority-judgment.ts'
-export { winnersStand } from './margins.ts'
+export { testMargin } from './margins.ts'
 export { countBorda, countScore, type PointsOutcome, type ScoreSettings } from './points.ts'
 export { MISTAKES, type MistakeRule, preferencesOf } from './preferences.ts'
 export { countSchulze, type DefeatStrength, type PairsOutcome } from './schulze.ts'

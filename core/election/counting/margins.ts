@@ -7,19 +7,19 @@ import { remainingAnswers, sortBallots } from './ballots.ts'
 import type { MethodCount } from './count.ts'
 import { compareGrades } from './majority-judgment.ts'
 import { preferencesOf } from './preferences.ts'
-import { roundsStand } from './round-margins.ts'
+import { testRounds } from './round-margins.ts'
 import { isStronger, type PairsOutcome, strongestChains } from './schulze.ts'
-import type { BallotUncertainty, NumbersBallot } from './types.ts'
+import type { BallotUncertainty, CountMargin, NumbersBallot } from './types.ts'
 
 /** Whether one answer is ranked before another one, whatever the uncertain ballots say. */
 type StaysAhead = (one: number, other: number) => boolean
 
-/** Whether the count of `ballots` has the same winners, whatever the uncertain ballots say. */
-export function winnersStand(
+/** Tests whether the count of `ballots` has the same winners, whatever the uncertain ballots say. */
+export function testMargin(
   count: MethodCount,
   ballots: readonly NumbersBallot[],
   uncertainty: BallotUncertainty,
-): boolean {
+): CountMargin {
   const { method, settings, outcome } = count
   const { winners, seats } = outcome
   const invalid = new Set(outcome.invalid)
@@ -27,16 +27,17 @@ export function winnersStand(
   const { groups } = sortBallots(valid, settings, (ballot) => supportedBy(ballot, count))
   const support = Array.from({ length: settings.answers }, () => 0)
   for (const group of groups) for (const answer of group.content) support[answer]! += group.count
-  if (winners.some((answer) => support[answer]! <= uncertainty.tooMany)) return false
+  if (winners.some((answer) => support[answer]! <= uncertainty.tooMany)) return 'close'
   const rivals = remainingAnswers(settings).filter(
     (answer) => !winners.includes(answer) && support[answer]! + uncertainty.tooFew > 0,
   )
-  if (rivals.length === 0 || winners.length < seats) return rivals.length === 0
-  const allPairs = (staysAhead: StaysAhead): boolean =>
-    winners.every((winner) => rivals.every((rival) => staysAhead(winner, rival)))
+  if (rivals.length === 0) return 'firm'
+  if (winners.length < seats) return 'close'
+  const allPairs = (staysAhead: StaysAhead): CountMargin =>
+    winners.every((winner) => rivals.every((rival) => staysAhead(winner, rival))) ? 'firm' : 'close'
   switch (outcome.kind) {
     case 'rounds':
-      return roundsStand(groups, outcome, rivals, method === 'scottish-stv', uncertainty)
+      return testRounds(groups, outcome, rivals, method === 'scottish-stv', uncertainty)
     case 'pairs':
       return allPairs(byChains(outcome, uncertainty))
     case 'grades':

@@ -7,7 +7,7 @@
  */
 import type { BallotGroup } from './ballots.ts'
 import { MAX_ROUND_STEPS } from './limits.ts'
-import type { BallotUncertainty, CountOutcome } from './types.ts'
+import type { BallotUncertainty, CountMargin, CountOutcome } from './types.ts'
 
 /** The weight of a whole vote. It is that of Scottish STV, so the bounds also enclose its rounded weights. */
 const UNIT = 100_000
@@ -42,14 +42,18 @@ interface Search extends BallotUncertainty {
 /** Bounds the votes that some answers have together. */
 type VotesOf = (...answers: readonly number[]) => Interval
 
-/** Whether no rival can take a seat. The winners must fill all seats. False if the search is too long. */
-export function roundsStand(
+/**
+ * Tests whether a rival can take a seat. The winners must fill all seats. The margin is unknown if the search is
+ * too long. With several seats it is never called close, because each surplus widens the intervals so far that
+ * most upsets cannot happen.
+ */
+export function testRounds(
   rankings: readonly BallotGroup<readonly number[]>[],
   { winners, valid, blank }: CountOutcome,
   rivals: readonly number[],
   isScottish: boolean,
   uncertainty: BallotUncertainty,
-): boolean {
+): CountMargin {
   const quotaWith = (more: number): number =>
     (Math.floor((valid + (isScottish ? 0 : blank) + more) / (winners.length + 1)) + 1) * UNIT
   const quota = { min: quotaWith(-uncertainty.tooMany), max: quotaWith(uncertainty.tooFew) }
@@ -66,7 +70,8 @@ export function roundsStand(
     for (const next of nextStages(stage, search)) if (next === 'upset' || !stands(next)) return false
     return true
   }
-  return stands({ piles, open: [...winners, ...rivals], waiting: [], history: '' })
+  if (stands({ piles, open: [...winners, ...rivals], waiting: [], history: '' })) return 'firm'
+  return steps > MAX_ROUND_STEPS || winners.length > 1 ? 'unknown' : 'close'
 }
 
 /** Yields each stage that can follow, and `upset` if a rival can be elected or a winner excluded. */

@@ -78,3 +78,9 @@ export interface RankedOutcome extends CountOutcome {
   /** Groups of equally ranked answers, best first, without the withdrawn answers. */
   readonly ranking: readonly (readonly number[])[]
 }
+
+/**
+ * Whether uncertain ballots leave the winners of a count as they are: `firm` if they do, `close` if they could
+ * change them, and `unknown` if the test could not tell.
+ */
+export type CountMargin = 'firm' | 'close' | 'unknown'

@@ -106,6 +106,27 @@ describe('psephos count with several files and options', () => {
     assert.deepEqual((await count(files, 'a.bel --mistakes invalid')).winners, ['Ann'])
   })
 
+  it('names no winner of an archive until a file has the paper ballots that it lacks', async () => {
+    const companion = JSON.stringify({ format: 1, provisions: { paper: true } })
+    const archive = aDescribedArchive(withCompanionLine('', companion), CHAIR)
+    const files = { ...FILES, 'a.bel': archive, 'a.companion': companion }
+    const { winners, withheld, written } = await count(files, 'a.bel --out all.blt')
+    assert.deepEqual([winners, withheld], [[], 'paper'])
+    assert.equal(written, (await count(FILES, 'a.bel --out all.blt')).written)
+    assert.deepEqual((await count(files, 'a.bel paper.csv')).winners, ['Bob'])
+  })
+
+  it('leaves the tie of an archive open until it is given the lot', async () => {
+    const rows = [
+      [1, 0, 0],
+      [0, 1, 0],
+    ]
+    const files = { 'a.bel': aRankedArchive({ ...CHAIR, extra: { ...CHAIR.extra, lot: true }, rows }) }
+    const { winners, tied } = await count(files, 'a.bel')
+    assert.deepEqual([winners, tied], [[], ['Cy', 'Ann']])
+    assert.deepEqual((await count(files, 'a.bel --tie-order Ann,Cy,Bob')).winners, ['Ann'])
+  })
+
   it('asks who has withdrawn if the election of an archive allowed that', async () => {
     const companion = JSON.stringify({ format: 1, provisions: { withdrawals: true } })
     const files = {

@@ -11,7 +11,7 @@ import {
   METHODS,
   MISTAKES,
   type NumbersBallot,
-  winnersStand,
+  testMargin,
 } from '../../../core/election/counting/index.ts'
 import type { AnyQuestion } from '../../../core/election/index.ts'
 import {
@@ -250,7 +250,7 @@ for (const method of METHODS)
         doubts,
         (settings, box, [tooMany, tooFew]) => {
           const outcome = countBallots(method, box, settings)
-          if (!winnersStand({ method, settings, outcome }, box, { tooMany, tooFew })) return
+          if (testMargin({ method, settings, outcome }, box, { tooMany, tooFew }) !== 'firm') return
           for (const other of boxesNear(box, kinds, tooMany, tooFew)) {
             const { winners } = countBallots(method, other, { ...settings, tieOrder: [3, 2, 1, 0] })
             assert.equal(sorted(winners), sorted(outcome.winners))
@@ -296,7 +296,7 @@ for (const method of METHODS)
       for (const seats of [1, 2, 3]) {
         const settings = { answers: 20, grades: 5, most: 1, seats }
         const count = { method, settings, outcome: countBallots(method, box, settings) }
-        assert.ok(winnersStand(count, box, { tooMany: 3, tooFew: 4 }), `${seats} seats`)
+        assert.equal(testMargin(count, box, { tooMany: 3, tooFew: 4 }), 'firm', `${seats} seats`)
         assert.equal(decisiveTie(count, box), undefined)
       }
     })

@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import {
   addFigures,
+  asStandalone,
   type CertifiedGenesis,
   type ElectionFigures,
   isTurnoutByBallots,
@@ -49,7 +50,7 @@ export function declaredFigures({ parts }: DeclaredResult): ElectionFigures {
 
 /** Returns the decision that a result's page shows. */
 export function printedDecision(result: DeclaredResult): DecidedElection {
-  return result.misprint ?? decide(declaredFigures(result))
+  return result.misprint ?? decide(asStandalone(declaredFigures(result)))
 }
 
 /**

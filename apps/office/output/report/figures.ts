@@ -3,7 +3,7 @@ import {
   auditFigures,
   type ElectionFigures,
   type ElectionRecords,
-  shownFigures,
+  recordFigures,
   type TrustRoot,
 } from '../../../../client/index.ts'
 import { assert } from '../../../../core/base/index.ts'
@@ -46,7 +46,7 @@ export function figuresOf(content: ReportContent, { texts }: ReportLocale): Elec
 }
 
 function claimedFigures({ chain, board, companion }: ReportContent): ElectionFigures {
-  if (chain !== undefined) return shownFigures(chain.records.read.record)
+  if (chain !== undefined) return recordFigures(chain.records.read.record)
   assert(board !== undefined, 'a report is made from the chain or from an archive')
   return auditFigures(board.audit, companion)
 }

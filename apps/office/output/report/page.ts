@@ -30,8 +30,7 @@ export function reportPage(content: ReportContent, locale: ReportLocale = ENGLIS
   const { texts } = locale
   const { chain, board } = content
   const figures = figuresOf(content, locale)
-  const source = chain === undefined ? 'archive' : 'network'
-  const { questions, turnout } = resultSections(figures, locale, source, exceptionsIn(content))
+  const { questions, turnout } = resultSections(figures, locale, exceptionsIn(content))
   const isReadable = figures.uuid !== ''
   const sections: readonly (readonly [string, Html | undefined])[] = [
     [questionTitle(figures, locale), isReadable ? questions : undefined],

@@ -92,7 +92,7 @@ function figuresHtml(
   contents: readonly ReportContent[],
   locale: ReportLocale,
 ): Html {
-  const { questions, turnout } = resultSections(figures, locale, 'network', exceptionsIn(...contents))
+  const { questions, turnout } = resultSections(figures, locale, exceptionsIn(...contents))
   return html`${figures.result && questions}${turnout}`
 }
 

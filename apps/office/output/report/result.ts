@@ -26,10 +26,9 @@ import { ENGLISH, type ReportLocale } from './locale.ts'
 export function resultSections(
   figures: ElectionFigures,
   locale: ReportLocale = ENGLISH,
-  source: 'network' | 'archive' = 'network',
   exceptions: BallotExceptions = {},
 ): { readonly questions: Html; readonly turnout: Html } {
-  const decision = decide(figures, source)
+  const decision = decide(figures)
   const view = resultView(decision, locale.verdicts)
   const questions = decision.questions.map((one, i) => {
     const shown = view.questions[i]!
@@ -38,7 +37,7 @@ export function resultSections(
   })
   const note = figures.paper?.totals && html`<p class="note">${locale.results.paperUnchecked}</p>`
   const lines = figures.roll === undefined ? quorumLines(figures.rules, locale.verdicts) : view.turnout
-  const numbers = turnoutTable(decision, source === 'archive' ? 'unknown' : figures.paper, exceptions, locale)
+  const numbers = turnoutTable(decision, figures.mayLackPaper ? 'unknown' : figures.paper, exceptions, locale)
   return { questions: html`${questions}${note}`, turnout: html`${drawingHtml(paragraphs(lines))}${numbers}` }
 }
 
@@ -82,8 +81,7 @@ function labelHtml(row: ResultRow, blank: string): Html {
 }
 
 /**
- * Renders the numbers of voters and ballots. `paper` is `unknown` if the report is made from an archive
- * alone.
+ * Renders the numbers of voters and ballots. `paper` is `unknown` if an archive may lack paper ballots.
  */
 function turnoutTable(
   { turnout, rules }: DecidedElection,

@@ -2,6 +2,7 @@
 
 import { extname } from 'node:path'
 import type { ElectionFigures } from '../../../../client/index.ts'
+import { asStandalone } from '../../../../client/result/index.ts'
 import {
   type DecidedElection,
   type DecidedNumbers,
@@ -65,11 +66,10 @@ function formatOf(path: string, hasBallots: boolean): ResultFile['format'] {
 
 /** Writes the file, and returns a sentence about its content. `table` begins with its heading. */
 export async function saveResult(file: ResultFile, figures: ElectionFigures, table: Rows): Promise<string> {
-  const decision = decide(figures)
-  if (file.format === 'pb') return saveBudget(file, figures, decision)
-  if (file.format !== 'table') return saveBallots(file, figures, decision)
+  if (file.format === 'pb') return saveBudget(file, figures, decide(figures))
+  if (file.format !== 'table') return saveBallots(file, figures, decide(asStandalone(figures)))
   const [heading = [], ...rows] = table
-  const cover = resultSheet('Result', figures, resultView(decision, ENGLISH_VERDICTS))
+  const cover = resultSheet('Result', figures, resultView(decide(figures), ENGLISH_VERDICTS))
   await writeTable(file.path, heading, rows, 0o644, cover)
   return `${file.path} has this result as a table.`
 }

@@ -6,8 +6,8 @@
 
 import { auditFigures, type CheckedCompanion, checkCompanion } from '../../../../client/archive/index.ts'
 import { blankIn } from '../../../../client/counting/index.ts'
+import type { ElectionFigures } from '../../../../client/result/index.ts'
 import {
-  type DecidedElection,
   type DecidedNumbers,
   type DecisionField,
   decide,
@@ -67,7 +67,7 @@ export async function auditedResult(
   const questions = report.outcomes.map(({ question }) => question)
   const companion = checkCompanion({ description: report.description ?? '', questions }, file)
   if (!report.ok || report.result === undefined) return { companion, fields: {} }
-  const { decision, shown = decision } = await decisionOf(report, companion, record)
+  const decision = decide(await loadFigures(report, companion, record))
   const results = report.outcomes.map((outcome, i) => {
     const decided = decision.questions[i]!
     return { ...outcomeJson(outcome), ...(decided.kind === 'numbers' && countSummary(decided)) }
@@ -75,20 +75,18 @@ export async function auditedResult(
   // Only a record has the time of a declaration, so an audit of an archive need not load the time zones.
   const words =
     record === undefined ? ENGLISH_VERDICTS : (await import('../../format/english.ts')).ENGLISH_VERDICTS
-  return { companion, fields: { results, ...decisionField(decision) }, text: drawResult(shown, words) }
+  return { companion, fields: { results, ...decisionField(decision) }, text: drawResult(decision, words) }
 }
 
-async function decisionOf(
+async function loadFigures(
   report: AuditReport,
   { companion }: CheckedCompanion,
   record?: ElectionRecord,
-): Promise<{ readonly decision: DecidedElection; readonly shown?: DecidedElection }> {
-  if (record === undefined) return { decision: decide(auditFigures(report, companion), 'archive') }
-  const { differenceOf, recordFigures, shownFigures } = await import('../../../../client/records/index.ts')
-  if (differenceOf(record, report) !== undefined)
-    return { decision: decide({ ...auditFigures(report, companion), gap: 'unverified' }, 'archive') }
-  const [figures, shown] = [recordFigures(record), shownFigures(record)]
-  return { decision: decide(figures), ...(shown.gap !== figures.gap && { shown: decide(shown) }) }
+): Promise<ElectionFigures> {
+  if (record === undefined) return auditFigures(report, companion)
+  const { differenceOf, recordFigures } = await import('../../../../client/records/index.ts')
+  if (differenceOf(record, report) === undefined) return recordFigures(record)
+  return { ...auditFigures(report, companion), gap: 'unverified' }
 }
 
 function outcomeJson({ type, question, votes }: QuestionOutcome): QuestionResult {

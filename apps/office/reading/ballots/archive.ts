@@ -73,6 +73,7 @@ export function readArchivedRankings(
       settings: stated.settings,
       kind: KINDS[stated.method],
     }),
+    ...(stated?.hasLot && { hasLot: true }),
     archived: { ...question.election, index: question.number - 1 },
     account: [
       'the electronic ballots that the archive states; psephos audit proves them',

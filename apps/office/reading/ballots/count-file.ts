@@ -1,6 +1,8 @@
 /** Counts the rankings, grades or points in one or more files. */
+import type { MissingVotes } from '../../../../client/archive/index.ts'
 import { type CountedNumbers, mistakesOf } from '../../../../client/counting/index.ts'
-import { countBallots, type NumbersBallot } from '../../../../core/election/counting/index.ts'
+import { untilTie, withoutWinners } from '../../../../client/verdict/index.ts'
+import { countBallots, decisiveTie, type NumbersBallot } from '../../../../core/election/counting/index.ts'
 import { ofFile, orFail, usageError } from '../../error.ts'
 import { numberIn } from './cells.ts'
 import { KINDS } from './kinds.ts'
@@ -16,6 +18,8 @@ export interface CountedFile extends KnownBallots {
 /** A count. In `outcome.invalid`, the indexes beyond `ballots` stand for the files' spoiled ballots. */
 export interface FileCount extends CountedNumbers {
   readonly title?: string
+  /** The votes that the files are known to lack. The count then has no winners. */
+  readonly lacks?: MissingVotes
   readonly files: readonly CountedFile[]
   /** The ballots of all files, in the order of `files`. */
   readonly ballots: readonly NumbersBallot[]
@@ -49,16 +53,30 @@ export async function countFiles(paths: readonly string[], options: CountOptions
   })
   const ballots = files.flatMap((file) => file.ballots)
   orFail(catchRejection(() => checkSize(answers.length, ballots.length)))
-  const outcome = countBallots(method, ballots, settings)
+  const plain = { ...plan, outcome: countBallots(method, ballots, settings) }
+  const lacks = lackingVotes(read)
+  const lacksLot = lacks === undefined && options.tieOrder === undefined && read.some(({ hasLot }) => hasLot)
+  const tie = lacksLot ? decisiveTie(plain, ballots) : undefined
+  const untied = tie === undefined ? plain : untilTie(plain, tie)
+  const { outcome, ...counted } = lacks === undefined ? untied : withoutWinners(plain)
   const spoiled = files.flatMap((file) => file.spoiled).map((_, i) => ballots.length + i)
   const { title } = files[0]!
   return {
-    ...plan,
+    ...counted,
+    ...(lacks && { lacks }),
     ...(title !== undefined && { title }),
     files,
     ballots,
     outcome: { ...outcome, invalid: [...outcome.invalid, ...spoiled] },
   }
+}
+
+/** Names the votes that an archive lacks, unless the other files can have them. */
+function lackingVotes(files: readonly LoadedFile[]): MissingVotes | undefined {
+  if (files.length === 1) return files[0]!.lacks?.[0]
+  return files.every(({ archived }) => archived) && files.some(({ lacks }) => lacks?.includes('paper'))
+    ? 'paper'
+    : undefined
 }
 
 /** Returns the number of ballots in a file, valid or not. */

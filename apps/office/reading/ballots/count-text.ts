@@ -12,6 +12,15 @@ import { memoizeCells } from './cells.ts'
 import { type FileCount, sizeOf } from './count-file.ts'
 import { LISTED_MAX } from './rankings.ts'
 
+const NO_WINNER = {
+  'part-of-poll':
+    'No winner is named, because the archive has only one electorate of a poll. Count the archives of all ' +
+    'electorates together, or see psephos election result.',
+  paper:
+    'No winner is named, because the election has paper ballots, and an archive lacks them. Add their file ' +
+    'to this count, or see psephos election result.',
+} as const
+
 /**
  * Returns a text that explains the result: who wins and why, how ties were broken, and which ballots are
  * invalid.
@@ -19,14 +28,14 @@ import { LISTED_MAX } from './rankings.ts'
 export function countText(counted: FileCount): string {
   return [
     ...(counted.title === undefined ? [] : [oneLine(counted.title)]),
-    partsText(explainCount(counted, PLAIN_ENGLISH)),
+    counted.lacks === undefined ? partsText(explainCount(counted, PLAIN_ENGLISH)) : NO_WINNER[counted.lacks],
     ...invalidText(counted),
   ].join('\n\n')
 }
 
 /** Returns the count as JSON. `files` says how each file was read, and names all that was left out. */
 export function fileCountView(counted: FileCount): object {
-  const { title } = counted
+  const { title, lacks, openTie, answers } = counted
   const files = counted.files.map((one) => {
     const { file, account, leftOut, warnings, table } = one
     return {
@@ -38,7 +47,13 @@ export function fileCountView(counted: FileCount): object {
       ...(table && { mapping: table.mapping }),
     }
   })
-  return { ...(title !== undefined && { title }), ...countView(counted), files }
+  return {
+    ...(title !== undefined && { title }),
+    ...countView(counted),
+    ...(lacks && { withheld: lacks }),
+    ...(openTie && { tied: openTie.answers.map((answer) => answers[answer]) }),
+    files,
+  }
 }
 
 /** Lists the first lines with invalid ballots. An archive has no lines, so its ballots are never shown. */

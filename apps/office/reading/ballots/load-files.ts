@@ -1,5 +1,6 @@
 /** Reads the files of one count, such as an archive and a list of paper ballots. */
 import { realpath } from 'node:fs/promises'
+import { missingVotes } from '../../../../client/archive/index.ts'
 import { mistakesOf } from '../../../../client/counting/index.ts'
 import { checkCompanion } from '../../../../client/index.ts'
 import { shell } from '../../../../core/base/index.ts'
@@ -115,7 +116,12 @@ function inferredText(answers: readonly string[]): string {
   return `inferred as the answers: ${names}. To be sure, name all answers with --answers`
 }
 
-/** Adds an archive's rule for mistakes, which is in the companion beside it. Asks for withdrawals. */
+const LACKING = {
+  'part-of-poll': 'it has only one electorate of a poll; a count needs the ballots of all',
+  paper: 'it lacks the paper ballots; a count needs them, too',
+} as const
+
+/** Adds an archive's rule for mistakes and the votes that it lacks, by its companion. Asks for withdrawals. */
 async function withRules(
   file: string,
   read: FileRankings,
@@ -132,13 +138,15 @@ async function withRules(
         'Give --withdraw NAMES or --none-withdrawn. To find out which: ' +
         shell`psephos election show ${archived.uuid} --home DIR`,
     )
-  if (method === undefined || settings === undefined) return read
+  const lacks = missingVotes(archived.uuid, companion)
+  const part = { ...read, lacks, account: [...read.account, ...lacks.map((votes) => LACKING[votes])] }
+  if (method === undefined || settings === undefined) return part
   if (note !== undefined && mistakesOf(options.method ?? method) && options.mistakes === undefined)
     throw new OfficeError('rankings-invalid', `${file}: ${note} Or give the rule with --mistakes.`)
   const rule = companion?.rules?.questions[archived.index]
   const mayHaveQuorum = note !== undefined || companion?.rules?.quorum !== undefined
   return {
-    ...read,
+    ...part,
     ...(rule?.kind === 'ranked' && { settings: { ...settings, mistakes: rule.mistakes } }),
     warnings: [
       ...(mayHaveQuorum ? ['this count checks no quorum; psephos election result does'] : []),

@@ -1,5 +1,6 @@
 /** Types and helpers for the rankings, grades or points that are read from a file. */
 
+import type { MissingVotes } from '../../../../client/archive/index.ts'
 import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
 import type {
   CountingMethod,
@@ -39,6 +40,10 @@ export interface FileRankings {
   readonly settings?: CountSettings
   /** The election and the index of the question, if the file is an archive. */
   readonly archived?: AnyElection & { readonly index: number }
+  /** The votes that an archive is known to lack. */
+  readonly lacks?: readonly MissingVotes[]
+  /** Set if a lot decides the ties of an archive's question. The archive lacks that lot. */
+  readonly hasLot?: true
   /** How the file was read, if it is a spreadsheet or CSV. */
   readonly table?: MappedSheet
   /** Lines that tell the user how the file was read. */

@@ -35,7 +35,6 @@ export function recountedVotes(
   const { record } = sources
   const found = archiveFigures(sources)
   const certified = record && recordFigures(record)
-  const source = isCertified ? 'network' : 'archive'
   let shown = found
   if (certified !== undefined) shown = isCertified ? certified : { ...found, gap: 'unverified' }
   return [
@@ -43,9 +42,8 @@ export function recountedVotes(
       section(
         texts.result,
         shown.gap === 'rules' && !isCertified && element('p', {}, texts.recount.companionMissing),
-        drawnLater(locale, (drawer) => drawer.result(shown, source)),
-        exchangeIn(shown.questions) === undefined &&
-          drawnLater(locale, (drawer) => drawer.turnout(shown, source)),
+        drawnLater(locale, (drawer) => drawer.result(shown)),
+        exchangeIn(shown.questions) === undefined && drawnLater(locale, (drawer) => drawer.turnout(shown)),
         shown.paper?.totals && element('p', {}, texts.paperUnchecked),
       ),
     certified?.result && section(texts.recount.comparison, ...comparisons(locale, found, certified)),

@@ -49,9 +49,9 @@ export interface VerdictDrawer {
   /** Draws the table of a vote. */
   overview(papers: readonly ObservedPaper[]): DomNodes
   /** Draws each question with its verdict and its figures, and says whether the result is final. */
-  result(figures: ElectionFigures, source?: 'network' | 'archive'): DomNodes
+  result(figures: ElectionFigures): DomNodes
   /** Says how many people voted, and how many the quorum needs. */
-  turnout(figures: ElectionFigures, source?: 'network' | 'archive'): DomNodes
+  turnout(figures: ElectionFigures): DomNodes
   /** Says how a question will be counted and decided. */
   rule(question: AnyQuestion, rules?: ElectionRules, index?: number): DomNodes
   quorum(rules: ElectionRules): DomNodes
@@ -75,9 +75,8 @@ export async function loadDrawer({
   }
   // Counting rankings can take seconds, so all parts of a screen share one decision.
   const decisions = new WeakMap<ElectionFigures, DecidedElection>()
-  const decided = (figures: ElectionFigures, source?: 'network' | 'archive'): DecidedElection => {
-    const known = decisions.get(figures)
-    const decision = known?.mayLackPaper === (source === 'archive') ? known : decide(figures, source)
+  const decided = (figures: ElectionFigures): DecidedElection => {
+    const decision = decisions.get(figures) ?? decide(figures)
     decisions.set(figures, decision)
     return decision
   }
@@ -100,14 +99,14 @@ export async function loadDrawer({
       const lines = isShared ? [...finality].map((line) => element('p', { class: 'small-print' }, line)) : []
       return [...nodesOf(drawOverview(rows, locale.verdict)), ...lines]
     },
-    result: (figures, source) => {
-      const view = resultView(decided(figures, source), locale)
+    result: (figures) => {
+      const view = resultView(decided(figures), locale)
       const questions = view.questions.flatMap((one) => headed(one.question, drawQuestion(one)))
       const finality = view.finality.map((line) => element('p', { class: 'finality' }, line))
       return [...questions, ...finality]
     },
-    turnout: (figures, source) => {
-      const view = resultView(decided(figures, source), locale)
+    turnout: (figures) => {
+      const view = resultView(decided(figures), locale)
       return nodesOf(paragraphs(view.turnout))
     },
     rule: (question, rules, index = 0) =>

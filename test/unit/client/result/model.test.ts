@@ -50,7 +50,7 @@ describe('the model of a result', () => {
     assert.deepEqual(baseOf(someFigures()), { votes: 7n, scope: 'all' })
     assert.deepEqual(baseOf(someFigures({ paper: COUNTED })), { votes: 11n, scope: 'all' })
     assert.deepEqual(baseOf(someFigures({ paper: STRUCK })), { votes: 7n, scope: 'electronic' })
-    assert.deepEqual(baseOf(someFigures(), 'archive'), { votes: 7n, scope: 'electronic' })
+    assert.deepEqual(baseOf(someFigures({ mayLackPaper: true })), { votes: 7n, scope: 'electronic' })
   })
 
   it('gives no shares if the weight of the paper ballots is unknown', () => {
@@ -76,7 +76,7 @@ describe('the model of a result', () => {
     const results = [
       resultModel(someFigures()),
       resultModel(someFigures({ paper: STRUCK })),
-      resultModel(someFigures(), 'archive'),
+      resultModel(someFigures({ mayLackPaper: true })),
     ]
     const rankings = results.flatMap(({ questions }) => questions.filter((one) => one.kind === 'numbers'))
     assert.deepEqual(

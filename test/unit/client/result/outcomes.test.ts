@@ -326,7 +326,7 @@ describe('the result of a question', () => {
 
   it('names the condition of an archive once, and only for a verdict', () => {
     const sentencesOf = (figures: ElectionFigures) =>
-      decisionJson(decide(figures, 'archive')).questions[0]!.sentences
+      decisionJson(decide({ ...figures, mayLackPaper: true })).questions[0]!.sentences
     assert.deepEqual(sentencesOf(voted(LISTS, [3, 7, 0])), [
       'By the electronic ballots alone: B wins 2 seats.',
       'A wins 1 seat.',

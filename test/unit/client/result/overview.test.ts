@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { layoutLocale } from '../../../../apps/office/output/report/layout-1/locale.ts'
 import { figuresOf } from '../../../../apps/office/output/report/layout-2/figures.ts'
-import { type ElectionFigures, shownFigures } from '../../../../client/index.ts'
+import { type ElectionFigures, recordFigures } from '../../../../client/index.ts'
 import { decide, ENGLISH_VERDICTS, type OverviewRow, overviewRows } from '../../../../client/verdict/index.ts'
 import { aRunoff, SAMPLES } from '../../../support/client/sample-results.ts'
 import { aTiedRanking } from '../../../support/client/uncertain-scenes.ts'
@@ -37,9 +37,9 @@ describe('the table of a vote', () => {
   it('names no winner in one ward of a ranked poll that has no rules', () => {
     const chain = aChain()
     const record = recordOf(chain, aTiedRanking(chain, false))
-    assert.deepEqual(rowOf(shownFigures(record)).call.lines, ['Voss'])
+    assert.deepEqual(rowOf(recordFigures(record)).call.lines, ['Voss'])
     const ward = { ...record, ending: { ...record.ending!, electorates: 2 } }
-    assert.match(rowOf(shownFigures(ward)).call.lines.join(), /Only all groups together decide/)
+    assert.match(rowOf(recordFigures(ward)).call.lines.join(), /Only all groups together decide/)
   })
 
   it('keeps all winners and tied answers in a short chart, and names their tie', () => {

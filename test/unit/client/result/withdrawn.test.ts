@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { ruleFigures } from '../../../../client/archive/figures.ts'
+import { markArchived } from '../../../../client/archive/gap.ts'
 import { addFigures, recordFigures } from '../../../../client/records/figures.ts'
 import { decide, decisionJson } from '../../../../client/verdict/index.ts'
 import type { Withdrawal } from '../../../../core/ledger/index.ts'
@@ -33,7 +33,7 @@ describe('a verdict after changes of plans', () => {
   it('is withheld if only one electorate has a withdrawal, or if an archive could hide one', () => {
     const withdrawn = [{ kind: 'withdraw', question: 1, answer: 2 } as const]
     assert.equal(addFigures([ruledFigures(), { ...ruledFigures(), withdrawn }])?.gap, 'other-candidates')
-    assert.equal(ruleFigures(ruledFigures(), { provisions: { withdrawals: true } }).gap, 'changes')
+    assert.equal(markArchived(ruledFigures(), '', { provisions: { withdrawals: true } }).gap, 'changes')
   })
 
   it("counts neither spares as voters, nor a thief's ballot as one of a voter on paper", () => {

@@ -12,6 +12,7 @@ export type {
   QuestionDigits,
   Standing,
 } from './api.ts'
+export { auditFigures } from './archive/audit-figures.ts'
 export { archivedBallots } from './archive/ballots.ts'
 export { createBoardCheck } from './archive/board-check.ts'
 export * from './archive/companion.ts'

@@ -1,3 +1,4 @@
 /** Gives an audit the figures of an archive, without loading the ledger or the code of the network. */
-export { auditFigures, type CheckedCompanion, checkCompanion } from './companion.ts'
-export { type MissingVotes, missingVotes } from './gap.ts'
+
+export { auditFigures, type MissingVotes, missingVotes } from './audit-figures.ts'
+export { type CheckedCompanion, checkCompanion } from './companion.ts'

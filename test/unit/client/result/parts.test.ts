@@ -1,7 +1,7 @@
 /** Figures that are only a part of a vote, and searches that psephos gives up. */
 import { strict as assert } from 'node:assert'
 import { printedDecision } from '../../../../apps/office/output/report/declaration-layout.ts'
-import { markArchived } from '../../../../client/archive/gap.ts'
+import { markArchived } from '../../../../client/archive/audit-figures.ts'
 import { addFigures, type ElectionFigures, recordFigures } from '../../../../client/index.ts'
 import { resultRows } from '../../../../client/records/index.ts'
 import { decide, decisionJson } from '../../../../client/verdict/index.ts'

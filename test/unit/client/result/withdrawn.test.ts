@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { markArchived } from '../../../../client/archive/gap.ts'
+import { markArchived } from '../../../../client/archive/audit-figures.ts'
 import { addFigures, recordFigures } from '../../../../client/records/figures.ts'
 import { decide, decisionJson } from '../../../../client/verdict/index.ts'
 import type { Withdrawal } from '../../../../core/ledger/index.ts'

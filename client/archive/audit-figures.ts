@@ -1,13 +1,15 @@
 /**
- * Decides what an archive's figures may lack. An archive has only the electronic ballots of one electorate,
- * and the roll as it was signed. The companion says what else the draft allows.
+ * Makes an archive's figures, with all that they may lack. An archive has only the electronic ballots of one
+ * electorate, and the roll as it was signed. The companion says what else the draft allows.
  */
+import type { AuditReport } from '../../core/election/audit/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
 import { type Companion, MAX_SPARES } from '../../core/election/rules/index.ts'
 import { pollIdIn } from '../../core/ledger/record/poll-id.ts'
+import { readDescription } from '../queries/translations.ts'
 import { type ElectionFigures, lowerHurdles, voteRows } from '../result/index.ts'
 import { dependsOnEligible } from '../rules/index.ts'
-import { statedRules } from './figures.ts'
+import { claimedResult, splitVotes, statedRules } from './figures.ts'
 
 /** The votes that an archive can be known to lack: those of other electorates, and those on paper. */
 export type MissingVotes = 'part-of-poll' | 'paper'
@@ -21,6 +23,28 @@ export function missingVotes(
   if ((pollIdIn(uuid) ?? pollIdIn(corrects)) !== undefined) missing.push('part-of-poll')
   if (provisions?.paper) missing.push('paper')
   return missing
+}
+
+/**
+ * Returns the figures of an audited archive. `companion` must come from `checkCompanion`. The figures
+ * give no verdict if a check has failed, or if the archive lacks facts that could change the verdict.
+ */
+export function auditFigures(report: AuditReport, companion: Companion | undefined): ElectionFigures {
+  const { election: uuid, name, description = '', roll, ballots, countedWeight } = report
+  const questions = report.outcomes.map(({ question }) => question)
+  const counted: ElectionFigures = {
+    uuid,
+    name,
+    description: readDescription(description).text,
+    questions,
+    ...splitVotes(questions, claimedResult(report)),
+    ...(roll && { roll }),
+    ballots,
+    voted: report.counted,
+    ...(countedWeight !== undefined && { votedWeight: countedWeight }),
+  }
+  const figures = markArchived(counted, description, companion)
+  return report.ok ? figures : { ...figures, gap: 'unverified' }
 }
 
 /** Adds the rules to an archive's figures, and all that these figures may lack. */

@@ -3,16 +3,17 @@ import { byDepth } from '../support/basics/depth.ts'
 import { withMemoized } from '../support/basics/memoized-arithmetic.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { decisionOf, verdictOf } from '../tools/town/judge.ts'
+import type { TownRules } from '../tools/town/setting.ts'
 import { runTown, type TownRun } from '../tools/town/town.ts'
 
 /** Reading the task lists after each step takes longer than the rest of a seed. */
 const SEEDS_WITH_DESKS = 12
 
-function runAll(seeds: readonly number[], hasOldRules: boolean): Promise<readonly TownRun[]> {
+function runAll(seeds: readonly number[], rules: TownRules): Promise<readonly TownRun[]> {
   return inTemporaryDirectory(async (folder) => {
     const runs: TownRun[] = []
     for (const seed of seeds)
-      runs.push(await withMemoized(() => runTown(seed, hasOldRules, folder, seed <= SEEDS_WITH_DESKS)))
+      runs.push(await withMemoized(() => runTown(seed, rules, folder, seed <= SEEDS_WITH_DESKS)))
     return runs
   })
 }
@@ -23,7 +24,7 @@ describe('a town whose clerks make mistakes', () => {
       [1, 2, 3, 4, 9, 11, 17, 21, 28],
       Array.from({ length: 40 }, (_, i) => i + 1),
     )
-    const runs = await runAll(seeds, false)
+    const runs = await runAll(seeds, 'current')
     const faults = runs.flatMap(({ isFault, end }, i) =>
       isFault ? `${end}: npm run town -- --seed ${seeds[i]}` : [],
     )
@@ -40,10 +41,15 @@ describe('a town whose clerks make mistakes', () => {
     )
   })
 
+  it('finds a quorum that counts strikes instead of paper ballots', async () => {
+    const [run] = await runAll([17], 'quorum-by-strikes')
+    assert.equal(run!.end, 'the declaration differs from the counted ballots')
+  })
+
   it('shows that a late list, a copy and a small ward each spoil a result without reconciliation', async () => {
     const seeds = [839, 1546, 1]
     assert.deepEqual(
-      (await runAll(seeds, true)).map(({ end, town }) => [end, ...town.events]),
+      (await runAll(seeds, 'old')).map(({ end, town }) => [end, ...town.events]),
       [
         ['wrong verdict', 'a late list', 'slow clerks'],
         ['wrong verdict', 'a corrected paper', 'paper ballots that a copy keeps'],
@@ -51,7 +57,7 @@ describe('a town whose clerks make mistakes', () => {
       ],
     )
     assert.deepEqual(
-      (await runAll(seeds, false)).map(({ isFault }) => isFault),
+      (await runAll(seeds, 'current')).map(({ isFault }) => isFault),
       [false, false, false],
     )
   })

@@ -2,10 +2,10 @@
 import { strict as assert } from 'node:assert'
 import { isBeforeCount } from '../../../core/ledger/index.ts'
 import { MINUTE_MS } from './network.ts'
-import { CHOICES, MIN_ONLINE_BALLOTS, type PersonVote, paperVotes } from './people.ts'
+import { CHOICES, MIN_ONLINE_BALLOTS, type PersonVote } from './people.ts'
 import type { TownModel } from './types.ts'
 import { wronglyStruck } from './voting.ts'
-import { RELEASE_MS, type TownWard } from './ward.ts'
+import { boxOf, RELEASE_MS, type TownWard } from './ward.ts'
 
 /** Brings all wards to the end of their counts. Returns whether the clerks checked all before the count. */
 export async function count(town: TownModel): Promise<boolean> {
@@ -31,12 +31,12 @@ export async function count(town: TownModel): Promise<boolean> {
 }
 
 /** Returns the paper ballots as the clerks type them first. */
-function typedTotals(town: TownModel, { people }: TownWard): readonly PersonVote[] {
-  const votes = paperVotes(people)
+function typedTotals(town: TownModel, ward: TownWard): readonly PersonVote[] {
+  const votes = boxOf(ward)
   const [first] = votes
   if (first === undefined) return votes
   if (town.happens('a ballot left in the box', 0.04)) return votes.slice(1)
-  if (votes.length < people.length / 2 && town.happens('a ballot counted twice', 0.04))
+  if (votes.length < ward.people.length / 2 && town.happens('a ballot counted twice', 0.04))
     return [...votes, first]
   const choice = town.dice.pick(CHOICES[town.setting.contest])
   return town.happens('a ballot on the wrong pile', 0.03) ? votes.with(0, { ...first, choice }) : votes
@@ -49,7 +49,7 @@ async function putRight({ clerks }: TownModel, ward: TownWard): Promise<void> {
     ward,
     ward.people.filter((person) => person.paper !== undefined && !ward.struck.has(person)),
   )
-  const votes = paperVotes(ward.people)
+  const votes = boxOf(ward)
   if (JSON.stringify(votes) !== JSON.stringify(ward.stated)) await clerks.stateTotals(ward, votes)
 }
 

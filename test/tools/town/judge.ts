@@ -2,24 +2,17 @@
 import { strict as assert } from 'node:assert'
 import { addFigures, recordFigures } from '../../../client/index.ts'
 import { type DecidedElection, decide } from '../../../client/verdict/index.ts'
-import {
-  CHOICES,
-  lastVotes,
-  MIN_ONLINE_BALLOTS,
-  type PersonVote,
-  paperVotes,
-  plainVerdict,
-  sums,
-} from './people.ts'
+import { CHOICES, lastVotes, MIN_ONLINE_BALLOTS, type PersonVote, plainVerdict, sums } from './people.ts'
 import type { TownModel } from './types.ts'
 import { wronglyStruck } from './voting.ts'
-import type { TownWard } from './ward.ts'
+import { boxOf, type TownWard } from './ward.ts'
 
 /** Reads the decision as an observer does. Undefined if a ward has no result. */
 export function decisionOf({ wards, network, setting }: TownModel): DecidedElection | undefined {
   const all = wards.map(({ uuid }) => recordFigures(network.record(uuid)))
   if (all.some(({ result }) => result === undefined)) return undefined
-  const figures = all.length > 1 ? addFigures(all)! : all[0]!
+  const sum = all.length > 1 ? addFigures(all)! : all[0]!
+  const figures = setting.hasQuorumByStrikes ? ({ ...sum, hasQuorumByStrikes: true } as const) : sum
   const finality = { status: 'declared', time: network.time, remark: '' } as const
   return decide(setting.hasOldRules ? { ...figures, finality } : figures)
 }
@@ -33,8 +26,12 @@ export function verdictOf({ questions }: DecidedElection): string {
   return `elected ${verdict.counted.outcome.winners}`
 }
 
+function peoplesVotes(wards: readonly TownWard[]): readonly PersonVote[] {
+  return wards.flatMap(({ people, offRoll }) => [...lastVotes(people), ...offRoll])
+}
+
 export function peoplesVerdict({ wards, setting }: TownModel, lot?: readonly number[]): string {
-  const votes = lastVotes(wards.flatMap(({ people }) => people))
+  const votes = peoplesVotes(wards)
   return votes.length < setting.quorum ? 'no-quorum' : plainVerdict(setting.contest, votes, lot)
 }
 
@@ -70,11 +67,12 @@ export function visibleCauses(wards: readonly TownWard[]): {
 
 /** Names a mistake in a ward that no program can see, because the figures are those of a correct count. */
 export function invisibleError(ward: TownWard): string | undefined {
-  const { people, struck, stated = [] } = ward
-  const box = paperVotes(people)
+  const { people, struck, offRoll, stated = [] } = ward
+  const box = boxOf(ward)
   if (stated.length === box.length && JSON.stringify(stated) !== JSON.stringify(box))
     return 'a ballot on the wrong pile'
-  const addsBallots = stated.length > box.length || people.some((one) => one.paper && !struck.has(one))
+  const lacksStrikes = offRoll.length > 0 || people.some((one) => one.paper && !struck.has(one))
+  const addsBallots = stated.length > box.length || lacksStrikes
   const dropsBallots = stated.length < box.length || wronglyStruck(ward).length > 0
   return addsBallots && dropsBallots ? 'opposite mistakes in one ward' : undefined
 }
@@ -95,7 +93,7 @@ export function checkWithheld(town: TownModel, decision: DecidedElection): void 
   assert.ok(verdict.kind === 'withheld' && verdict.gap === 'uncertain', 'withheld with a false cause')
   assert.ok(surplus + missing + sealed > 0 || wards.some(invisibleError), 'withheld without a cause')
   if (setting.isWeighted || setting.contest === 'ranking' || wards.some(invisibleError)) return
-  const votes = lastVotes(wards.flatMap(({ people }) => people))
+  const votes = peoplesVotes(wards)
   if (setting.quorum > 0 && Math.abs(votes.length - setting.quorum) <= surplus + missing) return
   const [first, second] = sums(votes, CHOICES[setting.contest].flat()).toSorted((a, b) => b - a)
   assert.ok(first! - second! <= 2 * (surplus + missing + sealed), 'needlessly withheld: the lead is clear')

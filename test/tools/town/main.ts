@@ -11,11 +11,14 @@ const { values } = parseArgs({
     seeds: { type: 'string', default: '200' },
     seed: { type: 'string' },
     'old-rules': { type: 'boolean', default: false },
+    'quorum-by-strikes': { type: 'boolean', default: false },
   },
 })
 const seeds = values.seed
   ? [Number(values.seed)]
   : Array.from({ length: Number(values.seeds) }, (_, i) => i + 1)
+const flag = (['old-rules', 'quorum-by-strikes'] as const).find((name) => values[name])
+const rules = flag === 'old-rules' ? 'old' : (flag ?? 'current')
 const ends: string[] = []
 const events: string[] = []
 
@@ -41,7 +44,7 @@ function printCounts(heading: string, lines: readonly string[]): void {
 await hashNatively()
 await inTemporaryDirectory(async (folder) => {
   for (const seed of seeds) {
-    const run = await withMemoized(() => runTown(seed, values['old-rules'], folder))
+    const run = await withMemoized(() => runTown(seed, rules, folder))
     ends.push(run.isFault ? `FAULT: ${run.end}` : run.end)
     events.push(...run.town.events)
     if (values.seed) printStory(run)
@@ -49,7 +52,7 @@ await inTemporaryDirectory(async (folder) => {
     if (!run.isFault) continue
     process.exitCode = 1
     print(`${run.end} (${[...run.town.events].join(', ')})`)
-    print(`  npm run town -- --seed ${seed}${values['old-rules'] ? ' --old-rules' : ''}`)
+    print(`  npm run town -- --seed ${seed}${flag ? ` --${flag}` : ''}`)
   }
 })
 printCounts('Seeds with', events)

@@ -14,6 +14,8 @@ export interface TownSetting {
    * has there, and without being asked about a copy's paper voters. The checks must then find faults.
    */
   readonly hasOldRules: boolean
+  /** Whether a quorum counts strikes instead of paper ballots, as in release 0.7. The checks must find that. */
+  readonly hasQuorumByStrikes: boolean
   readonly contest: TownContest
   readonly wards: number
   readonly isWeighted: boolean
@@ -28,15 +30,20 @@ export interface TownSetting {
   readonly temper: ClerkTemper
 }
 
+/** The rules of a run: today's, or faulty earlier ones. */
+export type TownRules = 'current' | 'old' | 'quorum-by-strikes'
+
 /** About as many of a ward's twelve people vote, so that single ballots often decide the quorum. */
 const QUORUM_PER_WARD = 9
 
-export function drawSetting(dice: Dice, hasOldRules: boolean): TownSetting {
+export function drawSetting(dice: Dice, rules: TownRules): TownSetting {
+  const hasOldRules = rules === 'old'
   const contest = dice.chance(0.1) ? 'ranking' : dice.pick(['motion', 'mayor'] as const)
   const registrars = dice.pick([2, 3] as const)
   const wards = dice.pick([1, 2, 2, 3])
   return {
     hasOldRules,
+    hasQuorumByStrikes: rules === 'quorum-by-strikes',
     contest,
     wards,
     quorum: !hasOldRules && dice.fork('quorum').chance(0.3) ? QUORUM_PER_WARD * wards : 0,

@@ -18,7 +18,7 @@ import {
 } from './judge.ts'
 import { TownNetwork } from './network.ts'
 import { CHOICES } from './people.ts'
-import { drawSetting } from './setting.ts'
+import { drawSetting, type TownRules } from './setting.ts'
 import type { TownModel } from './types.ts'
 import { repeat, vote } from './voting.ts'
 import { draftWards } from './ward.ts'
@@ -34,12 +34,12 @@ export interface TownRun {
 /** Runs a seed. Runs in one process may share their `folder`, but must not overlap. */
 export async function runTown(
   seed: number,
-  hasOldRules: boolean,
+  rules: TownRules,
   folder: string,
   hasDesks = true,
 ): Promise<TownRun> {
   const story: string[] = []
-  const town = await foundTown(seed, hasOldRules, folder, hasDesks, (line) => story.push(line))
+  const town = await foundTown(seed, rules, folder, hasDesks, (line) => story.push(line))
   const { now } = Date
   // The clerks' computers have the time of the network.
   Date.now = () => town.network.time
@@ -55,14 +55,14 @@ export async function runTown(
 
 async function foundTown(
   seed: number,
-  hasOldRules: boolean,
+  rules: TownRules,
   folder: string,
   hasDesks: boolean,
   tell: (line: string) => void,
 ): Promise<TownModel> {
   const dice = createDice(`town ${seed}`)
-  const network = new TownNetwork(hasOldRules ? 5 : NEWEST_VERSION)
-  const setting = drawSetting(dice, hasOldRules)
+  const network = new TownNetwork(rules === 'old' ? 5 : NEWEST_VERSION)
+  const setting = drawSetting(dice, rules)
   const place = { network, setting, folder }
   const wards = await draftWards(place)
   const tricks = dice.fork('cheat')
@@ -91,7 +91,8 @@ async function holdElection(town: TownModel): Promise<string> {
   assert.ok(decision, 'lost votes: a ward has no result')
   const { surplus, missing, sealed } = visibleCauses(wards)
   const invisible = wards.map(invisibleError).find(Boolean)
-  if (hasChecked) assert.ok(surplus + missing === 0 && !invisible, 'a mistake cannot be put right')
+  const offRoll = wards.flatMap((ward) => ward.offRoll).length
+  if (hasChecked) assert.ok(surplus + missing === offRoll && !invisible, 'a mistake cannot be put right')
   const isWithheld = verdictOf(decision) === 'withheld'
   const wasRight = verdictOf(decision) === peoplesVerdict(town)
   assert.ok(isWithheld || wasRight || invisible, 'wrong verdict')
@@ -105,7 +106,9 @@ async function holdElection(town: TownModel): Promise<string> {
   }
   checkWithheld(town, decision)
   assert.ok(!(await clerks.declare(wards, [], false)), 'a difference is declared without its acceptance')
-  if (events.has('a voided result') || !town.happens('a voided result', 0.4))
+  // A copy must lack a removed voter, but the model's codes always have all people.
+  const canRepeat = !events.has('a voided result') && !events.has('a removed voter')
+  if (!canRepeat || !town.happens('a voided result', 0.4))
     return `withheld, then accepted: ${(await declare(town, true)) ? 'the same' : 'another'} verdict`
   assert.ok(await clerks.cancel(wards), 'dead end: an uncertain result cannot be voided')
   for (const { uuid } of wards) assert.ok(town.network.record(uuid).result, 'voided figures are not public')

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { closingOf } from '../../../core/ledger/index.ts'
 import { MINUTE_MS } from './network.ts'
-import { CHOICES, type PersonChoice, type Townsperson } from './people.ts'
+import { CHOICES, type PersonChoice, paperVotes, type Townsperson } from './people.ts'
 import type { TownModel } from './types.ts'
 import { ballotOf, draftCopy, type TownWard } from './ward.ts'
 
@@ -38,6 +38,26 @@ export async function vote(town: TownModel): Promise<void> {
   network.runUntil(closing)
   if (hasAsked) await clerks.revoke(lastWard, asker, 'replace', [1])
   for (const [i, ward] of wards.entries()) await clerks.strike(ward, lists[i]!)
+  if (!town.setting.hasOldRules) await departFromRoll(town)
+}
+
+/** Lets people outside the roll vote on paper, and removes an online voter who was not eligible. */
+async function departFromRoll(town: TownModel): Promise<void> {
+  const dice = town.dice.fork('roll')
+  const ward = dice.pick(town.wards)
+  // The draft states no further eligible voters, so the ledger takes no more paper ballots than the roll has.
+  const hasRoom = paperVotes(ward.people).length <= ward.people.length / 2
+  if (dice.chance(0.2) && hasRoom) {
+    town.events.add('voters outside the roll')
+    for (let left = dice.between(1, 3); left > 0; left--)
+      ward.offRoll.push({ choice: dice.pick(CHOICES[town.setting.contest]), weight: 1 })
+  }
+
+  const person = ward.people.find((one) => one.online && !one.paper && !ward.struck.has(one))
+  if (person === undefined || !dice.chance(0.15)) return
+  town.events.add('a removed voter')
+  assert.ok(await town.clerks.revoke(ward, person, 'remove'), 'a voter cannot be removed before the count')
+  person.online = undefined
 }
 
 function awaitOpening({ network, wards }: TownModel): void {

@@ -31,6 +31,7 @@ import {
   MIN_ONLINE_BALLOTS,
   type PersonChoice,
   type PersonVote,
+  paperVotes,
   type TownContest,
   type Townsperson,
 } from './people.ts'
@@ -55,6 +56,8 @@ export interface TownWard {
   readonly casts: Map<string, number>
   /** The people whose strikes the clerks have signed, and not taken back. */
   readonly struck: Set<Townsperson>
+  /** The paper ballots of people who are not on the roll, and so cannot be struck off. */
+  readonly offRoll: PersonVote[]
   /** The paper ballots in the totals that the clerks have signed. */
   stated?: readonly PersonVote[]
 }
@@ -149,7 +152,7 @@ async function wardOf(
   people: readonly Townsperson[],
 ): Promise<TownWard> {
   const codes = await codesFor(folder, uuid, setting.isWeighted)
-  return { uuid, people, codes, letters: new Map(), casts: new Map(), struck: new Set() }
+  return { uuid, people, codes, letters: new Map(), casts: new Map(), struck: new Set(), offRoll: [] }
 }
 
 function publish({ network }: DraftingContext, drafts: readonly AccompaniedDraft[]): void {
@@ -186,6 +189,11 @@ export async function draftCopy(place: DraftingContext, original: TownWard): Pro
   const draft = draftOf(place, place.network.record(original.uuid))
   publish(place, [draft])
   return { ...(await wardOf(place, draft.uuid, original.people)), original }
+}
+
+/** Returns the ballots in a ward's box. */
+export function boxOf({ people, offRoll }: TownWard): readonly PersonVote[] {
+  return [...paperVotes(people), ...offRoll]
 }
 
 /** Writes a choice as the numbers of a ballot: a mark or a rank for each answer. */

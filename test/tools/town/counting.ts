@@ -17,8 +17,8 @@ export async function count(town: TownModel): Promise<boolean> {
   for (const ward of wards) await clerks.stateTotals(ward, typedTotals(town, ward))
   if (town.happens('slow clerks', 0.15)) network.runUntil(network.time + RELEASE_MS + MINUTE_MS)
   const isWaiting = (): boolean => wards.some(({ uuid }) => isBeforeCount(network.record(uuid)))
-  const checks =
-    setting.temper === 'careful' || (setting.temper === 'heedful' && (await clerks.doubtRelease(wards)))
+  const heedsPlan = setting.temper === 'heedful' && !setting.hasOldRules
+  const checks = setting.temper === 'careful' || (heedsPlan && (await clerks.doubtRelease(wards)))
   // A draft file asks for a deadline. At the desk, the clerks have as long as they need.
   const isInTime = checks && (isWaiting() || setting.draftedBy === 'desk')
   if (checks) for (const ward of wards) await putRight(town, ward)

@@ -11,7 +11,8 @@ export type ClerkTemper = 'careful' | 'heedful' | 'hasty'
 export interface TownSetting {
   /**
    * Whether the town works without reconciliation: in protocol version 5, with the verdict that a declaration
-   * has there, and without being asked about a copy's paper voters. The checks must then find faults.
+   * has there, and without a question about a copy's paper voters or a look at the plan of the release. The
+   * checks must then find faults.
    */
   readonly hasOldRules: boolean
   /** Whether a quorum counts strikes instead of paper ballots, as in release 0.7. The checks must find that. */

@@ -174,8 +174,8 @@ function hasReturned({ height, guards }: RollbackMachine, highest: number): bool
   return height > highest + 1 && (guards === undefined || hasSigned)
 }
 
-/** Whether the election has its result, or was given up by the operators. */
+/** Whether the election has its result, was given up by the operators, or has lost the blocks of its key. */
 function isSettled({ election }: RollbackMachine, { notes }: Operators): boolean {
   if (election?.phase === 'tallied' || notes.has('refused a second count')) return true
-  return notes.has('confirm') && election?.electionHash === undefined
+  return election?.electionHash === undefined
 }

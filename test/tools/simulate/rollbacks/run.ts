@@ -58,6 +58,8 @@ export function runRollback(options: Options): Promise<RollbackOutcome> {
     planBallots(world, n)
     const broken = profile === 'any' ? await causeOutage(world) : await rollBackOne(world, profile, notes)
     await comeBack(world, operators, broken)
+    if (profile.startsWith('four') && notes.has('confirm'))
+      world.checkers.convict('return', 'one old disk of four has needed a consent')
     for (const machine of world.machines) machine.kill()
 
     const violations = await judge(world, broken, notes)

@@ -20,7 +20,6 @@ import { requestsOf, type SignatureRequest } from '../../office/reading/chain/re
 import type { SigningSession } from '../../office/signing/session.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
-import { release } from '../election/ending.ts'
 import { confirmAndSign, report, requireAgreement } from './signing.ts'
 
 export function runList(id: string, options: ConnectionOptions, context: CommandContext): Promise<void> {
@@ -90,7 +89,6 @@ export function runSign(
 ): Promise<void> {
   return withOffice('registrar', options, context, async (session) => {
     const plan = await planNamedSignature(session, id, named)
-    if ('records' in plan) return release(session, id, plan, context)
     context.end(await confirmAndSign(session, plan, notesOf(plan, id), context))
   })
 }

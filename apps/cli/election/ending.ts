@@ -3,6 +3,7 @@
 import { reconciliationOf } from '../../../client/index.ts'
 import { isoTime, present, shell } from '../../../core/base/index.ts'
 import { type ElectionRecord, isRoster } from '../../../core/ledger/index.ts'
+import { isFailure, OfficeError } from '../../office/error.ts'
 import { notesOf } from '../../office/output/text/request-preview.ts'
 import { resultFields } from '../../office/output/text/result-text.ts'
 import {
@@ -37,7 +38,14 @@ export async function release(
 ): Promise<void> {
   const reported = await confirmAndSign(session, plan, notesOf(plan, id), context)
   const planNext = plan.planNext(reported.made)
-  if (planNext) return release(session, id, await planNext(session), context)
+  if (planNext)
+    return release(session, id, await planNext(session), context).catch((error: unknown) => {
+      if (!isFailure(error, 'not-confirmed')) throw error
+      throw new OfficeError(
+        'not-confirmed',
+        'a removal is signed, but not the release. To go on, repeat the command',
+      )
+    })
   if (plan.revocation) {
     context.say('The release is not signed. When the other registrars have given this command, repeat it.')
     return context.end(reported)

@@ -178,8 +178,9 @@ export interface Registrar {
   ): Promise<RequestPlan>
   /**
    * Plans to let the count of a closed election begin, like `psephos election release`. If a revoked code has
-   * voted on a corrected ballot paper, the plan has the problem `revoked-ballot`, and removes that ballot first.
-   * Once all such ballots are removed, the same `sign` plans and signs the release.
+   * voted on a corrected ballot paper, the plan has the problem `revoked-ballot`, and only removes that ballot.
+   * `isMade` is false then. Plan again after the signature, for the next such ballot or for the release.
+   * If such a ballot cannot be removed, the release has the problem `revoked-ballot-counts`.
    */
   planRelease(id: string, options?: { readonly reason?: string }): Promise<RequestPlan>
   /**
@@ -198,7 +199,10 @@ export interface Registrar {
   ): Promise<RequestPlan>
   /** Lists the requests that wait for signatures, without rolls and strikes. */
   requests(id: string): Promise<readonly RequestStatus[]>
-  /** Plans to sign another registrar's request, like `psephos change sign`. Check what it asks for first. */
+  /**
+   * Plans to sign another registrar's request, like `psephos change sign`. Check what it asks for first. A
+   * release fails with `change-invalid` while `planRelease` has a ballot to remove.
+   */
   planSignature(id: string, request: string): Promise<RequestPlan>
   /** Plans to take back a signature under a waiting request, like `psephos change retract`. */
   planRetraction(id: string, request: string): Promise<RequestPlan>

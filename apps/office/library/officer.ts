@@ -100,8 +100,6 @@ interface Steps<P extends ActPlan, Shown, Outcome> {
   sign(plan: ApprovedPlan<P>, session: SigningSession): Promise<Outcome>
   /** Returns the outcome if the chain already has the whole act that was shown. Sends nothing. */
   earlier(plan: P, session: SigningSession): Promise<{ readonly outcome: Outcome } | undefined>
-  /** Returns the plan that the same `sign` goes on with, if the signed one has only prepared the act. */
-  next?(plan: P, outcome: Outcome): Promise<api.Plan<Outcome>> | undefined
 }
 
 /** Makes a plan, and returns it in the form that programs see. Its `sign` can be repeated. */
@@ -122,7 +120,7 @@ export function toPublicPlan<P extends ActPlan, Shown extends { readonly text: s
     }))
     const sign: api.Plan<Outcome>['sign'] = async (options = {}) => {
       const { accept } = checkArgument('options', SIGNING, options)
-      const outcome = await officer.run(async (now) => {
+      return officer.run(async (now) => {
         const earlier = () => steps.earlier(plan, now)
         const before = await earlier()
         if (before) return before.outcome
@@ -137,7 +135,6 @@ export function toPublicPlan<P extends ActPlan, Shown extends { readonly text: s
           throw error
         }
       })
-      return (await steps.next?.(plan, outcome))?.sign(options) ?? outcome
     }
     return {
       ...structuredClone({ ...steps.show(plan, session), elections: plan.elections, problems }),

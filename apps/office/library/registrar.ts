@@ -3,13 +3,13 @@ import * as z from 'zod'
 import { reconciliationOf } from '../../../client/index.ts'
 import { decisionJson } from '../../../client/verdict/index.ts'
 import { present } from '../../../core/base/index.ts'
+import type { Problem } from '../diagnostics/problem.ts'
 import { isFailure } from '../error.ts'
 import { outcomeJson } from '../output/text/changes.ts'
 import { leftOutLines, notesOf, previewLines, retractionLines } from '../output/text/request-preview.ts'
 import { changePlan, isMade, requireInTime, settledOutcomes, signChange } from '../plans/changes/plan.ts'
 import { electionsOf } from '../plans/changes/scope.ts'
 import {
-  type NamedRelease,
   planNamedChange,
   planNamedDeclaration,
   planNamedRelease,
@@ -77,7 +77,7 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
 }
 
 /** A plan without requests says here whether its act is made. By default, it is. */
-type EndedPlan = CosigningPlan & Partial<Pick<NamedRelease, 'planNext'>> & { readonly isMade?: boolean }
+type EndedPlan = CosigningPlan & { readonly isMade?: boolean }
 type Planner = (session: SigningSession, id: string, request: string) => Promise<EndedPlan>
 
 /** Lets a planner return an empty plan, if its request is gone because it has reached `goal`. */
@@ -96,20 +96,16 @@ function offerRequest(
   id: string,
   planOf: (session: SigningSession) => Promise<EndedPlan>,
 ): Promise<RequestPlan> {
-  type Outcome = Awaited<ReturnType<RequestPlan['sign']>>
-  const resultOf = (
-    plan: EndedPlan,
-    outcomes: readonly AnyStatus[],
-    { genesis }: SigningSession,
-  ): Outcome => ({
-    isMade: plan.isMade ?? isMade(plan, outcomes),
+  const resultOf = (plan: EndedPlan, outcomes: readonly AnyStatus[], { genesis }: SigningSession) => ({
+    // A program must not take a removal for the release that it asked for.
+    isMade: plan.isMade ?? (!plan.revocation && isMade(plan, outcomes)),
     requests: outcomes.map((one) => outcomeJson(one, genesis)),
   })
   return toPublicPlan(officer, {
     plan: async (session) => {
       const plan = await planOf(session)
       const missed = leftOutLines(plan).map((line) => ({ code: 'left-out', message: () => line }))
-      return { ...plan, problems: [...plan.problems, ...missed] }
+      return { ...plan, problems: [...plan.problems.map(withNextStep), ...missed] }
     },
     show: (plan, session) => ({
       text: linesOf(plan, id, session).join('\n'),
@@ -131,11 +127,14 @@ function offerRequest(
       const outcomes = await earlierOutcomes(plan, session)
       return outcomes && { outcome: resultOf(plan, outcomes, session) }
     },
-    next: (plan, { isMade }) => {
-      const planNext = plan.planNext?.(isMade)
-      return planNext && offerRequest(officer, id, planNext)
-    },
   })
+}
+
+/** Tells a program what a command does by itself after a removal. */
+function withNextStep(problem: Problem): Problem {
+  if (problem.code !== 'revoked-ballot') return problem
+  const step = 'This plan only removes that ballot. Sign it, then plan the release again.'
+  return { ...problem, message: (t) => `${problem.message(t)} ${step}` }
 }
 
 function linesOf(plan: CosigningPlan, id: string, session: SigningSession): readonly string[] {

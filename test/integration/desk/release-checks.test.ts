@@ -1,6 +1,6 @@
 /** The desk, the commands and the library show the same problems of a release, under every id of its papers. */
 import { strict as assert } from 'node:assert'
-import { rmSync } from 'node:fs'
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import type { RequestPlan } from '../../../apps/office/library/api.ts'
 import { Registrar } from '../../../apps/office/library/office.ts'
@@ -21,6 +21,7 @@ import { sharedScene } from '../../support/desk/shared-scene.ts'
 import { codesIn } from '../../support/desk/spares.ts'
 import { agreeOn, CANCEL } from '../../support/ledger/endings.ts'
 import { beleniosOf, cast, extend, recordOf, seededRandom } from '../../support/ledger/ledger-builders.ts'
+import { aPerson, runCommand } from '../../support/processes/command-line.ts'
 
 interface CorrectedScene extends PapersScene {
   readonly copy: string
@@ -39,7 +40,9 @@ const uuidsOf = ({ records }: PapersScene): string[] => records().map(({ draft }
 async function voteWithRevokedCode(scene: PapersScene): Promise<Omit<CorrectedScene, keyof PapersScene>> {
   const { id, chain, folder } = scene
   const replace = () => change(scene, 'replace', id, 'Cy', ...registerOf(scene, id))
-  const copy = await correctPaper(scene, 0, WARD_LIST, undefined, replace)
+  const copy = await correctPaper(scene, 0, WARD_LIST, undefined, replace, {
+    quorum: 'at least 100% of eligible voters',
+  })
   makeKey(scene, copy)
   extend(chain, [], recordOf(chain, copy).draft.opensAt)
 
@@ -94,7 +97,7 @@ const ROWS: readonly Row[] = [
   {
     title: 'a revoked code that has voted on a corrected paper',
     arrange: (scene) => [scene.copy, uuidsOf(scene)[2]!],
-    shown: /^Cy.*revoked on another ballot paper/,
+    shown: /^Cy.*revoked on another ballot paper.*\nThe quorum of "Mayor".*: 5\. After it: 4\.$/,
     binding: ['revoked-ballot'],
   },
   {
@@ -137,7 +140,8 @@ describe('the release of several ballot papers', () => {
               problems.map(({ code }) => code),
               binding,
             )
-            assert.deepEqual([...problems.map(({ message }) => message), ...warnings.splice(0)], expected)
+            const messages = problems.map(({ message }) => message.replace(/ This plan only removes.*/, ''))
+            assert.deepEqual([...messages, ...warnings.splice(0)], expected)
           }
           check(await registrar.planChange(scene.id, { kind: 'close' }))
           for (const id of [scene.id, ...ids]) check(await registrar.planRelease(id))
@@ -148,7 +152,7 @@ describe('the release of several ballot papers', () => {
         }
       }))
 
-  it("removes a revoked code's ballot first, also if a program signs", () =>
+  it("removes a revoked code's ballot first, and lets a program plan the release again", () =>
     withScene(async (scene) => {
       const { id, chain, folder, copy } = scene
       const browser = await scene.restart()
@@ -162,8 +166,14 @@ describe('the release of several ballot papers', () => {
       assert.match(succeeded(await scene.as('', 'roll', 'voted', id, ...files)), /1 of 5 voters/)
       const { requests } = await withLibrary(scene, async (registrar) => {
         const plan = await registrar.planRelease(id)
-        await assert.rejects(plan.sign(), { code: 'not-accepted' })
-        return plan.sign({ accept: ['revoked-ballot'] })
+        await assert.rejects(plan.sign(), { code: 'not-accepted', message: /plan the release again/ })
+        const removal = await plan.sign({ accept: ['revoked-ballot'] })
+        assert.deepEqual(
+          [removal.isMade, removal.requests.map(({ change, state }) => [change.kind, state])],
+          [false, [['remove', 'made']]],
+        )
+        assert.deepEqual(await registrar.requests(id), [])
+        return (await registrar.planRelease(id)).sign()
       })
       assert.deepEqual([recordOf(chain, copy).voted, requests[0]?.change.kind], [0, 'release'])
       assert.match(await see(scene, 'release', id), /Electronic ballots that count/)
@@ -185,12 +195,71 @@ describe('the release of several ballot papers', () => {
       assert.equal(recordOf(chain, copy).voted, 0)
     }))
 
-  it('lets no further signature pass over the ballot of a revoked code', () =>
+  it('asks at the terminal for the removal, and again for the release', () =>
     withScene(async (scene) => {
-      const asked = await scene.as('registrar 1', 'election', 'release', scene.id, '--yes', '--json')
+      const { id, chain, folder, copy, peer } = scene
+      const registers = [...registerOf(scene, id), registerOf(scene, copy)[1]!]
+      succeeded(await scene.as('registrar 1', 'election', 'release', id, '--yes', ...registers))
+      const signer = ['--genesis', join(folder, 'genesis.json'), '--peer', peer, '--key', keyFileOf(scene)]
+
+      const { stderr } = await runCommand(['election', 'release', id, ...signer], '', aPerson('yes', 'no'))
+
+      assert.match(stderr, /a removal is signed, but not the release/)
+      assert.equal(recordOf(chain, copy).voted, 0)
+    }))
+
+  it('refuses a further signature while a revoked code has a ballot, and signs nothing else', () =>
+    withScene(async (scene) => {
+      const { id, chain, copy } = scene
+      const asked = await scene.as('registrar 1', 'election', 'release', id, '--yes', '--json')
       const { request } = JSON.parse(succeeded(asked)).requests[0]
-      const signed = await scene.as('registrar 2', 'change', 'sign', scene.id, request, '--yes')
-      assert.match(succeeded(signed), /The release is not signed/)
-      assert.equal(recordOf(scene.chain, scene.copy).ending?.release, undefined)
+      const before = recordOf(chain, copy)
+
+      const signed = await scene.as('registrar 2', 'change', 'sign', id, request, '--yes')
+
+      assert.match(signed.stderr, /nothing was signed\. Cy.*revoked.*psephos election release/s)
+      await withLibrary(scene, (registrar) =>
+        assert.rejects(registrar.planSignature(id, request), { code: 'change-invalid' }),
+      )
+      assert.deepEqual(recordOf(chain, copy), before)
+    }))
+
+  it('says if a noted register has changed, or could not be checked', () =>
+    withScene(async (scene) => {
+      const notes = `${keyFileOf(scene)}.registers`
+      const warnings = async () => (await warningsOf(scene, 'election', 'release', scene.id)).join('\n')
+
+      writeFileSync(notes, readFileSync(notes, 'utf8').replace(/\w+$/gm, 'other'))
+      assert.match(await warnings(), /is not the register that you compared.*\n.*may have voted/)
+      rmSync(notes)
+      assert.match(await warnings(), /^Cy.*\n.*\nNOT CHECKED: whether this is the register.*$/)
+    }))
+
+  it('can be signed if the revoked code is that of the last voter, who cannot be removed', () =>
+    withScene(async (scene) => {
+      const { id, chain, folder, copy } = scene
+      for (const code of codesIn(plainCodes(folder, id, 'credentials.csv')).filter((_, i) => i !== 3))
+        agreeOn(chain, copy, { kind: 'remove', credential: publicCredential(credentialSecret(copy, code)) })
+
+      const { requests } = await withLibrary(scene, async (registrar) => {
+        const plan = await registrar.planRelease(id)
+        await assert.rejects(plan.sign({ accept: ['revoked-ballot'] }), { message: /Cy.*last voter/ })
+        return plan.sign({ accept: ['revoked-ballot-counts', 'left-out'] })
+      })
+
+      assert.equal(requests[0]?.change.kind, 'release')
+    }))
+
+  it('takes no registers for a plain election', () =>
+    withScene(async (scene) => {
+      const { questions } = scene.records()[0]!.draft
+      const draft = { name: 'Plain', questions, opensAt: '+2h', closesAt: '+3h' }
+      const file = await scene.save('plain.json', JSON.stringify(draft))
+      const drafted = await scene.as('administrator 1', 'election', 'draft', file, '--json')
+      const { election } = JSON.parse(succeeded(drafted))
+
+      const { stderr } = await scene.as('registrar 2', 'election', 'release', election, '--register', file)
+
+      assert.match(stderr, /--register is only for several ballot papers/)
     }))
 })

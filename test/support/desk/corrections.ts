@@ -112,6 +112,7 @@ export async function correctPaper(
   list: string = WARD_LIST,
   earlier?: string,
   beforeAcceptance?: () => Promise<void>,
+  fields: object = {},
 ): Promise<string> {
   const { uuid, name, questions } = scene.records()[place]!.draft
   const corrects = earlier ?? uuid
@@ -119,7 +120,7 @@ export async function correctPaper(
   const times = { opensAt: isoTime(Date.now() + 900_000), closesAt: isoTime(Date.now() + 1_500_000) }
   const file = await scene.save(
     'copy.json',
-    JSON.stringify({ name, questions, corrects, spares: 2, ...times }),
+    JSON.stringify({ name, questions, corrects, spares: 2, ...times, ...fields }),
   )
   const drafted = await scene.as('administrator 1', 'election', 'draft', file, '--json')
   const copy: string = JSON.parse(succeeded(drafted)).election

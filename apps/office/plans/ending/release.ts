@@ -19,6 +19,7 @@ import {
   unfinishedStrikes,
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
+import type { TranslatableMessage } from '../../diagnostics/message.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
 import { oneLine } from '../../format/text.ts'
 import { paperOf } from '../../reading/chain/papers.ts'
@@ -30,6 +31,7 @@ import {
 } from '../../register/codes/changes/later-changes.ts'
 import { labelOf } from '../../register/codes/compare.ts'
 import type { VoterRegister } from '../../register/codes/voter-register.ts'
+import { fetchLoweredHurdles } from '../changes/lowered-hurdles.ts'
 import { type AnyPlan, changePlan } from '../changes/plan.ts'
 import { planRequests, type RequestSigner, registrarIndex } from '../changes/requests.ts'
 import { readFamily } from '../changes/scope.ts'
@@ -45,8 +47,8 @@ export interface ReleasePlan extends AnyPlan {
 
 /** A registrar's own knowledge of people. Its adapters read the desk's folder, or the notes beside a key. */
 export interface Registers<Voter = unknown> {
-  /** Loads the voters of a series of ballot papers; undefined without their register. */
-  loadVoters(series: string): Promise<VoterRegister | undefined>
+  /** Loads the voters of a series of ballot papers; undefined without their register. `warn` gets any doubt. */
+  loadVoters(series: string, warn: (warning: Problem) => void): Promise<VoterRegister | undefined>
   /** Finds the paper voters of a copy's original who lack their strike; undefined if it cannot tell. */
   findUncarried(copy: ElectionRecord): Promise<readonly Voter[] | undefined>
 }
@@ -58,7 +60,11 @@ export interface ReleaseFacts<Voter = unknown> {
   readonly originals: readonly ElectionRecord[]
   /** For each copy that was compared with its original by person, the voters who lack their strike. */
   readonly uncarried: ReadonlyMap<string, readonly Voter[]>
-  readonly missed: readonly MissedRevocation[]
+  /** The ballots of revoked codes that can be removed, with the hurdles that each removal lowers. */
+  readonly missed: readonly (MissedRevocation & { readonly hurdles: readonly TranslatableMessage[] })[]
+  /** The ballots of revoked codes whose removal the ledger refuses. */
+  readonly unremovable: readonly (MissedRevocation & { readonly why: string })[]
+  readonly registerWarnings: readonly Problem[]
   /** Whether a revoked code may have voted, and the registers that could show it are missing. */
   readonly mayHaveMissed: boolean
 }
@@ -85,16 +91,40 @@ export async function loadReleaseFacts<Voter>(
   }
 
   const series = await paperOf(copies[0], client.election)
-  const voters = series && (await registers.loadVoters(series.id))
+  const registerWarnings: Problem[] = []
+  const voters =
+    series && (await registers.loadVoters(series.id, (warning) => registerWarnings.push(warning)))
   const known = voters?.elections.map(({ record }) => record.draft.uuid) ?? []
   const isComplete = group.every((record) => isVoid(record) || known.includes(record.draft.uuid))
   return {
     group,
     originals: await readOriginals(client, copies),
     uncarried,
-    missed: voters ? await missedRevocations(client, voters) : [],
+    ...(await fetchRemovals(client, voters)),
+    registerWarnings,
     mayHaveMissed: series !== undefined && !isComplete && mayMissRevocations(group),
   }
+}
+
+/** Finds the ballots of revoked codes, and what the removal of each would meet. */
+async function fetchRemovals(
+  client: Client,
+  voters: VoterRegister | undefined,
+): Promise<Pick<ReleaseFacts, 'missed' | 'unremovable'>> {
+  const missed: ReleaseFacts['missed'][number][] = []
+  const unremovable: ReleaseFacts['unremovable'][number][] = []
+  for (const ballot of voters ? await missedRevocations(client, voters) : []) {
+    const { record, change } = ballot
+    const why = obstacleTo(record, change, Date.now())
+    if (why !== undefined) {
+      unremovable.push({ ...ballot, why })
+      continue
+    }
+    const standing = await client.voter(record.draft.uuid, change.credential)
+    const weight = standing.isOnRoll ? standing.weight : 0n
+    missed.push({ ...ballot, hurdles: await fetchLoweredHurdles(client, record, weight) })
+  }
+  return { missed, unremovable }
 }
 
 /** Reads the elections that these ones correct, followed by the originals of those. */
@@ -117,7 +147,7 @@ export function planRelease(
   options: ReleaseOptions = {},
 ): ReleasePlan {
   const { reason, missed = [], now = Date.now() } = options
-  if (missed.length > 0) return planRevocation(missed, signer, now)
+  if (missed.length > 0) return planRevocation(signer, options)
 
   const members = records.filter((record) => records.length === 1 || !isRoster(record))
   const wishes = members
@@ -135,9 +165,8 @@ export function planRelease(
 
 /** Plans to repeat a revocation in a corrected ballot paper. After the closing, only a removal can do that. */
 export function planRevocation(
-  missed: readonly MissedRevocation[],
   signer: RequestSigner,
-  now: number,
+  { missed = [], registerWarnings = [], now = Date.now() }: ReleaseOptions,
 ): ReleasePlan {
   const removals = missed.map((one) => {
     const requests = planRequests([one], one.reason, signer, now)
@@ -145,7 +174,7 @@ export function planRevocation(
     return { ...one, requests, isSigned }
   })
   const unsigned = removals.filter(({ isSigned }) => !isSigned)
-  const { requests, ...next } = unsigned[0] ?? removals[0]!
+  const { requests, hurdles, ...next } = unsigned[0] ?? removals[0]!
 
   const problem: Problem = {
     code: 'revoked-ballot',
@@ -154,7 +183,8 @@ export function planRevocation(
   }
   return {
     ...changePlan(requests),
-    problems: [problem],
+    problems: [problem, ...hurdles.map((message) => ({ code: 'hurdle-lowered', message, isAdvisory: true }))],
+    warnings: registerWarnings,
     revocation: { ...next, hasNext: unsigned.length > 1 },
   }
 }
@@ -168,13 +198,21 @@ export function earlierPaperVoters(copy: WithCompanion, originals: readonly Elec
 
 /** Adds the problems and warnings of a release to its plan. */
 export function checkRelease(plan: AnyPlan, options: ReleaseOptions): ReleasePlan {
-  const { group = [], originals = [], uncarried, mayHaveMissed } = options
+  const {
+    group = [],
+    originals = [],
+    uncarried,
+    mayHaveMissed,
+    unremovable = [],
+    registerWarnings = [],
+  } = options
   const records = plan.requests.map(({ record }) => record)
   if (records.length === 0) return plan
 
   const problems = [
     ...records.flatMap((record) => [...unfinishedWork(record, options), ...differenceIn(record)]),
     ...uncorrectedIn(group),
+    ...unremovable.map(countingBallotProblem),
   ]
   const warnings: Problem[] = records
     .filter((one) => !uncarried?.has(one.draft.uuid) && earlierPaperVoters(one, originals) > 0)
@@ -188,7 +226,17 @@ export function checkRelease(plan: AnyPlan, options: ReleaseOptions): ReleasePla
       message: (t) => t.ending.mayBeRevoked,
       advice: 'give them to psephos election release with --register',
     })
-  return { ...plan, problems, warnings }
+  return { ...plan, problems, warnings: [...registerWarnings, ...warnings] }
+}
+
+/** Has a code of its own, because a program that accepts a removal has not accepted a release. */
+function countingBallotProblem({ record, person, why }: ReleaseFacts['unremovable'][number]): Problem {
+  return {
+    code: 'revoked-ballot-counts',
+    field: [record.draft.uuid],
+    message: (t) => t.ending.unremovable({ name: oneLine(labelOf(person)) }),
+    advice: why,
+  }
 }
 
 /** Names the cancelled elections that no copy replaces yet. A meeting's motions are counted one by one anyway. */

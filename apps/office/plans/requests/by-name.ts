@@ -16,8 +16,10 @@ import {
   statusOf,
   type WholeAct,
 } from '../../../../core/ledger/index.ts'
-import { usageError } from '../../error.ts'
+import { problemLine } from '../../diagnostics/problem.ts'
+import { OfficeError, usageError } from '../../error.ts'
 import { machineTimeZone } from '../../format/local-time.ts'
+import { paperOf } from '../../reading/chain/papers.ts'
 import { readTime } from '../../reading/tables/times.ts'
 import { nameKey } from '../../reading/voters/names.ts'
 import type { SigningSession } from '../../signing/session.ts'
@@ -72,6 +74,9 @@ export async function planNamedRelease(
   files?: readonly string[],
 ): Promise<NamedRelease> {
   const records = await electionsOf(session.client, id)
+  if (files && !(await paperOf(records[0], session.client.election)))
+    throw usageError('--register is only for several ballot papers; give the id of their series')
+
   const facts = await loadReleaseFacts(session.client, id, notedRegisters(session, files))
   const plan = planRelease(records, session.key, { reason, ...facts })
   const planNext: NamedRelease['planNext'] = (isMade) =>
@@ -115,17 +120,24 @@ export async function planNamedDeclaration(
   return plan
 }
 
-/** Plans a further signature under a request. */
+/** Plans a further signature under a request. Refuses a release while a ballot must be removed first. */
 export async function planNamedSignature(
   session: SigningSession,
   id: string,
   request: string,
-): Promise<CosigningPlan | NamedRelease> {
+): Promise<CosigningPlan> {
   const family = await placesOf(session, id, request)
   const facts = await loadReleaseFacts(session.client, id, notedRegisters(session))
   const plan = planSignature(family, request, session.key, facts)
-  // A revocation changes the figures, so the release needs a new request.
-  return plan.revocation ? planNamedRelease(session, id, undefined) : plan
+  if (!plan.revocation) return plan
+
+  // The signer has named this request, which does not ask for the removal.
+  const released = family.all.length === 1 ? family.all[0]!.draft.uuid : id
+  throw new OfficeError(
+    'change-invalid',
+    `nothing was signed. ${problemLine(plan.problems[0]!)} To do that, use planRelease in a program, or run ` +
+      shell`psephos election release ${released} --key REGISTRAR.key --home DIR`,
+  )
 }
 
 /** Plans to take back a signature under a request. */

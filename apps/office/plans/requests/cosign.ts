@@ -35,7 +35,7 @@ export function planSignature(
         'Sign it with psephos roll unstrike',
     )
   if (act.kind === 'release')
-    return missed.length > 0 ? planRevocation(missed, signer, now) : checkRelease(plan, options)
+    return missed.length > 0 ? planRevocation(signer, options) : checkRelease(plan, options)
   if (act.kind === 'totals')
     return {
       ...plan,

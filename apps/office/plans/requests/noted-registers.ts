@@ -4,6 +4,7 @@
  */
 import { fromHex } from '../../../../core/base/index.ts'
 import { isCopy } from '../../../../core/ledger/index.ts'
+import type { Problem } from '../../diagnostics/problem.ts'
 import { hasStableCode } from '../../error.ts'
 import { fetchPapers } from '../../reading/chain/papers.ts'
 import { loadVoterRegister, type VoterRegister } from '../../register/codes/voter-register.ts'
@@ -17,7 +18,8 @@ import { checkRegisters } from '../voters/strike.ts'
 export function notedRegisters(session: SigningSession, files?: readonly string[]): Registers {
   const { client } = session
   return {
-    loadVoters: (series) => (files ? loadVoters(session, series, files) : loadNotedVoters(session, series)),
+    loadVoters: (series, warn) =>
+      files ? loadVoters(session, series, files, warn) : loadNotedVoters(session, series, warn),
     findUncarried: (record) =>
       checkCarried(client, record, async (copy) => {
         const keys = await loadNote(session, 'carried', copy.draft.uuid)
@@ -29,7 +31,11 @@ export function notedRegisters(session: SigningSession, files?: readonly string[
   }
 }
 
-async function loadNotedVoters(session: SigningSession, series: string): Promise<VoterRegister | undefined> {
+async function loadNotedVoters(
+  session: SigningSession,
+  series: string,
+  warn: (warning: Problem) => void,
+): Promise<VoterRegister | undefined> {
   const { papers, cancelled } = await fetchPapers(session.client, series)
   const copies = [...papers, ...cancelled].filter(({ record }) => isCopy(record))
   const files: string[] = []
@@ -39,10 +45,11 @@ async function loadNotedVoters(session: SigningSession, series: string): Promise
     files.push(words.join(' '))
   }
 
-  // A file can have been moved or replaced since. The plan then warns that it lacks the registers.
-  return loadVoters(session, series, files).catch((error: unknown) => {
-    if (hasStableCode(error)) return undefined
-    throw error
+  // A file can have been moved or replaced since. The plan then says why it lacks the registers.
+  return loadVoters(session, series, files, warn).catch((error: unknown) => {
+    if (!hasStableCode(error)) throw error
+    warn({ code: error.code, message: () => error.message })
+    return undefined
   })
 }
 
@@ -50,17 +57,18 @@ function loadVoters(
   session: SigningSession,
   series: string,
   files: readonly string[],
+  warn: (warning: Problem) => void,
 ): Promise<VoterRegister> {
   const { client, key, keyFile = '' } = session
   return withPapersRegisters(client, series, files, async (registers) => {
-    for (const { read, register } of registers.papers)
-      await checkRegisters(
-        session,
-        read,
-        key,
-        { key: keyFile, register: [register] },
-        'so nothing was signed',
-      )
+    const doubts = new Set<string>()
+    for (const { read, register } of registers.papers) {
+      const own = { key: keyFile, register: [register] }
+      for (const doubt of await checkRegisters(session, read, key, own, 'so it is not used'))
+        doubts.add(doubt)
+    }
+    for (const doubt of doubts) warn({ code: 'register-unchecked', message: () => doubt })
+
     return loadVoterRegister(registers)
   })
 }

@@ -36,9 +36,9 @@ import { labelOf } from '../../register/codes/compare.ts'
 import { givesCodes } from '../../register/codes/validity.ts'
 import { type ElectionCodes, isLive, type VoterRegister } from '../../register/codes/voter-register.ts'
 import { exclusivePapers } from '../../register/rolls/series/allot.ts'
+import { fetchLoweredHurdles } from '../changes/lowered-hurdles.ts'
 import { type ChangePlan, changePlan } from '../changes/plan.ts'
 import { planRequests, type RequestSigner, registrarIndex } from '../changes/requests.ts'
-import { fetchLoweredHurdles } from './lowered-hurdles.ts'
 
 export interface VoterDecision {
   readonly kind: VoterChange['kind']

@@ -6,7 +6,7 @@ import { dependsOnEligible } from '../../../../client/rules/index.ts'
 import { companionOf, type ElectionRecord, eligibleOf, isVoid } from '../../../../core/ledger/index.ts'
 import type { TranslatableMessage } from '../../diagnostics/message.ts'
 import { oneLine } from '../../format/text.ts'
-import { readFamily } from '../changes/scope.ts'
+import { readFamily } from './scope.ts'
 
 /** Returns a line for each such quorum and majority. Those of a poll are shares of all its electorates. */
 export async function fetchLoweredHurdles(

@@ -5,23 +5,29 @@
 import type { AuditReport } from '../../core/election/audit/index.ts'
 import { exchangeIn } from '../../core/election/internal.ts'
 import { type Companion, MAX_SPARES } from '../../core/election/rules/index.ts'
+import { isNamedAsElectorate } from '../../core/ledger/record/electorate.ts'
 import { pollIdIn } from '../../core/ledger/record/poll-id.ts'
 import { readDescription } from '../queries/translations.ts'
-import { type ElectionFigures, lowerHurdles, voteRows } from '../result/index.ts'
-import { dependsOnEligible } from '../rules/index.ts'
+import { type ElectionFigures, type LoweredHurdle, lowerHurdles, voteRows } from '../result/index.ts'
 import { claimedResult, splitVotes, statedRules } from './figures.ts'
 
 /** The votes that an archive can be known to lack: those of other electorates, and those on paper. */
 export type MissingVotes = 'part-of-poll' | 'paper'
 
+type Named = Pick<ElectionFigures, 'uuid' | 'name'>
+
+/** Returns the uuid of the electorate whose votes an archive has; undefined for an ordinary election. */
+export function archivedElectorate(election: Named, { corrects = '' }: Companion = {}): string | undefined {
+  if (isNamedAsElectorate(election)) return election.uuid
+  // A copy can have any name.
+  return pollIdIn(corrects) === undefined ? undefined : corrects
+}
+
 /** Lists the votes that an election's archive is known to lack. */
-export function missingVotes(
-  uuid: string,
-  { corrects = '', provisions }: Companion = {},
-): readonly MissingVotes[] {
+export function missingVotes(election: Named, companion?: Companion): readonly MissingVotes[] {
   const missing: MissingVotes[] = []
-  if ((pollIdIn(uuid) ?? pollIdIn(corrects)) !== undefined) missing.push('part-of-poll')
-  if (provisions?.paper) missing.push('paper')
+  if (archivedElectorate(election, companion) !== undefined) missing.push('part-of-poll')
+  if (companion?.provisions?.paper) missing.push('paper')
   return missing
 }
 
@@ -53,8 +59,8 @@ export function markArchived(
   description: string,
   companion: Companion | undefined,
 ): ElectionFigures {
-  const { paper, spares } = companion?.provisions ?? {}
-  const missing = missingVotes(counted.uuid, companion)
+  const { paper, spares, leastBallots, withdrawals } = companion?.provisions ?? {}
+  const missing = missingVotes(counted, companion)
   const figures: ElectionFigures = {
     ...counted,
     ...statedRules(
@@ -66,40 +72,37 @@ export function markArchived(
     ...(paper !== false && { mayLackPaper: true }),
     ...(spares !== undefined && { mayHaveSpares: true }),
   }
-  const gap = figures.gap ?? findGap(figures, missing, companion)
-  return gap === undefined ? figures : { ...figures, gap }
-}
+  if (figures.gap !== undefined || exchangeIn(figures.questions) !== undefined) return figures
 
-function findGap(
-  figures: ElectionFigures,
-  missing: readonly MissingVotes[],
-  { provisions = {} }: Companion = {},
-): 'paper' | 'changes' | undefined {
-  const { questions, rules, voted, mayLackPaper, mayHaveSpares } = figures
-  if (exchangeIn(questions) !== undefined) return undefined
   // Too few ballots stay sealed if people voted on paper. The archive then has none.
-  const mayBeSealed = mayLackPaper && provisions.leastBallots !== undefined && voted === 0
-  if (missing.includes('paper') || mayBeSealed) return 'paper'
+  const mayBeSealed = figures.mayLackPaper && leastBallots !== undefined && figures.voted === 0
+  if (missing.includes('paper') || mayBeSealed) return { ...figures, gap: 'paper' }
 
-  const lacksVoters = mayHaveSpares && rules !== undefined && dependsOnEligible(rules)
-  return provisions.withdrawals || lacksVoters || canRemovalsDecide(figures) ? 'changes' : undefined
+  const hurdles = unknownHurdles(figures)
+  if (hurdles.some(({ question }) => question === undefined)) return { ...figures, gap: 'changes' }
+  const openQuestions = [...figures.questions.keys()].filter((index) => {
+    const allowsWithdrawal = withdrawals && figures.rules?.questions[index]?.kind !== 'motion'
+    return allowsWithdrawal || hurdles.some(({ question }) => question === index)
+  })
+  return openQuestions.length === 0 ? figures : { ...figures, openQuestions }
 }
 
 /**
- * Whether removals could have lowered a hurdle so far that the votes reach it. From protocol version 6 on,
- * every election allows them, and an archive does not show its version.
+ * Returns the hurdles that depend on unused spares, or that removals could have lowered so far that the votes
+ * reach them. From protocol version 6 on, every election allows removals, and an archive does not show its
+ * version.
  */
-function canRemovalsDecide(figures: ElectionFigures): boolean {
+function unknownHurdles(figures: ElectionFigures): readonly LoweredHurdle[] {
   const { roll, voted, votedWeight = 0n } = figures
-  if (roll === undefined) return false
+  if (roll === undefined) return []
   // A removed voter has no ballot that counts. The ledger allows as many removals as spares.
   const voters = Math.min(roll.voters - voted, MAX_SPARES)
   const weight = roll.isWeighted ? roll.totalWeight - votedWeight : BigInt(voters)
 
-  return lowerHurdles(figures, { voters, weight }).some(({ question, counts, before, after }) => {
+  return lowerHurdles(figures, { voters, weight }).filter(({ question, counts, before, after }) => {
     const turnout = counts === 'people' ? BigInt(voted) : votedWeight
     const reached = question === undefined ? [turnout] : contendingVotes(figures, question)
-    return reached.some((votes) => after <= votes && votes < before)
+    return figures.mayHaveSpares || reached.some((votes) => after <= votes && votes < before)
   })
 }
 

@@ -1,4 +1,4 @@
 /** Gives an audit the figures of an archive, without loading the ledger or the code of the network. */
 
-export { auditFigures, type MissingVotes, missingVotes } from './audit-figures.ts'
+export { archivedElectorate, auditFigures, type MissingVotes, missingVotes } from './audit-figures.ts'
 export { type CheckedCompanion, checkCompanion } from './companion.ts'

@@ -26,6 +26,7 @@ import {
   type Withdrawal,
   withdrawalsOf,
 } from '../../core/ledger/index.ts'
+import { isNamedAsElectorate } from '../../core/ledger/record/electorate.ts'
 import { splitVotes, statedRules } from '../archive/figures.ts'
 import { haveSameQuestions } from '../queries/same-questions.ts'
 import { readDescription } from '../queries/translations.ts'
@@ -97,12 +98,15 @@ export function summariseTurnout(record: ElectionRecord): TurnoutSummary {
 }
 
 /**
- * The ledger does not mark a copy that got its roll before its poll was complete, so `corrects` counts, too.
+ * From protocol version 5 on, the ledger marks the electorates of a complete poll. It does not mark a copy that
+ * got its roll before that, so `corrects` counts, too. Rules never decide in an incomplete poll.
  */
 function isElectorate(record: ElectionRecord): boolean {
   const { draft, ending } = record
-  const original = ending && companionOf(record).corrects
-  return (pollIdIn(draft.uuid) ?? ending?.electorates ?? pollIdIn(original ?? '')) !== undefined
+  if (ending === undefined) return isNamedAsElectorate(draft)
+  const { corrects = '', rules } = companionOf(record)
+  if ((ending.electorates ?? pollIdIn(corrects)) !== undefined) return true
+  return rules !== undefined && isNamedAsElectorate(draft)
 }
 
 function declaredFigures(record: ElectionRecord): Pick<ElectionFigures, 'finality' | 'lots'> {

@@ -43,6 +43,8 @@ export interface ElectionFigures {
   readonly withdrawn?: readonly Withdrawal[]
   /** Set if these figures must not lead to a verdict. */
   readonly gap?: VerdictGap
+  /** The indexes of the questions whose verdict depends on changes that an archive does not show. */
+  readonly openQuestions?: readonly number[]
   /** Set if the rules are those of a poll, but the figures lack some of its electorates. */
   readonly isPart?: true
   /** The lots of the declaration. Set them to see what a declaration would decide. */

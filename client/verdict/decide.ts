@@ -84,7 +84,7 @@ export function decide(figures: ElectionFigures): DecidedElection {
       rule: rules?.questions[i] ?? { kind: 'none' },
       withdrawn: (figures.withdrawn ?? []).filter((one) => one.question === i),
       lot: figures.lots?.find((one) => one.question === i)?.order,
-      obstacle,
+      obstacle: obstacle ?? (figures.openQuestions?.includes(i) ? withheld('changes') : undefined),
       whole: { figures, result },
       doubt: bounds,
     }
@@ -115,8 +115,8 @@ export function decide(figures: ElectionFigures): DecidedElection {
   }
 }
 
-function isWeightUnderstated({ roll, rules }: ElectionFigures): boolean {
-  if (roll === undefined || rules?.eligible === undefined) return false
+function isWeightUnderstated({ roll, rules, mayHaveSpares }: ElectionFigures): boolean {
+  if (roll === undefined || mayHaveSpares || rules?.eligible === undefined) return false
   const { quorum, questions, eligible } = rules
   const isNeeded = dependsOnEligible({ questions, ...(quorum?.counts === 'weights' && { quorum }) })
   // Each eligible voter who is not on the roll weighs at least 1.

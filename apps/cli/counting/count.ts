@@ -38,9 +38,11 @@ const SHARED_OPTIONS: readonly string[] = ['tieOrder', 'withdraw', 'encoding', '
 
 export async function runCount(
   files: readonly string[],
-  options: Options,
+  { paper, ...given }: Options & { readonly paper?: boolean },
   context: CommandContext,
 ): Promise<void> {
+  // Commander sets `paper` to true unless --no-paper is given.
+  const options = paper === false ? { ...given, noPaper: true } : given
   const { out, mapping: mappingFile, saveMapping: savedFile, ...rest } = options
   const isBudget = files.some(isBudgetFile)
   await checkOptions(files, isBudget, options)

@@ -2,8 +2,8 @@
  * Marks the electorates of a poll when the last of them is drafted, so that later rules can find them all.
  *
  * Remaining risks (docs/security/risks.md):
- * - An election whose id has 30 characters is taken for an electorate. It gets a verdict only if it belongs
- *   to a poll whose electorates are all drafted.
+ * - An election with an electorate's form of id and name is taken for one. Its rules give a verdict only if it
+ *   belongs to a poll whose electorates are all drafted.
  */
 import { MAX_ELECTORATES } from '../limits.ts'
 import { applies } from '../protocol-version.ts'

@@ -6,7 +6,7 @@
 import { toHex } from '../../base/index.ts'
 import type { ElectionRecord } from '../types.ts'
 import { companionOf, type WithCompanion } from './companion.ts'
-import { electorateUuid, SEPARATOR } from './poll.ts'
+import { electorateUuid } from './poll.ts'
 import { pollIdIn } from './poll-id.ts'
 import { membershipOf, memberUuids } from './series.ts'
 
@@ -53,13 +53,6 @@ export function electoratesOf(record: ElectionRecord, find: FindRecord): readonl
 }
 
 export const INCOMPLETE_POLL = 'the administrator has not drafted all electorates of this poll'
-
-/** Whether an election of protocol version 5 or later is an electorate of a poll that is not complete. */
-export function awaitsItsPoll({ draft, ending }: Pick<ElectionRecord, 'draft' | 'ending'>): boolean {
-  // An ordinary election can have a uuid of this form, but each electorate is called "POLL: ELECTORATE".
-  const isElectorate = pollIdIn(draft.uuid) !== undefined && draft.name.includes(SEPARATOR)
-  return isElectorate && ending !== undefined && ending.electorates === undefined
-}
 
 /** Returns the elections whose counts begin together with this one. A motion stands alone. */
 export function countedWith(record: ElectionRecord, find: FindRecord): readonly ElectionRecord[] {

@@ -7,6 +7,9 @@
 export const POLL_ID_LENGTH = 28
 export const ELECTORATE_NUMBER_LENGTH = 2
 
+/** Separates the poll's name from the electorate's name within an election's name. */
+export const SEPARATOR = ': '
+
 /** Returns the poll's id; undefined if the uuid does not have the form of an electorate's. */
 export function pollIdIn(uuid: string): string | undefined {
   return uuid.length === POLL_ID_LENGTH + ELECTORATE_NUMBER_LENGTH ? uuid.slice(0, POLL_ID_LENGTH) : undefined

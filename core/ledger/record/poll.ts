@@ -27,10 +27,7 @@ import { splitDescription } from '../../election/rules/index.ts'
 import { MAX_ELECTORATES } from '../limits.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 import type { AccompaniedDraft } from './companion.ts'
-import { ELECTORATE_NUMBER_LENGTH, POLL_ID_LENGTH } from './poll-id.ts'
-
-/** Separates the poll's name from the electorate's name within an election's name. */
-export const SEPARATOR = ': '
+import { ELECTORATE_NUMBER_LENGTH, POLL_ID_LENGTH, SEPARATOR } from './poll-id.ts'
 
 export interface PollNames {
   readonly poll: string

@@ -2,8 +2,9 @@ import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { withCompanionLine } from '../../../core/election/rules/index.ts'
+import { electorateUuid } from '../../../core/ledger/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { aDescribedArchive, aRankedArchive } from '../../support/counting/ranked-archive.ts'
+import { aDescribedArchive, anArchiveOf, aRankedArchive } from '../../support/counting/ranked-archive.ts'
 import { anOds } from '../../support/office/workbooks.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
 
@@ -114,6 +115,33 @@ describe('psephos count with several files and options', () => {
     assert.deepEqual([winners, withheld], [[], 'paper'])
     assert.equal(written, (await count(FILES, 'a.bel --out all.blt')).written)
     assert.deepEqual((await count(files, 'a.bel paper.csv')).winners, ['Bob'])
+    assert.deepEqual((await count(files, 'a.bel --no-paper')).winners, ['Ann'])
+    assert.match((await count(files, 'town.pb --no-paper')).error.detail, /^--no-paper is not for a budget/)
+  })
+
+  it('names no winner if the archives show that an electorate of their poll is missing', async () => {
+    const uuid = (number: number) => electorateUuid('a'.repeat(28), number)
+    const ward = (number: number) => anArchiveOf({ uuid: uuid(number), name: `Town: ${number}` }, CHAIR)
+    const companion = JSON.stringify({ format: 1, corrects: uuid(1) })
+    const files = {
+      'paper.csv': FILES['paper.csv'],
+      ...Object.fromEntries([0, 1, 2].map((number) => [`${number}.bel`, ward(number)])),
+      'copy.bel': aDescribedArchive(withCompanionLine('', companion), CHAIR),
+      'copy.companion': companion,
+      'plain.bel': anArchiveOf({ uuid: uuid(0) }, CHAIR),
+    }
+    for (const line of [
+      '0.bel --no-paper',
+      '0.bel paper.csv',
+      '0.bel 2.bel',
+      '1.bel 2.bel',
+      '0.bel 1.bel copy.bel',
+    ]) {
+      const { winners, withheld } = await count(files, line)
+      assert.deepEqual([winners, withheld], [[], 'part-of-poll'], line)
+    }
+    for (const line of ['2.bel 0.bel 1.bel', '0.bel copy.bel 2.bel', 'plain.bel'])
+      assert.deepEqual((await count(files, line)).winners, ['Ann'], line)
   })
 
   it('leaves the tie of an archive open until it is given the lot', async () => {
@@ -172,7 +200,7 @@ describe('psephos count with several files and options', () => {
       ['a.bel --answers Ann,Bob --encoding utf-8 --question 2 --ties earlier-rounds', '--answers --encoding'],
       ['gone.blt --method scottish-stv --ties order --none-withdrawn', '--ties --none-withdrawn'],
       ['rows.json --method approval --grades Yes,Maybe,No --marks Yes,Maybe', '--marks --grades'],
-      ['rows.json --method borda --grades 3,2,1', '--grades'],
+      ['rows.json --method borda --grades 3,2,1 --no-paper', '--grades --no-paper'],
     ] as const)
       assert.equal(await unused(line), flags, line)
   })

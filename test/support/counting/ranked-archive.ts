@@ -18,6 +18,18 @@ export function aRankedArchive(...ranked: readonly ArchivedRanking[]): Uint8Arra
 
 /** Like {@link aRankedArchive}, with a description, which can name a companion. */
 export function aDescribedArchive(description: string, ...ranked: readonly ArchivedRanking[]): Uint8Array {
+  return anArchiveOf({ description }, ...ranked)
+}
+
+/** Like {@link aRankedArchive}, with another uuid, name or description. */
+export function anArchiveOf(
+  {
+    uuid = 'aaaaaaaaaaaaaa',
+    name = 'Board',
+    description = '',
+  }: Partial<Record<'uuid' | 'name' | 'description', string>>,
+  ...ranked: readonly ArchivedRanking[]
+): Uint8Array {
   const questions = ranked.map(({ question, answers, extra }) => {
     return {
       type: 'NonHomomorphic',
@@ -28,8 +40,8 @@ export function aDescribedArchive(description: string, ...ranked: readonly Archi
   })
   const simple = { answers: ['Yes', 'No'], min: 1, max: 1, blank: false, question: 'Agreed?' }
   const { json: election } = createAnyElection({
-    uuid: 'aaaaaaaaaaaaaa',
-    name: 'Board',
+    uuid,
+    name,
     description,
     publicKey: GENERATOR,
     questions: [simple, ...questions],

@@ -51,8 +51,9 @@ const FOR_PAGES = 'client/pages.ts'
 const SITE = 'client/site.ts'
 /** Another one: the first script of the voters' page asks for an election's status, and has no ledger. */
 const STATUS = 'core/ledger/record/status.ts'
-/** A third one: an audit asks whether an election is part of a poll, and has no ledger. */
+/** Two more: an audit asks whether an election is part of a poll, and has no ledger. */
 const POLL_ID = 'core/ledger/record/poll-id.ts'
+const ELECTORATE = 'core/ledger/record/electorate.ts'
 
 /** JavaScript's names for time, randomness and the outside world. */
 const IMPURE_NAMES: readonly string[] = [
@@ -109,6 +110,7 @@ export const FURTHER_ENTRIES: readonly string[] = [
   'core/election/return-codes/index.ts',
   'core/election/rules/index.ts',
   'core/election/verdict/index.ts',
+  ELECTORATE,
   POLL_ID,
   STATUS,
   'network/multiaddrs.ts',
@@ -339,7 +341,7 @@ export function checkIndexes(
         path === `${folder}/${BROWSER_ENTRY}` ||
         (FURTHER_ENTRIES.includes(path) &&
           folderOf(path) === folder &&
-          ![SITE, STATUS, POLL_ID].includes(path)),
+          ![SITE, STATUS, POLL_ID, ELECTORATE].includes(path)),
     )
     return [...index, ...others].flatMap(({ path, code }) => {
       const rest = code.replace(REEXPORT, (found) => found.replace(/[^\n]/g, ' '))

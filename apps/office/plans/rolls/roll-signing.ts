@@ -8,7 +8,6 @@ import type { Client, Custody } from '../../../../client/index.ts'
 import { equalBytes, shell, toHex } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import {
-  awaitsItsPoll,
   companionOf,
   type ElectionRecord,
   eligibleOf,
@@ -19,6 +18,7 @@ import {
   membershipOf,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
+import { awaitsItsPoll } from '../../../../core/ledger/record/electorate.ts'
 import { ImpossibleError } from '../../diagnostics/impossible-error.ts'
 import type { Reporter } from '../../diagnostics/reporter.ts'
 import { OfficeError } from '../../error.ts'

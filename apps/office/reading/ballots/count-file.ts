@@ -3,6 +3,7 @@ import type { MissingVotes } from '../../../../client/archive/index.ts'
 import { type CountedNumbers, mistakesOf } from '../../../../client/counting/index.ts'
 import { untilTie, withoutWinners } from '../../../../client/verdict/index.ts'
 import { countBallots, decisiveTie, type NumbersBallot } from '../../../../core/election/counting/index.ts'
+import { electorateUuid, pollIdIn } from '../../../../core/ledger/index.ts'
 import { ofFile, orFail, usageError } from '../../error.ts'
 import { numberIn } from './cells.ts'
 import { KINDS } from './kinds.ts'
@@ -73,10 +74,24 @@ export async function countFiles(paths: readonly string[], options: CountOptions
 
 /** Names the votes that an archive lacks, unless the other files can have them. */
 function lackingVotes(files: readonly LoadedFile[]): MissingVotes | undefined {
-  if (files.length === 1) return files[0]!.lacks?.[0]
+  if (lacksElectorate(files.flatMap(({ electorate }) => electorate ?? []))) return 'part-of-poll'
   return files.every(({ archived }) => archived) && files.some(({ lacks }) => lacks?.includes('paper'))
     ? 'paper'
     : undefined
+}
+
+/**
+ * Whether these electorates cannot be all of their poll, which has at least two and numbers them from 0. A
+ * missing last one does not show, because archives lack the network, administrator and times of a poll's id.
+ */
+function lacksElectorate(uuids: readonly string[]): boolean {
+  return uuids.some((uuid) => {
+    const id = pollIdIn(uuid)!
+    const length = Math.max(2, uuids.filter((other) => pollIdIn(other) === id).length)
+    return Array.from({ length }, (_, number) => electorateUuid(id, number)).some(
+      (one) => !uuids.includes(one),
+    )
+  })
 }
 
 /** Returns the number of ballots in a file, valid or not. */
@@ -90,7 +105,7 @@ function unusedOptions(
   { method }: CountPlan,
   options: CountOptions,
 ): readonly string[] {
-  const { marks, grades, points, ties, question, answers, sheet, encoding, noneWithdrawn } = options
+  const { marks, grades, points, ties, question, answers, sheet, encoding, noneWithdrawn, noPaper } = options
   const none = (test: (file: LoadedFile) => unknown): boolean => !files.some(test)
   const hasNoGrades = none(({ kind }) => kind === 'grades')
   if (marks !== undefined && hasNoGrades) refuseOtherMarks(files, marks, grades)
@@ -111,6 +126,7 @@ function unusedOptions(
     '--sheet': sheet && none(({ isWorkbook }) => isWorkbook) && 'no file is a workbook',
     '--encoding':
       encoding && none(({ isWorkbook, archived }) => !isWorkbook && !archived) && 'no file is a text',
+    '--no-paper': noPaper && none(({ archived }) => archived) && 'no file is an archive',
     '--none-withdrawn':
       noneWithdrawn && !none(({ withdrawn }) => withdrawn?.length) && 'a file itself withdraws an answer',
   }

@@ -14,11 +14,11 @@ import { LISTED_MAX } from './rankings.ts'
 
 const NO_WINNER = {
   'part-of-poll':
-    'No winner is named, because the archive has only one electorate of a poll. Count the archives of all ' +
+    'No winner is named, because an electorate of the poll is missing. Count the archives of all ' +
     'electorates together, or see psephos election result.',
   paper:
-    'No winner is named, because the election has paper ballots, and an archive lacks them. Add their file ' +
-    'to this count, or see psephos election result.',
+    'No winner is named, because the election allows paper ballots, and an archive lacks them. Add their ' +
+    'file to this count, give --no-paper if nobody voted on paper, or see psephos election result.',
 } as const
 
 /**

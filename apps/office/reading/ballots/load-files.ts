@@ -1,6 +1,6 @@
 /** Reads the files of one count, such as an archive and a list of paper ballots. */
 import { realpath } from 'node:fs/promises'
-import { missingVotes } from '../../../../client/archive/index.ts'
+import { archivedElectorate, missingVotes } from '../../../../client/archive/index.ts'
 import { mistakesOf } from '../../../../client/counting/index.ts'
 import { checkCompanion } from '../../../../client/index.ts'
 import { shell } from '../../../../core/base/index.ts'
@@ -24,6 +24,8 @@ export interface BallotLoadOptions extends ReadRankingsOptions {
   readonly withdraw?: readonly string[]
   /** States that no candidate has withdrawn, which an archive cannot show. */
   readonly noneWithdrawn?: boolean
+  /** States that nobody has voted on paper, which an archive cannot show. */
+  readonly noPaper?: boolean
 }
 
 export interface LoadedFile extends FileRankings {
@@ -138,8 +140,14 @@ async function withRules(
         'Give --withdraw NAMES or --none-withdrawn. To find out which: ' +
         shell`psephos election show ${archived.uuid} --home DIR`,
     )
-  const lacks = missingVotes(archived.uuid, companion)
-  const part = { ...read, lacks, account: [...read.account, ...lacks.map((votes) => LACKING[votes])] }
+  const lacks = missingVotes(archived, companion).filter((votes) => votes !== 'paper' || !options.noPaper)
+  const electorate = archivedElectorate(archived, companion)
+  const part = {
+    ...read,
+    lacks,
+    ...(electorate && { electorate }),
+    account: [...read.account, ...lacks.map((votes) => LACKING[votes])],
+  }
   if (method === undefined || settings === undefined) return part
   if (note !== undefined && mistakesOf(options.method ?? method) && options.mistakes === undefined)
     throw new OfficeError('rankings-invalid', `${file}: ${note} Or give the rule with --mistakes.`)

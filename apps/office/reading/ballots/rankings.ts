@@ -42,6 +42,8 @@ export interface FileRankings {
   readonly archived?: AnyElection & { readonly index: number }
   /** The votes that an archive is known to lack. */
   readonly lacks?: readonly MissingVotes[]
+  /** The uuid of the electorate, if an archive has a part of a poll. */
+  readonly electorate?: string
   /** Set if a lot decides the ties of an archive's question. The archive lacks that lot. */
   readonly hasLot?: true
   /** How the file was read, if it is a spreadsheet or CSV. */

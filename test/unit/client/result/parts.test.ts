@@ -91,9 +91,36 @@ describe('the figures of an archive', () => {
     assert.equal(archived(aRanking({ method: 'InstantRunoff', lot: true }, [[1, 2]])), 'elected')
   })
 
+  it('withhold only the questions that changes could decide, and all for the quorum', () => {
+    const outcomes = (yes: number, no: number, rules: ElectionRules, provisions: Provisions = {}) => {
+      const one = aMotion(yes, no)
+      const both = {
+        ...one,
+        questions: [...one.questions, ...one.questions],
+        result: [...one.result!, ...one.result!],
+      }
+      const companion = { rules: { ...rules, questions: [...rules.questions, MOTION] }, provisions }
+      const { questions } = decisionJson(decide(markArchived(both, '', companion)))
+      return questions.map(({ reason, status }) => reason ?? status).join()
+    }
+    const seat: ElectionRules = { questions: [{ kind: 'seats', seats: 1 }] }
+
+    assert.equal(outcomes(5, 2, OF_ELIGIBLE), 'changes,carried')
+    assert.equal(outcomes(6, 2, OF_ELIGIBLE, { spares: 2 }), 'changes,carried')
+    assert.equal(outcomes(5, 2, seat, { withdrawals: true }), 'changes,carried')
+    assert.equal(outcomes(2, 2, seat), 'changes,failed')
+    assert.equal(outcomes(5, 0, QUORUM), 'changes,changes')
+    assert.equal(outcomes(6, 0, QUORUM, { spares: 2 }), 'changes,changes')
+    assert.equal(
+      outcomes(5, 2, { ...OF_ELIGIBLE, quorum: { counts: 'people', needs: 8 } }),
+      'no-quorum,no-quorum',
+    )
+  })
+
   it('name no winner in one ward of a poll that has no rules', () => {
     const ward = { ...aRanking({ method: 'InstantRunoff' }, [[1, 2]]), uuid: 'a'.repeat(30) }
-    assert.equal(archived(ward), 'part-of-poll')
+    assert.equal(archived({ ...ward, name: 'Town: North' }), 'part-of-poll')
+    assert.equal(archived({ ...ward, name: 'Board' }), 'elected')
   })
 })
 
@@ -109,6 +136,19 @@ describe('the figures of a ward in a ranked poll that has no rules', () => {
     assert.deepEqual(resultRows(record, [[]]), resultRows(alone, [[]]))
     const parts = [{ record, block: undefined as never }]
     assert.deepEqual(printedDecision({ id: '', name: '', parts }), decide(recordFigures(alone)))
+  })
+})
+
+describe('the figures of a ranked election whose uuid has the length of a ward', () => {
+  it('have a winner if the name or the ending shows that it is none', () => {
+    const chain = aChain()
+    const { ending, ...older } = recordOf(chain, aTiedRanking(chain, false))
+    const named = (name: string) => ({ ...older, draft: { ...older.draft, uuid: 'a'.repeat(30), name } })
+    const records = [named('Board'), { ...named('Board: 2027'), ending: ending! }, named('Town: North')]
+    assert.deepEqual(
+      records.map((record) => verdictOf(recordFigures(record)).status),
+      ['elected', 'elected', 'withheld'],
+    )
   })
 })
 

@@ -33,7 +33,8 @@ describe('a verdict after changes of plans', () => {
   it('is withheld if only one electorate has a withdrawal, or if an archive could hide one', () => {
     const withdrawn = [{ kind: 'withdraw', question: 1, answer: 2 } as const]
     assert.equal(addFigures([ruledFigures(), { ...ruledFigures(), withdrawn }])?.gap, 'other-candidates')
-    assert.equal(markArchived(ruledFigures(), '', { provisions: { withdrawals: true } }).gap, 'changes')
+    const archived = markArchived(ruledFigures(), '', { provisions: { withdrawals: true } })
+    assert.equal(decisionJson(decide(archived)).questions[1]!.reason, 'changes')
   })
 
   it("counts neither spares as voters, nor a thief's ballot as one of a voter on paper", () => {

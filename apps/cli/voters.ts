@@ -60,6 +60,8 @@ function doubtsAbout(
   // The mapping of a list of voters settles the columns that its own file had.
   const known = mapping && !isPaper ? (mapping.headings ?? layout.headings) : []
   const open = openColumns(layout, [...known, ...audienceColumns(series)])
+    // The layout has its own doubt about the selecting column.
+    .filter(({ column }) => column !== layout.selection?.column)
   const all = [...layout.doubts, ...open.map((one) => openColumnWarning(one, layout))]
   // A heading that is taken for a paper voter is in no register, and so causes an error of its own.
   return all.filter(

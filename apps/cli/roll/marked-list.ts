@@ -2,7 +2,7 @@
 
 import { textOf } from '../../office/diagnostics/message.ts'
 import { oneLine, table } from '../../office/format/text.ts'
-import { requireNoOpenMarks } from '../../office/plans/voters/marked-list.ts'
+import { requireNoOpenMarks, unclearRowsError } from '../../office/plans/voters/marked-list.ts'
 import type { VoterListLayout } from '../../office/reading/voters/layout.ts'
 import type { MappingOptions } from '../../office/reading/voters/mapping.ts'
 import {
@@ -19,7 +19,7 @@ import type { CommandContext } from '../context.ts'
 type Asker = Pick<CommandContext, 'ask' | 'progress'>
 type Answer = Pick<MappingOptions, 'only' | 'allRows'>
 
-/** Returns the user's answers as options. Fails if a column of marks stays open. */
+/** Returns the user's answers as options. Fails if the user stops, or if a column of marks stays open. */
 export async function settleRows(
   path: string,
   bytes: Uint8Array,
@@ -36,13 +36,14 @@ export async function settleRows(
 
   if (prompter.ask && layout.selection === undefined) {
     const answer = await askForRows(path, layout, open, prompter)
-    // The choice of a station leaves a column of marks open.
+    // The choice in one column leaves the other columns open.
     return { ...answer, ...(await settleRows(path, bytes, { ...options, ...answer }, prompter)) }
   }
   if (prompter.ask && layout.selection) {
     for (const column of open) prompter.progress(oneLine(textOf(openColumnWarning(column, layout).message)))
     const typed = await prompter.ask('Type all to take all the selected lines, or press Enter to stop: ')
     if (isAll(typed)) return { only: layout.selection.only, allRows: true }
+    throw unclearRowsError({ path, layout }, open[0]!, 'nothing was signed')
   }
   requireNoOpenMarks({ path, layout })
   return undefined

@@ -168,6 +168,24 @@ describe('psephos roll strike', () => {
       assert.deepEqual([again.exitCode, /"Note" is not used/.test(again.stderr)], [0, true])
     }))
 
+  it('stops if a selection leaves a column open and an electronic ballot is at stake', () =>
+    inTown(async (town) => {
+      const { run, file, chain } = town
+      const list = file(
+        'paper.csv',
+        'Name,Station,Ballot\nAda,North,Not returned\nBen,North,Returned\nCy,South,\n',
+      )
+      const register = file('register.csv', REGISTER)
+      const strike = (...options: string[]) =>
+        run(['roll', 'strike', VOTERS_UUID, list, '--register', register, '--yes', ...options], 1)
+      await vote(town)
+      for (const only of ['Station=North', 'Ballot'])
+        assert.match((await strike('--only', only)).stderr, /^error: .*would discard .*"Ada"\. .*"Ballot"/m)
+      assert.equal(recordOf(chain, VOTERS_UUID).paper, undefined)
+      assert.equal((await strike('--only', 'Ballot=Returned')).exitCode, 0)
+      assert.equal((await strike('--only', 'Station=North', '--all-rows')).exitCode, 0)
+    }))
+
   it('stops if a column is open and a ticket could belong to an electronic ballot', () => {
     const chain = anExchangedElection({ voters: 2 })
     openElection(chain)

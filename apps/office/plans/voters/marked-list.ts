@@ -21,8 +21,8 @@ export interface MarkedList {
 
 /** Fails if an open column looks like a mark. */
 export function requireNoOpenMarks(list: MarkedList): void {
-  const [first] = openColumns(list.layout)
-  if (first?.isMark) throw unclearRowsError(list, first, 'nothing was signed')
+  const mark = openColumns(list.layout).find(({ isMark }) => isMark)
+  if (mark) throw unclearRowsError(list, mark, 'nothing was signed')
 }
 
 /**
@@ -50,7 +50,12 @@ export async function requireNoLostBallots(
   }
 }
 
-function unclearRowsError({ path, layout }: MarkedList, column: ValueColumn, outcome: string): OfficeError {
+/** Returns the error for an open column. `outcome` says what was not done. */
+export function unclearRowsError(
+  { path, layout }: MarkedList,
+  column: ValueColumn,
+  outcome: string,
+): OfficeError {
   const doubt = problemLine(openColumnWarning(column, layout))
   return new OfficeError('voters-invalid', `${path}: ${oneLine(`${outcome}. ${doubt}`)}`)
 }

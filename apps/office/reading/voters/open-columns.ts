@@ -2,8 +2,9 @@
  * Finds the columns that may be meant to select rows (`selection.ts`). psephos never proposes a selection,
  * because "yes" can also stand under "Moved away".
  *
- * A column without a role is open if it has few values, or if it is filled in only some rows. Desk and
- * terminal ask about an open column of a station's list. For scripts, see `plans/voters/marked-list.ts`.
+ * A column without a role is open if it has few values, or if it is filled in only some rows. Dates, times and
+ * numbers count as one value beside words. Desk and terminal ask about an open column of a station's list. For
+ * scripts, see `plans/voters/marked-list.ts`.
  */
 import { shell } from '../../../../core/base/index.ts'
 import { FEW_VALUES_MAX, OFFERED_VALUES_MAX } from '../../limits.ts'
@@ -13,9 +14,16 @@ import type { VoterListLayout } from './layout.ts'
 import type { RowSelection } from './mapping.ts'
 import { freeColumns } from './proposal/columns.ts'
 import { columnsText, type MappingWarning } from './proposal/mapping-warning.ts'
-import { areMarks, isNumeral, isTick } from './proposal/marks.ts'
+import { areMarks, areMixed, isNumeral, isTick } from './proposal/marks.ts'
 import { sampleOf } from './proposal/shapes.ts'
-import { groupsIn } from './selection.ts'
+import {
+  type AppliedSelection,
+  filledTest,
+  groupsIn,
+  placeholderIn,
+  selectionMessage,
+  valuesBesideNumerals,
+} from './selection.ts'
 import { groupValues, isFilled, type RowChoice, type ValueGroup, valueKey, valuesMessage } from './values.ts'
 
 /** A column that could select rows. */
@@ -25,6 +33,8 @@ export interface ValueColumn {
   readonly choices: readonly RowChoice[]
   /** Whether it has marks, or is partly filled with dates, times or numbers. */
   readonly isMark: boolean
+  /** Whether its filled cells may differ in their meaning. */
+  readonly isMixed?: boolean
 }
 
 /** Stands for the value of every filled cell. */
@@ -47,7 +57,9 @@ export function valueColumns(
   return freeColumns(layout, { name, weight, papers })
     .flatMap((column) => {
       // "Mail" can also head the days on which postal ballots came.
-      const isMisread = column === layout.columns.email && areNumerals(rows, column)
+      const isMisread =
+        column === layout.columns.email &&
+        (areNumerals(rows, column) || placeholderIn(rows, column) !== undefined)
       if (free.includes(column) || isMisread) return describeColumn(rows, column, layout) ?? []
       // A heading such as "State" or "Mail" gives a column a role, even if it has marks.
       const choices = groupsIn(rows, column, OFFERED_VALUES_MAX)
@@ -67,21 +79,35 @@ function describeColumn(
   const groups = groupsIn(rows, column, OFFERED_VALUES_MAX)
   const canList = groups.length <= OFFERED_VALUES_MAX
   const hasMarks = canList && areMarks(groups)
-  const areFew = groups.length > 1 && groups.length <= FEW_VALUES_MAX && groups.length < rows.length
-  const listed = hasMarks || areFew || (canList && only?.values) ? groups : undefined
-
-  const filled = filledRows(rows, column)
+  const words = valuesBesideNumerals(rows, column).filter(({ value }) => isFilled(value))
+  const placeholder = words.length === 1 ? placeholderIn(rows, column) : undefined
+  const isTaken = filledTest(placeholder)
+  const filled = rows.filter(({ cells }) => isTaken(cells[column] ?? ''))
   if (filled.length === 0) return undefined
-  const isPartial = filled.length < rows.length
-  const isMark = hasMarks || (isPartial && areNumerals(rows, column))
 
-  // The filled rows are no choice of their own if they include a no, or have only one value.
-  const needsValues = !isPartial || hasMarks || listed?.filter(({ value }) => isFilled(value)).length === 1
-  if (needsValues && (only === undefined || only.values)) return listed && { column, choices: listed, isMark }
-  const folded = rows.map(({ cells }) => (isFilled(cells[column] ?? '') ? FILLED : (cells[column] ?? '')))
-  const kinds = groupValues(folded)
-  const others = listed ?? [...kinds.values()].filter(({ value }) => value !== FILLED)
-  return { column, choices: [{ places: kinds.get(FILLED)!.places }, ...others], isMark }
+  const isPartial = filled.length < rows.length
+  const isMany = groups.length > FEW_VALUES_MAX
+  const hasRepeatedWord = words.some(({ places }) => places.length > 1)
+  const areFew = !isMany && groups.length > 1 && groups.length < rows.length
+  // In a short list, codes of letters and digits can look like numbers beside words.
+  const hasWords = hasRepeatedWord || (isMany && words.length === 1)
+  if (!(hasMarks || areFew || isPartial || hasWords || only)) return undefined
+
+  const isDated = isMany && words.length === 1 && hasRepeatedWord
+  const isMark =
+    hasMarks || isDated || (filledRows(rows, column).length < rows.length && areNumerals(rows, column))
+  const kinds = groups.filter(({ value }) => isTaken(value))
+  const isMixed = areMixed(kinds) || (words.length > 0 && placeholder === undefined)
+  const found = { column, isMark, isMixed }
+  // The filled rows are no choice of their own if they may include a no, or have only one value.
+  const needsValues = !isPartial || hasMarks || (isMixed && !isMany) || (areFew && kinds.length === 1)
+  if (needsValues) return { ...found, choices: canList ? groups : words }
+  const folded = groupValues(
+    rows.map(({ cells }) => (isTaken(cells[column] ?? '') ? FILLED : (cells[column] ?? ''))),
+  )
+  const isListed = areFew || (canList && (only?.values || (isMixed && words.length > 0)))
+  const others = isListed ? groups : [...folded.values()].filter(({ value }) => value !== FILLED)
+  return { ...found, choices: [{ places: folded.get(FILLED)!.places }, ...others] }
 }
 
 function filledRows(rows: readonly TableRow[], column: number): readonly TableRow[] {
@@ -95,21 +121,41 @@ function areNumerals(rows: readonly TableRow[], column: number): boolean {
 }
 
 /**
- * Returns the columns of which the user has not said whether they select rows. A selection settles all
- * columns, except that one by a station or a status does not settle a column of marks. `used` has the
- * headings of columns with a known purpose.
+ * Returns the columns of which the user has not said whether they select rows, the most urgent first. `used`
+ * has the headings of columns with a known purpose.
  */
 export function openColumns(layout: VoterListLayout, used: readonly string[] = []): readonly ValueColumn[] {
-  const { selection, mapping, rows } = layout
+  const { selection, mapping, headings } = layout
   if (mapping.allRows) return []
-  if (selection) {
-    const { only, column, among } = selection
-    if (areMarks(groupsIn(among, column))) return []
-    if (!only.values && rows.length < among.length && areNumerals(rows, column)) return []
-  }
-  return valueColumns(layout, rows)
-    .filter(({ column }) => !used.map(valueKey).includes(valueKey(layout.headings[column]!)))
-    .filter(({ column, isMark }) => !selection || (isMark && column !== selection.column))
+  const open = selection ? leftOpen(layout, selection) : valueColumns(layout)
+  return open.filter(({ column }) => !used.map(valueKey).includes(valueKey(headings[column]!)))
+}
+
+/**
+ * Returns the columns that a selection leaves open. It settles only its own column, and only if it names the
+ * values, or if the filled cells are alike. After a selection by a mark, no other column counts as a mark.
+ */
+function leftOpen(
+  layout: VoterListLayout,
+  { only, column, among }: AppliedSelection,
+): readonly ValueColumn[] {
+  const { rows } = layout
+  const isByMark =
+    areMarks(groupsIn(among, column)) ||
+    (!only.values && rows.length < among.length && areNumerals(rows, column))
+  // A column can be the same in all selected rows, so the other rows must show what it is.
+  const inAll = valueColumns(layout).map((one) => {
+    const isTaken = filledTest(placeholderIn(among, one.column))
+    return { ...one, isMark: one.isMark && rows.some(({ cells }) => !isTaken(cells[one.column] ?? '')) }
+  })
+  const others = [...valueColumns(layout, rows), ...inAll]
+    .filter((one) => one.column !== column)
+    .map((one) => ({ ...one, isMark: one.isMark && !isByMark }))
+    .sort((a, b) => Number(b.isMark) - Number(a.isMark))
+    .filter((one, i, all) => i === all.findIndex((other) => other.column === one.column))
+
+  const isUnsettled = !only.values && areMixed(groupsIn(rows, column))
+  return isUnsettled ? [{ column, choices: [], isMark: false }, ...others] : others
 }
 
 /** Returns the selection that a user has chosen; undefined unless it takes rows by one column. */
@@ -118,28 +164,36 @@ export function chosenRows(chosen: readonly (RowChoice & { column: number })[]):
   if (first === undefined || chosen.some(({ column }) => column !== first.column)) return undefined
   const values = chosen.flatMap(({ value }) => value ?? [])
   if (values.length === chosen.length) return { column: first.column + 1, values }
-  return values.every(isFilled) ? { column: first.column + 1 } : undefined
+  const filled = new Set(chosen.find(({ value }) => value === undefined)!.places)
+  return chosen.every(({ places }) => filled.has(places[0]!)) ? { column: first.column + 1 } : undefined
 }
 
 /** Returns the warning about an open column. Its advice has an option for each likely choice. */
 export function openColumnWarning(
-  { column, choices }: ValueColumn,
+  { column, choices, isMixed }: ValueColumn,
   { headings, selection }: VoterListLayout,
 ): MappingWarning {
   const columns = columnsText([column], headings)
   const name = optionValue(column, headings)
+  const each = `--only ${name}=VALUE for each value that is meant`
+  if (column === selection?.column)
+    return {
+      code: 'values-doubtful',
+      message: selectionMessage(selection, headings),
+      option: 'only',
+      advice: `the filled cells differ, so give ${each}, or empty the other cells. If all are meant, add --all-rows`,
+    }
+
   const values = choices.flatMap(({ value }) => value ?? [])
   const options = values.slice(0, FEW_VALUES_MAX).map((value) => shell`--only ${`${name}=${value}`}`)
-  const ways =
-    values.length < choices.length
-      ? `--only ${name} for its filled lines, or --only ${name}=VALUE for each value that is meant`
-      : `one or more of ${options.join(' ')}`
+  const forFilled = isMixed ? each : `--only ${name} for its filled lines, or ${each}`
+  const ways = values.length < choices.length ? forFilled : `one or more of ${options.join(' ')}`
   return {
     code: 'values-unused',
     message: (t) => t.mapping.unusedValues({ columns, values: valuesMessage(choices)(t) }),
     option: 'only',
     advice: selection
-      ? 'only one column can select, so delete the other lines from the file, or give --all-rows with --only'
+      ? 'give --all-rows with --only if all selected lines are meant. Otherwise delete the other lines from the file, because only one column can select'
       : `add --all-rows if all lines are meant, or else ${ways}`,
   }
 }

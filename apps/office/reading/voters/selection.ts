@@ -5,11 +5,12 @@
 import { type CodedError, ok, type Result } from '../../../../core/base/index.ts'
 import type { TranslatableMessage } from '../../diagnostics/message.ts'
 import { ambiguousListError } from '../../encodings/ambiguous-list.ts'
+import { FEW_VALUES_MAX } from '../../limits.ts'
 import { mappedColumns, namedColumns, typedColumn } from '../tables/mapping.ts'
 import type { TableRow } from '../tables/table.ts'
 import type { MappingOptions, RowSelection } from './mapping.ts'
 import { columnsText, type MappingWarning } from './proposal/mapping-warning.ts'
-import { isNumeral, isTick, maySayNo } from './proposal/marks.ts'
+import { areMixed, isNumeral, isTick, maySayNo } from './proposal/marks.ts'
 import { groupValues, isFilled, type RowChoice, type ValueGroup, valueKey, valuesMessage } from './values.ts'
 
 /** A selection as it applies to one table. */
@@ -19,6 +20,8 @@ export interface AppliedSelection {
   readonly column: number
   /** The rows that would be voters without the selection. */
   readonly among: readonly TableRow[]
+  /** See {@link placeholderIn}. It is found once, so that a row of totals cannot change it. */
+  readonly placeholder: string | undefined
 }
 
 /** Finds the selection of the options, or else of their mapping; undefined if all rows are meant. */
@@ -37,7 +40,8 @@ export function selectionOf(
   if (!found.ok)
     return ambiguousListError('voters-invalid', 'only', `${found.error.detail}. Choose the rows with --only`)
   const column = namedColumns({ only: found.value }, headings).only![0]!
-  return ok({ only: { ...only, column }, column: found.value[0]!, among })
+  const index = found.value[0]!
+  return ok({ only: { ...only, column }, column: index, among, placeholder: placeholderIn(among, index) })
 }
 
 /** Returns the numbers of those `rows` that have none of the selected values. */
@@ -55,13 +59,39 @@ export function groupsIn(rows: readonly TableRow[], column: number, max?: number
   return [...groupValues(cells, max).values()]
 }
 
+/** Returns the other values of a column that has dates, times or numbers; none unless they are few. */
+export function valuesBesideNumerals(rows: readonly TableRow[], column: number): readonly ValueGroup[] {
+  // The first values rule out most columns, which saves time in a long list.
+  const first = groupsIn(rows, column, FEW_VALUES_MAX)
+  if (!first.some(({ value }) => isNumeral(value))) return []
+  const folded = rows.map(({ cells }) => (isNumeral(cells[column] ?? '') ? '0' : (cells[column] ?? '')))
+  const groups = [...groupValues(folded, FEW_VALUES_MAX).values()]
+  return groups.length > FEW_VALUES_MAX ? [] : groups.filter(({ value }) => value !== '0')
+}
+
+/**
+ * Returns the word, such as "n/a", that stands for an empty cell. The column must have many different dates,
+ * times or numbers, and this word in all other cells.
+ */
+export function placeholderIn(rows: readonly TableRow[], column: number): string | undefined {
+  if (groupsIn(rows, column, FEW_VALUES_MAX).length <= FEW_VALUES_MAX) return undefined
+  const [word, other] = valuesBesideNumerals(rows, column)
+  return word && !other && isFilled(word.value) && !isTick(word.value) ? word.value : undefined
+}
+
+/** Returns the test by which `--only COLUMN` takes a cell. */
+export function filledTest(placeholder: string | undefined): (value: string) => boolean {
+  return placeholder === undefined ? isFilled : isNumeral
+}
+
 function valuesOf({
   only,
   column,
   among,
+  placeholder,
 }: AppliedSelection): Record<'taken' | 'left', readonly ValueGroup[]> {
   const groups = new Map(groupsIn(among, column).map((group) => [valueKey(group.value), group]))
-  const values = only.values ?? [...groups.values()].map(({ value }) => value).filter(isFilled)
+  const values = only.values ?? [...groups.values()].map(({ value }) => value).filter(filledTest(placeholder))
   const wanted = new Map(values.map((value) => [valueKey(value), value]))
   return {
     taken: [...wanted].map(([key, value]) => groups.get(key) ?? { value, places: [] }),
@@ -124,10 +154,10 @@ function doubtOfValues(taken: readonly ValueGroup[], left: readonly ValueGroup[]
   return absent.length > 0 || splits(isTick) || splits((value) => !isFilled(value)) ? 'slight' : undefined
 }
 
-/** Doubts filled cells that may differ in their meaning, such as "Returned" and "Not returned". */
+/** Doubts filled cells that say no, or that may differ in their meaning. */
 function doubtOfFilled(taken: readonly ValueGroup[], left: readonly ValueGroup[]): Doubt {
   const values = taken.map(({ value }) => value)
   if (values.length === 0 || values.some(maySayNo)) return 'grave'
-  if (values.length === 1 || values.every((value) => isTick(value) || isNumeral(value))) return undefined
+  if (!areMixed(taken)) return undefined
   return left.length === 0 ? 'grave' : 'slight'
 }

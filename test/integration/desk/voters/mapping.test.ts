@@ -284,6 +284,12 @@ describe('the mapping of a list at the desk', () => {
       assert.match(again, /Which lines are meant.*Voted.* is not used/s)
       assert.doesNotMatch(again, /value="take"/)
       assert.match(await press('rows', { 'value-1-0': 'yes', settled: 'yes' }), /voters<\/dt><dd>2/)
+      await upload('Name;Box;Ballot\nPia Rook;East;Out\nQuin Sala;East;Back\nRex Tam;West;Back\n', 'paper')
+      assert.match(await press('rows', { 'value-1-0': 'yes' }), /Ballot.* is not used.*name="settled"/s)
+      assert.match(
+        await press('rows', { 'value-1-0': '', 'value-2-1': 'yes', settled: 'yes' }),
+        /voters<\/dt><dd>1<br><bdi>Quin Sala.*value="take"/s,
+      )
       const timed = await upload('Name;Came at\nPia Rook;9:41\nQuin Sala;-\nRex Tam;9:52\n', 'paper')
       assert.match(timed, /Which lines are meant.*Filled cell \(2\)/s)
       assert.match(

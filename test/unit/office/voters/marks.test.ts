@@ -1,6 +1,10 @@
 /** Status columns that say who has come to a polling station. */
 import { strict as assert } from 'node:assert'
-import { openColumns } from '../../../../apps/office/reading/voters/open-columns.ts'
+import {
+  chosenRows,
+  openColumns,
+  openColumnWarning,
+} from '../../../../apps/office/reading/voters/open-columns.ts'
 import { areMarks } from '../../../../apps/office/reading/voters/proposal/marks.ts'
 import { groupValues } from '../../../../apps/office/reading/voters/values.ts'
 import { mapVoters } from '../../../../apps/office/reading/voters/voter-list.ts'
@@ -16,6 +20,51 @@ describe('a status column', () => {
   })
 
   it('has none if it only names ways to vote', () => assert.ok(!hasMarks('absent,absent,proxy')))
+})
+
+describe('a column with dates and words', () => {
+  const layoutOf = (cell: (i: number) => string, options = {}) => {
+    const rows = Array.from({ length: 140 }, (_, i) => `Ida ${i} Roe,${cell(i)}`)
+    return unwrap(mapVoters(utf8(['Name,Xa', ...rows].join('\n')), options))
+  }
+  const beside =
+    (...words: readonly string[]) =>
+    (i: number) =>
+      i % 2 ? words[(i >> 1) % words.length]! : `${i} May 2027`
+  const marksIn = (cell: (i: number) => string) => openColumns(layoutOf(cell)).map(({ isMark }) => isMark)
+  const only = { column: 'Xa' }
+
+  it('is a mark if one word is in all other cells, and that word counts as empty', () => {
+    for (const word of ['n/a', 'no', '未着']) {
+      assert.deepEqual(marksIn(beside(word)), [true], word)
+      const selected = layoutOf(beside(word), { only })
+      const doubts = selected.doubts.filter(({ option }) => option === 'only')
+      assert.deepEqual([selected.rows.length, doubts, openColumns(selected)], [70, [], []], word)
+    }
+    const choices = openColumns(layoutOf(beside('n/a')))[0]!.choices.map((one) => ({ column: 1, ...one }))
+    assert.deepEqual([chosenRows(choices.slice(0, 1)), chosenRows(choices)], [{ column: 2 }, undefined])
+  })
+
+  it('is open but no mark with several words, with a single exception, or with few numbers', () => {
+    assert.deepEqual(marksIn(beside('n/a', 'pending')), [false])
+    assert.deepEqual(
+      marksIn((i) => (i === 99 ? 'Shop' : `Flat ${i}`)),
+      [false],
+    )
+    assert.deepEqual(
+      marksIn((i) => (i % 4 ? `${i % 4}` : 'Postal')),
+      [false],
+    )
+  })
+
+  it('gets no advice to take its filled rows if they differ, and stays open if they are taken', () => {
+    for (const cell of [beside('n/a', ''), (i: number) => ['Returned', 'Not returned', ''][i % 3]!]) {
+      const layout = layoutOf(cell)
+      assert.doesNotMatch(openColumnWarning(openColumns(layout)[0]!, layout).advice, /filled/)
+      assert.equal(openColumns(layoutOf(cell, { only })).length, 1)
+      assert.equal(openColumns(layoutOf(cell, { only, allRows: true })).length, 0)
+    }
+  })
 })
 
 describe('a column that is filled in only some rows', () => {

@@ -253,6 +253,24 @@ describe('a marked list of a polling station', () => {
     assert.equal(await owners(list, {}, typing('N', 'all')), 'Ada,Ben')
   })
 
+  it('sees a column of marks that is empty in all selected rows', async () => {
+    const only = { column: 'B', values: ['N'] }
+    for (const mark of ['x', '9:41']) {
+      const list = `Name,Station,Voted\nAda,N,\nBen,N,\nJina,S,${mark}`
+      await assert.rejects(owners(list, { only }), /Column C "Voted"/)
+      assert.equal(await owners(list, { only: { ...only, values: ['S'] } }), 'Jina')
+    }
+  })
+
+  it('asks about the other columns after a selection, and lets a script go on', async () => {
+    const list = 'Name,Station,Ballot\nAda,N,Returned\nBen,N,Not returned\nJina,S,Returned'
+    await assert.rejects(owners(list, {}, typing('N', '')), /Column C "Ballot"/)
+    assert.equal(await owners(list, {}, typing('Returned', 'all')), 'Ada,Jina')
+    assert.equal(await owners(list, { only: { column: 'B', values: ['N'] } }), 'Ada,Ben')
+    const phones = 'Name,Voted,Xa\nAda,yes,555 01\nBen,yes,\nJina,no,'
+    assert.equal(await owners(phones, { only: { column: 'B', values: ['yes'] } }), 'Ada,Ben')
+  })
+
   it('stops a script if some rows have a date, a time or a number, and takes the filled rows', async () => {
     for (const mark of ['05/03/2027', '9:41 AM', 'B-0017', '17', '3 de mayo', '5月3日', '١٧']) {
       const list = marked(mark, '–', `${mark}1`)

@@ -66,6 +66,8 @@ export function rowsTexts(
   const { selection, headings } = layout
   return [
     ...(selection ? [selectionMessage(selection, headings)] : []),
-    ...openColumns(layout, used).map((one) => openColumnWarning(one, layout).message),
+    ...openColumns(layout, used)
+      .filter(({ column }) => column !== selection?.column)
+      .map((one) => openColumnWarning(one, layout).message),
   ].map((message) => texts.columns.sentence({ text: textOf(message, texts.tag) }))
 }

@@ -242,7 +242,7 @@ async function answerIn(
     case 'rows rows': {
       const only = rowsFrom(form, layout)
       if (only === undefined) return { errors: { '': texts.columns.oneColumn } }
-      // If another column selects, a column of marks stays open until the clerk rules it out.
+      // The other columns stay open until the clerk rules them out.
       const { allRows: _, ...others } = options
       const next = { ...others, only }
       return { file, options: form.text('settled') ? { ...next, allRows: true } : next, step: 'preview' }

@@ -36,6 +36,11 @@ export function isNumeral(value: string): boolean {
   return !/\S@\S/.test(value) && count(/\p{Nd}+/gu) >= Math.max(1, count(/[\p{L}\p{M}]{3,}/gu))
 }
 
+/** Whether filled cells may differ in their meaning, such as "Returned" and "Not returned". */
+export function areMixed(filled: readonly ValueGroup[]): boolean {
+  return filled.length > 1 && !filled.every(({ value }) => isTick(value) || isNumeral(value))
+}
+
 /** Whether most filled cells of a column are marks, and some row is not marked like the others. */
 export function areMarks(groups: readonly ValueGroup[]): boolean {
   const filled = groups.filter(({ value }) => valueKey(value) !== '')

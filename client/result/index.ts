@@ -3,7 +3,6 @@
  * to show a result. This folder imports only types from the client's other folders, so that an audit can
  * start without loading the client.
  */
-export * from './eligible.ts'
 export * from './figures.ts'
 export * from './former-rule.ts'
 export type { VerdictGap } from './gap.ts'

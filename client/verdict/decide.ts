@@ -27,7 +27,6 @@ import {
 } from '../../core/election/verdict/index.ts'
 import type { Withdrawal } from '../../core/ledger/index.ts'
 import {
-  countEligible,
   type ElectionFigures,
   formerPaperGap,
   isQuorumUncertain,
@@ -42,6 +41,7 @@ import {
 } from '../result/index.ts'
 import { dependsOnEligible, namedBase } from '../rules/index.ts'
 import { countByRule, countVerdict } from './count.ts'
+import { countEligible } from './eligible.ts'
 import { answerRows, candidateRows, withdrawnAnswers, withdrawnCandidates } from './rows.ts'
 import type {
   DecidedElection,

@@ -1,8 +1,8 @@
 /** Tells a registrar how a removal changes the rules that depend on the eligible voters. */
 import { votesText } from '../../../../client/format/index.ts'
 import type { Client } from '../../../../client/index.ts'
-import { lowerHurdles } from '../../../../client/result/index.ts'
 import { dependsOnEligible } from '../../../../client/rules/index.ts'
+import { lowerHurdles } from '../../../../client/verdict/index.ts'
 import { companionOf, type ElectionRecord, eligibleOf, isVoid } from '../../../../core/ledger/index.ts'
 import type { TranslatableMessage } from '../../diagnostics/message.ts'
 import { oneLine } from '../../format/text.ts'

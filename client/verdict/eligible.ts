@@ -1,7 +1,7 @@
 /** Computes the quorum and the majorities that are shares of the eligible voters. A removal lowers them. */
 import { majoritiesOf, type TurnoutQuorum } from '../../core/election/rules/index.ts'
 import { neededFor } from '../../core/election/verdict/index.ts'
-import { type ElectionFigures, statedEligible } from './figures.ts'
+import { type ElectionFigures, statedEligible } from '../result/index.ts'
 
 type Electorate = Pick<ElectionFigures, 'rules' | 'roll' | 'isPart'>
 

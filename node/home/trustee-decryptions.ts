@@ -53,8 +53,8 @@ export interface DecryptionOf {
  *   instead the SHA-256 of the sums and the shuffled ciphertexts.
  * - `ceremony`: it is the hash of the step's data (`../trustee/view-hashes.ts`).
  * - `tickets`: it is the SHA-256 of the batch's shuffled ciphertexts. But in a `WaitingDecryption` it is the
- *   SHA-256 of the exchange's uuid and the keys of any `successors`, because the operator allows all batches
- *   of an exchange at once.
+ *   SHA-256 of the exchange's uuid, the keys of any `successors` and the time of any mark, because the operator
+ *   allows all batches of an exchange at once.
  */
 export interface RecordedDecryption extends DecryptionOf {
   readonly hash: string

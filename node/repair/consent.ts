@@ -2,7 +2,7 @@
  * Carries the operator's consent to a running validator that cannot prove that it has the last block. The node
  * describes its wait in `data/copy-wait`, with a random name for this run and this block.
  * `psephos repair --confirm-block` writes that name to `data/consent`. So only the home's owner can consent,
- * and a consent is worthless on an old disk, or after a further block.
+ * and a consent is worthless on an old disk, or after news of a further block.
  */
 import * as z from 'zod'
 import { fromJson, fromUtf8, utf8 } from '../../core/base/index.ts'

@@ -377,7 +377,7 @@ export class DoubleSignGate {
     const self = this.#options.validatorSets.selfAt(height + 1)?.index
     this.#run ??= toHex(random(16))
     const wait = {
-      run: `${this.#run} ${block}`,
+      run: `${this.#run} ${block} ${this.#lostUpTo ?? 0}`,
       copies: this.#unconfirmed().map(({ address }) => address),
       lagged: this.#lagged(),
       height,

@@ -36,7 +36,7 @@ import {
 } from './queries/api-election.ts'
 import { ballotIdOf, readBallotStatus, readStatus } from './queries/ballots.ts'
 import { electionWithoutVotes, readElection, withVotes } from './queries/certified-reads.ts'
-import { type CertifiedElectionList, listCurrentElections, listElections } from './queries/elections.ts'
+import type { CertifiedElectionList } from './queries/elections.ts'
 import { readExchanges } from './queries/exchanges.ts'
 import { knownValidators, validatorAddresses } from './rpc/validator-addresses.ts'
 import type { CertifiedElection, TrustRoot } from './types.ts'
@@ -122,8 +122,8 @@ export async function openVoter(options: OpenOptions, platform: ClientPlatform):
   return {
     network,
     light: lightClientOf(session),
-    elections: async () => listed(await listElections(reader())),
-    currentElections: async (newest) => listed(await listCurrentElections(reader(), newest)),
+    elections: async () => listed(await (await lists()).listElections(reader())),
+    currentElections: async (newest) => listed(await (await lists()).listCurrentElections(reader(), newest)),
     election: async (uuid) => {
       const first = isSeriesId(uuid) ? memberUuid(uuid, 0) : uuid
       const bare = await lookUpElection(reader(), first)
@@ -226,6 +226,11 @@ export async function openVoter(options: OpenOptions, platform: ClientPlatform):
 /** Loads the code for log-ins and exchanges, which most voters do not need. */
 function logIns(): Promise<typeof import('./enrolment/log-ins.ts')> {
   return loaded(import('./enrolment/log-ins.ts'))
+}
+
+/** Loads the code for lists of elections, which a voter with a link does not need. */
+function lists(): Promise<typeof import('./queries/elections.ts')> {
+  return loaded(import('./queries/elections.ts'))
 }
 
 function results(): Promise<typeof import('./queries/results.ts')> {

@@ -20,6 +20,7 @@ import { BallotRecheck } from './chain/ballot-recheck.ts'
 import { Chain, type CheckpointPin, type CommittedBlock, type CommonDependencies } from './chain/chain.ts'
 import { CountReviewer } from './chain/count-reviewer.ts'
 import { unlessDamaged } from './chain/damaged-block.ts'
+import { logElections } from './chain/election-log.ts'
 import type { ListDamage } from './chain/list-loader.ts'
 import { openStoredChain } from './chain/migration.ts'
 import { UpgradeWatch } from './chain/protocol-upgrade.ts'
@@ -389,6 +390,7 @@ async function start(parts: Parts): Promise<void> {
   const { clockCheck } = parts
   const needsAnswers = (): boolean => recovery.needsAnswers || clockCheck?.doubt !== undefined
   chain.onCommit((committed) => afterCommit(parts, committed))
+  logElections(chain, parts.logger)
   receiveGossip(parts, parts)
   ownTransactions.start()
   await clockCheck?.start()

@@ -165,6 +165,11 @@ describe('clients and nodes', () => {
     assert.ok(!readings.join('').includes(uuid), 'T36 no election by name in the metrics')
     const log = [...lines, ...readings].join('')
     assert.ok(log.includes('finalised'))
+    const statuses = lines
+      .map((line) => JSON.parse(line))
+      .filter(({ node, msg }) => node === nameOf(0) && msg === 'an election has a new status')
+      .map(({ status }) => status)
+    assert.match(statuses.join(), /^draft,frozen,open,(?:closed,)?decrypting,tallied$/)
     const secrets = [
       ...CREDENTIALS,
       ...[0, 1, 2, 3].flatMap((index) => {

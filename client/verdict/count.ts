@@ -59,7 +59,7 @@ export function untilTie(counted: CountedNumbers, { certain, ...tie }: DecisiveT
   return { ...tied, outcome: { ...outcome, rounds } }
 }
 
-/** Returns a count that elects nobody, but keeps the tables that programs expect. */
+/** Returns a count without winners. It keeps the tables that programs expect. */
 export function withoutWinners(counted: CountedNumbers): CountedNumbers {
   const outcome = { ...counted.outcome, winners: [] }
   if (outcome.kind !== 'rounds') return { ...counted, outcome }

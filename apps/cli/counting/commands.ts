@@ -48,7 +48,7 @@ function defineCount(program: Command): void {
     )
     .option('--withdraw <names>', 'answers that are left out of the count', moreNames)
     .option('--none-withdrawn', 'no candidate withdrew, although the draft allowed it')
-    .option('--no-paper', 'nobody voted on paper, although the draft allowed it')
+    .option('--no-paper', 'there are no paper ballots, although the draft allowed them')
     .choice('--mistakes <rule>', 'in methods with rounds, what an empty or shared place does', MISTAKES)
     .number('--skip-at-most <n>', 'a ballot ends at more than n empty places in a row', {
       min: 0,

@@ -45,7 +45,7 @@ export async function requireNoLostBallots(
     const [verb, strikes] = online.length > 0 ? ['would', online] : ['could', tickets]
     if (strikes.length === 0) continue
     const names = quotedNames(strikes.map(({ voter }) => voter.name))
-    const stake = `nobody was struck off, because that ${verb} discard an electronic ballot of ${names}`
+    const stake = `no voter was struck off, because the strike ${verb} discard an electronic ballot of ${names}`
     throw unclearRowsError(list, first, stake)
   }
 }

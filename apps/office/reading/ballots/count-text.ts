@@ -18,7 +18,7 @@ const NO_WINNER = {
     'electorates together, or see psephos election result.',
   paper:
     'No winner is named, because the election allows paper ballots, and an archive lacks them. Add their ' +
-    'file to this count, give --no-paper if nobody voted on paper, or see psephos election result.',
+    'file to this count, give --no-paper if there are no paper ballots, or see psephos election result.',
 } as const
 
 /**

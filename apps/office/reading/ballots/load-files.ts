@@ -24,7 +24,7 @@ export interface BallotLoadOptions extends ReadRankingsOptions {
   readonly withdraw?: readonly string[]
   /** States that no candidate has withdrawn, which an archive cannot show. */
   readonly noneWithdrawn?: boolean
-  /** States that nobody has voted on paper, which an archive cannot show. */
+  /** States that there are no paper ballots, which an archive cannot show. */
   readonly noPaper?: boolean
 }
 

@@ -193,7 +193,8 @@ export function openColumnWarning(
     message: (t) => t.mapping.unusedValues({ columns, values: valuesMessage(choices)(t) }),
     option: 'only',
     advice: selection
-      ? 'give --all-rows with --only if all selected lines are meant. Otherwise delete the other lines from the file, because only one column can select'
+      ? 'give --all-rows with --only if all selected lines are meant. ' +
+        'Otherwise delete the other lines from the file, because only one column can select'
       : `add --all-rows if all lines are meant, or else ${ways}`,
   }
 }

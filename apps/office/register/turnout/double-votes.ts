@@ -79,7 +79,7 @@ export async function votedTwice(
   if (stranger === undefined) return voters.filter((_, i) => found[i]!.tracker !== undefined)
   throw new OfficeError(
     'credential-unknown',
-    `nobody can tell whether "${stranger.name}" also voted electronically: only the ticket is ` +
+    `psephos cannot tell whether "${stranger.name}" also voted electronically: only the ticket is ` +
       'known, not the credential. Take paper ballots out of the count that can still be told apart',
   )
 }

@@ -68,6 +68,8 @@ export const WHOLE_LIST_MAX: number = 3 * 4096
 export const ELECTIONS_PAGE_MIN = 256
 /** Maximum number of a poll's electorates that are read in parallel. Each read asks two peers. */
 export const ELECTORATES_AT_ONCE = 4
+/** Maximum number of a series' members that are read in parallel. */
+export const MEMBERS_AT_ONCE = 8
 /**
  * Maximum bytes of a response with one election record and its proofs. It has room for the largest draft, a
  * tally and all decryptions.

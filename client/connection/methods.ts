@@ -33,6 +33,7 @@ export {
   fetchFiles as files,
   fetchLogo as logo,
 } from '../queries/files.ts'
+export { fetchPosition as position } from '../queries/group-source.ts'
 export {
   readGenesis as genesis,
   readGovernance as governance,
@@ -44,6 +45,7 @@ export {
   fetchWithExchanges as election,
   fetchWithoutVotes as electionWithoutVotes,
 } from '../records/awaited-trustees.ts'
+export { fetchGroup as group, fetchWholeGroup as wholeGroup } from '../records/groups.ts'
 export { readMotionsLike as motionsLike } from '../records/motions.ts'
 export { readRecords as records } from '../records/read.ts'
 export { readStruckOff as struckOff } from '../records/struck-off.ts'

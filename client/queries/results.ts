@@ -7,30 +7,23 @@ import { addCounts, type Counts } from '../../core/election/index.ts'
 import { splitDescription } from '../../core/election/rules/index.ts'
 import {
   agreedTotals,
-  canSharePoll,
   companionOf,
   type ElectionRecord,
-  electorateUuid,
-  givesPollId,
   hasResult,
-  isIdTaken,
   isPollId,
   isVoid,
   isVoided,
   lacksTotals,
-  MAX_ELECTORATES,
   recount,
   statusOf,
-  verifyPoll,
 } from '../../core/ledger/index.ts'
-import { encodeUuid } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
-import { ELECTORATES_AT_ONCE } from '../limits.ts'
 import type { gapInSum } from '../result/figures.ts'
 import type { CertifiedElection, CertifiedElectorate, CertifiedPoll } from '../types.ts'
-import { type ChainReader, electionCheck, queryProved, readElection } from './certified-reads.ts'
+import { type ChainReader, readElection } from './certified-reads.ts'
+import { allRecords, readGroup } from './group.ts'
+import { groupSource } from './group-source.ts'
 import { withOtherQuestions } from './same-questions.ts'
-import { latestCopy } from './series.ts'
 
 /**
  * Reads a result. Fails with `not-tallied` if there is none yet, and with `result-wrong` if it does not
@@ -67,20 +60,14 @@ export function resultOf({ record, ceremony, height }: CertifiedElection): Count
 export async function readPoll(reader: ChainReader, id: string): Promise<CertifiedPoll> {
   if (!isPollId(id))
     throw new PsephosError('unknown-election', `"${id.slice(0, 64)}" is not the id of a poll`)
-  await requireNoEarlierElection(reader, id)
-  const [reads] = await Promise.all([readAll(reader, id), loadArithmetic()])
-  const records = reads.map(({ record }) => record)
-  const names = verifyPoll(reader.trust.networkId, id, records)
-  if (!names.ok) throw new PsephosError('unknown-election', names.error.detail)
-  // Check the id again: an election may have taken it while the electorates were being read.
-  await requireOwnId(reader, id, names.value.electorates.length)
-  const holders: Holder[] = []
-  for (const read of reads.slice(0, names.value.electorates.length))
-    holders.push(await holderOf(reader, read))
+  const [group] = await Promise.all([readGroup(groupSource(reader), id), loadArithmetic()])
+  if (group.kind !== 'poll')
+    throw new PsephosError('unknown-election', `${id} is no poll: an election had this id first`)
+  const holders = group.members
+  const records = allRecords(group)
   // Voided figures stay public, but they are never added to those of a repeated vote.
   const isRepeated = holders.some(({ read }) => hasResult(read.record))
-  const electorates = names.value.electorates.map((name, number): CertifiedElectorate => {
-    const { read, corrected } = holders[number]!
+  const electorates = holders.map(({ name, read, corrected }): CertifiedElectorate => {
     const [result, paper] =
       isRepeated && isVoided(read.record) ? [] : [resultOf(read), agreedTotals(read.record)]
     return {
@@ -95,7 +82,7 @@ export async function readPoll(reader: ChainReader, id: string): Promise<Certifi
   const differing = withOtherQuestions(held, records[0])
   if (differing.length > 0) {
     const otherQuestions = differing.map((record) => electorates[held.indexOf(record)]!.name)
-    return { id, name: names.value.poll, electorates, isComplete: false, otherQuestions }
+    return { id, name: group.name, electorates, isComplete: false, otherQuestions }
   }
   const sum = sumOf(electorates.flatMap(({ result }) => (result === undefined ? [] : [result])))
   const papers = electorates.flatMap(({ paper }) => (paper === undefined ? [] : [paper]))
@@ -105,7 +92,7 @@ export async function readPoll(reader: ChainReader, id: string): Promise<Certifi
   const others = electorates.filter(({ read }) => wordingOf(read.record) !== wording)
   return {
     id,
-    name: names.value.poll,
+    name: group.name,
     electorates,
     isComplete: electorates.every((one) => gapOf(one) === undefined),
     ...(others.length > 0 && { otherDescriptions: others.map(({ name }) => name) }),
@@ -114,87 +101,9 @@ export async function readPoll(reader: ChainReader, id: string): Promise<Certifi
   }
 }
 
-type Holder = Awaited<ReturnType<typeof latestCopy>>
-
-/**
- * Follows an electorate to its copy. Before protocol version 5, a copy can ask other questions, and stands
- * alone.
- */
-async function holderOf(reader: ChainReader, read: CertifiedElection): Promise<Holder> {
-  if (read.record.ending?.electorates === undefined) return { read, corrected: [] }
-  return latestCopy((uuid) => readElection(reader, uuid), read)
-}
-
 /** Returns what an electorate tells its voters beside the questions. A copy has a companion of its own. */
 function wordingOf(record: ElectionRecord): string {
   return JSON.stringify([splitDescription(record.draft.description).text, companionOf(record).translations])
-}
-
-/**
- * Throws if an ordinary election took the poll's id before electorate 0 was drafted. This early check needs
- * only electorate 0.
- */
-async function requireNoEarlierElection(reader: ChainReader, id: string): Promise<void> {
-  const election = await locationText(reader, id)
-  if (election === undefined) return
-  const first = await locationText(reader, electorateUuid(id, 0))
-  if (first === undefined || isIdTaken(election, [first])) throw idTaken(id)
-}
-
-/** Throws if an ordinary election took the poll's id before all of the poll's electorates were drafted. */
-async function requireOwnId(reader: ChainReader, id: string, electorates: number): Promise<void> {
-  const election = await locationText(reader, id)
-  if (election === undefined) return
-  const places: number[] = []
-  for (let number = 0; number < electorates && !isIdTaken(election, places); number++) {
-    const place = await locationText(reader, electorateUuid(id, number))
-    if (place === undefined) throw new PsephosError('no-peer', `no peer that answers has all of poll ${id}`)
-    places.push(place)
-  }
-  if (isIdTaken(election, places)) throw idTaken(id)
-}
-
-function idTaken(id: string): PsephosError {
-  return new PsephosError('unknown-election', `${id} is no poll: an election had this id first`)
-}
-
-/**
- * Reads the certified position of an election in the list of all elections. Undefined if the election does
- * not exist.
- */
-async function locationText(reader: ChainReader, uuid: string): Promise<number | undefined> {
-  const { value, proof } = await queryProved(reader, 'election', encodeUuid(uuid), electionCheck(uuid))
-  return value && proof.record?.index
-}
-
-/**
- * Reads a poll's electorates by number, several at a time. Stops at the end of the poll, or at the first
- * election that is missing or cannot belong to the poll. Stopping early matters: any administrator could
- * draft large elections under the ids that come after the last electorate, and the client would download
- * them.
- */
-async function readAll(reader: ChainReader, id: string): Promise<readonly CertifiedElection[]> {
-  const reads: CertifiedElection[] = []
-  while (reads.length < MAX_ELECTORATES) {
-    const numbers = Array.from({ length: ELECTORATES_AT_ONCE }, (_, i) => reads.length + i)
-    const piece = numbers.map((number) => readElection(reader, electorateUuid(id, number)))
-    // Wait for all reads, then handle them in order. Only the first error matters, and only if it comes
-    // before the end of the poll.
-    await Promise.allSettled(piece)
-    try {
-      for (const read of piece) {
-        const records = reads.map(({ record }) => record)
-        if (givesPollId(reader.trust.networkId, id, records)) return reads
-        const next = await read
-        if (!canSharePoll(next.record, records[0] ?? next.record)) return reads
-        reads.push(next)
-      }
-    } catch (error) {
-      if (error instanceof PsephosError && error.code === 'unknown-election') break
-      throw error
-    }
-  }
-  return reads
 }
 
 /** Adds up vote counts for the same questions. Undefined if the list is empty. */

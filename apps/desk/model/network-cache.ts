@@ -5,6 +5,7 @@
 
 import { setTimeout as wait } from 'node:timers/promises'
 import {
+  asResult,
   type CertifiedElection,
   type CertifiedExchange,
   type CertifiedGenesis,
@@ -13,13 +14,18 @@ import {
   type CertifiedVoter,
   type Checkpoint,
   type Client,
+  type ElectionGroup,
   followMeeting,
+  type GroupSource,
   type MeetingProceedings,
+  PsephosError,
   ReachedHeights,
+  readGroup,
+  readWholeGroup,
   type TrustRoot,
   unlessUnknown,
 } from '../../../client/index.ts'
-import { type CodedError, reasonOf, toHex } from '../../../core/base/index.ts'
+import { type CodedError, present, reasonOf, toHex } from '../../../core/base/index.ts'
 import type { ElectionRecord, ElectionSummary, Genesis } from '../../../core/ledger/index.ts'
 import type { Reporter } from '../../office/diagnostics/reporter.ts'
 import { type NetworkConnection, openClient, withClient } from '../../office/network/connection.ts'
@@ -152,6 +158,46 @@ export class NetworkCache {
 
   election(uuid: string): Promise<CachedRead<CertifiedElection>> {
     return this.#read(`election ${uuid}`, (client) => unlessUnknown(client.election(uuid)))
+  }
+
+  /** Reads what an id names: a whole poll or series, or exactly that election as a group of one. */
+  group(id: string): Promise<CachedRead<ElectionGroup>> {
+    return this.#readGroup((source) => readGroup(source, id))
+  }
+
+  /** Reads the whole group to which an id belongs, with the corrected copies of its members. */
+  wholeGroup(id: string): Promise<CachedRead<ElectionGroup>> {
+    return this.#readGroup((source) => readWholeGroup(source, id))
+  }
+
+  /** Builds a group from the cached elections. It is as old as its oldest part, and has the first problem. */
+  async #readGroup(
+    read: (source: GroupSource) => Promise<ElectionGroup>,
+  ): Promise<CachedRead<ElectionGroup>> {
+    let readAt = Date.now()
+    let problem: CodedError | undefined
+    const readPart = async <T>(key: string, question: Question<T | undefined>): Promise<T | undefined> => {
+      // A page waits for a silent network once, and not for each member.
+      const known = problem?.code === 'no-peer' ? this.#entries.get(key) : undefined
+      const part = known?.readAt === undefined ? await this.#read(key, question) : (known as CachedRead<T>)
+      problem ??= part.problem
+      if (part.readAt === undefined) throw new PsephosError('no-peer', 'the network has not answered yet')
+      readAt = Math.min(readAt, part.readAt)
+      return part.value
+    }
+    const source: GroupSource = {
+      networkId: this.trust.networkId,
+      position: (uuid) => readPart(`position ${uuid}`, (client) => client.position(uuid)),
+      election: async (uuid) => {
+        const election = await readPart(`election ${uuid}`, (client) => unlessUnknown(client.election(uuid)))
+        if (election === undefined) throw new PsephosError('unknown-election', `there is no election ${uuid}`)
+        return election
+      },
+    }
+
+    const group = await asResult(unlessUnknown(read(source)))
+    if (!group.ok) return { problem: problem ?? group.error }
+    return { readAt, ...present({ value: group.value, problem }) }
   }
 
   /** Reads the exchanges in which voters get credentials for an election. */

@@ -3,7 +3,8 @@ import { strict as assert } from 'node:assert'
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { unzipSync, zipSync } from 'fflate'
-import { type CertifiedPapers, requireSameTerms } from '../../../apps/office/reading/chain/papers.ts'
+import { requireSameTerms } from '../../../apps/office/reading/chain/papers.ts'
+import type { ElectionGroup } from '../../../client/index.ts'
 import type { Companion } from '../../../core/election/rules/index.ts'
 import { companionOf, memberUuid, seriesId, type Transaction } from '../../../core/ledger/index.ts'
 import {
@@ -59,14 +60,14 @@ describe('commands for several ballot papers', () => {
     }))
 
   it('refuse papers whose names look alike only if they have return codes', () =>
-    withPapers(async ({ id, records }) => {
+    withPapers(async ({ records }) => {
       const check = (provisions: Companion['provisions'] & object) => (): void => {
-        const papers = records().map((record, i) => {
+        const members = records().map((record, i) => {
           const name = `Referendum${'\u200f'.repeat(i)}`
           const draft = aDraftWith({ provisions }, { ...record.draft, name, description: '' })
-          return { record: { ...record, draft, companion: draft.companion } }
+          return { corrected: [], read: { record: { ...record, draft, companion: draft.companion } } }
         })
-        requireSameTerms({ id, papers } as unknown as CertifiedPapers)
+        requireSameTerms({ members } as unknown as ElectionGroup)
       }
       assert.doesNotThrow(check({ oneBallot: true }))
       assert.throws(check({ oneBallot: true, returnCodes: true }), /looks like that of another paper/)

@@ -6,6 +6,9 @@ import {
   type CertifiedElection,
   type CertifiedSeries,
   type Client,
+  currentRecords,
+  type ElectionGroup,
+  readOriginals,
   readSeries,
 } from '../../../../client/index.ts'
 import { isoTime, present, toHex } from '../../../../core/base/index.ts'
@@ -24,7 +27,6 @@ import {
   memberUuid,
   openingOf,
   provisionsOf,
-  seriesIdIn,
   statusOf,
 } from '../../../../core/ledger/index.ts'
 import { OfficeError, ofFile } from '../../error.ts'
@@ -33,7 +35,7 @@ import { repeatedIn } from '../drafts/labels.ts'
 import { isYes } from '../drafts/provisions.ts'
 import { loadShown } from '../tables/election-json.ts'
 
-/** What a registrar must know of a series to make its codes. */
+/** What a registrar must know of a series to make its codes. A saved file has it, too. */
 export interface PapersPlan {
   readonly id: string
   readonly series: PaperSeries
@@ -41,29 +43,86 @@ export interface PapersPlan {
   readonly returnCodes?: boolean
 }
 
-export interface CertifiedPapers extends PapersPlan {
-  /** The election of each paper. For a corrected paper, it is the copy. */
-  readonly papers: readonly CertifiedElection[]
-  /** The cancelled papers and copies that gave out spares. */
-  readonly cancelled: readonly CertifiedElection[]
+/** A group of the kind `papers`. */
+export type PaperGroup = ElectionGroup & { readonly series: PaperSeries }
+
+export function isPaperGroup(group: ElectionGroup): group is PaperGroup {
+  return group.kind === 'papers'
 }
 
-/** Returns the papers of a series; undefined for a meeting, or if a paper is not drafted yet. */
-export function papersIn({ id, series, members }: CertifiedSeries): CertifiedPapers | undefined {
-  if (series.kind !== 'papers' || members.length < series.papers.length) return undefined
-  const papers = members.map(({ read }) => read)
-  const spares = Math.min(...papers.map(({ record }) => provisionsOf(record).spares ?? 0))
-  const cancelled = members
+/** Returns the group if it has ballot papers and all of them are drafted. Throws `unknown-election` otherwise. */
+export function requirePapers(group: ElectionGroup): PaperGroup {
+  const { id, kind, members, missing } = group
+  if (kind === 'meeting')
+    throw new OfficeError(
+      'unknown-election',
+      `${id} is a meeting; use psephos meeting, or give the uuid of its roster, ${memberUuid(id, 0)}`,
+    )
+  if (!isPaperGroup(group)) throw new OfficeError('unknown-election', `there is no series ${id}`)
+  if (missing.length === 0) return group
+  throw new OfficeError(
+    'unknown-election',
+    `only ${members.length} ballot papers of ${id} are drafted; ` +
+      'the administrator must repeat psephos election draft with the same file',
+  )
+}
+
+/** Reads the group of a ballot paper or of its copy. For any other election, it reads no other members. */
+export async function fetchPapersAround(
+  client: Pick<Client, 'election' | 'group'>,
+  record: ElectionRecord,
+): Promise<PaperGroup | undefined> {
+  const [first] = await readOriginals(client, record)
+  const membership = membershipOf(first?.record ?? record)
+  if (membership?.series.kind !== 'papers') return undefined
+  const group = await client.group(membership.id)
+  return isPaperGroup(group) ? group : undefined
+}
+
+/** Returns the terms under which one set of codes is made for all papers. */
+export function papersPlan(group: PaperGroup): PapersPlan {
+  const spares = Math.min(...currentRecords(group).map((record) => provisionsOf(record).spares ?? 0))
+  // A corrected copy can differ from the other papers, but has codes of its own then.
+  const returnCodes = group.members.some(
+    ({ corrected, read }) => provisionsOf((corrected[0] ?? read).record).returnCodes,
+  )
+  return { id: group.id, series: group.series, spares, returnCodes }
+}
+
+/** Returns the cancelled papers and copies that gave out spares. */
+export function cancelledWithSpares({ members }: ElectionGroup): readonly CertifiedElection[] {
+  return members
     .flatMap(({ corrected, read }) => [...corrected, read])
     .filter(({ record }) => isVoid(record))
     .filter(({ record }) => madeChanges(record).some(({ request }) => 'spare' in request.change))
-  // A corrected copy can differ from the other papers, but has codes of its own then.
-  const returnCodes = members.some(
-    ({ corrected, read }) => provisionsOf((corrected[0] ?? read).record).returnCodes,
-  )
-  return { id, series, spares, returnCodes, papers, cancelled }
 }
 
+// OLD-91
+export type CertifiedPapers = PaperGroup &
+  PapersPlan & {
+    readonly papers: readonly CertifiedElection[]
+    readonly cancelled: readonly CertifiedElection[]
+  }
+
+// OLD-91
+export function papersIn({ id, series, members }: CertifiedSeries): CertifiedPapers | undefined {
+  if (series.kind !== 'papers' || members.length < series.papers.length) return undefined
+  const papers = members.map(({ read }) => read)
+  const named = members.map((member) => ({ ...member, name: member.read.record.draft.name }))
+  const { name } = series
+  const group: PaperGroup = {
+    id,
+    name,
+    kind: 'papers',
+    series,
+    members: named,
+    missing: [],
+    selected: papers,
+  }
+  return { ...group, ...papersPlan(group), papers, cancelled: cancelledWithSpares(group) }
+}
+
+// OLD-91
 export async function fetchPapers(client: Pick<Client, 'election'>, id: string): Promise<CertifiedPapers> {
   const read = await readSeries(client.election, id)
   const papers = papersIn(read)
@@ -82,10 +141,10 @@ export async function fetchPapers(client: Pick<Client, 'election'>, id: string):
  * papers with return codes have the same name. The ledger compares only their times. This check skips ended
  * papers and real copies.
  */
-export function requireSameTerms({ id, papers }: CertifiedPapers): void {
-  const records = papers
-    .map(({ record }) => record)
-    .filter((one) => seriesIdIn(one.draft.uuid) === id && !isVoid(one))
+export function requireSameTerms({ members }: Pick<ElectionGroup, 'members'>): void {
+  const records = members
+    .filter(({ corrected, read }) => corrected.length === 0 && !isVoid(read.record))
+    .map(({ read }) => read.record)
   for (const record of records) {
     const fault = faultOfTerms(record, records[0]!) ?? faultOfName(record, records)
     if (fault === undefined) continue
@@ -112,7 +171,7 @@ function faultOfName(paper: ElectionRecord, papers: readonly ElectionRecord[]): 
     : undefined
 }
 
-/** Returns the place of a ballot paper in its series. A corrected copy has the place of its original. */
+// OLD-91
 export async function paperOf(
   record: ElectionRecord | undefined,
   read: (uuid: string) => Promise<CertifiedElection | undefined>,
@@ -124,15 +183,15 @@ export async function paperOf(
 }
 
 /** Returns `oneBallot` for the letters if any paper has it. A corrected copy can differ from the others. */
-export function oneBallotField({ papers }: CertifiedPapers): { readonly oneBallot?: true } {
-  const live = papers.map(({ record }) => record).filter((one) => !isVoid(one))
+export function oneBallotField(group: ElectionGroup): { readonly oneBallot?: true } {
+  const live = currentRecords(group).filter((one) => !isVoid(one))
   return live.some((record) => provisionsOf(record).oneBallot) ? { oneBallot: true } : {}
 }
 
 /** Returns the output of `election show --json`. Its times are those at which all papers are open. */
-export function papersJson(read: CertifiedPapers): object {
-  const { id, series, spares, papers } = read
-  const records = papers.map(({ record }) => record)
+export function papersJson(group: PaperGroup): object {
+  const { id, series, spares, returnCodes } = papersPlan(group)
+  const records = currentRecords(group)
   const live = records.filter((one) => !isVoid(one))
   const timed = live.length > 0 ? live : records
   return {
@@ -144,8 +203,8 @@ export function papersJson(read: CertifiedPapers): object {
     series,
     spares,
     ...present({ provisions: companionOf(timed[0]!).provisions }),
-    ...oneBallotField(read),
-    ...(read.returnCodes && { returnCodes: true }),
+    ...oneBallotField(group),
+    ...(returnCodes && { returnCodes: true }),
     papers: records.map((record) => ({
       election: record.draft.uuid,
       name: record.draft.name,

@@ -9,6 +9,7 @@ import {
   type CertifiedPoll,
   type Client,
   custodyOf,
+  pollsAmong,
   recordFigures,
 } from '../../../client/index.ts'
 import { POLL_HEADING, pollRows, resultHeading, resultRows } from '../../../client/records/index.ts'
@@ -48,7 +49,7 @@ import {
 import { resultFields, resultText } from '../../office/output/text/result-text.ts'
 import { electionsOf } from '../../office/plans/changes/scope.ts'
 import { custodyText } from '../../office/plans/drafts/custody.ts'
-import { pollOf, pollsAmong } from '../../office/reading/chain/polls.ts'
+import { pollOf } from '../../office/reading/chain/polls.ts'
 import { statusText } from '../../office/reading/chain/request-status.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
@@ -87,7 +88,10 @@ export async function runList(
       '\nExchanges of credentials. They keep secret who votes, and are not for voting:\n',
       table([['exchange', 'for election'], ...exchanges]),
     )
-  const polls = pollsAmong(elections, administrators)
+  const polls = pollsAmong({ elections, administrators }).map(({ id, members }) => ({
+    poll: id,
+    elections: members,
+  }))
   if (polls.length > 0)
     context.say(
       '\nPolls over several electorates (psephos election show POLL has the details):\n',

@@ -1,19 +1,10 @@
 /**
  * Lists the elections on the network, grouped by their state. A poll or a series appears as one entry.
  */
+import { type ListedGroup, pollsAmong, seriesAmong } from '../../../client/index.ts'
 import { exchangesAmong } from '../../../core/election/internal.ts'
 import type { ElectionSeries } from '../../../core/election/rules/index.ts'
-import {
-  closingOf,
-  type ElectionStatus,
-  type ElectionSummary,
-  electorateUuid,
-  isIdTaken,
-  MAX_ELECTORATES,
-  pollIdIn,
-  seriesIdIn,
-  statusOf,
-} from '../../../core/ledger/index.ts'
+import { closingOf, type ElectionStatus, type ElectionSummary, statusOf } from '../../../core/ledger/index.ts'
 import { element, userText } from '../parts/element.ts'
 import type { PageScreen } from '../parts/frame.ts'
 import type { ObserverLocale } from './parts.ts'
@@ -106,84 +97,38 @@ export function listScreen(locale: ObserverLocale, listed: Listed, more?: string
 /** Returns the entries, newest first. An exchange is part of its election's entry. */
 export function entriesOf(listed: Listed): readonly ListedVote[] {
   const { elections, administrators } = listed
-  const polls = pollsAmong(listed)
-  const members = membersAmong(listed)
+  const series = seriesAmong(listed).filter(({ id }) => listed.series?.has(id))
+  const wholes = new Map<string, ListedGroup>()
+  for (const whole of [...series, ...pollsAmong(listed)])
+    for (const uuid of [...whole.members, ...whole.copies]) wholes.set(uuid, whole)
+
   const byId = new Map<string, ElectionSummary[]>()
   const uuids = elections.map(({ uuid }) => uuid)
   const exchanges = [...(listed.exchanges ?? exchangesAmong(uuids, administrators))]
   const hidden = new Set(exchanges.map(([exchange]) => exchange))
   for (const election of elections.filter(({ uuid }) => !hidden.has(uuid))) {
     // The prefix prevents a clash with an ordinary election whose uuid equals the id of a poll or series.
-    const whole = polls.get(election.uuid) ?? members.get(election.uuid)
-    const key = whole === undefined ? election.uuid : `all ${whole}`
+    const whole = wholes.get(election.uuid)
+    const key = whole === undefined ? election.uuid : `all ${whole.id}`
     byId.set(key, [...(byId.get(key) ?? []), election])
   }
   return [...byId.values()]
     .map((all): ListedVote => {
       const leading = leadingOf(all)
-      const first = all[0]!
       const { uuid, name } = leading
       const own = exchanges.flatMap(([exchange, of]) =>
         all.some((one) => one.uuid === of) ? [exchange] : [],
       )
       const entry = { id: uuid, name, group: groupOf(leading), leading, electorates: 1, exchanges: own }
-      const id = members.get(uuid)
-      if (id !== undefined) {
-        const series = listed.series!.get(id)!
-        const group = series.kind === 'meeting' && entry.group !== 'open' ? 'meetings' : entry.group
-        return { ...entry, id, name: series.name, series, group }
-      }
-      if (all.length === 1) return entry
-      const poll = pollIdIn(first.uuid)!
-      const electorates = all.filter((one) => pollIdIn(one.uuid) === poll).length
-      return { ...entry, id: poll, name: pollName(first.name), electorates }
+      const whole = wholes.get(uuid)
+      if (whole === undefined) return entry
+      const { id, pollName, members } = whole
+      if (pollName !== undefined) return { ...entry, id, name: pollName, electorates: members.length }
+      const series = listed.series!.get(id)!
+      const group = series.kind === 'meeting' && entry.group !== 'open' ? 'meetings' : entry.group
+      return { ...entry, id, name: series.name, series, group }
     })
     .reverse()
-}
-
-/** Maps the uuid of each member of a series, and of each corrected copy of one, to the id of the series. */
-function membersAmong({ elections, series }: Listed): ReadonlyMap<string, string> {
-  const members = new Map<string, string>()
-  // The list has each copy after its original.
-  for (const { uuid, course } of elections) {
-    const id = members.get(uuid) ?? seriesIdIn(uuid)
-    if (id === undefined || !series?.has(id)) continue
-    members.set(uuid, id)
-    if (course?.successor !== undefined) members.set(course.successor, id)
-  }
-  return members
-}
-
-/**
- * Maps each electorate's uuid to the id of its poll. Elections count as one poll if they have the same
- * administrator, times and poll name, and if their uuids are numbered from 0 without a gap. The poll's id is
- * not verified here, because that would need each election's record. The poll's own page verifies the id.
- */
-function pollsAmong({ elections, administrators }: Listed): ReadonlyMap<string, string> {
-  const common = new Map<string, string>()
-  for (const [i, { uuid, name, opensAt, closesAt }] of elections.entries())
-    if (pollIdIn(uuid) !== undefined && name.includes(': '))
-      common.set(uuid, JSON.stringify([administrators[i], opensAt, closesAt, pollName(name)]))
-  const polls = new Map<string, string>()
-  const indexes = new Map(elections.map(({ uuid }, index) => [uuid, index]))
-  for (const [uuid, ofFirst] of common) {
-    const id = pollIdIn(uuid)!
-    if (uuid !== electorateUuid(id, 0)) continue
-    const uuids: string[] = []
-    for (let i = 0; i < MAX_ELECTORATES && common.get(electorateUuid(id, i)) === ofFirst; i++)
-      uuids.push(electorateUuid(id, i))
-    const own = uuids.map((one) => indexes.get(one)!)
-    if (!isIdTaken(indexes.get(id), own)) for (const one of uuids) polls.set(one, id)
-  }
-  // From protocol version 5 on, a copy stands in the place of its electorate.
-  for (const { uuid, course, ending } of elections)
-    if (polls.has(uuid) && ending?.electorates && course?.successor)
-      polls.set(course.successor, polls.get(uuid)!)
-  return polls
-}
-
-function pollName(electionName: string): string {
-  return electionName.split(': ').slice(0, -1).join(': ')
 }
 
 function groupOf(election: ElectionSummary): Group {

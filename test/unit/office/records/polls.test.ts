@@ -6,13 +6,13 @@ import type { NetworkCache } from '../../../../apps/desk/model/network-cache.ts'
 import { membersAmong } from '../../../../apps/desk/model/polls.ts'
 import { gapsOf } from '../../../../apps/desk/pages/results/poll-result.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
-import { pollsAmong } from '../../../../apps/office/reading/chain/polls.ts'
 import { entriesOf } from '../../../../apps/pages/results/list.ts'
 import type { ObserverNetwork } from '../../../../apps/pages/results/network.ts'
 import { observe } from '../../../../apps/pages/results/observing.ts'
 import { pollScreen } from '../../../../apps/pages/results/poll.ts'
 import { PsephosError } from '../../../../client/error.ts'
 import { type CertifiedElection, certifiedGenesis } from '../../../../client/index.ts'
+import { pollsAmong } from '../../../../client/queries/listed-groups.ts'
 import { publicCredentialsJson } from '../../../../core/election/index.ts'
 import {
   type ElectionSummary,
@@ -171,8 +171,10 @@ describe('the list of polls: a draft of another administrator', () => {
   it('is not listed as an electorate of a poll', () => {
     const poll = 'A'.repeat(28)
     const uuids = [0, 1, 2].map((i) => electorateUuid(poll, i))
-    const elections = uuids.map((uuid) => ({ uuid }) as ElectionSummary)
-    assert.deepEqual(pollsAmong(elections, ['1', '1', '2']), [{ poll, elections: uuids.slice(0, 2) }])
+    const elections = uuids.map((uuid) => ({ uuid, name: `Bridge: ${uuid}` }) as ElectionSummary)
+    assert.deepEqual(pollsAmong({ elections, administrators: ['1', '1', '2'] }), [
+      { id: poll, pollName: 'Bridge', members: uuids.slice(0, 2), copies: [] },
+    ])
   })
 })
 

@@ -13,7 +13,7 @@ import { requestJson, requestText } from '../../office/output/text/requests.ts'
 import { requireInTime, settledOutcomes, signChange } from '../../office/plans/changes/plan.ts'
 import { electionName } from '../../office/plans/changes/requests.ts'
 import { planRollRetraction, signRollRetraction } from '../../office/plans/changes/retract.ts'
-import { electionsOf } from '../../office/plans/changes/scope.ts'
+import { selectedRecords } from '../../office/plans/changes/subjects.ts'
 import { planNamedRetraction, planNamedSignature } from '../../office/plans/requests/by-name.ts'
 import { dormantRequests, outcomeOf, waitingActs } from '../../office/reading/chain/request-status.ts'
 import { requestsOf, type SignatureRequest } from '../../office/reading/chain/requests.ts'
@@ -24,7 +24,7 @@ import { confirmAndSign, report, requireAgreement } from './signing.ts'
 
 export function runList(id: string, options: ConnectionOptions, context: CommandContext): Promise<void> {
   return withNetwork(options, context, async ({ client }) => {
-    const records = await electionsOf(client, id)
+    const records = selectedRecords(await client.group(id))
     const genesis = await client.genesis()
     context.say(records.map((record) => listText(record, genesis, context)).join('\n\n'))
     const changes = records.flatMap((record) =>
@@ -116,7 +116,7 @@ export function runRetract(
 }
 
 async function retractFromRoll(session: SigningSession, id: string, context: CommandContext): Promise<void> {
-  const plan = planRollRetraction(await electionsOf(session.client, id), session.key)
+  const plan = planRollRetraction(selectedRecords(await session.client.group(id)), session.key)
   const names = plan.records.map((record) => `Election ${electionName(record)}`)
   const lines = [...names, 'You are about to take back your signature under the roll.']
   await signRollRetraction(await requireAgreement(plan, lines, context), session)

@@ -1,11 +1,12 @@
 /** Implements `psephos change successor`. */
+import { currentRecords } from '../../../client/index.ts'
 import { shell, toHex } from '../../../core/base/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { oneLine } from '../../office/format/text.ts'
 import { nameOf } from '../../office/network/party-names.ts'
 import { consequenceLines } from '../../office/output/text/changes.ts'
 import { changePlan } from '../../office/plans/changes/plan.ts'
-import { readFamily } from '../../office/plans/changes/scope.ts'
+import { readGroupForActs } from '../../office/plans/changes/subjects.ts'
 import {
   planSuccession,
   readDecisions,
@@ -32,7 +33,7 @@ export function runSuccessor(id: string, options: Options, context: CommandConte
       const { client, genesis, key } = session
       const decisions = await readDecisions(session)
       requireSuccessors(decisions)
-      const { all } = await readFamily(client, id)
+      const all = currentRecords(await readGroupForActs(client, id))
       const vacancies = vacanciesOf(all, decisions)
       if (vacancies.length === 0) {
         context.say(

@@ -1,16 +1,15 @@
 /** Implements `psephos election withdraw` and `copy`, with which an administrator corrects a mistake. */
+
 import { join, parse } from 'node:path'
 import { stringify } from 'yaml'
 import { withdrawnName } from '../../../client/changes/index.ts'
-import { type Client, readDescription } from '../../../client/index.ts'
+import { type ElectionGroup, readDescription } from '../../../client/index.ts'
 import { shell } from '../../../core/base/index.ts'
 import {
   companionOf,
   type ElectionRecord,
   isRoster,
-  isSeriesId,
   membershipOf,
-  pollIdIn,
   provisionsOf,
   votersOnPaper,
   withdrawalsOf,
@@ -21,8 +20,7 @@ import { oneLine } from '../../office/format/text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { planDraftWithdrawal, signChange } from '../../office/plans/changes/plan.ts'
 import { checkedReason, electionName } from '../../office/plans/changes/requests.ts'
-import { electionsOf, electoratesWith, readOrigin } from '../../office/plans/changes/scope.ts'
-import { pollOf } from '../../office/reading/chain/polls.ts'
+import { isPollWithoutCopies, selectedRecords } from '../../office/plans/changes/subjects.ts'
 import { copyWithFiles } from '../../office/reading/drafts/appearance/copy.ts'
 import { copyOf, originalOf, pollCopyOf, whyUncorrectable } from '../../office/reading/drafts/copy.ts'
 import { requireAgreement } from '../change/signing.ts'
@@ -36,7 +34,8 @@ export function runWithdraw(
 ): Promise<void> {
   const reason = checkedReason(options.reason)
   return withOffice('administrator', options, context, async (session) => {
-    const plan = planDraftWithdrawal(await electionsOf(session.client, id), reason, session.key)
+    const group = await session.client.wholeGroup(id)
+    const plan = planDraftWithdrawal(selectedRecords(group), reason, session.key)
     const records = plan.requests.map(({ record }) => record)
     if (records.length === 0) {
       context.say(`${id} has ended already, so nothing is left to withdraw.`)
@@ -45,7 +44,7 @@ export function runWithdraw(
     const names = records.map((record) => `Election ${electionName(record)}`)
     const lines = [...names, `A withdrawn draft never opens. It stays public, with the reason: ${reason}`]
     const approved = await requireAgreement(plan, lines, context)
-    const advice = await afterWithdrawal(session.client, id, records[0]!, context)
+    const advice = adviseAfterWithdrawal(group, id, records[0]!, context)
     await signChange(approved, session)
     context.say('', ...names.map((name) => `${name} is withdrawn.`), ...advice)
     context.end({ ok: true, withdrawn: records.map(({ draft }) => draft.uuid) })
@@ -53,12 +52,12 @@ export function runWithdraw(
 }
 
 /** Says how to go on after withdrawing `id`, and what becomes of printed letters. */
-async function afterWithdrawal(
-  client: Client,
+function adviseAfterWithdrawal(
+  group: ElectionGroup,
   id: string,
   first: ElectionRecord,
   { given }: CommandContext,
-): Promise<readonly string[]> {
+): readonly string[] {
   const { uuid } = first.draft
   const copy = shell`psephos election copy ${uuid} --out FILE ${given.network}`
   const { corrects } = companionOf(first)
@@ -66,11 +65,12 @@ async function afterWithdrawal(
   if (isRoster(first))
     return ['Correct your file, and give psephos meeting draft again. The new meeting needs new letters.']
   if (kind === 'meeting') return ['If the meeting goes on, word the motion again: psephos meeting word']
-  if (isSeriesId(id) && provisionsOf(first).returnCodes)
+  const isOfAllPapers = kind === 'papers' && id === group.id
+  if (isOfAllPapers && provisionsOf(first).returnCodes)
     return [
       'Correct your draft file and draft it again. With return codes, voters need new letters in any case.',
     ]
-  if (isSeriesId(id))
+  if (isOfAllPapers)
     return [
       'Correct your draft file and draft it again. That makes a new series, which needs new letters.',
       'To keep printed letters, correct each ballot paper instead: psephos election copy UUID',
@@ -85,9 +85,9 @@ async function afterWithdrawal(
       `Correct the file of this copy, and draft it again. It still corrects election ${corrects}.`,
       'Letters that were printed for the withdrawn copy do not lead to the next one.',
     ]
-  if (id === uuid && first.ending?.electorates !== undefined)
+  if (id === uuid && group.kind === 'poll' && !isPollWithoutCopies(group))
     return [`To hold only this electorate again, in its place in the poll: ${copy}`]
-  if (await electoratesWith(client, uuid))
+  if (group.kind === 'poll')
     return [
       'A poll is corrected as a whole. Once all its electorates have ended, draft your corrected file.',
       'The new poll needs another name, other questions or other times, and new letters.',
@@ -104,19 +104,20 @@ export async function runCopy(
   context: CommandContext,
 ): Promise<void> {
   const { out } = options
-  if (isSeriesId(id))
-    throw usageError(
-      shell`name one ballot paper; to list them, run psephos election show ${id} ${context.given.network}`,
-    )
   await requireFree(out)
   await withNetwork(options, context, async ({ client }) => {
-    const poll = await pollOf(client, id)
-    const reads = poll?.electorates.map(({ read }) => read) ?? [await client.election(id)]
-    const isElectorate = poll === undefined && (await isCopiedAlone(client, reads[0]!.record))
+    const group = await client.group(id)
+    if (group.series !== undefined)
+      throw usageError(
+        shell`name one ballot paper; to list them, run psephos election show ${id} ${context.given.network}`,
+      )
+    const poll = group.kind === 'poll' ? group : undefined
+    const reads = group.selected
+    const isElectorate = poll === undefined && isCopiedAlone(await client.wholeGroup(id), id)
     for (const { record } of reads) requireCorrectable(record)
     const { record } = reads[0]!
     const { next } = await client.genesis()
-    const electorates = poll?.electorates.map(({ name, read }) => ({ name, record: read.record })) ?? []
+    const electorates = group.members.map(({ name, read }) => ({ name, record: read.record }))
     const hasExchange = (await client.exchanges(reads[0]!)).length > 0
     const copy = {
       ...(poll === undefined ? copyOf(record, next) : pollCopyOf(poll.name, electorates, next)),
@@ -177,12 +178,10 @@ const NEW_CODES = [
 ]
 
 /** Whether an election is an electorate whose copy takes its place. Fails for one of an older protocol version. */
-async function isCopiedAlone(client: Client, record: ElectionRecord): Promise<boolean> {
-  const { draft, ending } = await readOrigin(client, record)
-  if (ending?.electorates !== undefined) return true
-  if (!(await electoratesWith(client, draft.uuid))) return false
+function isCopiedAlone(group: ElectionGroup, uuid: string): boolean {
+  if (!isPollWithoutCopies(group)) return group.kind === 'poll'
   throw usageError(
-    `${draft.uuid} is one electorate, and its copy would not be in the sum; copy the poll ${pollIdIn(draft.uuid)}`,
+    `${uuid} is one electorate, and its copy would not be in the sum; copy the poll ${group.id}`,
   )
 }
 

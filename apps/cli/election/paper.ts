@@ -1,5 +1,6 @@
 /** Implements `psephos election paper`. */
 
+import { currentRecords } from '../../../client/index.ts'
 import {
   agreedTotals,
   type ElectionRecord,
@@ -13,8 +14,8 @@ import { PAPER_COUNT_BYTES_MAX, PAPER_DIFFERENCES_MAX } from '../../office/limit
 import { nameOf } from '../../office/network/party-names.ts'
 import { countLines, figureText, valueText } from '../../office/output/text/paper-lines.ts'
 import { fateText, paperText, paperView } from '../../office/output/text/paper-text.ts'
-import { readFamily } from '../../office/plans/changes/scope.ts'
 import { timeAfter } from '../../office/plans/changes/send.ts'
+import { readGroupForActs } from '../../office/plans/changes/subjects.ts'
 import { planTotals, signTotals, type TotalsPlan } from '../../office/plans/paper/paper-count.ts'
 import { type CountingSheet, differencesOf, sheetOf } from '../../office/reading/ballots/paper-figures.ts'
 import { readPaperCount, totalsFrom } from '../../office/reading/ballots/paper-files.ts'
@@ -37,7 +38,7 @@ export async function runPaper(
       readPaperCount(bytes, (line) => context.warn(`${file}: ${oneLine(line)}`), sheetOf(record).weightScale),
     )
     const { totals, account } = await totalsFrom(file, count, record, context)
-    const { all } = await readFamily(client, uuid)
+    const all = currentRecords(await readGroupForActs(client, uuid))
     const plan = planTotals(record, key.publicKey, totals, timeAfter(time), all)
     if (sheetOf(record).hasDetails && totals.details === undefined) context.warn(WITHOUT_RANKINGS)
     if (!plan.isStated) {

@@ -1,8 +1,10 @@
 /** Reads what the last tasks of an election depend on: its poll, its ties, and the seats that lack a holder. */
-import { haveSameQuestions } from '../../../client/index.ts'
+
+import { currentRecords, type ElectionGroup, haveSameQuestions } from '../../../client/index.ts'
 import { type ElectionRecord, pollIdIn, seriesIdIn, statusOf } from '../../../core/ledger/index.ts'
 import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
-import { type ElectionFamily, readFamily } from '../../office/plans/changes/scope.ts'
+import type { ElectionFamily } from '../../office/plans/changes/scope.ts'
+import { narrowGroup, readGroupForActs } from '../../office/plans/changes/subjects.ts'
 import { contestsOf } from '../../office/plans/ending/declaration.ts'
 import type { ValidatorDecisions } from '../../office/plans/ending/succession.ts'
 import type { Desk } from './desk.ts'
@@ -10,11 +12,11 @@ import { originalsOf, type PublishedElection } from './members.ts'
 import type { NetworkCache } from './network-cache.ts'
 
 /** Reads all elections that one request can name with this one. Throws if one cannot be read. */
-export async function familyAt(
+export async function readGroupAt(
   { network }: Desk,
   { uuid }: { readonly uuid: string },
-): Promise<ElectionFamily> {
-  return readFamily((await network!.connection()).client, uuid)
+): Promise<ElectionGroup> {
+  return readGroupForActs((await network!.connection()).client, uuid)
 }
 
 /** Returns the id of the poll that is counted and declared with this election or its original, if any. */
@@ -36,10 +38,20 @@ export async function declarationId(
 }
 
 /** Whether a provisional result has a tie that only a lot can decide. */
-export function hasOpenTie({ all, isPoll }: ElectionFamily): boolean {
-  const canTie = (one: ElectionRecord): boolean => one.ending !== undefined && statusOf(one) === 'tallied'
-  if (!all.some(canTie) || (isPoll && !haveSameQuestions(all))) return false
-  return contestsOf({ all: isPoll ? all : all.filter(canTie), isPoll }).some(({ ties }) => ties.length > 0)
+export function hasOpenTie(given: ElectionGroup | ElectionFamily): boolean {
+  // OLD-91: take only a group.
+  const group =
+    'all' in given
+      ? ({
+          kind: given.isPoll ? 'poll' : 'papers',
+          members: given.all.map((record) => ({ read: { record } })),
+        } as unknown as ElectionGroup)
+      : given
+  const all = currentRecords(group)
+  const provisional = all.filter((record) => record.ending !== undefined && statusOf(record) === 'tallied')
+  const isPoll = group.kind === 'poll'
+  if (provisional.length === 0 || (isPoll && !haveSameQuestions(all))) return false
+  return contestsOf(isPoll ? group : narrowGroup(group, provisional)).some(({ ties }) => ties.length > 0)
 }
 
 /** Returns the time of the latest declaration among these elections; 0 if there is none. */

@@ -1,4 +1,5 @@
 /** Implements `Registrar` of `psephos/office`. */
+
 import * as z from 'zod'
 import { reconciliationOf } from '../../../client/index.ts'
 import { decisionJson } from '../../../client/verdict/index.ts'
@@ -8,7 +9,7 @@ import { isFailure } from '../error.ts'
 import { outcomeJson } from '../output/text/changes.ts'
 import { leftOutLines, notesOf, previewLines, retractionLines } from '../output/text/request-preview.ts'
 import { changePlan, isMade, requireInTime, settledOutcomes, signChange } from '../plans/changes/plan.ts'
-import { electionsOf } from '../plans/changes/scope.ts'
+import { selectedRecords } from '../plans/changes/subjects.ts'
 import {
   planNamedChange,
   planNamedDeclaration,
@@ -68,7 +69,7 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
       ask(orEnded(planNamedRetraction, 'isRetracted'), id, checkArgument('request', ID, request)),
     requests: (id) =>
       officer.run(async ({ client, genesis }) =>
-        waitingActs(await electionsOf(client, checkArgument('id', ID, id))).map((one) =>
+        waitingActs(selectedRecords(await client.group(checkArgument('id', ID, id)))).map((one) =>
           outcomeJson(one, genesis),
         ),
       ),
@@ -85,7 +86,7 @@ function orEnded(plan: Planner, goal: 'isMade' | 'isRetracted'): Planner {
   return (session, id, request) =>
     plan(session, id, request).catch(async (error: unknown) => {
       if (!isFailure(error, 'unknown-request', 'change-invalid')) throw error
-      const history = await historyOf(session, await electionsOf(session.client, id), request)
+      const history = await historyOf(session, selectedRecords(await session.client.group(id)), request)
       if (!history[goal]) throw error
       return { ...changePlan([]), isMade: history.isMade }
     })

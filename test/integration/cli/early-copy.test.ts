@@ -1,9 +1,10 @@
 /** Protocol version 5 does not compare the copy of a ward that gets its roll before the poll is complete. */
+
 import { strict as assert } from 'node:assert'
 import { hasOpenTie } from '../../../apps/desk/model/ending.ts'
 import { withClient } from '../../../apps/office/network/connection.ts'
 import { verifyDeclaration } from '../../../apps/office/output/report/declaration.ts'
-import { candidatesOf } from '../../../apps/office/plans/changes/scope.ts'
+import { candidatesOf } from '../../../apps/office/plans/changes/subjects.ts'
 import { pollScreen } from '../../../apps/pages/results/poll.ts'
 import { DECLARATION_PROOF } from '../../../client/index.ts'
 import { pollRows } from '../../../client/records/index.ts'
@@ -13,6 +14,7 @@ import { type ElectionDraft, pollDrafts } from '../../../core/ledger/index.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import { drawnText } from '../../support/client/drawn-text.ts'
 import { atADesk } from '../../support/desk/desk.ts'
+import { aGroup } from '../../support/groups.ts'
 import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
 import { agreeOn, declaring, decryptBy } from '../../support/ledger/endings.ts'
 import {
@@ -107,7 +109,15 @@ describe('a ward that was copied before its poll was complete', () => {
   ] as const)
     it(`with other ${what} has no sum in the client, the table, the page and a declaration`, () => {
       const { chain, id, uuids, south } = aCountedPoll(answers, seats)
-      assert.equal(hasOpenTie({ all: uuids.map((uuid) => recordOf(chain, uuid)), isPoll: true }), false)
+      assert.equal(
+        hasOpenTie(
+          aGroup(
+            uuids.map((uuid) => recordOf(chain, uuid)),
+            'poll',
+          ),
+        ),
+        false,
+      )
       agreeOn(chain, uuids, declaring())
       const trust = { genesis: chain.genesis, networkId: chain.networkId }
       const reporter = { signal: () => new AbortController().signal, warn() {} }
@@ -158,7 +168,7 @@ describe('a ward that was copied before its poll was complete', () => {
     const { chain, south, copy } = anEarlyCopy(SWAPPED)
     const all = candidatesOf(
       [south, copy].map(({ uuid }) => recordOf(chain, uuid)),
-      true,
+      'poll',
     )
     const wishes = all.filter(({ name }) => name === 'Ada').flatMap((one) => one.wishes)
     assert.deepEqual(

@@ -1,9 +1,9 @@
 /** Changes of plans at the desk: the options of a draft, requests, and corrected copies. */
 
 import { strict as assert } from 'node:assert'
-import { OfficeError } from '../../../apps/office/error.ts'
-import { scopeOf } from '../../../apps/office/plans/changes/scope.ts'
+import { readGroupForActs } from '../../../apps/office/plans/changes/subjects.ts'
 import { requestId } from '../../../apps/office/reading/chain/request-status.ts'
+import { currentRecords, type ElectionGroup, PsephosError, readWholeGroup } from '../../../client/index.ts'
 import {
   type ChangeRequest,
   closingOf,
@@ -88,13 +88,14 @@ describe('changes of plans at the desk', () => {
   it('stop if a ballot paper cannot be read, but not if it was never drafted', () =>
     withPapers(async ({ records }) => {
       const record = records()[0]!
-      const scopeWith = (code: string): ReturnType<typeof scopeOf> => {
+      const readWith = (code: 'no-peer' | 'unknown-election'): Promise<ElectionGroup> => {
         const election = async (uuid: string): Promise<object> =>
-          uuid === record.draft.uuid ? { record } : Promise.reject(new OfficeError(code, uuid))
-        return scopeOf({ election } as never, [record])
+          uuid === record.draft.uuid ? { record } : Promise.reject(new PsephosError(code, uuid))
+        const wholeGroup = (id: string) => readWholeGroup({ election } as never, id)
+        return readGroupForActs({ wholeGroup }, record.draft.uuid)
       }
-      await assert.rejects(scopeWith('no-peer'), { code: 'no-peer' })
-      assert.deepEqual((await scopeWith('unknown-election')).all, [record])
+      await assert.rejects(readWith('no-peer'), { code: 'no-peer' })
+      assert.deepEqual(currentRecords(await readWith('unknown-election')), [record])
     }))
 
   it('mark the wrong options of a draft', () => {

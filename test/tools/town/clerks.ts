@@ -19,6 +19,7 @@ import { loadVoterRegister } from '../../../apps/office/register/codes/voter-reg
 import { type ActPlan, type ApprovedPlan, approve, hashOfPlan } from '../../../apps/office/signing/plan.ts'
 import { openSession, type SigningSession } from '../../../apps/office/signing/session.ts'
 import { type ElectionRecord, type PaperTotals, pilesOf, seatOf } from '../../../core/ledger/index.ts'
+import { aGroup } from '../../support/groups.ts'
 import { aChange, changeOffices } from '../../support/ledger/governance-builders.ts'
 import { keyOf, privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 import type { ReadTasks } from './desks.ts'
@@ -234,7 +235,7 @@ export class TownClerks {
   /** Returns the answers between which the declaration needs a lot, once any difference is accepted. */
   tiedAnswers(wards: readonly TownWard[]): readonly number[] {
     const all = this.#records(wards)
-    return contestsOf({ all, isPoll: wards.length > 1 }, {}, all)[0]?.ties[0]?.answers ?? []
+    return contestsOf(aGroup(all, 'poll'), {}, all)[0]?.ties[0]?.answers ?? []
   }
 
   declare(
@@ -244,7 +245,7 @@ export class TownClerks {
   ): Promise<boolean> {
     const lots = order.length === 0 ? {} : { [wards[0]!.uuid]: [{ question: 0, order }] }
     return this.#request('declare the result', ({ key }) =>
-      planDeclaration({ all: this.#records(wards), isPoll: wards.length > 1 }, key, {
+      planDeclaration(aGroup(this.#records(wards), 'poll'), key, {
         lots,
         acceptsDifference,
         reason: REASON,

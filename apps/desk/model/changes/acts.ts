@@ -1,5 +1,6 @@
 /** Says which changes a clerk can ask for now. */
 
+import type { ElectionGroup } from '../../../../client/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
 import {
   administratorOf,
@@ -15,17 +16,13 @@ import {
 import { registrarIndex } from '../../../office/plans/changes/requests.ts'
 import {
   affectedBy,
-  type ChangeScope,
   candidatesOf,
   isChangeable,
-  scopeOf,
+  selectedRecords,
   type WithdrawableCandidate,
-} from '../../../office/plans/changes/scope.ts'
+} from '../../../office/plans/changes/subjects.ts'
 import { voidableAmong } from '../../../office/plans/changes/voiding.ts'
 import type { AnyRequested } from '../../../office/reading/chain/request-status.ts'
-import type { Desk } from '../desk.ts'
-import type { DeskElection } from '../load-election.ts'
-import { recordsOf } from '../members.ts'
 import type { ElectionSnapshot } from '../tasks/task.ts'
 import { beginsCorrection } from './reason.ts'
 
@@ -43,10 +40,6 @@ export const ACTS = {
   void: 'cancel',
 } as const
 export type ChangeAct = keyof typeof ACTS
-
-export async function scopeAt({ network }: Desk, election: DeskElection): Promise<ChangeScope> {
-  return scopeOf((await network!.connection()).client, recordsOf(election))
-}
 
 /** Returns the act that a registrar's request amounts to; undefined if another page asks for it. */
 export function actOf({ record, request, whole }: AnyRequested): ChangeAct | undefined {
@@ -69,20 +62,22 @@ export function actOf({ record, request, whole }: AnyRequested): ChangeAct | und
 /** Returns the elections in which this clerk's act would be signed; none if the act is not on offer. */
 export function subjectsOf(
   act: ChangeAct,
-  scope: ChangeScope,
+  group: ElectionGroup,
   snapshot: ElectionSnapshot,
 ): readonly ElectionRecord[] {
   const { now, administrator, registrar } = snapshot
   const kind = ACTS[act]
   // A meeting's end cannot move, and its motions are closed and corrected on the meeting's page.
-  if (scope.own.some(isRoster) && (kind === 'move' || kind === 'close' || act === 'correct')) return []
-  if (act === 'correct') return scope.isPoll ? [] : subjectsOf(endingOf(scope, snapshot), scope, snapshot)
+  if (selectedRecords(group).some(isRoster) && (kind === 'move' || kind === 'close' || act === 'correct'))
+    return []
+  if (act === 'correct')
+    return group.kind === 'poll' ? [] : subjectsOf(endingOf(group, snapshot), group, snapshot)
   const isSeated = (one: ElectionRecord) => registrar && registrarIndex(one, { publicKey: registrar }) >= 0
   if (act === 'void') {
-    const voidable = voidableAmong(affectedBy(kind, scope))
+    const voidable = voidableAmong(affectedBy(kind, group, now))
     return voidable.some(isSeated) ? voidable : []
   }
-  const live = affectedBy(kind, scope).filter((record) => isChangeable(record, now))
+  const live = affectedBy(kind, group, now).filter((record) => isChangeable(record, now))
   if (act === 'draft')
     return live.every((one) => !one.roll && administrator && equalBytes(administratorOf(one), administrator))
       ? live
@@ -90,7 +85,7 @@ export function subjectsOf(
   const signable = live.filter(isSeated)
   const allows = (record: ElectionRecord): boolean => {
     if (kind === 'cancel') return true
-    if (kind === 'withdraw') return remainingCandidates([record], false, now).length > 0
+    if (kind === 'withdraw') return remainingCandidates([record], 'election', now).length > 0
     if (awaitsCount(record) !== (act === 'reopen' || act === 'count')) return false
     if (kind === 'close') return faultOfChange(record, { kind }, now) === undefined
     const { from, to } = closingRange(act, [record], now)
@@ -102,17 +97,17 @@ export function subjectsOf(
 }
 
 /** Returns the act that ends the election with the fewest signatures. */
-export function endingOf(scope: ChangeScope, snapshot: ElectionSnapshot): 'draft' | 'cancel' {
-  return subjectsOf('draft', scope, snapshot).length > 0 ? 'draft' : 'cancel'
+export function endingOf(group: ElectionGroup, snapshot: ElectionSnapshot): 'draft' | 'cancel' {
+  return subjectsOf('draft', group, snapshot).length > 0 ? 'draft' : 'cancel'
 }
 
 /** Returns the candidates who can still withdraw. */
 export function remainingCandidates(
   records: readonly ElectionRecord[],
-  isPoll: boolean,
+  kind: ElectionGroup['kind'],
   now: number,
 ): readonly WithdrawableCandidate[] {
-  return candidatesOf(records, isPoll).filter(({ wishes }) =>
+  return candidatesOf(records, kind).filter(({ wishes }) =>
     wishes.some(({ record, change }) => faultOfChange(record, change, now) === undefined),
   )
 }

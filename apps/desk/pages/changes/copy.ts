@@ -17,7 +17,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import type { Html } from '../../../office/format/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
-import { electoratesWith, isChangeable } from '../../../office/plans/changes/scope.ts'
+import { isChangeable, isPollWithoutCopies } from '../../../office/plans/changes/subjects.ts'
 import { copyOf, originalOf, whyUncorrectable } from '../../../office/reading/drafts/copy.ts'
 import { ownCopies } from '../../model/changes/copies.ts'
 import { withReachableOpening } from '../../model/changes/correction.ts'
@@ -108,9 +108,8 @@ async function correctionOf(
   if (!record.safeguards || !isAdministratorOf(record, snapshot) || !isCorrectable(record, request.now))
     return undefined
   if (whyUncorrectable(asIfCancelled(record, request.now)) !== undefined) return undefined
-  // Only from protocol version 5 on does the copy of an electorate take its place in the poll.
   const { client } = await request.network!.connection()
-  if (!applies('endings', record) && (await electoratesWith(client, uuid))) return undefined
+  if (isPollWithoutCopies(await client.wholeGroup(uuid))) return undefined
   const officers = await officersOf(request, record)
   const certified = closingOf(record) !== closesAt && draftOf(record)
   const closing = certified && Object.fromEntries(CLOSING.map((key) => [key, certified[key]]))

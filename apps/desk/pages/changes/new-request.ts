@@ -7,7 +7,7 @@ import { userText } from '../../../office/format/html.ts'
 import { fieldTime } from '../../../office/format/local-time.ts'
 import { type ChangePlan, planChange, planDraftWithdrawal } from '../../../office/plans/changes/plan.ts'
 import { reasonError } from '../../../office/plans/changes/requests.ts'
-import type { ChangeIntent, WithdrawableCandidate } from '../../../office/plans/changes/scope.ts'
+import type { ChangeIntent, WithdrawableCandidate } from '../../../office/plans/changes/subjects.ts'
 import { readTime } from '../../../office/reading/tables/times.ts'
 import {
   ACTS,
@@ -15,10 +15,10 @@ import {
   closingRange,
   endingOf,
   remainingCandidates,
-  scopeAt,
   subjectsOf,
 } from '../../model/changes/acts.ts'
 import { announcing, announcingNothing } from '../../model/changes/reason.ts'
+import { readGroupAt } from '../../model/ending.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -66,16 +66,16 @@ async function answer(
   const t = texts.plans
   const back = [linkTo('changes', { election: uuid }), t.title] as const
   const act = (form?.text('act') ?? query.act) as ChangeAct
-  const scope = await scopeAt(request, election)
-  const records = Object.hasOwn(ACTS, act) ? subjectsOf(act, scope, snapshot) : []
+  const group = await readGroupAt(request, election)
+  const records = Object.hasOwn(ACTS, act) ? subjectsOf(act, group, snapshot) : []
   if (records.length === 0) return { title: t.title, back, body: paragraph(t.refused) }
   const frame = { title: t.acts[act], back }
   const links = records.map(({ draft }) =>
     link(linkTo('change', { election: draft.uuid, act }), userText(draft.name)),
   )
-  const papers = scope.own.length > 1 && list(links, 'tasks')
+  const papers = group.selected.length > 1 && list(links, 'tasks')
   if (papers && (act === 'correct' || act === 'void')) return { ...frame, body: papers }
-  const asking = { request, act, records, candidates: remainingCandidates(records, scope.isPoll, now) }
+  const asking = { request, act, records, candidates: remainingCandidates(records, group.kind, now) }
   const writing = (errors: FieldErrors): DeskScreen => ({
     ...frame,
     errors,
@@ -95,7 +95,7 @@ async function answer(
   const [intent, fault] = [intentIn(asking, form), reasonError(reason)]
   if ('errors' in intent || fault)
     return writing({ ...('errors' in intent && intent.errors), ...(fault && { reason: t[fault] }) })
-  const isWithdrawal = act === 'draft' || (act === 'correct' && endingOf(scope, snapshot) === 'draft')
+  const isWithdrawal = act === 'draft' || (act === 'correct' && endingOf(group, snapshot) === 'draft')
   let plan: ChangePlan
   try {
     const lacking = records.filter((record) => intent.kind !== 'move' || closingOf(record) !== intent.to)

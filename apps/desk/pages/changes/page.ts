@@ -8,10 +8,12 @@ import { textOf } from '../../../office/diagnostics/message.ts'
 import { type Html, userText } from '../../../office/format/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
 import { reopeningProblems } from '../../../office/plans/changes/reopening.ts'
+import { affectedBy, selectedRecords } from '../../../office/plans/changes/subjects.ts'
 import { takesVoterChanges } from '../../../office/plans/voters/code-change.ts'
 import { registrarNames } from '../../../office/reading/chain/request-status.ts'
 import { requestsOf } from '../../../office/reading/chain/requests.ts'
-import { ACTS, type ChangeAct, endingOf, scopeAt, subjectsOf } from '../../model/changes/acts.ts'
+import { ACTS, type ChangeAct, endingOf, subjectsOf } from '../../model/changes/acts.ts'
+import { readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { awaitsTotals, hasTooFewBallots } from '../../model/tasks/ending.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
@@ -31,10 +33,12 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
   const t = texts.plans
   const { record } = election.slowest ?? {}
   if (record === undefined) return { title: t.title, body: paragraph(whyNoRecord(request, election)) }
-  const scope = await scopeAt(request, election)
+  const group = await readGroupAt(request, election)
+  const all = affectedBy('close', group, now)
+  const selected = group.kind === 'meeting' ? all : selectedRecords(group)
   const words = await loadChangeLocale(texts, record)
   // A change of one voter has another id on each ballot paper.
-  const wholes = groupBy([...requestsIn(scope, now)], ([id, [first]]) =>
+  const wholes = groupBy([...requestsIn(all, now)], ([id, [first]]) =>
     first!.whole ? toHex(first!.whole.id) : id,
   )
   const requests = [...wholes.values()].map((parts) =>
@@ -45,29 +49,29 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
       parts.flatMap(([, own]) => own),
     ),
   )
-  const needless = endingOf(scope, snapshot) === 'draft' ? 'cancel' : 'draft'
+  const needless = endingOf(group, snapshot) === 'draft' ? 'cancel' : 'draft'
   const offers = (Object.keys(ACTS) as ChangeAct[])
-    .filter((act) => act !== needless && act !== 'correct' && subjectsOf(act, scope, snapshot).length > 0)
+    .filter((act) => act !== needless && act !== 'correct' && subjectsOf(act, group, snapshot).length > 0)
     .map((act) => link(linkTo('change', { election: uuid, act }), t.acts[act]))
-  if (isRegistrar(snapshot) && scope.own.some(takesVoterChanges))
+  if (isRegistrar(snapshot) && selected.some(takesVoterChanges))
     offers.unshift(link(linkTo('spares', { election: uuid }), texts.spares.title))
   if (isRegistrar(snapshot) && awaitsTotals(record))
     offers.push(link(linkTo('totals', { election: uuid }), texts.elections.tasks.totals))
-  if (requestsOf(scope.own, now).some(({ kind }) => kind === 'release') && isRegistrar(snapshot))
+  if (requestsOf(selected, now).some(({ kind }) => kind === 'release') && isRegistrar(snapshot))
     offers.push(link(linkTo('release', { election: uuid }), texts.elections.tasks.release))
   const offices = await request.network!.knownOffices()
-  const history = scope.all
+  const history = all
     .filter((one) => madeChanges(one).length > 0)
     .map((one) => [
-      scope.all.length > 1 && paragraph(userText(one.draft.name)),
+      all.length > 1 && paragraph(userText(one.draft.name)),
       historyHtml(request, offices, one, words),
     ])
   const standstills = standstillLines(record, words)
   return {
     title: t.title,
     body: [
-      await courseHtml(request, scope.own.find(hasTooFewBallots) ?? record, election.papers && scope.own),
-      reopeningProblems(scope.all, now).map(({ message }) => paragraph(textOf(message, texts.tag))),
+      await courseHtml(request, selected.find(hasTooFewBallots) ?? record, election.papers && selected),
+      reopeningProblems(all, now).map(({ message }) => paragraph(textOf(message, texts.tag))),
       requests.length > 0 && [heading(t.requests), requests],
       offers.length > 0 && [heading(t.offers), list(offers, 'tasks')],
       isVoid(record)

@@ -1,14 +1,20 @@
 /** The requests that lack signatures, and the page on which a registrar signs one or retracts. */
 
 import { type ChangeLocale, changeText } from '../../../../client/changes/index.ts'
+import { currentRecords } from '../../../../client/index.ts'
 import { groupBy } from '../../../../core/base/index.ts'
-import { isPlanChange, isSameAct, isVoterChange, registrarsOf } from '../../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  isPlanChange,
+  isSameAct,
+  isVoterChange,
+  registrarsOf,
+} from '../../../../core/ledger/index.ts'
 import { isFailure } from '../../../office/error.ts'
 import { type Html, html, listed } from '../../../office/format/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
 import { type AnyPlan, planCosigning, planRetraction } from '../../../office/plans/changes/plan.ts'
 import { registrarIndex } from '../../../office/plans/changes/requests.ts'
-import type { ElectionFamily } from '../../../office/plans/changes/scope.ts'
 import {
   type AnyStatus,
   awaitedBy,
@@ -17,7 +23,7 @@ import {
   lapsesAt,
   waitingActs,
 } from '../../../office/reading/chain/request-status.ts'
-import { familyAt } from '../../model/ending.ts'
+import { readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { missedIn } from '../../model/paper/carried.ts'
 import { votersHomeOf } from '../../model/spares.ts'
@@ -49,7 +55,10 @@ export const requestPage: DeskPage = electionPage({
 })
 
 /** Returns each signed request by its id, with its state in every election that has it. */
-export function requestsIn({ all }: ElectionFamily, now: number): ReadonlyMap<string, readonly AnyStatus[]> {
+export function requestsIn(
+  all: readonly ElectionRecord[],
+  now: number,
+): ReadonlyMap<string, readonly AnyStatus[]> {
   return groupBy([...waitingActs(all, now), ...dormantRequests(all)], idOf)
 }
 
@@ -106,8 +115,8 @@ async function answer(
   const t = texts.plans
   const id = form?.text('request') ?? query.request ?? ''
   const does = (form?.text('does') ?? query.does) === 'sign' ? 'sign' : 'retract'
-  const family = await familyAt(request, election)
-  const signings = openTo(does, requestsIn(family, now).get(id) ?? [], snapshot)
+  const group = await readGroupAt(request, election)
+  const signings = openTo(does, requestsIn(currentRecords(group), now).get(id) ?? [], snapshot)
   const common = { title: t[does], back: [linkTo('changes', { election: uuid }), t.title] as const }
   if (signings.length === 0) return { ...common, body: paragraph(t.gone) }
   const { record, request: asked } = signings[0]!
@@ -136,9 +145,9 @@ async function answer(
   if (meeting) return meeting
   let plan: AnyPlan
   try {
-    plan = (does === 'sign' ? planCosigning : planRetraction)(family.all, id, {
-      publicKey: snapshot.registrar!,
-    })
+    const signer = { publicKey: snapshot.registrar! }
+    plan =
+      does === 'sign' ? planCosigning(group, id, signer) : planRetraction(currentRecords(group), id, signer)
   } catch (error) {
     if (isFailure(error, 'change-invalid')) return { ...common, body: errorHtml(texts, error) }
     throw error

@@ -5,9 +5,10 @@ import { isSeriesId } from '../../../../core/ledger/index.ts'
 import { listed, userText } from '../../../office/format/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
 import { type AnyPlan, requireInTime, signChange } from '../../../office/plans/changes/plan.ts'
-import { isChangeable } from '../../../office/plans/changes/scope.ts'
+import { affectedBy, isChangeable } from '../../../office/plans/changes/subjects.ts'
 import { signaturesUnder } from '../../../office/reading/chain/signatures.ts'
-import { actOf, scopeAt } from '../../model/changes/acts.ts'
+import { actOf } from '../../model/changes/acts.ts'
+import { readGroupAt } from '../../model/ending.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { facts, lead, type PageContent, paragraph } from '../frame/components.ts'
@@ -36,7 +37,8 @@ export async function changeSigningPage(
   const words = await loadChangeLocale(texts, first.record)
   const names = plan.requests.map(({ record, request }) => changeText(request.change, record.draft, words))
   const records = plan.requests.map(({ record }) => record)
-  const live = (await scopeAt(request, election)).all.filter((record) => isChangeable(record, now))
+  const group = await readGroupAt(request, election)
+  const live = affectedBy('close', group, now).filter((record) => isChangeable(record, now))
   // A sum would count a voter once for each ballot paper.
   const turnouts = records.map(({ draft, voted }) =>
     records.length > 1 ? `${draft.name}: ${words.format.number(voted)}` : words.format.number(voted),

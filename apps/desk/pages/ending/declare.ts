@@ -1,11 +1,13 @@
 /** The page on which registrars declare results. The first of them records the lots for any ties. */
+
+import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
 import { lacksTotals, seatOf, statusOf } from '../../../../core/ledger/index.ts'
 import type { Problem } from '../../../office/diagnostics/problem.ts'
 import { isFailure } from '../../../office/error.ts'
 import { userText } from '../../../office/format/html.ts'
 import type { AnyPlan } from '../../../office/plans/changes/plan.ts'
 import { reasonError } from '../../../office/plans/changes/requests.ts'
-import type { ElectionFamily } from '../../../office/plans/changes/scope.ts'
+import { narrowGroup } from '../../../office/plans/changes/subjects.ts'
 import {
   contestsOf,
   type DeclaredContest,
@@ -14,7 +16,7 @@ import {
 import { planSignature } from '../../../office/plans/requests/cosign.ts'
 import { idOf } from '../../../office/reading/chain/request-status.ts'
 import { requestsOf } from '../../../office/reading/chain/requests.ts'
-import { declaredAt, familyAt } from '../../model/ending.ts'
+import { declaredAt, readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection, whyNoRecord } from '../../model/load-election.ts'
 import { castMailWarning } from '../../model/mail.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
@@ -50,7 +52,7 @@ export const declarePage: DeskPage = electionPage({
 
 /** A plan with the results that it declares, and the fields from which the page plans it again. */
 interface Declaring {
-  readonly family: ElectionFamily
+  readonly group: ElectionGroup
   readonly plan: AnyPlan & { readonly contests?: readonly DeclaredContest[] }
   readonly fields: Readonly<Record<string, string>>
   readonly more: PageContent
@@ -70,13 +72,13 @@ async function answer(
   const t = texts.ending
   const title = titleOf(request, election)
   if (slowest === undefined) return { title, body: paragraph(whyNoRecord(request, election)) }
-  const family = await familyAt(request, election)
+  const group = await readGroupAt(request, election)
+  const all = currentRecords(group)
   const { registrar: publicKey } = snapshot
-  const due = requestsOf(family.all, now).filter(({ kind }) => kind === 'declare')
-  if (due.length === 0 && declaredAt(family.all) > 0)
-    return { goTo: linkTo('declaration', { election: uuid }) }
+  const due = requestsOf(all, now).filter(({ kind }) => kind === 'declare')
+  if (due.length === 0 && declaredAt(all) > 0) return { goTo: linkTo('declaration', { election: uuid }) }
   const { obstacle } = tasksOf(snapshot).find(({ id }) => id.startsWith('declare')) ?? {}
-  if (due.length === 0 || (family.isPoll && obstacle))
+  if (due.length === 0 || (group.kind === 'poll' && obstacle))
     return { title, body: paragraph(texts.elections.obstacles[obstacle ?? 'no-result']) }
   if (publicKey === undefined || !due.some(({ record }) => seatOf(record, publicKey) >= 0))
     return { title, body: paragraph(t.ofRegistrars) }
@@ -86,15 +88,15 @@ async function answer(
     if (after.record?.problem !== undefined)
       return { title, body: [lead(isNotSound), paragraph(isNotSoundStory)] }
   }
-  const asked = pendingRequestsFor('declare', family.all, election)
+  const asked = pendingRequestsFor('declare', all, election)
   const isOwn = query.own !== undefined || form?.names.includes('drawn')
   const own = paragraph(link(linkTo('declare', { election: uuid, own: 'yes' }), t.other))
   if (isOwn || asked.open.length + asked.signed.length === 0)
-    return ownAcceptance(request, election, family, form)
+    return ownAcceptance(request, election, group, form)
   if (asked.open.length === 0) return { title, body: await signedHtml(request, election, asked) }
   try {
-    const plan = planSignature(family, idOf(asked.open[0]![0]!), { publicKey }, { now })
-    return await signing(request, election, { family, plan, fields: {}, more: own }, form)
+    const plan = planSignature(group, idOf(asked.open[0]![0]!), { publicKey }, { now })
+    return await signing(request, election, { group, plan, fields: {}, more: own }, form)
   } catch (error) {
     if (isFailure(error, 'lot-unfit')) return { title, body: [errorHtml(texts, error), own] }
     throw error
@@ -105,26 +107,26 @@ async function answer(
 async function ownAcceptance(
   request: DeskPageRequest,
   election: DeskElection,
-  family: ElectionFamily,
+  group: ElectionGroup,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { texts } = request
   const { acceptance: earlier = '', ...drawn } = drawnIn(form)
-  const contests = contestsOf(dueIn(family, drawn))
+  const contests = contestsOf(dueIn(group, drawn))
   const uncertain = contests.filter(({ isUncertain }) => isUncertain)
-  if (uncertain.length === 0) return ownDeclaration(request, election, family, drawn, form)
+  if (uncertain.length === 0) return ownDeclaration(request, election, group, drawn, form)
   const isAnswer = form?.names.includes('acceptance')
   const canWait = uncertain.length < contests.filter(isReady).length
   if (isAnswer && canWait && form!.text('does') === 'later') {
     const later = uncertain.map((one) => one.election)
-    return ownDeclaration(request, election, family, { ...drawn, later }, form)
+    return ownDeclaration(request, election, group, { ...drawn, later }, form)
   }
   const acceptance = isAnswer ? form!.text('acceptance') : earlier
   const fault = reasonError(acceptance)
-  if (fault === undefined) return ownDeclaration(request, election, family, { ...drawn, acceptance }, form)
+  if (fault === undefined) return ownDeclaration(request, election, group, { ...drawn, acceptance }, form)
   const stale = form?.text(PLAN_FIELD) ? { '': texts.signing.changed } : {}
   const errors = isAnswer ? { acceptance: texts.plans[fault] } : stale
-  const overview = await contestsHtml(request, family, contests)
+  const overview = await contestsHtml(request, group, contests)
   return differenceScreen(request, { uuid: election.uuid, overview, canWait, errors }, uncertain, acceptance)
 }
 
@@ -133,16 +135,18 @@ function isReady({ records }: Pick<DeclaredContest, 'records'>): boolean {
 }
 
 /** Leaves out the papers that the clerk has put off, unless no other one can be declared. */
-function dueIn(family: ElectionFamily, { later }: Pick<LotEntries, 'later'>): ElectionFamily {
-  const all = family.all.filter(({ draft }) => !later.includes(draft.uuid))
-  return !family.isPoll && all.some((one) => isReady({ records: [one] })) ? { ...family, all } : family
+function dueIn(group: ElectionGroup, { later }: Pick<LotEntries, 'later'>): ElectionGroup {
+  const due = currentRecords(group).filter(({ draft }) => !later.includes(draft.uuid))
+  return group.kind !== 'poll' && due.some((one) => isReady({ records: [one] }))
+    ? narrowGroup(group, due)
+    : group
 }
 
 /** Asks for the lots of all ties, and then shows the plan. */
 async function ownDeclaration(
   request: DeskPageRequest,
   election: DeskElection,
-  family: ElectionFamily,
+  group: ElectionGroup,
   answers: LotEntries,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
@@ -156,7 +160,7 @@ async function ownDeclaration(
   const reason = fault ? '' : typed
   const planWith = ({ lots, later }: LotEntries): ReturnType<typeof planDeclaration> =>
     planDeclaration(
-      dueIn(family, { later }),
+      dueIn(group, { later }),
       { publicKey: snapshot.registrar! },
       { lots, leavesTies: true, acceptsDifference, reason: acceptance ?? (reason || undefined), now },
     )
@@ -173,14 +177,13 @@ async function ownDeclaration(
   if (isAbout(answered, form)) {
     const next = withLotEntries(drawn, answered, form)
     errors = Object.fromEntries(next.wrong.map((name) => [name, t.lot.wrong]))
-    if (dueIn(family, next.drawn) === family && next.drawn.later.length > 0)
-      errors = { 'place-1': t.lot.wrong }
+    if (dueIn(group, next.drawn) === group && next.drawn.later.length > 0) errors = { 'place-1': t.lot.wrong }
     else drawn = next.drawn
   }
   const plan = planWith(drawn)
   const ties = unansweredTies(plan.contests, drawn)
   if (ties.length > 0) {
-    const overview = await contestsHtml(request, family, plan.contests)
+    const overview = await contestsHtml(request, group, plan.contests)
     return lotScreen(
       request,
       { uuid, overview, ties, drawn, canWait: plan.contests.length > 1, errors },
@@ -199,7 +202,7 @@ async function ownDeclaration(
   const page = await signing(
     request,
     election,
-    { family, plan, fields, more: [!acceptsDifference && foldedFields(t.addRemark, remark), again] },
+    { group, plan, fields, more: [!acceptsDifference && foldedFields(t.addRemark, remark), again] },
     form,
   )
   return 'body' in page ? { ...page, errors: { ...page.errors, ...wrong } } : page
@@ -208,7 +211,7 @@ async function ownDeclaration(
 async function signing(
   request: DeskPageRequest,
   election: DeskElection,
-  { family, plan: declaration, fields, more }: Declaring,
+  { group, plan: declaration, fields, more }: Declaring,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { texts } = request
@@ -225,7 +228,7 @@ async function signing(
   ])
   const title = titleOf(request, election)
   const summary = [
-    await contestsHtml(request, family, contests),
+    await contestsHtml(request, group, contests),
     reason !== '' && facts([[t.remark, userText(reason)]]),
     paragraph(t.declare),
   ]

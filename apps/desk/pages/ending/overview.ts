@@ -1,13 +1,12 @@
 /** Fills the table of the vote for the release and the declaration. Papers that are left out keep their rows. */
 import { type ChangeLocale, reconciliationView } from '../../../../client/changes/index.ts'
-import { reconciliationOf } from '../../../../client/index.ts'
+import { currentRecords, type ElectionGroup, reconciliationOf } from '../../../../client/index.ts'
 import { answerNames } from '../../../../client/rules/index.ts'
 import { caveatLines, type OverviewPaper } from '../../../../client/verdict/index.ts'
 import { type ElectionRecord, isRoster } from '../../../../core/ledger/index.ts'
 import type { Html } from '../../../office/format/html.ts'
 import { isolated, type ReportLocale } from '../../../office/output/report/locale.ts'
 import { overviewHtml, overviewPaper } from '../../../office/output/report/overview.ts'
-import type { ElectionFamily } from '../../../office/plans/changes/scope.ts'
 import type { DeclaredContest } from '../../../office/plans/ending/declaration.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import type { DeskPageRequest } from '../page.ts'
@@ -57,9 +56,10 @@ function checksOf(record: ElectionRecord, words: ChangeLocale): OverviewPaper {
 /** Draws the results that a declaration would fix. Its lots stay in sight, because no count can check them. */
 export async function contestsHtml(
   { texts }: DeskPageRequest,
-  { all, isPoll }: ElectionFamily,
+  group: ElectionGroup,
   contests: readonly DeclaredContest[],
 ): Promise<Html> {
+  const all = currentRecords(group)
   const words = await loadOverviewLocale(texts, all[0]!)
   const paperOf = ({ decision, lots }: DeclaredContest): OverviewPaper => {
     const orders = lots.map(({ question, order }) => {
@@ -68,7 +68,7 @@ export async function contestsHtml(
     })
     return { decision, notes: [...caveatLines(decision, words.verdicts), ...orders] }
   }
-  if (isPoll || all.length === 1) return overviewHtml(contests.map(paperOf), words)
+  if (group.kind === 'poll' || all.length === 1) return overviewHtml(contests.map(paperOf), words)
   const papers = all
     .filter((record) => !isRoster(record))
     .map((record) => {

@@ -1,6 +1,7 @@
 /** The page on which registrars compare ballots and voters, and release the count. */
 
 import { waitLines } from '../../../../client/changes/index.ts'
+import { currentRecords } from '../../../../client/index.ts'
 import { groupBy } from '../../../../core/base/index.ts'
 import {
   awaitsCount,
@@ -20,7 +21,7 @@ import { takesUnstrikes } from '../../../office/plans/voters/unstrike.ts'
 import { idOf } from '../../../office/reading/chain/request-status.ts'
 import { requestsOf } from '../../../office/reading/chain/requests.ts'
 import { hashOfPlan } from '../../../office/signing/plan.ts'
-import { familyAt } from '../../model/ending.ts'
+import { readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection, whyNoRecord } from '../../model/load-election.ts'
 import { registersOf } from '../../model/paper/carried.ts'
 import { lapsedIn } from '../../model/paper/late.ts'
@@ -68,18 +69,19 @@ async function answer(
   const { slowest, snapshot } = election
   const title = texts.elections.tasks.release
   if (slowest === undefined) return { title, body: paragraph(whyNoRecord(request, election)) }
-  const family = await familyAt(request, election)
+  const group = await readGroupAt(request, election)
+  const all = currentRecords(group)
   const { registrar: publicKey } = snapshot
-  const uncounted = family.all.filter(awaitsTotals)
-  const due = requestsOf(family.all, now).flatMap(({ kind, record }) => (kind === 'release' ? [record] : []))
+  const uncounted = all.filter(awaitsTotals)
+  const due = requestsOf(all, now).flatMap(({ kind, record }) => (kind === 'release' ? [record] : []))
   if (publicKey === undefined || ![...due, ...uncounted].some((record) => seatOf(record, publicKey) >= 0))
     return hasReleased(request, election)
       ? { goTo: linkTo('election', { election: election.uuid }) }
-      : { title, body: await standingHtml(request, election, family.all) }
-  const asked = pendingRequestsFor('release', family.all, election)
+      : { title, body: await standingHtml(request, election, all) }
+  const asked = pendingRequestsFor('release', all, election)
   const [open] = asked.open
   if (!open && asked.signed.length > 0) return { title, body: await signedHtml(request, election, asked) }
-  const closed = family.all.filter(awaitsCount)
+  const closed = all.filter(awaitsCount)
   const homes: DeskElection[] = []
   for (const id of new Set(await Promise.all(closed.map((one) => votersHomeOf(request, one))))) {
     const home = await loadElection(request, id)
@@ -90,14 +92,14 @@ async function answer(
   }
 
   const { client } = await network!.connection()
-  const known = await loadReleaseFacts(client, election.uuid, registersOf(request, homes))
+  const known = await loadReleaseFacts(client, group, registersOf(request, homes))
   if (uncounted.length > 0 && known.missed.length === 0)
     return { title, body: totalsHtml(request, uncounted) }
   const plan = open
-    ? planSignature(family, idOf(open[0]!), { publicKey }, { ...known, now })
+    ? planSignature(group, idOf(open[0]!), { publicKey }, { ...known, now })
     : planRelease(closed, { publicKey }, { ...known, now })
   if (plan.revocation) return revoking(request, election, plan, plan.revocation, form)
-  return signing(request, election, plan, family.all, [...known.uncarried.values()].flat(), form)
+  return signing(request, election, plan, all, [...known.uncarried.values()].flat(), form)
 }
 
 /** Whether this page has signed, and has nothing to report about that. */

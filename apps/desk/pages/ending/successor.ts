@@ -1,13 +1,15 @@
 /**
  * The page on which registrars, or else the administrator, give the seat of a removed key to its successor.
  */
+
 import { changeText } from '../../../../client/changes/index.ts'
+import { currentRecords } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { type SuccessionAct, seatOf } from '../../../../core/ledger/index.ts'
 import { html, userText } from '../../../office/format/html.ts'
 import { nameOf } from '../../../office/network/party-names.ts'
 import { awaitsAdministrator, planSuccession, vacanciesOf } from '../../../office/plans/ending/succession.ts'
-import { decisionsOf, familyAt } from '../../model/ending.ts'
+import { decisionsOf, readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { electionPage } from '../elections/election-page.ts'
@@ -39,7 +41,7 @@ async function answer(
   const title = texts.elections.tasks.successor
   const decisions = await decisionsOf(network!)
   if (!slowest || !decisions) return { title, body: paragraph(whyNoRecord(request, election)) }
-  const { all } = await familyAt(request, election)
+  const all = currentRecords(await readGroupAt(request, election))
   const vacant = vacanciesOf(all, decisions)
   const orphaned = vacant.filter((one) => awaitsAdministrator(one, snapshot.administrator))
   const standsIn = orphaned.length > 0

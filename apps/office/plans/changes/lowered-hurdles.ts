@@ -1,12 +1,13 @@
 /** Tells a registrar how a removal changes the rules that depend on the eligible voters. */
+
 import { votesText } from '../../../../client/format/index.ts'
-import type { Client } from '../../../../client/index.ts'
+import { type Client, currentRecords } from '../../../../client/index.ts'
 import { dependsOnEligible } from '../../../../client/rules/index.ts'
 import { lowerHurdles } from '../../../../client/verdict/index.ts'
 import { companionOf, type ElectionRecord, eligibleOf, isVoid } from '../../../../core/ledger/index.ts'
 import type { TranslatableMessage } from '../../diagnostics/message.ts'
 import { oneLine } from '../../format/text.ts'
-import { readFamily } from './scope.ts'
+import { readGroupForActs } from './subjects.ts'
 
 /** Returns a line for each such quorum and majority. Those of a poll are shares of all its electorates. */
 export async function fetchLoweredHurdles(
@@ -16,8 +17,9 @@ export async function fetchLoweredHurdles(
 ): Promise<readonly TranslatableMessage[]> {
   const { rules } = companionOf(record)
   if (rules === undefined || !dependsOnEligible(rules)) return []
-  const { all, isPoll } = await readFamily(client, record.draft.uuid)
-  const rolls = (isPoll ? all.filter((one) => !isVoid(one)) : [record]).map(eligibleOf)
+  const group = await readGroupForActs(client, record.draft.uuid)
+  const contest = group.kind === 'poll' ? currentRecords(group).filter((one) => !isVoid(one)) : [record]
+  const rolls = contest.map(eligibleOf)
   const roll = {
     ...eligibleOf(record)!,
     voters: rolls.reduce((sum, one) => sum + (one?.voters ?? 0), 0),

@@ -3,6 +3,7 @@
  * a draft. The plans of `../ending/` are signed here, too.
  */
 
+import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
 import { groupBy, shell, toHex } from '../../../../core/base/index.ts'
 import {
   awaitsCount,
@@ -19,7 +20,6 @@ import {
   madeChanges,
   membershipOf,
   type PlanChange,
-  pollIdIn,
   provisionsOf,
   requestId,
   resultFigures,
@@ -53,8 +53,8 @@ import {
   requirePossible,
   requireWithdrawable,
 } from './requests.ts'
-import { type ChangeIntent, wishesOf } from './scope.ts'
 import { signRequests } from './send.ts'
+import { type ChangeIntent, wishesOf } from './subjects.ts'
 import { requireVoidable } from './voiding.ts'
 import { withdrawDrafts } from './withdraw-drafts.ts'
 
@@ -188,7 +188,8 @@ function wholesAmong<T extends AnyRequested>(parts: readonly T[]): readonly (rea
 }
 
 /** Plans a further signature under a change. Refuses changes that the signer cannot judge by their text. */
-export function planCosigning(records: Records, id: string, signer: RequestSigner): ChangePlan {
+export function planCosigning(group: ElectionGroup, id: string, signer: RequestSigner): ChangePlan {
+  const records = currentRecords(group)
   const found = requestsCalled(id, records).filter(isChange)
   if (found.length === 0) throw usageError(`request ${id} is no change of plans`)
   if (found.every(({ state }) => state === 'made')) return { ...changePlan([]), fulfilled: found }
@@ -212,10 +213,10 @@ export function planCosigning(records: Records, id: string, signer: RequestSigne
       records,
     )
   // Before protocol version 5, the first signer may have asked in only some electorates of a poll.
-  for (const record of change.kind === 'withdraw' ? records : []) {
-    const isOfPoll = pollIdIn(record.draft.uuid) !== undefined && !isVoid(record)
-    if (isOfPoll && !fulfilmentOf({ record, change })) requirePossible({ record, change }, Date.now())
-  }
+  if (change.kind === 'withdraw' && group.kind === 'poll')
+    for (const record of records)
+      if (!isVoid(record) && !fulfilmentOf({ record, change }))
+        requirePossible({ record, change }, Date.now())
   const leftOut = records
     .filter((record) => !isVoid(record) && !own.some((one) => one.record === record))
     .filter((record) => !madeChanges(record).some(({ request }) => isSameAct(request.change, change)))

@@ -9,14 +9,14 @@ import { quotedList } from '../../diagnostics/message.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
 import { oneLine } from '../../format/text.ts'
 
-/** Returns the closed elections of a family that have too few ballots, while a reopening can bring more. */
+/** Returns the closed elections of a group that have too few ballots, while a reopening can bring more. */
 export function reopenableAmong(all: readonly ElectionRecord[], now: number): readonly ElectionRecord[] {
   const closed = all.filter(awaitsCount)
   if (closed.some(({ ending }) => ending?.totals ?? ending?.release)) return []
   return closed.filter((one) => tooFewBallots(one) && now < (provisionsOf(one).closing?.latest ?? 0))
 }
 
-/** Says which reopenings the first agreed paper totals of a family would rule out. */
+/** Says which reopenings the first agreed paper totals of a group would rule out. */
 export function reopeningProblems(all: readonly ElectionRecord[], now: number): readonly Problem[] {
   const names = reopenableAmong(all, now).map(({ draft }) => oneLine(draft.name))
   if (names.length === 0) return []

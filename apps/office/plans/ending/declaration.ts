@@ -1,5 +1,13 @@
 /** Plans the declaration of a result, with the lots for its ties. `signChange` signs the plan. */
-import { addFigures, type ElectionFigures, recordFigures } from '../../../../client/index.ts'
+
+import {
+  addFigures,
+  contestsIn,
+  currentRecords,
+  type ElectionFigures,
+  type ElectionGroup,
+  recordFigures,
+} from '../../../../client/index.ts'
 import {
   type DecidedElection,
   decide,
@@ -16,7 +24,6 @@ import {
   isRoster,
   isVoid,
   type Lot,
-  pollIdIn,
   resultFigures,
   statusOf,
 } from '../../../../core/ledger/index.ts'
@@ -29,7 +36,7 @@ import { requireSameQuestions } from '../../reading/chain/other-questions.ts'
 import { obstacleTo, waitingActs } from '../../reading/chain/request-status.ts'
 import { type ChangePlan, changePlan } from '../changes/plan.ts'
 import { electionName, planRequests, type RequestSigner, rejectionError } from '../changes/requests.ts'
-import type { ElectionFamily } from '../changes/scope.ts'
+import { narrowGroup } from '../changes/subjects.ts'
 
 /** The elections that have one verdict: the electorates of a poll, or else a single election. */
 export interface DeclaredContest {
@@ -69,16 +76,19 @@ export interface DeclarationPlan extends ChangePlan<DeclarationAct> {
  * were accepted. Fails if a lot fits no tie, or a poll has no sum.
  */
 export function contestsOf(
-  { all, isPoll }: ElectionFamily,
+  group: ElectionGroup,
   drawn: DrawnLots = {},
   accepted: readonly ElectionRecord[] = [],
 ): readonly DeclaredContest[] {
-  if (isPoll) requireSameQuestions(all)
-  const provisional = all.filter((record) => statusOf(record) === 'tallied')
-  const groups = isPoll && provisional.length > 0 ? [provisional] : provisional.map((record) => [record])
-  return groups.map((records) => {
-    const election = records[0]!.draft.uuid
-    const own = isPoll ? addFigures(all.map(recordFigures))! : recordFigures(records[0]!)
+  if (group.kind === 'poll') requireSameQuestions(currentRecords(group))
+  return contestsIn(group).flatMap((members) => {
+    const all = currentRecords({ members })
+    const records = all.filter((record) => statusOf(record) === 'tallied')
+    const [first] = records
+    if (first === undefined) return []
+
+    const election = first.draft.uuid
+    const own = group.kind === 'poll' ? addFigures(all.map(recordFigures))! : recordFigures(first)
     const figures: ElectionFigures = records.some((one) => accepted.includes(one))
       ? { ...own, isAccepted: true }
       : own
@@ -87,7 +97,7 @@ export function contestsOf(
     if (unfit !== undefined)
       throw new OfficeError(
         'lot-unfit',
-        `${electionName(records[0]!)}: the lot for question ${unfit.question + 1} must order exactly the tied answers`,
+        `${electionName(first)}: the lot for question ${unfit.question + 1} must order exactly the tied answers`,
       )
     const decided = decide({ ...figures, lots })
     const isUncertain = decided.questions.some((one) => one.isUncertain)
@@ -110,15 +120,15 @@ function fitsTies(figures: ElectionFigures, { question, order }: Lot): boolean {
 }
 
 /**
- * Plans to declare all provisional results of a family, or of some of its ballot papers or motions. A poll is
+ * Plans to declare all provisional results of a group, or of some of its ballot papers or motions. A poll is
  * declared only as a whole. The plan has no requests if all results are declared already.
  */
 export function planDeclaration(
-  family: ElectionFamily,
+  group: ElectionGroup,
   signer: RequestSigner,
   { lots, leavesTies = false, acceptsDifference = false, reason, now = Date.now() }: DeclarationInput = {},
 ): DeclarationPlan {
-  const { all, isPoll } = family
+  const all = currentRecords(group)
   const members = all.filter((record) => all.length === 1 || !(isRoster(record) || isVoid(record)))
   const open = members.filter((record) => statusOf(record) !== 'declared')
   const leftOut = open.flatMap((record) => {
@@ -127,12 +137,12 @@ export function planDeclaration(
   })
   const [first] = leftOut
   if (members.length === 0) throw rejectionError(all[0]!, 'there is no result to declare')
-  if (first !== undefined && (isPoll || leftOut.length === open.length))
+  if (first !== undefined && (group.kind === 'poll' || leftOut.length === open.length))
     throw rejectionError(first.record, first.why)
   const ready = all.filter((record) => !leftOut.some((one) => one.record === record))
-  const contests = contestsOf({ all: ready, isPoll }, lots, ready)
+  const contests = contestsOf(narrowGroup(group, ready), lots, ready)
   const uncertain = contests.find(({ isUncertain }) => isUncertain)
-  if (uncertain !== undefined && !acceptsDifference) throw differenceOpen(uncertain, isPoll)
+  if (uncertain !== undefined && !acceptsDifference) throw differenceOpen(uncertain, group)
   const tied = contests.find(({ ties }) => ties.length > 0)
   if (tied !== undefined && !leavesTies) throw tieOpen(tied)
   const wishes = contests.flatMap(({ records, lots: own, isUncertain }) =>
@@ -159,9 +169,10 @@ export function isVoidable({ records, isUncertain }: DeclaredContest): boolean {
   return isUncertain && records.every((record) => applies('reconciliation', record))
 }
 
-function differenceOpen(contest: DeclaredContest, isPoll: boolean): OfficeError {
+function differenceOpen(contest: DeclaredContest, group: ElectionGroup): OfficeError {
   const { election, records, decision } = contest
-  const id = (isPoll && pollIdIn(election)) || election
+  const isPoll = group.kind === 'poll'
+  const id = isPoll ? group.id : election
   const voiding = shell`psephos change cancel ${id} --reason TEXT --key REGISTRAR.key --home DIR`
   return new OfficeError(
     'difference-open',

@@ -1,16 +1,16 @@
 /** Reads a lot that a registrar gives as names, in the order in which they win. */
 
+import { contestsIn, currentRecords, type ElectionGroup } from '../../../../client/index.ts'
 import { type OpenTie, withLot } from '../../../../client/verdict/index.ts'
 import { optionArgs, shell } from '../../../../core/base/index.ts'
 import { OfficeError } from '../../error.ts'
 import { nameKey } from '../../reading/voters/names.ts'
-import type { ElectionFamily } from '../changes/scope.ts'
 import { contestsOf, type DrawnLots } from './declaration.ts'
 
 /** Reads the names of `--lot`. They order one tie after the other. */
-export function lotsFrom(family: ElectionFamily, names: readonly string[], lots: DrawnLots = {}): DrawnLots {
+export function lotsFrom(group: ElectionGroup, names: readonly string[], lots: DrawnLots = {}): DrawnLots {
   if (names.length === 0) return lots
-  const contests = contestsOf(family, lots, family.all)
+  const contests = contestsOf(group, lots, currentRecords(group))
   // A repeated command finds the result declared.
   if (contests.length === 0) return lots
   for (const { election, ties } of contests)
@@ -18,7 +18,7 @@ export function lotsFrom(family: ElectionFamily, names: readonly string[], lots:
       const order = orderIn(tie, names)
       if (order === undefined) continue
       const own = withLot(lots[election] ?? [], { question: tie.question, order })
-      return lotsFrom(family, names.slice(order.length), { ...lots, [election]: own })
+      return lotsFrom(group, names.slice(order.length), { ...lots, [election]: own })
     }
   const open = contests.flatMap(({ ties }) => ties.map((tie) => lotOption(tie.names)))
   throw new OfficeError(
@@ -41,8 +41,10 @@ function orderIn({ answers, names: tied }: OpenTie, names: readonly string[]): r
 }
 
 /** Fails if a command that comes after the declaration names another lot than the declared one. */
-export function requireDeclaredLot({ all, isPoll }: ElectionFamily, names: readonly string[]): void {
-  const drawn = (isPoll ? all.slice(0, 1) : all).flatMap(({ draft, ending }) =>
+export function requireDeclaredLot(group: ElectionGroup, names: readonly string[]): void {
+  // Each electorate of a poll has the same lots.
+  const members = contestsIn(group).flatMap((contest) => contest.slice(0, 1))
+  const drawn = currentRecords({ members }).flatMap(({ draft, ending }) =>
     (ending?.declaration?.lots ?? []).flatMap(({ question, order }) =>
       order.map((answer) => [draft.questions[question]!.answers[answer]!].flat()[0]!),
     ),

@@ -2,7 +2,12 @@
  * Plans the release of a count, with all its checks. The desk, the commands and the library only show the plan,
  * and sign it with `signChange`.
  */
-import { type Client, reconciliationOf } from '../../../../client/index.ts'
+import {
+  type Client,
+  currentRecords,
+  type ElectionGroup,
+  reconciliationOf,
+} from '../../../../client/index.ts'
 import {
   awaitsCount,
   companionOf,
@@ -34,7 +39,6 @@ import type { VoterRegister } from '../../register/codes/voter-register.ts'
 import { fetchLoweredHurdles } from '../changes/lowered-hurdles.ts'
 import { type AnyPlan, changePlan } from '../changes/plan.ts'
 import { planRequests, type RequestSigner, registrarIndex } from '../changes/requests.ts'
-import { readFamily } from '../changes/scope.ts'
 
 export interface ReleasePlan extends AnyPlan {
   /** Set if the plan revokes a code instead, because its ballot would count. Plan again after the signature. */
@@ -75,13 +79,13 @@ export interface ReleaseOptions extends Partial<ReleaseFacts> {
   readonly now?: number
 }
 
-/** Loads the facts about the whole group of an id, because the release of one member can start all counts. */
+/** Loads the facts about all members of a group, because the release of one member can start all counts. */
 export async function loadReleaseFacts<Voter>(
   client: Client,
-  id: string,
+  { members }: ElectionGroup,
   registers: Registers<Voter>,
 ): Promise<ReleaseFacts<Voter>> {
-  const { all: group } = await readFamily(client, id)
+  const group = currentRecords({ members })
   const copies = group.filter((record) => isCopy(record) && awaitsCount(record))
 
   const uncarried = new Map<string, readonly Voter[]>()
@@ -127,7 +131,7 @@ async function fetchRemovals(
   return { missed, unremovable }
 }
 
-/** Reads the elections that these ones correct, followed by the originals of those. */
+/** OLD-91: use `readOriginals` of the client. Reads the elections that these ones correct, followed by the originals of those. */
 export async function readOriginals(
   client: Pick<Client, 'election'>,
   records: readonly ElectionRecord[],

@@ -4,7 +4,7 @@
  */
 
 import { withdrawnName } from '../../../../client/changes/index.ts'
-import type { Client } from '../../../../client/index.ts'
+import { type Client, currentRecords, type ElectionGroup } from '../../../../client/index.ts'
 import { lastArgument, shell } from '../../../../core/base/index.ts'
 import {
   canBeVoided,
@@ -12,7 +12,6 @@ import {
   type ElectionRecord,
   isBeforeClosing,
   isRoster,
-  isSeriesId,
   statusOf,
   type WholeAct,
 } from '../../../../core/ledger/index.ts'
@@ -24,8 +23,15 @@ import { readTime } from '../../reading/tables/times.ts'
 import { nameKey } from '../../reading/voters/names.ts'
 import type { SigningSession } from '../../signing/session.ts'
 import { type AnyPlan, type ChangePlan, planChange, planRetraction, requestsCalled } from '../changes/plan.ts'
-import type { ElectionFamily, WithdrawableCandidate } from '../changes/scope.ts'
-import { type ChangeIntent, candidatesOf, electionsOf, readFamily } from '../changes/scope.ts'
+import {
+  type ChangeIntent,
+  candidatesOf,
+  groupForActs,
+  narrowGroup,
+  readGroupForActs,
+  selectedRecords,
+  type WithdrawableCandidate,
+} from '../changes/subjects.ts'
 import { type DeclarationPlan, planDeclaration } from '../ending/declaration.ts'
 import { lotsFrom, requireDeclaredLot } from '../ending/named-lots.ts'
 import { loadReleaseFacts, planRelease, type ReleasePlan } from '../ending/release.ts'
@@ -59,11 +65,12 @@ export async function planNamedChange(
   mayRelease = true,
 ): Promise<ChangePlan | NamedRelease> {
   const { client, key } = session
-  const named = await electionsOf(client, id)
-  const all = isOfWholePoll(change.kind, named) ? (await withPoll(client, id)).all : named
+  const named = groupForActs(await client.group(id))
+  const group = isOfAllElectorates(change.kind, named) ? await readWithPoll(client, named) : named
+  const all = currentRecords(group)
   if (change.kind === 'close' && mayRelease && isOnlyCountLeft(all))
     return planNamedRelease(session, id, reason)
-  return planChange(all, intentOf(all, id, change), reason, key)
+  return planChange(all, intentOf(group, id, change), reason, key)
 }
 
 /** Plans the release of the counts that wait. `files` stand in for the registers that are noted beside the key. */
@@ -73,11 +80,12 @@ export async function planNamedRelease(
   reason: string | undefined,
   files?: readonly string[],
 ): Promise<NamedRelease> {
-  const records = await electionsOf(session.client, id)
+  const group = await readGroupForActs(session.client, id)
+  const records = selectedRecords(group)
   if (files && !(await paperOf(records[0], session.client.election)))
     throw usageError('--register is only for several ballot papers; give the id of their series')
 
-  const facts = await loadReleaseFacts(session.client, id, notedRegisters(session, files))
+  const facts = await loadReleaseFacts(session.client, group, notedRegisters(session, files))
   const plan = planRelease(records, session.key, { reason, ...facts })
   const planNext: NamedRelease['planNext'] = (isMade) =>
     plan.revocation && (isMade || plan.revocation.hasNext)
@@ -87,8 +95,12 @@ export async function planNamedRelease(
 }
 
 /** A poll has one verdict, so its electorates need the same candidates and lots, and are voided together. */
-function isOfWholePoll(kind: WholeAct['kind'], named: readonly ElectionRecord[]): boolean {
-  return kind === 'withdraw' || kind === 'declare' || (kind === 'cancel' && named.some(canBeVoided))
+function isOfAllElectorates(kind: WholeAct['kind'], named: ElectionGroup): boolean {
+  return (
+    kind === 'withdraw' ||
+    kind === 'declare' ||
+    (kind === 'cancel' && selectedRecords(named).some(canBeVoided))
+  )
 }
 
 export interface NamedDeclaration {
@@ -109,14 +121,14 @@ export async function planNamedDeclaration(
     acceptDifference: acceptsDifference = false,
   }: NamedDeclaration,
 ): Promise<DeclarationPlan> {
-  const family = await withPoll(client, id)
-  const plan = planDeclaration(family, key, {
-    lots: lotsFrom(family, lot),
+  const group = await readWithPoll(client, await client.group(id))
+  const plan = planDeclaration(group, key, {
+    lots: lotsFrom(group, lot),
     leavesTies,
     acceptsDifference,
     reason,
   })
-  if (plan.requests.length === 0 && lot.length > 0) requireDeclaredLot(family, lot)
+  if (plan.requests.length === 0 && lot.length > 0) requireDeclaredLot(group, lot)
   return plan
 }
 
@@ -126,13 +138,15 @@ export async function planNamedSignature(
   id: string,
   request: string,
 ): Promise<CosigningPlan> {
-  const family = await placesOf(session, id, request)
-  const facts = await loadReleaseFacts(session.client, id, notedRegisters(session))
-  const plan = planSignature(family, request, session.key, facts)
+  const group = await readGroupForActs(session.client, id)
+  const asked = narrowToRequest(group, request)
+  const facts = await loadReleaseFacts(session.client, group, notedRegisters(session))
+  const plan = planSignature(asked, request, session.key, facts)
   if (!plan.revocation) return plan
 
   // The signer has named this request, which does not ask for the removal.
-  const released = family.all.length === 1 ? family.all[0]!.draft.uuid : id
+  const [first, ...others] = currentRecords(asked)
+  const released = first && others.length === 0 ? first.draft.uuid : id
   throw new OfficeError(
     'change-invalid',
     `nothing was signed. ${problemLine(plan.problems[0]!)} To do that, use planRelease in a program, or run ` +
@@ -146,27 +160,29 @@ export async function planNamedRetraction(
   id: string,
   request: string,
 ): Promise<AnyPlan> {
-  return planRetraction((await placesOf(session, id, request)).all, request, session.key)
+  const asked = narrowToRequest(await readGroupForActs(session.client, id), request)
+  return planRetraction(currentRecords(asked), request, session.key)
 }
 
-/** Reads the elections of an id. An electorate brings its whole poll. */
-async function withPoll(client: Client, id: string): Promise<ElectionFamily> {
-  const whole = await readFamily(client, id)
-  return whole.isPoll ? whole : { all: await electionsOf(client, id), isPoll: false }
+/** Reads the poll of a group that is one of its electorates. Any other group stays as it is. */
+async function readWithPoll(client: Client, named: ElectionGroup): Promise<ElectionGroup> {
+  const around = named.kind === 'election' ? await readGroupForActs(client, named.id) : named
+  return groupForActs(around.kind === 'poll' ? around : named)
 }
 
-/**
- * Reads the elections that have a request, and those that must follow it. `id` names at least one of them.
- */
-async function placesOf({ client }: SigningSession, id: string, named: string): Promise<ElectionFamily> {
-  const all = await electionsOf(client, id)
-  const { whole, request } = requestsCalled(named, all)[0]!
+/** Keeps the members that have a request, and those that must follow it. A selected election must have it. */
+function narrowToRequest(group: ElectionGroup, id: string): ElectionGroup {
+  const selected = selectedRecords(group)
+  const { whole, request } = requestsCalled(id, selected)[0]!
   const { kind } = request.change
-  if (whole === undefined && kind !== 'withdraw') return { all, isPoll: false }
-  const family = await readFamily(client, id)
-  if (family.isPoll && isOfWholePoll(kind, all)) return family
-  if (whole === undefined) return { all, isPoll: false }
-  return { all: [...new Set(requestsCalled(named, family.all).map(({ record }) => record))], isPoll: false }
+  const isJoint = whole !== undefined
+  if (group.kind === 'poll' && (isJoint || kind === 'withdraw') && isOfAllElectorates(kind, group))
+    return group
+  if (!isJoint) return narrowGroup(group, selected)
+  return narrowGroup(
+    group,
+    requestsCalled(id, currentRecords(group)).map(({ record }) => record),
+  )
 }
 
 /** Whether all voting has ended, and a count of protocol version 5 waits. */
@@ -175,21 +191,25 @@ function isOnlyCountLeft(all: readonly ElectionRecord[]): boolean {
   return !isVoting && all.some((record) => statusOf(record) === 'closed')
 }
 
-function intentOf(all: readonly ElectionRecord[], id: string, change: NamedChange): ChangeIntent {
-  if (change.kind === 'withdraw') return { kind: 'withdraw', candidate: candidateIn(all, id, change) }
+function intentOf(group: ElectionGroup, id: string, change: NamedChange): ChangeIntent {
+  if (change.kind === 'withdraw') return { kind: 'withdraw', candidate: candidateIn(group, id, change) }
   if (change.kind !== 'move') return { kind: change.kind }
-  const to = readTime(change.to, change.now ?? Date.now(), companionOf(all[0]!).timeZone ?? machineTimeZone())
+  const to = readTime(
+    change.to,
+    change.now ?? Date.now(),
+    companionOf(currentRecords(group)[0]!).timeZone ?? machineTimeZone(),
+  )
   if (!to.ok) throw usageError(`--to: ${to.error.detail}`)
   return { kind: 'move', to: to.value }
 }
 
 function candidateIn(
-  all: readonly ElectionRecord[],
+  group: ElectionGroup,
   id: string,
   { name, question }: NamedCandidate,
 ): WithdrawableCandidate {
   // A candidate on a list is also called "Name (List)".
-  const found = candidatesOf(all, !isSeriesId(id)).filter((one) => {
+  const found = candidatesOf(currentRecords(group), group.kind).filter((one) => {
     const { record, change } = one.wishes[0]!
     const isAsked = question === undefined || question === change.question + 1
     return isAsked && [one.name, withdrawnName(change, record.draft)].map(nameKey).includes(nameKey(name))
@@ -208,7 +228,7 @@ function candidateIn(
     .flatMap(({ wishes }) => wishes)
     .map(({ record: { draft }, change }) => {
       const called = lastArgument(withdrawnName(change, draft))
-      return shell`${isSeriesId(id) ? draft.uuid : id} --question ${change.question + 1} "${called}"`
+      return shell`${group.series ? draft.uuid : id} --question ${change.question + 1} "${called}"`
     })
   throw usageError(`several have this name; give one of these: ${[...new Set(places)].join(' or ')}`)
 }

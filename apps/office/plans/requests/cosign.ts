@@ -1,4 +1,5 @@
 /** Plans a further signature under a waiting request for any act, with the checks that its first signer had. */
+import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
 import { applies, isAccepting } from '../../../../core/ledger/index.ts'
 import { usageError } from '../../error.ts'
 import { isChange } from '../../reading/chain/request-status.ts'
@@ -6,7 +7,7 @@ import { totalsWarnings } from '../../reading/chain/totals-status.ts'
 import { changePlan, planCosigning, requestsCalled, signable } from '../changes/plan.ts'
 import { reopeningProblems } from '../changes/reopening.ts'
 import type { RequestSigner } from '../changes/requests.ts'
-import type { ElectionFamily } from '../changes/scope.ts'
+import { narrowGroup } from '../changes/subjects.ts'
 import { contestsOf, type DeclaredContest, declarationProblems } from '../ending/declaration.ts'
 import { checkRelease, planRevocation, type ReleaseOptions, type ReleasePlan } from '../ending/release.ts'
 
@@ -17,14 +18,15 @@ export interface CosigningPlan extends ReleasePlan {
 
 /** Plans to sign the request with this id. Fails if a declaration has a lot that does not fit its tie. */
 export function planSignature(
-  { all, isPoll }: ElectionFamily,
+  group: ElectionGroup,
   id: string,
   signer: RequestSigner,
   options: Omit<ReleaseOptions, 'reason'> = {},
 ): CosigningPlan {
-  const { group = all, missed = [], now = Date.now() } = options
+  const all = currentRecords(group)
+  const { missed = [], now = Date.now() } = options
   const found = requestsCalled(id, all, now)
-  if (found.some(isChange)) return planCosigning(all, id, signer)
+  if (found.some(isChange)) return planCosigning(group, id, signer)
   const parts = signable(found, signer)
   const plan = changePlan(parts)
   const records = parts.map(({ record }) => record)
@@ -40,7 +42,7 @@ export function planSignature(
     return {
       ...plan,
       problems: totalsWarnings(records[0]!, act.totals),
-      warnings: reopeningProblems(group, now),
+      warnings: reopeningProblems(options.group ?? all, now),
     }
   if (act.kind !== 'declare') return plan
   const lots = parts.map(({ record, request: { change } }) => [
@@ -51,6 +53,7 @@ export function planSignature(
   const accepted = parts.flatMap(({ record, request }) =>
     isAccepting(request.change) || !applies('reconciliation', record) ? [record] : [],
   )
-  const contests = contestsOf({ all: isPoll ? all : records, isPoll }, Object.fromEntries(lots), accepted)
+  const declared = group.kind === 'poll' ? group : narrowGroup(group, records)
+  const contests = contestsOf(declared, Object.fromEntries(lots), accepted)
   return { ...plan, contests, problems: declarationProblems(contests, now) }
 }

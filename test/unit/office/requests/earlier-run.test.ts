@@ -1,4 +1,5 @@
 /** When a plan that a program signs again counts as done by an earlier run. */
+
 import { strict as assert } from 'node:assert'
 import { type AnyPlan, planChange, planRetraction } from '../../../../apps/office/plans/changes/plan.ts'
 import { planDeclaration } from '../../../../apps/office/plans/ending/declaration.ts'
@@ -14,6 +15,7 @@ import {
   type EndingScene,
   release,
 } from '../../../support/client/ending-scenes.ts'
+import { aGroup } from '../../../support/groups.ts'
 import { strikeOff } from '../../../support/ledger/endings.ts'
 import { closeElection, recordOf } from '../../../support/ledger/ledger-builders.ts'
 import { atTimeOf } from '../../../support/office/chain-time.ts'
@@ -70,8 +72,8 @@ describe('a plan that is signed again', () => {
     countMayor(chain, uuid)
     return atTimeOf(chain, async () => {
       const lots = [{ question: 0, order: [1, 0] }]
-      const family = { all: recordsOf({ chain, uuid }), isPoll: false }
-      const plan = planDeclaration(family, registrar(1), { lots: { [uuid]: lots }, reason: 'Drawn' })
+      const group = aGroup(recordsOf({ chain, uuid }))
+      const plan = planDeclaration(group, registrar(1), { lots: { [uuid]: lots }, reason: 'Drawn' })
       for (const [declared, states] of [
         [{ lots, reason: 'Drawn' }, ['made']],
         [{ lots, reason: 'Drawn again' }, undefined],

@@ -1,4 +1,5 @@
 /** The plans of requests, judged without a front end. The ledger must take what they plan. */
+
 import { strict as assert } from 'node:assert'
 import {
   type AnyPlan,
@@ -27,6 +28,7 @@ import {
   yesOnPaper,
 } from '../../../support/client/ending-scenes.ts'
 import { soon, voted } from '../../../support/desk/ending.ts'
+import { aGroup } from '../../../support/groups.ts'
 import { agreed, frozenPoll, frozenWith, published, replacing } from '../../../support/ledger/changes.ts'
 import { aDraftWith } from '../../../support/ledger/companions.ts'
 import { electorateDrafts, strikeOff } from '../../../support/ledger/endings.ts'
@@ -82,11 +84,15 @@ describe('the plan of a change', () => {
       })
       signPlan(scene.chain, planRetraction(recordsOf(scene), idIn(first), registrar(1)), 1)
 
-      assert.throws(() => planCosigning(recordsOf(scene), idIn(first), registrar(2)))
+      assert.throws(() => planCosigning(aGroup(recordsOf(scene)), idIn(first), registrar(2)))
       const second = cancel()
       assert.notEqual(idIn(second), idIn(first))
       signPlan(scene.chain, second, 1)
-      signPlan(scene.chain, planCosigning(recordsOf(scene), idIn(second).toUpperCase(), registrar(2)), 2)
+      signPlan(
+        scene.chain,
+        planCosigning(aGroup(recordsOf(scene)), idIn(second).toUpperCase(), registrar(2)),
+        2,
+      )
       assert.equal(statusOf(recordsOf(scene)[0]!), 'cancelled')
     })
   })
@@ -103,7 +109,7 @@ describe('the plan of a change', () => {
         request: { change, reason, expiresAt },
         whole: { id, elections },
       })
-      assert.throws(() => planCosigning([record!], named, registrar(2)), /psephos change replace/)
+      assert.throws(() => planCosigning(aGroup([record!]), named, registrar(2)), /psephos change replace/)
     })
   })
 
@@ -117,8 +123,11 @@ describe('the plan of a change', () => {
       assert.equal(plan.requests[0]?.whole?.elections, 2)
       signPlan(chain, plan, 1)
 
-      assert.throws(() => planCosigning(records().slice(1), idIn(plan), registrar(2)), /further elections/)
-      signPlan(chain, planCosigning(records(), idIn(plan), registrar(2)), 2)
+      assert.throws(
+        () => planCosigning(aGroup(records().slice(1)), idIn(plan), registrar(2)),
+        /further elections/,
+      )
+      signPlan(chain, planCosigning(aGroup(records()), idIn(plan), registrar(2)), 2)
       assert.deepEqual(records().map(statusOf), ['cancelled', 'cancelled'])
     })
   })
@@ -226,7 +235,7 @@ describe('the plan of paper totals', () => {
     agree(scene, { kind: 'totals', totals }, [1])
     return atTimeOf(chain, () => {
       const all = recordsOf(scene)
-      const second = planSignature({ all, isPoll: false }, idOf(waitingActs(all)[0]!), registrar(2))
+      const second = planSignature(aGroup(all), idOf(waitingActs(all)[0]!), registrar(2))
       for (const { warnings } of [first, second]) assert.equal(warnings?.[0]?.code, 'last-reopening')
     })
   })
@@ -236,9 +245,9 @@ describe('the plan of a declaration', () => {
   it('needs a result and a lot with exactly the tied names, and the declared lot never changes', () => {
     const scene = aClosedMayor()
     const { chain, uuid } = scene
-    const family = () => ({ all: recordsOf(scene), isPoll: false })
+    const group = () => aGroup(recordsOf(scene))
     const plan = (...names: string[]) =>
-      planDeclaration(family(), registrar(1), { lots: lotsFrom(family(), names) })
+      planDeclaration(group(), registrar(1), { lots: lotsFrom(group(), names) })
     return atTimeOf(chain, () => {
       assert.throws(plan, { code: 'change-invalid' })
       countMayor(chain, uuid)
@@ -250,9 +259,9 @@ describe('the plan of a declaration', () => {
       for (const number of [1, 2]) signPlan(chain, plan('ben', 'Ada'), number)
       assert.deepEqual(recordOf(chain, uuid).ending?.declaration?.lots, [{ question: 0, order: [1, 0] }])
       assert.deepEqual(plan('Ben', 'Ada').requests, [])
-      requireDeclaredLot(family(), ['Ben', 'ada'])
+      requireDeclaredLot(group(), ['Ben', 'ada'])
       for (const names of [['Ada', 'Ben'], []])
-        assert.throws(() => requireDeclaredLot(family(), names), { code: 'lot-unfit' })
+        assert.throws(() => requireDeclaredLot(group(), names), { code: 'lot-unfit' })
     })
   })
 })

@@ -1,0 +1,19 @@
+/** Builds election groups from records, for tests of plans that need no client. */
+import type { CertifiedElection, ElectionGroup } from '../../client/index.ts'
+import type { ElectionRecord } from '../../core/ledger/index.ts'
+
+/** Returns a group in which all members are selected. Its reads have only their records. */
+export function aGroup(
+  records: readonly ElectionRecord[],
+  kind: ElectionGroup['kind'] = 'papers',
+): ElectionGroup {
+  const selected = records.map((record) => ({ record }) as CertifiedElection)
+  const members = selected.map((read, number) => ({
+    number,
+    name: read.record.draft.name,
+    read,
+    corrected: [],
+  }))
+  const { uuid: id = '', name = '' } = records[0]?.draft ?? {}
+  return { id, name, kind: records.length === 1 ? 'election' : kind, members, missing: [], selected }
+}

@@ -26,6 +26,8 @@ export interface TrustRoot {
   readonly genesis: Genesis
   readonly networkId: Uint8Array
   readonly checkpoint?: Checkpoint | undefined
+  /** Set if the genesis file has carriage returns, which psephos never writes. */
+  readonly hasOtherLineEnds?: true
 }
 
 /** The record of an election, and its key ceremony, finished or in progress. */

@@ -4,7 +4,14 @@ import { problemLine } from '../office/diagnostics/problem.ts'
 import { OfficeError } from '../office/error.ts'
 import { isAboutCustody } from '../office/plans/drafts/custody.ts'
 import { type ActPlan, type ApprovedPlan, approve, hashOfPlan } from '../office/signing/plan.ts'
+import type { CommandContext } from './context.ts'
+import { inPipe } from './layout/layout.ts'
 import type { Prompter } from './prompter.ts'
+
+/** Returns the advice to add `--yes`, as a sentence that follows another. A person who said no gets none. */
+export function yesAdvice({ ask }: Pick<CommandContext, 'ask'>, purpose: string): string {
+  return ask === undefined ? ` ${purpose}, repeat the command with --yes` : ''
+}
 
 /** Prints a plan's problems and warnings, except those in the commands' text about who can decrypt. */
 export function warnOfProblems(
@@ -23,13 +30,15 @@ export async function confirmPlan<P extends ActPlan>(
   prompter: Prompter,
   plan: P,
   lines: readonly string[],
-  question: 'agrees' | 'confirms' = 'confirms',
+  question: string,
+  kind: 'agrees' | 'confirms' = 'confirms',
 ): Promise<ApprovedPlan<P> | undefined> {
   const shown = hashOfPlan(plan)
   warnOfProblems(prompter, plan)
-  const isWanted = await (question === 'agrees'
-    ? prompter.agrees(lines.join('\n'))
-    : prompter.confirms(lines))
+  const facts = prompter.preview(lines.join('\n'))
+  const isWanted = await (kind === 'agrees'
+    ? prompter.agrees(facts, question)
+    : prompter.confirms([facts], question))
   return isWanted ? approve(plan, shown) : undefined
 }
 
@@ -38,9 +47,10 @@ export async function requireApproval<P extends ActPlan>(
   prompter: Prompter,
   plan: P,
   lines: readonly string[],
+  question: string,
   declined = 'nothing was signed',
 ): Promise<ApprovedPlan<P>> {
-  const approved = await confirmPlan(prompter, plan, lines)
+  const approved = await confirmPlan(prompter, plan, lines, question)
   if (approved !== undefined) return approved
   throw new OfficeError('not-confirmed', declined)
 }
@@ -52,12 +62,16 @@ export async function requireApproval<P extends ActPlan>(
 export async function confirmWarnings<P extends ActPlan>(
   prompter: Prompter,
   plan: P,
-  questions: readonly { readonly text: string; readonly advice: string; readonly needsYes: boolean }[],
+  questions: readonly { readonly act: string; readonly advice: string; readonly needsYes: boolean }[],
 ): Promise<ApprovedPlan<P>> {
   const shown = hashOfPlan(plan)
-  for (const { text, advice, needsYes } of questions)
-    if (!(await (needsYes ? prompter.agrees(text) : prompter.confirms([text]))))
+  for (const { act, advice, needsYes } of questions) {
+    const facts = inPipe(`You are about to ${act}.`)
+    const [deed, ...conditions] = act.split('. ')
+    const question = [...conditions.map((one) => `${one}.`), `Do you want to ${deed}?`].join(' ')
+    if (!(await (needsYes ? prompter.agrees(facts, question) : prompter.confirms([facts], question))))
       throw new OfficeError('not-confirmed', `nothing was signed. ${advice}`)
+  }
   return approve(plan, shown)
 }
 

@@ -8,9 +8,9 @@ import type { Prompter } from './prompter.ts'
 export interface PromptTerminal {
   /**
    * Asks a question and returns the line that the user types. Rejects with `interrupted` if the input ends or
-   * `signal` is aborted.
+   * `signal` is aborted. `fresh` typing is shown, and discards the keys that were pressed before the question.
    */
-  ask(question: string, typing: 'shown' | 'hidden', signal?: AbortSignal): Promise<string>
+  ask(question: string, typing: 'shown' | 'fresh' | 'hidden', signal?: AbortSignal): Promise<string>
 }
 
 export interface CommandEnvironment extends Pick<Prompter, 'signal'> {

@@ -180,3 +180,6 @@ export const UPGRADE_APPROVAL_MS = 86_400_000
 
 /** Maximum number of attempts to notify systemd. Each fails if a busy systemd takes over 5 seconds. */
 export const NOTIFY_ATTEMPTS_MAX = 6
+
+/** How long `testnet --sample` waits for one step, in seconds. Up to 100 trustees share one machine. */
+export const SAMPLE_STEP_S = 900

@@ -1,7 +1,8 @@
 /**
- * Prints the output of commands. Progress goes to stderr. Text for people goes to stdout; with `--json`,
- * stdout gets exactly one JSON object at the end. Control characters are removed from all text, so that a
- * name or a peer cannot control the terminal. Text is wrapped and coloured only if its stream is a terminal.
+ * Prints the output of commands. Progress and previews go to stderr, and the outcome to stdout; with `--json`,
+ * stdout gets exactly one JSON object at the end. Control characters are removed from all text, so that a name
+ * or a peer cannot control the terminal. Only at a terminal, text is wrapped and coloured, and each line of
+ * progress replaces the last.
  *
  * Remaining risks (docs/security/risks.md):
  * - In a terminal, another party's text can imitate psephos or reorder words. Commands mark control
@@ -11,16 +12,29 @@
  * - Many short lines can push other text out of sight.
  */
 import { assert } from '../../core/base/index.ts'
-import { toJson } from '../office/format/text.ts'
-import { columnsOf, layOut, type OutputPassage, type OutputSink, plainText } from './layout/layout.ts'
+import { oneLine, toJson } from '../office/format/text.ts'
+import {
+  COLUMNS_USUAL,
+  columnsOf,
+  layOut,
+  type OutputPassage,
+  type OutputSink,
+  passagesFor,
+  plainText,
+} from './layout/layout.ts'
+import { cutTo } from './layout/wrap.ts'
 import type { Prompter } from './prompter.ts'
 
-export interface CommandOutput extends Pick<Prompter, 'progress' | 'warn'> {
+const ERASE_LINE = '\r\x1b[K'
+
+export interface CommandOutput extends Pick<Prompter, 'progress' | 'show' | 'warn'> {
   readonly isJson: boolean
   /** Returns the width of a stream's terminal, or undefined if the stream is no terminal. */
   columns(stream: 'stdout' | 'stderr'): number | undefined
   /** Prints lines for people; prints nothing with `--json`. */
   say(...lines: readonly OutputPassage[]): void
+  /** Erases the progress line from a terminal, so that other text can follow. */
+  endProgress(): void
   /** Adds fields to the JSON object that the command ends with, even if it fails. */
   include(fields: object): void
   /**
@@ -35,29 +49,53 @@ export interface CommandOutput extends Pick<Prompter, 'progress' | 'warn'> {
   fail(code: string, detail: string): void
 }
 
+export interface TerminalAbilities {
+  readonly hasColours?: boolean
+  readonly canEraseLines?: boolean
+}
+
 export function createOutput(
   isJson: boolean,
   stdout: OutputSink,
   stderr: OutputSink,
-  hasColours = false,
+  { hasColours = false, canEraseLines = false }: TerminalAbilities = {},
 ): CommandOutput {
+  let hasProgressLine = false
+  const endProgress = (): void => {
+    if (hasProgressLine) stderr.write(ERASE_LINE)
+    hasProgressLine = false
+  }
   const print = (sink: OutputSink, passages: readonly OutputPassage[]): void => {
     const columns = columnsOf(sink)
-    const text =
-      columns === undefined ? plainText(passages) : layOut(passages, { columns, hasColours }).join('\n')
-    sink.write(`${text}\n`)
+    const own = passagesFor(columns === undefined ? 'inPipe' : 'atTerminal', passages)
+    if (own.length === 0 && passages.length > 0) return
+    endProgress()
+    sink.write(
+      `${columns === undefined ? plainText(own) : layOut(own, { columns, hasColours }).join('\n')}\n`,
+    )
   }
+  const progress = (line: string): void => {
+    const columns = columnsOf(stderr)
+    hasProgressLine = columns !== undefined && canEraseLines
+    // A line that wraps could not be erased.
+    if (hasProgressLine) stderr.write(ERASE_LINE + cutTo(oneLine(line), (columns ?? COLUMNS_USUAL) - 1))
+    else print(stderr, [line])
+  }
+
   let hasEnded = false
   const included = {}
   const end = (value: object): void => {
     assert(!hasEnded, 'a command prints one JSON object')
     hasEnded = true
+    endProgress()
     if (isJson) stdout.write(`${toJson({ ...value, ...included })}\n`)
   }
   return {
     isJson,
     columns: (stream) => columnsOf({ stdout, stderr }[stream]),
-    progress: (line) => print(stderr, [line]),
+    progress,
+    endProgress,
+    show: (...lines) => print(stderr, lines),
     warn: (line) => print(stderr, [[{ state: 'warn', text: 'warning:' }, ` ${line}`]]),
     say: (...lines) => {
       if (!isJson) print(stdout, lines)

@@ -73,6 +73,7 @@ export async function runProcess(version: string): Promise<void> {
     ...(isatty(0) && process.stderr.isTTY ? { terminal: createTerminal(process.stdin, process.stderr) } : {}),
     ...(isatty(0) && process.stdout.isTTY ? { screen: createScreen(process.stdin, process.stdout) } : {}),
     hasColours: !process.env.NO_COLOR && process.env.TERM !== 'dumb',
+    canEraseLines: process.env.TERM !== 'dumb',
     signal,
     onHangUp,
     uncaught,

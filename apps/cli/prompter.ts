@@ -1,18 +1,60 @@
-/** The questions that a command can ask at the terminal. */
+/** The questions that a command can ask at the terminal. All questions for a yes or no take the same answers. */
 import type { PassphraseProvider } from '../../node/home/index.ts'
 import type { Reporter } from '../office/diagnostics/reporter.ts'
+import type { PromptTerminal } from './context.ts'
+import { inPipe, type OutputPassage } from './layout/layout.ts'
+import type { CommandOutput } from './output.ts'
 
 export interface Prompter extends Reporter {
-  /** Describes an action that cannot be undone, and returns whether the user agrees to it. */
-  agrees(what: string): Promise<boolean>
+  /** Prints facts on stderr. Unlike progress, they stay on the screen. */
+  show(...lines: readonly OutputPassage[]): void
+  /** Marks the preview of an act. Under `--yes` a terminal does not show it, because nobody decides any more. */
+  preview(text: string): OutputPassage
   /**
-   * Shows how a file was interpreted, and asks the user to confirm if the session is interactive. Returns
-   * false if the user declines.
+   * Shows the facts of an act that cannot be undone, and asks a question that names the act. If no person can be
+   * asked, only `--yes` agrees.
    */
-  confirms(understood: readonly string[]): Promise<boolean>
+  agrees(facts: OutputPassage, question: string): Promise<boolean>
+  /** Like {@link agrees}, but the answer is yes if no person can be asked. The facts go to stderr. */
+  confirms(facts: readonly OutputPassage[], question: string): Promise<boolean>
   /**
    * Returns a function that asks for a passphrase. `of` describes what the passphrase unlocks, such as `the
    * keys in ./home`.
    */
   passphrase(of: string): PassphraseProvider
+}
+
+const ANSWERS: ReadonlyMap<string, boolean> = new Map([
+  ['y', true],
+  ['yes', true],
+  ['n', false],
+  ['no', false],
+])
+
+/** Asks until the person types yes or no. Keys that were pressed before the question are no answer. */
+export async function askYesOrNo(terminal: PromptTerminal, question: string): Promise<boolean> {
+  for (;;) {
+    const typed = await terminal.ask(`${question} (yes/no) `, 'fresh')
+    const answer = ANSWERS.get(typed.trim().toLowerCase())
+    if (answer !== undefined) return answer
+  }
+}
+
+/** Returns the questions of a command. `person` is undefined if no person is to be asked. */
+export function createQuestions(
+  person: PromptTerminal | undefined,
+  hasYesOption: boolean,
+  output: CommandOutput,
+): Pick<Prompter, 'preview' | 'agrees' | 'confirms'> {
+  return {
+    preview: (text) => (hasYesOption ? inPipe(text) : text),
+    agrees: async (facts, question) => {
+      output.say(facts)
+      return person === undefined ? hasYesOption : askYesOrNo(person, `\n${question}`)
+    },
+    confirms: async (facts, question) => {
+      if (facts.length > 0) output.show(...facts)
+      return person === undefined || askYesOrNo(person, `\n${question}`)
+    },
+  }
 }

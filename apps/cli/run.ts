@@ -6,16 +6,18 @@ import { type Command, CommanderError } from 'commander'
 import { OfficeError } from '../office/error.ts'
 import { givenIn } from './advice.ts'
 import type { Invocation } from './command.ts'
-import type { CommandContext, CommandEnvironment, PromptOptions } from './context.ts'
+import type { CommandContext, CommandEnvironment, PromptOptions, PromptTerminal } from './context.ts'
 import { crashOf, type ExitCode, failureOf } from './error.ts'
 import { layOutHelp } from './layout/help.ts'
 import { COLUMNS_USUAL, columnsOf, type OutputSink } from './layout/layout.ts'
 import { type CommandOutput, createOutput } from './output.ts'
 import { createProgram } from './program.ts'
+import { createQuestions } from './prompter.ts'
 
 export interface ProcessEnvironment extends CommandEnvironment {
   readonly stdout: OutputSink
   readonly stderr: OutputSink
+  readonly canEraseLines?: boolean
   /** Rejects with the first uncaught error of this process. */
   readonly uncaught?: Promise<never>
 }
@@ -74,7 +76,7 @@ export async function runCommandLine(
 ): Promise<0 | ExitCode> {
   const { stdout, stderr, uncaught, ...environment } = around
   // Look for --json before parsing, so that parse errors are printed as JSON too.
-  const output = createOutput(args.includes('--json'), stdout, stderr, around.hasColours)
+  const output = createOutput(args.includes('--json'), stdout, stderr, around)
   const program = createProgram(
     around.version,
     (invocation) => invoke(invocation, createContext(environment, output, invocation.command.opts())),
@@ -111,6 +113,8 @@ export async function runCommandLine(
     output.fail(failure.code, failure.detail)
     if (args.includes('--debug') && error instanceof Error) stderr.write(`${error.stack ?? ''}\n`)
     return failure.exitCode
+  } finally {
+    output.endProgress()
   }
 }
 
@@ -121,12 +125,16 @@ async function invoke(invocation: Invocation, context: CommandContext): Promise<
 }
 
 function createContext(
-  environment: CommandEnvironment,
+  around: CommandEnvironment,
   output: CommandOutput,
   answers: PromptOptions,
 ): CommandContext {
-  const { terminal } = environment
   const { passphraseFile, yes } = answers
+  const environment = {
+    ...around,
+    ...(around.terminal && { terminal: afterProgress(around.terminal, output) }),
+  }
+  const person = yes || output.isJson ? undefined : environment.terminal
   return {
     ...environment,
     ...output,
@@ -135,17 +143,17 @@ function createContext(
       const { presentPassphrase } = await import('./passphrase.ts')
       return presentPassphrase(passphraseFile, of, { ...environment, ...output })
     },
-    ...(terminal && !yes && !output.isJson && { ask: (question: string) => terminal.ask(question, 'shown') }),
-    confirms: async (understood) => {
-      if (understood.length > 0) output.progress(understood.join('\n'))
-      if (yes === true || terminal === undefined || output.isJson) return true
-      return /^(?:y|yes|)$/i.test((await terminal.ask('Is that right? [yes] ', 'shown')).trim())
-    },
-    agrees: async (what) => {
-      output.say(what)
-      if (yes === true) return true
-      if (terminal === undefined || output.isJson) return false
-      return (await terminal.ask('\nType yes to do it: ', 'shown')).trim() === 'yes'
+    ...(person && { ask: (question: string) => person.ask(question, 'shown') }),
+    ...createQuestions(person, yes === true, output),
+  }
+}
+
+/** Returns a terminal that erases the line of progress before each question. */
+function afterProgress(terminal: PromptTerminal, output: CommandOutput): PromptTerminal {
+  return {
+    ask: (...question) => {
+      output.endProgress()
+      return terminal.ask(...question)
     },
   }
 }

@@ -1,22 +1,53 @@
 /** Asks questions at the terminal. Secret input is never shown and never kept in a history. */
 import { createInterface } from 'node:readline'
 import { Writable } from 'node:stream'
+import { setImmediate } from 'node:timers/promises'
 import { OfficeError } from '../office/error.ts'
 import type { PromptTerminal } from './context.ts'
 import { COLUMNS_USUAL, columnsOf, layOut, plainText } from './layout/layout.ts'
 
 /** Minimum number of columns that a question leaves for its answer. */
 const ANSWER_COLUMNS_MIN = 8
+const CTRL_C = '\x03'
+
+type Keyboard = NodeJS.ReadableStream & { setRawMode?(isOn: boolean): unknown }
 
 /**
  * Creates a terminal from two streams. If `input` supports raw mode, raw mode is on while a question waits
  * for its answer.
  */
-export function createTerminal(input: NodeJS.ReadableStream, output: NodeJS.WritableStream): PromptTerminal {
+export function createTerminal(input: Keyboard, output: NodeJS.WritableStream): PromptTerminal {
   return {
-    ask: (question, typing, signal) =>
-      ask(question, typing === 'shown' ? output : nowhere(), input, output, signal),
+    ask: async (question, typing, signal) => {
+      if (typing === 'fresh') await discardTypedAhead(input)
+      return ask(question, typing === 'hidden' ? nowhere() : output, input, output, signal)
+    },
   }
+}
+
+/** Reads and drops all waiting keys. Fails if Ctrl+C is among them. Leaves raw mode on for the question. */
+async function discardTypedAhead(input: Keyboard): Promise<void> {
+  // Only raw mode gives out a line that has no Enter yet.
+  input.setRawMode?.(true)
+  let typed = ''
+  const collect = (keys: Buffer | string): void => {
+    typed += keys.toString()
+  }
+  input.on('data', collect).resume()
+  // Between two turns of the event loop, Node.js reads all keys that wait.
+  for (let before: string | undefined; before !== typed; await setImmediate()) {
+    before = typed
+    await setImmediate()
+  }
+  input.off('data', collect).pause()
+
+  if (!typed.includes(CTRL_C)) return
+  input.setRawMode?.(false)
+  throw unanswered()
+}
+
+function unanswered(): OfficeError {
+  return new OfficeError('interrupted', 'the question was not answered')
 }
 
 /** Reads a line with Node's `readline`. The typed characters are echoed to the stream `echo`. */
@@ -47,7 +78,7 @@ function ask(
     signal?.addEventListener('abort', close, { once: true })
     lines.once('close', () => {
       if (!isLineEnded) output.write('\n')
-      reject(new OfficeError('interrupted', 'the question was not answered'))
+      reject(unanswered())
     })
   })
 }

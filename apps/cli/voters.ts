@@ -6,7 +6,7 @@ import { textOf, warn } from '../office/diagnostics/message.ts'
 import { problemLine } from '../office/diagnostics/problem.ts'
 import { OfficeError, ofFile } from '../office/error.ts'
 import { readInput } from '../office/files/read-write.ts'
-import { indent, oneLine, table } from '../office/format/text.ts'
+import { count, indent, oneLine, table } from '../office/format/text.ts'
 import { VOTERS_BYTES_MAX } from '../office/limits.ts'
 import { saveMapping } from '../office/reading/tables/mapping-file.ts'
 import type { VoterListLayout } from '../office/reading/voters/layout.ts'
@@ -41,7 +41,7 @@ export interface VoterListOption extends VoterFileOptions {
   readonly series?: PaperSeries | undefined
 }
 
-export type ListPrompter = Pick<CommandContext, 'ask' | 'confirms' | 'warn' | 'progress' | 'include'>
+export type ListPrompter = Pick<CommandContext, 'ask' | 'confirms' | 'warn' | 'show' | 'include'>
 
 /** The options whose warnings matter in a station's list. It gives no voter a code, votes or a letter. */
 const PAPER_DOUBTS: readonly MappingWarning['option'][] = [
@@ -85,7 +85,7 @@ export async function confirmVoters(
   const show = (lines: readonly string[], layout: VoterListLayout): void => {
     const doubts = doubtsAbout(layout, { ...options, series: given.series }, isPaper)
     // A terminal lays out a table only if it gets all lines together.
-    prompter.progress([`${path}:`, ...lines.map(indent)].join('\n'))
+    prompter.show([`${path}:`, ...lines.map(indent)].join('\n'))
     const inError = read.ok ? undefined : doubts.find(({ isBlocking }) => isBlocking)
     for (const doubt of doubts) if (doubt !== inError) prompter.warn(oneLine(problemLine(doubt)))
     if (doubts.length > 0)
@@ -101,7 +101,7 @@ export async function confirmVoters(
   const list = listAtScale(ofFile(path, read), given.weightScale)
   show([...layoutLines(list.layout), ...listSummary(list)], list.layout)
   for (const doubt of isPaper ? cellWarnings(list) : listWarnings(list)) warn(prompter, doubt)
-  if (!(await prompter.confirms([])))
+  if (!(await prompter.confirms([], `Go on with ${count(list.voters.length, 'voter')} as shown?`)))
     throw new OfficeError(
       'not-confirmed',
       'nothing was done. Correct the reading with options such as --name-column and --weight-column; --help lists them',
@@ -139,7 +139,8 @@ export async function confirmAllotment(
   for (const doubt of allot(series, list).doubts) warn(prompter, doubt)
   const indexes = requireAllotment(series, list)
   const rows = series.papers.map((name, i) => [name, audienceText(audienceOf(series, i)), indexes[i]!.length])
-  if (await prompter.confirms(table([['ballot paper', 'for', 'voters'], ...rows]).split('\n'))) return
+  const facts = table([['ballot paper', 'for', 'voters'], ...rows]).split('\n')
+  if (await prompter.confirms(facts, 'Give the voters these ballot papers?')) return
   throw new OfficeError(
     'not-confirmed',
     'nothing was done. Correct the list of voters, then repeat the command',

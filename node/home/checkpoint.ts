@@ -34,9 +34,14 @@ export async function loadCheckpoint(path: string, trust: TrustRoot): Promise<Ch
 }
 
 /** Returns a network's genesis with the checkpoint in a directory, if there is one. */
-export async function trustIn(directory: string, { genesis, networkId }: TrustRoot): Promise<TrustRoot> {
-  const [path, trust] = [checkpointPath(directory), { genesis, networkId }]
+export async function trustIn(directory: string, root: TrustRoot): Promise<TrustRoot> {
+  const [path, trust] = [checkpointPath(directory), foundingTrust(root)]
   return (await exists(path)) ? { ...trust, checkpoint: await loadCheckpoint(path, trust) } : trust
+}
+
+/** Returns only what the genesis file says, without a checkpoint or other fields of a home. */
+export function foundingTrust({ genesis, networkId, hasOtherLineEnds }: TrustRoot): TrustRoot {
+  return hasOtherLineEnds ? { genesis, networkId, hasOtherLineEnds } : { genesis, networkId }
 }
 
 /** Replaces the checkpoint in a directory atomically. */

@@ -20,6 +20,7 @@
 
 import { mkdir, readFile, stat } from 'node:fs/promises'
 import { join } from 'node:path'
+import type { TrustRoot } from '../../client/index.ts'
 import { fromUtf8, present, shell, unicodeText, utf8 } from '../../core/base/index.ts'
 import { PRIVATE_KEY_BYTES, type Random } from '../../core/crypto/index.ts'
 import { type Genesis, networkIdOf, parseGenesis } from '../../core/ledger/index.ts'
@@ -39,6 +40,13 @@ export interface HomeOfNoNetwork {
   /** Undefined in homes created by release 0.1, which have no `peer-id` file. */
   readonly peerId?: string
 }
+
+const CARRIAGE_RETURN = 13
+
+/** The likely cause if no peer knows the network of a genesis file with `hasOtherLineEnds`. */
+export const OTHER_LINE_ENDS: string =
+  'the genesis file has Windows line ends, so another program has probably saved it again. That changes the ' +
+  'identity of the network: copy the original file'
 
 export interface PublicHome extends HomeOfNoNetwork {
   readonly genesis: Genesis
@@ -136,10 +144,7 @@ export async function createHome(
   return { directory, ...network, settings, peerId, keys }
 }
 
-export function requireGenesis(
-  file: Uint8Array,
-  name = 'the genesis file',
-): Pick<PublicHome, 'genesis' | 'networkId'> {
+export function requireGenesis(file: Uint8Array, name = 'the genesis file'): TrustRoot {
   const genesis = parseGenesis(file)
   if (!genesis.ok) {
     const wasSavedAgain = fromUtf8(file)?.startsWith('\ufeff') !== false && unicodeText(file) !== undefined
@@ -151,7 +156,9 @@ export function requireGenesis(
         : `${name}: ${genesis.error.detail}`,
     )
   }
-  return { genesis: genesis.value, networkId: networkIdOf(file) }
+
+  const trust = { genesis: genesis.value, networkId: networkIdOf(file) }
+  return file.includes(CARRIAGE_RETURN) ? { ...trust, hasOtherLineEnds: true } : trust
 }
 
 /**

@@ -50,7 +50,7 @@ export {
   type ValidatorCard,
   verifyCard,
 } from './card.ts'
-export { checkpointPath, loadCheckpoint, saveCheckpoint, trustIn } from './checkpoint.ts'
+export { checkpointPath, foundingTrust, loadCheckpoint, saveCheckpoint, trustIn } from './checkpoint.ts'
 export {
   cardPath,
   createHome,
@@ -62,6 +62,7 @@ export {
   type Home,
   homeKeyFiles,
   isOfNoNetwork,
+  OTHER_LINE_ENDS,
   once,
   openHome,
   type PublicHome,

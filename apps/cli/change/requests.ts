@@ -107,7 +107,8 @@ export function runRetract(
     const plan = await planNamedRetraction(session, id, named)
     const lines = retractionLines(plan, session)
     const outcomes =
-      settledOutcomes(plan) ?? (await signChange(await requireAgreement(plan, lines, context), session))
+      settledOutcomes(plan) ??
+      (await signChange(await requireAgreement(plan, lines, context, 'Take your signature back?'), session))
     const reported = report(outcomes, session.genesis, context)
     requireInTime(plan, outcomes)
     context.say('Your signature no longer counts.')
@@ -119,7 +120,7 @@ async function retractFromRoll(session: SigningSession, id: string, context: Com
   const plan = planRollRetraction(selectedRecords(await session.client.group(id)), session.key)
   const names = plan.records.map((record) => `Election ${electionName(record)}`)
   const lines = [...names, 'You are about to take back your signature under the roll.']
-  await signRollRetraction(await requireAgreement(plan, lines, context), session)
+  await signRollRetraction(await requireAgreement(plan, lines, context, 'Take your signature back?'), session)
   context.say('Your signature no longer counts.')
   context.end({ ok: true, made: false, requests: [], retracted: plan.elections })
 }

@@ -14,7 +14,7 @@ import {
 import type { AnyStatus } from '../../office/reading/chain/request-status.ts'
 import type { ActPlan, ApprovedPlan } from '../../office/signing/plan.ts'
 import type { SigningSession } from '../../office/signing/session.ts'
-import { confirmPlan, warnOfProblems } from '../confirm.ts'
+import { confirmPlan, warnOfProblems, yesAdvice } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
 
 /** The result of a command, as `--json` prints it. */
@@ -54,11 +54,12 @@ export async function requireAgreement<P extends ActPlan>(
   plan: P,
   lines: readonly string[],
   context: CommandContext,
+  question = 'Sign this change?',
 ): Promise<ApprovedPlan<P>> {
-  if (context.isJson) context.progress(lines.join('\n'))
-  const approved = await confirmPlan(context, plan, lines, 'agrees')
+  if (context.isJson) context.show(lines.join('\n'))
+  const approved = await confirmPlan(context, plan, lines, question, 'agrees')
   if (approved !== undefined) return approved
-  throw new OfficeError('not-confirmed', 'nothing was signed. To sign, repeat the command with --yes')
+  throw new OfficeError('not-confirmed', `nothing was signed.${yesAdvice(context, 'To sign')}`)
 }
 
 /** Prints how requests stand. */

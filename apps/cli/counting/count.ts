@@ -128,11 +128,11 @@ async function confirmFiles(files: readonly CountedFile[], prompter: Prompter): 
   const tables = files.flatMap(({ file, table }) =>
     table === undefined ? [] : [...(isSingle ? [] : [oneLine(`${file}:`)]), ...mappingLines(table), ''],
   )
-  if (tables.length > 0) prompter.progress(tables.join('\n'))
+  if (tables.length > 0) prompter.show(tables.join('\n'))
   for (const line of warnings) prompter.warn(line)
   const isDoubtful = warnings.length > 0 || files.some((one) => one.isDoubtful || one.leftOut.length > 0)
-  if (!isDoubtful) for (const line of account) prompter.progress(line)
-  else if (!(await prompter.confirms(account))) {
+  if (!isDoubtful) for (const line of account) prompter.show(line)
+  else if (!(await prompter.confirms(account, 'Count the ballots as they were read?'))) {
     const names = files.map(({ file }) => file).join(' or ')
     throw new OfficeError('not-confirmed', `nothing was counted; correct ${names}, then repeat the command`)
   }

@@ -102,8 +102,7 @@ export async function enrolWithLogIn(options: LogInCommandOptions, context: Comm
     const kept = before?.failedAt === undefined && before?.begunAt === server.address ? before : undefined
     if (before !== undefined && kept === undefined) await setAside(out, before, context)
     const file = kept ?? (await prepare(client, options, server, context))
-    if (kept !== undefined)
-      context.progress(`${out} has your credential already, so this log-in goes on with it`)
+    if (kept !== undefined) context.show(`${out} has your credential already, so this log-in goes on with it`)
     await printCustody(client, uuid, context)
     const handed = await logInAndHandIn(connection, file, server, options, context)
     const { receipts, refusals, hasMajority } = handed
@@ -244,16 +243,16 @@ async function showLogInUrl(
   logInUrl: string,
   { provider, closesAt }: DeskNotice,
   { open = false }: LogInCommandOptions,
-  { progress }: CommandContext,
+  { show }: CommandContext,
 ): Promise<void> {
   const isShown = open && (await openBrowser(logInUrl))
-  progress(
+  show(
     isShown
       ? `Log in with ${provider}: your browser shows the page. This is its address:`
       : `Log in with ${provider}: open this address in a browser on this machine.`,
   )
-  progress(`\n  ${logInUrl}\n`)
-  progress(`You can do that until ${localTime(closesAt)}. Ctrl+C stops; the same command goes on later.`)
+  show(`\n  ${logInUrl}\n`)
+  show(`You can do that until ${localTime(closesAt)}. Ctrl+C stops; the same command goes on later.`)
 }
 
 /**

@@ -34,6 +34,7 @@ import { type CollectOptions, collectRoll } from '../../office/register/rolls/co
 import { requireAcceptedCodes } from '../../office/register/rolls/series/codes.ts'
 import { generateTickets, type TicketsOptions } from '../../office/register/rolls/tickets.ts'
 import { publishCommand } from '../advice.ts'
+import { yesAdvice } from '../confirm.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { runGeneratePapers } from '../series/registrar.ts'
@@ -278,12 +279,12 @@ export async function runForget(
   }
   const plan = await planForgetting(directory, options.keepRegister)
   const files = plan.files.length
-  const done = await context.agrees(plan.text)
+  const done = await context.agrees(plan.text, `Delete ${count(files, 'file')} for good?`)
   if (done) await forgetCredentials(plan)
   context.say(
     done
       ? `\n${files} files were deleted.`
-      : '\nNothing was deleted. To delete the files, repeat the command with --yes',
+      : `\nNothing was deleted.${yesAdvice(context, 'To delete the files')}`,
   )
   context.end({ ok: true, done, files })
 }

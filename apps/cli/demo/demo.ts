@@ -95,7 +95,7 @@ async function runNetwork(
   )
   let outcome: DemoOutcome
   try {
-    context.progress(`daemons: processes ${daemons.pids.join(', ')} started, logs in ${directory}`)
+    context.show(`daemons: processes ${daemons.pids.join(', ')} started, logs in ${directory}`)
     const trust = { genesis: testnet.genesis, networkId: testnet.networkId }
     const peers = testnet.nodes.map(({ address }) => address)
     outcome = await withClient(trust, peers, context, async (connection) => {

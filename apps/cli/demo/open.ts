@@ -54,7 +54,7 @@ export async function holdOpenElection(
   const voters = createVoters(VISITORS + NEIGHBOURS, election.questions, election.weights, systemRandom)
   const stage = { ...surroundings, voters }
   const [page = ''] = testnet.nodes.flatMap(({ pages = [] }) => pages)
-  context.progress('another election, for you: people can vote in it with a browser')
+  context.show('another election, for you: people can vote in it with a browser')
   const slowness = await awaitNetwork(stage)
   const held = await holdInTime(stage, { slowness, openForMs: minutes * 60_000 }, async (draft) => {
     const prepared = await prepareElection(stage, draft.uuid)

@@ -111,7 +111,7 @@ async function draftElection(stage: DemoStage, allowance: TimeAllowance): Promis
   await withRetries(context, () =>
     sendAndWait(connection, draft.uuid, [transaction], () => true, STEP_TIMEOUT_S),
   )
-  context.progress(
+  context.show(
     `draft: election ${draft.uuid} opens in ${seconds(opensAt - Date.now())} s for ${seconds(openForMs)} ` +
       `s (a ballot takes ${cost.createMs.toFixed(0)} ms to make, ${cost.verifyMs.toFixed(0)} ms to verify)`,
   )
@@ -148,7 +148,7 @@ async function publishVoters(stage: DemoStage, uuid: string): Promise<readonly I
   const sender = { ...connection, key: { publicKey: party.publicKey, privateKey }, timeoutS: STEP_TIMEOUT_S }
   await publishRoll(sender, uuid, roll)
   await signRoll(sender, uuid, roll)
-  context.progress(`roll: ${voters.length} credentials published and signed`)
+  context.show(`roll: ${voters.length} credentials published and signed`)
   return issued
 }
 
@@ -163,7 +163,7 @@ async function awaitKey({ context, connection }: DemoStage, uuid: string): Promi
     return ceremony.step === 'done'
   }
   const read = await connection.client.waitFor(uuid, isDone, STEP_TIMEOUT_S * 1000)
-  context.progress(`ceremony: the key is made; ${thresholdText(read)} can decrypt`)
+  context.show(`ceremony: the key is made; ${thresholdText(read)} can decrypt`)
 }
 
 /**

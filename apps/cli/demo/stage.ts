@@ -82,7 +82,7 @@ export async function awaitNetwork(
   const validatorsFinalise =
     others.length === 0 ? '1 validator finalises' : `${testnet.nodes.length} validators finalise`
   const slower = slowness < 1.5 ? '' : `, ${slowness.toFixed(1)} times slower than they should`
-  context.progress(`network: ${validatorsFinalise} blocks${slower}`)
+  context.show(`network: ${validatorsFinalise} blocks${slower}`)
   return slowness
 }
 

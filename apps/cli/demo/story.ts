@@ -66,7 +66,7 @@ export async function castBallots(
   const hasOpened = (record: ElectionRecord): boolean => !isUpcoming(record)
   const openingMs = Math.max(0, draft.opensAt - Date.now()) + STEP_TIMEOUT_S * 1000
   const { record } = await client.waitFor(uuid, hasOpened, openingMs)
-  context.progress('open: ballots are accepted')
+  context.show('open: ballots are accepted')
   await handIn(
     stage,
     draft,
@@ -83,7 +83,7 @@ export async function castBallots(
     if (leftMs <= 0) throw new OfficeError('not-open', 'the election closed before a ballot was final')
     return await prepared.cast(leftMs)
   })
-  context.progress(`ballots: ${first.length + 1} of ${total} final; one voter has a receipt`)
+  context.show(`ballots: ${first.length + 1} of ${total} final; one voter has a receipt`)
   const { archive } = await withRetries(context, async () => await client.export(uuid))
   const firstIds = [...first.map(({ transaction }) => ballotId(transaction.ballot)), fromBase64(tracker)!]
   const further = again.map(({ voter, secret, transaction }) => {
@@ -107,16 +107,16 @@ export async function awaitResult(stage: DemoStage, draft: ElectionDraft): Promi
   const closed = await connection.client.waitFor(draft.uuid, isSorted, STEP_TIMEOUT_S * 1000)
   const isMixed = closed.record.mixing !== undefined
   const task = isMixed ? 'shuffle and decrypt them' : 'decrypt the sum'
-  context.progress(`tally: closed with ${closed.record.ballots} ballots, the trustees ${task}`)
+  context.show(`tally: closed with ${closed.record.ballots} ballots, the trustees ${task}`)
   const tallied = await connection.client.waitFor(draft.uuid, hasResult, STEP_TIMEOUT_S * 1000)
-  if (isMixed) context.progress(`tally: shuffled by ${shufflersOf(tallied).join(', ')}`)
-  context.progress(`tally: decrypted by ${decryptersOf(tallied).join(', ')}`)
+  if (isMixed) context.show(`tally: shuffled by ${shufflersOf(tallied).join(', ')}`)
+  context.show(`tally: decrypted by ${decryptersOf(tallied).join(', ')}`)
   return tallied
 }
 
 /** Releases a count that waits because the network stood still, as it does while a laptop sleeps. */
 async function release({ context, connection, testnet }: DemoStage, read: CertifiedElection): Promise<void> {
-  context.progress('tally: the network stood still over the closing, so the registrar releases the count')
+  context.show('tally: the network stood still over the closing, so the registrar releases the count')
   const [keyPath = ''] = testnet.registrarKeys
   const { party, privateKey } = await loadPartyKey(keyPath, testnet.genesis.registrars, 'registrar')
   const act = { kind: 'release', figures: releaseFigures(read.record) } as const

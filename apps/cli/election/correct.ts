@@ -43,7 +43,7 @@ export function runWithdraw(
     }
     const names = records.map((record) => `Election ${electionName(record)}`)
     const lines = [...names, `A withdrawn draft never opens. It stays public, with the reason: ${reason}`]
-    const approved = await requireAgreement(plan, lines, context)
+    const approved = await requireAgreement(plan, lines, context, 'Withdraw it?')
     const advice = adviseAfterWithdrawal(group, id, records[0]!, context)
     await signChange(approved, session)
     context.say('', ...names.map((name) => `${name} is withdrawn.`), ...advice)

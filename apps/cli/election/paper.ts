@@ -44,7 +44,10 @@ export async function runPaper(
     if (!plan.isStated) {
       const lines = [...account, ...planLines(session, record, plan)]
       const declined = 'no count was stated; correct the totals, then state them again'
-      record = await signTotals(await requireApproval(context, plan, lines, declined), session)
+      record = await signTotals(
+        await requireApproval(context, plan, lines, 'Sign these totals?', declined),
+        session,
+      )
     }
     const by = nameOf(genesis, 'registrar', key.publicKey)
     const fate = totalsOutcome(record, { registrar: seatOf(record, key.publicKey), totals })

@@ -67,14 +67,17 @@ export async function publishFile(
     const lines = planLines(plan, timeZoneOf(json) ?? machineTimeZone())
     if (options.dryRun === true) {
       warnOfProblems(context, plan)
-      for (const line of lines) context.progress(line)
+      for (const line of lines) context.show(line)
       return undefined
     }
     const shown = [...lines, '', 'A draft cannot be changed afterwards.']
     const declined = `nothing was drafted; correct ${file}, then repeat the command`
-    const final = await signPublication(await requireApproval(context, plan, shown, declined), session)
+    const final = await signPublication(
+      await requireApproval(context, plan, shown, 'Publish it?', declined),
+      session,
+    )
     for (const path of await storeTranslations(plan, options.home ?? '.'))
-      context.progress(
+      context.show(
         `translations: ${path}. Copy this file to translations/ in the home ` +
           'of each node that serves pages, and beside pages on other servers',
       )

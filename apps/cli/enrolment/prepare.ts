@@ -91,7 +91,7 @@ The browser ends at ${redirect}?... It shows an error there if the server does n
 Paste that whole address here at once, because it can expire in 30 seconds: `
   const signal = context.signal()
   if (context.terminal !== undefined) return context.terminal.ask(question, 'shown', signal)
-  context.progress(question)
+  context.show(question)
   for await (const line of createInterface({ input: Readable.from(context.stdin), signal })) return line
   throw new OfficeError('interrupted', 'stopped before an address was pasted')
 }

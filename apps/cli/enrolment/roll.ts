@@ -5,6 +5,7 @@ import type { MergeWarning } from '../../enrolment/evidence/merge.ts'
 import { type MadeRolls, type MakeRollOptions, makeRolls } from '../../enrolment/rolls/roll.ts'
 import { readSettings } from '../../enrolment/settings.ts'
 import { publishCommand } from '../advice.ts'
+import { yesAdvice } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
 import { listInUse, type VoterListOption } from '../voters.ts'
 
@@ -81,7 +82,7 @@ export async function runForget(
   context.say(
     done
       ? `\nThe entries in ${settings.data} were deleted.`
-      : '\nNothing was deleted. To delete the entries, repeat the command with --yes',
+      : `\nNothing was deleted.${yesAdvice(context, 'To delete the entries')}`,
   )
   context.end({ ok: true, done })
 }

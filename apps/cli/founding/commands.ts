@@ -20,6 +20,7 @@ export function defineTestnet(program: Command): void {
     .description('create a network on this machine, with a sample election; with --start, also run it')
     .argument('<dir>', "the network's directory")
     .option('--start', 'run all nodes until Ctrl+C; if the directory has a test network, reopen it')
+    .option('--sample', 'with --start, open the sample election, and cast two of its three ballots')
     .number('--validators <n>', `number of nodes (default: ${validators})`, {
       min: 1,
       max: TESTNET_VALIDATORS_MAX,
@@ -59,7 +60,7 @@ are ready. If a node ends, the others keep running.
 Without --passphrase-file, all keys in DIR are unencrypted: for tests on this machine only.
 To try an election without any setup, run psephos desk --open and choose "Try it on this computer".`)
     .examples(
-      'psephos testnet ./town --start',
+      'psephos testnet ./town --start --sample',
       'psephos testnet ./town --validators 4',
       'psephos start --home ./town/node-1',
     )

@@ -5,7 +5,7 @@
 import { join } from 'node:path'
 import { shell } from '../../../core/base/index.ts'
 import { genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
-import { type Card, decodeCard, MAX_CARD_BYTES } from '../../../node/home/index.ts'
+import { type Card, decodeCard, MAX_CARD_BYTES, OTHER_LINE_ENDS } from '../../../node/home/index.ts'
 import { NodeError } from '../../../node/system/index.ts'
 import { risksText } from '../../office/diagnostics/protocol-risks.ts'
 import { OfficeError, ofFile, orFail } from '../../office/error.ts'
@@ -138,6 +138,7 @@ export async function runGenesisShow(path: string, _options: object, context: Co
   const present = presentIdLines(trust)
   if (present.length > 0) context.say('The network as it was founded, not as it is today:', '')
   context.say(genesisText(genesis, networkId), ...present)
+  if (trust.hasOtherLineEnds) context.warn(OTHER_LINE_ENDS)
   context.end({ ok: true, ...genesisJson(genesis, networkId) })
 }
 
@@ -158,6 +159,7 @@ export async function runGenesisJoin(
   const trust = await readTrust(path, checkpoint)
   const { genesis, networkId, card } = await joinNetwork(home, file, newcomer)
   await giveCheckpoint(home, trust)
+  if (trust.hasOtherLineEnds) context.warn(OTHER_LINE_ENDS)
   const partners = newcomer ? 'one of its validators' : 'the other founders'
   context.say(
     newcomer

@@ -1,7 +1,7 @@
 /** Implements `psephos testnet DIR`, which creates a network on this machine, and with `--start` runs it. */
 import { join, relative, resolve } from 'node:path'
 import { shell, toHex } from '../../../core/base/index.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { applies, type ElectionRecord, NEWEST_VERSION, takesBallots } from '../../../core/ledger/index.ts'
 import { exists, genesisPath, homeKeyFiles, loadKey, once, settingsPath } from '../../../node/home/index.ts'
 import { isFailure, OfficeError, usageError } from '../../office/error.ts'
 import { count, table } from '../../office/format/text.ts'
@@ -12,11 +12,18 @@ import { TESTNET_DEFAULTS } from '../limits.ts'
 import { newPassphrase } from '../passphrase.ts'
 import { isFree } from '../ports.ts'
 import { createTestnet, loadTestnet, portsFor, type Testnet, type TestnetOptions } from './testnet.ts'
-import { SAMPLE_ID, sampleAdvice, writeSample } from './testnet-sample.ts'
+import {
+  invitationLines,
+  requireUnchangedSample,
+  SAMPLE_ID,
+  sampleAdvice,
+  writeSample,
+} from './testnet-sample.ts'
 
 /** Has only the options that the user gave, because an existing network must match those. */
 interface CommandOptions extends Partial<TestnetOptions>, Pick<PromptOptions, 'passphraseFile'> {
   readonly start?: boolean
+  readonly sample?: boolean
 }
 
 interface Opened extends Testnet {
@@ -25,17 +32,26 @@ interface Opened extends Testnet {
   readonly isNew: boolean
 }
 
+const SAMPLE_VERSION =
+  '--sample needs protocol version 4 or later; leave out --sample, or use a newer network'
+
 export async function runTestnet(
   directory: string,
   options: CommandOptions,
   context: CommandContext,
 ): Promise<void> {
-  const { start = false, passphraseFile = '-' } = options
+  const { start = false, sample = false, passphraseFile = '-' } = options
+  if (sample && !start) throw usageError('--sample needs a running network; add --start')
+  if (sample && !applies('limits', options.protocol ?? NEWEST_VERSION)) throw usageError(SAMPLE_VERSION)
   const isThere = await exists(genesisPath(directory))
   const testnet = await (start && isThere ? reopen : create)(directory, options, context)
   await writeSample(testnet)
   const unlock = passphraseFile === '-' ? [] : ['--passphrase-file', resolve(passphraseFile)]
-  await (start ? runNodes : describe)(testnet, unlock, context)
+  if (!start) return describe(testnet, unlock, context)
+
+  if (sample && !applies('limits', testnet.genesis.protocolVersion ?? 1)) throw usageError(SAMPLE_VERSION)
+  if (sample) await requireUnchangedSample(testnet)
+  await runNodes({ ...testnet, opensSample: sample }, unlock, context)
 }
 
 async function create(directory: string, options: CommandOptions, context: CommandContext): Promise<Opened> {
@@ -88,15 +104,19 @@ async function reopen(directory: string, options: CommandOptions, context: Comma
 }
 
 /** Runs all nodes until the user stops them, or until the last one has ended. */
-async function runNodes(testnet: Opened, unlock: readonly string[], context: CommandContext): Promise<void> {
+async function runNodes(
+  testnet: Opened & { readonly opensSample: boolean },
+  unlock: readonly string[],
+  context: CommandContext,
+): Promise<void> {
   const { directory, nodes, passphrase, isNew } = testnet
   const signal = context.signal()
   context.progress(`starting the ${isNew ? 'new' : 'existing'} network in ${directory}`)
   const daemons = await startDaemons({ nodes, passphrase, signal }, context.self, (name, how) => {
     const node = nodes.find((one) => one.name === name)!
     context.warn(`${name} has ended (${how}); see ${shortPath(logOf(node))}`)
-    context.progress('To start it again, type in another terminal:')
-    context.progress(shell`  psephos start --home ${node.home} ${unlock}`)
+    context.show('To start it again, type in another terminal:')
+    context.show(shell`  psephos start --home ${node.home} ${unlock}`)
   })
   try {
     const running = nodes.map((node, i) => ({
@@ -105,7 +125,7 @@ async function runNodes(testnet: Opened, unlock: readonly string[], context: Com
       log: logOf(node),
       pid: daemons.pids[i]!,
     }))
-    const record = isNew || context.isJson ? undefined : await sampleRecord(testnet, context)
+    const advice = await adviceOnSample(testnet, unlock, context)
     context.say(
       '',
       table([
@@ -116,7 +136,7 @@ async function runNodes(testnet: Opened, unlock: readonly string[], context: Com
       `Logs: ${shortPath(logOf({ name: '', home: join(directory, 'node-*') }))}`,
       ...(passphrase === undefined ? ['The keys are unencrypted, so use this network only for tests.'] : []),
       '',
-      ...(await sampleAdvice(testnet, unlock, record)),
+      ...advice,
       '',
       `The network of ${count(nodes.length, 'validator')} is running. Ctrl+C stops it.`,
     )
@@ -128,6 +148,24 @@ async function runNodes(testnet: Opened, unlock: readonly string[], context: Com
     await daemons.stop()
   }
   context.say('', 'The network has stopped. To run it again:', startAdvice(testnet, unlock))
+}
+
+/** Opens the sample election if the user wants that, and returns the advice that fits its state. */
+async function adviceOnSample(
+  testnet: Opened & { readonly opensSample: boolean },
+  unlock: readonly string[],
+  context: CommandContext,
+): Promise<readonly string[]> {
+  if (!testnet.opensSample) {
+    const record = testnet.isNew || context.isJson ? undefined : await sampleRecord(testnet, context)
+    return sampleAdvice(testnet, unlock, record)
+  }
+
+  const { openSample } = await import('./testnet-opening.ts')
+  const record = await openSample(testnet, testnet.passphrase, context)
+  context.include({ sample: SAMPLE_ID })
+  const awaitsAda = takesBallots(record) && record.voted === 2
+  return awaitsAda ? invitationLines(testnet, record) : sampleAdvice(testnet, unlock, record)
 }
 
 /** Reads the sample election. Returns undefined if it is not drafted, or if the nodes do not answer. */

@@ -6,41 +6,79 @@
  */
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { letterLink } from '../../../client/index.ts'
 import { shell } from '../../../core/base/index.ts'
 import { applies, type ElectionRecord, isUpcoming, takesBallots } from '../../../core/ledger/index.ts'
 import { exists } from '../../../node/home/index.ts'
+import { usageError } from '../../office/error.ts'
 import { writeNewFile } from '../../office/files/read-write.ts'
 import type { Testnet } from './testnet.ts'
 
 export const SAMPLE_ID = 'MyFirstTownVote'
+export const SAMPLE_DAYS = 30
 /** An early closing needs three ballots. */
 const VOTERS = 'name\nAda\nBen\nCy\n'
+const QUESTION = { question: 'Shall the pool be rebuilt?', answers: ['Yes', 'No'], min: 1, max: 1 }
+const RULE = { motion: { for: 'Yes', against: 'No' }, majority: 'more than 1/2 of valid votes' }
 
 function sampleDraft({ genesis, nodes }: Testnet): string {
   // The key ceremony takes longer with more trustees, who all share this machine.
   const opensInS = Math.max(30, Math.ceil(nodes.length ** 2 / 2))
-  const draft = {
+  const version = genesis.protocolVersion ?? 1
+  const plain = {
     uuid: SAMPLE_ID,
     name: 'The town pool',
-    questions: [{ question: 'Shall the pool be rebuilt?', answers: ['Yes', 'No'], min: 1, max: 1 }],
+    questions: [QUESTION],
     registrars: ['registrar-1'],
     opensAt: `+${opensInS}s`,
-    ...(applies('limits', genesis.protocolVersion ?? 1)
-      ? { closesAt: '+30d', earliestClosing: `+${opensInS + 1}s`, leastVoters: 3 }
-      : { closesAt: `+${opensInS + 3600}s` }),
+    closesAt: `+${opensInS + 3600}s`,
   }
+  const ruled = {
+    ...plain,
+    questions: [{ ...QUESTION, ...RULE }],
+    closesAt: `+${SAMPLE_DAYS}d`,
+    earliestClosing: `+${opensInS + 1}s`,
+    leastVoters: 3,
+  }
+  const safe = { ...ruled, paper: false, leastBallots: 3 }
+  const draft = applies('endings', version) ? safe : applies('limits', version) ? ruled : plain
   return `${JSON.stringify(draft, undefined, 2)}\n`
+}
+
+function sampleFiles(testnet: Testnet): readonly (readonly [path: string, text: string])[] {
+  return [
+    [join(testnet.directory, 'election.json'), sampleDraft(testnet)],
+    [join(testnet.directory, 'voters.csv'), VOTERS],
+  ]
 }
 
 /** Writes `election.json` and `voters.csv` into the network's directory, unless they exist. */
 export async function writeSample(testnet: Testnet): Promise<void> {
-  for (const [name, text] of Object.entries({
-    'election.json': sampleDraft(testnet),
-    'voters.csv': VOTERS,
-  })) {
-    const path = join(testnet.directory, name)
+  for (const [path, text] of sampleFiles(testnet))
     if (!(await exists(path))) await writeNewFile(path, text, 0o644)
-  }
+}
+
+/** Fails if the user has changed a file of the sample, because `--sample` must not publish it unasked. */
+export async function requireUnchangedSample(testnet: Testnet): Promise<void> {
+  for (const [path, text] of sampleFiles(testnet))
+    if ((await readFile(path, 'utf8')) !== text)
+      throw usageError(`${path} is not the sample; leave out --sample, or choose a new directory`)
+}
+
+/** Returns the lines that invite the user to cast the sample's third ballot. */
+export async function invitationLines(
+  { directory, nodes }: Testnet,
+  { draft }: ElectionRecord,
+): Promise<readonly string[]> {
+  const letter = join('letters', 'voters', '1-Ada.txt')
+  const page = nodes[0]?.pages
+  const code = (await readFile(join(directory, letter), 'utf8')).trim()
+  return [
+    `"${draft.name}" is open. Ben and Cy have voted. Vote as Ada in ${page ? 'a browser:' : 'another terminal:'}`,
+    ...(page ? [`  ${letterLink(page, SAMPLE_ID, code)}`, 'or in another terminal:'] : []),
+    shell`  cd ${directory} && export PSEPHOS_HOME=node-1`,
+    shell`  psephos vote ${SAMPLE_ID} --credential ${letter}`,
+  ]
 }
 
 /**

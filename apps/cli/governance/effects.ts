@@ -34,7 +34,7 @@ export async function confirmEffects(
     measure.kind === 'offices'
       ? await officesLines(connection, measure, state, isPlanned)
       : noticeLines(measure, state)
-  if (lines.length > 0 && !(await context.confirms(lines)))
+  if (lines.length > 0 && !(await context.confirms(lines, 'Sign this motion?')))
     throw new OfficeError('not-confirmed', 'nothing was signed')
 }
 

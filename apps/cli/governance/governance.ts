@@ -89,7 +89,7 @@ export async function runGovernanceApprove(
       throw new OfficeError('unknown-motion', `the ids of several motions begin with ${id}; give more digits`)
     requireUsableAddresses(found.measure, state.genesis.at(Number.POSITIVE_INFINITY))
     if (id.length < SAFE_ID_DIGITS) await requireMeant(id, found, connection.client, state, context)
-    else for (const line of addressLines(found.measure)) context.progress(line)
+    else for (const line of addressLines(found.measure)) context.show(line)
     await confirmEffects(connection, found.measure, state, context)
     await confirmDelay(found.measure, state, context)
     await sendApproval(connection, validator, { ...found, decisions }, options, context)
@@ -127,7 +127,7 @@ async function confirmDelay(
     ? 'Nothing changes until then, and the network does not rest.'
     : 'It cannot be moved, and the party that it concerns cannot be removed before then. ' +
       "If it changes a validator's seat, no other seat can change until then."
-  if (await context.confirms([what])) return
+  if (await context.confirms([what], 'Sign it with this delay?')) return
   throw new OfficeError('not-confirmed', 'nothing was signed. Propose the same with an earlier height')
 }
 

@@ -47,7 +47,7 @@ export async function runProposeAddress(
       ...labelled('new', addresses),
       ...(await pageLines(own, addresses, connection)),
     ]
-    await requireAgreement(preview, context)
+    await requireAgreement(preview, 'Publish these addresses?', context)
     // Read again, because the chain has grown while the operator read the preview.
     const now = await connection.client.governance()
     await sendMotion(connection, validator, now, { ...measure, from: now.height }, options, context)

@@ -24,8 +24,7 @@ export async function confirmUpgrade(
     (report) => stoppedLines(measure, report),
     (error: unknown) => [`The releases of the validators are unknown: ${oneLine(reasonOf(error))}`],
   )
-  if (lines.length === 0 || (await context.confirms([...lines, 'You approve the upgrade all the same.'])))
-    return
+  if (lines.length === 0 || (await context.confirms(lines, 'Approve the upgrade all the same?'))) return
   throw new OfficeError('not-confirmed', 'nothing was sent. psephos status shows the release of each node')
 }
 

@@ -36,9 +36,9 @@ export async function requireMeant(
     )
   const text = [`Motion ${id}:`, ...proposalLines(motion, state)].join('\n')
   if (context.terminal === undefined || context.isJson) {
-    context.progress(text)
+    context.show(text)
     context.warn('a validator can make two motions whose ids begin alike; next time, give the whole id')
-  } else if (!(await context.agrees(text))) {
+  } else if (!(await context.agrees(text, 'Is this the motion that you mean?'))) {
     throw new OfficeError('interrupted', 'nothing was approved')
   }
 }

@@ -20,7 +20,7 @@ export interface MarkedText {
 
 export type TextSpan = string | MarkedText
 
-export type OutputPassage =
+type Passage =
   | string
   /** A line with states. */
   | readonly TextSpan[]
@@ -28,6 +28,35 @@ export type OutputPassage =
   | { readonly rows: readonly (readonly TextSpan[])[] }
   /** Data that people copy, which is never wrapped. */
   | { readonly verbatim: string }
+
+export type OutputPassage =
+  | Passage
+  /** Text that differs by its reader: a person gets what matters now, and scripts get the released lines. */
+  | {
+      readonly atTerminal?: readonly Passage[]
+      readonly inPipe?: readonly Passage[]
+      readonly isChoice: true
+    }
+
+/** Marks lines that only a terminal shows. */
+export function atTerminal(...passages: readonly Passage[]): OutputPassage {
+  return { atTerminal: passages, isChoice: true }
+}
+
+/** Marks lines that only go into pipes and files. */
+export function inPipe(...passages: readonly Passage[]): OutputPassage {
+  return { inPipe: passages, isChoice: true }
+}
+
+/** Returns the passages that a terminal or a pipe gets. */
+export function passagesFor(
+  reader: 'atTerminal' | 'inPipe',
+  passages: readonly OutputPassage[],
+): readonly Passage[] {
+  return passages.flatMap((one) =>
+    typeof one === 'object' && 'isChoice' in one ? (one[reader] ?? []) : [one],
+  )
+}
 
 export interface DisplayOptions {
   readonly columns: number
@@ -49,7 +78,7 @@ export function columnsOf({ isTTY, columns }: OutputSink): number | undefined {
 /** Returns the text for a pipe, which is neither wrapped nor coloured. */
 export function plainText(passages: readonly OutputPassage[]): string {
   const textOf = (span: TextSpan): string => (typeof span === 'string' ? span : span.text)
-  const texts = passages.map((passage) => {
+  const texts = passagesFor('inPipe', passages).map((passage) => {
     if (typeof passage === 'string') return passage
     if ('verbatim' in passage) return passage.verbatim
     return 'rows' in passage
@@ -69,7 +98,7 @@ export function layOut(
     // Each word has its own codes, because a line can break between them.
     return clean(span.text).replace(/\S+/g, hasColours ? `\x1b[${COLOURS[span.state]}m$&\x1b[39m` : '$&')
   }
-  return withTextsJoined(passages).flatMap((passage) => {
+  return withTextsJoined(passagesFor('atTerminal', passages)).flatMap((passage) => {
     if (typeof passage === 'string') return fitLines(printable(passage).split('\n'), columns)
     if ('verbatim' in passage) return printable(passage.verbatim).split('\n')
     if ('rows' in passage) {
@@ -86,8 +115,8 @@ export function layOut(
 }
 
 /** Joins neighbouring strings, because a table or a sentence can go on in the next one. */
-function withTextsJoined(passages: readonly OutputPassage[]): readonly OutputPassage[] {
-  const joined: OutputPassage[] = []
+function withTextsJoined(passages: readonly Passage[]): readonly Passage[] {
+  const joined: Passage[] = []
   for (const passage of passages) {
     const isSequel = typeof passage === 'string' && typeof joined.at(-1) === 'string'
     joined.push(isSequel ? `${joined.pop()}\n${passage}` : passage)

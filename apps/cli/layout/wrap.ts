@@ -42,6 +42,14 @@ export function wrapLine(
   ]
 }
 
+/** Shortens a line to the columns, and marks the cut. */
+export function cutTo(line: string, columns: number): string {
+  if (widthOf(line) <= columns) return line
+  const characters = [...line].slice(0, columns)
+  while (characters.length > 0 && widthOf(characters.join('')) >= columns) characters.pop()
+  return `${characters.join('')}…`
+}
+
 /** Puts as many words on each line as fit. Further lines have the indent, unless a long word needs its room. */
 export function fill(words: readonly string[], columns: number, indent: number): readonly string[] {
   const lines: string[] = []

@@ -45,7 +45,7 @@ const DAY_MS = 86_400_000
 
 export async function runLightSync(options: LightOptions, context: CommandContext): Promise<void> {
   await withLight(options, context, async ({ trust, store, client }) => {
-    context.progress(`following the chain from ${wordsOf(store)} on`)
+    context.show(`following the chain from ${wordsOf(store)} on`)
     const followed = await client.light.sync({ signal: context.signal() }).catch(interrupted)
     await keepFork(store.fork() ?? store.settledFork(), options, context)
     const result = orFail(followed)
@@ -79,7 +79,7 @@ export async function runLightWatch(options: LightOptions, context: CommandConte
   await withLight(options, context, async ({ trust, client }) => {
     const { network, validators } = trust.genesis
     const isTerminal = context.columns('stderr') !== undefined
-    if (isTerminal) context.progress(`following ${network}; Ctrl+C stops`)
+    if (isTerminal) context.show(`following ${network}; Ctrl+C stops`)
     let last: TrustedHead | undefined
     let heads = 0
     let trouble = ''
@@ -101,7 +101,7 @@ export async function runLightWatch(options: LightOptions, context: CommandConte
           heads++
           last = head
           const line = watchLine(head, peers.length)
-          context.progress(isTerminal ? line : `${network}  ${line}`)
+          context.show(isTerminal ? line : `${network}  ${line}`)
         }
       }
       await wait(LIGHT_WATCH_MS, undefined, { signal }).catch(unlessAborted)

@@ -42,7 +42,7 @@ export async function runLoadRun(
     const { blockIntervalMs } = (await client.genesis()).next.parameters
     requirePurpose(purpose, record, trust.networkId, options)
     const takers = await reachTargets(transport, peers, context)
-    context.progress(`load: ${ballots.length} ballots, ${options.rate} a second, over ${takers.length} peers`)
+    context.show(`load: ${ballots.length} ballots, ${options.rate} a second, over ${takers.length} peers`)
     return runLoad(
       { ...options, ballots },
       { client, takers, height, blockIntervalMs },

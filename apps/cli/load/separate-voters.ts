@@ -36,7 +36,7 @@ export async function runLoadCrowd(
   })
   const ballots = Array.from({ length: prepared.length }, (_, i) => readyBallot(election, prepared.at(i)!))
   const olderNodes = await findOlderNodes({ networkId, nodes }, ballots[0]!)
-  context.progress(`load: ${ballots.length} voters, ${rate} a second, at ${count(nodes.length, 'node')}`)
+  context.show(`load: ${ballots.length} voters, ${rate} a second, at ${count(nodes.length, 'node')}`)
   const vote: CrowdOptions['vote'] = (device, site, ballot) => new PageSession(device, site).vote(ballot)
   const unanswered = new Map<string, number>()
   const onFailure = ({ href }: URL): void => void unanswered.set(href, (unanswered.get(href) ?? 0) + 1)

@@ -72,7 +72,10 @@ export async function runMotion(
       'Reworded',
     )
     const draft = motionDraft(meeting, plan.content.wording)
-    await signWording(await requireApproval(context, plan, wordingLines({ ...draft, draft })), session)
+    await signWording(
+      await requireApproval(context, plan, wordingLines({ ...draft, draft }), 'Publish this motion?'),
+      session,
+    )
   })
 }
 
@@ -115,7 +118,12 @@ function commandOf(
         return planMotion(read, motionOnFloor(read, motion.number), act, reason, roll)
       }
       const lines = [...wordingLines(motion.record), ...standingLines(motion), `You are about to ${act} it.`]
-      const approved = await requireApproval(context, planIn(meeting), lines)
+      const approved = await requireApproval(
+        context,
+        planIn(meeting),
+        lines,
+        `Do you want to ${act} this motion?`,
+      )
       // The question may have stayed on the screen for a long time.
       const plan = planIn(await followMeeting(client, id, meeting))
       const status = await signMotion(requireUnchanged(approved, plan), session)

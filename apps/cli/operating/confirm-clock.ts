@@ -1,6 +1,7 @@
 /** `psephos confirm-clock --home DIR`: tells the running node that this machine's clock is right. */
 import { readHome, saveNote } from '../../../node/home/index.ts'
 import { clockTime, machineTimeZone } from '../../office/format/local-time.ts'
+import { yesAdvice } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
 
 /** Shows the time, and confirms it if `--yes` is given or the person at the terminal agrees. */
@@ -13,6 +14,7 @@ export async function runConfirmClock(
     `The clock of this machine shows ${clockTime(Date.now())} (${machineTimeZone()}). Compare the date and ` +
       'the time with your phone. Confirm them only if they are right, because a wrong clock can close an ' +
       'election for good.',
+    'Confirm this date and time?',
   )
 
   const now = Date.now()
@@ -20,7 +22,7 @@ export async function runConfirmClock(
   context.say(
     done
       ? '\nIf the node runs, it believes this clock in a moment. It checks the clock again at its next start.'
-      : '\nNothing was changed. To confirm the clock, repeat the command with --yes',
+      : `\nNothing was changed.${yesAdvice(context, 'To confirm the clock')}`,
   )
   context.end({ ok: true, now, done })
 }

@@ -65,7 +65,7 @@ export async function openObserver(
           'and also --peer MULTIADDR if the genesis file has no addresses',
       )
     await createHome(options, file)
-    context.progress(`made ${options.home} with a network key of its own: it has no vote`)
+    context.show(`made ${options.home} with a network key of its own: it has no vote`)
   }
   const home = await openHome(options.home, ask, 'network key')
   if (file !== undefined && toHex(networkIdOf(file)) !== toHex(home.networkId))

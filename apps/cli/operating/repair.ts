@@ -24,7 +24,8 @@ import {
 } from '../../../node/repair/index.ts'
 import { systemClock } from '../../../node/system/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
-import { indent } from '../../office/format/text.ts'
+import { count, indent } from '../../office/format/text.ts'
+import { yesAdvice } from '../confirm.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { isPassphraseLacking, OLD_PASSPHRASE, withHomePassphrase } from '../setup/stored-passphrase.ts'
 import { heightsTo } from './db.ts'
@@ -81,8 +82,8 @@ export async function runRepair(options: Options, context: CommandContext): Prom
 async function offerBlocks(home: string, backup: string, context: CommandContext): Promise<void> {
   const agrees = async (heights: readonly number[]): Promise<boolean> => {
     const more = heights.length > 1 ? ` and ${heights.length - 1} more` : ''
-    if (await context.agrees(`Block ${heights[0]}${more} can be taken from ${backup}. That loses no block.`))
-      return true
+    const facts = `Block ${heights[0]}${more} can be taken from ${backup}. That loses no block.`
+    if (await context.agrees(facts, `Take ${count(heights.length, 'block')} from the backup?`)) return true
     if (context.terminal === undefined) return false
     throw new OfficeError('not-confirmed', 'nothing was changed')
   }
@@ -99,7 +100,7 @@ async function offerBlocks(home: string, backup: string, context: CommandContext
 async function giveConsent(home: string, wait: ConsentWait, context: CommandContext): Promise<void> {
   const consent = new OperatorConsent(home)
   const text = consentText(wait)
-  const done = await context.agrees(text)
+  const done = await context.agrees(text, `Go on after block ${wait.height}?`)
   if (done) {
     await consent.give(wait)
     context.say('', 'The consent is recorded.')
@@ -202,8 +203,8 @@ async function offer(repair: Repair, home: string, context: CommandContext): Pro
   const what =
     `\nTo be done:\n${indent(steps.join('\n'))}\n` +
     'Replaced files are kept beside the new ones, under another name.'
-  if (steps.length > 0 && !(await context.agrees(what))) {
-    context.say('\nNothing was changed. To repair this, repeat the command with --yes')
+  if (steps.length > 0 && !(await context.agrees(what, 'Repair the home in this way?'))) {
+    context.say(`\nNothing was changed.${yesAdvice(context, 'To repair this')}`)
     return context.end({ ...result, done: false, setAside: [] })
   }
   const outcome = await repair.carryOut()

@@ -3,6 +3,7 @@ import { resolve } from 'node:path'
 import { shell } from '../../../core/base/index.ts'
 import { count } from '../../office/format/text.ts'
 import { exportPages, type PagesExportOptions, planExport } from '../../office/output/pages/export.ts'
+import { yesAdvice } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
 
 export async function runPagesExport(
@@ -13,11 +14,13 @@ export async function runPagesExport(
   const path = resolve(directory)
   const plan = await planExport(path, options, context)
   const { site, created, replaced, unchanged, others } = plan
-  const done = replaced.length === 0 || (await context.agrees(preview(path, replaced, plan.hasPages)))
+  const question = `Replace ${count(replaced.length, 'file')}?`
+  const done =
+    replaced.length === 0 || (await context.agrees(preview(path, replaced, plan.hasPages), question))
   const end = (): void =>
     context.end({ ok: true, directory: path, site, created, replaced, unchanged, others, done })
   if (!done) {
-    context.say('\nNothing was changed. To replace the files, repeat the command with --yes')
+    context.say(`\nNothing was changed.${yesAdvice(context, 'To replace the files')}`)
     return end()
   }
   await exportPages(path, plan)

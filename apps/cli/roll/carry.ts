@@ -55,7 +55,7 @@ export function runCarry(uuid: string, options: Options, context: CommandContext
       ...new Set(doubts),
       'Sign only if their paper ballots stay valid. They can then not vote again.',
     ]
-    const approved = await requireAgreement(plan, lines, context)
+    const approved = await requireAgreement(plan, lines, context, 'Sign these strikes?')
     await noteCarried(session, uuid, voters)
     const struck = await signStrikes(approved, session)
     requireAllStruck(struck)

@@ -51,7 +51,7 @@ export async function settleEarlierPaper(
     context.warn(`${oldRegister} has none of them; give an earlier register to psephos roll carry`)
     return undefined
   }
-  for (const line of carriedLines(carried)) context.progress(line)
+  for (const line of carriedLines(carried)) context.show(line)
   return async (roll) => {
     await noteCarried(session, uuid, carried.voters)
     const read = await client.election(uuid)
@@ -64,12 +64,9 @@ export async function settleEarlierPaper(
   }
 }
 
-async function askAbout(fact: string, { ask }: CommandContext): Promise<string | undefined> {
+async function askAbout(fact: string, { ask, confirms }: CommandContext): Promise<string | undefined> {
   if (ask === undefined) return undefined
-  for (;;) {
-    const answer = (await ask(`${fact}. Do these ballots still count? Type yes or no: `)).trim().toLowerCase()
-    if (answer === 'yes' || answer === 'no') return answer === 'yes' ? 'count' : 'void'
-  }
+  return (await confirms([`${fact}.`], 'Do these ballots still count?')) ? 'count' : 'void'
 }
 
 function adviseCarry(

@@ -16,7 +16,7 @@ import { valueKey } from '../../office/reading/voters/values.ts'
 import { mapVoters } from '../../office/reading/voters/voter-list.ts'
 import type { CommandContext } from '../context.ts'
 
-type Asker = Pick<CommandContext, 'ask' | 'progress'>
+type Asker = Pick<CommandContext, 'ask' | 'show'>
 type Answer = Pick<MappingOptions, 'only' | 'allRows'>
 
 /** Returns the user's answers as options. Fails if the user stops, or if a column of marks stays open. */
@@ -40,7 +40,7 @@ export async function settleRows(
     return { ...answer, ...(await settleRows(path, bytes, { ...options, ...answer }, prompter)) }
   }
   if (prompter.ask && layout.selection) {
-    for (const column of open) prompter.progress(oneLine(textOf(openColumnWarning(column, layout).message)))
+    for (const column of open) prompter.show(oneLine(textOf(openColumnWarning(column, layout).message)))
     const typed = await prompter.ask('Type all to take all the selected lines, or press Enter to stop: ')
     if (isAll(typed)) return { only: layout.selection.only, allRows: true }
     throw unclearRowsError({ path, layout }, open[0]!, 'nothing was signed')
@@ -57,7 +57,7 @@ async function askForRows(
   path: string,
   { headings }: VoterListLayout,
   open: readonly ValueColumn[],
-  { ask, progress }: Asker,
+  { ask, show }: Asker,
 ): Promise<Answer> {
   const choices = open.flatMap(({ column, choices }) => choices.map((choice) => ({ column, ...choice })))
   const rows = choices.map(({ column, value = '(filled)', places }, i) => [
@@ -67,7 +67,7 @@ async function askForRows(
     places.length,
   ])
   const shown = table([['choice', 'column', 'value', 'lines'], ...rows])
-  progress(`A column of ${path} may say who voted on paper:\n${shown}`)
+  show(`A column of ${path} may say who voted on paper:\n${shown}`)
   for (;;) {
     const typed = await ask!(
       'Which lines are meant? Type values or choices with commas between them, or all: ',
@@ -84,6 +84,6 @@ async function askForRows(
       )
     const only = found.every(({ length }) => length === 1) ? chosenRows(found.flat()) : undefined
     if (only) return { only }
-    progress('Type choices of one column, such as #1, or type all.')
+    show('Type choices of one column, such as #1, or type all.')
   }
 }

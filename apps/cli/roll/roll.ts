@@ -232,21 +232,21 @@ async function showRolls(
   if (list && series) await confirmAllotment(series, list, context)
   const plan = await planRolls(client, id, file, { ...options, list, notesPath: true }, context)
   for (const line of plan.rolls.flatMap(({ terms }) => terms))
-    context.progress(completeCommands(line, context.given))
+    context.show(completeCommands(line, context.given))
   warnOfProblems(context, plan)
   return plan
 }
 
 /** Asks about the terms and each grave problem. Without a terminal, only omitting voters needs `--yes`. */
 async function confirmRolls(plan: RollPlan, context: CommandContext): Promise<ApprovedPlan<RollPlan>> {
-  for (const line of custodyText(plan.custody)) context.progress(line)
+  for (const line of custodyText(plan.custody)) context.show(line)
   const codes = ['terms', ...plan.problems.map(({ code }) => code)]
   const isAccepted = plan.rolls.every(({ record }) => record.roll !== undefined)
   const settled = isAccepted ? ['terms', 'without-ticket', 'omitted'] : []
   const questions = Object.entries(QUESTIONS)
     .filter(([code]) => codes.includes(code) && !settled.includes(code))
     .map(([code, [act, advice]]) => ({
-      text: `You are about to ${act}.`,
+      act,
       advice,
       needsYes: code === 'omitted',
     }))

@@ -12,7 +12,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import { warn } from '../../office/diagnostics/message.ts'
 import { OfficeError } from '../../office/error.ts'
-import { oneLine, table } from '../../office/format/text.ts'
+import { count, oneLine, table } from '../../office/format/text.ts'
 import { consequenceLines } from '../../office/output/text/changes.ts'
 import { rankingsText, votersAre } from '../../office/output/text/paper-text.ts'
 import { type MarkedList, requireNoLostBallots } from '../../office/plans/voters/marked-list.ts'
@@ -48,7 +48,7 @@ import { readScans } from '../../office/register/turnout/scans.ts'
 import type { SigningSession } from '../../office/signing/session.ts'
 import { confirmAndSign, requireAgreement } from '../change/signing.ts'
 import { requireNameless } from '../change/voters.ts'
-import { confirmPlan } from '../confirm.ts'
+import { confirmPlan, yesAdvice } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { confirmVoters, type ListPrompter } from '../voters.ts'
@@ -82,8 +82,8 @@ export async function runStrike(
   const { findVoters, list } = await confirmPaperList(id, file, options, context)
   await withOffice('registrar', options, context, (session) =>
     withElectorate(session, id, options, async ({ boxes, registers, added, doubts, originals = [] }) => {
-      const count = added.filter(({ isSeen }) => !isSeen).length
-      if (count > 0) warn(context, (t) => t.spares.unseen({ count }))
+      const unseen = added.filter(({ isSeen }) => !isSeen).length
+      if (unseen > 0) warn(context, (t) => t.spares.unseen({ count: unseen }))
       let voters = await findVoters(registers, { ...options, added })
       // A longer list repeats the voters from before a correction, who may have to vote again.
       for (const box of originals) {
@@ -123,9 +123,15 @@ export async function runStrike(
         ...new Set([...doubts, ...plan.records.flatMap(rankingsText)]),
         `After that, no electronic ballot from them counts. ${undoingText(plan)}`,
       ]
-      const approved = await confirmPlan(context, plan, lines, 'agrees')
+      const approved = await confirmPlan(
+        context,
+        plan,
+        lines,
+        `Strike off ${count(voters.length, 'voter')}?`,
+        'agrees',
+      )
       if (approved === undefined) {
-        context.say('\nNobody was struck off. To strike them off, repeat the command with --yes')
+        context.say(`\nNobody was struck off.${yesAdvice(context, 'To strike them off')}`)
         return context.end({ ok: true, done: false, voters: voters.length })
       }
       const struck = await signStrikes(approved, session)
@@ -179,7 +185,10 @@ async function retract(
     ...namesText(voters),
     'A voter who is struck off already stays so.',
   ]
-  const struck = await signStrikes(await requireAgreement(plan, lines, context), session)
+  const struck = await signStrikes(
+    await requireAgreement(plan, lines, context, 'Take your signature back?'),
+    session,
+  )
   const lists = struck.reduce((sum, one) => sum + one.lists, 0)
   if (lists === 0)
     throw new OfficeError(

@@ -76,7 +76,7 @@ export async function runAdmit(
       )
     const lines = changes.flatMap((change) => changeLines(change, decided))
     const final = `This applies ${whenText(measure, time, state)}. You cannot take back your approval.`
-    await requireAgreement([...lines, ...addressLines(measure), final], context)
+    await requireAgreement([...lines, ...addressLines(measure), final], 'Sign this admission?', context)
     // Read again, because the chain has grown while the operator read the preview.
     const now = (await readGovernanceState(connection)).read
     if (open !== undefined)

@@ -77,9 +77,16 @@ export async function requireDictated(
 }
 
 /** Shows a preview, and fails unless the operator agrees. */
-export async function requireAgreement(lines: readonly string[], context: CommandContext): Promise<void> {
+export async function requireAgreement(
+  lines: readonly string[],
+  question: string,
+  context: CommandContext,
+): Promise<void> {
   const preview = lines.join('\n')
-  if (context.isJson) context.progress(preview)
-  if (!(await context.agrees(preview)))
-    throw new OfficeError('not-confirmed', 'this was only a preview; to do it, answer yes or add --yes')
+  if (context.isJson) context.show(preview)
+  if (await context.agrees(preview, question)) return
+  const outcome = context.ask
+    ? 'nothing was changed'
+    : 'this was only a preview; to do it, answer yes or add --yes'
+  throw new OfficeError('not-confirmed', outcome)
 }

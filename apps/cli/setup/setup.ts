@@ -57,7 +57,8 @@ export async function runSetup(
   const { home, choices, before } = plan
   const kept = await loadChoices(home)
   const hasNewChoices = !isDeepStrictEqual(present(choices), kept)
-  if (hasNewChoices || hasNewSettings(plan)) await requireAgreement(previewOf(plan), context)
+  if (hasNewChoices || hasNewSettings(plan))
+    await requireAgreement(previewOf(plan), 'Set up the node in this way?', context)
   await writeHome(plan, options, context)
   // A later run takes a stored choice of backup as arranged, so a run that fails must not store a new one.
   await asOwner(plan, () => saveChoices(home, { ...choices, backup: kept?.backup }))

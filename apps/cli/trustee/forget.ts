@@ -28,6 +28,7 @@ import {
 } from '../../office/plans/trustee/forget.ts'
 import { type ForgetPlan, planForgetting } from '../../office/plans/trustee/forget-plan.ts'
 import { requireSeed } from '../../office/plans/trustee/trustee-home.ts'
+import { yesAdvice } from '../confirm.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { newPassphrase, requireOneStdin } from '../passphrase.ts'
@@ -97,9 +98,11 @@ export async function runForget(options: ForgetOptions, context: CommandContext)
       context.say(...planLines(plan), '', ...latestLines(plan, options))
       throw new OfficeError(obstacle.code, `nothing was forgotten, because ${obstacle.detail}`)
     }
-    const question = `This destroys the keys of all months before ${options.before}. It cannot be undone.`
-    if (!(await context.agrees([...planLines(plan), '', question].join('\n')))) {
-      context.say('\nNothing was forgotten. To do it, repeat the command with --yes')
+    const effect = `This destroys the keys of all months before ${options.before}. It cannot be undone.`
+    if (
+      !(await context.agrees([...planLines(plan), '', effect].join('\n'), 'Destroy these keys for good?'))
+    ) {
+      context.say(`\nNothing was forgotten.${yesAdvice(context, 'To do it')}`)
       return context.end(planJson(plan))
     }
     const record = await forget(stopped, plan, await placeOf(out, options, context), systemClock.now())

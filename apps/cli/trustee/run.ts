@@ -16,6 +16,7 @@ import { OfficeError } from '../../office/error.ts'
 import { oneLine } from '../../office/format/text.ts'
 import { knownPeers, trustOf } from '../../office/network/connection.ts'
 import { startTrustee } from '../../office/plans/trustee/standalone.ts'
+import { yesAdvice } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
 import { type DaemonOptions, prepareDaemon } from '../operating/start.ts'
 
@@ -63,13 +64,16 @@ export async function runAllow(
       `election ${election} does not wait for permission to decrypt with ${home}; ` +
         shell`to list the elections that do, run psephos trustee allow --home ${home}`,
     )
-  const allowed = await context.agrees(waiting.map(waitingText).join('\n\n'))
+  const allowed = await context.agrees(
+    waiting.map(waitingText).join('\n\n'),
+    'Allow this trustee to decrypt?',
+  )
   if (allowed) for (const one of waiting) await decryptions.allow(one, one.hash)
   const when = waiting.every(({ isEarly }) => isEarly) ? 'at the count' : 'within seconds, or when it starts'
   context.say(
     allowed
       ? `\nAllowed. The trustee does its part ${when}.`
-      : '\nNothing was allowed. To allow it, repeat the command with --yes',
+      : `\nNothing was allowed.${yesAdvice(context, 'To allow it')}`,
   )
   context.end({ ok: true, waiting, allowed })
 }

@@ -33,6 +33,7 @@ import {
   presentPassphrase,
   requireOneStdin,
 } from '../passphrase.ts'
+import { askYesOrNo } from '../prompter.ts'
 import { homePassphrase } from '../setup/stored-passphrase.ts'
 
 const FILE_OPTION = '--backup-passphrase-file'
@@ -158,12 +159,12 @@ async function requireOldIsStopped(
   context: CommandContext,
 ): Promise<void> {
   context.warn(
-    'STOP THE TRUSTEE ON ITS OLD MACHINE FOR GOOD before it starts here: ' +
+    'stop the trustee on its old machine for good before it starts here: ' +
       `two machines with one seed contradict each other (trustee ${name}, ${publicKey})`,
   )
   if (oldIsStopped === true) return
-  const answer = await context.terminal?.ask('Is it stopped, for good? Type yes to go on: ', 'shown')
-  if (answer?.trim() !== 'yes')
+  const { terminal } = context
+  if (!(terminal && (await askYesOrNo(terminal, 'Is the old trustee stopped for good?'))))
     throw new OfficeError(
       'old-not-stopped',
       'nothing was restored; stop the old trustee for good, then repeat the command with --old-is-stopped',

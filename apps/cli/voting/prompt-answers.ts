@@ -17,6 +17,7 @@ import { oneLine } from '../../office/format/text.ts'
 import { rulePreview, ruleText, tieLines, withCosts } from '../../office/plans/drafts/preview.ts'
 import { profileLines } from '../../office/reading/drafts/appearance/text.ts'
 import type { CommandContext, PromptTerminal } from '../context.ts'
+import { askYesOrNo } from '../prompter.ts'
 import {
   answerLabels,
   isBlank,
@@ -29,7 +30,7 @@ import {
   typedGradeLabels,
 } from './typed-answers.ts'
 
-type Progress = Pick<CommandContext, 'progress'>
+type Progress = Pick<CommandContext, 'show'>
 
 /** An answer as the voter sees it. `answer` is its index in the draft; a list comes before its candidates. */
 export interface AnswerRow {
@@ -57,22 +58,20 @@ export async function promptAnswers(
   const answers: TypedChoice[] = []
   for (const [i, question] of questions.entries()) {
     const place = questions.length > 1 ? `Question ${i + 1} of ${questions.length}: ` : ''
-    context.progress(`\n${place}${oneLine(question.question)}`)
+    context.show(`\n${place}${oneLine(question.question)}`)
     const { notes = [], rows = rowsOf(question.answers.flat()) } = layouts[i] ?? {}
-    for (const line of [...rulePreview(question, rules, i), ...notes]) context.progress(line)
+    for (const line of [...rulePreview(question, rules, i), ...notes]) context.show(line)
     answers.push(await askOne(question, rules?.questions[i], rows, terminal, context))
   }
-  context.progress('\nYour vote:')
+  context.show('\nYour vote:')
   for (const [i, question] of questions.entries()) {
     const rule = rules?.questions[i]
-    context.progress(`  ${oneLine(question.question)}  ${oneLine(choiceText(question, answers[i]!))}`)
-    if (rule?.kind === 'budget') context.progress(`    ${sumText(rule, answers[i]!)}`)
+    context.show(`  ${oneLine(question.question)}  ${oneLine(choiceText(question, answers[i]!))}`)
+    if (rule?.kind === 'budget') context.show(`    ${sumText(rule, answers[i]!)}`)
   }
   if (questions.some(isNumbers))
-    context.progress(
-      '\nAfter the election, everybody can see each ranking and each grade, without the voter.',
-    )
-  if (/^y(?:es)?$/i.test((await terminal.ask('\nType yes to encrypt it: ', 'shown')).trim())) return answers
+    context.show('\nAfter the election, everybody can see each ranking and each grade, without the voter.')
+  if (await askYesOrNo(terminal, '\nCast your vote?')) return answers
   throw new OfficeError('not-confirmed', 'nothing was encrypted or sent; run the command again to vote')
 }
 
@@ -122,8 +121,8 @@ function askNumbers(
 ): Promise<TypedChoice> {
   const { answers } = question
   const method = methodOf(toApiQuestion(question))
-  context.progress(`  (${ruleText(question)})`)
-  for (const line of tieLines(question)) context.progress(line)
+  context.show(`  (${ruleText(question)})`)
+  for (const line of tieLines(question)) context.show(line)
   const orBlank = method?.isBlankAllowed ? '; or type blank' : ''
   if (method?.numbers === 'ranking') {
     showAnswers(answers, rows, context)
@@ -161,7 +160,7 @@ async function askEach(
 ): Promise<TypedChoice> {
   const { grades, most, isBlankAllowed } = method
   for (const [i, label] of typedGradeLabels(grades).entries())
-    context.progress(`  ${label}  ${oneLine(grades[i]!)}`)
+    context.show(`  ${label}  ${oneLine(grades[i]!)}`)
   const what = grades.length > 0 ? 'Number or name of a grade' : `0 to ${most}`
   const given = answers.map(() => 0)
   for (const row of rows) {
@@ -178,7 +177,7 @@ async function askEach(
     given[row.answer] = grade
   }
   if (isBlankAllowed || given.some((grade) => grade > 0)) return given
-  context.progress('A blank vote is not allowed. Give points to at least one answer.')
+  context.show('A blank vote is not allowed. Give points to at least one answer.')
   return askEach(answers, rows, method, terminal, context)
 }
 
@@ -202,7 +201,7 @@ function showAnswers(
 }
 
 function showRow(heading: string, { statement = '' }: AnswerRow, context: Progress): void {
-  for (const line of [heading, ...profileLines({ statement })]) context.progress(line)
+  for (const line of [heading, ...profileLines({ statement })]) context.show(line)
 }
 
 async function askUntil(
@@ -214,7 +213,7 @@ async function askUntil(
   for (;;) {
     const choice = read(await terminal.ask(prompt, 'shown'))
     if (typeof choice !== 'string') return choice
-    context.progress(oneLine(choice))
+    context.show(oneLine(choice))
   }
 }
 

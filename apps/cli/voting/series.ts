@@ -26,7 +26,7 @@ export async function voteInSeries(
       `series ${letter.series} has no ballot paper or motion for this credential yet; compare it with your letter`,
     )
   for (const paper of papers)
-    context.progress(`${paper.election.uuid}  ${oneLine(paper.election.name)}: ${stateOf(paper)}`)
+    context.show(`${paper.election.uuid}  ${oneLine(paper.election.name)}: ${stateOf(paper)}`)
   if (voteIn === undefined || context.terminal === undefined) {
     const ids = papers.map(({ election }) => election.uuid).join(', ')
     throw usageError(
@@ -37,7 +37,7 @@ export async function voteInSeries(
   const due = papers.filter((paper) => stateOf(paper) === DUE)
   for (const paper of due) {
     const { uuid, name } = paper.election
-    context.progress(`\n${papers.indexOf(paper) + 1} of ${papers.length}: ${oneLine(name)}`)
+    context.show(`\n${papers.indexOf(paper) + 1} of ${papers.length}: ${oneLine(name)}`)
     const answer = await context.terminal.ask('Press Enter to vote, or type skip: ', 'shown')
     if (answer.trim().toLowerCase() !== 'skip') ballots.push(await voteIn(uuid))
   }

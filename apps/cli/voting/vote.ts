@@ -255,7 +255,7 @@ async function askVoter(
   if (closed !== undefined) throw new OfficeError('not-open', closed)
   if (!voter.isOnRoll && !isUpcoming(voter)) throw notOnRoll(record)
   const { rules } = companionOf(record)
-  for (const line of quorumPreview(draft.uuid, rules)) context.progress(line)
+  for (const line of quorumPreview(draft.uuid, rules)) context.show(line)
   const layouts = await layoutsOf(client, record, context)
   return {
     answers: await promptAnswers(draft.questions, context.terminal!, context, rules, layouts),
@@ -323,7 +323,7 @@ async function prepare(
     vote.answers,
     Math.max(0, Date.now() - vote.askedAt),
   )
-  context.progress(`encrypted; this ballot's commitment is ${prepared.commitment}`)
+  context.show(`encrypted; this ballot's commitment is ${prepared.commitment}`)
   return prepared
 }
 
@@ -492,24 +492,24 @@ async function tellChanges(
   client: Client,
   uuid: string,
   known: CertifiedElection | undefined,
-  context: Pick<CommandContext, 'progress'>,
+  context: Pick<CommandContext, 'show'>,
 ): Promise<Result<CertifiedElection, ClientError>> {
   const read = known ? ok(known) : await asResult(client.election(uuid))
   if (!read.ok || !takesBallots(read.value.record)) return read
   const { record } = read.value
   for (const linesOf of [originLines, courseLines, withdrawalLines])
-    for (const line of linesOf(record, ENGLISH_CHANGES)) context.progress(oneLine(line))
+    for (const line of linesOf(record, ENGLISH_CHANGES)) context.show(oneLine(line))
   if (withdrawalsOf(record).length > 0)
-    context.progress(
+    context.show(
       'A ballot for a withdrawn candidate stays valid, but cannot elect that candidate. ' +
         'In a ranking, your later choices move up.',
     )
   const { leastBallots: count } = provisionsOf(record)
-  if (count !== undefined) context.progress(ENGLISH_CHANGES.changes.provisions.leastBallots({ count }))
+  if (count !== undefined) context.show(ENGLISH_CHANGES.changes.provisions.leastBallots({ count }))
   if (provisionsOf(record).oneBallot)
-    context.progress('You can cast only one ballot. You cannot change it afterwards.')
+    context.show('You can cast only one ballot. You cannot change it afterwards.')
   if (provisionsOf(record).returnCodes)
-    context.progress(
+    context.show(
       'Keep your letter at hand: after casting, you compare check numbers with it. ' +
         'If you see none, or others, call the office before the vote ends.',
     )

@@ -158,7 +158,7 @@ export async function exportEvidence(settings: EnrolmentSettings, out: string): 
 /** Deletes all entries of an enrolment server, which must be stopped. Returns false if the user declines. */
 export async function forgetEntries(
   { data }: EnrolmentSettings,
-  user: { agrees(what: string): Promise<boolean> },
+  user: { agrees(facts: string, question: string): Promise<boolean> },
 ): Promise<boolean> {
   const entries = join(data, 'entries')
   if (!(await stat(entries).catch(() => undefined))?.isDirectory()) throw noEntries(data)
@@ -170,6 +170,7 @@ export async function forgetEntries(
   const isWanted = await user.agrees(
     `This deletes all entries in ${data}: who enrolled, with which ticket, ` +
       'and the log-ins that prove it. It cannot be undone. Do it after the deadline for complaints.',
+    'Delete the entries for good?',
   )
   if (isWanted) await rm(data, { recursive: true })
   return isWanted

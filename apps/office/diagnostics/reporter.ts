@@ -6,12 +6,20 @@ import type { TranslatableMessage } from './message.ts'
 export interface Reporter {
   /** Reports progress. `share` is the fraction of the work that is done, from 0 to 1, if it is known. */
   progress(line: string, share?: number): void
+  /** Shows a fact that must stay on a screen on which each line of progress replaces the last. */
+  show?(line: string): void
   /**
    * Shows a warning. `line` is in English, and the optional `message` gives the same warning in any language.
    */
   warn(line: string, message?: TranslatableMessage): void
   /** Returns a signal that is aborted when the user cancels the work. */
   signal(): AbortSignal
+}
+
+/** Reports a fact that the user must be able to read after the work. */
+export function reportFact(reporter: Pick<Reporter, 'progress' | 'show'>, line: string): void {
+  if (reporter.show === undefined) reporter.progress(line)
+  else reporter.show(line)
 }
 
 /**

@@ -15,9 +15,17 @@ import {
 import type { GenesisValidator } from '../../../core/ledger/index.ts'
 import type { Transport } from '../../../network/index.ts'
 import { withoutWebSockets } from '../../../network/multiaddrs.ts'
-import { asCaller, loadCheckpoint, readHome, requireGenesis, trustIn } from '../../../node/home/index.ts'
+import {
+  asCaller,
+  foundingTrust,
+  loadCheckpoint,
+  OTHER_LINE_ENDS,
+  readHome,
+  requireGenesis,
+  trustIn,
+} from '../../../node/home/index.ts'
 import type { Reporter } from '../diagnostics/reporter.ts'
-import { interrupted, OfficeError, usageError } from '../error.ts'
+import { interrupted, isFailure, OfficeError, usageError } from '../error.ts'
 import { readInput } from '../files/read-write.ts'
 import { GENESIS_BYTES_MAX } from '../limits.ts'
 
@@ -50,12 +58,8 @@ export async function readTrust(path: string, checkpoint?: string): Promise<Trus
   return asCaller(path, () => withCheckpoint(trust, dirname(path), checkpoint))
 }
 
-async function withCheckpoint(
-  { genesis, networkId }: TrustRoot,
-  directory: string,
-  named?: string,
-): Promise<TrustRoot> {
-  const trust = { genesis, networkId }
+async function withCheckpoint(root: TrustRoot, directory: string, named?: string): Promise<TrustRoot> {
+  const trust = foundingTrust(root)
   return named === undefined
     ? trustIn(directory, trust)
     : { ...trust, checkpoint: await asCaller(named, () => loadCheckpoint(named, trust)) }
@@ -77,6 +81,9 @@ export async function withClient<T>(
   const connection = await openClient(trust, peers, reporter, more)
   try {
     return await use(connection)
+  } catch (error) {
+    if (!(trust.hasOtherLineEnds && isFailure(error, 'no-peer'))) throw error
+    throw new OfficeError('no-peer', `${OTHER_LINE_ENDS}. If this is the original: ${error.message}`, error)
   } finally {
     await connection.close()
   }

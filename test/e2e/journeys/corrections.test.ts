@@ -1,6 +1,6 @@
 import { parse } from 'yaml'
 import { journey } from '../../support/journeys/journey.ts'
-import { AGREE, CONFIRM, choosing } from '../../support/journeys/person.ts'
+import { AGREE, choosing } from '../../support/journeys/person.ts'
 import { DRAFT } from '../../support/journeys/town.ts'
 
 describe('a corrected election', () => {
@@ -29,14 +29,14 @@ describe('a corrected election', () => {
     await town.drafts({ ...parse(clerk.computer.read('corrected.yaml')), ...DRAFT }, colleague)
     await clerk.runs(
       'psephos credentials copy letters --voters voters.csv --election UUID --out copy --home DIR',
-      CONFIRM,
+      AGREE,
     )
     const lists = '--register copy/register.csv --old-register letters/register.csv --voters voters.csv'
     await clerk.runs(
       `psephos roll publish UUID copy/roll.json ${lists} --key registrar-1.key --home DIR`,
-      CONFIRM,
+      AGREE,
       ['Do these ballots still count?', 'yes'],
-      CONFIRM,
+      AGREE,
     )
     await town.opens()
     await clerk.follows('corrections', 'roll carry', AGREE)

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Colleague } from '../../support/journeys/colleague.ts'
 import { journey } from '../../support/journeys/journey.ts'
-import { AGREE, type Clerk, CONFIRM, choosing, type TerminalUser } from '../../support/journeys/person.ts'
+import { AGREE, type Clerk, choosing, type TerminalUser } from '../../support/journeys/person.ts'
 import { DRAFTED, JourneyTown } from '../../support/journeys/town.ts'
 
 const RESULT = /Yes 0 .*No 1 |No 1 .*Yes 0 /
@@ -44,10 +44,10 @@ describe('the guides to elections and for auditors', () => {
 })
 
 async function prepare(person: TerminalUser, clerk: Clerk): Promise<void> {
-  await clerk.follows('elections', 'election draft', CONFIRM)
+  await clerk.follows('elections', 'election draft', AGREE)
   person.uses({ UUID: await clerk.sees(DRAFTED) })
-  await clerk.follows('elections', 'credentials generate', CONFIRM)
-  await clerk.follows('elections', 'roll publish', CONFIRM)
+  await clerk.follows('elections', 'credentials generate', AGREE)
+  await clerk.follows('elections', 'roll publish', AGREE)
 }
 
 async function audit(auditor: TerminalUser, colleague: Colleague, town: JourneyTown): Promise<void> {

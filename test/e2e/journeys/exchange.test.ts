@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { stringify } from 'yaml'
 import { journey } from '../../support/journeys/journey.ts'
-import { CONFIRM, choosing } from '../../support/journeys/person.ts'
+import { AGREE, choosing } from '../../support/journeys/person.ts'
 import { DRAFT, DRAFTED } from '../../support/journeys/town.ts'
 
 describe('the guide to exchanges', () => {
@@ -15,11 +15,11 @@ describe('the guide to exchanges', () => {
         'election.yaml',
         stringify({ ...DRAFT, opensAt: '+5d', closesAt: '+6d', exchange: true }),
       )
-      await clerk.follows('exchange', 'election draft', CONFIRM, CONFIRM)
+      await clerk.follows('exchange', 'election draft', AGREE, AGREE)
       clerk.uses({ UUID: await clerk.sees(DRAFTED) })
       await colleague.follows('exchange', 'election show')
       clerk.uses({ EXCHANGE: JSON.parse(clerk.computer.read('show.json')).exchanges[0].uuid })
-      await clerk.follows('exchange', 'credentials tickets', CONFIRM)
+      await clerk.follows('exchange', 'credentials tickets', AGREE)
       await colleague.follows('exchange', 'roll publish')
       await colleague.follows('exchange', 'credentials letters')
       await town.opens('EXCHANGE')
@@ -32,7 +32,7 @@ describe('the guide to exchanges', () => {
       }
       await town.closes('EXCHANGE')
       await town.reaches('tallied', 'EXCHANGE')
-      await clerk.follows('exchange', 'roll exchange', CONFIRM)
+      await clerk.follows('exchange', 'roll exchange', AGREE)
       await clerk.sees('3 eligible >= 3 tickets >= 3 ballots >= 3 credentials')
       await colleague.runs('psephos roll publish UUID roll/roll.json --key registrar-1.key --home DIR')
       await town.opens()

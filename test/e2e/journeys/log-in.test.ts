@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { stringify } from 'yaml'
 import { anIdentityProvider, CLIENT_SECRET, logInByForm } from '../../support/enrolment/identity-provider.ts'
 import { journey } from '../../support/journeys/journey.ts'
-import { AGREE, CONFIRM, choosing, type TerminalUser } from '../../support/journeys/person.ts'
+import { AGREE, choosing, type TerminalUser } from '../../support/journeys/person.ts'
 import { reservePorts } from '../../support/processes/ports.ts'
 
 describe('the guide to log-ins', () => {
@@ -27,7 +27,7 @@ describe('the guide to log-ins', () => {
       await server.interrupt()
       await town.skipsTo(computer.now() + 2 * 3_600_000)
       await clerk.follows('log-in', 'enrolment export')
-      await clerk.follows('log-in', '--out ./roll', CONFIRM)
+      await clerk.follows('log-in', '--out ./roll', AGREE)
       await colleague.follows('log-in', 'credentials generate')
       await colleague.follows('log-in', '--out ./whole-roll')
     } finally {

@@ -1,5 +1,5 @@
 import { journey } from '../../support/journeys/journey.ts'
-import { AGREE, type Clerk, CONFIRM, choosing } from '../../support/journeys/person.ts'
+import { AGREE, type Clerk, choosing } from '../../support/journeys/person.ts'
 import { DRAFTED } from '../../support/journeys/town.ts'
 
 describe('a meeting', () => {
@@ -7,7 +7,7 @@ describe('a meeting', () => {
     const town = await colleague.startsTown()
     chair.computer.write('meeting.yaml', 'name: General meeting\nopensAt: +1h\nclosesAt: +5h\nmotions: 3\n')
     chair.computer.write('members.csv', 'name\nAda\nBen\nCleo\n')
-    await chair.runs('psephos meeting draft meeting.yaml --key administrator.key --home DIR', CONFIRM)
+    await chair.runs('psephos meeting draft meeting.yaml --key administrator.key --home DIR', AGREE)
     chair.uses({ ID: await chair.sees(DRAFTED), UUID: await chair.sees(/--election (\w+)/) })
     chair.uses({ 'REGISTRAR.key': 'registrar-1.key' })
     const publish = chair.terminal.advice('psephos roll publish')
@@ -18,9 +18,9 @@ describe('a meeting', () => {
     await town.reaches('frozen')
 
     const signs = (words: string, clerk: Clerk = chair) =>
-      clerk.runs(`psephos meeting ${words} --key registrar-1.key --home DIR`, CONFIRM)
+      clerk.runs(`psephos meeting ${words} --key registrar-1.key --home DIR`, AGREE)
     const options = '--majority "at least 2/3 of valid votes" --key administrator.key --home DIR'
-    await chair.runs(`psephos meeting word ID "Double the dues?" ${options}`, CONFIRM)
+    await chair.runs(`psephos meeting word ID "Double the dues?" ${options}`, AGREE)
     await signs('sign ID 1 --motions letters/motions.json')
     await signs('cancel ID 1 --reason Amended')
     await colleague.runs(`psephos meeting word ID "Raise the dues?" ${options}`)

@@ -6,7 +6,6 @@ import { commandsIn } from '../../support/journeys/manual.ts'
 import {
   AGREE,
   type Clerk,
-  CONFIRM,
   NEW_PASSPHRASE,
   PASSPHRASE,
   type TerminalUser,
@@ -24,7 +23,7 @@ describe('an institution', () => {
       await found(city, colleague, port)
       await holdTestElection(city, colleague)
       city.uses({ DIR: 'city' })
-      await city.runs('psephos election draft election.yaml --key clerk.key --home city', PASSPHRASE, CONFIRM)
+      await city.runs('psephos election draft election.yaml --key clerk.key --home city', PASSPHRASE, AGREE)
       city.uses({ UUID: await city.sees(DRAFTED) })
 
       await colleague.runs(
@@ -43,10 +42,10 @@ describe('an institution', () => {
       await city.runs(`${city.looksUp('validators', 'propose parameter')} --at 50000`)
       await city.follows('validators', 'governance list')
       const id = await city.sees(/approve ([0-9a-f]{12})/)
-      await city.runs(`psephos governance approve ${id} --home university`, PASSPHRASE, AGREE, CONFIRM)
+      await city.runs(`psephos governance approve ${id} --home university`, PASSPHRASE, AGREE, AGREE)
       await city.sees('Decided:')
       await city.runs('psephos governance propose leave Notary --at 50000 --home DIR')
-      await city.runs('psephos governance propose upgrade --protocol 7 --home DIR', CONFIRM)
+      await city.runs('psephos governance propose upgrade --protocol 7 --home DIR', AGREE)
       await city.runs(`sed -i s,tcp/${port},tcp/${port + 2}, city/node.yaml`)
       await city.runs(
         `${city.looksUp('validators', 'propose address')} /ip4/127.0.0.1/tcp/${port + 2}`,

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Colleague } from '../../support/journeys/colleague.ts'
 import { journey } from '../../support/journeys/journey.ts'
-import { AGREE, type Clerk, CONFIRM, type TerminalUser } from '../../support/journeys/person.ts'
+import { AGREE, type Clerk, type TerminalUser } from '../../support/journeys/person.ts'
 import type { PromptReply } from '../../support/journeys/terminal.ts'
 import { DRAFT, type JourneyTown } from '../../support/journeys/town.ts'
 
@@ -39,7 +39,7 @@ describe('two registrars of a poll with paper ballots', () => {
       await town.closes()
 
       computer.write('wrong.csv', 'name\nBen\n')
-      await signByBoth(office, clerk, clerk.looksUp('paper', 'roll unstrike'), CONFIRM, AGREE)
+      await signByBoth(office, clerk, clerk.looksUp('paper', 'roll unstrike'), AGREE, AGREE)
       const release = clerk.looksUp('ending', 'election release').replace('UUID', poll)
       await colleague.isRefused(release, 'must first agree on the paper totals')
       await countPaper(office, colleague, south, [4])
@@ -108,8 +108,8 @@ async function signRoll({ clerk, colleague }: Office, ward: Ward, checker: Clerk
   await colleague.follows('elections', 'credentials generate')
   await colleague.follows('elections', 'roll publish')
   await clerk.runs('cp -p ./letters/roll.json ./letters/register.csv .')
-  await checker.runs('psephos roll check roll.json --voters voters.csv --register register.csv', CONFIRM)
-  await checker.follows('rolls', 'roll sign', CONFIRM, CONFIRM)
+  await checker.runs('psephos roll check roll.json --voters voters.csv --register register.csv', AGREE)
+  await checker.follows('rolls', 'roll sign', AGREE, AGREE)
 }
 
 /** Returns a ranking that names only one candidate. */
@@ -130,7 +130,7 @@ async function strike(
   ...answers: readonly PromptReply[]
 ): Promise<void> {
   office.clerk.computer.write('station-3.csv', list)
-  await signByBoth(office, first, office.clerk.looksUp('paper', 'roll strike'), ...answers, CONFIRM, AGREE)
+  await signByBoth(office, first, office.clerk.looksUp('paper', 'roll strike'), ...answers, AGREE, AGREE)
 }
 
 async function countPaper(
@@ -145,7 +145,7 @@ async function countPaper(
   clerk.computer.write('mayor.csv', [names, ...choices.map(ranking)].join('\n'))
   const count = { ballots: choices.length, result: [[]], invalid: [0], rankings: { 1: 'mayor.csv' } }
   clerk.computer.write('count.json', JSON.stringify(count))
-  await signByBoth(office, first, clerk.looksUp('paper', 'election paper'), CONFIRM)
+  await signByBoth(office, first, clerk.looksUp('paper', 'election paper'), AGREE)
 }
 
 /** The sealed ballot could break the tie, so the registrars must accept that before they draw the lot. */

@@ -17,7 +17,7 @@ describe('a trustee without a validator', () => {
       await notary.follows('forgetting', 'month-keys', PASSPHRASE, ...NEW_PASSPHRASE)
       await notary.runs('psephos trustee backup --home DIR --out "my backup"', PASSPHRASE, ...NEW_PASSPHRASE)
       notary.uses({ DIR: 'new', FILE: 'genesis.json', '--old-is-stopped': '--unencrypted' })
-      await notary.pastes('psephos trustee restore', ['Is it stopped, for good?', 'yes'], PASSPHRASE)
+      await notary.pastes('psephos trustee restore', ['stopped for good?', 'yes'], PASSPHRASE)
       await notary.runs('echo "trusteeMinVoters: 5" >> new/node.yaml')
       const trustee = await notary.starts('psephos trustee run --home DIR --poll 1', 'is running')
 

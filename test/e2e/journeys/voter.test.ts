@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { journey } from '../../support/journeys/journey.ts'
-import { CONFIRM, choosing } from '../../support/journeys/person.ts'
+import { AGREE, choosing } from '../../support/journeys/person.ts'
 
 const GUIDE = 'voting-by-command'
 
@@ -15,7 +15,7 @@ describe('the guide to voting with commands', () => {
     await ada.follows(GUIDE, '--name Ada')
     ada.computer.write('entries/Ada.csv', ada.terminal.text.split('\n').at(-1)!)
     ada.computer.write('voters.csv', 'name\nAda Maria Lovelace\n')
-    await ada.follows('rolls', 'credentials collect', CONFIRM)
+    await ada.follows('rolls', 'credentials collect', AGREE)
     await colleague.follows('rolls', 'roll publish')
     await town.opens()
     await ada.follows(GUIDE, 'credentials check')

@@ -66,7 +66,7 @@ describe('psephos change', () => {
       const uuid = anOpenOne(chain)
       const args = ['change', 'cancel', uuid, ...WHY, '--key', await key('registrar 3')]
       await says(run(...args), /nothing was signed/, 1)
-      await says(runAt(aPerson(''), ...args), /nothing was signed/, 1)
+      await says(runAt(aPerson('no'), ...args), /nothing was signed/, 1)
       await says(change(1, 'cancel', uuid), /give a --reason/, 2)
       await says(change(1, 'cancel', uuid, '--reason', 'a\nb'), /one line/, 2)
       await says(change(1, 'cancel', uuid, '--reason', `${'誤'.repeat(100)}.`), /301 bytes/, 2)

@@ -259,7 +259,7 @@ describe('psephos trustee restore', () => {
       const args = ['trustee', 'restore', file, '--home', stage.at('new'), '--genesis', stage.genesis]
       const all = [...args, ...stage.home, ...stage.safe]
       const run = await refused('old-not-stopped', all)
-      assert.match(run.stderr, /^warning: STOP THE TRUSTEE ON ITS OLD MACHINE FOR GOOD/)
+      assert.match(run.stderr, /^warning: stop the trustee on its old machine for good/)
       const no = await runCommand(all, '', aPerson('no'))
       assert.equal(no.exitCode, 1)
       assert.ok(!existsSync(stage.at('new')))

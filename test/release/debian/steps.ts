@@ -1,6 +1,6 @@
 /** The steps that several tests take as root: typing the guides' commands, and pasting the printed ones. */
 import { strict as assert } from 'node:assert'
-import { AGREE, CONFIRM, choosing, type TerminalUser } from '../../support/journeys/person.ts'
+import { AGREE, choosing, type TerminalUser } from '../../support/journeys/person.ts'
 import { JourneyTown } from '../../support/journeys/town.ts'
 import { until } from '../../support/journeys/until.ts'
 import { DOMAIN, type SystemdMachine } from './lan.ts'
@@ -64,8 +64,8 @@ export async function openElection(machine: SystemdMachine, root: TerminalUser):
   const town = townAt(machine, root)
   await town.drafts()
   root.computer.write('voters.csv', 'name\nAda\nBen\n')
-  await root.follows('elections', 'credentials generate', CONFIRM)
-  await root.follows('elections', 'roll publish', CONFIRM)
+  await root.follows('elections', 'credentials generate', AGREE)
+  await root.follows('elections', 'roll publish', AGREE)
   await town.opens()
   return root.fill('UUID')
 }

@@ -4,8 +4,7 @@ import type { Computer } from './computer.ts'
 import { commandIn, commandsIn } from './manual.ts'
 import type { ExpectedText, JourneyTerminal, PromptReply } from './terminal.ts'
 
-export const CONFIRM: PromptReply = ['Is that right? [yes]', '']
-export const AGREE: PromptReply = ['Type yes to do it:', 'yes']
+export const AGREE: PromptReply = ['? (yes/no)', 'y']
 
 const SECRET = 'seven geese cross the harbour'
 export const PASSPHRASE: PromptReply = ['Passphrase of', SECRET]
@@ -16,10 +15,7 @@ export const NEW_PASSPHRASE: readonly PromptReply[] = [
 
 /** Returns a voter's answers to the command `vote`, for a ballot with one question. */
 export function choosing(choice: string): readonly PromptReply[] {
-  return [
-    ['Numbers or names', choice],
-    ['Type yes to encrypt it:', 'yes'],
-  ]
+  return [['Numbers or names', choice], AGREE]
 }
 
 /** A person or a colleague. */

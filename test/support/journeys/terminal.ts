@@ -23,7 +23,7 @@ const SHELL = [
 ].join(' ')
 
 /** If a journey has no answer to such a question, it fails at once. */
-const USUAL_QUESTION = /(?:\[yes\]|Type yes.*:)$/
+const USUAL_QUESTION = /\(yes\/no\)$/
 
 /** Expected text. It is compared with the screen's words, with one blank between them, however they wrap. */
 export type ExpectedText = string | RegExp

@@ -1,5 +1,5 @@
 import { parse, stringify } from 'yaml'
-import { type Clerk, CONFIRM, type TerminalUser } from './person.ts'
+import { AGREE, type Clerk, type TerminalUser } from './person.ts'
 import { until } from './until.ts'
 
 export const BRIDGE: object = { question: 'Shall it be built?', answers: ['Yes', 'No'], min: 1, max: 1 }
@@ -52,7 +52,7 @@ export class JourneyTown {
   /** Publishes {@link DRAFT} with other fields. */
   async drafts(fields: object = {}, clerk: Clerk = this.#person): Promise<void> {
     this.#person.computer.write('election.yaml', stringify({ ...DRAFT, ...fields }))
-    await clerk.follows('elections', 'election draft', CONFIRM)
+    await clerk.follows('elections', 'election draft', AGREE)
     this.#person.uses({ UUID: await clerk.sees(DRAFTED) })
   }
 

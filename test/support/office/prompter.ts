@@ -6,6 +6,8 @@ export function aPrompter(warnings: string[] = []): Prompter {
   return {
     progress: () => {},
     warn: (line) => void warnings.push(line),
+    show: () => {},
+    preview: (text: string) => text,
     agrees: async () => true,
     confirms: async () => true,
     passphrase: () => async () => '',

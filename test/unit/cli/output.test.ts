@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert'
+import { atTerminal, inPipe } from '../../../apps/cli/layout/layout.ts'
 import { createOutput } from '../../../apps/cli/output.ts'
 import { printable, table, toJson } from '../../../apps/office/format/text.ts'
 
@@ -41,7 +42,7 @@ describe("the commands' output", () => {
 
   it('wraps and colours only the stream that is a terminal, at its present width', () => {
     const [stdout, stderr] = [aSink(), { ...aSink(), isTTY: true, columns: 0 }]
-    const output = createOutput(false, stdout, stderr, true)
+    const output = createOutput(false, stdout, stderr, { hasColours: true })
     const long = 'word '.repeat(16)
     output.say([long, { state: 'ok', text: 'up' }])
     output.progress(`${long}end`)
@@ -49,6 +50,26 @@ describe("the commands' output", () => {
     output.warn('how they voted')
     assert.equal(stdout.text(), `${long}up\n`)
     assert.equal(stderr.text(), `${long.trim()}\n   end\n\x1b[33mwarning:\x1b[39m how they\n   voted\n`)
+  })
+
+  it('keeps one line of progress at a terminal, and erases it before other text', () => {
+    const stderr = { ...aSink(), isTTY: true, columns: 12 }
+    const output = createOutput(false, aSink(), stderr, { canEraseLines: true })
+    output.progress('one')
+    output.progress('a line that is too long')
+    output.show('a fact')
+    output.endProgress()
+    assert.deepEqual(stderr.text().split('\r\x1b[K'), ['', 'one', 'a line tha…', 'a fact\n'])
+  })
+
+  it('gives a terminal and a pipe their own lines', () => {
+    for (const isTTY of [true, false]) {
+      const stdout = { ...aSink(), isTTY }
+      const output = createOutput(false, stdout, aSink())
+      output.say('both', atTerminal('person'), inPipe('script'))
+      output.say(inPipe('more'))
+      assert.equal(stdout.text(), isTTY ? 'both\nperson\n' : 'both\nscript\nmore\n')
+    }
   })
 
   it('aligns columns, numbers to the right', () => {

@@ -1,7 +1,10 @@
 import { strict as assert } from 'node:assert'
 import { PassThrough } from 'node:stream'
+import { setImmediate } from 'node:timers/promises'
 import type { PromptTerminal } from '../../../apps/cli/context.ts'
+import { askYesOrNo } from '../../../apps/cli/prompter.ts'
 import { createTerminal } from '../../../apps/cli/terminal.ts'
+import { aPerson } from '../../support/processes/command-line.ts'
 
 /** A terminal whose keys are struck by the test. */
 function aTerminal(): {
@@ -78,5 +81,38 @@ describe('a question at the terminal', () => {
       await assert.rejects(answer, { code: 'interrupted' })
       assert.deepEqual(modes, [true, false], 'the terminal is as it was')
     }
+  })
+})
+
+describe('a question for a yes or no', () => {
+  const answering = async (...typed: readonly string[]): Promise<[boolean, number]> => {
+    const person = aPerson(...typed)
+    return [await askYesOrNo(person, 'Publish it?'), person.questions.length]
+  }
+
+  it('takes y, yes, n and no in any case', async () => {
+    for (const typed of ['y', 'Y', 'yes', 'Yes', ' YES ']) assert.deepEqual(await answering(typed), [true, 1])
+    for (const typed of ['n', 'N', 'no', 'No']) assert.deepEqual(await answering(typed), [false, 1])
+  })
+
+  it('asks again after any other answer, also after Enter alone', async () => {
+    assert.deepEqual(await answering('', 'ja', 'yess', 'y'), [true, 4])
+  })
+
+  it('discards the keys that were pressed before it', async () => {
+    const { terminal, strike, shown, modes } = aTerminal()
+    strike('yes\r\ry')
+    const answer = askYesOrNo(terminal, 'Publish it?')
+    while (!shown().includes('Publish it? (yes/no) ')) await setImmediate()
+    strike('n\r')
+    assert.equal(await answer, false)
+    assert.equal(modes.at(-1), false)
+  })
+
+  it('ends at a Ctrl+C that was pressed before it', async () => {
+    const { terminal, strike, modes } = aTerminal()
+    strike('\x03')
+    await assert.rejects(askYesOrNo(terminal, 'Publish it?'), { code: 'interrupted' })
+    assert.equal(modes.at(-1), false)
   })
 })

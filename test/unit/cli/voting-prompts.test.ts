@@ -29,7 +29,7 @@ describe('a vote in words', () => {
       readRuled({ questions: [POOL, { question: 'Who?', answers: ['Ada', 'Bo'], method: 'score' }] }),
     ).questions
     const layout = { notes: [], rows: [{ answer: 1, statement: 'Mine\n  1  Yes' }, { answer: 0 }] }
-    const context = { progress: (line: string) => void lines.push(line) }
+    const context = { show: (line: string) => void lines.push(line) }
     const answers = await promptAnswers(questions, aPerson('2', '9', '3', 'yes'), context, undefined, [
       layout,
       layout,
@@ -75,7 +75,7 @@ describe('a vote in words', () => {
             const [choice] = await promptAnswers(
               [question],
               { ask },
-              { progress: (line) => void lines.push(line) },
+              { show: (line) => void lines.push(line) },
             )
             assert.deepEqual(
               choice!.slice(-answers.length),
@@ -107,7 +107,7 @@ describe('a vote in words', () => {
       }),
     )
     const lines: string[] = []
-    const context = { progress: (line: string) => void lines.push(line) }
+    const context = { show: (line: string) => void lines.push(line) }
     assert.deepEqual(await promptAnswers(questions, aPerson('D', 'C', 'yes'), context), [[3, 4]])
     assert.ok(lines.includes('  D  B1'))
   })
@@ -124,7 +124,7 @@ describe('a vote in words', () => {
 
   it('is repeated before it is encrypted, and given up without a yes', async () => {
     const lines: string[] = []
-    const context = { progress: (line: string) => void lines.push(line) }
+    const context = { show: (line: string) => void lines.push(line) }
     const answers = await promptAnswers([WHO, POOL], aPerson('Cy', 'blank', 'no', 'yes'), context)
     assert.deepEqual(answers, [
       [1, 0, 0, 0],
@@ -146,7 +146,7 @@ describe('a vote in words', () => {
     await promptAnswers(
       [WHO],
       aPerson('ada, 3', 'yes'),
-      { progress: (line) => void lines.push(line) },
+      { show: (line) => void lines.push(line) },
       { questions: [rule] },
     )
     assert.match(lines.join('\n'), /The budget is 90\sEUR.*60\sEUR: Ada.*Your projects cost 100\sEUR/s)
@@ -244,7 +244,7 @@ describe('a vote in words', () => {
     const person = aPerson(
       ...['Ada', '2, 1', 'Poor', 'good', '0', '0', '10', '0', '9', 'blue', '200', 'blank', 'yes'],
     )
-    const answers = await promptAnswers(questions, person, { progress: (line) => void lines.push(line) })
+    const answers = await promptAnswers(questions, person, { show: (line) => void lines.push(line) })
     assert.deepEqual(answers, [
       [1, 0, 1],
       [2, 1],

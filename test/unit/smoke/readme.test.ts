@@ -94,7 +94,7 @@ async function openElection({ computer, first, second, next }: Reader): Promise<
     assert.equal(first.advice(start).replace(/\s+/g, ' '), command.replace(/\s+/g, ' '))
     return command
   }
-  await second.run(advised('psephos credentials generate'), ['Is that right?', ''])
+  await second.run(advised('psephos credentials generate'), ['(yes/no)', 'y'])
   assertFits(second)
   // The reader takes a break. Then the clock stands still, so that a slow machine does not miss the opening.
   const now = computer.now() + 7 * 86_400_000
@@ -117,11 +117,11 @@ async function voteAndCount({ second, next }: Reader): Promise<void> {
   for (const [index, answer] of ['Yes', 'No', '1'].entries()) {
     if (index > 0) second.type(next('psephos vote'))
     await second.answer('(choose 1):', answer)
-    await second.answer('Type yes', 'yes')
+    await second.answer('(yes/no)', 'y')
     assert.match(await second.ends(), /Your ballot is final/)
     assertFits(second)
   }
-  await second.run(next('psephos change closing'), ['Type yes', 'yes'])
+  await second.run(next('psephos change closing'), ['(yes/no)', 'y'])
   assertFits(second)
   assert.match(await second.run(next('psephos election result')), /Yes +2 .*\n +No +1 /)
   assertFits(second)

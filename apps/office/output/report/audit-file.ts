@@ -16,7 +16,7 @@
 import { statSync } from 'node:fs'
 import { delayJit } from '../../../../node/system/index.ts'
 import type { Language } from '../../../locales/index.ts'
-import type { Reporter } from '../../diagnostics/reporter.ts'
+import { type Reporter, reportFact } from '../../diagnostics/reporter.ts'
 import { readInput, requireFree } from '../../files/read-write.ts'
 import { ARCHIVE_BYTES_MAX } from '../../limits.ts'
 import { sharedBytes, startAuditThreads } from '../../reading/archives/audit-threads.ts'
@@ -92,7 +92,7 @@ export async function auditFile(
       options.language,
       audit.companion.companion,
     )
-    reporter.progress(`the report is in ${html}; open or print it in any browser`)
+    reportFact(reporter, `the report is in ${html}; open or print it in any browser`)
   }
   return audit
 }

@@ -2,7 +2,7 @@
 import { custodyLines } from '../../../../client/custody/index.ts'
 import { asResult, type Client, type Custody } from '../../../../client/index.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
-import type { Reporter } from '../../diagnostics/reporter.ts'
+import { type Reporter, reportFact } from '../../diagnostics/reporter.ts'
 import { oneLine } from '../../format/text.ts'
 
 /** Returns the sentences that say who can decrypt, with the warnings first. */
@@ -33,6 +33,6 @@ export function isAboutCustody({ code }: Problem): boolean {
 /** Tells a voter who can decrypt. If the network does not answer, says so and lets the voter continue. */
 export async function printCustody(client: Client, uuid: string, reporter: Reporter): Promise<void> {
   const custody = await asResult(client.custody(uuid))
-  if (custody.ok) for (const line of custodyText(custody.value)) reporter.progress(line)
-  else reporter.progress(`could not find out who can decrypt: ${custody.error.detail}`)
+  if (custody.ok) for (const line of custodyText(custody.value)) reportFact(reporter, line)
+  else reportFact(reporter, `could not find out who can decrypt: ${custody.error.detail}`)
 }

@@ -20,7 +20,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { awaitsItsPoll } from '../../../../core/ledger/record/electorate.ts'
 import { ImpossibleError } from '../../diagnostics/impossible-error.ts'
-import type { Reporter } from '../../diagnostics/reporter.ts'
+import { type Reporter, reportFact } from '../../diagnostics/reporter.ts'
 import { OfficeError } from '../../error.ts'
 import { pollUntil } from '../../network/transactions.ts'
 import { requireSameQuestions } from '../../reading/chain/other-questions.ts'
@@ -316,7 +316,7 @@ async function checkExchanges(
   }
   const listed = input.list && atScale(input.list.voters, roll.weightScale)
   if (!(await requireExchanged(client, uuid, roll, { listed, ...input }, reporter))) return false
-  reporter.progress(`${roll.file} is the roll that follows from the exchanges of the election`)
+  reportFact(reporter, `${roll.file} is the roll that follows from the exchanges of the election`)
   if (input.signer)
     await warnOfUncomparedGroups(client, uuid, input.signer.key, collector.under('other-groups'))
   await noteShortExchanges(client, uuid, collector)

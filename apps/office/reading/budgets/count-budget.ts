@@ -8,7 +8,7 @@ import {
 } from '../../../../core/election/counting/index.ts'
 import type { BudgetRule } from '../../../../core/election/rules/index.ts'
 import { type BudgetVerdict, fundProjects } from '../../../../core/election/verdict/index.ts'
-import type { Reporter } from '../../diagnostics/reporter.ts'
+import { type Reporter, reportFact } from '../../diagnostics/reporter.ts'
 import { readTextBytes } from '../../encodings/decode-text.ts'
 import { OfficeError, ofFile, usageError } from '../../error.ts'
 import { readBytesAs } from '../../files/read-write.ts'
@@ -58,7 +58,7 @@ export async function countBudgetFile(
     readTextBytes(bytes, options.encoding),
   )
   const budget = ofFile(file, readPabulib(text))
-  for (const names of budget.leftOut) reporter.progress(oneLine(`Left out of ${names}`))
+  for (const names of budget.leftOut) reportFact(reporter, oneLine(`Left out of ${names}`))
   return countBudget(budget, options)
 }
 

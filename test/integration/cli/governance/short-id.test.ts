@@ -85,7 +85,7 @@ describe('two motions whose ids begin alike', () => {
   it('are not mistaken at a terminal, where a short id shows the measure and needs a yes', () =>
     inTown(async ({ swap, approvals, run }) => {
       const id = swap()
-      const refused = await run(['approve', id.slice(0, 16)], aPerson(''))
+      const refused = await run(['approve', id.slice(0, 16)], aPerson('no'))
       assert.equal(approvals(), 1)
       assert.match(refused.stdout, /puppet 1 takes the place of registrar 1/)
       // The second question is about the late height.

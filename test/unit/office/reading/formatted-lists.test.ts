@@ -186,7 +186,7 @@ describe('an election for which release 0.5 read 00042 instead of M00042', () =>
       const warnings: string[] = []
       const prompter = {
         warn: (text: string) => warnings.push(text),
-        progress() {},
+        show() {},
         include() {},
         confirms: async () => true,
       }
@@ -300,7 +300,7 @@ describe('an election for which release 0.5 read 00042 instead of M00042', () =>
         const added = ids.map((id, i) => ({ name: `Ada ${i}`, id, credentialOf: () => Uint8Array.of(i) }))
         const warnings: string[] = []
         const prompter = {
-          progress() {},
+          show() {},
           include() {},
           confirms: async () => true,
           warn: (text: string) => warnings.push(text),

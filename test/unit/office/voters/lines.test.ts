@@ -24,7 +24,7 @@ import { anXlsx } from '../../../support/office/workbooks.ts'
 
 const UUID = 'WnyhTPYF4WmyKH'
 const NAMES = ['Ada', 'Ben Rot', 'Cy', 'Dora']
-const DESK = { progress() {}, include() {}, confirms: async () => true, warn: assert.fail }
+const DESK = { show() {}, include() {}, confirms: async () => true, warn: assert.fail }
 
 const hash = (kind: string, text: string): string => createHash(kind).update(text).digest('hex')
 const entryOf = (name: string) => ({ name, credential: hash('sha256', name), proof: hash('sha512', name) })

@@ -31,7 +31,7 @@ const read = (lines: readonly string[], station?: string): Promise<readonly Pape
       UUID,
       file,
       { station },
-      { progress() {}, include() {}, confirms: async () => true, warn: assert.fail },
+      { show() {}, include() {}, confirms: async () => true, warn: assert.fail },
     )
     return findVoters([], {})
   })

@@ -60,7 +60,7 @@ function read(list: string, files: Files, columns = {}, user = {}): Promise<read
       await writeFile(path(name), text)
     }
     const options = 'voters.csv' in files ? { voters: path('voters.csv') } : {}
-    const prompter = { progress() {}, include() {}, confirms: async () => true, warn() {}, ...user }
+    const prompter = { show() {}, include() {}, confirms: async () => true, warn() {}, ...user }
     const { findVoters } = await confirmPaperList(UUID, path('../list.csv'), columns, prompter)
     return findVoters([path('register.csv')], options)
   })

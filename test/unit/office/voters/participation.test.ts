@@ -31,6 +31,8 @@ const NAMES = ['Ada', 'Ben', 'Cy', 'Dora', 'Eve']
 const DESK = {
   progress: () => {},
   warn: () => {},
+  show: () => {},
+  preview: (text: string) => text,
   agrees: async () => true,
   confirms: async () => true,
   passphrase: () => async () => '',

@@ -18,7 +18,7 @@ import {
   provisionsOf,
 } from '../../../../../core/ledger/index.ts'
 import { warn } from '../../../diagnostics/message.ts'
-import type { Reporter } from '../../../diagnostics/reporter.ts'
+import { type Reporter, reportFact } from '../../../diagnostics/reporter.ts'
 import { OfficeError } from '../../../error.ts'
 import { localTime } from '../../../format/local-time.ts'
 import { count } from '../../../format/text.ts'
@@ -134,7 +134,8 @@ export async function checkReserve(
 /** Shows how many tickets and ballots each exchange has. Warns if some tickets were not exchanged. */
 function showExchanges({ exchanges }: ExchangedRoll, reporter: Reporter): void {
   for (const { uuid, weight, tickets, ballots } of exchanges) {
-    reporter.progress(
+    reportFact(
+      reporter,
       `exchange ${uuid}, weight ${weight}: ${count(tickets, 'ticket')}, ${count(ballots, 'ballot')}`,
     )
     if (ballots < tickets)

@@ -38,6 +38,8 @@ export interface SimulatedOffice {
 const PROMPTER: Prompter = {
   progress: () => undefined,
   warn: () => undefined,
+  show: () => {},
+  preview: (text: string) => text,
   agrees: async () => true,
   confirms: async () => true,
   passphrase: () => async () => '',

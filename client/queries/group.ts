@@ -23,6 +23,7 @@ import {
   memberUuid,
   memberUuids,
   pollIdIn,
+  SEPARATOR,
   verifyPoll,
 } from '../../core/ledger/index.ts'
 import { PsephosError, unlessUnknown } from '../error.ts'
@@ -78,8 +79,9 @@ export interface GroupSource {
  */
 export async function readGroup(source: GroupSource, id: string): Promise<ElectionGroup> {
   if (isSeriesId(id)) {
-    const series = await readSeries(source, id)
-    if (series !== undefined) return series
+    // An election with this uuid is older than any series, and keeps its id.
+    const [series, position] = await Promise.all([readSeries(source, id), source.position(id)])
+    if (series !== undefined && position === undefined) return series
   }
   if (!isPollId(id)) return groupOfOne({ read: await source.election(id), corrected: [] })
 
@@ -101,7 +103,7 @@ export async function readWholeGroup(source: GroupSource, id: string): Promise<E
     ...source,
     election: async (uuid) => (uuid === id ? election : source.election(uuid)),
   }
-  const [first = election] = await readOriginals(source, election.record)
+  const first = firstHolder([...(await readOriginals(source, election.record)), election]) ?? election
   const group = (await readGroupAround(knowing, first)) ?? groupOfOne(await followCopies(knowing, first))
   return { ...group, selected: [election] }
 }
@@ -115,6 +117,15 @@ export async function readOriginals(
   if (corrects === undefined) return []
   const original = await source.election(corrects)
   return [...(await readOriginals(source, original.record)), original]
+}
+
+/**
+ * Returns the first election of a chain whose last has, or can get, its place. Before protocol version 5, a copy
+ * could correct a copy that never had a roll. It then has only the place of that one.
+ */
+function firstHolder(chain: readonly CertifiedElection[]): CertifiedElection | undefined {
+  if (chain.at(-1)?.record.roll === undefined) return chain[0]
+  return chain.findLast(({ record }, i) => chain[i - 1]?.record.course?.successor !== record.draft.uuid)
 }
 
 export type Holders = Pick<GroupMember, 'read' | 'corrected'>
@@ -146,15 +157,18 @@ export function allRecords({ members }: Pick<ElectionGroup, 'members'>): readonl
 /** Returns the sets of members whose votes add up to one verdict. A roster decides nothing, and is in none. */
 export function contestsIn({ kind, members }: ElectionGroup): readonly (readonly GroupMember[])[] {
   if (kind === 'poll') return [members]
-  return members.filter(({ read }) => !isRoster(read.record)).map((member) => [member])
+  return members.filter((member) => !isRoster(firstRecord(member))).map((member) => [member])
+}
+
+function firstRecord({ corrected, read }: Holders): ElectionRecord {
+  return (corrected[0] ?? read).record
 }
 
 function groupOfOne(holders: Holders): ElectionGroup {
-  const { read, corrected } = holders
+  const { read } = holders
   const { name } = read.record.draft
-  const id = (corrected[0] ?? read).record.draft.uuid
   return {
-    id,
+    id: firstRecord(holders).draft.uuid,
     name,
     kind: 'election',
     members: [{ number: 0, name, ...holders }],
@@ -169,29 +183,41 @@ async function readGroupAround(
   { record }: CertifiedElection,
 ): Promise<ElectionGroup | undefined> {
   const membership = membershipOf(record)
-  if (membership !== undefined) return readSeries(source, membership.id)
+  if (membership !== undefined) return readSeries(source, membership.id, membership.series)
 
   const { uuid } = record.draft
   const id = pollIdIn(uuid)
-  const poll = id === undefined ? undefined : await readPoll(source, id)
+  if (id === undefined) return undefined
+
+  // The ledger counts these electorates together, even if another election has the poll's id.
+  const length = record.ending?.electorates
+  if (length !== undefined) return readPollMembers(source, id, await readAllElectorates(source, id, length))
+
+  const poll = await readPoll(source, id)
   if (typeof poll !== 'object') return undefined
   return allRecords(poll).some(({ draft }) => draft.uuid === uuid) ? poll : undefined
 }
 
-/** Reads a series; undefined if its first member is not drafted. Papers can be missing, but motions have no gap. */
-async function readSeries(source: GroupSource, id: string): Promise<ElectionGroup | undefined> {
+/** Reads a series; undefined if nothing describes it. Papers can be missing, but motions have no gap. */
+async function readSeries(
+  source: GroupSource,
+  id: string,
+  known?: ElectionSeries,
+): Promise<ElectionGroup | undefined> {
   const first = await readSeriesMember(source, id, 0)
-  const series = first && membershipOf((first.corrected[0] ?? first.read).record)?.series
-  if (first === undefined || series === undefined) return undefined
+  const series = first === undefined ? known : membershipOf(firstRecord(first))?.series
+  if (series === undefined) return undefined
 
   const numbers = [...memberUuids(id, series).keys()]
-  const members = [first]
+  const members = first === undefined ? [] : [first]
   for (let from = 1; from < numbers.length; from += MEMBERS_AT_ONCE) {
     const next = numbers.slice(from, from + MEMBERS_AT_ONCE)
     const found = await Promise.all(next.map((number) => readSeriesMember(source, id, number)))
     members.push(...found.filter((member) => member !== undefined))
     if (series.kind === 'meeting' && found.includes(undefined)) break
   }
+
+  if (members.length === 0) return undefined
 
   const papers = series.kind === 'papers' ? series.papers : []
   const missing = papers.filter((_, number) => !members.some((member) => member.number === number))
@@ -219,22 +245,44 @@ async function readPoll(source: GroupSource, id: string): Promise<ElectionGroup 
   const records = reads.map(({ record }) => record)
   const names = verifyPoll(source.networkId, id, records)
   if (!names.ok) return names.error.detail
-  const { poll, electorates } = names.value
-  if (await isTakenByElection(source, id, electorates.length)) return taken
+  const { length } = names.value.electorates
+  if (await isTakenByElection(source, id, length)) return taken
+  return readPollMembers(source, id, reads.slice(0, length))
+}
 
+/** Follows the copies of a complete poll's electorates. Each is named "POLL: ELECTORATE". */
+async function readPollMembers(
+  source: GroupSource,
+  id: string,
+  reads: readonly CertifiedElection[],
+): Promise<ElectionGroup> {
+  const poll = reads[0]?.record.draft.name.split(SEPARATOR).slice(0, -1).join(SEPARATOR) ?? ''
   const members: GroupMember[] = []
   for (const [number, first] of reads.entries()) {
-    const name = electorates[number]
-    if (name === undefined) break
     const holders = await followCopies(source, first)
     const isLoose = first.record.ending?.electorates === undefined && holders.read !== first
     members.push({
       number,
-      name,
+      name: first.record.draft.name.slice(poll.length + SEPARATOR.length),
       ...(isLoose ? { read: first, corrected: [], looseCopy: holders.read } : holders),
     })
   }
   return { id, name: poll, kind: 'poll', members, missing: [], selected: members.map(({ read }) => read) }
+}
+
+async function readAllElectorates(
+  source: GroupSource,
+  id: string,
+  length: number,
+): Promise<readonly CertifiedElection[]> {
+  const reads: CertifiedElection[] = []
+  while (reads.length < length) {
+    const batch = Array.from({ length: Math.min(ELECTORATES_AT_ONCE, length - reads.length) }, (_, i) =>
+      source.election(electorateUuid(id, reads.length + i)),
+    )
+    reads.push(...(await Promise.all(batch)))
+  }
+  return reads
 }
 
 /** Whether an election with the poll's id was drafted before one of the poll's first electorates. */
@@ -258,17 +306,22 @@ async function isTakenByElection(source: GroupSource, id: string, electorates: n
  */
 async function readElectorates(source: GroupSource, id: string): Promise<readonly CertifiedElection[]> {
   const reads: CertifiedElection[] = []
-  while (reads.length < MAX_ELECTORATES) {
+  const isComplete = (): boolean =>
+    givesPollId(
+      source.networkId,
+      id,
+      reads.map(({ record }) => record),
+    )
+  while (reads.length < MAX_ELECTORATES && !isComplete()) {
     const numbers = Array.from({ length: ELECTORATES_AT_ONCE }, (_, i) => reads.length + i)
     const batch = numbers.map((number) => source.election(electorateUuid(id, number)))
     // An error matters only if it comes before the end of the poll.
     await Promise.allSettled(batch)
 
     for (const read of batch) {
-      const records = reads.map(({ record }) => record)
-      if (givesPollId(source.networkId, id, records)) return reads
+      if (isComplete()) return reads
       const next = await unlessUnknown(read)
-      if (next === undefined || !canSharePoll(next.record, records[0] ?? next.record)) return reads
+      if (next === undefined || !canSharePoll(next.record, (reads[0] ?? next).record)) return reads
       reads.push(next)
     }
   }

@@ -81,7 +81,16 @@ export * from './queries/group.ts'
 export * from './queries/listed-groups.ts'
 export * from './queries/motions.ts'
 export { certifiedGenesis } from './queries/offices.ts'
-export { gapOf } from './queries/results.ts'
+export {
+  type CertifiedElectorate,
+  type CertifiedPoll,
+  type CountedMember,
+  countGroup,
+  type GroupResult,
+  gapOf,
+  pollDifferences,
+  requireResult,
+} from './queries/results.ts'
 export * from './queries/same-questions.ts'
 export * from './queries/series.ts'
 export { canChange, invalidText } from './queries/status.ts'

@@ -3,7 +3,7 @@
  * certified data that it returns.
  */
 
-import type { Counts, UnsignedAnyBallot } from '../core/election/index.ts'
+import type { UnsignedAnyBallot } from '../core/election/index.ts'
 import type {
   Amendment,
   Ceremony,
@@ -13,7 +13,6 @@ import type {
   Genesis,
   Governance,
   Office,
-  PaperTotals,
   Party,
 } from '../core/ledger/index.ts'
 import type { PeerName, SubmitOutcome } from '../network/index.ts'
@@ -49,42 +48,6 @@ export interface ExchangeCeremony {
 
 /** An election as certified by a quorum. */
 export interface CertifiedElection extends api.ReadAt, ElectionWithCeremony {}
-
-/** One electorate of a poll. */
-export interface CertifiedElectorate {
-  readonly name: string
-  /** The electorate's election, or its latest corrected copy. */
-  readonly read: CertifiedElection
-  /** The void elections that led to `read`, oldest first. The poll's id covers the first. Missing if none. */
-  readonly corrected?: readonly CertifiedElection[]
-  /** The result, recomputed on this device; absent until the election is tallied. */
-  readonly result?: Counts
-  /** The totals of the paper ballots, if there are any, as soon as enough registrars agree on them. */
-  readonly paper?: PaperTotals
-}
-
-/**
- * A poll with all its electorates. The client reads the electorates one by one, so each might be certified at
- * a different block height.
- */
-export interface CertifiedPoll {
-  readonly id: string
-  readonly name: string
-  readonly electorates: readonly CertifiedElectorate[]
-  /** Whether `sum` and `paper` include the votes of all electorates. */
-  readonly isComplete: boolean
-  /**
-   * The names of the electorates whose description or translations differ from the first electorate's. In
-   * these electorates, the same answer could have a different meaning. Absent if no electorate differs.
-   */
-  readonly otherDescriptions?: readonly string[]
-  /** The electorates whose copy has other questions, rules or order of answers. Then the poll has no sum. */
-  readonly otherQuestions?: readonly string[]
-  /** The sum of all results so far, without paper ballots. */
-  readonly sum?: Counts
-  /** The sum of the electorates' paper totals. */
-  readonly paper?: PaperTotals
-}
 
 /**
  * The phase of an election and its numbers of voters and ballots. A `CertifiedTurnout` is also a valid

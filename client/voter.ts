@@ -194,10 +194,12 @@ export async function openVoter(options: OpenOptions, platform: ClientPlatform):
       yield* (await follower()).followElection(reader, uuid, options?.signal)
     },
     poll: async (id) => {
-      const { sum, paper, electorates, ...poll } = await (await results()).readPoll(reader(), id)
+      const { sum, paper, members, kind, missing, selected, ...poll } = await (
+        await results()
+      ).readPollResult(reader(), id)
       return {
         ...poll,
-        electorates: electorates.map(({ name, read }) => ({ name, election: toApiElection(read) })),
+        electorates: members.map(({ name, read }) => ({ name, election: toApiElection(read) })),
         ...(sum && { result: votesOf(sum) }),
         ...(paper && { paper: paperOf(paper) }),
       }

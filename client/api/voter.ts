@@ -164,10 +164,10 @@ export interface Voter extends LogInVoter {
    */
   result(uuid: string): Promise<Votes>
   /**
-   * Returns the verdict of an election or a poll: who is elected, or whether a motion is carried. It
+   * Returns the verdict of an election, a poll or a series: who is elected, or whether a motion is carried. It
    * recomputes the result like `result`, adds the registrars' paper totals, and applies the draft's rules on
    * this device. Fails with `not-tallied` if there is no result yet. A poll's verdict is `withheld` while an
-   * electorate lacks its result.
+   * electorate lacks its result. For ballot papers or a meeting, `members` has the verdict of each.
    */
   decision(id: string): Promise<ElectionDecision>
   /**

@@ -6,22 +6,23 @@
  */
 import { equalBytes } from '../../core/base/index.ts'
 import { loadArithmetic } from '../../core/crypto/index.ts'
-import { encodeRecord, isPollId, isVoid, transactionsRoot } from '../../core/ledger/index.ts'
+import { encodeRecord, isVoid, transactionsRoot } from '../../core/ledger/index.ts'
 import { type BlocksRequest, MAX_BLOCKS_PER_REQUEST } from '../../network/index.ts'
 import type { Election, ElectionDecision, FinalTransaction } from '../api.ts'
-import { orThrow, PsephosError, type PsephosErrorCode, unlessUnknown } from '../error.ts'
+import { orThrow, PsephosError, type PsephosErrorCode } from '../error.ts'
 import { type TrustedHead, trustedFrom } from '../light/light-block.ts'
 import { FOLLOW_PAUSE_MS, HEADER_BATCH_MIN, POLL_INTERVAL_MAX_MS } from '../limits.ts'
-import { pollFigures, recordFigures } from '../records/figures.ts'
+import { recordFigures } from '../records/figures.ts'
 import type { CertifiedElection } from '../types.ts'
 import { decide } from '../verdict/decide.ts'
+import { groupDecision } from '../verdict/group-decision.ts'
 import { decisionField } from '../verdict/json.ts'
 import { lookUpElection } from '../voting/look-up.ts'
 import { correctionOf, toApiElection } from './api-election.ts'
 import { describeTransaction } from './block-transactions.ts'
 import { readBlock, readBlockBatch } from './blocks.ts'
 import { type ChainReader, credibleResponses, readElection, withVotes } from './certified-reads.ts'
-import { readPoll, readResult, resultOf } from './results.ts'
+import { readGroupResult, requireResult, resultOf } from './results.ts'
 import { ElectionWatch } from './watch.ts'
 
 /** Returns the client's reader. Throws once the client is closed. */
@@ -30,16 +31,9 @@ type OpenReader = () => ChainReader & { readonly onWarning?: ((warning: string) 
 /** The errors that end when a good peer answers again. */
 const OUTAGES: readonly PsephosErrorCode[] = ['no-peer', 'untrusted-answer']
 
-/** Recomputes the result of an election or a poll, and applies its rules. */
+/** Recomputes the results of what an id names, and applies their rules. */
 export async function readDecision(reader: ChainReader, id: string): Promise<ElectionDecision> {
-  const poll = isPollId(id) ? await unlessUnknown(readPoll(reader, id)) : undefined
-  if (poll?.otherQuestions !== undefined) {
-    const why = `the questions, rules or order of answers differ in ${poll.otherQuestions.join(', ')}`
-    throw new PsephosError('not-tallied', `poll ${id} will have no result: ${why}`)
-  }
-  const figures = poll ? pollFigures(poll) : recordFigures((await readResult(reader, id)).record)
-  if (figures === undefined) throw new PsephosError('not-tallied', `no electorate of poll ${id} has a result`)
-  const { decision } = decisionField(decide(figures))
+  const { decision } = groupDecision(requireResult(await readGroupResult(reader, id)))
   if (decision !== undefined) return decision
   throw new PsephosError('not-tallied', `${id} is an exchange of credentials, which decides nothing`)
 }

@@ -18,7 +18,7 @@ import {
 import type { Client } from '../connection/client.ts'
 import { PsephosError, unlessUnknown } from '../error.ts'
 import type { CertifiedElection } from '../types.ts'
-import { latestCopy } from './series.ts'
+import { followCopies } from './group.ts'
 import { isUnsettled } from './status.ts'
 
 /** A meeting as far as it has come. */
@@ -68,7 +68,7 @@ export async function followMeeting(
     const known = motions[i]
     const first = await unlessUnknown(client.election(known?.record.draft.uuid ?? uuids[i]!))
     if (first === undefined) return
-    const { read } = await latestCopy((uuid) => client.election(uuid), first)
+    const { read } = await followCopies(client, first)
     const counts = hasResult(read.record) ? recount(read.record, read.ceremony) : undefined
     if (counts?.ok === false)
       throw new PsephosError('result-wrong', `${read.record.draft.uuid}: ${counts.error.detail}`)

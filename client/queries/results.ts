@@ -1,7 +1,8 @@
 /**
- * Recomputes the result of an election, or of a poll over several electorates, on this device. Verifies every
- * partial decryption in the certified record.
+ * Recomputes the results of an election, or of a group, on this device. Verifies every partial decryption in the
+ * certified record.
  */
+import { present } from '../../core/base/index.ts'
 import { loadArithmetic } from '../../core/crypto/index.ts'
 import { addCounts, type Counts } from '../../core/election/index.ts'
 import { splitDescription } from '../../core/election/rules/index.ts'
@@ -11,17 +12,19 @@ import {
   type ElectionRecord,
   hasResult,
   isPollId,
+  isRoster,
   isVoid,
   isVoided,
   lacksTotals,
+  type PaperTotals,
   recount,
   statusOf,
 } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
 import type { gapInSum } from '../result/figures.ts'
-import type { CertifiedElection, CertifiedElectorate, CertifiedPoll } from '../types.ts'
+import type { CertifiedElection } from '../types.ts'
 import { type ChainReader, readElection } from './certified-reads.ts'
-import { allRecords, readGroup } from './group.ts'
+import { allRecords, currentRecords, type ElectionGroup, type GroupMember, readGroup } from './group.ts'
 import { groupSource } from './group-source.ts'
 import { withOtherQuestions } from './same-questions.ts'
 
@@ -36,10 +39,26 @@ export async function readResult(
   const [read] = await Promise.all([readElection(reader, uuid), loadArithmetic()])
   const result = resultOf(read)
   if (result !== undefined) return { ...read, result }
-  const { record, height } = read
+  throw notTallied(read)
+}
+
+function notTallied({ record, height }: CertifiedElection): PsephosError {
   const lack = isVoid(record) ? 'will have no result' : 'has no result yet'
-  const text = `election ${uuid} ${lack}: its status is ${statusOf(record)} at height ${height}`
-  throw new PsephosError('not-tallied', text)
+  const text = `election ${record.draft.uuid} ${lack}: its status is ${statusOf(record)} at height ${height}`
+  return new PsephosError('not-tallied', text)
+}
+
+/** Returns the group. Fails with `not-tallied` if no member has a result, or if a poll can have no sum. */
+export function requireResult(group: GroupResult): GroupResult {
+  const { id, kind, members, otherQuestions } = group
+  if (otherQuestions !== undefined) {
+    const why = `the questions, rules or order of answers differ in ${otherQuestions.join(', ')}`
+    throw new PsephosError('not-tallied', `poll ${id} will have no result: ${why}`)
+  }
+  if (members.some(({ result }) => result !== undefined)) return group
+  if (kind === 'election') throw notTallied(members[0]!.read)
+  const member = { poll: 'electorate of poll', papers: 'ballot paper of', meeting: 'motion of meeting' }[kind]
+  throw new PsephosError('not-tallied', `no ${member} ${id} has a result`)
 }
 
 /** Recomputes the result of an election; undefined if it has none yet. */
@@ -53,52 +72,107 @@ export function resultOf({ record, ceremony, height }: CertifiedElection): Count
   )
 }
 
-/**
- * Reads a poll by its id, with the results available so far and their sum. Fails with `unknown-election` if
- * the poll does not exist, if an electorate is missing, or if an ordinary election took the same id first.
- */
-export async function readPoll(reader: ChainReader, id: string): Promise<CertifiedPoll> {
+/** A member with its votes. */
+export interface CountedMember extends GroupMember {
+  /** The electronic result; missing until the election is tallied. */
+  readonly result?: Counts
+  /** The totals of the paper ballots, as soon as enough registrars agree on them. */
+  readonly paper?: PaperTotals
+}
+
+/** A group with the results that it has so far. Only a poll has sums and differing members. */
+export interface GroupResult extends ElectionGroup {
+  readonly members: readonly CountedMember[]
+  /** Whether each member that decides something has its result and its paper totals. */
+  readonly isComplete: boolean
+  /**
+   * The electorates whose description or translations differ from the first electorate's. There, the same
+   * answer could have another meaning.
+   */
+  readonly otherDescriptions?: readonly string[]
+  /** The electorates whose copy has other questions, rules or order of answers. Then the poll has no sum. */
+  readonly otherQuestions?: readonly string[]
+  /** The sum of the electorates' results, without paper ballots. */
+  readonly sum?: Counts
+  /** The sum of the electorates' paper totals. */
+  readonly paper?: PaperTotals
+}
+
+/** Reads what an id names, and recomputes its results. */
+export async function readGroupResult(reader: ChainReader, id: string): Promise<GroupResult> {
+  return countGroup(await readGroup(groupSource(reader), id))
+}
+
+/** Like {@link readGroupResult}, but fails with `unknown-election` unless the id is that of a poll. */
+export async function readPollResult(reader: ChainReader, id: string): Promise<GroupResult> {
   if (!isPollId(id))
     throw new PsephosError('unknown-election', `"${id.slice(0, 64)}" is not the id of a poll`)
-  const [group] = await Promise.all([readGroup(groupSource(reader), id), loadArithmetic()])
-  if (group.kind !== 'poll')
-    throw new PsephosError('unknown-election', `${id} is no poll: an election had this id first`)
-  const holders = group.members
-  const records = allRecords(group)
-  // Voided figures stay public, but they are never added to those of a repeated vote.
-  const isRepeated = holders.some(({ read }) => hasResult(read.record))
-  const electorates = holders.map(({ name, read, corrected }): CertifiedElectorate => {
-    const [result, paper] =
-      isRepeated && isVoided(read.record) ? [] : [resultOf(read), agreedTotals(read.record)]
-    return {
-      name,
-      read,
-      ...(corrected.length > 0 && { corrected }),
-      ...(result && { result }),
-      ...(paper && { paper }),
-    }
-  })
-  const held = electorates.map(({ read }) => read.record)
-  const differing = withOtherQuestions(held, records[0])
-  if (differing.length > 0) {
-    const otherQuestions = differing.map((record) => electorates[held.indexOf(record)]!.name)
-    return { id, name: group.name, electorates, isComplete: false, otherQuestions }
+  const group = await readGroupResult(reader, id)
+  if (group.kind === 'poll') return group
+  throw new PsephosError('unknown-election', `${id} is no poll: an election had this id first`)
+}
+
+/**
+ * Recomputes the members' results, and adds up those of a poll. Fails with `result-wrong`. Skips the uuids in
+ * `recomputed`, and adds the others to it.
+ */
+export async function countGroup(
+  group: ElectionGroup,
+  recomputed: Set<string> = new Set(),
+): Promise<GroupResult> {
+  for (const { read } of group.members) {
+    const { draft, result } = read.record
+    if (result === undefined || recomputed.has(draft.uuid)) continue
+    await loadArithmetic()
+    resultOf(read)
+    recomputed.add(draft.uuid)
   }
-  const sum = sumOf(electorates.flatMap(({ result }) => (result === undefined ? [] : [result])))
-  const papers = electorates.flatMap(({ paper }) => (paper === undefined ? [] : [paper]))
+
+  // Voided figures stay public, but they are never added to those of a repeated vote.
+  const isRepeated = group.kind === 'poll' && currentRecords(group).some(hasResult)
+  const members = group.members.map((member): CountedMember => {
+    const { record } = member.read
+    if (isRepeated && isVoided(record)) return member
+    return { ...member, ...present({ result: record.result, paper: agreedTotals(record) }) }
+  })
+  const isComplete =
+    group.missing.length === 0 && members.every((member) => isRoster(member.read.record) || !gapOf(member))
+  const counted = { ...group, members, isComplete }
+  if (group.kind !== 'poll') return counted
+
+  const differences = pollDifferences(group)
+  if (differences.otherQuestions !== undefined) return { ...counted, ...differences, isComplete: false }
+  const sum = sumOf(members.flatMap(({ result }) => (result === undefined ? [] : [result])))
+  const papers = members.flatMap(({ paper }) => paper ?? [])
   const counts = sumOf(papers.map((paper) => paper.counts))
   const ballots = papers.reduce((all, paper) => all + paper.ballots, 0)
-  const wording = wordingOf(electorates[0]!.read.record)
-  const others = electorates.filter(({ read }) => wordingOf(read.record) !== wording)
-  return {
-    id,
-    name: group.name,
-    electorates,
-    isComplete: electorates.every((one) => gapOf(one) === undefined),
-    ...(others.length > 0 && { otherDescriptions: others.map(({ name }) => name) }),
-    ...(sum && { sum }),
-    ...(counts && { paper: { ballots, counts } }),
-  }
+  return { ...counted, ...differences, ...present({ sum, paper: counts && { ballots, counts } }) }
+}
+
+/** Names the electorates that differ from the others. A poll's id covers neither copies nor descriptions. */
+export function pollDifferences(
+  group: ElectionGroup,
+): Pick<GroupResult, 'otherQuestions' | 'otherDescriptions'> {
+  if (group.kind !== 'poll') return {}
+  const records = currentRecords(group)
+  const namesOf = (some: readonly ElectionRecord[]): readonly string[] =>
+    group.members.filter(({ read }) => some.includes(read.record)).map(({ name }) => name)
+
+  const otherQuestions = namesOf(withOtherQuestions(records, allRecords(group)[0]))
+  if (otherQuestions.length > 0) return { otherQuestions }
+  const wordings = records.map(wordingOf)
+  const otherDescriptions = namesOf(records.filter((_, i) => wordings[i] !== wordings[0]))
+  return otherDescriptions.length > 0 ? { otherDescriptions } : {}
+}
+
+// OLD-91: use `countGroup(await client.group(id))`, whose `members` are the electorates.
+export type CertifiedElectorate = Pick<CountedMember, 'name' | 'read' | 'result'>
+// OLD-91
+export type CertifiedPoll = GroupResult & { readonly electorates: readonly CertifiedElectorate[] }
+// OLD-91
+export async function oldPoll(reader: ChainReader, id: string): Promise<CertifiedPoll> {
+  const poll = await readPollResult(reader, id)
+  return { ...poll, electorates: poll.members }
 }
 
 /** Returns what an electorate tells its voters beside the questions. A copy has a companion of its own. */
@@ -111,11 +185,11 @@ function sumOf([first, ...others]: readonly Counts[]): Counts | undefined {
   return first && others.reduce(addCounts, first)
 }
 
-/** Says what a poll's sum lacks of an electorate. */
+/** Says what a group's result lacks of a member. */
 export function gapOf({
   read: { record },
   result,
-}: Pick<CertifiedElectorate, 'read' | 'result'>): ReturnType<typeof gapInSum> {
+}: Pick<CountedMember, 'read' | 'result'>): ReturnType<typeof gapInSum> {
   if ((isVoided(record) ? result : record.result) === undefined) return 'result'
   return lacksTotals(record) ? 'paper' : undefined
 }

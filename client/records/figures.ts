@@ -28,6 +28,7 @@ import {
 } from '../../core/ledger/index.ts'
 import { isNamedAsElectorate } from '../../core/ledger/record/electorate.ts'
 import { splitVotes, statedRules } from '../archive/figures.ts'
+import type { GroupResult } from '../queries/results.ts'
 import { haveSameQuestions } from '../queries/same-questions.ts'
 import { readDescription } from '../queries/translations.ts'
 import {
@@ -40,7 +41,6 @@ import {
 import { formerPaperGap } from '../result/former-rule.ts'
 import type { VerdictGap } from '../result/gap.ts'
 import { offRollOf, turnoutOf } from '../result/model.ts'
-import type { CertifiedPoll } from '../types.ts'
 
 /** Returns the figures that the validators certified. */
 export function recordFigures(record: ElectionRecord): ElectionFigures {
@@ -243,16 +243,16 @@ function pollGap(electorates: readonly ElectionFigures[]): VerdictGap | undefine
 }
 
 /** Adds up the figures of a certified poll, as {@link addFigures} does. */
-export function pollFigures({ electorates, otherQuestions }: CertifiedPoll): ElectionFigures | undefined {
+export function pollFigures({ members, otherQuestions }: GroupResult): ElectionFigures | undefined {
   if (otherQuestions !== undefined) return undefined
-  return addFigures(electorates.map(({ read }) => recordFigures(read.record)))
+  return addFigures(members.map(({ read }) => recordFigures(read.record)))
 }
 
 /**
  * Adds up a poll's figures like {@link pollFigures}, but also includes the paper totals of electorates that
  * have no result yet. The CSV and JSON outputs use these sums.
  */
-export function publishedPollFigures(poll: CertifiedPoll): ElectionFigures | undefined {
+export function publishedPollFigures(poll: GroupResult): ElectionFigures | undefined {
   const figures = pollFigures(poll)
   if (figures === undefined || poll.paper === undefined) return figures
   const totals = { ...figures.paper?.totals, ...poll.paper }

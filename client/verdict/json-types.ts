@@ -41,6 +41,21 @@ export interface ElectionDecision {
   readonly remark?: string
   /** Missing if no ballot is uncertain, and in a final result from before protocol version 6. */
   readonly uncertain?: Uncertainty
+  /**
+   * Only for a series: each ballot paper or motion, with its own turnout, quorum and finality. `questions` then
+   * has the questions of the members that have a result, and `turnout` is that of the member with most voters.
+   */
+  readonly members?: readonly MemberDecision[]
+}
+
+/** A ballot paper or a motion, or its corrected copy. */
+export interface MemberDecision {
+  /** The uuid of its election. */
+  readonly election: string
+  /** The name that voters see. */
+  readonly name: string
+  /** Missing if it has no result. */
+  readonly decision?: Omit<ElectionDecision, 'members'>
 }
 
 /** The ballots that a result may have too many or too few. A poll adds up those of its electorates. */
@@ -66,6 +81,8 @@ export interface NamedAnswer {
 }
 
 export interface QuestionDecision {
+  /** In the decision of a series, the uuid of the ballot paper or motion that asks the question. */
+  readonly election?: string
   /** The names of the answers, lists or candidates that have withdrawn, if any have. */
   readonly withdrawn?: readonly string[]
   /** The text of the question. */

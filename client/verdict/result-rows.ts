@@ -4,9 +4,9 @@
 import { type AnyQuestion, type Counts, isNumbers } from '../../core/election/index.ts'
 import { type ElectionRecord, lacksTotals } from '../../core/ledger/index.ts'
 import { votesText } from '../format/index.ts'
+import type { CountedMember, GroupResult } from '../queries/results.ts'
 import { pollFigures, publishedPollFigures, recordFigures } from '../records/figures.ts'
 import { asStandalone, inChoiceOrder, rowName, type VoteAmounts } from '../result/index.ts'
-import type { CertifiedElectorate, CertifiedPoll } from '../types.ts'
 import { decide } from './decide.ts'
 import { ENGLISH_VERDICTS } from './texts.ts'
 import type { DecidedElection, DecidedNumbers } from './types.ts'
@@ -37,6 +37,18 @@ export function resultHeading(
   return questions.some(isNumbers) ? [...heading, 'figure'] : heading
 }
 
+/** Returns the table of a group's result, with its heading. The first column of a series has the member's uuid. */
+export function groupTable(group: GroupResult): readonly (readonly string[])[] {
+  const questions = group.members.flatMap(({ read }) => read.record.draft.questions)
+  if (group.kind === 'poll') return [resultHeading(questions, POLL_HEADING), ...pollRows(group)]
+
+  const rows = group.members.flatMap(({ read: { record }, result }) =>
+    (result ? resultRows(record, result) : []).map((row) => [record.draft.uuid, ...row]),
+  )
+  const table = [resultHeading(questions, ['election', ...RESULT_HEADING]), ...rows]
+  return group.kind === 'election' ? table.map((row) => row.slice(1)) : table
+}
+
 /** Returns the rows of an election's result, and then those of its verdict. */
 export function resultRows(record: ElectionRecord, result: Counts): readonly (readonly string[])[] {
   const decision = decide({ ...asStandalone(recordFigures(record)), result })
@@ -51,12 +63,10 @@ export function resultRows(record: ElectionRecord, result: Counts): readonly (re
  * - A warning for each electorate whose description or questions differ.
  * - A note for each electorate whose result or paper ballots are missing from the total.
  */
-export function pollRows(poll: CertifiedPoll): readonly (readonly string[])[] {
+export function pollRows(poll: GroupResult): readonly (readonly string[])[] {
   const warnings = (text: string, names: readonly string[] = []): readonly (readonly string[])[] =>
-    poll.electorates
-      .filter(({ name }) => names.includes(name))
-      .map((one) => [labelOf(one), '', text, '', '', ''])
-  const electorates = poll.electorates.map((one) => ({ ...one, name: labelOf(one) }))
+    poll.members.filter(({ name }) => names.includes(name)).map((one) => [labelOf(one), '', text, '', '', ''])
+  const electorates = poll.members.map((one) => ({ ...one, name: labelOf(one) }))
   const counted = electorates.filter(({ result }) => result !== undefined)
   const [published, tallied] = [publishedPollFigures(poll), pollFigures(poll)]
   const total = published === undefined ? [] : rowsOf(decide(published))
@@ -77,11 +87,11 @@ export function pollRows(poll: CertifiedPoll): readonly (readonly string[])[] {
  * Returns an electorate's name, or its uuid if the name has no visible character. An empty name marks the
  * rows of the poll's total, and an invisible name would look the same.
  */
-function labelOf({ name, read }: CertifiedElectorate): string {
+function labelOf({ name, read }: CountedMember): string {
   return VISIBLE.test(name) ? name : read.record.draft.uuid
 }
 
-function gapRows({ name, read, result }: CertifiedElectorate): readonly (readonly string[])[] {
+function gapRows({ name, read, result }: CountedMember): readonly (readonly string[])[] {
   const row = (lack: string): readonly string[] => [name, '', `not in the sum: ${lack}`, '', '', '']
   if (result === undefined) return [row('no result')]
   return lacksTotals(read.record) ? [row('paper ballots')] : []

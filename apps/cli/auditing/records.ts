@@ -4,8 +4,11 @@
 
 import {
   addFigures,
+  allRecords,
   ballotsOnBoard,
-  type CertifiedPoll,
+  countGroup,
+  currentRecords,
+  type ElectionGroup,
   type ElectionRecords,
   hasPaperBallots,
   recordFigures,
@@ -17,10 +20,11 @@ import { usageError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files/read-write.ts'
 import { oneLine } from '../../office/format/text.ts'
 import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
-import { reportElection, reportPoll, seriesReport } from '../../office/output/report/certified.ts'
+import { groupReport, reportElection } from '../../office/output/report/certified.ts'
 import { declarationPage } from '../../office/output/report/declaration.ts'
 import type { Language } from '../../office/output/report/languages.ts'
 import { courseFields } from '../../office/output/text/course.ts'
+import { groupField } from '../../office/output/text/group-text.ts'
 import {
   decidedLines,
   recordsJson,
@@ -31,9 +35,7 @@ import { type ArchiveExportOptions, exportArchives } from '../../office/reading/
 import { writeHints } from '../../office/reading/archives/hints.ts'
 import { auditFailure } from '../../office/reading/archives/verify.ts'
 import { otherQuestionsMessage } from '../../office/reading/chain/other-questions.ts'
-import { pollOf } from '../../office/reading/chain/polls.ts'
 import { statusText } from '../../office/reading/chain/request-status.ts'
-import { type WholeSeries, wholeSeries } from '../../office/reading/chain/series.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 
@@ -47,9 +49,10 @@ export async function runExport(
   options: ArchiveExportOptions & { readonly hints?: boolean },
   context: CommandContext,
 ): Promise<void> {
-  const { of, archives } = await withNetwork(options, context, ({ client }) =>
-    exportArchives(client, id, options.out, context),
-  )
+  const { group, archives } = await withNetwork(options, context, async ({ client }) => {
+    const group = await client.group(id)
+    return { group, archives: await exportArchives(client, group, options.out, context) }
+  })
   const hints: (string | undefined)[] = []
   if (options.hints === true)
     for (const { archive } of archives) hints.push(await writeHints(archive, context))
@@ -82,7 +85,7 @@ export async function runExport(
       const events = (board?.height ?? -1) + 1
       const about = { election: draft.uuid, archive, bytes, phase, status: statusOf(record), events, ballots }
       return {
-        ...(of === 'poll' && { electorate }),
+        ...(electorate !== undefined && { electorate }),
         ...about,
         ...courseFields(record),
         ...(proofs && { proofs }),
@@ -93,12 +96,8 @@ export async function runExport(
       }
     },
   )
-  const fields = {
-    election: views[0],
-    poll: { poll: id, archives: views },
-    series: { series: id, members: views },
-  }
-  context.end({ ok: true, ...fields[of] })
+  const all = { ...groupField(group), [group.kind === 'poll' ? 'archives' : 'members']: views }
+  context.end({ ok: true, ...(group.kind === 'election' ? views[0] : all) })
 }
 
 export interface RecordsOptions extends ConnectionOptions {
@@ -118,32 +117,40 @@ export async function runRecords(
   if (html !== undefined && declaration !== undefined)
     throw usageError('give --html or --declaration, not both')
   await withNetwork(options, context, async (network) => {
-    const { client, trust } = network
     const into = (file: string): PageJob => ({ file, network, context, language })
     if (declaration !== undefined) return writeDeclaration(id, into(declaration))
-    const poll = await pollOf(client, id)
-    const series = await wholeSeries(client, id)
-    if (html !== undefined && series !== undefined) return reportSeries(series, into(html))
-    if (html !== undefined && poll !== undefined) return reportAll(poll, into(html))
-    if (html !== undefined) return reportOne(id, into(html))
-    const all: ElectionRecords[] = []
-    const parts = series?.records ?? poll?.electorates.map(({ read }) => read.record)
-    for (const uuid of parts?.map(({ draft }) => draft.uuid) ?? [id]) {
-      context.progress(`looking for the acts of election ${uuid}, and verifying the blocks that have them`)
-      all.push(await client.records(uuid))
-    }
-    if (poll?.otherQuestions) warn(context, otherQuestionsMessage(poll.otherQuestions))
-    const sum =
-      poll && !poll.otherQuestions ? addFigures(all.map(({ read }) => recordFigures(read.record))) : undefined
-    const verdict = sum === undefined ? [] : decidedLines(sum)
-    if (verdict.length > 0) context.say(`The whole poll (${id})`, ...verdict, '\n')
-    context.say(all.map((records) => recordsText(records, trust.genesis.network)).join('\n\n\n'))
-    const views = all.map((records) => recordsJson(records))
-    if (series !== undefined) return context.end({ ok: true, series: id, name: series.name, members: views })
-    if (poll === undefined) return context.end(views[0] ?? {})
-    const electorates = views.map((view, i) => ({ electorate: poll.electorates[i]?.name, ...view }))
-    context.end({ ok: true, poll: id, name: poll.name, ...soundDecision(sum), electorates })
+    const group = await network.client.group(id)
+    if (html === undefined) return printRecords(group, network, context)
+    return group.kind === 'election' ? reportOne(id, into(html)) : reportGroup(group, into(html))
   })
+}
+
+async function printRecords(
+  group: ElectionGroup,
+  { client, trust }: NetworkConnection,
+  context: CommandContext,
+): Promise<void> {
+  const isPoll = group.kind === 'poll'
+  const { otherQuestions } = isPoll ? await countGroup(group) : {}
+  const all: ElectionRecords[] = []
+  for (const { draft } of isPoll ? currentRecords(group) : allRecords(group)) {
+    context.progress(
+      `looking for the acts of election ${draft.uuid}, and verifying the blocks that have them`,
+    )
+    all.push(await client.records(draft.uuid))
+  }
+
+  if (otherQuestions) warn(context, otherQuestionsMessage(otherQuestions))
+  const sum = addFigures(isPoll && !otherQuestions ? all.map(({ read }) => recordFigures(read.record)) : [])
+  const verdict = sum === undefined ? [] : decidedLines(sum)
+  if (verdict.length > 0) context.say(`The whole poll (${group.id})`, ...verdict, '\n')
+  context.say(all.map((records) => recordsText(records, trust.genesis.network)).join('\n\n\n'))
+
+  const views = all.map((records) => recordsJson(records))
+  if (group.kind === 'election') return context.end(views[0] ?? {})
+  const electorates = views.map((view, i) => ({ electorate: group.members[i]?.name, ...view }))
+  const members = isPoll ? { ...soundDecision(sum), electorates } : { members: views }
+  context.end({ ok: true, ...groupField(group), name: group.name, ...members })
 }
 
 /** The HTML file to write, and what a declaration or a report needs for it. */
@@ -183,36 +190,24 @@ async function reportOne(uuid: string, { file, network, context, language }: Pag
   if (problem !== undefined) throw auditFailure(problem)
 }
 
-async function reportSeries(
-  series: WholeSeries,
+async function reportGroup(
+  group: ElectionGroup,
   { file, network, context, language }: PageJob,
 ): Promise<void> {
   await requireFree(file)
-  const { page, problem } = await seriesReport(series, network, context, language)
+  const { page, sum, problem } = await groupReport(group, network, context, language)
   await writeNewFile(file, page, 0o644)
-  const failure = problem === undefined ? '' : ', with a check that FAILED'
-  context.say(
-    `${file}: the report of ${oneLine(series.name)}${failure}. ` +
-      shell`For all acts in one of its parts: psephos records UUID --html FILE ${context.given.network}`,
-  )
-  context.end({ ok: problem === undefined, series: series.id, name: series.name, report: file })
-  if (problem !== undefined) throw auditFailure(problem)
-}
 
-async function reportAll(poll: CertifiedPoll, { file, network, context, language }: PageJob): Promise<void> {
-  const { sum, problem } = await reportPoll(poll, file, network, context, language)
-  const failure = problem === undefined ? '' : ' and a check that FAILED'
+  const failures = problem === undefined ? [] : ['a check that FAILED']
+  const [contents, part] =
+    group.kind === 'poll'
+      ? [[`the sum of ${group.members.length} electorates`, ...failures], 'them']
+      : [failures, 'its parts']
   context.say(
-    `${file}: the report of ${oneLine(poll.name)}, with the sum of ${poll.electorates.length} ` +
-      `electorates${failure}. For all acts in one of them: ` +
-      shell`psephos records UUID --html FILE ${context.given.network}`,
+    `${file}: the report of ${oneLine(group.name)}${contents.length > 0 ? `, with ${contents.join(' and ')}` : ''}. ` +
+      `For all acts in one of ${part}: ${shell`psephos records UUID --html FILE ${context.given.network}`}`,
   )
-  context.end({
-    ok: problem === undefined,
-    poll: poll.id,
-    name: poll.name,
-    report: file,
-    ...soundDecision(sum, problem),
-  })
+  const about = { ...groupField(group), name: group.name, report: file }
+  context.end({ ok: problem === undefined, ...about, ...soundDecision(sum, problem) })
   if (problem !== undefined) throw auditFailure(problem)
 }

@@ -1,14 +1,19 @@
 /** Implements `psephos verify UUID` and `psephos compare A.bel B.bel`. */
 
-import { hasPaperBallots, recordFigures, type UrnCounts } from '../../../client/index.ts'
+import {
+  allRecords,
+  type ElectionGroup,
+  hasPaperBallots,
+  pollDifferences,
+  recordFigures,
+  type UrnCounts,
+} from '../../../client/index.ts'
 import { isoTime, toHex } from '../../../core/base/index.ts'
 import type { AuditReport } from '../../../core/election/audit/index.ts'
 import { compareArchives } from '../../../core/election/index.ts'
 import {
   type ElectionRecord,
-  isPollId,
   isRoster,
-  isSeriesId,
   isUnderWay,
   isVoid,
   isVoided,
@@ -21,15 +26,12 @@ import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { localTime } from '../../office/format/local-time.ts'
 import { count, oneLine } from '../../office/format/text.ts'
 import { changedLines, courseFields } from '../../office/output/text/course.ts'
+import { groupField } from '../../office/output/text/group-text.ts'
 import { withArchiveFile } from '../../office/reading/archives/file-source.ts'
 import { auditText } from '../../office/reading/archives/timed-audit.ts'
 import { auditFailure, type VerifyOptions, verifyElection } from '../../office/reading/archives/verify.ts'
-import {
-  type WholePoll,
-  type WholeSeries,
-  wholePoll,
-  wholeSeries,
-} from '../../office/reading/chain/series.ts'
+import { requireAddable } from '../../office/reading/chain/other-questions.ts'
+import { descriptionMessages } from '../../office/reading/chain/polls.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { type DeclarationOptions, runVerifyDeclaration } from './declaration.ts'
@@ -48,30 +50,25 @@ export async function runVerify(
   // Ids have only letters and digits, unlike the path of a file.
   if (/[./\\]/.test(id)) return runVerifyDeclaration(id, options, context)
   if (options.archive !== undefined) throw usageError('--archive needs the file of a declaration, not an id')
-  const whole =
-    (isSeriesId(id) || isPollId(id)) &&
-    (await withNetwork(
-      options,
-      context,
-      async ({ client }) => (await wholePoll(client, id)) ?? wholeSeries(client, id),
-    ))
-  const { json, problem } = await (whole
-    ? verifyAll(whole, options, context)
-    : verifyOne(id, options, context))
-  const unlike = whole && whole.kind === 'poll' && whole.otherDescriptions
-  if (unlike) warn(context, (t) => t.otherDescriptions({ names: oneLine(unlike.join(', ')) }))
+  const group = await withNetwork(options, context, ({ client }) => client.group(id))
+  requireAddable(pollDifferences(group))
+  const { json, problem } = await (group.kind === 'election'
+    ? verifyOne(id, options, context)
+    : verifyAll(group, options, context))
+  for (const message of descriptionMessages(group)) warn(context, message)
   context.end(json)
   if (problem !== undefined) throw auditFailure(problem)
 }
 
 async function verifyAll(
-  { id, kind, name, records, missing }: WholeSeries | WholePoll,
+  group: ElectionGroup,
   options: VerifyOptions,
   context: CommandContext,
 ): Promise<Verified> {
+  const { id, kind, name, missing } = group
   const all: Verified[] = []
   const unopened = [...missing]
-  for (const { draft, board } of records.filter((record) => !isRoster(record))) {
+  for (const { draft, board } of allRecords(group).filter((record) => !isRoster(record))) {
     if (board === undefined) unopened.push(draft.name)
     else {
       const { json, problem } = await verifyOne(draft.uuid, options, context)
@@ -91,8 +88,10 @@ async function verifyAll(
         'Only the registrars can link the rolls, and enough of them have to sign each roll.',
     )
   const members = all.map(({ json }) => json)
-  const whole = kind === 'poll' ? { poll: id } : { series: id }
-  return { json: { ok: problems.length === 0, ...whole, name, members, unopened }, problem: problems[0] }
+  return {
+    json: { ok: problems.length === 0, ...groupField(group), name, members, unopened },
+    problem: problems[0],
+  }
 }
 
 async function verifyOne(uuid: string, options: VerifyOptions, context: CommandContext): Promise<Verified> {

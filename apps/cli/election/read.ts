@@ -1,31 +1,26 @@
 /**
  * Implements `psephos election list`, `show` and `result`. They print certified information about an
- * election, or about a poll with several electorates.
+ * election, a poll or a series.
  */
 
 import {
   asResult,
   type CertifiedGenesis,
-  type CertifiedPoll,
   type Client,
-  custodyOf,
+  countGroup,
+  currentRecords,
+  type ElectionFigures,
+  type GroupResult,
   pollsAmong,
   recordFigures,
 } from '../../../client/index.ts'
-import { POLL_HEADING, pollRows, resultHeading, resultRows } from '../../../client/records/index.ts'
+import { groupTable } from '../../../client/records/index.ts'
 import { decide } from '../../../client/verdict/index.ts'
 import { shell } from '../../../core/base/index.ts'
 import { addCounts } from '../../../core/election/index.ts'
 import { checkedExchangesAmong, exchangeIn } from '../../../core/election/internal.ts'
-import {
-  agreedTotals,
-  type ElectionRecord,
-  hasEnded,
-  isRoster,
-  isSeriesId,
-  statusOf,
-} from '../../../core/ledger/index.ts'
-import { isFailure, OfficeError, orFail } from '../../office/error.ts'
+import { type ElectionRecord, hasEnded, isRoster, isVoid, statusOf } from '../../../core/ledger/index.ts'
+import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { oneLine, table, toIntegers } from '../../office/format/text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { organiserField } from '../../office/output/letters/organiser.ts'
@@ -38,22 +33,21 @@ import {
   electionText,
   whyNoResult,
 } from '../../office/output/text/election-text.ts'
-import { paperText, paperView } from '../../office/output/text/paper-text.ts'
 import {
   pollJson,
   pollResultJson,
   pollResultText,
   pollText,
+  seriesText,
   talliedFigures,
-} from '../../office/output/text/poll-text.ts'
+} from '../../office/output/text/group-text.ts'
+import { paperText, paperView } from '../../office/output/text/paper-text.ts'
 import { resultFields, resultText } from '../../office/output/text/result-text.ts'
-import { electionsOf } from '../../office/plans/changes/scope.ts'
-import { custodyText } from '../../office/plans/drafts/custody.ts'
-import { pollOf } from '../../office/reading/chain/polls.ts'
+import { selectedRecords } from '../../office/plans/changes/subjects.ts'
+import { papersJson, requirePapers } from '../../office/reading/chain/papers.ts'
 import { statusText } from '../../office/reading/chain/request-status.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
-import { runPapersResult, runShowPapers } from '../series/election.ts'
 import { declareAdvice } from './declare-advice.ts'
 
 /** Number of newest elections that the list has, however long ago they ended. */
@@ -118,98 +112,158 @@ export async function runShow(
   options: ConnectionOptions,
   context: CommandContext,
 ): Promise<void> {
-  if (isSeriesId(id)) return runShowPapers(id, options, context)
   await withNetwork(options, context, async ({ client, trust }) => {
-    const poll = await pollOf(client, id)
-    const read = poll === undefined ? await client.election(id) : undefined
+    const group = await client.group(id)
     const genesis = await client.genesis()
-    if (poll !== undefined) context.say(pollText(poll, genesis), '', ...pollCustody(poll, genesis))
-    const exchanges = read && (await client.exchanges(read))
-    if (read !== undefined) context.say(electionText(read, genesis, exchanges))
+    if (group.kind === 'poll') {
+      const poll = await countGroup(group)
+      context.say(pollText(poll, genesis))
+      return context.end({ ok: true, ...pollJson(poll, genesis) })
+    }
+
+    const { read } = group.members[0]!
+    let fields: object
+    if (group.kind === 'election') {
+      const exchanges = await client.exchanges(read)
+      context.say(electionText(read, genesis, exchanges))
+      fields = electionJson(read, genesis, exchanges)
+    } else {
+      const members = group.members.map((member) => electionJson(member.read, genesis))
+      fields =
+        group.kind === 'papers'
+          ? papersJson(requirePapers(group))
+          : { election: id, name: group.name, members }
+      context.say(seriesText(group, genesis))
+    }
     context.end({
       ok: true,
-      ...(poll && pollJson(poll, genesis)),
-      ...(read && electionJson(read, genesis, exchanges)),
-      ...(read && sheetsField(trust.networkId, [read.record])),
-      ...(read && (await organiserField(client, read.record, context))),
+      ...fields,
+      ...sheetsField(trust.networkId, currentRecords(group)),
+      ...(await organiserField(client, read.record, context)),
     })
-  })
-}
-
-/**
- * Returns the lines that say who can decrypt the ballots of a poll. If a line applies to only some
- * electorates, it is prefixed with their names.
- */
-function pollCustody({ electorates }: CertifiedPoll, genesis: CertifiedGenesis): readonly string[] {
-  const all = electorates.map(({ name, read }) => ({ name, lines: custodyText(custodyOf(read, genesis)) }))
-  return [...new Set(all.flatMap(({ lines }) => lines))].map((line) => {
-    const names = all.flatMap(({ name, lines }) => (lines.includes(line) ? [name] : []))
-    return names.length === all.length ? line : `${oneLine(names.join(', '))}: ${line}`
   })
 }
 
 export type ResultOptions = ConnectionOptions & SaveOptions & { readonly wait?: boolean }
 
+/** A result for a terminal and as JSON, and the figures of each verdict that the registrars can declare. */
+interface ShownResult {
+  readonly lines: readonly string[]
+  readonly json: object
+  readonly figures: readonly ElectionFigures[]
+}
+
 export async function runResult(id: string, options: ResultOptions, context: CommandContext): Promise<void> {
   const file = await resultFileOf(options)
-  if (options.wait) await withNetwork(options, context, ({ client }) => waitForEnd(client, id, context))
-  if (isSeriesId(id)) return runPapersResult(id, options, context)
   await withNetwork(options, context, async ({ client }) => {
-    const poll = await pollOf(client, id)
-    if (poll !== undefined) {
-      const genesis = await client.genesis()
-      const sum = talliedFigures(poll)
-      const saved =
-        file && (await saveResult(file, sum, [resultHeading(sum.questions, POLL_HEADING), ...pollRows(poll)]))
-      const records = poll.electorates.map(({ read }) => read.record)
-      context.say(
-        pollResultText(poll, genesis),
-        ...(records.every(hasEnded) ? declareAdvice(id, [decide(sum)], context.given) : []),
-        ...(saved === undefined ? [] : ['', saved]),
+    if (options.wait) await waitForEnd(client, id, context)
+    const group = await countGroup(await client.group(id))
+    const { network } = context.given
+    if (file && group.series !== undefined)
+      throw usageError(
+        `--save writes the result of one ${group.kind === 'papers' ? 'ballot paper' : 'motion'}; ` +
+          shell`for their uuids, run psephos election show ${id} ${network}`,
       )
-      return context.end({ ok: true, ...pollResultJson(poll) })
-    }
-    const { record, result, height, time } = await client.result(id).catch(async (error: unknown) => {
-      if (!isFailure(error, 'not-tallied')) throw error
-      throw new OfficeError('not-tallied', whyNoResult(await client.election(id)))
-    })
-    const genesis = await client.genesis()
-    const paper = agreedTotals(record)
-    const beside = paperText(record)
-    const figures = recordFigures(record)
-    const decision = decide(figures)
-    const saved =
-      file &&
-      (await saveResult(file, figures, [resultHeading(figures.questions), ...resultRows(record, result)]))
+
+    const { lines, json, figures } = SHOW_RESULT[group.kind](group, await client.genesis())
+    const saved = file && (await saveResult(file, figures[0]!, groupTable(group)))
+    const isPoll = group.kind === 'poll'
+    const canDeclare = !isPoll || currentRecords(group).every(hasEnded)
+    const votes = figures.filter(({ questions }) => canDeclare && !exchangeIn(questions))
     context.say(
-      `${oneLine(record.draft.name)}\n`,
-      resultText(decision),
-      `\n${ballotsText(record)}`,
-      ...(beside === undefined ? [] : [beside]),
-      ...changedLines(record, time),
-      `Certified at height ${height}. ${proofsText(record)}`,
-      shell`To recount the ballots: psephos verify ${id} ${context.given.network}`,
-      ...(exchangeIn(record.draft.questions) ? [] : declareAdvice(id, [decision], context.given)),
+      ...lines,
+      ...(isPoll ? [] : [shell`To recount the ballots: psephos verify ${id} ${network}`]),
+      ...declareAdvice(id, votes.map(decide), context.given),
       ...(saved === undefined ? [] : ['', saved]),
     )
-    context.end({
-      ok: true,
-      election: id,
-      height,
-      result: toIntegers(result),
-      ...resultFields(decision),
-      ...changedFields(record),
-      ballots: record.ballots,
-      voted: record.voted,
-      ...(record.paper && { paper: paperView(record, genesis) }),
-      ...(paper && { sum: toIntegers(addCounts(result, paper.counts)) }),
-    })
+    context.end({ ok: true, ...json })
   })
+}
+
+const SHOW_RESULT = {
+  election: showElectionResult,
+  poll: showPollResult,
+  papers: showSeriesResult,
+  meeting: showSeriesResult,
+}
+
+function showElectionResult({ id, members }: GroupResult, genesis: CertifiedGenesis): ShownResult {
+  const { read, result, paper } = members[0]!
+  if (result === undefined) throw new OfficeError('not-tallied', whyNoResult(read))
+  const { record, height, time } = read
+  const beside = paperText(record)
+  const figures = recordFigures(record)
+  const decision = decide(figures)
+  const lines = [
+    `${oneLine(record.draft.name)}\n`,
+    resultText(decision),
+    `\n${ballotsText(record)}`,
+    ...(beside === undefined ? [] : [beside]),
+    ...changedLines(record, time),
+    `Certified at height ${height}. ${proofsText(record)}`,
+  ]
+  const json = {
+    election: id,
+    height,
+    result: toIntegers(result),
+    ...resultFields(decision),
+    ...changedFields(record),
+    ballots: record.ballots,
+    voted: record.voted,
+    ...(record.paper && { paper: paperView(record, genesis) }),
+    ...(paper && { sum: toIntegers(addCounts(result, paper.counts)) }),
+  }
+  return { lines, json, figures: [figures] }
+}
+
+function showPollResult(poll: GroupResult, genesis: CertifiedGenesis): ShownResult {
+  return {
+    figures: [talliedFigures(poll)],
+    lines: [pollResultText(poll, genesis)],
+    json: pollResultJson(poll),
+  }
+}
+
+function showSeriesResult(group: GroupResult): ShownResult {
+  const votes = group.members.filter(({ read }) => !isRoster(read.record))
+  if (votes.every(({ result }) => result === undefined)) {
+    const awaited = votes.find(({ read }) => !isVoid(read.record)) ?? votes[0]
+    throw new OfficeError(
+      'not-tallied',
+      awaited ? whyNoResult(awaited.read) : `${group.id} has no motion yet`,
+    )
+  }
+
+  const [heading, field] = group.kind === 'papers' ? ['BALLOT PAPER', 'papers'] : ['MOTION', 'motions']
+  const lines = [oneLine(group.name)]
+  const views: object[] = []
+  const figures: ElectionFigures[] = []
+  for (const { name, read, result } of votes) {
+    const { record } = read
+    const view = { election: record.draft.uuid, name, phase: record.phase, status: statusOf(record) }
+    lines.push(`\n${heading}: ${oneLine(name)}\n`)
+    if (result === undefined) {
+      lines.push(`No result: ${whyNoResult(read)}`)
+      views.push(view)
+      continue
+    }
+    const counted = recordFigures(record)
+    const decision = decide(counted)
+    figures.push(counted)
+    lines.push(resultText(decision), `\n${ballotsText(record)}`, paperText(record) ?? '')
+    views.push({ ...view, ...resultFields(decision), voted: record.voted })
+  }
+  for (const name of group.missing)
+    lines.push(`\n${heading}: ${oneLine(name)}\n`, 'No result: it is not drafted')
+
+  const result = votes.map((member) => (member.result ? toIntegers(member.result) : null))
+  const missing = group.missing.length > 0 && { missing: group.missing }
+  return { lines, json: { election: group.id, result, [field]: views, ...missing }, figures }
 }
 
 /** Waits until each election has a result or will never have one, and says each new cause of the wait. */
 async function waitForEnd(client: Client, id: string, context: CommandContext): Promise<void> {
-  for (const { draft } of (await electionsOf(client, id)).filter((record) => !isRoster(record))) {
+  for (const { draft } of selectedRecords(await client.group(id)).filter((record) => !isRoster(record))) {
     let said = ''
     for (let read = await client.election(draft.uuid); !hasEnded(read.record); ) {
       const why = whyNoResult(read)

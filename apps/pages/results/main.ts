@@ -110,8 +110,8 @@ async function show(): Promise<void> {
       const { showHall } = await part(import('./hall/page.ts'))
       return await showHall({ words, frame, network: await network(), id, isShown: () => own === visit })
     }
-    const { observe, observeRecords, voteIdOf } = await part(import('./observing.ts'))
-    const shown = place === undefined ? await voteIdOf((await network()).client, id) : id
+    const { observe, observeRecords, fetchShownId } = await part(import('./observing.ts'))
+    const shown = place === undefined ? await fetchShownId(await network(), id) : id
     const read = async (): ReturnType<typeof observe> =>
       (place === 'records' ? observeRecords : observe)(await network(), shown, words, place)
     let observed = await read()

@@ -7,6 +7,7 @@ import {
   type Client,
   type ClientConnection,
   connect,
+  type ElectionGroup,
   ElectionWatch,
   orThrow,
   PsephosError,
@@ -59,14 +60,12 @@ export async function openNetwork(site: SiteSettings): Promise<ObserverNetwork> 
     await translate(read.record)
     return read
   }
-  const poll: Client['poll'] = async (id) => {
-    const read = await client.poll(id)
-    const [first] = read.electorates
-    if (first !== undefined) await translate(first.read.record)
-    return read
+  const translated = async (group: ElectionGroup): Promise<ElectionGroup> => {
+    await translate(group.members[0]!.read.record)
+    return group
   }
   return {
-    client: { ...client, election, poll },
+    client: { ...client, election, group: (id) => client.group(id).then(translated) },
     trust,
     watch: (since) => new ElectionWatch(reader, 'record', since),
   }

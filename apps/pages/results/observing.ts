@@ -7,9 +7,12 @@ import {
   asResult,
   type CertifiedElection,
   type Client,
-  orThrow,
-  readMember,
-  readSeries,
+  countGroup,
+  currentRecords,
+  followCopies,
+  type GroupResult,
+  readOriginals,
+  unlessUnknown,
 } from '../../../client/index.ts'
 import { checkedExchangesAmong } from '../../../core/election/internal.ts'
 import type { ElectionSeries } from '../../../core/election/rules/index.ts'
@@ -17,8 +20,7 @@ import {
   type ElectionRecord,
   type ElectionSummary,
   hasResult,
-  isPollId,
-  isSeriesId,
+  isDraft,
   membershipOf,
   memberUuid,
   NEWEST_MAX,
@@ -28,17 +30,15 @@ import {
 import type { DrawScreen } from '../parts/frame.ts'
 import { setTranslations } from '../parts/original.ts'
 import { electionScreen } from './election.ts'
+import { groupScreen } from './group.ts'
 import { latestIn, withLatest } from './latest.ts'
 import { entriesOf, listScreen } from './list.ts'
 import { withLoneWarning } from './lone.ts'
 import { letterheadIn, type ObserverNetwork, openNetwork } from './network.ts'
 import type { NightScreen } from './night.ts'
 import type { ObserverLocale } from './parts.ts'
-import { pollScreen } from './poll.ts'
 import { recordsScreen } from './records.ts'
-import { seriesScreen } from './series.ts'
 
-export { voteIdOf } from './whole-vote.ts'
 export { letterheadIn, openNetwork }
 
 /** The screen for the current URL. */
@@ -101,43 +101,42 @@ export async function observe(
     }
     return { draw, live: { subjects: [''], height: listed.height } }
   }
-  const read = (uuid: string): Promise<CertifiedElection> => client.election(uuid)
-  // An election from before protocol version 4 can have a uuid that looks like the id of a series.
-  if (isSeriesId(id) && (await readMember(read, id, 0)) !== undefined) {
-    const series = await readSeries(read, id)
-    for (const member of series.members) await checkResult(client, member.read.record)
-    const genesis = await client.genesis()
-    const members = series.members.map((member) => member.read)
-    const draw: DrawScreen = () => withLoneWarning(seriesScreen(locale(), series), locale(), genesis, members)
-    return { draw, record: members[0]?.record, live: liveOf(id, members) }
+  const [group, genesis] = await Promise.all([
+    client.group(id).then((read) => countGroup(read, recomputed)),
+    client.genesis(),
+  ])
+  const reads = group.members.map(({ read }) => read)
+  const draw: DrawScreen = () => {
+    if (group.kind !== 'election')
+      return withLoneWarning(groupScreen(locale(), group, genesis), locale(), genesis, reads)
+    const screen = electionScreen(locale(), { read: reads[0]!, genesis })
+    // Without a result, the section about the key has this warning in sight.
+    return screen.overview ? withLoneWarning(screen, locale(), genesis, reads) : screen
   }
-  const poll = isPollId(id) ? await asResult(client.poll(id)) : undefined
-  if (poll?.ok) {
-    const genesis = await client.genesis()
-    const all = poll.value.electorates.map((one) => one.read)
-    const draw: DrawScreen = () =>
-      withLoneWarning(pollScreen(locale(), poll.value, genesis), locale(), genesis, all)
-    const canChange = !poll.value.isComplete || all.some(({ record }) => record.ending && !isFinal(record))
-    return { draw, record: all[0]?.record, live: canChange ? liveOf(id, all) : undefined }
-  }
-  // If the poll fails to load, throw, unless the reason is that no such poll exists. Falling back to an
-  // ordinary election with this id could show the wrong election, because an administrator can draft an
-  // election with the id of an existing poll.
-  if (poll !== undefined && poll.error.code !== 'unknown-election') orThrow(poll)
-  const [election, genesis] = await Promise.all([read(id), client.genesis()])
-  const { course } = election.record
-  await checkResult(client, election.record)
+  return { draw, record: reads[0]?.record, live: canChange(group) ? liveOf(id, reads) : undefined }
+}
+
+/**
+ * Returns the id of the screen to which an address leads: a ballot paper's series, or an election's latest copy.
+ * A draft keeps its own screen, on which registrars read it, and so does a copy without a place.
+ */
+export async function fetchShownId({ client }: ObserverNetwork, id: string): Promise<string> {
+  const named = id === '' ? undefined : await unlessUnknown(client.election(id))
+  if (named === undefined || isDraft(named.record)) return id
+  const originals = await readOriginals(client, named.record)
+  const { corrected, read } = await followCopies(client, originals[0] ?? named)
+  if (![...corrected, read].some(({ record }) => record.draft.uuid === id)) return id
+
+  const member = membershipOf((originals[0] ?? named).record)
+  return member?.series.kind === 'papers' ? member.id : read.record.draft.uuid
+}
+
+function canChange(group: GroupResult): boolean {
+  const records = currentRecords(group)
+  if (group.kind === 'poll')
+    return !group.isComplete || records.some((record) => record.ending && !isFinal(record))
   // An abandoned election can still get a corrected copy.
-  const isOver = course?.successor !== undefined || isFinal(election.record)
-  return {
-    draw: () => {
-      const screen = electionScreen(locale(), { read: election, genesis })
-      // Without a result, the section about the key has this warning in sight.
-      return screen.overview ? withLoneWarning(screen, locale(), genesis, [election]) : screen
-    },
-    record: election.record,
-    live: isOver ? undefined : liveOf(id, [election]),
-  }
+  return group.kind !== 'election' || records.some((record) => !record.course?.successor && !isFinal(record))
 }
 
 /** Whether a result is declared. Before protocol version 5, one without paper is taken to be final. */
@@ -148,14 +147,6 @@ function isFinal(record: ElectionRecord): boolean {
 
 /** The uuids of the elections whose result this page has recomputed. */
 const recomputed = new Set<string>()
-
-/** Recomputes a result from the trustees' decryptions. Throws if it differs from the certified one. */
-async function checkResult(client: Client, record: ElectionRecord): Promise<void> {
-  const { uuid } = record.draft
-  if (record.result === undefined || recomputed.has(uuid)) return
-  await client.result(uuid)
-  recomputed.add(uuid)
-}
 
 /** The series that this page has read, by id. A series never changes, because its id is its hash. */
 const knownSeries = new Map<string, ElectionSeries>()

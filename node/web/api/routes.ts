@@ -5,8 +5,8 @@
 import { createHash } from 'node:crypto'
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
-import { asResult, noBoardText } from '../../../client/index.ts'
-import { POLL_HEADING, pollRows, resultHeading, resultRows } from '../../../client/records/index.ts'
+import { asResult, countGroup, type GroupResult, noBoardText, requireResult } from '../../../client/index.ts'
+import { groupTable } from '../../../client/records/index.ts'
 import { csvLine, utf8 } from '../../../core/base/index.ts'
 import { DATA_HEADERS } from '../headers.ts'
 import { API_QUEUES, API_SECONDS, MAX_API_BYTES, RETRY_AFTER_S } from '../limits.ts'
@@ -14,7 +14,7 @@ import { RequestQueue } from '../request-queue.ts'
 import { ResponseCache } from '../response-cache.ts'
 import type { ReadyFile } from '../static.ts'
 import { ballotResponse, blockResponse, headResponse, validatorsResponse } from './chain.ts'
-import { ApiError, type ApiReader } from './chain-reader.ts'
+import { ApiError, type ApiReader, type ProvenValue } from './chain-reader.ts'
 import type { ApiErrorCode, ApiFailure, ApiResponses, ArchiveDownload, CsvRows } from './types.ts'
 import {
   companionView,
@@ -49,12 +49,8 @@ const ADDRESSES: { readonly [Path in keyof ApiResponses]: Make<ApiResponses[Path
   },
   'elections/{uuid}.json': async (read, uuid) =>
     electionView(await read((client) => asResult(client.electionWithoutVotes(uuid)))),
-  'elections/{uuid}/result.json': async (read, uuid) =>
-    resultView(await read((client) => asResult(client.result(uuid)))),
-  'elections/{uuid}/result.csv': async (read, uuid) => {
-    const { record, result } = (await read((client) => asResult(client.result(uuid)))).value
-    return [resultHeading(record.draft.questions), ...resultRows(record, result)]
-  },
+  'elections/{uuid}/result.json': async (read, id) => resultView(await fetchResult(read, id)),
+  'elections/{uuid}/result.csv': async (read, id) => groupTable((await fetchResult(read, id)).value),
   'elections/{uuid}/proofs.json': async (read, uuid) =>
     proofsView((await read((client) => asResult(client.result(uuid)))).value.record),
   'elections/{uuid}/companion.json': async (read, uuid) =>
@@ -65,15 +61,17 @@ const ADDRESSES: { readonly [Path in keyof ApiResponses]: Make<ApiResponses[Path
     return { archive: uuid }
   },
   'elections/{uuid}/ballots/{tracker}.json': ballotResponse,
-  'polls/{id}.json': async (read, id) => pollView(await read((client) => asResult(client.poll(id)))),
-  'polls/{id}.csv': async (read, id) => {
-    const poll = (await read((client) => asResult(client.poll(id)))).value
-    const questions = poll.electorates[0]?.read.record.draft.questions ?? []
-    return [resultHeading(questions, POLL_HEADING), ...pollRows(poll)]
-  },
+  'polls/{id}.json': async (read, id) => pollView(await read((client) => asResult(client.pollResult(id)))),
+  'polls/{id}.csv': async (read, id) =>
+    groupTable((await read((client) => asResult(client.pollResult(id)))).value),
   'head.json': headResponse,
   'blocks/{height}.json': blockResponse,
   'validators/{height}.json': validatorsResponse,
+}
+
+/** Reads the result of an election, a poll or a series. Fails with `not-tallied` if there is none. */
+function fetchResult(read: ApiReader, id: string): Promise<ProvenValue<GroupResult>> {
+  return read((client) => asResult(client.group(id).then(countGroup).then(requireResult)))
 }
 
 type Path = keyof ApiResponses

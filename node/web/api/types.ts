@@ -41,9 +41,15 @@ export interface ApiResponses {
   readonly 'elections.csv': CsvRows
   /** One election, without its result. */
   readonly 'elections/{uuid}.json': ElectionDetails
-  /** The votes and the verdict of a tallied election. */
-  readonly 'elections/{uuid}/result.json': ApiElectionResult
-  /** The result as a table, as `psephos election result --save` writes it. */
+  /**
+   * The votes and the verdict of a tallied election. The id of a poll or a series gives those of the whole
+   * group, as soon as one of its elections is tallied.
+   */
+  readonly 'elections/{uuid}/result.json': ApiElectionResult | PollResult | SeriesResult
+  /**
+   * The result as a table, as `psephos election result --save` writes it. For a series, a first column
+   * `election` has the uuid of the ballot paper or motion.
+   */
   readonly 'elections/{uuid}/result.csv': CsvRows
   /** The proofs that the trustees' decryption factors are correct, for `psephos audit --proofs`. */
   readonly 'elections/{uuid}/proofs.json': ReturnType<typeof proofsJson>
@@ -58,7 +64,7 @@ export interface ApiResponses {
    * observers: a voter's page asks by POST, so that no proxy logs the tracker beside the voter's address.
    */
   readonly 'elections/{uuid}/ballots/{tracker}.json': BallotDetails
-  /** A poll: the result of each electorate, and their sum. Only this address verifies a poll. */
+  /** A poll: the result of each electorate, and their sum. It answers before the count, too. */
   readonly 'polls/{id}.json': PollResult
   /**
    * A poll as a table. It ends with a row `not in the sum` for each missing part, and a row `warning` for
@@ -355,9 +361,29 @@ export interface PollResult extends Named {
   readonly end: ApiCertificate | undefined
 }
 
-interface Electorate extends Certified {
+interface Electorate extends ApiMember {
   /** The name of the electorate. */
   readonly electorate: string
+}
+
+export interface SeriesResult extends Named {
+  /** The id of the ballot papers or of the meeting. */
+  readonly id: string
+  /** Whether the members are ballot papers, or the roster and the motions of a meeting. */
+  readonly kind: 'papers' | 'meeting'
+  /** False if a ballot paper or motion has no result, or lacks its paper ballots. */
+  readonly isComplete: boolean
+  /** The names of the ballot papers that are not drafted. */
+  readonly missing: readonly string[]
+  /** The verdicts of all members. */
+  readonly decision?: DecisionField['decision']
+  /** The members in order, each replaced by its corrected copy if it has one. */
+  readonly members: readonly SeriesPart[]
+}
+
+interface SeriesPart extends Named, ApiMember {}
+
+export interface ApiMember extends Certified {
   /** Its votes, once they are counted. */
   readonly questions?: readonly QuestionVotes[]
   /** For a corrected copy, each election that it replaces. */

@@ -2,10 +2,10 @@
 
 import {
   type CertifiedElection,
-  type CertifiedPoll,
+  type CountedMember,
   factorProofsOf,
+  type GroupResult,
   missingNames,
-  pollFigures,
   publishedPollFigures,
   recordFigures,
   turnoutFigures,
@@ -13,9 +13,10 @@ import {
   type VoteAmounts,
   waitingText,
 } from '../../../client/index.ts'
-import { countJson, type DecidedElection, decide, decisionField } from '../../../client/verdict/index.ts'
-import { isoTime, toBase64 } from '../../../core/base/index.ts'
-import { type Counts, proofsJson } from '../../../core/election/index.ts'
+import { groupDecision } from '../../../client/records/index.ts'
+import { countJson, type DecidedElection, decide } from '../../../client/verdict/index.ts'
+import { assert, isoTime, toBase64 } from '../../../core/base/index.ts'
+import { proofsJson } from '../../../core/election/index.ts'
 import { exchangesAmong } from '../../../core/election/internal.ts'
 import { splitDescription } from '../../../core/election/rules/index.ts'
 import {
@@ -37,12 +38,14 @@ import type {
   ApiElectionList,
   ApiElectionResult,
   ApiListedElection,
+  ApiMember,
   ApiTurnout,
   ApiVotes,
   ElectionDetails,
   ListCertificate,
   PollResult,
   QuestionVotes,
+  SeriesResult,
 } from './types.ts'
 
 /** Lists all elections, in the order in which their drafts were submitted. */
@@ -148,26 +151,17 @@ export function electionView(read: ProvenValue<CertifiedElection>): ElectionDeta
   }
 }
 
-/** Describes the result of an election. */
-export function resultView(
-  read: ProvenValue<CertifiedElection & { readonly result: Counts }>,
-): ApiElectionResult {
-  const { record, height, time } = read.value
-  const { uuid, name } = record.draft
-  const decision = decide(recordFigures(record))
-  return {
-    uuid,
-    name,
-    phase: record.phase,
-    status: statusOf(record),
-    ...plansView(record),
-    questions: votesView(decision),
-    ...decisionField(decision),
-    ...turnoutView(record),
-    height,
-    time: isoTime(time),
-    certificate: electionCertificate(read, uuid),
-  }
+/** Describes the result of an election, a poll or a series. */
+export function resultView(read: ProvenValue<GroupResult>): ApiElectionResult | PollResult | SeriesResult {
+  const group = read.value
+  const { id, name, kind, isComplete, missing } = group
+  if (kind === 'poll') return pollView(read)
+  const members = group.members.map((member) => ({ name: member.name, ...memberView(read, member) }))
+  if (kind !== 'election') return { id, name, kind, isComplete, missing, ...groupDecision(group), members }
+
+  const [election] = members
+  assert(election?.questions !== undefined, 'the election has a result')
+  return { ...election, questions: election.questions, ...groupDecision(group) }
 }
 
 /**
@@ -191,9 +185,8 @@ export function companionView({ companion }: ElectionRecord): string {
 }
 
 /** Describes a poll (elections with the same questions): each electorate, and the sum of their results. */
-export function pollView(read: ProvenValue<CertifiedPoll>): PollResult {
-  const { id, name, electorates, isComplete, otherDescriptions, otherQuestions } = read.value
-  const tallied = pollFigures(read.value)
+export function pollView(read: ProvenValue<GroupResult>): PollResult {
+  const { id, name, members, isComplete, otherDescriptions, otherQuestions } = read.value
   const figures = publishedPollFigures(read.value)
   return {
     id,
@@ -202,29 +195,30 @@ export function pollView(read: ProvenValue<CertifiedPoll>): PollResult {
     ...(otherDescriptions && { otherDescriptions }),
     ...(otherQuestions && { otherQuestions }),
     ...(figures && { questions: votesView(decide(figures)) }),
-    ...(tallied && decisionField(decide(tallied))),
-    electorates: electorates.map((one) => {
-      const { record, height, time } = one.read
-      const { uuid } = record.draft
-      // The poll's id covers the original of a copy, so a reader needs its certificate, too.
-      const corrected = one.corrected?.map(({ record: { draft } }) => {
-        return { uuid: draft.uuid, certificate: electionCertificate(read, draft.uuid) }
-      })
-      return {
-        electorate: one.name,
-        uuid,
-        phase: record.phase,
-        status: statusOf(record),
-        ...plansView(record),
-        ...(one.result && { questions: votesView(decide(recordFigures(record))) }),
-        ...turnoutView(record),
-        height,
-        time: isoTime(time),
-        certificate: electionCertificate(read, uuid),
-        ...(corrected && { corrected }),
-      }
-    }),
-    end: electionCertificate(read, electorateUuid(id, electorates.length)),
+    ...groupDecision(read.value),
+    electorates: members.map((member) => ({ electorate: member.name, ...memberView(read, member) })),
+    end: electionCertificate(read, electorateUuid(id, members.length)),
+  }
+}
+
+function memberView(read: ProvenValue<unknown>, member: CountedMember): ApiMember {
+  const { record, height, time } = member.read
+  const { uuid } = record.draft
+  // The group's id covers the original of a copy, so a reader needs its certificate, too.
+  const corrected = member.corrected.map(({ record: { draft } }) => {
+    return { uuid: draft.uuid, certificate: electionCertificate(read, draft.uuid) }
+  })
+  return {
+    uuid,
+    phase: record.phase,
+    status: statusOf(record),
+    ...plansView(record),
+    ...(member.result && { questions: votesView(decide(recordFigures(record))) }),
+    ...turnoutView(record),
+    height,
+    time: isoTime(time),
+    certificate: electionCertificate(read, uuid),
+    ...(corrected.length > 0 && { corrected }),
   }
 }
 

@@ -53,10 +53,10 @@ function redrafted(scene: PapersScene, terms: Companion): PapersScene {
 }
 
 describe('commands for several ballot papers', () => {
-  it('say that no series has a mistyped id', () =>
+  it('say that a mistyped id names nothing', () =>
     withPapers(async ({ id, as }) => {
       const { stderr } = await as('', 'election', 'show', id.slice(0, -1) + (id.endsWith('1') ? '2' : '1'))
-      assert.match(stderr, /^error: unknown-election: there is no series \w+\. To see the ids: .*\n$/)
+      assert.match(stderr, /^error: unknown-election: there is no .*\. To see the ids: .*\n$/)
     }))
 
   it('refuse papers whose names look alike only if they have return codes', () =>

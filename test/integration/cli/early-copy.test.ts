@@ -5,7 +5,7 @@ import { hasOpenTie } from '../../../apps/desk/model/ending.ts'
 import { withClient } from '../../../apps/office/network/connection.ts'
 import { verifyDeclaration } from '../../../apps/office/output/report/declaration.ts'
 import { candidatesOf } from '../../../apps/office/plans/changes/subjects.ts'
-import { pollScreen } from '../../../apps/pages/results/poll.ts'
+import { groupScreen } from '../../../apps/pages/results/group.ts'
 import { DECLARATION_PROOF } from '../../../client/index.ts'
 import { pollRows } from '../../../client/records/index.ts'
 import { toHex } from '../../../core/base/index.ts'
@@ -123,10 +123,10 @@ describe('a ward that was copied before its poll was complete', () => {
       const reporter = { signal: () => new AbortController().signal, warn() {} }
       return withChainCommands(chain, ({ peer }) =>
         withClient(trust, [peer], reporter, async ({ client }) => {
-          const [poll, genesis] = [await client.poll(id), await client.genesis()]
+          const [poll, genesis] = [await client.pollResult(id), await client.genesis()]
           assert.deepEqual([poll.otherQuestions, poll.sum, poll.isComplete], [['South'], undefined, false])
           assert.ok(pollRows(poll).every(([electorate]) => electorate !== ''))
-          assert.match(await drawnText((words) => pollScreen(words, poll, genesis).body), CAUSE)
+          assert.match(await drawnText((words) => groupScreen(words, poll, genesis).body), CAUSE)
           const proof = DECLARATION_PROOF.write(await client.declarationProof([south.uuid, ...uuids]))
           const head = { psephos: 'declaration', version: 1, network: toHex(chain.networkId), id }
           const stated = { ...head, language: 'en', timeZone: 'UTC', proof: JSON.parse(proof) }

@@ -1,17 +1,20 @@
 /**
- * Writes the reports of elections and polls that a network has certified. A report lists every step of the
+ * Writes the reports of elections and their groups that a network has certified. A report lists every step of the
  * election, and includes an audit of every ballot.
  */
 
 import {
   addFigures,
+  allRecords,
   asResult,
   type CertifiedExport,
-  type CertifiedPoll,
   type Client,
   companionFileOf,
+  currentRecords,
   type ElectionFigures,
+  type ElectionGroup,
   type ElectionRecords,
+  pollDifferences,
   proofsFileOf,
   recordFigures,
 } from '../../../../client/index.ts'
@@ -30,13 +33,11 @@ import { type TemporaryFile, withTemporaryFile } from '../../reading/archives/te
 import { type AuditSummary, timedAudit } from '../../reading/archives/timed-audit.ts'
 import { describeFailure } from '../../reading/archives/verify.ts'
 import { requireAddable } from '../../reading/chain/other-questions.ts'
-import type { WholeSeries } from '../../reading/chain/series.ts'
 import { archiveFacts } from './archive.ts'
 import type { ReportContent } from './figures.ts'
+import { groupPage } from './group-page.ts'
 import { loadReportLocale, type ReportLocale } from './locale.ts'
 import { reportPage } from './page.ts'
-import { pollPage } from './poll-page.ts'
-import { seriesPage } from './series-page.ts'
 
 export interface CertifiedContent extends ReportContent {
   readonly chain: NonNullable<ReportContent['chain']>
@@ -90,62 +91,45 @@ async function copyTo(path: string, archive: ByteSource): Promise<void> {
   })
 }
 
-/** Writes the report of a poll. Audits each electorate, and returns their sum and the first problem found. */
-export async function reportPoll(
-  poll: CertifiedPoll,
-  file: string,
-  network: Network,
-  reporter: Reporter,
-  language?: Language,
-): Promise<{ readonly sum: ElectionFigures | undefined; readonly problem: string | undefined }> {
-  requireAddable(poll)
-  await requireFree(file)
-  const contents: CertifiedContent[] = []
-  for (const { name, read } of poll.electorates) {
-    reporter.progress(`${name}:`)
-    contents.push(await contentOf(read.record.draft.uuid, network, reporter))
-  }
-  const names = poll.electorates.map(({ name }) => name)
-  const { id, name, otherDescriptions = [] } = poll
-  const page = pollPage(
-    { id, name, names, contents, otherDescriptions },
-    await wordsFor(contents[0], language),
-  )
-  await writeNewFile(file, page, 0o644)
-  const [problem] = contents.flatMap(({ problem }, i) =>
-    problem === undefined ? [] : `${names[i]}: ${problem}`,
-  )
-  return { sum: addFigures(contents.map(({ chain }) => recordFigures(chain.records.read.record))), problem }
-}
-
 /**
- * Returns the text of a series' report, and the first problem found. Audits each member, unless `audited`
- * has it by its uuid.
+ * Returns the report of a poll or series, the sum of a poll, and the first problem found. Audits each election,
+ * unless `audited` has it by its uuid.
  */
-export async function seriesReport(
-  series: WholeSeries,
+export async function groupReport(
+  group: ElectionGroup,
   network: Network,
   reporter: Reporter,
   language?: Language,
   calls?: number,
   audited?: ReadonlyMap<string, CertifiedContent>,
-): Promise<{ readonly page: string; readonly problem: string | undefined }> {
-  const { records } = series
+): Promise<{
+  readonly page: string
+  readonly sum: ElectionFigures | undefined
+  readonly problem: string | undefined
+}> {
+  const differences = pollDifferences(group)
+  requireAddable(differences)
+  const isPoll = group.kind === 'poll'
+  const records = isPoll ? currentRecords(group) : allRecords(group)
+
   const contents: CertifiedContent[] = []
-  for (const [i, { draft }] of records.entries())
-    contents.push(
-      audited?.get(draft.uuid) ??
-        (await contentOf(
-          draft.uuid,
-          network,
-          partOf(reporter, i / records.length, (i + 1) / records.length),
-        )),
-    )
-  const [problem] = contents.flatMap((content, i) =>
-    content.problem === undefined ? [] : `${records[i]!.draft.uuid}: ${content.problem}`,
-  )
-  return { page: seriesPage(series, contents, await wordsFor(contents[0], language), calls), problem }
+  let problem: string | undefined
+  for (const [i, { draft }] of records.entries()) {
+    const label = isPoll ? group.members[i]!.name : draft.uuid
+    if (isPoll) reporter.progress(`${label}:`)
+    const step = partOf(reporter, i / records.length, (i + 1) / records.length)
+    const content = audited?.get(draft.uuid) ?? (await contentOf(draft.uuid, network, step))
+    if (content.problem !== undefined) problem ??= `${label}: ${content.problem}`
+    contents.push(content)
+  }
+
+  const page = groupPage({ ...group, ...differences }, contents, await wordsFor(contents[0], language), calls)
+  const electorates = isPoll ? contents.map(({ chain }) => recordFigures(chain.records.read.record)) : []
+  return { page, sum: addFigures(electorates), problem }
 }
+
+// OLD-91: use `groupReport`.
+export const seriesReport: typeof groupReport = groupReport
 
 /** Verifies the changes of plans and the ballots that were left out, as `psephos verify` does. */
 async function problemOfChanges(

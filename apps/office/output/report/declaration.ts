@@ -11,8 +11,10 @@
  */
 
 import {
+  allRecords,
   DECLARATION_PROOF,
   type ProvedElection,
+  pollDifferences,
   type TrustRoot,
   verifyDeclarationProof,
 } from '../../../../client/index.ts'
@@ -49,9 +51,8 @@ import { canShowTimesIn, machineTimeZone } from '../../format/local-time.ts'
 import { oneLine } from '../../format/text.ts'
 import { DECLARATION_BYTES_MAX } from '../../limits.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
-import { requireSameQuestions } from '../../reading/chain/other-questions.ts'
+import { requireAddable, requireSameQuestions } from '../../reading/chain/other-questions.ts'
 import { statusText } from '../../reading/chain/request-status.ts'
-import { wholePoll, wholeSeries } from '../../reading/chain/series.ts'
 import { describeDifference } from './declaration-difference.ts'
 import { type DeclarationLayout, type DeclaredResult, decisionByStrikes } from './declaration-layout.ts'
 import { LAYOUT_1 } from './layout-1/page.ts'
@@ -86,14 +87,15 @@ export async function declarationPage(
   language: Language = 'en',
   reporter?: Pick<Reporter, 'warn'>,
 ): Promise<string> {
-  const poll = await wholePoll(client, id)
-  const all = (poll ?? (await wholeSeries(client, id)))?.records ?? [(await client.election(id)).record]
-  const records = all.filter((record) => !isRoster(record))
+  const group = await client.group(id)
+  const isPoll = group.kind === 'poll'
+  requireAddable(pollDifferences(group))
+  const records = allRecords(group).filter((record) => !isRoster(record))
   const first = records.find(isDeclared)
   if (first === undefined) throw notDeclared(id, records)
   for (const record of records.filter((one) => !isDeclared(one) && !isVoid(one)))
     reporter?.warn(`${oneLine(record.draft.name)} has no page, because its status is ${statusText(record)}`)
-  const needed = records.filter((one) => poll || isDeclared(one) || one.course?.successor !== undefined)
+  const needed = records.filter((one) => isPoll || isDeclared(one) || one.course?.successor !== undefined)
   const proof = await client.declarationProof(needed.map(({ draft }) => draft.uuid))
   const own = companionOf(first).timeZone
   const timeZone = own !== undefined && canShowTimesIn(own) ? own : machineTimeZone()

@@ -3,9 +3,12 @@
 import { join } from 'node:path'
 import {
   type ArchiveSink,
+  allRecords,
   asResult,
   type CertifiedExport,
   type Client,
+  type ElectionGroup,
+  type GroupMember,
   proofsFileOf,
 } from '../../../../client/index.ts'
 import { shell } from '../../../../core/base/index.ts'
@@ -17,9 +20,7 @@ import { isFailure, OfficeError, orFail } from '../../error.ts'
 import { fileName, makePrivateDirectory, replaceFileBy } from '../../files/read-write.ts'
 import { oneLine } from '../../format/text.ts'
 import type { ConnectionOptions } from '../../network/connection.ts'
-import { pollOf } from '../chain/polls.ts'
 import { statusText } from '../chain/request-status.ts'
-import { wholeSeries } from '../chain/series.ts'
 import { fetchPublished, savePublished } from '../drafts/appearance/published.ts'
 import { writeCompanion } from './companion.ts'
 import { withFile } from './file-source.ts'
@@ -54,43 +55,43 @@ export interface ExportedArchive {
  */
 export async function exportArchives(
   client: Client,
-  id: string,
+  group: ElectionGroup,
   out: string,
   reporter: Reporter,
-): Promise<{ readonly of: 'election' | 'poll' | 'series'; readonly archives: readonly ExportedArchive[] }> {
-  const poll = await pollOf(client, id)
-  const series = await wholeSeries(client, id)
-  const parts =
-    poll?.electorates.flatMap(({ name, corrected = [], read }, number) =>
-      [...corrected, read].map(({ record }, copy) => {
-        // A copy gets a file of its own, because its archive does not extend that of its original.
-        const place = String(number + 1).padStart(String(poll.electorates.length).length, '0')
-        return { name, record, prefix: copy === 0 ? place : `${place}-${record.draft.uuid}` }
-      }),
-    ) ??
-    // A series can grow, so its files are named by uuids and not by places.
-    series?.records
-      .filter((record) => !isRoster(record))
-      .map((record) => ({ name: record.draft.name, record, prefix: record.draft.uuid }))
-  if (parts === undefined) return { of: 'election', archives: [await exportTo(client, id, out, reporter)] }
+): Promise<readonly ExportedArchive[]> {
+  const { id, kind, members } = group
+  if (kind === 'election') return [await exportTo(client, id, out, reporter)]
   await makePrivateDirectory(out)
-  for (const name of series?.missing ?? [])
-    reporter.warn(`${oneLine(name)} has no archive: it is not drafted`)
+  for (const name of group.missing) reporter.warn(`${oneLine(name)} has no archive: it is not drafted`)
+
   const archives: ExportedArchive[] = []
-  for (const { name, record, prefix } of parts) {
-    const { uuid } = record.draft
+  for (const { name, record, prefix } of members.flatMap((member) => archivesOf(group, member))) {
     const path = join(out, `${prefix}-${fileName(name)}.bel`)
-    if (record.board === undefined)
+    if (record.board === undefined) {
       reporter.warn(`${oneLine(name)} has no archive: it is ${statusText(record)}`)
-    else
-      archives.push({
-        ...(poll && { electorate: name }),
-        ...(await exportTo(client, uuid, path, reporter)),
-      })
+      continue
+    }
+    const archive = await exportTo(client, record.draft.uuid, path, reporter)
+    archives.push(kind === 'poll' ? { electorate: name, ...archive } : archive)
   }
-  if (archives.length > 0) return { of: poll === undefined ? 'series' : 'poll', archives }
-  const part = poll === undefined ? `part of ${id}` : `electorate of ${oneLine(poll.name)}`
+  if (archives.length > 0) return archives
+  const part = kind === 'poll' ? `electorate of ${oneLine(group.name)}` : `part of ${id}`
   throw new OfficeError('not-open', `no ${part} has opened yet`)
+}
+
+/** Names the files of a member. A copy gets its own, because its archive does not extend that of its original. */
+function archivesOf(
+  { kind, members }: ElectionGroup,
+  member: GroupMember,
+): readonly { readonly name: string; readonly record: ElectionRecord; readonly prefix: string }[] {
+  const records = allRecords({ members: [member] }).filter((record) => !isRoster(record))
+  const position = String(member.number + 1).padStart(String(members.length).length, '0')
+  return records.map((record, copy) => {
+    const { uuid, name } = record.draft
+    // A series can grow, so its files are named by uuids and not by positions.
+    if (kind !== 'poll') return { name, record, prefix: uuid }
+    return { name: member.name, record, prefix: copy === 0 ? position : `${position}-${uuid}` }
+  })
 }
 
 /**

@@ -1,5 +1,5 @@
 /** Refuses a poll whose electorates got different questions, because its votes cannot be added up. */
-import { type CertifiedPoll, withOtherQuestions } from '../../../../client/index.ts'
+import { type GroupResult, withOtherQuestions } from '../../../../client/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { ImpossibleError } from '../../diagnostics/impossible-error.ts'
 import type { TranslatableMessage } from '../../diagnostics/message.ts'
@@ -11,7 +11,7 @@ export function otherQuestionsMessage(names: readonly string[]): TranslatableMes
 }
 
 /** Fails with `questions-differ` if the votes of a poll cannot be added up. */
-export function requireAddable({ otherQuestions }: Pick<CertifiedPoll, 'otherQuestions'>): void {
+export function requireAddable({ otherQuestions }: Pick<GroupResult, 'otherQuestions'>): void {
   if (otherQuestions?.length)
     throw new ImpossibleError(otherQuestionsMessage(otherQuestions), 'questions-differ')
 }

@@ -1,32 +1,22 @@
-/** Reads polls, which span several electorates. */
-import { asResult, type CertifiedPoll, type Client } from '../../../../client/index.ts'
-import { isPollId, pollIdIn } from '../../../../core/ledger/index.ts'
+/** Warns of a poll whose electorates differ. */
+import { asResult, type Client, type ElectionGroup, pollDifferences } from '../../../../client/index.ts'
 import { type TranslatableMessage, warn } from '../../diagnostics/message.ts'
 import type { Reporter } from '../../diagnostics/reporter.ts'
-import { orFail } from '../../error.ts'
 import { oneLine } from '../../format/text.ts'
 import { otherQuestionsMessage } from './other-questions.ts'
 
-/**
- * Reads the poll with this id. Returns undefined if the id belongs to an election instead. An election's uuid
- * can look like a poll's id.
- */
-export async function pollOf(client: Client, id: string): Promise<CertifiedPoll | undefined> {
-  if (!isPollId(id)) return undefined
-  const poll = await asResult(client.poll(id))
-  if (!poll.ok && poll.error.code === 'unknown-election' && (await asResult(client.election(id))).ok)
-    return undefined
-  return orFail(poll)
+// OLD-91: use `(await client.group(id)).kind === 'poll'`.
+export async function pollOf(client: Client, id: string): Promise<ElectionGroup | undefined> {
+  const group = await client.group(id)
+  return group.kind === 'poll' ? group : undefined
 }
 
 /**
  * Returns a warning if the electorates have different questions or descriptions. That can happen because a
  * poll's id covers neither copies nor descriptions.
  */
-export function descriptionMessages({
-  otherDescriptions,
-  otherQuestions,
-}: CertifiedPoll): readonly TranslatableMessage[] {
+export function descriptionMessages(group: ElectionGroup): readonly TranslatableMessage[] {
+  const { otherDescriptions, otherQuestions } = pollDifferences(group)
   if (otherQuestions !== undefined) return [otherQuestionsMessage(otherQuestions)]
   if (otherDescriptions === undefined) return []
   return [(t) => t.otherDescriptions({ names: oneLine(otherDescriptions.join(', ')) })]
@@ -34,8 +24,6 @@ export function descriptionMessages({
 
 /** Warns a registrar if this election is part of a poll whose electorates have different descriptions. */
 export async function warnOfDescriptions(client: Client, uuid: string, reporter: Reporter): Promise<void> {
-  const id = pollIdIn(uuid)
-  const poll = id === undefined ? undefined : await asResult(client.poll(id))
-  if (poll?.ok && poll.value.electorates.some(({ read }) => read.record.draft.uuid === uuid))
-    for (const message of descriptionMessages(poll.value)) warn(reporter, message)
+  const group = await asResult(client.wholeGroup(uuid))
+  if (group.ok) for (const message of descriptionMessages(group.value)) warn(reporter, message)
 }

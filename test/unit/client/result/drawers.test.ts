@@ -12,6 +12,7 @@ import { unwrap } from '../../../../core/base/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { resultView } from '../../../../node/web/api/views.ts'
 import { observersHtml } from '../../../support/client/observers-html.ts'
+import { aGroup } from '../../../support/groups.ts'
 import { aTalliedStage, stageRecord } from '../../../support/ledger/ceremony-stage.ts'
 
 const QUESTIONS = [
@@ -207,8 +208,10 @@ for (const one of CASES)
         sum: Number(plain(sum)),
       }))
       const answers = rows.map(({ name }, i) => ({ answer: name, ...amounts[i] }))
-      const value = { record, result: ELECTRONIC, height: 1, time: 0 }
-      const view = resultView({ value, answerTo: () => [] } as never)
+      const group = aGroup([record])
+      const members = [{ ...group.members[0]!, read: { record, height: 1, time: 0 }, result: ELECTRONIC }]
+      const view = resultView({ value: { ...group, members }, answerTo: () => [] } as never)
+      assert.ok('voted' in view)
       assert.deepEqual(view.questions, [
         { question: 'Build it?', answers: answers.slice(0, 2), blank: amounts[2] },
         { question: 'Council', answers: answers.slice(3) },

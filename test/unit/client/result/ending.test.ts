@@ -210,7 +210,7 @@ describe('the verdict of a poll', () => {
     extend(chain, [], atSecond(30))
     for (const uuid of uuids) decrypt({ chain, uuid })
     const client = await aClientOn({ chain, uuid: town })
-    const { questions } = decisionJson(decide(pollFigures(await client.poll(id))!))
+    const { questions } = decisionJson(decide(pollFigures(await client.pollResult(id))!))
     assert.deepEqual(questions[0]!.winners, [{ number: 1, name: 'No' }])
     const { acts } = await client.records(village)
     assert.match(
@@ -238,9 +238,9 @@ describe('the verdict of a poll', () => {
       figures: resultFigures(recordOf(chain, uuid)),
       lots: [],
     }))
-    const poll = await (await aClientOn({ chain, uuid: town })).poll(id)
+    const poll = await (await aClientOn({ chain, uuid: town })).pollResult(id)
     assert.deepEqual([poll.sum, poll.isComplete, poll.otherDescriptions], [[[1n, 4n]], true, undefined])
-    assert.equal(poll.electorates[1]!.corrected?.[0]?.record.draft.uuid, village)
+    assert.equal(poll.members[1]!.corrected[0]?.record.draft.uuid, village)
     const whole = decide(pollFigures(poll)!)
     assert.deepEqual([outcomeOf(whole), whole.finality?.status], ['elected', 'declared'])
     assert.equal(outcomeOf(decisionOf({ chain, uuid: COPY })), 'part-of-poll')

@@ -3,8 +3,9 @@ import assert from 'node:assert/strict'
 import { foundersOf } from '../../../../apps/office/network/party-names.ts'
 import { resultSections } from '../../../../apps/office/output/report/result.ts'
 import { electionText } from '../../../../apps/office/output/text/election-text.ts'
-import { pollScreen } from '../../../../apps/pages/results/poll.ts'
+import { groupScreen } from '../../../../apps/pages/results/group.ts'
 import type { CertifiedElection, CertifiedGenesis } from '../../../../client/index.ts'
+import { countGroup } from '../../../../client/queries/results.ts'
 import { electionCeremony } from '../../../../core/ledger/index.ts'
 import { drawnText } from '../../../support/client/drawn-text.ts'
 import { SAMPLES } from '../../../support/client/sample-results.ts'
@@ -48,8 +49,16 @@ describe('the turnout with voters on paper', () => {
   })
 
   it('leaves them out of an electorate’s share of its roll', async () => {
-    const poll = { id: '', name: 'Bridge', electorates: [{ name: 'North', read }], isComplete: false }
-    assert.match(await drawnText((words) => pollScreen(words, poll, genesis).body), /^2 of 3$/m)
+    const members = [{ number: 0, name: 'North', read, corrected: [] }]
+    const poll = await countGroup({
+      id: '',
+      name: 'Bridge',
+      kind: 'poll',
+      members,
+      missing: [],
+      selected: [],
+    })
+    assert.match(await drawnText((words) => groupScreen(words, poll, genesis).body), /^2 of 3$/m)
   })
 
   it('says in a report that the weight is that of the electronic voters', () => {

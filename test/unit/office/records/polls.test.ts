@@ -6,12 +6,10 @@ import type { NetworkCache } from '../../../../apps/desk/model/network-cache.ts'
 import { membersAmong } from '../../../../apps/desk/model/polls.ts'
 import { gapsOf } from '../../../../apps/desk/pages/results/poll-result.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
+import { groupScreen } from '../../../../apps/pages/results/group.ts'
 import { entriesOf } from '../../../../apps/pages/results/list.ts'
-import type { ObserverNetwork } from '../../../../apps/pages/results/network.ts'
-import { observe } from '../../../../apps/pages/results/observing.ts'
-import { pollScreen } from '../../../../apps/pages/results/poll.ts'
 import { PsephosError } from '../../../../client/error.ts'
-import { type CertifiedElection, certifiedGenesis } from '../../../../client/index.ts'
+import { type CertifiedElection, certifiedGenesis, readGroup } from '../../../../client/index.ts'
 import { pollsAmong } from '../../../../client/queries/listed-groups.ts'
 import { publicCredentialsJson } from '../../../../core/election/index.ts'
 import {
@@ -151,19 +149,13 @@ describe('the electorates of a poll: a poll among whose ids another administrato
     assert.equal(reads, 3)
   })
 
-  it('is not replaced for observers by an election with its id when it cannot be read', async () => {
-    const errorAfter = (code: string): Promise<unknown> => {
-      const refusing =
-        ({ code, detail }: { code: string; detail: string }) =>
-        () =>
-          Promise.reject(new PsephosError(code as PsephosError['code'], detail))
-      const other = refusing({ code: 'no-peer', detail: 'the election' })
-      const client = { poll: refusing({ code, detail: 'the poll' }), election: other, genesis: other }
-      return observe({ client } as unknown as ObserverNetwork, 'A'.repeat(28), () => assert.fail())
+  it('is not replaced by an election with its id when it cannot be read', async () => {
+    const id = 'A'.repeat(28)
+    const election = async (uuid: string): Promise<never> => {
+      throw new PsephosError('no-peer', uuid === id ? 'the election' : 'the poll')
     }
-    await assert.rejects(errorAfter('no-peer'), /the poll/)
-    await assert.rejects(errorAfter('result-wrong'), /the poll/)
-    await assert.rejects(errorAfter('unknown-election'), /the election/)
+    const source = { networkId: new Uint8Array(32), election, position: async () => undefined }
+    await assert.rejects(readGroup(source, id), /the poll/)
   })
 })
 
@@ -245,13 +237,16 @@ describe('a poll whose electorates differ', () => {
     }))
 
   it('has a page with both warnings', async () => {
-    const electorates = ['North', 'South'].map((name, number) => ({
+    const members = ['North', 'South'].map((name, number) => ({
+      number,
       name,
+      corrected: [],
       read: { record: recordOf(chain, electorateUuid(id, number)) } as CertifiedElection,
     }))
-    const poll = { id, name: 'Bridge', electorates, isComplete: false, otherDescriptions: ['South'] }
+    const group = { id, name: 'Bridge', kind: 'poll' as const, members, missing: [], selected: [] }
+    const poll = { ...group, isComplete: false, otherDescriptions: ['South'] }
     const offices = certifiedGenesis(chain.genesis, { amendments: [], height: 1, time: 0 })
-    const text = await drawnText((words) => pollScreen(words, poll, offices).body)
+    const text = await drawnText((words) => groupScreen(words, poll, offices).body)
     assert.match(text, /different description or translation from the first group: .?South/)
     assert.match(text, /^.?South.?: One registrar alone/m)
   })

@@ -5,9 +5,9 @@ import { LANGUAGES, type Language } from '../../../../apps/locales/index.ts'
 import { foundersOf } from '../../../../apps/office/network/party-names.ts'
 import { archiveFacts } from '../../../../apps/office/output/report/archive.ts'
 import type { ReportContent } from '../../../../apps/office/output/report/figures.ts'
+import { groupPage } from '../../../../apps/office/output/report/group-page.ts'
 import { loadReportLocale } from '../../../../apps/office/output/report/locale.ts'
 import { reportPage } from '../../../../apps/office/output/report/page.ts'
-import { pollPage } from '../../../../apps/office/output/report/poll-page.ts'
 import { condenseActs } from '../../../../client/index.ts'
 import { AUDIT_CHECKS } from '../../../../core/election/audit/checklist.ts'
 import { auditArchive, choiceNames } from '../../../../core/election/index.ts'
@@ -130,8 +130,8 @@ describe('the report of an election', () => {
     it(`shows hostile texts as texts in ${language}, also for a poll`, async () => {
       const words = await loadReportLocale(language)
       const pagesOf = (one: Whole, name: string): string => {
-        const poll = { id: 'id', name, names: [name], contents: [one], otherDescriptions: [name] }
-        return reportPage(one, words) + pollPage(poll, words)
+        const poll = { id: 'id', name, members: [{ name }], missing: [], otherDescriptions: [name] }
+        return reportPage(one, words) + groupPage({ ...poll, kind: 'poll' }, [one], words)
       }
       const plain = pagesOf(content, 'North')
       const page = pagesOf(withHostileNames(withHostileTexts(content)), `North\u2069${HOSTILE}`)

@@ -1,12 +1,14 @@
-/** Describes each electorate of a poll, and the sum of their results. */
+/** Describes the members of a poll or series and their results, for a terminal and as JSON. */
 
+import { courseLines } from '../../../../client/changes/index.ts'
 import { loneRegistrarLines } from '../../../../client/custody/index.ts'
 import {
-  type CertifiedElectorate,
   type CertifiedGenesis,
-  type CertifiedPoll,
+  type CountedMember,
   custodyOf,
   type ElectionFigures,
+  type ElectionGroup,
+  type GroupResult,
   gapOf,
   pollFigures,
   recordFigures,
@@ -14,39 +16,54 @@ import {
   waitingText,
 } from '../../../../client/index.ts'
 import { decide } from '../../../../client/verdict/index.ts'
-import { assert } from '../../../../core/base/index.ts'
 import { addCounts, type Counts } from '../../../../core/election/index.ts'
-import { closingOf, type ElectionRecord, type PaperTotals, statusOf } from '../../../../core/ledger/index.ts'
+import {
+  closingOf,
+  type ElectionRecord,
+  eligibleOf,
+  isRoster,
+  openingOf,
+  type PaperTotals,
+  statusOf,
+} from '../../../../core/ledger/index.ts'
 import { textOf } from '../../diagnostics/message.ts'
 import { OfficeError } from '../../error.ts'
-import { localTime, machineTimeZone } from '../../format/local-time.ts'
-import { oneLine, pairs, table, toIntegers } from '../../format/text.ts'
+import { ENGLISH_CHANGES } from '../../format/english.ts'
+import { clockTime, localTime, machineTimeZone } from '../../format/local-time.ts'
+import { count, oneLine, pairs, table, toIntegers } from '../../format/text.ts'
+import { custodyText } from '../../plans/drafts/custody.ts'
 import { provisionsPreview } from '../../plans/drafts/preview.ts'
 import { requireAddable } from '../../reading/chain/other-questions.ts'
 import { descriptionMessages } from '../../reading/chain/polls.ts'
 import { statusText } from '../../reading/chain/request-status.ts'
+import { audienceOf, audienceText } from '../../register/rolls/series/allot.ts'
 import { changedLines, courseFields } from './course.ts'
 import { ballotsText, electionJson, questionsText, whyNoResult } from './election-text.ts'
 import { paperText } from './paper-text.ts'
 import { requestsText } from './requests.ts'
 import { resultFields, resultText } from './result-text.ts'
 
-function descriptionWarnings(poll: CertifiedPoll): readonly string[] {
+/** Returns the field that has the id of a poll or series in the JSON of `export`, `records` and `verify`. */
+export function groupField({ id, kind }: ElectionGroup): object {
+  return kind === 'poll' ? { poll: id } : { series: id }
+}
+
+function descriptionWarnings(poll: GroupResult): readonly string[] {
   return descriptionMessages(poll).map((message) => textOf(message))
 }
 
-export function pollText(poll: CertifiedPoll, genesis: CertifiedGenesis): string {
-  const first = firstRecord(poll)
+export function pollText(poll: GroupResult, genesis: CertifiedGenesis): string {
+  const first = poll.members[0]!.read.record
   const { uuid, opensAt } = first.draft
-  const closings = new Set(poll.electorates.map(({ read }) => localTime(closingOf(read.record))))
+  const closings = new Set(poll.members.map(({ read }) => localTime(closingOf(read.record))))
   const provisions = new Set(
-    poll.electorates.flatMap(({ read }) => provisionsPreview(read.record, machineTimeZone())),
+    poll.members.flatMap(({ read }) => provisionsPreview(read.record, machineTimeZone())),
   )
-  const rows = poll.electorates.map(({ name, read: { record } }) => {
+  const rows = poll.members.map(({ name, read: { record } }) => {
     const { electronic, paper, voters } = summariseTurnout(record)
     return [name, record.draft.uuid, statusText(record), voters, electronic + paper]
   })
-  const waiting = poll.electorates.flatMap(({ name, read }) => {
+  const waiting = poll.members.flatMap(({ name, read }) => {
     const text = read.record.reason ?? waitingText(read)
     const awaited = text === undefined || statusOf(read.record) === 'cancelled' ? [] : [text]
     return [...awaited, ...requestsText(read, genesis), ...changedLines(read.record, read.time)].map(
@@ -65,35 +82,73 @@ export function pollText(poll: CertifiedPoll, genesis: CertifiedGenesis): string
     ...(waiting.length > 0 ? [waiting.join('\n')] : []),
     ...(provisions.size > 0 ? [[...provisions].join('\n').trim()] : []),
     ...(poll.otherQuestions ? [] : [questionsText(uuid, decide(pollFigures(poll) ?? recordFigures(first)))]),
+    pollCustody(poll, genesis).join('\n'),
   ].join('\n\n')
 }
 
-export function pollJson(poll: CertifiedPoll, genesis: CertifiedGenesis): object {
-  const { id, name, electorates, sum, otherDescriptions, otherQuestions } = poll
+/** Lists the ballot papers of a series, or the roster and motions of a meeting. */
+export function seriesText({ name, series, members }: ElectionGroup, genesis: CertifiedGenesis): string {
+  const isPapers = series?.kind === 'papers'
+  return [
+    `${oneLine(name)}: ${isPapers ? `${members.length} ballot papers` : count(members.length - 1, 'motion')}\n`,
+    ...members.flatMap(({ number, name, read }) => [
+      isPapers ? `${oneLine(name)}, for ${audienceText(audienceOf(series, number))}` : oneLine(name),
+      ...standingLines(read.record).map((line) => `  ${line}`),
+    ]),
+    '',
+    ...custodyText(custodyOf(members[0]!.read, genesis)),
+    `psephos election show UUID has the details of a ${isPapers ? 'paper' : 'motion'}.`,
+  ].join('\n')
+}
+
+function standingLines(record: ElectionRecord): readonly string[] {
+  const { uuid } = record.draft
+  if (isRoster(record)) return [`${uuid}, the list of members`]
+  const voters = eligibleOf(record)?.voters
+  const turnout =
+    voters === undefined ? 'no accepted roll' : `${record.voted} of ${voters} have voted electronically`
+  return [
+    `${uuid}, from ${clockTime(openingOf(record))} to ${clockTime(closingOf(record))}`,
+    ...(statusOf(record) !== 'cancelled' ? [`${statusText(record)}; ${turnout}`] : []),
+    ...courseLines(record, ENGLISH_CHANGES),
+  ]
+}
+
+/** Says who can decrypt a poll's ballots. A line that applies to only some electorates begins with their names. */
+function pollCustody({ members }: ElectionGroup, genesis: CertifiedGenesis): readonly string[] {
+  const all = members.map(({ name, read }) => ({ name, lines: custodyText(custodyOf(read, genesis)) }))
+  return [...new Set(all.flatMap(({ lines }) => lines))].map((line) => {
+    const names = all.flatMap(({ name, lines }) => (lines.includes(line) ? [name] : []))
+    return names.length === all.length ? line : `${oneLine(names.join(', '))}: ${line}`
+  })
+}
+
+export function pollJson(poll: GroupResult, genesis: CertifiedGenesis): object {
+  const { id, name, members, sum, otherDescriptions, otherQuestions } = poll
   return {
     poll: id,
     name,
     ...(otherDescriptions && { otherDescriptions }),
     ...(otherQuestions && { otherQuestions }),
     ...(sum && { complete: poll.isComplete, ...sumJson(poll) }),
-    electorates: electorates.map(({ name, read }) => ({ electorate: name, ...electionJson(read, genesis) })),
+    electorates: members.map(({ name, read }) => ({ electorate: name, ...electionJson(read, genesis) })),
   }
 }
 
 /** Returns the sum of a poll's electorates, with the poll's id and name. Fails if there is no sum. */
-export function talliedFigures(poll: CertifiedPoll): ElectionFigures {
+export function talliedFigures(poll: GroupResult): ElectionFigures {
   requireAddable(poll)
   const sum = pollFigures(poll)
   if (sum !== undefined) return { ...sum, uuid: poll.id, name: poll.name }
-  throw new OfficeError('not-tallied', poll.electorates.map(({ read }) => whyNoResult(read)).join('; '))
+  throw new OfficeError('not-tallied', poll.members.map(({ read }) => whyNoResult(read)).join('; '))
 }
 
 /**
  * Describes a poll's overall result, lists the results that are still missing from it, and shows the result
  * of each electorate. Fails if no electorate has a result.
  */
-export function pollResultText(poll: CertifiedPoll, genesis: CertifiedGenesis): string {
-  const { name, electorates } = poll
+export function pollResultText(poll: GroupResult, genesis: CertifiedGenesis): string {
+  const { name, members: electorates } = poll
   const custodies = electorates.map(({ name, read }) => ({ name, custody: custodyOf(read, genesis) }))
   const warnings = [...descriptionWarnings(poll), ...loneRegistrarLines(custodies).map(oneLine)]
   return [
@@ -102,13 +157,13 @@ export function pollResultText(poll: CertifiedPoll, genesis: CertifiedGenesis): 
   ].join('\n\n\n')
 }
 
-export function pollResultJson(poll: CertifiedPoll): object {
+export function pollResultJson(poll: GroupResult): object {
   return {
     poll: poll.id,
     complete: poll.isComplete,
     ...(poll.otherDescriptions && { otherDescriptions: poll.otherDescriptions }),
     ...sumJson(poll),
-    electorates: poll.electorates.map(({ name, read: { record }, result, paper }) => {
+    electorates: poll.members.map(({ name, read: { record }, result, paper }) => {
       const { draft, phase, ballots, voted } = record
       const counted = { ...resultJson(result, paper), ...resultFields(decide(recordFigures(record))) }
       return {
@@ -126,12 +181,12 @@ export function pollResultJson(poll: CertifiedPoll): object {
 }
 
 /** Returns the combined result of all electorates as JSON. Their rankings and grades are counted together. */
-function sumJson(poll: CertifiedPoll): object {
+function sumJson(poll: GroupResult): object {
   const figures = pollFigures(poll)
   return { ...resultJson(poll.sum, poll.paper), ...(figures && resultFields(decide(figures))) }
 }
 
-function electorateText({ read, result }: CertifiedElectorate): string {
+function electorateText({ read, result }: CountedMember): string {
   if (result === undefined) return `${whyNoResult(read)}.`
   const { record } = read
   return [
@@ -156,7 +211,7 @@ function resultJson(result: Counts | undefined, paper: PaperTotals | undefined):
 }
 
 /** Says how many electorates are in the sum, and which electorates or paper ballots are missing from it. */
-function sumText({ electorates }: CertifiedPoll): string {
+function sumText({ members: electorates }: GroupResult): string {
   const silent = electorates.filter((one) => gapOf(one) === 'result')
   const missing = [
     ...silent.map(({ name, read }) => `${oneLine(name)} (${statusText(read.record)})`),
@@ -167,10 +222,4 @@ function sumText({ electorates }: CertifiedPoll): string {
   const all = electorates.length
   const counted = silent.length === 0 ? `All ${all}` : `${all - silent.length} of ${all}`
   return `${counted} electorates together${missing.length === 0 ? '' : `, without ${missing.join(', ')}`}:`
-}
-
-function firstRecord({ electorates }: CertifiedPoll): ElectionRecord {
-  const [first] = electorates
-  assert(first !== undefined, 'a poll has electorates')
-  return first.read.record
 }

@@ -1,0 +1,41 @@
+/** Decides a whole group, as data for programs. */
+import { present } from '../../core/base/index.ts'
+import { isVoid, statusOf } from '../../core/ledger/index.ts'
+import { contestsIn } from '../queries/group.ts'
+import type { GroupResult } from '../queries/results.ts'
+import { pollFigures, recordFigures } from '../records/figures.ts'
+import { decide } from './decide.ts'
+import { type DecisionField, decisionField } from './json.ts'
+
+/** Returns the field `decision` of an election, of a poll's sum, or of all papers or motions of a series. */
+export function groupDecision(group: GroupResult): DecisionField {
+  if (group.kind === 'poll') {
+    const sum = pollFigures(group)
+    return sum === undefined ? {} : decisionField(decide(sum))
+  }
+  const records = contestsIn(group)
+    .flat()
+    .map(({ read }) => read.record)
+  const members = records.map((record) => ({
+    election: record.draft.uuid,
+    name: record.draft.name,
+    ...decisionField(decide(recordFigures(record))),
+  }))
+  const [busiest] = members
+    .flatMap(({ decision }) => decision ?? [])
+    .sort((one, other) => other.turnout.voted - one.turnout.voted)
+  if (busiest === undefined) return {}
+  if (group.kind === 'election') return { decision: busiest }
+
+  const { turnout, weightScale, mayLackPaper } = busiest
+  const questions = members.flatMap(({ election, decision }) =>
+    (decision?.questions ?? []).map((question) => ({ election, ...question })),
+  )
+  // A meeting can get further motions, so only its members have a finality.
+  const isDeclared =
+    group.missing.length === 0 && records.every((record) => isVoid(record) || statusOf(record) === 'declared')
+  const hasFinality = group.kind === 'papers' && busiest.finality !== undefined
+  const finality = isDeclared ? 'declared' : 'provisional'
+  const whole = { questions, ...present({ weightScale }), turnout, mayLackPaper, members }
+  return { decision: hasFinality ? { ...whole, finality } : whole }
+}

@@ -55,7 +55,7 @@ export interface MemberDecision {
   /** The name that voters see. */
   readonly name: string
   /** Missing if it has no result. */
-  readonly decision?: Omit<ElectionDecision, 'members'>
+  readonly decision?: ElectionDecision
 }
 
 /** The ballots that a result may have too many or too few. A poll adds up those of its electorates. */

@@ -58,7 +58,7 @@ function queryOf({ parameters }: RouteOperation): string {
 
 function bodyOf({ content = {} }: RouteBody = {}): string {
   return Object.entries(content)
-    .map(([type, { schema }]) => (schema?.$ref ? valueText(schema) : code(type)))
+    .map(([type, { schema }]) => (schema?.$ref || schema?.anyOf ? valueText(schema) : code(type)))
     .join(' or ')
 }
 

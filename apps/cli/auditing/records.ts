@@ -26,7 +26,7 @@ import type { Language } from '../../office/output/report/languages.ts'
 import { courseFields } from '../../office/output/text/course.ts'
 import { groupField } from '../../office/output/text/group-text.ts'
 import {
-  decidedLines,
+  pollVerdictLines,
   recordsJson,
   recordsText,
   soundDecision,
@@ -57,7 +57,7 @@ export async function runExport(
   if (options.hints === true)
     for (const { archive } of archives) hints.push(await writeHints(archive, context))
   const views = archives.map(
-    ({ electorate, archive, proofs, companion, files, bytes, record, isUpdate }, i) => {
+    ({ electorate, archive, proofs, companion, files, pollSize, bytes, record, isUpdate }, i) => {
       const { draft, phase, board } = record
       const ballots = ballotsOnBoard(record)
       const hasPaper = hasPaperBallots(recordFigures(record))
@@ -74,6 +74,9 @@ export async function runExport(
           ? []
           : [`${companion}: any rules and translations. Keep it beside the archive.`]),
         ...(files === undefined ? [] : [`${files}: the statements, pictures and documents.`]),
+        ...(pollSize === undefined
+          ? []
+          : [`${pollSize}: the number of electorates. Keep it beside the archive.`]),
         ...(hasPaper
           ? [LACKS_PAPER + shell` For the whole result: psephos election result ${id} ${network}`]
           : []),
@@ -92,6 +95,7 @@ export async function runExport(
         ...(hints[i] && { hints: hints[i] }),
         ...(companion && { companion }),
         ...(files && { files }),
+        ...(pollSize && { pollSize }),
         ...(hasPaper && { lacksPaperBallots: true }),
       }
     },
@@ -142,9 +146,10 @@ async function printRecords(
 
   if (otherQuestions) warn(context, otherQuestionsMessage(otherQuestions))
   const sum = addFigures(isPoll && !otherQuestions ? all.map(({ read }) => recordFigures(read.record)) : [])
-  const verdict = sum === undefined ? [] : decidedLines(sum)
-  if (verdict.length > 0) context.say(`The whole poll (${group.id})`, ...verdict, '\n')
-  context.say(all.map((records) => recordsText(records, trust.genesis.network)).join('\n\n\n'))
+  context.say(
+    ...pollVerdictLines(group.id, sum),
+    all.map((records) => recordsText(records, trust.genesis.network)).join('\n\n\n'),
+  )
 
   const views = all.map((records) => recordsJson(records))
   if (group.kind === 'election') return context.end(views[0] ?? {})

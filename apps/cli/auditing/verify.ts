@@ -1,7 +1,9 @@
 /** Implements `psephos verify UUID` and `psephos compare A.bel B.bel`. */
 
 import {
+  addFigures,
   allRecords,
+  currentRecords,
   type ElectionGroup,
   hasPaperBallots,
   pollDifferences,
@@ -27,6 +29,7 @@ import { localTime } from '../../office/format/local-time.ts'
 import { count, oneLine } from '../../office/format/text.ts'
 import { changedLines, courseFields } from '../../office/output/text/course.ts'
 import { groupField } from '../../office/output/text/group-text.ts'
+import { pollVerdictLines, soundDecision } from '../../office/output/text/records-text.ts'
 import { withArchiveFile } from '../../office/reading/archives/file-source.ts'
 import { auditText } from '../../office/reading/archives/timed-audit.ts'
 import { auditFailure, type VerifyOptions, verifyElection } from '../../office/reading/archives/verify.ts'
@@ -40,6 +43,8 @@ import { type DeclarationOptions, runVerifyDeclaration } from './declaration.ts'
 interface Verified {
   readonly json: object
   readonly problem: string | undefined
+  /** The record that was verified, unless `json` is about a group. */
+  readonly record?: ElectionRecord
 }
 
 export async function runVerify(
@@ -71,14 +76,19 @@ async function verifyAll(
   for (const { draft, board } of allRecords(group).filter((record) => !isRoster(record))) {
     if (board === undefined) unopened.push(draft.name)
     else {
-      const { json, problem } = await verifyOne(draft.uuid, options, context)
-      all.push({ json, problem: problem && `${draft.uuid}: ${problem}` })
+      const { problem, ...verified } = await verifyOne(draft.uuid, options, context)
+      all.push({ ...verified, problem: problem && `${draft.uuid}: ${problem}` })
       context.say('\n')
     }
   }
   if (all.length === 0) throw new OfficeError('not-open', `no part of ${id} has opened yet`)
   const problems = all.flatMap(({ problem }) => problem ?? [])
+  const records = currentRecords(group).map(
+    (read) => all.find(({ record }) => record?.draft.uuid === read.draft.uuid)?.record ?? read,
+  )
+  const sum = addFigures(kind === 'poll' && problems.length === 0 ? records.map(recordFigures) : [])
   context.say(
+    ...pollVerdictLines(id, sum),
     `${oneLine(name)}: ${all.length - problems.length} of ${all.length + unopened.length} parts are verified.`,
     ...unopened.map((part) => `Not opened, and so without ballots: ${oneLine(part)}`),
   )
@@ -89,7 +99,7 @@ async function verifyAll(
     )
   const members = all.map(({ json }) => json)
   return {
-    json: { ok: problems.length === 0, ...groupField(group), name, members, unopened },
+    json: { ok: problems.length === 0, ...groupField(group), name, ...soundDecision(sum), members, unopened },
     problem: problems[0],
   }
 }
@@ -139,7 +149,7 @@ async function verifyOne(uuid: string, options: VerifyOptions, context: CommandC
     ...(urn && { urn }),
     ...(board && { board: { height: board.height, hash: toHex(board.hash) } }),
   }
-  return { json, problem }
+  return { json, problem, record }
 }
 
 function urnText({ ballots, leftOut, revoked = 0, sealed, struck }: UrnCounts): string {

@@ -142,6 +142,16 @@ describe('psephos count with several files and options', () => {
     }
     for (const line of ['2.bel 0.bel 1.bel', '0.bel copy.bel 2.bel', 'plain.bel'])
       assert.deepEqual((await count(files, line)).winners, ['Ann'], line)
+
+    const sized = { ...files, '1.poll': JSON.stringify({ poll: 'a'.repeat(28), electorates: 3 }) }
+    const { winners, withheld } = await count(sized, '0.bel 1.bel')
+    assert.deepEqual([winners, withheld], [[], 'part-of-poll'], 'the last electorate is missing')
+    assert.deepEqual((await count(sized, '0.bel 1.bel 2.bel')).winners, ['Ann'])
+    assert.match(
+      JSON.stringify(await count(files, '0.bel 1.bel')),
+      /only if poll a+ has exactly 2 electorates/,
+    )
+    assert.match((await count({ ...files, '1.poll': '{}' }, '0.bel 1.bel')).error.detail, /1.poll is damaged/)
   })
 
   it('leaves the tie of an archive open until it is given the lot', async () => {

@@ -49,6 +49,7 @@ describe('a poll with rules', () => {
         texts.push((await run(...command, id)).stdout)
       }
       assert.equal(outcomeOf(await run('records', id, '--html', path('a.html'), '--json')), 'carried')
+      assert.equal(outcomeOf(await run('verify', id, '--json')), 'carried')
       await run('election', 'result', id, '--save', path('a.csv'))
       for (const name of ['a.html', 'a.csv']) texts.push(readFileSync(path(name), 'utf8'))
       for (const text of texts)

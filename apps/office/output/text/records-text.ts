@@ -31,7 +31,7 @@ export function soundDecision(figures: ElectionFigures | undefined, problem?: st
 }
 
 /** Says whether a result is final, and lists the questions that have a verdict, each after an empty line. */
-export function decidedLines(figures: ElectionFigures): readonly string[] {
+function decidedLines(figures: ElectionFigures): readonly string[] {
   const decided = verdictLines(decide(figures)).flatMap((verdict, i) =>
     verdict.length === 0 ? [] : ['', `${i + 1}. ${oneLine(figures.questions[i]!.question)}`, ...verdict],
   )
@@ -128,4 +128,10 @@ export function actText({ by, text }: RecordedAct): string {
 export function blockText({ height, bound }: RecordedAct): string {
   if (bound === undefined) return `block ${height}`
   return bound === 'latest' ? `by block ${height}` : `after block ${height}`
+}
+
+/** Returns the verdict on a poll's sum under a heading; no lines if there is none. */
+export function pollVerdictLines(id: string, sum: ElectionFigures | undefined): readonly string[] {
+  const verdict = sum === undefined ? [] : decidedLines(sum)
+  return verdict.length === 0 ? [] : [`The whole poll (${id})`, ...verdict, '\n']
 }

@@ -1,6 +1,7 @@
 /** Fetches the Belenios archives of elections. A quorum has certified the last event of each archive. */
 
 import { join } from 'node:path'
+import { archivedElectorate } from '../../../../client/archive/index.ts'
 import {
   type ArchiveSink,
   allRecords,
@@ -12,8 +13,14 @@ import {
   proofsFileOf,
 } from '../../../../client/index.ts'
 import { shell } from '../../../../core/base/index.ts'
-import { compareArchives } from '../../../../core/election/index.ts'
-import { type ElectionRecord, isRoster, leftOutCount, statusOf } from '../../../../core/ledger/index.ts'
+import { compareArchives, isNumbers } from '../../../../core/election/index.ts'
+import {
+  companionOf,
+  type ElectionRecord,
+  isRoster,
+  leftOutCount,
+  statusOf,
+} from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/index.ts'
 import { type Reporter, slowProgress } from '../../diagnostics/reporter.ts'
 import { isFailure, OfficeError, orFail } from '../../error.ts'
@@ -24,6 +31,7 @@ import { statusText } from '../chain/request-status.ts'
 import { fetchPublished, savePublished } from '../drafts/appearance/published.ts'
 import { writeCompanion } from './companion.ts'
 import { withFile } from './file-source.ts'
+import { writePollSize } from './poll-size.ts'
 import { writeProofs } from './proofs.ts'
 import { pathBeside } from './sidecar-files.ts'
 
@@ -44,6 +52,8 @@ export interface ExportedArchive {
   readonly companion: string | undefined
   /** The directory with the election's logo, booklet and documents. Undefined if it has none. */
   readonly files: string | undefined
+  /** The file with the number of electorates. Undefined unless a poll has ranked or graded questions. */
+  readonly pollSize: string | undefined
   readonly bytes: number
   readonly record: ElectionRecord
   /** Whether the file already held an archive of this election, which the new archive extends. */
@@ -61,6 +71,7 @@ export async function exportArchives(
 ): Promise<readonly ExportedArchive[]> {
   const { id, kind, members } = group
   if (kind === 'election') return [await exportTo(client, id, out, reporter)]
+  const poll = kind === 'poll' ? group : undefined
   await makePrivateDirectory(out)
   for (const name of group.missing) reporter.warn(`${oneLine(name)} has no archive: it is not drafted`)
 
@@ -71,11 +82,11 @@ export async function exportArchives(
       reporter.warn(`${oneLine(name)} has no archive: it is ${statusText(record)}`)
       continue
     }
-    const archive = await exportTo(client, record.draft.uuid, path, reporter)
-    archives.push(kind === 'poll' ? { electorate: name, ...archive } : archive)
+    const archive = await exportTo(client, record.draft.uuid, path, reporter, poll)
+    archives.push(poll ? { electorate: name, ...archive } : archive)
   }
   if (archives.length > 0) return archives
-  const part = kind === 'poll' ? `electorate of ${oneLine(group.name)}` : `part of ${id}`
+  const part = poll ? `electorate of ${oneLine(group.name)}` : `part of ${id}`
   throw new OfficeError('not-open', `no ${part} has opened yet`)
 }
 
@@ -103,6 +114,7 @@ async function exportTo(
   uuid: string,
   out: string,
   reporter: Reporter,
+  poll?: ElectionGroup,
 ): Promise<ExportedArchive> {
   const isUpdate = await exists(out)
   const { record, bytes } = await replaceFileBy(out, async (draft) => {
@@ -113,7 +125,21 @@ async function exportTo(
   const proofs = await writeProofs(out, proofsFileOf(record))
   const companion = await writeCompanion(out, record)
   const files = await writeFiles(client, out, record, reporter)
-  return { archive: out, proofs, companion, files, bytes, record, isUpdate }
+  const pollSize = await notePollSize(client, out, record, poll)
+  return { archive: out, proofs, companion, files, pollSize, bytes, record, isUpdate }
+}
+
+/** Writes the number of electorates beside an archive of a poll whose ballots `psephos count` can read. */
+async function notePollSize(
+  client: Client,
+  archive: string,
+  record: ElectionRecord,
+  poll: ElectionGroup | undefined,
+): Promise<string | undefined> {
+  const { draft } = record
+  if (!draft.questions.some(isNumbers) || !archivedElectorate(draft, companionOf(record))) return undefined
+  const { id, kind, members } = poll ?? (await client.wholeGroup(draft.uuid))
+  return kind === 'poll' ? writePollSize(archive, id, members.length) : undefined
 }
 
 /**

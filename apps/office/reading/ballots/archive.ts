@@ -111,7 +111,11 @@ function questionsIn(bytes: Uint8Array): Result<readonly Ranked[], RankingsRejec
     return ''
   }
   const result = payloadOf('Result')
-  if (result === '') return refuse('rankings-invalid', 'this election has no result yet')
+  if (result === '')
+    return refuse(
+      'rankings-invalid',
+      'this election has no result yet; if a copy corrects it, leave this archive out',
+    )
   const setup = parseSetup(payloadOf('Setup'))
   const election = setup.ok ? parseAnyElection(textOf(setup.value.election)) : setup
   const rows = (jsonOf(result) as { result?: unknown } | undefined)?.result

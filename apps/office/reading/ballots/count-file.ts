@@ -41,12 +41,13 @@ export async function countFiles(paths: readonly string[], options: CountOptions
     ...(mistakes !== undefined && { mistakes }),
     ...(max !== undefined && { points: max }),
   }
-  const unused = unusedOptions(read, plan, options)
+  const lacks = lackingVotes(read)
+  const general = [...unusedOptions(read, plan, options), ...(lacks ? [] : unknownSizes(read))]
   const files = read.map((one, i) => {
     const { seats = settings.seats } = one
     const note =
       seats === settings.seats ? [] : [`seats: the file states ${seats}, this count has ${settings.seats}`]
-    const warnings = [...(i === 0 ? unused : []), ...(one.warnings ?? [])]
+    const warnings = [...(i === 0 ? general : []), ...(one.warnings ?? [])]
     const ballots = catchRejection(() =>
       prepareKnownBallots({ ...one, account: [...one.account, ...note], warnings }, known),
     )
@@ -55,7 +56,6 @@ export async function countFiles(paths: readonly string[], options: CountOptions
   const ballots = files.flatMap((file) => file.ballots)
   orFail(catchRejection(() => checkSize(answers.length, ballots.length)))
   const plain = { ...plan, outcome: countBallots(method, ballots, settings) }
-  const lacks = lackingVotes(read)
   const lacksLot = lacks === undefined && options.tieOrder === undefined && read.some(({ hasLot }) => hasLot)
   const tie = lacksLot ? decisiveTie(plain, ballots) : undefined
   const untied = tie === undefined ? plain : untilTie(plain, tie)
@@ -74,24 +74,39 @@ export async function countFiles(paths: readonly string[], options: CountOptions
 
 /** Names the votes that an archive lacks, unless the other files can have them. */
 function lackingVotes(files: readonly LoadedFile[]): MissingVotes | undefined {
-  if (lacksElectorate(files.flatMap(({ electorate }) => electorate ?? []))) return 'part-of-poll'
+  if (lacksElectorate(files)) return 'part-of-poll'
   return files.every(({ archived }) => archived) && files.some(({ lacks }) => lacks?.includes('paper'))
     ? 'paper'
     : undefined
 }
 
-/**
- * Whether these electorates cannot be all of their poll, which has at least two and numbers them from 0. A
- * missing last one does not show, because archives lack the network, administrator and times of a poll's id.
- */
-function lacksElectorate(uuids: readonly string[]): boolean {
-  return uuids.some((uuid) => {
-    const id = pollIdIn(uuid)!
-    const length = Math.max(2, uuids.filter((other) => pollIdIn(other) === id).length)
-    return Array.from({ length }, (_, number) => electorateUuid(id, number)).some(
-      (one) => !uuids.includes(one),
-    )
+/** Whether the files lack an electorate of a poll, which has at least two and numbers them from 0. */
+function lacksElectorate(files: readonly LoadedFile[]): boolean {
+  return [...groupByPoll(files)].some(([id, parts]) => {
+    const length = Math.max(2, parts.length, ...parts.map(({ pollSize = 0 }) => pollSize))
+    const uuids = Array.from({ length }, (_, number) => electorateUuid(id, number))
+    return uuids.some((uuid) => !parts.some(({ electorate }) => electorate === uuid))
   })
+}
+
+function groupByPoll(files: readonly LoadedFile[]): ReadonlyMap<string, readonly LoadedFile[]> {
+  const polls = new Map<string, readonly LoadedFile[]>()
+  for (const file of files) {
+    const id = pollIdIn(file.electorate ?? '')
+    if (id !== undefined) polls.set(id, [...(polls.get(id) ?? []), file])
+  }
+  return polls
+}
+
+/** Warns of each poll whose last electorates could be missing. Older exports and downloads lack its size. */
+function unknownSizes(files: readonly LoadedFile[]): readonly string[] {
+  return [...groupByPoll(files)]
+    .filter(([, parts]) => parts.every(({ pollSize }) => pollSize === undefined))
+    .map(
+      ([id, parts]) =>
+        `the result holds only if poll ${id} has exactly ${parts.length} electorates, which archives do not ` +
+        'show. psephos export writes their number as NAME.poll beside NAME.bel',
+    )
 }
 
 /** Returns the number of ballots in a file, valid or not. */

@@ -5,12 +5,14 @@ import { mistakesOf } from '../../../../client/counting/index.ts'
 import { checkCompanion } from '../../../../client/index.ts'
 import { shell } from '../../../../core/base/index.ts'
 import type { MistakeRule } from '../../../../core/election/counting/index.ts'
+import { pollIdIn } from '../../../../core/ledger/index.ts'
 import { OfficeError, ofFile, usageError } from '../../error.ts'
 import { readInput } from '../../files/read-write.ts'
 import { ARCHIVE_BYTES_MAX } from '../../limits.ts'
 import { listText } from '../../terminal/figures.ts'
 import { companionNote, readCompanion } from '../archives/companion.ts'
 import { requireUnpacked } from '../archives/file-source.ts'
+import { loadPollSize } from '../archives/poll-size.ts'
 import { isZip } from '../tables/workbook.ts'
 import { isArchive } from './archive.ts'
 import { isAmong } from './cells.ts'
@@ -142,10 +144,13 @@ async function withRules(
     )
   const lacks = missingVotes(archived, companion).filter((votes) => votes !== 'paper' || !options.noPaper)
   const electorate = archivedElectorate(archived, companion)
+  const poll = electorate && pollIdIn(electorate)
+  const pollSize = poll && (await loadPollSize(file, poll))
   const part = {
     ...read,
     lacks,
     ...(electorate && { electorate }),
+    ...(pollSize && { pollSize }),
     account: [...read.account, ...lacks.map((votes) => LACKING[votes])],
   }
   if (method === undefined || settings === undefined) return part

@@ -44,6 +44,8 @@ export interface FileRankings {
   readonly lacks?: readonly MissingVotes[]
   /** The uuid of the electorate, if an archive has a part of a poll. */
   readonly electorate?: string
+  /** The number of that poll's electorates, if a file beside the archive states it. */
+  readonly pollSize?: number
   /** Set if a lot decides the ties of an archive's question. The archive lacks that lot. */
   readonly hasLot?: true
   /** How the file was read, if it is a spreadsheet or CSV. */

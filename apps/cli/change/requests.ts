@@ -3,13 +3,14 @@
 import { madeText } from '../../../client/changes/index.ts'
 import type { CertifiedGenesis } from '../../../client/index.ts'
 import { isoTime, shell } from '../../../core/base/index.ts'
-import { applies, type ElectionRecord, madeChanges } from '../../../core/ledger/index.ts'
+import { type ElectionRecord, madeChanges } from '../../../core/ledger/index.ts'
 import { ENGLISH_CHANGES } from '../../office/format/english.ts'
 import { indent, oneLine } from '../../office/format/text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { outcomeJson, outcomeLines, requestLines } from '../../office/output/text/changes.ts'
 import { notesOf, retractionLines } from '../../office/output/text/request-preview.ts'
 import { requestJson, requestText } from '../../office/output/text/requests.ts'
+import { isRetractable } from '../../office/plans/changes/older-acts.ts'
 import { requireInTime, settledOutcomes, signChange } from '../../office/plans/changes/plan.ts'
 import { electionName } from '../../office/plans/changes/requests.ts'
 import { planRollRetraction, signRollRetraction } from '../../office/plans/changes/retract.ts'
@@ -68,9 +69,7 @@ function listText(record: ElectionRecord, genesis: CertifiedGenesis, { given }: 
         ? shell`psephos roll strike ${uuid} FILE --register REGISTER --retract`
         : shell`psephos change retract ${uuid} ${ROLL}`
     const signer = shell`--key REGISTRAR.key ${given.network}`
-    const advice = applies('requests', record)
-      ? [indent(`To take your signature back: ${command} ${signer}`)]
-      : []
+    const advice = isRetractable(record) ? [indent(`To take your signature back: ${command} ${signer}`)] : []
     return ['', requestText(one, genesis), ...advice]
   })
   const waiting = [...asked, ...others]

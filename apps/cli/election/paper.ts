@@ -40,7 +40,6 @@ export async function runPaper(
     const { totals, account } = await totalsFrom(file, count, record, context)
     const all = currentRecords(await readGroupForActs(client, uuid))
     const plan = planTotals(record, key.publicKey, totals, timeAfter(time), all)
-    if (sheetOf(record).hasDetails && totals.details === undefined) context.warn(WITHOUT_RANKINGS)
     if (!plan.isStated) {
       const lines = [...account, ...planLines(session, record, plan)]
       const declined = 'no count was stated; correct the totals, then state them again'
@@ -85,9 +84,6 @@ function planLines({ genesis }: SigningSession, record: ElectionRecord, plan: To
   ]
 }
 
-const WITHOUT_RANKINGS =
-  'this count lacks the rankings and grades on paper, so the result will name no winner for them; ' +
-  'add "rankings" to the file (psephos election paper --help)'
 const PUBLISHED = 'Each of these rankings and grades becomes public when you state the count.'
 
 function differenceLines(sheet: CountingSheet, own: PaperTotals, other: PaperTotals): readonly string[] {

@@ -5,7 +5,7 @@ import { type ElectionRecord, pollIdIn, seriesIdIn, statusOf } from '../../../co
 import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
 import type { ElectionFamily } from '../../office/plans/changes/scope.ts'
 import { narrowGroup, readGroupForActs } from '../../office/plans/changes/subjects.ts'
-import { contestsOf } from '../../office/plans/ending/declaration.ts'
+import { contestsOf, isDeclarable } from '../../office/plans/ending/declaration.ts'
 import type { ValidatorDecisions } from '../../office/plans/ending/succession.ts'
 import type { Desk } from './desk.ts'
 import { originalsOf, type PublishedElection } from './members.ts'
@@ -48,7 +48,7 @@ export function hasOpenTie(given: ElectionGroup | ElectionFamily): boolean {
         } as unknown as ElectionGroup)
       : given
   const all = currentRecords(group)
-  const provisional = all.filter((record) => record.ending !== undefined && statusOf(record) === 'tallied')
+  const provisional = all.filter((record) => isDeclarable(record) && statusOf(record) === 'tallied')
   const isPoll = group.kind === 'poll'
   if (provisional.length === 0 || (isPoll && !haveSameQuestions(all))) return false
   return contestsOf(isPoll ? group : narrowGroup(group, provisional)).some(({ ties }) => ties.length > 0)

@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { present } from '../../../core/base/index.ts'
 import { isWebSocket } from '../../../network/multiaddrs.ts'
 import { loadKey } from '../../../node/home/index.ts'
-import { problemLine } from '../diagnostics/problem.ts'
+import { type Problem, problemLine } from '../diagnostics/problem.ts'
 import { hasStableCode, isFailure, OfficeError } from '../error.ts'
 import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import { knownPeers, openClient, readTrust } from '../network/connection.ts'
@@ -115,7 +115,7 @@ export function toPublicPlan<P extends ActPlan, Shown extends { readonly text: s
     const hash = hashOfPlan(plan)
     const problems = binding.map((one) => ({
       code: one.code,
-      message: problemLine(one),
+      message: describeProblem(one),
       ...present({ field: one.field }),
     }))
     const sign: api.Plan<Outcome>['sign'] = async (options = {}) => {
@@ -144,10 +144,17 @@ export function toPublicPlan<P extends ActPlan, Shown extends { readonly text: s
   })
 }
 
+/** Returns a problem's line, and tells a program what a command does by itself after a removal. */
+function describeProblem(problem: Problem): string {
+  const line = problemLine(problem)
+  if (problem.code !== 'revoked-ballot') return line
+  return `${line} This plan only removes that ballot. Sign it, then plan the release again.`
+}
+
 function requireAccepted(problems: ActPlan['problems'], accepted: readonly string[]): void {
   const open = problems.filter(({ code }) => !accepted.includes(code))
   if (open.length === 0) return
-  const lines = open.map((one) => `\n${one.code}: ${problemLine(one)}`).join('')
+  const lines = open.map((one) => `\n${one.code}: ${describeProblem(one)}`).join('')
   throw new OfficeError(
     'not-accepted',
     `nothing was signed. Solve these problems, or name their codes in sign({ accept: [...] }):${lines}`,

@@ -4,10 +4,9 @@ import * as z from 'zod'
 import { reconciliationOf } from '../../../client/index.ts'
 import { decisionJson } from '../../../client/verdict/index.ts'
 import { present } from '../../../core/base/index.ts'
-import type { Problem } from '../diagnostics/problem.ts'
 import { isFailure } from '../error.ts'
 import { outcomeJson } from '../output/text/changes.ts'
-import { leftOutLines, notesOf, previewLines, retractionLines } from '../output/text/request-preview.ts'
+import { notesOf, previewLines, retractionLines } from '../output/text/request-preview.ts'
 import { changePlan, isMade, requireInTime, settledOutcomes, signChange } from '../plans/changes/plan.ts'
 import { selectedRecords } from '../plans/changes/subjects.ts'
 import {
@@ -103,11 +102,7 @@ function offerRequest(
     requests: outcomes.map((one) => outcomeJson(one, genesis)),
   })
   return toPublicPlan(officer, {
-    plan: async (session) => {
-      const plan = await planOf(session)
-      const missed = leftOutLines(plan).map((line) => ({ code: 'left-out', message: () => line }))
-      return { ...plan, problems: [...plan.problems.map(withNextStep), ...missed] }
-    },
+    plan: planOf,
     show: (plan, session) => ({
       text: linesOf(plan, id, session).join('\n'),
       requests: plan.requests.map((one) => outcomeJson(outcomeOf(one), session.genesis)),
@@ -129,13 +124,6 @@ function offerRequest(
       return outcomes && { outcome: resultOf(plan, outcomes, session) }
     },
   })
-}
-
-/** Tells a program what a command does by itself after a removal. */
-function withNextStep(problem: Problem): Problem {
-  if (problem.code !== 'revoked-ballot') return problem
-  const step = 'This plan only removes that ballot. Sign it, then plan the release again.'
-  return { ...problem, message: (t) => `${problem.message(t)} ${step}` }
 }
 
 function linesOf(plan: CosigningPlan, id: string, session: SigningSession): readonly string[] {

@@ -1,6 +1,6 @@
 /** The tasks with which registrars end an election of protocol version 5, and fill a vacant seat. */
+
 import {
-  applies,
   awaitsCount,
   type ElectionRecord,
   hasCountBegun,
@@ -15,6 +15,7 @@ import {
   sealsFewBallots,
   statusOf,
 } from '../../../../core/ledger/index.ts'
+import { isDeclarable } from '../../../office/plans/ending/declaration.ts'
 import { awaitsAdministrator, type VacantSeat } from '../../../office/plans/ending/succession.ts'
 import { declaredAt } from '../ending.ts'
 import { recordsOf } from '../members.ts'
@@ -34,7 +35,7 @@ import {
 
 /** Returns the elections of the family that need a declaration, or have one. */
 function toDeclare(snapshot: ElectionSnapshot): readonly ElectionRecord[] {
-  return familyIn(snapshot).all.filter((one) => applies('endings', one) && !isRoster(one) && !isVoid(one))
+  return familyIn(snapshot).all.filter(isDeclarable)
 }
 
 /** Whether a result of these elections, or one that is still to come, lacks its declaration. */
@@ -76,7 +77,7 @@ export const release: TaskRule = (snapshot) => {
 /** The task of recounting a result before the registrars declare it. */
 export const provisional: TaskRule = (snapshot) => {
   const record = snapshot.slowest?.record
-  if (record === undefined || !applies('endings', record) || statusOf(record) !== 'tallied') return undefined
+  if (record === undefined || !isDeclarable(record) || statusOf(record) !== 'tallied') return undefined
   return snapshot.files.isRecounted ? done('provisional') : todo('provisional')
 }
 

@@ -2,16 +2,19 @@
 
 import { withdrawnName } from '../../../../client/changes/index.ts'
 import { closingOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
+import { ImpossibleError } from '../../../office/diagnostics/impossible-error.ts'
+import { textOf } from '../../../office/diagnostics/message.ts'
 import { isFailure } from '../../../office/error.ts'
 import { userText } from '../../../office/format/html.ts'
 import { fieldTime } from '../../../office/format/local-time.ts'
-import { type ChangePlan, planChange, planDraftWithdrawal } from '../../../office/plans/changes/plan.ts'
+import { type AnyPlan, planChange, planDraftWithdrawal } from '../../../office/plans/changes/plan.ts'
 import { reasonError } from '../../../office/plans/changes/requests.ts'
 import type { ChangeIntent, WithdrawableCandidate } from '../../../office/plans/changes/subjects.ts'
 import { readTime } from '../../../office/reading/tables/times.ts'
 import {
   ACTS,
   type ChangeAct,
+  checkClosingAt,
   closingRange,
   endingOf,
   remainingCandidates,
@@ -96,19 +99,21 @@ async function answer(
   if ('errors' in intent || fault)
     return writing({ ...('errors' in intent && intent.errors), ...(fault && { reason: t[fault] }) })
   const isWithdrawal = act === 'draft' || (act === 'correct' && endingOf(group, snapshot) === 'draft')
-  let plan: ChangePlan
+  let plan: AnyPlan
   try {
     const lacking = records.filter((record) => intent.kind !== 'move' || closingOf(record) !== intent.to)
     plan = isWithdrawal
       ? planDraftWithdrawal(records, reason, { publicKey: snapshot.administrator! })
-      : planChange(lacking, intent, reason, { publicKey: snapshot.registrar! })
+      : await checkClosingAt(
+          request,
+          group,
+          planChange(lacking, intent, reason, { publicKey: snapshot.registrar! }),
+        )
   } catch (error) {
+    if (error instanceof ImpossibleError) return writing({ '': textOf(error.words, texts.tag) })
     if (isFailure(error, 'change-invalid')) return writing({ '': `${t.refused} (${error.message})` })
     throw error
   }
-  // The parts of a vote must keep one closing.
-  const [missed] = act === 'withdraw' ? [] : plan.leftOut
-  if (missed) return writing({ '': `${t.refused} (${missed.record.draft.name}: ${missed.why})` })
   const fields = Object.fromEntries(TYPED.map((name) => [name, form.text(name)]))
   const more = electionForm('change', uuid, [hiddenFields(fields), button(texts.back, 'edit', 'plain')])
   return changeSigningPage(request, election, { plan, path: 'change', fields, more }, form)

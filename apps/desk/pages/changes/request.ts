@@ -10,11 +10,14 @@ import {
   isVoterChange,
   registrarsOf,
 } from '../../../../core/ledger/index.ts'
+import { ImpossibleError } from '../../../office/diagnostics/impossible-error.ts'
+import { textOf } from '../../../office/diagnostics/message.ts'
 import { isFailure } from '../../../office/error.ts'
 import { type Html, html, listed } from '../../../office/format/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
 import { type AnyPlan, planCosigning, planRetraction } from '../../../office/plans/changes/plan.ts'
 import { registrarIndex } from '../../../office/plans/changes/requests.ts'
+import { narrowToRequest } from '../../../office/plans/requests/cosign.ts'
 import {
   type AnyStatus,
   awaitedBy,
@@ -23,6 +26,7 @@ import {
   lapsesAt,
   waitingActs,
 } from '../../../office/reading/chain/request-status.ts'
+import { checkClosingAt } from '../../model/changes/acts.ts'
 import { readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
 import { missedIn } from '../../model/paper/carried.ts'
@@ -146,9 +150,15 @@ async function answer(
   let plan: AnyPlan
   try {
     const signer = { publicKey: snapshot.registrar! }
+    // The page offers the requests of all members.
+    const asked = narrowToRequest({ ...group, selected: group.members.map(({ read }) => read) }, id)
     plan =
-      does === 'sign' ? planCosigning(group, id, signer) : planRetraction(currentRecords(group), id, signer)
+      does === 'sign'
+        ? await checkClosingAt(request, group, planCosigning(asked, id, signer))
+        : planRetraction(currentRecords(asked), id, signer)
   } catch (error) {
+    if (error instanceof ImpossibleError)
+      return { ...common, body: paragraph(textOf(error.words, texts.tag)) }
     if (isFailure(error, 'change-invalid')) return { ...common, body: errorHtml(texts, error) }
     throw error
   }

@@ -95,7 +95,12 @@ async function answer(
     return ownAcceptance(request, election, group, form)
   if (asked.open.length === 0) return { title, body: await signedHtml(request, election, asked) }
   try {
-    const plan = planSignature(group, idOf(asked.open[0]![0]!), { publicKey }, { now })
+    const plan = planSignature(
+      group,
+      idOf(asked.open[0]![0]!),
+      { publicKey },
+      { castMail: await loadCastMail(request, election), now },
+    )
     return await signing(request, election, { group, plan, fields: {}, more: own }, form)
   } catch (error) {
     if (isFailure(error, 'lot-unfit')) return { title, body: [errorHtml(texts, error), own] }
@@ -158,11 +163,19 @@ async function ownDeclaration(
   const typed = form?.text('remark') ?? ''
   const fault = typed === '' ? undefined : reasonError(typed)
   const reason = fault ? '' : typed
+  const castMail = await loadCastMail(request, election)
   const planWith = ({ lots, later }: LotEntries): ReturnType<typeof planDeclaration> =>
     planDeclaration(
       dueIn(group, { later }),
       { publicKey: snapshot.registrar! },
-      { lots, leavesTies: true, acceptsDifference, reason: acceptance ?? (reason || undefined), now },
+      {
+        lots,
+        leavesTies: true,
+        acceptsDifference,
+        reason: acceptance ?? (reason || undefined),
+        castMail,
+        now,
+      },
     )
   let drawn = answers
   let errors: FieldErrors = form?.text(PLAN_FIELD) ? { '': texts.signing.changed } : {}
@@ -211,15 +224,11 @@ async function ownDeclaration(
 async function signing(
   request: DeskPageRequest,
   election: DeskElection,
-  { group, plan: declaration, fields, more }: Declaring,
+  { group, plan, fields, more }: Declaring,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
   const { texts } = request
   const t = texts.ending
-  const plan = {
-    ...declaration,
-    problems: [...declaration.problems, ...(await castDoubts(request, election))],
-  }
   const { contests = [] } = plan
   const { reason } = plan.requests[0]!.request
   const tables = contests.map(async ({ records, decision }) => [
@@ -240,12 +249,11 @@ async function signing(
 /**
  * Returns the warning about the mailing `cast`, if there is one. A poll has a mailing for each electorate.
  */
-async function castDoubts(request: DeskPageRequest, election: DeskElection): Promise<readonly Problem[]> {
+async function loadCastMail(request: DeskPageRequest, election: DeskElection): Promise<Problem | undefined> {
   const elections: DeskElection[] = []
   for (const uuid of election.snapshot.electorates?.map(({ draft }) => draft.uuid) ?? [election.uuid]) {
     const one = uuid === election.uuid ? election : await loadElection(request, uuid)
     if (one !== undefined) elections.push(one)
   }
-  const doubt = await castMailWarning(request, elections)
-  return doubt === undefined ? [] : [doubt]
+  return castMailWarning(request, elections)
 }

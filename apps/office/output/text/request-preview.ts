@@ -3,11 +3,10 @@
 import { reconciliationView } from '../../../../client/changes/index.ts'
 import { reconciliationOf } from '../../../../client/index.ts'
 import { groupBy } from '../../../../core/base/index.ts'
-import type { ElectionRecord } from '../../../../core/ledger/index.ts'
-import { isSameAct } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, eligibleOf, isSameAct, votersOnPaper } from '../../../../core/ledger/index.ts'
 import { ENGLISH_CHANGES } from '../../format/english.ts'
-import { count, indent, pairs } from '../../format/text.ts'
-import type { AnyPlan } from '../../plans/changes/plan.ts'
+import { count, indent, oneLine, pairs } from '../../format/text.ts'
+import { type AnyPlan, hastensCount } from '../../plans/changes/plan.ts'
 import { electionName, registrarIndex } from '../../plans/changes/requests.ts'
 import type { DeclaredContest } from '../../plans/ending/declaration.ts'
 import type { CosigningPlan } from '../../plans/requests/cosign.ts'
@@ -32,13 +31,7 @@ export function previewLines(
     ...rivalLines(one),
   ])
   const hasReason = plan.requests.some(({ request }) => request.reason !== '')
-  return [
-    preview,
-    '',
-    ...notes,
-    ...leftOutLines(plan),
-    ...(hasReason ? ['The reason stays public for ever.'] : []),
-  ]
+  return [preview, '', ...notes, ...(hasReason ? ['The reason stays public for ever.'] : [])]
 }
 
 /** Returns the lines that a registrar reads before taking a signature back. */
@@ -48,8 +41,11 @@ export function retractionLines({ requests }: AnyPlan, { genesis }: SigningSessi
 
 /** Returns the figures that a signature confirms, and its consequences. `id` is the id that the user named. */
 export function notesOf({ requests, contests = [] }: CosigningPlan, id: string): readonly string[] {
-  const figures = requests.flatMap(({ record, request: { change } }) => {
+  const figures = requests.flatMap((one) => {
+    const { record } = one
+    const { change } = one.request
     if (change.kind === 'totals') return countLines(sheetOf(record), change.totals)
+    if (hastensCount(one)) return [turnoutLine(record)]
     return change.kind === 'release' ? reconciliationLines(record) : []
   })
   return [...figures, ...contestLines(contests), ...consequenceLines(requests, id)]
@@ -86,6 +82,13 @@ function rivalLines(signing: AnyRequested): readonly string[] {
   return waitingActs([signing.record])
     .filter((one) => isSameAct(one.request.change, signing.request.change) && idOf(one) !== idOf(signing))
     .map((one) => `Request ${idOf(one)} asks for the same, but its signatures count separately.`)
+}
+
+function turnoutLine(record: ElectionRecord): string {
+  const eligible = eligibleOf(record)?.voters
+  const share = eligible === undefined ? record.voted : `${record.voted} of ${eligible}`
+  const verb = record.voted === 1 ? 'has' : 'have'
+  return `${oneLine(record.draft.name)}: ${share} ${verb} voted${votersOnPaper(record) > 0 ? ' online' : ''}.`
 }
 
 function reconciliationLines(record: ElectionRecord): readonly string[] {

@@ -28,6 +28,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
 import { OfficeError, usageError } from '../../error.ts'
+import { oneLine } from '../../format/text.ts'
 import {
   type AnyRequested,
   type AnyStatus,
@@ -41,10 +42,11 @@ import {
 } from '../../reading/chain/request-status.ts'
 import type { ActPlan, ApprovedPlan } from '../../signing/plan.ts'
 import type { SigningSession } from '../../signing/session.ts'
+import { shortageWarnings } from './lowered-hurdles.ts'
+import { isJoint } from './older-acts.ts'
 import {
   checkedReason,
   electionName,
-  isJoint,
   type ProposedChange,
   planRequests,
   type RequestSigner,
@@ -67,6 +69,8 @@ export interface ChangePlan<A extends WholeAct = PlanChange> extends ActPlan {
   readonly leftOut: readonly { readonly record: ElectionRecord; readonly why: string }[]
   /** If no request is left to sign, the earlier changes that have done the work. */
   readonly fulfilled: readonly RequestedChange[]
+  /** Set if the signature must fail once a corrected copy has taken a place in this group. */
+  readonly group?: ElectionGroup
 }
 
 /** The plan of a request for any act. */
@@ -79,7 +83,9 @@ export function changePlan<A extends WholeAct = PlanChange>(
   requests: readonly RequestedChange<A>[],
   act: ChangePlan['act'] = 'change',
 ): ChangePlan<A> {
-  const hasCallers = requests.some((one) => provisionsOf(one.record).returnCodes && endsEarlier(one))
+  const hasCallers = requests
+    .filter(hastensCount)
+    .some(({ record }) => provisionsOf(record).returnCodes && statusOf(record) !== 'on-hold')
   const earlierEnd: Problem = { code: 'earlier-end', message: (t) => t.returnCodes.earlierEnd }
   return {
     act,
@@ -92,15 +98,28 @@ export function changePlan<A extends WholeAct = PlanChange>(
       ...(change.kind === 'cancel' && hasResult(record) ? [resultFigures(record)] : []),
     ]),
     problems: act === 'change' && hasCallers ? [earlierEnd] : [],
+    warnings: act === 'change' ? requests.flatMap(shortageWarnings) : [],
     requests,
     leftOut: [],
     fulfilled: [],
   }
 }
 
-function endsEarlier({ record, request: { change } }: AnyRequested): boolean {
-  if (change.kind === 'close') return statusOf(record) !== 'on-hold'
-  return change.kind === 'move' && change.to < change.from
+/** Adds the elections that a plan does not reach, with a problem for each. */
+export function withLeftOut<P extends AnyPlan>(plan: P, leftOut: AnyPlan['leftOut']): P {
+  const problems = leftOut.map(
+    ({ record: { draft }, why }): Problem => ({
+      code: 'left-out',
+      message: (t) => t.ending.leftOut({ name: oneLine(draft.name) }),
+      advice: `${draft.uuid}: ${why}`,
+    }),
+  )
+  return { ...plan, leftOut, problems: [...plan.problems, ...problems] }
+}
+
+/** Whether a request brings the closing forward, or ends the hold after a standstill. */
+export function hastensCount({ request: { change } }: AnyRequested): boolean {
+  return change.kind === 'close' || (change.kind === 'move' && change.to < change.from)
 }
 
 /**
@@ -131,7 +150,10 @@ export function planChange(
     return why === undefined ? [] : [{ record, why }]
   })
   const possible = wanted.filter(({ record }) => !leftOut.some((one) => one.record === record))
-  return { ...changePlan(planRequests(possible.length > 0 ? possible : wanted, reason, signer)), leftOut }
+  return withLeftOut(
+    changePlan(planRequests(possible.length > 0 ? possible : wanted, reason, signer)),
+    leftOut,
+  )
 }
 
 /** Whether the other members of a poll or series can change although this one cannot. */
@@ -221,7 +243,7 @@ export function planCosigning(group: ElectionGroup, id: string, signer: RequestS
     .filter((record) => !isVoid(record) && !own.some((one) => one.record === record))
     .filter((record) => !madeChanges(record).some(({ request }) => isSameAct(request.change, change)))
     .map((record) => ({ record, why: 'the request does not wait for your signature there' }))
-  return { ...changePlan<PlanChange>(own), leftOut }
+  return withLeftOut(changePlan<PlanChange>(own), leftOut)
 }
 
 /** Returns the parts that a registrar signs for one id. Fails if the act has become impossible in one of them. */
@@ -265,13 +287,26 @@ export function planDraftWithdrawal(records: Records, reason: string, signer: Re
 
 /** Signs a plan, and returns how the registrars' requests then stand. */
 export async function signChange<A extends WholeAct>(
-  { act, requests }: ApprovedPlan<ChangePlan<A>>,
+  { act, requests, group }: ApprovedPlan<ChangePlan<A>>,
   session: SigningSession,
 ): Promise<readonly ChangeStatus<A>[]> {
+  if (group?.kind === 'papers') requireSameHolders(group, await session.client.group(group.id))
   if (act !== 'draft-withdrawal') return signRequests(session, requests, act === 'retraction')
   const records = requests.map(({ record }) => record)
   await withdrawDrafts(session, records, requests[0]!.request.reason)
   return []
+}
+
+/** Fails if the roll of a copy was accepted while the plan was shown. A revoked code would stay valid there. */
+function requireSameHolders(planned: ElectionGroup, now: ElectionGroup): void {
+  const known = currentRecords(planned).map(({ draft }) => draft.uuid)
+  const copy = currentRecords(now).find(({ draft }) => !known.includes(draft.uuid))
+  if (copy === undefined) return
+  throw new OfficeError(
+    'plan-changed',
+    `nothing was signed, because the copy ${electionName(copy)} has just got its roll. ` +
+      'Repeat the command, and give its register, too',
+  )
 }
 
 /** Returns how the requests of a plan stand if nothing is left to sign or to retract; otherwise undefined. */

@@ -1,9 +1,9 @@
 /** Chooses the requests that a registrar signs for an act, in one election or in several at once. */
+
 import { equalBytes, groupBy, toHex, utf8 } from '../../../../core/base/index.ts'
 import { isPlainLine } from '../../../../core/election/rules/index.ts'
 import {
   administratorOf,
-  applies,
   type ElectionRecord,
   isSameAct,
   isSpent,
@@ -29,6 +29,7 @@ import {
   waitingActs,
 } from '../../reading/chain/request-status.ts'
 import type { SigningKey } from '../../signing/session.ts'
+import { isJoint } from './older-acts.ts'
 
 /** An act that a registrar wants in one election. */
 export interface ProposedChange<A extends WholeAct = PlanChange> {
@@ -37,11 +38,6 @@ export interface ProposedChange<A extends WholeAct = PlanChange> {
 }
 
 export type RequestSigner = Pick<SigningKey, 'publicKey'>
-
-/** Whether an act is made in all its elections in one step. Otherwise each election has a request of its own. */
-export function isJoint({ record, change }: ProposedChange<WholeAct>): boolean {
-  return change.kind === 'succeed' || applies('requests', record)
-}
 
 /**
  * Returns the request to sign for each wish: a waiting one with the same act and reason, or else a new one.

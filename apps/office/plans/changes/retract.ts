@@ -1,10 +1,12 @@
 /** Plans and signs the retraction of a registrar's signature under a roll that is not accepted yet. */
+
 import { equalBytes } from '../../../../core/base/index.ts'
-import { applies, type ElectionRecord, isDraft, isNamedMaker, seatOf } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, isDraft, isNamedMaker, seatOf } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
 import { sendAndWait } from '../../network/transactions.ts'
 import type { ActPlan, ApprovedPlan } from '../../signing/plan.ts'
 import type { SigningSession } from '../../signing/session.ts'
+import { isRetractable } from './older-acts.ts'
 import { electionName, type RequestSigner, rejectionError } from './requests.ts'
 import { signedAtOnce } from './send.ts'
 
@@ -15,7 +17,7 @@ export interface RollRetractionPlan extends ActPlan<readonly Uint8Array[]> {
 
 /** Fails unless signatures under this election's roll and strikes can be retracted. */
 export function requireRetractable(record: ElectionRecord): void {
-  if (applies('requests', record)) return
+  if (isRetractable(record)) return
   throw new OfficeError(
     'wrong-version',
     `${electionName(record)} was drafted before protocol version 5, so this signature cannot be retracted`,

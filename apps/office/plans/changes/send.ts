@@ -1,13 +1,12 @@
 /**
- * Signs and sends the acts of several registrars. From protocol version 5 on, one transaction `request` names
- * all elections of an act. An election of an older version gets a transaction of its own, of an older kind.
+ * Signs and sends the acts of several registrars. One transaction `request` names all elections of an act.
  *
  * A call can be repeated after an interruption, because it sends only the signatures that are missing.
  */
+
 import { groupBy, toHex } from '../../../../core/base/index.ts'
 import {
   type Act,
-  applies,
   type ElectionRecord,
   hasEnded,
   isPlanChange,
@@ -32,7 +31,6 @@ import {
   type AnyRequested,
   agreementOn,
   type ChangeStatus,
-  isChange,
   obstacleTo,
   outcomeOf,
   pendingOf,
@@ -40,6 +38,7 @@ import {
   retractorsOf,
 } from '../../reading/chain/request-status.ts'
 import type { SigningSession } from '../../signing/session.ts'
+import { toOlderBody } from './older-acts.ts'
 import { rejectionError } from './requests.ts'
 
 type Author = Pick<SigningSession, 'trust' | 'key'>
@@ -52,8 +51,16 @@ export function timeAfter(blockTime: number): number {
   return Math.min(Math.max(blockTime, Date.now()), blockTime + CLOCK_AHEAD_MS)
 }
 
-function signedRequest({ trust, key }: Author, request: Request, isRetraction: boolean): Transaction {
-  const body = { kind: 'request', registrar: key.publicKey, request, isRetraction } as const
+/** Signs a request in the form that its first election takes. */
+function signRequest(
+  { trust, key }: Author,
+  first: ElectionRecord,
+  request: Request,
+  isRetraction: boolean,
+): Transaction {
+  const registrar = key.publicKey
+  const older = toOlderBody(first, registrar, request, isRetraction)
+  const body = older ?? { kind: 'request', registrar, request, isRetraction }
   return signTransaction(trust.networkId, body, key.privateKey)
 }
 
@@ -67,19 +74,10 @@ export function signedAtOnce(
   act: Strike | Extract<Act, { kind: 'roll' }>,
   isRetraction: boolean,
 ): Transaction {
-  const { trust, key } = author
-  const { uuid } = record.draft
-  if (act.kind === 'roll' || applies('requests', record)) {
-    // A network that rests has no recent block, and this machine's clock may be wrong.
-    const expiresAt = Math.min(Math.max(time, Date.now()) + PROMPT_REQUEST_MS, time + MAX_REQUEST_MS)
-    return signedRequest(author, { parts: [{ uuid, act }], reason: '', expiresAt }, isRetraction)
-  }
-  const common = { uuid, registrar: key.publicKey }
-  const body =
-    act.kind === 'strike'
-      ? ({ kind: 'rollStrike', ...common, credentials: act.voters } as const)
-      : ({ kind: 'ticketStrike', ...common, tickets: act.voters } as const)
-  return signTransaction(trust.networkId, body, key.privateKey)
+  // A network that rests has no recent block, and this machine's clock may be wrong.
+  const expiresAt = Math.min(Math.max(time, Date.now()) + PROMPT_REQUEST_MS, time + MAX_REQUEST_MS)
+  const parts = [{ uuid: record.draft.uuid, act }]
+  return signRequest(author, record, { parts, reason: '', expiresAt }, isRetraction)
 }
 
 /**
@@ -117,17 +115,10 @@ function transactionsFor(
   open: readonly AnyRequested[],
   isRetraction: boolean,
 ): readonly Transaction[] {
-  const { trust, key } = author
   const requests = groupBy(all, ({ record, whole }) => (whole ? toHex(whole.id) : record.draft.uuid))
   return [...requests.values()]
     .filter((parts) => parts.some((one) => open.includes(one)))
-    .map((parts) => {
-      const first = parts[0]!
-      if (first.whole !== undefined || applies('requests', first.record) || !isChange(first))
-        return signedRequest(author, joined(parts), isRetraction)
-      const body = { uuid: first.record.draft.uuid, registrar: key.publicKey, request: first.request }
-      return signTransaction(trust.networkId, { kind: 'change', ...body, isRetraction }, key.privateKey)
-    })
+    .map((parts) => signRequest(author, parts[0]!.record, joined(parts), isRetraction))
 }
 
 function joined(parts: readonly AnyRequested[]): Request {

@@ -34,7 +34,7 @@ import { ENGLISH_VERDICTS } from '../../format/english.ts'
 import { oneLine } from '../../format/text.ts'
 import { requireSameQuestions } from '../../reading/chain/other-questions.ts'
 import { obstacleTo, waitingActs } from '../../reading/chain/request-status.ts'
-import { type ChangePlan, changePlan } from '../changes/plan.ts'
+import { type ChangePlan, changePlan, withLeftOut } from '../changes/plan.ts'
 import { electionName, planRequests, type RequestSigner, rejectionError } from '../changes/requests.ts'
 import { narrowGroup } from '../changes/subjects.ts'
 
@@ -63,6 +63,8 @@ export interface DeclarationInput {
   readonly acceptsDifference?: boolean
   /** A public remark. Default: that of a waiting request, or else none. */
   readonly reason?: string | undefined
+  /** Set if voters have not been told in time that their ballots are cast. Only a desk sends that mailing. */
+  readonly castMail?: Problem | undefined
   readonly now?: number
 }
 
@@ -126,8 +128,9 @@ function fitsTies(figures: ElectionFigures, { question, order }: Lot): boolean {
 export function planDeclaration(
   group: ElectionGroup,
   signer: RequestSigner,
-  { lots, leavesTies = false, acceptsDifference = false, reason, now = Date.now() }: DeclarationInput = {},
+  input: DeclarationInput = {},
 ): DeclarationPlan {
+  const { lots, leavesTies = false, acceptsDifference = false, reason, now = Date.now() } = input
   const all = currentRecords(group)
   const members = all.filter((record) => all.length === 1 || !(isRoster(record) || isVoid(record)))
   const open = members.filter((record) => statusOf(record) !== 'declared')
@@ -151,7 +154,10 @@ export function planDeclaration(
   const requests = planRequests(wishes, reason, signer, now)
   if (uncertain !== undefined && requests.some(({ request }) => request.reason === ''))
     throw usageError('accepting the difference needs a public reason; give a --reason')
-  return { ...changePlan(requests), leftOut, contests, problems: declarationProblems(contests, now) }
+  return withLeftOut(
+    { ...changePlan(requests), contests, problems: declarationProblems(contests, input) },
+    leftOut,
+  )
 }
 
 function declarationOf(record: ElectionRecord, lots: readonly Lot[], accepts = false): DeclarationAct {
@@ -162,6 +168,11 @@ function declarationOf(record: ElectionRecord, lots: readonly Lot[], accepts = f
     lots,
     ...(acceptsDifference && { acceptsDifference }),
   }
+}
+
+/** Whether an election ends with a declaration. Before protocol version 5, its count was final. */
+export function isDeclarable(record: ElectionRecord): boolean {
+  return applies('endings', record) && !isRoster(record) && !isVoid(record)
 }
 
 /** Whether the registrars can void a contest instead of accepting its difference. */
@@ -193,8 +204,11 @@ function tieOpen({ records, ties: [tie] }: DeclaredContest): OfficeError {
 }
 
 /** Lists what a declaration would fix for ever, although it is unfinished. */
-export function declarationProblems(contests: readonly DeclaredContest[], now: number): readonly Problem[] {
-  return contests.flatMap(({ election, records, decision, ties, isUncertain }) => {
+export function declarationProblems(
+  contests: readonly DeclaredContest[],
+  { castMail, now = Date.now() }: DeclarationInput,
+): readonly Problem[] {
+  const problems = contests.flatMap(({ election, records, decision, ties, isUncertain }) => {
     const name = oneLine(records[0]!.draft.name)
     const facts = {
       withheld: decision.questions.some(({ verdict }) => verdict.status === 'withheld'),
@@ -213,4 +227,5 @@ export function declarationProblems(contests: readonly DeclaredContest[], now: n
         }),
       )
   })
+  return castMail ? [...problems, castMail] : problems
 }

@@ -27,7 +27,6 @@ import {
 import type { TranslatableMessage } from '../../diagnostics/message.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
 import { oneLine } from '../../format/text.ts'
-import { paperOf } from '../../reading/chain/papers.ts'
 import { obstacleTo, outcomeOf, waitingActs } from '../../reading/chain/request-status.ts'
 import {
   type MissedRevocation,
@@ -37,7 +36,7 @@ import {
 import { labelOf } from '../../register/codes/compare.ts'
 import type { VoterRegister } from '../../register/codes/voter-register.ts'
 import { fetchLoweredHurdles } from '../changes/lowered-hurdles.ts'
-import { type AnyPlan, changePlan } from '../changes/plan.ts'
+import { type AnyPlan, changePlan, withLeftOut } from '../changes/plan.ts'
 import { planRequests, type RequestSigner, registrarIndex } from '../changes/requests.ts'
 
 export interface ReleasePlan extends AnyPlan {
@@ -82,7 +81,7 @@ export interface ReleaseOptions extends Partial<ReleaseFacts> {
 /** Loads the facts about all members of a group, because the release of one member can start all counts. */
 export async function loadReleaseFacts<Voter>(
   client: Client,
-  { members }: ElectionGroup,
+  { id, kind, members }: ElectionGroup,
   registers: Registers<Voter>,
 ): Promise<ReleaseFacts<Voter>> {
   const group = currentRecords({ members })
@@ -94,10 +93,11 @@ export async function loadReleaseFacts<Voter>(
     if (voters !== undefined) uncarried.set(copy.draft.uuid, voters)
   }
 
-  const series = await paperOf(copies[0], client.election)
+  const hasCopiedPaper = kind === 'papers' && copies.length > 0
   const registerWarnings: Problem[] = []
-  const voters =
-    series && (await registers.loadVoters(series.id, (warning) => registerWarnings.push(warning)))
+  const voters = hasCopiedPaper
+    ? await registers.loadVoters(id, (warning) => registerWarnings.push(warning))
+    : undefined
   const known = voters?.elections.map(({ record }) => record.draft.uuid) ?? []
   const isComplete = group.every((record) => isVoid(record) || known.includes(record.draft.uuid))
   return {
@@ -106,7 +106,7 @@ export async function loadReleaseFacts<Voter>(
     uncarried,
     ...(await fetchRemovals(client, voters)),
     registerWarnings,
-    mayHaveMissed: series !== undefined && !isComplete && mayMissRevocations(group),
+    mayHaveMissed: hasCopiedPaper && !isComplete && mayMissRevocations(group),
   }
 }
 
@@ -164,7 +164,7 @@ export function planRelease(
   const possible = wishes.filter(({ record }) => !leftOut.some((one) => one.record === record))
   const isHopeless = leftOut.length === members.length
   const requests = planRequests(isHopeless ? wishes : possible, reason, signer, now)
-  return checkRelease({ ...changePlan(requests), leftOut }, options)
+  return withLeftOut(checkRelease(changePlan(requests), options), leftOut)
 }
 
 /** Plans to repeat a revocation in a corrected ballot paper. After the closing, only a removal can do that. */
@@ -185,10 +185,11 @@ export function planRevocation(
     field: [next.record.draft.uuid],
     message: (t) => t.ending.revoked({ name: oneLine(labelOf(next.person)) }),
   }
+  const plan = changePlan(requests)
   return {
-    ...changePlan(requests),
+    ...plan,
     problems: [problem, ...hurdles.map((message) => ({ code: 'hurdle-lowered', message, isAdvisory: true }))],
-    warnings: registerWarnings,
+    warnings: [...registerWarnings, ...(plan.warnings ?? [])],
     revocation: { ...next, hasNext: unsigned.length > 1 },
   }
 }

@@ -3,17 +3,15 @@
 import {
   actError,
   agreedTotals,
-  applies,
   areSameTotals,
   type ElectionRecord,
   faultOfTotals,
   type PaperTotals,
   seatOf,
-  signTransaction,
 } from '../../../../core/ledger/index.ts'
 import { type Problem, problemLine } from '../../diagnostics/problem.ts'
 import { OfficeError } from '../../error.ts'
-import { sendAndWait } from '../../network/transactions.ts'
+import { sheetOf } from '../../reading/ballots/paper-figures.ts'
 import { type AnyRequested, idOf, waitingActs } from '../../reading/chain/request-status.ts'
 import { type SignatureProgress, signaturesOf } from '../../reading/chain/signatures.ts'
 import {
@@ -26,6 +24,7 @@ import {
 } from '../../reading/chain/totals-status.ts'
 import type { ActPlan, ApprovedPlan } from '../../signing/plan.ts'
 import type { SigningSession } from '../../signing/session.ts'
+import { isJoint, publishOlderTotals } from '../changes/older-acts.ts'
 import { reopeningProblems } from '../changes/reopening.ts'
 import { planRequests } from '../changes/requests.ts'
 import { signRequests, timeAfter } from '../changes/send.ts'
@@ -41,6 +40,12 @@ export interface TotalsPlan extends ActPlan<{ readonly totals: PaperTotals; read
   readonly agreed: PaperTotals | undefined
   readonly rivals: readonly StatedTotals[]
   readonly signatures: SignatureProgress
+}
+
+const WITHOUT_RANKINGS: Problem = {
+  code: 'rankings-missing',
+  message: (t) => t.totals.withoutRankings,
+  advice: 'add "rankings" to the file (psephos election paper --help)',
 }
 
 /**
@@ -63,8 +68,13 @@ export function planTotals(
   const ifOther = (other?: PaperTotals): PaperTotals | undefined =>
     other && !areSameTotals(other, totals) ? other : undefined
   const problems = [...totalsWarnings(record, totals)]
-  if (revealsVotes(totals)) problems.push({ code: 'totals-revealing', message: (t) => t.revealingTotals })
-  if (rivals.length > 0) problems.push({ code: 'totals-differ', message: (t) => t.totals.differ })
+  if (revealsVotes(totals))
+    problems.push({ code: 'totals-revealing', message: (t) => t.revealingTotals, isAdvisory: true })
+  if (rivals.length > 0)
+    problems.push({ code: 'totals-differ', message: (t) => t.totals.differ, isAdvisory: true })
+  const warnings = [...reopeningProblems(group, time)]
+  if (sheetOf(record).hasDetails && totals.details === undefined) warnings.push(WITHOUT_RANKINGS)
+
   const signers = same.map((one) => one.registrar)
   return {
     act: 'totals',
@@ -72,8 +82,8 @@ export function planTotals(
     elections: [record.draft.uuid],
     content: { totals, number: (last?.number ?? 0) + 1 },
     problems,
-    warnings: reopeningProblems(group, time),
-    isStated: applies('requests', record)
+    warnings,
+    isStated: isJoint({ record, change: { kind: 'totals', totals } })
       ? nextSignature(record, registrar, totals, time) === undefined
       : signers.includes(seatOf(record, registrar)),
     replaced: ifOther(last?.totals),
@@ -148,26 +158,10 @@ export async function signJointTotals(
 
 async function publishTotals(plan: TotalsPlan, session: SigningSession): Promise<ElectionRecord> {
   const { record, time } = await session.client.election(plan.elections[0]!)
-  if (!applies('requests', record)) return signStatement(plan, session)
+  const older = await publishOlderTotals(session, record, plan.content)
+  if (older !== undefined) return older
+
   const next = nextSignature(record, session.key.publicKey, plan.content.totals, timeAfter(time))
   if (next !== undefined && 'fault' in next) throw new OfficeError('totals-invalid', next.fault)
   return next ? (await signRequests(session, [next.asked], next.isRetraction))[0]!.record : record
-}
-
-/** Publishes the totals of an election that was drafted before protocol version 5. */
-async function signStatement(
-  { elections, content }: TotalsPlan,
-  session: SigningSession,
-): Promise<ElectionRecord> {
-  const { publicKey: registrar, privateKey } = session.key
-  const body = { kind: 'paperTotals', uuid: elections[0]!, registrar, ...content } as const
-  const transaction = signTransaction(session.trust.networkId, body, privateKey)
-  const isStated = (now: ElectionRecord): boolean =>
-    (lastTotals(now, registrar, 0)?.number ?? 0) >= body.number
-  const { record, time } = await sendAndWait(session, body.uuid, [transaction], isStated, session.timeoutS)
-  if (areSameTotals(lastTotals(record, registrar, time)!.totals, body.totals)) return record
-  throw new OfficeError(
-    'stale-totals',
-    'an earlier count of yours became final first; state these totals again',
-  )
 }

@@ -7,35 +7,32 @@ import { withdrawnName } from '../../../../client/changes/index.ts'
 import { type Client, currentRecords, type ElectionGroup } from '../../../../client/index.ts'
 import { lastArgument, shell } from '../../../../core/base/index.ts'
 import {
-  canBeVoided,
   companionOf,
   type ElectionRecord,
   isBeforeClosing,
   isRoster,
   statusOf,
-  type WholeAct,
 } from '../../../../core/ledger/index.ts'
 import { problemLine } from '../../diagnostics/problem.ts'
 import { OfficeError, usageError } from '../../error.ts'
 import { machineTimeZone } from '../../format/local-time.ts'
-import { paperOf } from '../../reading/chain/papers.ts'
 import { readTime } from '../../reading/tables/times.ts'
 import { nameKey } from '../../reading/voters/names.ts'
 import type { SigningSession } from '../../signing/session.ts'
-import { type AnyPlan, type ChangePlan, planChange, planRetraction, requestsCalled } from '../changes/plan.ts'
+import { type AnyPlan, type ChangePlan, planChange, planRetraction } from '../changes/plan.ts'
 import {
   type ChangeIntent,
   candidatesOf,
   groupForActs,
-  narrowGroup,
   readGroupForActs,
   selectedRecords,
   type WithdrawableCandidate,
 } from '../changes/subjects.ts'
+import { checkClosing } from '../ending/closing.ts'
 import { type DeclarationPlan, planDeclaration } from '../ending/declaration.ts'
 import { lotsFrom, requireDeclaredLot } from '../ending/named-lots.ts'
 import { loadReleaseFacts, planRelease, type ReleasePlan } from '../ending/release.ts'
-import { type CosigningPlan, planSignature } from './cosign.ts'
+import { type CosigningPlan, isOfAllElectorates, narrowToRequest, planSignature } from './cosign.ts'
 import { notedRegisters } from './noted-registers.ts'
 
 interface NamedCandidate {
@@ -70,7 +67,8 @@ export async function planNamedChange(
   const all = currentRecords(group)
   if (change.kind === 'close' && mayRelease && isOnlyCountLeft(all))
     return planNamedRelease(session, id, reason)
-  return planChange(all, intentOf(group, id, change), reason, key)
+  const plan = planChange(all, intentOf(group, id, change), reason, key)
+  return checkClosing(client, plan, () => readGroupForActs(client, id), notedRegisters(session))
 }
 
 /** Plans the release of the counts that wait. `files` stand in for the registers that are noted beside the key. */
@@ -80,9 +78,10 @@ export async function planNamedRelease(
   reason: string | undefined,
   files?: readonly string[],
 ): Promise<NamedRelease> {
-  const group = await readGroupForActs(session.client, id)
+  const all = await session.client.wholeGroup(id)
+  const group = groupForActs(all)
   const records = selectedRecords(group)
-  if (files && !(await paperOf(records[0], session.client.election)))
+  if (files && all.kind !== 'papers')
     throw usageError('--register is only for several ballot papers; give the id of their series')
 
   const facts = await loadReleaseFacts(session.client, group, notedRegisters(session, files))
@@ -92,15 +91,6 @@ export async function planNamedRelease(
       ? (later) => planNamedRelease(later, id, reason, files)
       : undefined
   return { ...plan, records, planNext }
-}
-
-/** A poll has one verdict, so its electorates need the same candidates and lots, and are voided together. */
-function isOfAllElectorates(kind: WholeAct['kind'], named: ElectionGroup): boolean {
-  return (
-    kind === 'withdraw' ||
-    kind === 'declare' ||
-    (kind === 'cancel' && selectedRecords(named).some(canBeVoided))
-  )
 }
 
 export interface NamedDeclaration {
@@ -142,7 +132,7 @@ export async function planNamedSignature(
   const asked = narrowToRequest(group, request)
   const facts = await loadReleaseFacts(session.client, group, notedRegisters(session))
   const plan = planSignature(asked, request, session.key, facts)
-  if (!plan.revocation) return plan
+  if (!plan.revocation) return checkClosing(session.client, plan, async () => group, notedRegisters(session))
 
   // The signer has named this request, which does not ask for the removal.
   const [first, ...others] = currentRecords(asked)
@@ -168,21 +158,6 @@ export async function planNamedRetraction(
 async function readWithPoll(client: Client, named: ElectionGroup): Promise<ElectionGroup> {
   const around = named.kind === 'election' ? await readGroupForActs(client, named.id) : named
   return groupForActs(around.kind === 'poll' ? around : named)
-}
-
-/** Keeps the members that have a request, and those that must follow it. A selected election must have it. */
-function narrowToRequest(group: ElectionGroup, id: string): ElectionGroup {
-  const selected = selectedRecords(group)
-  const { whole, request } = requestsCalled(id, selected)[0]!
-  const { kind } = request.change
-  const isJoint = whole !== undefined
-  if (group.kind === 'poll' && (isJoint || kind === 'withdraw') && isOfAllElectorates(kind, group))
-    return group
-  if (!isJoint) return narrowGroup(group, selected)
-  return narrowGroup(
-    group,
-    requestsCalled(id, currentRecords(group)).map(({ record }) => record),
-  )
 }
 
 /** Whether all voting has ended, and a count of protocol version 5 waits. */

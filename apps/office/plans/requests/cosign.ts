@@ -1,15 +1,20 @@
 /** Plans a further signature under a waiting request for any act, with the checks that its first signer had. */
+
 import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
-import { applies, isAccepting } from '../../../../core/ledger/index.ts'
+import { applies, canBeVoided, isAccepting, type WholeAct } from '../../../../core/ledger/index.ts'
 import { usageError } from '../../error.ts'
 import { isChange } from '../../reading/chain/request-status.ts'
-import { totalsWarnings } from '../../reading/chain/totals-status.ts'
 import { changePlan, planCosigning, requestsCalled, signable } from '../changes/plan.ts'
-import { reopeningProblems } from '../changes/reopening.ts'
 import type { RequestSigner } from '../changes/requests.ts'
-import { narrowGroup } from '../changes/subjects.ts'
-import { contestsOf, type DeclaredContest, declarationProblems } from '../ending/declaration.ts'
+import { narrowGroup, selectedRecords } from '../changes/subjects.ts'
+import {
+  contestsOf,
+  type DeclarationInput,
+  type DeclaredContest,
+  declarationProblems,
+} from '../ending/declaration.ts'
 import { checkRelease, planRevocation, type ReleaseOptions, type ReleasePlan } from '../ending/release.ts'
+import { planTotals } from '../paper/paper-count.ts'
 
 export interface CosigningPlan extends ReleasePlan {
   /** The results that a declaration fixes, with its lots. */
@@ -21,7 +26,7 @@ export function planSignature(
   group: ElectionGroup,
   id: string,
   signer: RequestSigner,
-  options: Omit<ReleaseOptions, 'reason'> = {},
+  options: Omit<ReleaseOptions, 'reason'> & Pick<DeclarationInput, 'castMail'> = {},
 ): CosigningPlan {
   const all = currentRecords(group)
   const { missed = [], now = Date.now() } = options
@@ -38,12 +43,16 @@ export function planSignature(
     )
   if (act.kind === 'release')
     return missed.length > 0 ? planRevocation(signer, options) : checkRelease(plan, options)
-  if (act.kind === 'totals')
-    return {
-      ...plan,
-      problems: totalsWarnings(records[0]!, act.totals),
-      warnings: reopeningProblems(options.group ?? all, now),
-    }
+  if (act.kind === 'totals') {
+    const { problems, warnings = [] } = planTotals(
+      records[0]!,
+      signer.publicKey,
+      act.totals,
+      now,
+      options.group ?? all,
+    )
+    return { ...plan, problems, warnings }
+  }
   if (act.kind !== 'declare') return plan
   const lots = parts.map(({ record, request: { change } }) => [
     record.draft.uuid,
@@ -55,5 +64,29 @@ export function planSignature(
   )
   const declared = group.kind === 'poll' ? group : narrowGroup(group, records)
   const contests = contestsOf(declared, Object.fromEntries(lots), accepted)
-  return { ...plan, contests, problems: declarationProblems(contests, now) }
+  return { ...plan, contests, problems: declarationProblems(contests, options) }
+}
+
+/** A poll has one verdict, so its electorates need the same candidates and lots, and are voided together. */
+export function isOfAllElectorates(kind: WholeAct['kind'], named: ElectionGroup): boolean {
+  return (
+    kind === 'withdraw' ||
+    kind === 'declare' ||
+    (kind === 'cancel' && selectedRecords(named).some(canBeVoided))
+  )
+}
+
+/** Keeps the members that have a request, and those that must follow it. A selected election must have it. */
+export function narrowToRequest(group: ElectionGroup, id: string): ElectionGroup {
+  const selected = selectedRecords(group)
+  const { whole, request } = requestsCalled(id, selected)[0]!
+  const { kind } = request.change
+  const isJoint = whole !== undefined
+  if (group.kind === 'poll' && (isJoint || kind === 'withdraw') && isOfAllElectorates(kind, group))
+    return group
+  if (!isJoint) return narrowGroup(group, selected)
+  return narrowGroup(
+    group,
+    requestsCalled(id, currentRecords(group)).map(({ record }) => record),
+  )
 }

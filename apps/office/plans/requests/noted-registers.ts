@@ -6,9 +6,9 @@ import { fromHex } from '../../../../core/base/index.ts'
 import { isCopy } from '../../../../core/ledger/index.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
 import { hasStableCode } from '../../error.ts'
-import { fetchPapers } from '../../reading/chain/papers.ts'
+import { cancelledWithSpares } from '../../reading/chain/papers.ts'
 import { loadVoterRegister, type VoterRegister } from '../../register/codes/voter-register.ts'
-import { withPapersRegisters } from '../../register/rolls/series/people.ts'
+import { type RegisteredPaper, withPapersRegisters } from '../../register/rolls/series/people.ts'
 import type { SigningSession } from '../../signing/session.ts'
 import { checkCarried, loadNote, uncarriedAmong } from '../ending/carried-notes.ts'
 import type { Registers } from '../ending/release.ts'
@@ -36,8 +36,8 @@ async function loadNotedVoters(
   series: string,
   warn: (warning: Problem) => void,
 ): Promise<VoterRegister | undefined> {
-  const { papers, cancelled } = await fetchPapers(session.client, series)
-  const copies = [...papers, ...cancelled].filter(({ record }) => isCopy(record))
+  const group = await session.client.group(series)
+  const copies = [...group.selected, ...cancelledWithSpares(group)].filter(({ record }) => isCopy(record))
   const files: string[] = []
   for (const id of [series, ...copies.map(({ record }) => record.draft.uuid)]) {
     const words = await loadNote(session, 'paths', id)
@@ -59,16 +59,28 @@ function loadVoters(
   files: readonly string[],
   warn: (warning: Problem) => void,
 ): Promise<VoterRegister> {
-  const { client, key, keyFile = '' } = session
-  return withPapersRegisters(client, series, files, async (registers) => {
-    const doubts = new Set<string>()
-    for (const { read, register } of registers.papers) {
-      const own = { key: keyFile, register: [register] }
-      for (const doubt of await checkRegisters(session, read, key, own, 'so it is not used'))
-        doubts.add(doubt)
-    }
-    for (const doubt of doubts) warn({ code: 'register-unchecked', message: () => doubt })
-
+  return withPapersRegisters(session.client, series, files, async (registers) => {
+    for (const doubt of await checkOwnRegisters(session, registers.papers, 'so it is not used')) warn(doubt)
     return loadVoterRegister(registers)
   })
+}
+
+/** Fails if a register is not the one with which the registrar signed the roll. Warns if that is unknown. */
+export async function checkOwnRegisters(
+  session: SigningSession,
+  papers: readonly RegisteredPaper[],
+  advice: string,
+): Promise<readonly Problem[]> {
+  const { key, keyFile = '' } = session
+  const doubts = new Set<string>()
+  for (const { read, register } of papers)
+    for (const doubt of await checkRegisters(
+      session,
+      read,
+      key,
+      { key: keyFile, register: [register] },
+      advice,
+    ))
+      doubts.add(doubt)
+  return [...doubts].map((doubt) => ({ code: 'register-unchecked', message: () => doubt }))
 }

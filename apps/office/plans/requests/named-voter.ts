@@ -1,0 +1,118 @@
+/** Plans the change of a voter whom a registrar names in a command, with the registers that it gives as files. */
+
+import type { Client, ElectionGroup } from '../../../../client/index.ts'
+import { optionArgs, shell } from '../../../../core/base/index.ts'
+import { isRoster, membershipOf } from '../../../../core/ledger/index.ts'
+import { OfficeError, usageError } from '../../error.ts'
+import { oneLine } from '../../format/text.ts'
+import { type ListedPerson, PersonDirectory } from '../../reading/voters/directory.ts'
+import { cleanName, nameKey, voterNameError } from '../../reading/voters/names.ts'
+import { weightIn } from '../../reading/voters/weights.ts'
+import { notePerson } from '../../register/codes/changes/added.ts'
+import { loadVoterRegister, type VoterRegister } from '../../register/codes/voter-register.ts'
+import { type PapersRegisters, withPapersRegisters } from '../../register/rolls/series/people.ts'
+import type { SigningSession } from '../../signing/session.ts'
+import { planVoterChange, type VoterDecision, type VoterPlan } from '../voters/code-change.ts'
+import { checkOwnRegisters } from './noted-registers.ts'
+
+export interface NamedVoterChange {
+  readonly register: readonly string[]
+  readonly reason?: string
+  /** The number, weight and ballot papers of a new voter. */
+  readonly number?: string
+  readonly weight?: string
+  readonly paper?: readonly string[]
+}
+
+/** Plans a change. Fails if a register is not the signed one, or if the public reason names the voter. */
+export async function planNamedVoterChange(
+  session: SigningSession,
+  id: string,
+  { kind, voter }: { readonly kind: VoterDecision['kind']; readonly voter: string },
+  options: NamedVoterChange,
+): Promise<VoterPlan & { readonly person: ListedPerson }> {
+  const { client, key } = session
+  const typed = kind === 'add' ? newVoter(voter, options) : undefined
+  const group = await client.group(id)
+  const { voters, doubts } = await withRegistersOf(client, group, options.register, async (registers) => {
+    const papers = [...registers.papers, ...(registers.cancelled ?? [])]
+    const doubts = await checkOwnRegisters(session, papers, 'so nothing was signed. Give that one')
+    if (typed !== undefined) await notePerson(registers, typed)
+    return { voters: await loadVoterRegister(registers), doubts }
+  })
+
+  const person = typed ?? voterIn(voters, voter)
+  requireNameless(options.reason, person)
+  const addition = typed && { weight: weightOf(voters, options), papers: papersOf(voters, options) }
+  const plan = await planVoterChange(
+    client,
+    voters,
+    { kind, person, reason: options.reason, ...addition },
+    key,
+  )
+  return { ...plan, person, group, warnings: [...doubts, ...(plan.warnings ?? [])] }
+}
+
+/** Runs `use` with the registers of a plain election, of a meeting's roster, or of all ballot papers. */
+export async function withRegistersOf<T>(
+  client: Client,
+  { id, kind, series, selected: [read] }: ElectionGroup,
+  files: readonly string[],
+  use: (registers: PapersRegisters) => Promise<T>,
+): Promise<T> {
+  if (series !== undefined) return withPapersRegisters(client, id, files, use)
+  if (read === undefined || kind === 'poll')
+    throw new OfficeError('unknown-election', `${id} is a poll; give the uuid of one electorate`)
+
+  const membership = membershipOf(read.record)
+  if (membership !== undefined && !isRoster(read.record))
+    throw usageError(`other elections have the same codes; give the id of all, ${membership.id}`)
+  const [register, ...others] = files
+  if (register === undefined || others.length > 0)
+    throw usageError('give only the register that was made with the codes')
+  return use({ all: register, papers: [{ read, register }] })
+}
+
+function newVoter(typed: string, { number = '' }: NamedVoterChange): ListedPerson {
+  const [name, id] = [cleanName(typed), cleanName(number)]
+  const fault = voterNameError(name) ?? (id === '' ? undefined : voterNameError(id))
+  if (fault !== undefined) throw usageError(`correct the name or number of the new voter: ${fault}`)
+  return { name, id }
+}
+
+function voterIn({ people }: VoterRegister, name: string): ListedPerson {
+  const found = new PersonDirectory(people).find({ name })
+  if (typeof found === 'object') return found
+  const who = found === undefined ? 'no voter in the register is' : 'several voters are'
+  throw new OfficeError(
+    'voters-unknown',
+    `${who} "${oneLine(name)}"; give the voter's number or e-mail address`,
+  )
+}
+
+/** Fails if a public reason has all parts of a voter's name. */
+export function requireNameless(reason: string | undefined, { name }: ListedPerson): void {
+  const words = (text = ''): readonly string[] =>
+    text
+      .split(/[^\p{L}\p{M}\p{N}]+/u)
+      .filter(Boolean)
+      .map(nameKey)
+  if (reason !== undefined && words(name).every((word) => words(reason).includes(word)))
+    throw usageError("the reason stays public for ever; leave the voter's name out of it")
+}
+
+function papersOf({ elections }: VoterRegister, { paper = [] }: NamedVoterChange): readonly string[] {
+  const drafts = elections.map(({ record }) => record.draft)
+  if (drafts.length === 1 && paper.length === 0) return [drafts[0]!.uuid]
+  const chosen = drafts.filter(({ name }) => paper.includes(name))
+  if (chosen.length > 0 && chosen.length === paper.length) return chosen.map(({ uuid }) => uuid)
+  const names = drafts.map(({ name }) => name)
+  const option = shell`"${optionArgs('--paper', names)}"`
+  throw usageError(`name the voter's ballot papers; for all of them, add ${option}`)
+}
+
+function weightOf({ weightScale }: VoterRegister, { weight: typed = '1' }: NamedVoterChange): bigint {
+  const weight = weightIn(typed, weightScale)
+  if (weight) return BigInt(weight)
+  throw usageError(`--weight: no spare code has ${typed} votes; give a number as on the list of voters`)
+}

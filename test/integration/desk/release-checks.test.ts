@@ -107,7 +107,7 @@ const ROWS: readonly Row[] = [
       agreeOn(scene.chain, uuidsOf(scene)[2]!, CANCEL)
       return [uuidsOf(scene)[1]!]
     },
-    shown: /^South is cancelled.*finish its correction/,
+    shown: /^South is cancelled.*finish its correction.*\nYour signature does not cover "South"$/,
     binding: [],
   },
   {
@@ -128,13 +128,18 @@ describe('the release of several ballot papers', () => {
       withScene(async (scene) => {
         const ids = arrange(scene)
         Object.assign(scene.browser, await scene.restart())
-        const expected = await problemsAtDesk(scene, scene.id)
-        assert.match(expected.join('\n'), shown)
+        const all = await problemsAtDesk(scene, scene.id)
+        assert.match(all.join('\n'), shown)
+        // A signature under the id of one paper leaves no other paper out.
+        const expected = all.filter((line) => !line.startsWith('Your signature does not cover'))
 
-        assert.deepEqual(await warningsOf(scene, 'change', 'closing', scene.id, '--now'), expected)
+        const printed = await warningsOf(scene, 'change', 'closing', scene.id, '--now')
+        assert.deepEqual(
+          printed.map((line) => line.replace(/(does not cover "\w+"); .*/, '$1')),
+          all,
+        )
         await withLibrary(scene, async (registrar, warnings) => {
           const check = (plan: RequestPlan): void => {
-            // The other front ends show the elections that are left out among the figures.
             const problems = plan.problems.filter(({ code }) => code !== 'left-out')
             assert.deepEqual(
               problems.map(({ code }) => code),
@@ -147,7 +152,7 @@ describe('the release of several ballot papers', () => {
           for (const id of [scene.id, ...ids]) check(await registrar.planRelease(id))
         })
         for (const id of ids) {
-          assert.deepEqual(await problemsAtDesk(scene, id), expected)
+          assert.deepEqual(await problemsAtDesk(scene, id), all)
           assert.deepEqual(await warningsOf(scene, 'election', 'release', id), expected)
         }
       }))

@@ -1,5 +1,6 @@
 /** A code that is revoked on one ballot paper must not stay valid on the corrected copy of another. */
 import { strict as assert } from 'node:assert'
+import { rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { Registrar } from '../../../apps/office/library/office.ts'
 import { isoTime, unwrap } from '../../../core/base/index.ts'
@@ -55,14 +56,16 @@ describe('an early closing of a corrected ballot paper', () => {
       assert.match(asked.stderr, /may have voted on a corrected one/)
       const { request } = JSON.parse(succeeded(asked)).requests[0]
       assert.match((await scene.as('registrar 2', 'change', 'sign', copy, request, '--yes')).stderr, REFUSAL)
-      const own = await scene.as('registrar 1', 'change', 'retract', copy, request, '--yes')
-      const other = await scene.as('registrar 3', ...closing, '--json')
-      succeeded(own)
-      const atDesk = `request?election=${id}&does=sign&request=${JSON.parse(succeeded(other)).requests[0].request}`
+      succeeded(await scene.as('registrar 1', 'change', 'retract', copy, request, '--yes'))
+
+      // The desk belongs to registrar 1, and has the registers.
+      rmSync(`${keyFileOf(scene)}.paths`)
+      const [other] = JSON.parse(succeeded(await scene.as('registrar 2', ...closing, '--json'))).requests
+      const atDesk = `request?election=${id}&does=sign&request=${other.request}`
       assert.match((await (await scene.restart()).open(atDesk)).text, REFUSAL)
 
       await change(scene, 'remove', id, 'Cy', ...registerOf(scene, id), registerOf(scene, copy)[1]!)
-      succeeded(await scene.as('registrar 2', ...closing))
+      succeeded(await scene.as('registrar 1', ...closing))
       assert.deepEqual([closingOf(recordOf(chain, copy)), recordOf(chain, copy).voted], [to, 4])
     }))
 

@@ -31,7 +31,10 @@ describe('the end of several ballot papers', () => {
       assert.doesNotMatch(page, /Deadline|≠/)
       agreeOn(chain, uuids[0]!, CANCEL)
       const held = await (await restart()).open(`release?election=${id}`)
-      assert.deepEqual([problemCodes(held), signingForm(held.text)], [['paper-cancelled'], undefined])
+      assert.deepEqual(
+        [problemCodes(held), signingForm(held.text)],
+        [['paper-cancelled', 'left-out'], undefined],
+      )
       assert.match(shown(held), /Mayor Cancelled Your signature does not cover this/)
       agreeOnTotals(chain, uuids[1]!, 2, 2)
       assert.match(shown(await (await restart()).open(`release?election=${id}`)), / 5 ≠ 4 South/)

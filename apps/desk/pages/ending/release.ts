@@ -97,7 +97,7 @@ async function answer(
     return { title, body: totalsHtml(request, uncounted) }
   const plan = open
     ? planSignature(group, idOf(open[0]!), { publicKey }, { ...known, now })
-    : planRelease(closed, { publicKey }, { ...known, now })
+    : planRelease(all, { publicKey }, { ...known, now })
   if (plan.revocation) return revoking(request, election, plan, plan.revocation, form)
   return signing(request, election, plan, all, [...known.uncarried.values()].flat(), form)
 }

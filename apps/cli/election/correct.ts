@@ -9,7 +9,6 @@ import {
   companionOf,
   type ElectionRecord,
   isRoster,
-  membershipOf,
   provisionsOf,
   votersOnPaper,
   withdrawalsOf,
@@ -61,7 +60,7 @@ function adviseAfterWithdrawal(
   const { uuid } = first.draft
   const copy = shell`psephos election copy ${uuid} --out FILE ${given.network}`
   const { corrects } = companionOf(first)
-  const kind = membershipOf(first)?.series.kind
+  const kind = corrects === undefined ? group.kind : 'copy'
   if (isRoster(first))
     return ['Correct your file, and give psephos meeting draft again. The new meeting needs new letters.']
   if (kind === 'meeting') return ['If the meeting goes on, word the motion again: psephos meeting word']

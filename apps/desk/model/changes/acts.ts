@@ -9,8 +9,8 @@ import {
   type ElectionRecord,
   faultOfChange,
   hasResult,
+  isMotion,
   isRoster,
-  membershipOf,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
 import type { AnyPlan } from '../../../office/plans/changes/plan.ts'
@@ -60,12 +60,8 @@ export function actOf({ record, request, whole }: AnyRequested): ChangeAct | und
   const isOnHold = awaitsCount(record)
   if (change.kind === 'cancel' && hasResult(record)) return 'void'
   // A reason must not make the cancellation of several papers look like the correction of one.
-  if (
-    beginsCorrection(request) &&
-    (whole?.elections ?? 1) === 1 &&
-    membershipOf(record)?.series.kind !== 'meeting'
-  )
-    return 'correct'
+  const isOfMeeting = isRoster(record) || isMotion(record)
+  if (beginsCorrection(request) && (whole?.elections ?? 1) === 1 && !isOfMeeting) return 'correct'
   if (change.kind === 'close') return isOnHold ? 'count' : 'close'
   if (change.kind === 'move' && isOnHold) return 'reopen'
   if (change.kind === 'move') return change.to < change.from ? 'shorten' : 'move'

@@ -12,10 +12,10 @@ import {
   isVoid,
   lacksTotals,
   provisionsOf,
-  sealsFewBallots,
   statusOf,
 } from '../../../../core/ledger/index.ts'
 import { isDeclarable } from '../../../office/plans/ending/declaration.ts'
+import { awaitsTotals, hasTooFewBallots } from '../../../office/plans/ending/release.ts'
 import { awaitsAdministrator, type VacantSeat } from '../../../office/plans/ending/succession.ts'
 import { declaredAt } from '../ending.ts'
 import { recordsOf } from '../members.ts'
@@ -43,16 +43,8 @@ export function lacksDeclaration(snapshot: ElectionSnapshot): boolean {
   return toDeclare(snapshot).some((one) => statusOf(one) !== 'declared')
 }
 
-/** Whether the count cannot begin, because a result of so few ballots would reveal votes. */
-export function hasTooFewBallots(record: ElectionRecord): boolean {
-  return record.ending?.awaits === 'ballots' && !sealsFewBallots(record)
-}
-
-/** Whether a closed election lacks its paper totals. The desk then releases no count of its family. */
-export function awaitsTotals(record: ElectionRecord): boolean {
-  const canBeStated = record.ending?.awaits !== 'voting' && !hasTooFewBallots(record)
-  return statusOf(record) === 'closed' && lacksTotals(record) && canBeStated
-}
+// OLD-91: import it from the plan of the release.
+export { hasTooFewBallots }
 
 /** The task exists from the start if the draft asks for a release, and otherwise only while the count waits. */
 export const release: TaskRule = (snapshot) => {

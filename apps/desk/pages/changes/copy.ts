@@ -2,7 +2,6 @@
 
 import { withdrawnName } from '../../../../client/changes/index.ts'
 import {
-  applies,
   closingOf,
   type ElectionDraft,
   type ElectionRecord,
@@ -17,6 +16,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import type { Html } from '../../../office/format/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
+import { offersOf } from '../../../office/plans/changes/older-acts.ts'
 import { isChangeable, isPollWithoutCopies } from '../../../office/plans/changes/subjects.ts'
 import { copyOf, originalOf, whyUncorrectable } from '../../../office/reading/drafts/copy.ts'
 import { ownCopies } from '../../model/changes/copies.ts'
@@ -197,7 +197,7 @@ export async function copyOffer(
   const { texts, network } = request
   if ((await correctionOf(request, election, record)) === undefined) return false
   const version = (await decisionsOf(network!))?.version ?? 0
-  const mayLackTrustee = applies('pollCopies', version) && statusOf(record) !== 'cancelled'
+  const mayLackTrustee = offersOf(version).letsCopiesChangeTrustees && statusOf(record) !== 'cancelled'
   return [
     await withdrawnHtml(texts, record),
     lettersOfCopyHtml(texts, election.snapshot, record),

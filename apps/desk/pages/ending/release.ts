@@ -15,7 +15,12 @@ import { textOf } from '../../../office/diagnostics/message.ts'
 import { mergeProblems } from '../../../office/diagnostics/problem.ts'
 import { html, userText } from '../../../office/format/html.ts'
 import type { AnyPlan } from '../../../office/plans/changes/plan.ts'
-import { loadReleaseFacts, planRelease, type ReleasePlan } from '../../../office/plans/ending/release.ts'
+import {
+  awaitsTotals,
+  loadReleaseFacts,
+  planRelease,
+  type ReleasePlan,
+} from '../../../office/plans/ending/release.ts'
 import { planSignature } from '../../../office/plans/requests/cosign.ts'
 import { takesUnstrikes } from '../../../office/plans/voters/unstrike.ts'
 import { idOf } from '../../../office/reading/chain/request-status.ts'
@@ -27,7 +32,6 @@ import { registersOf } from '../../model/paper/carried.ts'
 import { lapsedIn } from '../../model/paper/late.ts'
 import { needsOwnSignature } from '../../model/paper/status.ts'
 import { votersHomeOf } from '../../model/spares.ts'
-import { awaitsTotals } from '../../model/tasks/ending.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import type { KnownVoter } from '../../store/paper.ts'

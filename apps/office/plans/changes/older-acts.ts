@@ -1,6 +1,8 @@
 /**
- * Adapts the plans' requests to elections that were drafted before protocol version 5. Such an election knows no
- * transaction `request`. It takes each act in a transaction of its own kind, which names no other election.
+ * Adapts the registrars' acts to older protocol versions, so that no plan or front end asks for a version.
+ *
+ * An election that was drafted before version 5 knows no transaction `request`. It takes each act in a transaction
+ * of its own kind, which names no other election.
  */
 import {
   applies,
@@ -37,6 +39,40 @@ export function isJoint({
 /** Whether signatures under an election's roll and strikes can be retracted. */
 export function isRetractable(record: ElectionRecord): boolean {
   return !isOlder(record)
+}
+
+/** Whether an election ends with a declaration. Before version 5, its count was final. */
+export function takesDeclaration(record: ElectionRecord): boolean {
+  return applies('endings', record)
+}
+
+/** Whether registrars can accept or void a result with uncertain ballots. Before version 6, it always stood. */
+export function takesAcceptance(record: ElectionRecord): boolean {
+  return applies('reconciliation', record)
+}
+
+/** Whether each motion of this roster has an earliest closing of its own. */
+export function hasQuickMotions(roster: ElectionRecord): boolean {
+  return applies('quickMotions', roster)
+}
+
+/** What a network offers for new acts and drafts. */
+export interface NetworkOffers {
+  readonly hasReleases: boolean
+  readonly hasSuccessors: boolean
+  /** Whether a succession is made without the signatures of vacant seats. */
+  readonly skipsVacantSeats: boolean
+  readonly letsCopiesChangeTrustees: boolean
+}
+
+/** Returns what a network of this protocol version offers. */
+export function offersOf(version: number): NetworkOffers {
+  return {
+    hasReleases: applies('endings', version),
+    hasSuccessors: applies('successors', version),
+    skipsVacantSeats: applies('vacantSeats', version),
+    letsCopiesChangeTrustees: applies('pollCopies', version),
+  }
 }
 
 /** Returns what an older election takes instead of a request; undefined if it takes the request itself. */

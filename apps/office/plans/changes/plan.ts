@@ -18,7 +18,6 @@ import {
   isVoterChange,
   type MadeChange,
   madeChanges,
-  membershipOf,
   type PlanChange,
   provisionsOf,
   requestId,
@@ -221,11 +220,11 @@ export function planCosigning(group: ElectionGroup, id: string, signer: RequestS
       'this request is about a voter, who must be found in your own register. ' +
         shell`Sign it with psephos change ${change.kind}`,
     )
-  const member = membershipOf(found[0]!.record)
-  if (change.kind === 'open' && member?.series.kind === 'meeting')
+  const member = group.members.find(({ read }) => read.record === found[0]!.record)
+  if (change.kind === 'open' && group.kind === 'meeting' && member !== undefined)
     throw usageError(
       'this request opens a motion, whose codes must still be valid. Sign it with ' +
-        shell`psephos meeting open ${member.id} ${member.number} --motions FILE ` +
+        shell`psephos meeting open ${group.id} ${member.number} --motions FILE ` +
         '--key REGISTRAR.key --home DIR',
     )
   const own = signable(found, signer)

@@ -4,10 +4,9 @@
  * credentials that must be struck off in it. The strikes make these credentials public in any case.
  */
 
-import { type Client, reconciliationOf } from '../../../../client/index.ts'
+import { type Client, readOriginals, reconciliationOf } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import {
-  companionOf,
   currentCredential,
   type ElectionRecord,
   firstCredential,
@@ -20,7 +19,7 @@ import { ROLL_BYTES_MAX } from '../../limits.ts'
 import { canNote } from '../../register/codes/fixed-registers.ts'
 import { struckKeys, takenBackKeys } from '../../register/turnout/double-votes.ts'
 import type { SigningSession } from '../../signing/session.ts'
-import { earlierPaperVoters, readOriginals } from './release.ts'
+import { earlierPaperVoters } from './release.ts'
 
 interface Carried {
   readonly credential: Uint8Array
@@ -103,8 +102,8 @@ export async function checkCarried<V>(
   const compared = await compare(copy)
   if (compared === 'void') return []
   if (compared === undefined || compared.uncarried.length > 0) return compared?.uncarried
-  const originals = await readOriginals(client, [copy])
-  const original = originals.find(({ draft }) => draft.uuid === companionOf(copy).corrects)!
+  const originals = (await readOriginals(client, copy)).map(({ record }) => record)
+  const original = originals.at(-1)!
   if (compared.found < reconciliationOf(original).struckOff + undecidedStrikes(original)) return undefined
   if (earlierPaperVoters(original, originals) === 0) return []
   return (await checkCarried(client, original, compare))?.length === 0 ? [] : undefined

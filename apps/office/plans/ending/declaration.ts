@@ -18,7 +18,6 @@ import {
 } from '../../../../client/verdict/index.ts'
 import { optionArgs, shell } from '../../../../core/base/index.ts'
 import {
-  applies,
   type DeclarationAct,
   type ElectionRecord,
   isRoster,
@@ -34,6 +33,7 @@ import { ENGLISH_VERDICTS } from '../../format/english.ts'
 import { oneLine } from '../../format/text.ts'
 import { requireSameQuestions } from '../../reading/chain/other-questions.ts'
 import { obstacleTo, waitingActs } from '../../reading/chain/request-status.ts'
+import { takesAcceptance, takesDeclaration } from '../changes/older-acts.ts'
 import { type ChangePlan, changePlan, withLeftOut } from '../changes/plan.ts'
 import { electionName, planRequests, type RequestSigner, rejectionError } from '../changes/requests.ts'
 import { narrowGroup } from '../changes/subjects.ts'
@@ -161,7 +161,7 @@ export function planDeclaration(
 }
 
 function declarationOf(record: ElectionRecord, lots: readonly Lot[], accepts = false): DeclarationAct {
-  const acceptsDifference = accepts && applies('reconciliation', record)
+  const acceptsDifference = accepts && takesAcceptance(record)
   return {
     kind: 'declare',
     figures: resultFigures(record),
@@ -170,14 +170,14 @@ function declarationOf(record: ElectionRecord, lots: readonly Lot[], accepts = f
   }
 }
 
-/** Whether an election ends with a declaration. Before protocol version 5, its count was final. */
+/** Whether an election needs a declaration, or has one. */
 export function isDeclarable(record: ElectionRecord): boolean {
-  return applies('endings', record) && !isRoster(record) && !isVoid(record)
+  return takesDeclaration(record) && !isRoster(record) && !isVoid(record)
 }
 
 /** Whether the registrars can void a contest instead of accepting its difference. */
 export function isVoidable({ records, isUncertain }: DeclaredContest): boolean {
-  return isUncertain && records.every((record) => applies('reconciliation', record))
+  return isUncertain && records.every(takesAcceptance)
 }
 
 function differenceOpen(contest: DeclaredContest, group: ElectionGroup): OfficeError {

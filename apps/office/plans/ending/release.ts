@@ -6,6 +6,7 @@ import {
   type Client,
   currentRecords,
   type ElectionGroup,
+  readOriginals as readAncestors,
   reconciliationOf,
 } from '../../../../client/index.ts'
 import {
@@ -16,8 +17,10 @@ import {
   isCopy,
   isRoster,
   isVoid,
+  lacksTotals,
   provisionsOf,
   releaseFigures,
+  sealsFewBallots,
   statusOf,
   uncertainBallots,
   undecidedStrikes,
@@ -87,8 +90,10 @@ export async function loadReleaseFacts<Voter>(
   const group = currentRecords({ members })
   const copies = group.filter((record) => isCopy(record) && awaitsCount(record))
 
+  const originals: ElectionRecord[] = []
   const uncarried = new Map<string, readonly Voter[]>()
   for (const copy of copies) {
+    originals.push(...(await readAncestors(client, copy)).map(({ record }) => record))
     const voters = await registers.findUncarried(copy)
     if (voters !== undefined) uncarried.set(copy.draft.uuid, voters)
   }
@@ -102,7 +107,7 @@ export async function loadReleaseFacts<Voter>(
   const isComplete = group.every((record) => isVoid(record) || known.includes(record.draft.uuid))
   return {
     group,
-    originals: await readOriginals(client, copies),
+    originals,
     uncarried,
     ...(await fetchRemovals(client, voters)),
     registerWarnings,
@@ -217,6 +222,7 @@ export function checkRelease(plan: AnyPlan, options: ReleaseOptions): ReleasePla
   const problems = [
     ...records.flatMap((record) => [...unfinishedWork(record, options), ...differenceIn(record)]),
     ...uncorrectedIn(group),
+    ...group.filter(awaitsTotals).map(missingTotalsProblem),
     ...unremovable.map(countingBallotProblem),
   ]
   const warnings: Problem[] = records
@@ -232,6 +238,26 @@ export function checkRelease(plan: AnyPlan, options: ReleaseOptions): ReleasePla
       advice: 'give them to psephos election release with --register',
     })
   return { ...plan, problems, warnings: [...registerWarnings, ...warnings] }
+}
+
+/** Whether the count cannot begin, because a result of so few ballots would reveal votes. */
+export function hasTooFewBallots(record: ElectionRecord): boolean {
+  return record.ending?.awaits === 'ballots' && !sealsFewBallots(record)
+}
+
+/** Whether a closed election lacks its paper totals, and could take them now. */
+export function awaitsTotals(record: ElectionRecord): boolean {
+  const canBeStated = record.ending?.awaits !== 'voting' && !hasTooFewBallots(record)
+  return statusOf(record) === 'closed' && lacksTotals(record) && canBeStated
+}
+
+function missingTotalsProblem({ draft }: ElectionRecord): Problem {
+  return {
+    code: 'totals-missing',
+    field: [draft.uuid],
+    message: (t) => t.ending.uncounted({ name: oneLine(draft.name) }),
+    isAdvisory: true,
+  }
 }
 
 /** Has a code of its own, because a program that accepts a removal has not accepted a release. */

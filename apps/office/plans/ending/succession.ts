@@ -1,10 +1,10 @@
 /** Finds the seats whose keys the validators have removed, and plans a successor. `signChange` signs the plan. */
+
 import { equalBytes, groupBy, toHex } from '../../../../core/base/index.ts'
 import {
   type Amended,
   actError,
   administratorOf,
-  applies,
   decidedOffices,
   type ElectionOffice,
   type ElectionRecord,
@@ -27,6 +27,7 @@ import { versionIn } from '../../diagnostics/protocol-risks.ts'
 import { OfficeError } from '../../error.ts'
 import { PROMPT_REQUEST_MS } from '../../limits.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
+import { offersOf } from '../changes/older-acts.ts'
 import { type ChangePlan, changePlan } from '../changes/plan.ts'
 import {
   checkedReason,
@@ -77,7 +78,7 @@ export async function readDecisions({
 
 /** Fails unless the network's protocol version has successors. */
 export function requireSuccessors({ version }: ValidatorDecisions): void {
-  if (applies('successors', version)) return
+  if (offersOf(version).hasSuccessors) return
   throw new OfficeError(
     'wrong-version',
     `successors need protocol version 5, but this network has version ${version}. ` +
@@ -90,7 +91,7 @@ export function vacanciesOf(
   all: readonly ElectionRecord[],
   decisions: ValidatorDecisions,
 ): readonly VacantSeat[] {
-  if (!applies('successors', decisions.version)) return []
+  if (!offersOf(decisions.version).hasSuccessors) return []
   const seats = all.filter(needsOfficers).flatMap((record) =>
     OFFICES.flatMap((office) =>
       seatHolders(record, office)
@@ -112,7 +113,7 @@ export function vacanciesOf(
 /** Returns the seats without which a registrar's succession is made. */
 function vacantIn(record: ElectionRecord, decisions: ValidatorDecisions): readonly number[] {
   const { version, height = Infinity } = decisions
-  return applies('vacantSeats', version) ? vacantSeatsAt(decisions, record, height) : []
+  return offersOf(version).skipsVacantSeats ? vacantSeatsAt(decisions, record, height) : []
 }
 
 function isOrphan(record: ElectionRecord, decisions: ValidatorDecisions): boolean {

@@ -2,6 +2,7 @@
  * Makes the drafts of a meeting. The roster states the terms of the whole meeting, which registrars read once.
  * A motion has the same terms, and differs only in its question, description, rules and earliest closing.
  */
+
 import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod'
 import { type MeetingMotion, type MeetingProceedings, readDescription } from '../../../../client/index.ts'
@@ -14,7 +15,6 @@ import {
 } from '../../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
-  applies,
   companionOf,
   draftedAt,
   type ElectionRecord,
@@ -30,6 +30,7 @@ import { readDraft } from '../../reading/drafts/draft-file.ts'
 import { type FieldsOf, MEETING_FIELDS, type MeetingFile } from '../../reading/drafts/file-types.ts'
 import { readRuled } from '../../reading/drafts/rules.ts'
 import { attachCompanion } from '../../reading/drafts/translations.ts'
+import { hasQuickMotions, offersOf } from '../changes/older-acts.ts'
 import { type PlanContext, type PublicationPlan, publicationOf } from '../drafts/plan.ts'
 import { MOTION_NAME_MAX, MOTION_PREPARATION_MS, MOTION_RELEASE_MS, USUAL_MOTIONS } from './limits.ts'
 
@@ -62,7 +63,7 @@ export function planMeeting(json: unknown, around: PlanContext): PublicationPlan
   const provisions = {
     opensByHand: true as const,
     closing,
-    ...(applies('endings', around.version) && ending),
+    ...(offersOf(around.version).hasReleases && ending),
   }
   const roster = readDraft({ ...file, uuid }, { ...around, series, provisions })
   return publicationOf({ json, drafts: [orFail(roster)] }, around)
@@ -166,7 +167,7 @@ export function unusualTerms(roster: ElectionRecord, { record, number }: Meeting
 function motionProvisions(roster: ElectionRecord, wordedAt: number): Provisions {
   const { spares: _spares, maker: _maker, ...provisions } = provisionsOf(roster)
   const { closing } = provisions
-  if (closing === undefined || !applies('quickMotions', roster)) return provisions
+  if (closing === undefined || !hasQuickMotions(roster)) return provisions
   const earliest = Math.min(Math.max(closing.earliest, wordedAt), roster.draft.closesAt)
   return { ...provisions, closing: { ...closing, earliest } }
 }

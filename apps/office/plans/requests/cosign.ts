@@ -1,9 +1,10 @@
 /** Plans a further signature under a waiting request for any act, with the checks that its first signer had. */
 
 import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
-import { applies, canBeVoided, isAccepting, type WholeAct } from '../../../../core/ledger/index.ts'
+import { canBeVoided, isAccepting, type WholeAct } from '../../../../core/ledger/index.ts'
 import { usageError } from '../../error.ts'
 import { isChange } from '../../reading/chain/request-status.ts'
+import { takesAcceptance } from '../changes/older-acts.ts'
 import { changePlan, planCosigning, requestsCalled, signable } from '../changes/plan.ts'
 import type { RequestSigner } from '../changes/requests.ts'
 import { narrowGroup, selectedRecords } from '../changes/subjects.ts'
@@ -60,7 +61,7 @@ export function planSignature(
   ])
   // Before protocol version 6, the declaration itself accepts.
   const accepted = parts.flatMap(({ record, request }) =>
-    isAccepting(request.change) || !applies('reconciliation', record) ? [record] : [],
+    isAccepting(request.change) || !takesAcceptance(record) ? [record] : [],
   )
   const declared = group.kind === 'poll' ? group : narrowGroup(group, records)
   const contests = contestsOf(declared, Object.fromEntries(lots), accepted)

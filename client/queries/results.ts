@@ -12,7 +12,6 @@ import {
   type ElectionRecord,
   hasResult,
   isPollId,
-  isRoster,
   isVoid,
   isVoided,
   lacksTotals,
@@ -24,7 +23,14 @@ import { PsephosError } from '../error.ts'
 import type { gapInSum } from '../result/figures.ts'
 import type { CertifiedElection } from '../types.ts'
 import { type ChainReader, readElection } from './certified-reads.ts'
-import { allRecords, currentRecords, type ElectionGroup, type GroupMember, readGroup } from './group.ts'
+import {
+  allRecords,
+  contestsIn,
+  currentRecords,
+  type ElectionGroup,
+  type GroupMember,
+  readGroup,
+} from './group.ts'
 import { groupSource } from './group-source.ts'
 import { withOtherQuestions } from './same-questions.ts'
 
@@ -136,7 +142,10 @@ export async function countGroup(
     return { ...member, ...present({ result: record.result, paper: agreedTotals(record) }) }
   })
   const isComplete =
-    group.missing.length === 0 && members.every((member) => isRoster(member.read.record) || !gapOf(member))
+    group.missing.length === 0 &&
+    !contestsIn({ ...group, members })
+      .flat()
+      .some(gapOf)
   const counted = { ...group, members, isComplete }
   if (group.kind !== 'poll') return counted
 

@@ -1,7 +1,7 @@
 /** Decides a whole group, as data for programs. */
 import { present } from '../../core/base/index.ts'
 import { isVoid, statusOf } from '../../core/ledger/index.ts'
-import { contestsIn } from '../queries/group.ts'
+import { contestsIn, currentRecords } from '../queries/group.ts'
 import type { GroupResult } from '../queries/results.ts'
 import { pollFigures, recordFigures } from '../records/figures.ts'
 import { decide } from './decide.ts'
@@ -13,9 +13,7 @@ export function groupDecision(group: GroupResult): DecisionField {
     const sum = pollFigures(group)
     return sum === undefined ? {} : decisionField(decide(sum))
   }
-  const records = contestsIn(group)
-    .flat()
-    .map(({ read }) => read.record)
+  const records = currentRecords({ members: contestsIn(group).flat() })
   const members = records.map((record) => ({
     election: record.draft.uuid,
     name: record.draft.name,

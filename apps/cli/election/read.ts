@@ -7,6 +7,7 @@ import {
   asResult,
   type CertifiedGenesis,
   type Client,
+  contestsIn,
   countGroup,
   currentRecords,
   type ElectionFigures,
@@ -225,24 +226,24 @@ function showPollResult(poll: GroupResult, genesis: CertifiedGenesis): ShownResu
 }
 
 function showSeriesResult(group: GroupResult): ShownResult {
-  const votes = group.members.filter(({ read }) => !isRoster(read.record))
-  if (votes.every(({ result }) => result === undefined)) {
-    const awaited = votes.find(({ read }) => !isVoid(read.record)) ?? votes[0]
-    throw new OfficeError(
-      'not-tallied',
-      awaited ? whyNoResult(awaited.read) : `${group.id} has no motion yet`,
-    )
+  const votes = contestsIn(group)
+    .flat()
+    .map(({ read }) => read)
+  if (votes.every(({ record }) => record.result === undefined)) {
+    const awaited = votes.find(({ record }) => !isVoid(record)) ?? votes[0]
+    throw new OfficeError('not-tallied', awaited ? whyNoResult(awaited) : `${group.id} has no motion yet`)
   }
 
   const [heading, field] = group.kind === 'papers' ? ['BALLOT PAPER', 'papers'] : ['MOTION', 'motions']
   const lines = [oneLine(group.name)]
   const views: object[] = []
   const figures: ElectionFigures[] = []
-  for (const { name, read, result } of votes) {
+  for (const read of votes) {
     const { record } = read
-    const view = { election: record.draft.uuid, name, phase: record.phase, status: statusOf(record) }
+    const { uuid, name } = record.draft
+    const view = { election: uuid, name, phase: record.phase, status: statusOf(record) }
     lines.push(`\n${heading}: ${oneLine(name)}\n`)
-    if (result === undefined) {
+    if (record.result === undefined) {
       lines.push(`No result: ${whyNoResult(read)}`)
       views.push(view)
       continue
@@ -256,7 +257,7 @@ function showSeriesResult(group: GroupResult): ShownResult {
   for (const name of group.missing)
     lines.push(`\n${heading}: ${oneLine(name)}\n`, 'No result: it is not drafted')
 
-  const result = votes.map((member) => (member.result ? toIntegers(member.result) : null))
+  const result = votes.map(({ record }) => (record.result ? toIntegers(record.result) : null))
   const missing = group.missing.length > 0 && { missing: group.missing }
   return { lines, json: { election: group.id, result, [field]: views, ...missing }, figures }
 }

@@ -214,9 +214,10 @@ describe('the addresses for software', () => {
 
   it('stop reading a poll at an earlier election with its id, or at a draft that cannot belong', async () => {
     const id = 'B'.repeat(28)
+    // The last read asks whether the id is that of an election.
     for (const [hasElection, reads] of [
-      [true, 2],
-      [false, 5],
+      [true, 3],
+      [false, 6],
     ] as const) {
       const chain = aChain()
       const strays = Array.from({ length: 12 }, (_, number) => {

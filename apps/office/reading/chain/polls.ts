@@ -1,5 +1,6 @@
 /** Warns of a poll whose electorates differ. */
 import { asResult, type Client, type ElectionGroup, pollDifferences } from '../../../../client/index.ts'
+import { pollIdIn } from '../../../../core/ledger/index.ts'
 import { type TranslatableMessage, warn } from '../../diagnostics/message.ts'
 import type { Reporter } from '../../diagnostics/reporter.ts'
 import { oneLine } from '../../format/text.ts'
@@ -24,6 +25,8 @@ export function descriptionMessages(group: ElectionGroup): readonly Translatable
 
 /** Warns a registrar if this election is part of a poll whose electorates have different descriptions. */
 export async function warnOfDescriptions(client: Client, uuid: string, reporter: Reporter): Promise<void> {
+  // This spares the download of a series.
+  if (pollIdIn(uuid) === undefined) return
   const group = await asResult(client.wholeGroup(uuid))
   if (group.ok) for (const message of descriptionMessages(group.value)) warn(reporter, message)
 }

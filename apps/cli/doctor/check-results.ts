@@ -1,7 +1,9 @@
 /** Defines the results of `psephos doctor`, and writes them for people. */
+
 import { count, oneLine } from '../../office/format/text.ts'
 import type { OutputPassage } from '../layout/layout.ts'
 import { withoutPeerIds } from '../peer-names.ts'
+import { FOR_SCRIPTS, type Wording } from '../wording.ts'
 import { TEXT_LENGTH_MAX } from './limits.ts'
 
 /** The checks, in the order of the output. Each has at least one result. */
@@ -64,19 +66,21 @@ export function completeResults(findings: readonly DoctorResult[]): readonly Doc
   })
 }
 
-const STATES = { ok: 'ok', warn: 'WARNING', fail: 'FAILED', 'not-checked': 'not checked' } as const
-
-/** Writes a row for each result. If `isNarrow`, advice starts further left, and addresses are short. */
-export function resultsView(findings: readonly DoctorResult[], isNarrow = false): readonly OutputPassage[] {
-  const width = Math.max(...Object.values(STATES).map(({ length }) => length))
+/** Writes a row for each result. For a person, advice starts further left, and addresses are short. */
+export function resultsView(
+  findings: readonly DoctorResult[],
+  { isForPerson: isNarrow, stress }: Wording = FOR_SCRIPTS,
+): readonly OutputPassage[] {
+  const labels = { ok: 'ok', warn: stress('warning'), fail: stress('failed'), 'not-checked': 'not checked' }
+  const width = labels['not-checked'].length
   const lines = findings.flatMap(({ check, state, basis, text, advice }) => {
-    const head = `${STATES[state].padEnd(width)}  ${check.padEnd(width)}  `
+    const head = `${labels[state].padEnd(width)}  ${check.padEnd(width)}  `
     const source = basis === 'claimed' ? "the node's own word: " : ''
     const advised =
       advice === undefined || advice === SEE_ABOVE
         ? []
         : [`${' '.repeat(isNarrow ? width + 2 : head.length)}-> ${advice}`]
-    const label = STATES[state]
+    const label = labels[state]
     const marked = state === 'not-checked' ? label : { state, text: label }
     return [
       [marked, `${head.slice(label.length)}${source}${isNarrow ? withoutPeerIds(text) : text}`],

@@ -1,4 +1,5 @@
 /** `psephos doctor`: checks a node as voters and other nodes see it, and says what to do about each fault. */
+
 import { fromHex, toHex } from '../../../core/base/index.ts'
 import { peerAt, usableAddresses } from '../../../network/multiaddrs.ts'
 import { loadNote, type PublicHome, readHome } from '../../../node/home/index.ts'
@@ -9,6 +10,7 @@ import { networkOf } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import type { StatusReport } from '../operating/report.ts'
 import { loadTasks } from '../operating/status.ts'
+import { wordingOf } from '../wording.ts'
 import { checkChain } from './chain.ts'
 import { completeResults, type DoctorResult, resultMakers, resultsView } from './check-results.ts'
 import { checkBackup, checkHomeFiles } from './files.ts'
@@ -57,7 +59,7 @@ export async function runDoctor(
   if (context.signal().aborted) throw new OfficeError('interrupted', 'stopped on request before it was done')
   const bad = findings.filter(({ state }) => state === 'fail' || (options.strict && state === 'warn'))
   const isSeen = findings.some(({ check, state }) => check === 'ports' && state === 'ok')
-  context.say(...resultsView(findings, context.columns('stdout') !== undefined))
+  context.say(...resultsView(findings, wordingOf(context)))
   context.end({ ok: bad.length === 0 && isSeen, address: target.address, findings })
   const checks = [...new Set(bad.map(({ check }) => check))].join(', ')
   if (bad.length > 0) throw new OfficeError('checks-failed', `follow the advice for: ${checks}`)

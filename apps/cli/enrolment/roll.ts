@@ -1,4 +1,5 @@
 /** Implements `psephos enrolment export`, `roll` and `forget`. */
+
 import { listText, shell } from '../../../core/base/index.ts'
 import { exportEvidence, forgetEntries } from '../../enrolment/entries/records.ts'
 import type { MergeWarning } from '../../enrolment/evidence/merge.ts'
@@ -8,6 +9,7 @@ import { publishCommand } from '../advice.ts'
 import { yesAdvice } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
 import { listInUse, type VoterListOption } from '../voters.ts'
+import { wordingOf } from '../wording.ts'
 
 export async function runExport(
   { config, out }: { readonly config: string; readonly out: string },
@@ -15,7 +17,7 @@ export async function runExport(
 ): Promise<void> {
   const entries = await exportEvidence(await readSettings(config), out)
   context.say(
-    `${out} has ${entries} entries. CONFIDENTIAL: it says who has enrolled. ` +
+    `${out} has ${entries} entries. ${wordingOf(context).stress('Confidential')}: it says who has enrolled. ` +
       'Send it to the other registrars, encrypted.',
   )
   context.end({ ok: true, entries, out })
@@ -36,17 +38,21 @@ export async function runRoll(
     ...(byLetter === 0 ? [] : [`${byLetter} others have a letter.`]),
     ...faults.map((fault) => `! ${faultText(fault)}`),
     ...rollsText(made, context),
-    ...(missing === undefined ? [] : missingText(missing, made)),
+    ...(missing === undefined ? [] : missingText(missing, made, context)),
   )
   context.end({ ok: true, ...made })
 }
 
-function missingText(missing: string, { election, isExchange }: MadeRolls): readonly string[] {
+function missingText(
+  missing: string,
+  { election, isExchange }: MadeRolls,
+  context: CommandContext,
+): readonly string[] {
   const letters = isExchange
     ? shell`psephos credentials tickets show.json --voters ${missing} --out LETTERS`
     : shell`psephos credentials generate --voters ${missing} --election ${election} --out LETTERS`
   return [
-    `  ${missing}  CONFIDENTIAL: who is on no roll. ` +
+    `  ${missing}  ${wordingOf(context).stress('confidential')}: who is on no roll. ` +
       'To send them letters, do this before you publish, and repeat the command with --letters LETTERS:',
     `    ${letters}`,
   ]
@@ -58,15 +64,15 @@ function faultText({ desk: registrar, detail, people }: MergeWarning): string {
   return `${prefix}${detail}${who}`
 }
 
-function rollsText({ rolls, empty, isExchange }: MadeRolls, { given }: CommandContext): readonly string[] {
+function rollsText({ rolls, empty, isExchange }: MadeRolls, context: CommandContext): readonly string[] {
   return [
     ...(isExchange ? [] : ['There is no exchange, so whoever has the register can see who voted.']),
     ...rolls.flatMap(({ election, voters, roll, register, isReserve }) => {
       const condition = isReserve ? 'only if the first exchange is abandoned, ' : ''
       return [
         `  ${roll}  public: ${voters} voters; publish it ${condition}with`,
-        `    ${publishCommand(election, roll, given)}`,
-        `  ${register}  CONFIDENTIAL: who has which entry of the roll; psephos roll strike needs it`,
+        `    ${publishCommand(election, roll, context.given)}`,
+        `  ${register}  ${wordingOf(context).stress('confidential')}: who has which entry of the roll; psephos roll strike needs it`,
       ]
     }),
     ...empty.map((uuid) => `  Nobody has a ticket for exchange ${uuid}, so it is not held.`),

@@ -1,4 +1,5 @@
 /** Implements `psephos enrolment run` and `status`. */
+
 import { once } from 'node:events'
 import { createLogger, type LogLevel } from '../../../node/system/index.ts'
 import { readStatus, type StatusOptions } from '../../enrolment/entries/records.ts'
@@ -6,6 +7,7 @@ import { openEnrolmentServer } from '../../enrolment/open.ts'
 import { readSettings } from '../../enrolment/settings.ts'
 import type { CommandContext } from '../context.ts'
 import { daemonLog } from '../daemon-log.ts'
+import { wordingOf } from '../wording.ts'
 
 interface Configured {
   readonly config: string
@@ -56,9 +58,15 @@ export async function runStatus(
       const strangers = notOnRoll === 0 ? '' : `; ${notOnRoll} are of people who are not on its roll`
       return `Exchange ${uuid}: ${onBoard} of ${ballots} ballots are on the board${strangers}.`
     }),
-    ...(missing === undefined ? [] : [`  ${missing}  CONFIDENTIAL: who has not enrolled`]),
-    ...(letters === undefined ? [] : [`  ${letters}  CONFIDENTIAL: who has enrolled`]),
-    ...(unconfirmed === undefined ? [] : [`  ${unconfirmed}  CONFIDENTIAL: whose e-mail failed or waits`]),
+    ...(missing === undefined
+      ? []
+      : [`  ${missing}  ${wordingOf(context).stress('confidential')}: who has not enrolled`]),
+    ...(letters === undefined
+      ? []
+      : [`  ${letters}  ${wordingOf(context).stress('confidential')}: who has enrolled`]),
+    ...(unconfirmed === undefined
+      ? []
+      : [`  ${unconfirmed}  ${wordingOf(context).stress('confidential')}: whose e-mail failed or waits`]),
   )
   context.end({
     ok: true,

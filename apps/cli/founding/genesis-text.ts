@@ -13,10 +13,11 @@ import {
   type Party,
 } from '../../../core/ledger/index.ts'
 import { idText, indent, pairs, table } from '../../office/format/text.ts'
+import type { Wording } from '../wording.ts'
 
-export function genesisText(genesis: Genesis, networkId: Uint8Array): string {
+export function genesisText(genesis: Genesis, networkId: Uint8Array, wording: Wording): string {
   return [
-    membersText(genesis),
+    membersText(genesis, wording),
     '',
     'The network id, which is the same for all who have the same file:',
     '',
@@ -24,7 +25,7 @@ export function genesisText(genesis: Genesis, networkId: Uint8Array): string {
   ].join('\n')
 }
 
-export function membersText(genesis: Genesis): string {
+export function membersText(genesis: Genesis, { time }: Wording): string {
   const { validators, administrators, registrars, trustees } = genesis
   const n = validators.length
   const f = maxFaulty(n)
@@ -32,7 +33,7 @@ export function membersText(genesis: Genesis): string {
   return [
     pairs([
       ['network', genesis.network],
-      ['begins', `${isoTime(genesis.time)}, with protocol version ${genesis.protocolVersion ?? 1}`],
+      ['begins', `${time(genesis.time)}, with protocol version ${genesis.protocolVersion ?? 1}`],
       ['validators', `${n}, of which ${quorum(n)} decide; ${tolerated} may be down or dishonest`],
       ['trustees', `${thresholdText(trustees, quorum)} decrypt, unless a draft says otherwise`],
       ['administrators', namesOf(administrators)],

@@ -2,6 +2,7 @@
  * Implements `psephos init` and `psephos genesis create`, `show` and `join`. Institutions use these commands
  * to agree on the genesis file of a new network.
  */
+
 import { join } from 'node:path'
 import { shell } from '../../../core/base/index.ts'
 import { genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
@@ -18,6 +19,7 @@ import { createFounderHome, joinNetwork } from '../../office/plans/founding/foun
 import { foundNetwork } from '../../office/plans/founding/founding.ts'
 import type { CommandContext } from '../context.ts'
 import { chosenProtection, type ProtectionOptions } from '../passphrase.ts'
+import { wordingOf } from '../wording.ts'
 import { genesisJson, genesisText } from './genesis-text.ts'
 
 export interface NodeInitOptions extends ProtectionOptions {
@@ -103,7 +105,7 @@ export async function runGenesisCreate(
   context.say(
     `${options.out} begins the network:`,
     '',
-    genesisText(genesis, networkId),
+    genesisText(genesis, networkId, wordingOf(context)),
     '',
     'Send it to the other founders. ' +
       'Each of them looks at it, compares the network id with the others by telephone, and joins:',
@@ -137,7 +139,7 @@ export async function runGenesisShow(path: string, _options: object, context: Co
   const { genesis, networkId } = trust
   const present = presentIdLines(trust)
   if (present.length > 0) context.say('The network as it was founded, not as it is today:', '')
-  context.say(genesisText(genesis, networkId), ...present)
+  context.say(genesisText(genesis, networkId, wordingOf(context)), ...present)
   if (trust.hasOtherLineEnds) context.warn(OTHER_LINE_ENDS)
   context.end({ ok: true, ...genesisJson(genesis, networkId) })
 }

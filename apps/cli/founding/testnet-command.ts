@@ -8,6 +8,7 @@ import { count, table } from '../../office/format/text.ts'
 import { withClient } from '../../office/network/connection.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { logOf, startDaemons } from '../daemons.ts'
+import { atTerminal, inPipe, type OutputPassage } from '../layout/layout.ts'
 import { TESTNET_DEFAULTS } from '../limits.ts'
 import { newPassphrase } from '../passphrase.ts'
 import { isFree } from '../ports.ts'
@@ -155,10 +156,12 @@ async function adviceOnSample(
   testnet: Opened & { readonly opensSample: boolean },
   unlock: readonly string[],
   context: CommandContext,
-): Promise<readonly string[]> {
+): Promise<readonly OutputPassage[]> {
   if (!testnet.opensSample) {
     const record = testnet.isNew || context.isJson ? undefined : await sampleRecord(testnet, context)
-    return sampleAdvice(testnet, unlock, record)
+    const advice = await sampleAdvice(testnet, unlock, record)
+    if (record !== undefined) return advice
+    return [inPipe(...advice), atTerminal('To get a sample election, start the network with --sample.')]
   }
 
   const { openSample } = await import('./testnet-opening.ts')
@@ -189,13 +192,25 @@ async function sampleRecord(
 async function describe(testnet: Opened, unlock: readonly string[], context: CommandContext): Promise<void> {
   const { directory, nodes, networkId, passphrase } = testnet
   const page = nodes[0]?.pages
-  context.say(
+  const keys =
+    passphrase === undefined
+      ? 'All its keys are unencrypted: ' +
+        'use it only for tests on this machine (--passphrase-file FILE encrypts them).'
+      : 'All its keys are encrypted with the passphrase.'
+  const sample = applies('limits', testnet.genesis.protocolVersion ?? 1) ? ['--sample'] : []
+  const brief = atTerminal(
+    `A network of ${count(nodes.length, 'validator')} is in ${shortPath(directory)}.`,
+    keys,
+    sample.length > 0 ? 'Start it, with a sample election:' : 'Start it:',
+    startAdvice(testnet, [...sample, ...unlock]),
+  )
+  const full = inPipe(
     `A network of ${count(nodes.length, 'validator')} is in ${directory} (network id ${toHex(networkId)}).`,
     '',
     table([
       ['node', 'address'],
-      ...nodes.flatMap(({ name, home, address, http, websocket, pages }) => [
-        [context.columns('stdout') === undefined ? home : name, address],
+      ...nodes.flatMap(({ home, address, http, websocket, pages }) => [
+        [home, address],
         ['', `${http}/status`],
         ...(websocket === undefined ? [] : [['', websocket]]),
         ...(pages === undefined ? [] : [['', `${pages} (voters' page)`]]),
@@ -213,11 +228,9 @@ async function describe(testnet: Opened, unlock: readonly string[], context: Com
     `  network id: ${toHex(networkId)}`,
     `  keys: ${testnet.administratorKey}, ${testnet.registrarKeys[0]}`,
     '',
-    passphrase === undefined
-      ? 'All its keys are unencrypted: ' +
-          'use it only for tests on this machine (--passphrase-file FILE encrypts them).'
-      : 'All its keys are encrypted with the passphrase.',
+    keys,
   )
+  context.say(brief, full)
   context.end(fieldsOf(testnet))
 }
 

@@ -1,8 +1,8 @@
 /**
  * Writes the sample election of a test network, and says how to hold it.
  *
- * An election is abandoned if its roll is missing at the opening. So the sample has a fixed id: the user can
- * make the roll first, and then publish draft and roll with one command line, at any speed of typing.
+ * An election is abandoned if its roll is missing at the opening. So the sample has a fixed id: a script can
+ * make the roll first, and then publish draft and roll at once.
  */
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'

@@ -2,6 +2,7 @@
  * Implements `psephos governance`, the commands with which validators make decisions together. The commands
  * verify the state that they read against proofs, and sign with a validator's key.
  */
+
 import { setTimeout as wait } from 'node:timers/promises'
 import type { CertifiedGovernance } from '../../../client/index.ts'
 import { durationText, equalBytes, toHex } from '../../../core/base/index.ts'
@@ -25,6 +26,7 @@ import type { CommandContext } from '../context.ts'
 import { genesisJson, membersText } from '../founding/genesis-text.ts'
 import { MOTION_DIGITS_MIN, SAFE_ID_DIGITS } from '../limits.ts'
 import { withHomePassphrase } from '../setup/stored-passphrase.ts'
+import { wordingOf } from '../wording.ts'
 import { addressLines, requireUsableAddresses } from './addresses.ts'
 import {
   amendmentOf,
@@ -57,7 +59,7 @@ export async function runGovernanceList(options: ConnectionOptions, context: Com
 export async function runGovernanceShow(options: ConnectionOptions, context: CommandContext): Promise<void> {
   await withNetwork(options, context, async ({ client, trust }) => {
     const { next, height } = await client.genesis()
-    context.say(`${membersText(next)}\n\nCertified at height ${height}.`)
+    context.say(`${membersText(next, wordingOf(context))}\n\nCertified at height ${height}.`)
     context.end({ ok: true, height, ...genesisJson(next, trust.networkId) })
   })
 }

@@ -2,6 +2,7 @@
  * Implements `psephos light sync`, `watch`, `block`, `show` and `check`. These commands follow the chain by
  * its block headers, and trust a header only if a quorum has signed it.
  */
+
 import { readdir } from 'node:fs/promises'
 import { setTimeout as wait } from 'node:timers/promises'
 import {
@@ -26,6 +27,7 @@ import { type BlockDetails, blockView } from '../../../node/web/index.ts'
 import { openLevelDatabase } from '../../../storage/index.ts'
 import { interrupted, isFailure, OfficeError, ofFile, orFail } from '../../office/error.ts'
 import { makePrivateDirectory, readText, writeNewFile } from '../../office/files/read-write.ts'
+import { clockTime } from '../../office/format/local-time.ts'
 import { pairs, table } from '../../office/format/text.ts'
 import { type ConnectionOptions, trustOf, withClient } from '../../office/network/connection.ts'
 import { foundersOf, namesOf } from '../../office/network/party-names.ts'
@@ -33,6 +35,7 @@ import { networkOf } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { LIGHT_WATCH_MS } from '../limits.ts'
 import { peerName } from '../peer-names.ts'
+import { type Wording, wordingOf } from '../wording.ts'
 
 export interface LightOptions extends ConnectionOptions {
   /** The directory that stores verified headers. Without this option, nothing is stored. */
@@ -45,7 +48,7 @@ const DAY_MS = 86_400_000
 
 export async function runLightSync(options: LightOptions, context: CommandContext): Promise<void> {
   await withLight(options, context, async ({ trust, store, client }) => {
-    context.show(`following the chain from ${wordsOf(store)} on`)
+    context.progress(`following the chain from ${wordsOf(store)} on`)
     const followed = await client.light.sync({ signal: context.signal() }).catch(interrupted)
     await keepFork(store.fork() ?? store.settledFork(), options, context)
     const result = orFail(followed)
@@ -63,7 +66,7 @@ export async function runLightSync(options: LightOptions, context: CommandContex
       durationText(now - time),
     ])
     context.say(
-      headText(head, members, now),
+      headText(head, members, now, wordingOf(context)),
       '',
       table([['peer', 'height', 'age'], ...rows]),
       `\n${blocks} headers verified from height ${from} on; ${requests} requests, ${bytes} bytes.`,
@@ -100,7 +103,7 @@ export async function runLightWatch(options: LightOptions, context: CommandConte
         if (head.blockId !== last?.blockId) {
           heads++
           last = head
-          const line = watchLine(head, peers.length)
+          const line = watchLine(head, peers.length, isTerminal ? clockTime : isoTime)
           context.show(isTerminal ? line : `${network}  ${line}`)
         }
       }
@@ -131,7 +134,7 @@ export async function runLightBlock(
         pairs([
           ['network', network],
           ['height', String(height)],
-          ['time', view.time],
+          ['time', wordingOf(context).time(Date.parse(view.time))],
           ['block', view.block],
           ['parent', view.parent],
           ['state', view.stateRoot],
@@ -162,7 +165,7 @@ export async function runLightShow(
     const head = store.newest()
     const fork = store.fork()
     const heights = store.blocks().map(({ header }) => header.height)
-    context.say(headText(head, foundersOf(trust), Date.now()))
+    context.say(headText(head, foundersOf(trust), Date.now(), wordingOf(context)))
     const kept = heights.length === 0 ? 'none, only the genesis' : heights.join(', ')
     context.say(`\nKept headers: ${kept}`)
     context.say(fork === undefined ? 'No fork was found.' : forkText(fork))
@@ -288,11 +291,12 @@ function headText(
   { height, time, blockId, validators }: TrustedHead,
   genesis: CertifiedGenesis,
   now: number,
+  wording: Wording,
 ): string {
   return pairs([
     ['network', genesis.next.network],
     ['height', height === 0 ? '0: only the genesis, nothing was synchronised yet' : String(height)],
-    ['time', `${isoTime(time)}, ${durationText(now - time)} ago`],
+    ['time', `${wording.time(time)}, ${durationText(now - time)} ago`],
     ['block', blockId],
     ['validators', `${validators.length}: ${namesOf(genesis, 'validator', validators).join(', ')}`],
   ])
@@ -308,9 +312,13 @@ function transactionsText({ transactions }: BlockDetails): string {
   return table([['kind', 'election', 'id or tracker'], ...rows])
 }
 
-function watchLine({ height, time, blockId }: TrustedHead, peers: number): string {
+function watchLine(
+  { height, time, blockId }: TrustedHead,
+  peers: number,
+  timeText: (ms: number) => string,
+): string {
   const witnesses = peers === 1 ? 'one peer' : `${peers} peers`
-  return `height ${height}  ${isoTime(time)}  ${blockId.slice(0, 16)}  by ${witnesses}`
+  return `height ${height}  ${timeText(time)}  ${blockId.slice(0, 16)}  by ${witnesses}`
 }
 
 function headJson({ height, time, blockId, validators }: TrustedHead): object {

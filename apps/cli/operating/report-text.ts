@@ -9,6 +9,7 @@ import { type OperatorTask, type PeerRelease, URGENCIES } from '../../../node/he
 import { risksText } from '../../office/diagnostics/protocol-risks.ts'
 import { count, oneLine, pairs, table } from '../../office/format/text.ts'
 import type { MarkedText } from '../layout/layout.ts'
+import { FOR_SCRIPTS, type Wording } from '../wording.ts'
 import type { StatusReport } from './report.ts'
 
 export function reportText(report: StatusReport, tasks: readonly OperatorTask[] = []): string {
@@ -33,7 +34,7 @@ export function reportText(report: StatusReport, tasks: readonly OperatorTask[] 
     ]),
     '',
     validatorsTable(report),
-    ...detailLines(report),
+    ...detailLines(report, FOR_SCRIPTS),
   ]
   if (report.peers.length > 0)
     parts.push(
@@ -52,7 +53,7 @@ export function reportText(report: StatusReport, tasks: readonly OperatorTask[] 
 }
 
 /** Describes risks, rounds, contradictions and waiting elections, each after an empty line. */
-export function detailLines(report: StatusReport): readonly string[] {
+export function detailLines(report: StatusReport, { time }: Wording): readonly string[] {
   const parts: string[] = []
   const risks = risksText(report.protocol.version)
   if (risks !== undefined) parts.push('', `At risk: ${risks}`)
@@ -74,7 +75,7 @@ export function detailLines(report: StatusReport): readonly string[] {
       '',
       table([
         ['closed election', 'its count waits because of', 'deadline'],
-        ...closedElections.map(({ uuid, awaits, until }) => [uuid, awaits, new Date(until).toISOString()]),
+        ...closedElections.map(({ uuid, awaits, until }) => [uuid, awaits, time(until)]),
       ]),
     )
   return parts

@@ -1,9 +1,10 @@
 /** Shows a node's status report at a terminal: in 80 columns, with the names of peers and coloured states. */
-import { isoTime } from '../../../core/base/index.ts'
+
 import type { OperatorTask } from '../../../node/health/index.ts'
 import { pairs } from '../../office/format/text.ts'
 import type { MarkedText, OutputPassage, TextSpan } from '../layout/layout.ts'
 import { withoutPeerIds } from '../peer-names.ts'
+import { FOR_PERSON } from '../wording.ts'
 import type { StatusReport } from './report.ts'
 import {
   agoText,
@@ -36,7 +37,7 @@ export function reportView(
     pairs([
       ['network', report.network],
       ['network id', report.networkId],
-      ['height', `${report.height}, ${isoTime(report.blockTime)}`],
+      ['height', `${report.height}, ${FOR_PERSON.time(report.blockTime)}`],
       ['block', report.blockId],
       ['state root', report.stateRoot],
       ['release', report.release ?? 'older'],
@@ -50,7 +51,7 @@ export function reportView(
     ...(peers.length === 0
       ? []
       : ['', { rows: [['peer', 'height', 'release', 'address'], ...peers.sort()] }]),
-    ...detailLines(report),
+    ...detailLines(report, FOR_PERSON),
     '',
     validatorsView(report),
     '',

@@ -14,6 +14,7 @@ import {
 } from '../../../node/system/index.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { daemonLog } from '../daemon-log.ts'
+import { atTerminal, inPipe } from '../layout/layout.ts'
 import { collectWithoutHelpers } from '../memory.ts'
 import { presentPassphrase } from '../passphrase.ts'
 import { withHomePassphrase } from '../setup/stored-passphrase.ts'
@@ -55,7 +56,19 @@ export async function runStart(options: StartCommandOptions, context: CommandCon
   const addresses = daemon.addresses()
   const { networkId, settings } = prepared.home
   const { name } = settings
-  context.say(`${name} is ready: ${addresses.join(' ')}`)
+  const served = [
+    ['pages', daemon.pagesUrl],
+    ['metrics', daemon.httpUrl && `${daemon.httpUrl}/metrics`],
+    ...addresses.map((address) => ['peers', address]),
+  ]
+  context.say(
+    inPipe(`${name} is ready: ${addresses.join(' ')}`),
+    // For a person, "ready" means what /readyz means. The log says when that holds.
+    atTerminal(
+      `${name} has started. Ctrl+C stops it.`,
+      ...served.flatMap(([what = '', url]) => (url ? [{ verbatim: `  ${what.padEnd(7)}  ${url}` }] : [])),
+    ),
+  )
   const closedPorts = daemon.diagnostics().faults?.closedPorts
   context.end({
     ok: true,

@@ -13,6 +13,7 @@ import {
 import { withCheckpointsCompared } from '../../office/output/pages/checkpoints.ts'
 import { ownRelease } from '../../office/output/pages/release.ts'
 import type { CommandContext } from '../context.ts'
+import { type Wording, wordingOf } from '../wording.ts'
 
 /** Maximum length of an HTTP header's value in the output. */
 const VALUE_LENGTH = 300
@@ -39,11 +40,11 @@ export async function runPagesCheck(
   const differences = contradictions(servers)
   const bad = servers.filter((server) => server.unreachable !== undefined || server.differences.length > 0)
   const ok = bad.length === 0 && differences.length === 0
-  context.say(servers.map((server) => serverText(server, release)).join('\n\n'))
+  context.say(servers.map((server) => serverText(server, release, wordingOf(context))).join('\n\n'))
   if (differences.length > 0) context.say('', ...differences)
   for (const { address } of servers.filter((one) => one.isUnlikeBrowser))
     context.warn(
-      `NOT CHECKED: what ${address} sends to browsers. It compresses that with Zstandard, so the command ` +
+      `${wordingOf(context, 'stderr').stress('not checked')}: what ${address} sends to browsers. It compresses that with Zstandard, so the command ` +
         'compared another answer. Repeat the check with Node.js 22.15 or newer',
     )
   if (ok) context.say('', WHAT_IT_SHOWS)
@@ -57,10 +58,10 @@ export async function runPagesCheck(
   throw new OfficeError('pages-differ', `${what}; show this to those who run ${them}`)
 }
 
-function serverText(server: ServerReport, release: string): string {
+function serverText(server: ServerReport, release: string, { stress }: Wording): string {
   const { address, unreachable, differences, site } = server
   const floor = server.changes?.at(-1)
-  if (unreachable !== undefined) return `${address}\n  DOES NOT ANSWER: ${unreachable}`
+  if (unreachable !== undefined) return `${address}\n  ${stress('does not answer')}: ${unreachable}`
   // If the server runs a different release, nearly all files differ, so do not list them.
   const isOther = differences.some(({ what }) => what === 'release')
   const shown = differences.filter(({ what }) => !isOther || !['content', 'missing', 'header'].includes(what))

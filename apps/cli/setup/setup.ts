@@ -2,6 +2,7 @@
  * Implements `psephos setup`. Each step looks at what exists and adds only what is missing, so the command
  * can run again after a wait or a failure.
  */
+
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { asResult, type CertifiedGovernance, certifiedGenesis } from '../../../client/index.ts'
@@ -37,6 +38,7 @@ import { asHomeOwner } from '../operating/owner.ts'
 import { taskLines } from '../operating/report-text.ts'
 import { loadTasks, withNode } from '../operating/status.ts'
 import { newPassphrase } from '../passphrase.ts'
+import { wordingOf } from '../wording.ts'
 import { lastPid, startInBackground } from './background.ts'
 import { arrangeBackup } from './daily-backup.ts'
 import { invitationOf } from './invite.ts'
@@ -156,7 +158,7 @@ async function enterNetwork(
     const id = networkIdOf(file)
     context.say(
       '',
-      genesisText(genesis, id),
+      genesisText(genesis, id, wordingOf(context)),
       '',
       ...earlyKeyLines(genesis.validators.length),
       ...next.COMPARING,

@@ -4,6 +4,7 @@ import { shell } from '../../../core/base/index.ts'
 import { type ForgettingRecord, monthText } from '../../../node/home/index.ts'
 import { oneLine } from '../../office/format/text.ts'
 import type { ForgetPlan, PlannedElection, ShareOutcome } from '../../office/plans/trustee/forget-plan.ts'
+import type { Wording } from '../wording.ts'
 
 const HEADINGS: Readonly<Record<ShareOutcome, string>> = {
   forgotten: 'The trustee loses its share of:',
@@ -64,16 +65,20 @@ export function latestLines(
   ]
 }
 
-export function recordLines(record: ForgettingRecord, path: string): readonly string[] {
+export function recordLines(
+  record: ForgettingRecord,
+  path: string,
+  { stress, time }: Wording,
+): readonly string[] {
   const { trustee, before, at, backup, forgotten, keptBySeed } = record
   return [
-    `At ${at}, the trustee ${trustee.name} forgot its keys of the months before ${before}.`,
+    `At ${time(Date.parse(at))}, the trustee ${trustee.name} forgot its keys of the months before ${before}.`,
     ...(forgotten.length > 0 ? ['This home has lost its share of:', ...forgotten.map(titleOf)] : []),
     ...(keptBySeed.length > 0 ? ['Its seed still opens its share of:', ...keptBySeed.map(titleOf)] : []),
     `The record is ${path}. The new backup is ${backup}.`,
     '',
     'Start the node or trustee again, and make a new backup of its home with psephos backup.',
-    'THEN DESTROY ALL OLDER BACKUPS of this home: those of psephos trustee, those of psephos backup, and',
+    `${stress('Then destroy all older backups')} of this home: those of psephos trustee, those of psephos backup, and`,
     'snapshots of the machine. They still have the old keys. The disk may keep old blocks, too.',
   ]
 }

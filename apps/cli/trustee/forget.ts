@@ -1,4 +1,5 @@
 /** `psephos trustee month-keys` prepares a trustee to destroy old keys, and `forget` destroys them. */
+
 import { shell, toHex } from '../../../core/base/index.ts'
 import { applies, OLDEST_VERSION } from '../../../core/ledger/index.ts'
 import {
@@ -33,6 +34,7 @@ import { withNetwork } from '../connect.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { newPassphrase, requireOneStdin } from '../passphrase.ts'
 import { homePassphrase } from '../setup/stored-passphrase.ts'
+import { wordingOf } from '../wording.ts'
 import { latestLines, planLines, recordLines } from './forget-text.ts'
 
 interface HomeOptions extends PromptOptions {
@@ -192,6 +194,6 @@ function tell(
       `Nothing to do: this home has no month key from before ${firstMonth}.`,
       'Its seed may still open elections of those months. To see them, leave out --before.',
     )
-  else context.say(...recordLines(record, path!))
+  else context.say(...recordLines(record, path!, wordingOf(context)))
   context.end({ ok: true, forgotten: true, firstMonth, record, recordFile: path })
 }

@@ -81,7 +81,7 @@ async function found(founder: TerminalUser, colleague: Colleague, port: number):
   await founder.follows('validators', 'join --home city')
   const settings = parse(computer.read('city/node.yaml'))
   computer.write('city/node.yaml', stringify({ ...settings, pages: { listen: `127.0.0.1:${port + 4}` } }))
-  await founder.starts(founder.terminal.advice('psephos start'), 'is ready')
+  await founder.starts(founder.terminal.advice('psephos start'), 'has started')
   await founder.follows('validators', 'until psephos governance show')
   computer.write('election.yaml', stringify(DRAFT))
 }
@@ -112,7 +112,7 @@ async function admitUniversity(city: TerminalUser): Promise<void> {
   const init = city.looksUp('validators', 'init --home university')
   await city.runs(init.replace('--unencrypted', ''), ...NEW_PASSPHRASE)
   await city.runs('psephos genesis join --newcomer --home university genesis.json')
-  await city.starts(city.terminal.advice('psephos start'), 'is ready', PASSPHRASE)
+  await city.starts(city.terminal.advice('psephos start'), 'has started', PASSPHRASE)
   await city.runs('psephos governance propose join university/card.json --home DIR')
   await takesEffect(city)
 }

@@ -20,7 +20,7 @@ describe('an operator', () => {
       ['Where shall the daily backup go?', `${computer.home}/backups`],
       AGREE,
     )
-    const node = await operator.starts(terminal.advice('psephos start'), 'is ready')
+    const node = await operator.starts(terminal.advice('psephos start'), 'has started')
     const town = new JourneyTown(operator, 'City hall')
     await town.hasBlock()
     await operator.pastes('psephos setup')
@@ -58,7 +58,7 @@ describe('an operator', () => {
     await operator.runs('psephos restore "$(ls -d backups/2* | tail -1)" --home DIR')
     await operator.pastes('psephos repair --home "City hall" --confirm-block', AGREE)
     await operator.pastes('psephos setup')
-    await operator.starts(terminal.advice('psephos start'), 'is ready')
+    await operator.starts(terminal.advice('psephos start'), 'has started')
     await operator.follows('validators', 'propose parameter')
     await operator.runs('psephos governance show --home DIR')
     await operator.sees('Clerk')

@@ -73,7 +73,7 @@ async function maintain(root: TerminalUser): Promise<void> {
   await root.follows('forgetting', 'trustee month-keys', ...NEW_PASSPHRASE)
   await root.runs('psephos keys protect --home DIR', ...NEW_PASSPHRASE)
   await root.runs('psephos db compact --home DIR && psephos trustee allow --home DIR')
-  const observer = await root.starts('psephos start --observe --home DIR', 'is ready')
+  const observer = await root.starts('psephos start --observe --home DIR', 'has started')
   await observer.interrupt()
   assert.equal(await root.runs('find DIR ! -user psephos; find city.backup /etc/psephos ! -user root'), '')
   await root.isRefused('psephos status --home DIR', 'systemctl start psephos@node')

@@ -44,7 +44,7 @@ export function hasOpenTie(given: ElectionGroup | ElectionFamily): boolean {
     'all' in given
       ? ({
           kind: given.isPoll ? 'poll' : 'papers',
-          members: given.all.map((record) => ({ read: { record } })),
+          members: given.all.map((record) => ({ read: { record }, corrected: [] })),
         } as unknown as ElectionGroup)
       : given
   const all = currentRecords(group)

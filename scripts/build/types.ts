@@ -10,6 +10,7 @@ import { isBuiltin } from 'node:module'
 import { tmpdir } from 'node:os'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { promisify } from 'node:util'
+import { DRAFT_TYPES, draftDeclarations } from './draft-types.ts'
 import { reachedDeclarations } from './plain-types.ts'
 import { LIBRARY_ENTRIES, ROOT } from './settings.ts'
 
@@ -31,6 +32,8 @@ export async function buildTypes(): Promise<readonly string[]> {
   const compiled = await mkdtemp(join(tmpdir(), 'psephos-types-'))
   try {
     await compile(compiled)
+    await mkdir(dirname(join(compiled, DRAFT_TYPES)), { recursive: true })
+    await writeFile(join(compiled, DRAFT_TYPES), draftDeclarations())
     await writePlainTypes(compiled)
     /** Maps each file to be written to the file that it is copied from. */
     const files = new Map(ENTRIES.map((entry) => [join(TARGET, entry), join(compiled, entry)]))

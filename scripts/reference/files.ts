@@ -16,15 +16,15 @@ export async function referenceFiles(): Promise<ReadonlyMap<string, string>> {
     'commands.md': commandsPage(),
     'settings.md': settingsPage(),
     'node.schema.json': json(nodeSchema()),
+    'draft.schema.json': json(draftSchema()),
+    'drafts.md': draftsPage(draftSchema()),
     'metrics.md': await metricsPage(),
     ...withCompiler((compiler) => {
-      const [api, draft] = [openApi(compiler), draftSchema(compiler)]
+      const api = openApi(compiler)
       return {
         'library.md': libraryPage(compiler),
         'openapi.json': json(withOpenEnums(api)),
         'http.md': httpPage(api),
-        'draft.schema.json': json(draft),
-        'drafts.md': draftsPage(draft),
       }
     }),
   }

@@ -84,7 +84,7 @@ const RELEASED_NAMES: Readonly<Record<string, string>> = {
 
 export function openApi(compiler: TypeCompiler): OpenApi {
   const schemas = new TypeSchemas(
-    { prefix: '#/components/schemas/', isClosed: false, hasIntegers: true, names: RELEASED_NAMES },
+    { prefix: '#/components/schemas/', names: RELEASED_NAMES },
     compiler.checker,
   )
   return {

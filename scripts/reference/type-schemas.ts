@@ -1,7 +1,7 @@
 /**
  * Turns TypeScript's types into JSON Schemas, and their comments into descriptions. Each interface
- * becomes a definition. A property's tags `@integer`, `@minimum N` and `@minItems N` narrow it. If
- * numbers are integers by default, the tag `@fraction` allows any number in all parts of a property.
+ * becomes a definition. Numbers are integers, unless a property has the tag `@fraction`, which allows any
+ * number in all its parts.
  */
 import assert from 'node:assert/strict'
 import type { TypeNode } from 'typescript/unstable/ast'
@@ -19,12 +19,8 @@ import type { JsonSchema } from './schema-tables.ts'
 interface Options {
   /** The beginning of each `$ref`, such as `#/definitions/`. */
   readonly prefix: string
-  /** Whether objects refuse unknown fields. */
-  readonly isClosed: boolean
   /** The names of definitions, by the names of their types. Other definitions have their type's name. */
   readonly names?: Readonly<Record<string, string>>
-  /** Whether numbers are integers by default. */
-  readonly hasIntegers?: boolean
 }
 
 /** Times and weights exceed 32 bits, which some generators assume for an integer without a format. */
@@ -43,7 +39,7 @@ export class TypeSchemas {
   }
 
   /** Returns the schema of a type. Throws if the type does not say what its JSON holds. */
-  of(type: Type, isWhole: boolean = this.#options.hasIntegers === true): JsonSchema {
+  of(type: Type, isWhole = true): JsonSchema {
     const of = (part: Type): JsonSchema => this.of(part, isWhole)
     if (type.flags & TypeFlags.Unknown) return {}
     if (type.flags & TypeFlags.Undefined) return { anyOf: [] }
@@ -85,7 +81,7 @@ export class TypeSchemas {
         ...this.#comment(one),
         ...this.of(this.#checker.getTypeOfSymbol(one)!, isFraction ? false : isWhole),
       }
-      return [one.name, { ...schema, ...this.#limits(one) }] as const
+      return [one.name, schema] as const
     })
     // A property that can only be undefined never appears in JSON.
     return Object.fromEntries(properties.filter(([, { anyOf }]) => anyOf?.length !== 0))
@@ -103,7 +99,6 @@ export class TypeSchemas {
       type: 'object',
       properties: this.propertiesOf(type, isWhole),
       ...(required.length > 0 && { required }),
-      ...(this.#options.isClosed && { additionalProperties: false }),
     }
   }
 
@@ -140,13 +135,5 @@ export class TypeSchemas {
     return values
       .map(([, meaning = '', value]) => `${code(value)}: ${meaning.replace(/^ *\* /gm, '')}`)
       .join(' ')
-  }
-
-  #limits(symbol: Name): JsonSchema {
-    const limits = symbol.getJsDocTags(this.#checker).flatMap(({ name, text }): [string, unknown][] => {
-      if (name === 'integer') return [['type', name]]
-      return ['minimum', 'minItems'].includes(name) ? [[name, Number(text)]] : []
-    })
-    return Object.fromEntries(limits)
   }
 }

@@ -8,31 +8,26 @@ import * as z from 'zod'
 import type { Question } from '../../../core/election/index.ts'
 import { APPORTIONMENTS } from '../../../core/election/rules/index.ts'
 import { machineTimeZone } from '../../office/format/local-time.ts'
-import { isYes, type PROVISION_FIELDS } from '../../office/reading/drafts/provisions.ts'
+import { isYes } from '../../office/reading/drafts/provisions.ts'
 import { type RuledQuestions, readRuled } from '../../office/reading/drafts/rules.ts'
+import * as schema from '../../office/reading/drafts/schema.ts'
 import { wholeIn } from '../../office/reading/drafts/shares.ts'
 import { DESCRIBED } from '../../office/reading/drafts/translations.ts'
 
 /** A question in which voters rank or grade the answers. */
-export interface CountedQuestion {
+export interface CountedQuestion extends Typed<'mistakes' | 'tieOrder' | 'lot'> {
   readonly question: string
   readonly answers: readonly string[]
   /** A counting method that `psephos election draft` knows. The form offers only some of these methods. */
   readonly method: string
   readonly seats?: number
   readonly grades?: readonly string[]
-  readonly mistakes?: unknown
-  readonly tieOrder?: unknown
-  /** If it is missing, `drawsLot` decides. */
-  readonly lot?: unknown
 }
 
-type BudgetField = 'budget' | 'currency' | 'costs' | 'tooCostly' | 'minimumVotes'
-type RuleField = 'motion' | 'majority' | 'seats' | 'method' | 'threshold' | 'ties' | 'tieOrder' | BudgetField
-/** The fields of a question's rule. They hold what the clerk has typed, even if it is wrong. */
-export type RuleFields = Readonly<
-  Partial<Record<RuleField | 'candidates' | 'unfilled' | 'cannotWin', unknown>>
->
+/** Fields that hold what the clerk has typed, even if it is wrong. */
+type Typed<Name extends string> = { readonly [Key in Name]?: unknown }
+
+export type RuleFields = Typed<keyof typeof schema.RULE>
 
 /** A question in which voters choose answers. */
 export type PlainQuestion = Question & RuleFields
@@ -59,10 +54,7 @@ export function withLots(draft: DraftContent): DraftContent {
 }
 
 /** An answer with what voters see beside it. Paths of files count from the draft's folder. */
-export interface DraftProfile {
-  readonly name: string
-  readonly statement?: string
-  readonly picture?: string
+export interface DraftProfile extends Readonly<z.infer<typeof schema.PROFILE>> {
   /** Only a party list has candidates. */
   readonly candidates?: readonly DraftAnswer[]
 }
@@ -129,21 +121,11 @@ export function bareOf(question: DraftQuestion): BareQuestion {
   return { ...others, answers: namesOf(lists), blank: false, min: 1, max: 1 }
 }
 
-export interface DraftOrganiser {
-  readonly name: string
-  readonly colour?: string
-  readonly logo?: string
-}
+export type DraftOrganiser = Readonly<z.infer<typeof schema.ORGANISER>>
 
-/** The fields that hold what the clerk has typed, even if it is wrong. */
-export type TypedFields = {
-  readonly [Key in
-    | keyof typeof PROVISION_FIELDS
-    | 'quorum'
-    | 'eligible'
-    | 'weightScale'
-    | 'printer']?: unknown
-}
+export type TypedFields = Typed<
+  keyof typeof schema.PROVISIONS | 'quorum' | 'eligible' | 'weightScale' | 'printer'
+>
 
 /**
  * The ways in which voters get onto the roll: with a voting code (`letters`), by logging in (`log-in`), or by
@@ -163,19 +145,17 @@ export function paperSetting({ paper, votingOnPaper }: TypedFields): boolean | u
   return paper === undefined ? isYes(votingOnPaper) || undefined : isYes(paper)
 }
 
-const OPTIONAL_TEXT = z.string().exactOptional()
-
 export const ORGANISER: z.ZodType<DraftOrganiser> = z.union([
-  z.looseObject({ name: z.string(), colour: OPTIONAL_TEXT, logo: OPTIONAL_TEXT }),
+  schema.ORGANISER.loose(),
   z.string().transform((name) => ({ name })),
 ])
 
-const PROFILE = z.looseObject({ name: z.string(), statement: OPTIONAL_TEXT, picture: OPTIONAL_TEXT })
+const PROFILE = schema.PROFILE.loose()
 
 const DOCUMENT = z
   .preprocess(
     (written) => (typeof written === 'string' ? { file: written } : written),
-    z.object({ file: z.string(), name: OPTIONAL_TEXT }),
+    schema.DOCUMENT.strip(),
   )
   .transform(({ file, name = parse(file).name }) => ({ file, name }))
 
@@ -188,15 +168,15 @@ const WORDING = {
 const QUESTION = z.looseObject({
   ...WORDING,
   blank: z.boolean().default(false),
-  min: z.int(),
-  max: z.int(),
+  min: schema.CHOICE.shape.min,
+  max: schema.CHOICE.shape.max,
 })
 
 const COUNTED = z.looseObject({
   ...WORDING,
   method: z.string(),
   seats: z.int().optional(),
-  grades: z.array(z.string()).optional(),
+  grades: schema.RANKED.shape.grades,
 })
 
 const LISTS = z.looseObject({
@@ -216,25 +196,25 @@ const PAPER_HEAD = z.object({
 })
 export type PaperHead = z.infer<typeof PAPER_HEAD>
 
+const FILE = schema.ELECTION.shape
+
+/** The fields that the desk reads. A draft's version and the ids of its papers depend on their order. */
 const DRAFT = z.object({
   uuid: z.string(),
-  /** The uuid of the election of which this is a corrected copy. */
-  corrects: z.string().optional(),
-  name: z.string().default(''),
+  corrects: FILE.corrects,
+  name: FILE.name.default(''),
   ...DESCRIBED.shape,
-  /** Where and until when people vote on paper, in the clerk's words. */
-  paperPlace: z.string().optional(),
+  paperPlace: FILE.paperPlace,
   questions: z
     .array(z.union([QUESTION, COUNTED, LISTS]) as z.ZodType<DraftQuestion>)
     .readonly()
     .default([]),
   organiser: ORGANISER.optional(),
-  /** The names or keys of the registrars; all of the network's if absent. */
-  registrars: z.array(z.string()).optional(),
+  registrars: FILE.registrars,
   /** A local time in `timeZone`, such as `2027-05-02 08:00`. The day or the time may still be missing. */
-  opensAt: z.string().default(''),
-  closesAt: z.string().default(''),
-  timeZone: z.string().default(machineTimeZone),
+  opensAt: FILE.opensAt.default(''),
+  closesAt: FILE.closesAt.default(''),
+  timeZone: FILE.timeZone.default(machineTimeZone),
   /** One for each question, if there are several ballot papers. */
   paperHeads: z.array(PAPER_HEAD).optional(),
   /** For a meeting whose list is being imported: the fields of its form. Such a draft has no questions. */

@@ -1,4 +1,4 @@
-/** The types of `psephos/office` for drafts. They follow those from which the schema of draft files is made. */
+/** The types of `psephos/office` for drafts. They follow from the schema of draft files. */
 import type { ElectionFile, PapersFile, PollFile } from '../reading/drafts/file-types.ts'
 import type { Plan, VoterRecord } from './api.ts'
 

@@ -7,6 +7,7 @@ import type { Html } from '../../../office/format/html.ts'
 import { CONTACT_LENGTH_MAX } from '../../../office/limits.ts'
 import { partyCalled } from '../../../office/reading/drafts/draft-trustees.ts'
 import { DEFAULT_MIN_VOTERS, isYes, makerNameOf } from '../../../office/reading/drafts/provisions.ts'
+import { SWITCH_NAMES } from '../../../office/reading/drafts/schema.ts'
 import { isVacancy } from '../../../office/reading/drafts/vacancy.ts'
 import { minBallotsOf } from '../../model/draft.ts'
 import { draftContextOf } from '../../model/draft-context.ts'
@@ -62,18 +63,16 @@ export function provisionFields(texts: Texts, view: ProvisionsView): PageContent
   const paper = paperField(texts, view)
   const printer = selectField({ name: 'printer', label: digits.printer, ...printers })
   if (!hasRules) return [paper, printer]
+  const hints: Readonly<Record<string, string>> = { oneBallot: t.oneBallotHint }
   const rare = [
     reopenField(texts, draft),
     option('earliest', draft.earliestClosing, [time('earliest'), count('leastVoters', DEFAULT_MIN_VOTERS)]),
-    option('withdrawals', draft.withdrawals),
-    option('oneBallot', draft.oneBallot, remark(t.oneBallotHint)),
+    SWITCH_NAMES.map((name) => option(name, draft[name], hints[name] && remark(hints[name]))),
     view.hasEndings === true && leastBallotsField(texts, view),
     printer,
     view.hasEndings === true && option('maker', draft.maker, remark(t.makerHint)),
   ]
-  const hasRare = [draft.reopenWithin, draft.earliestClosing, draft.withdrawals, draft.oneBallot].some(
-    Boolean,
-  )
+  const hasRare = (['reopenWithin', 'earliestClosing', ...SWITCH_NAMES] as const).some((name) => draft[name])
   const hasDigits = isYes(draft.returnCodes)
   const story = [paragraph(digits.story), paragraph(digits.limits), list(digits.remains)]
   return [
@@ -156,8 +155,7 @@ export function provisionsFrom(
     earliestClosing: ifTicked('has-earliest', timeFrom(form, 'earliest') || earliestClosing),
     leastVoters: ifTicked('has-earliest', storedNumber(form.text('leastVoters') || `${DEFAULT_MIN_VOTERS}`)),
     spares: ifTicked('has-spares', storedNumber(form.text('spares') || textIn(spares))),
-    withdrawals: ifTicked('has-withdrawals', true),
-    oneBallot: ifTicked('has-oneBallot', true),
+    ...Object.fromEntries(SWITCH_NAMES.map((name) => [name, ifTicked(`has-${name}`, true)])),
     maker: ifTicked('has-maker', true),
     returnCodes: ifTicked('returnCodes', true),
     ...(least !== '' && least !== textIn(minBallotsOf(draft)) && { leastBallots: storedNumber(least) }),

@@ -6,6 +6,7 @@ import { MISTAKES } from '../../../../core/election/counting/index.ts'
 import { APPORTIONMENTS, BASES } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/format/html.ts'
+import { RULE } from '../../../office/reading/drafts/schema.ts'
 import {
   type CountedQuestion,
   fieldsIn,
@@ -122,7 +123,13 @@ export function rareDecisionFields(view: QuestionFormView): PageContent {
   const needs = decision === 'seats' ? question.majority : undefined
   const ofBudget = [
     remark(t.unlimited),
-    choiceOf(`tooCostly-${number}`, t.tooCostly, ['skip', 'stop'], t.fundings, question.tooCostly),
+    choiceOf(
+      `tooCostly-${number}`,
+      t.tooCostly,
+      RULE.tooCostly.unwrap().options,
+      t.fundings,
+      question.tooCostly,
+    ),
     budgetField(view, 'minimumVotes'),
     tieFields(view, `budgetTies-${number}`, ['cheaper-first']),
   ]
@@ -156,11 +163,11 @@ function candidateFields({ texts, question, number }: QuestionFormView): PageCon
     choiceOf(
       `candidates-${number}`,
       t.who,
-      ['personal-votes', 'list-order'],
+      RULE.candidates.unwrap().options,
       t.candidates,
       question.candidates,
     ),
-    choiceOf(`unfilled-${number}`, t.rest, ['stay-empty', 'pass-on'], t.unfilled, question.unfilled),
+    choiceOf(`unfilled-${number}`, t.rest, RULE.unfilled.unwrap().options, t.unfilled, question.unfilled),
   ]
 }
 

@@ -35,6 +35,7 @@ import {
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
 import { writtenDuration } from './provisions.ts'
+import { SWITCH_NAMES } from './schema.ts'
 import { COMPARISON_WORDS, QUORUM_WORDS, writtenBase, writtenVotes } from './shares.ts'
 
 type Fields = Readonly<Record<string, unknown>>
@@ -118,8 +119,9 @@ export function whyUncorrectable(record: ElectionRecord): string | undefined {
 export function contentFields(record: ElectionRecord): Fields {
   const { draft } = record
   const { rules, translations, timeZone } = companionOf(record)
-  const { spares, withdrawals, oneBallot, returnCodes, paper, release, releaseMs, countMs, leastBallots } =
-    provisionsOf(record)
+  const provisions = provisionsOf(record)
+  const { spares, returnCodes, paper, release, releaseMs, countMs, leastBallots, reconcile, maker } =
+    provisions
   const { description, telephone } = splitTelephone(readDescription(draft.description).text)
   const { eligible, weightScale } = rules ?? {}
   return present({
@@ -137,18 +139,15 @@ export function contentFields(record: ElectionRecord): Fields {
     opensAt: isoTime(draft.opensAt),
     ...closingFields(record),
     spares,
-    withdrawals,
-    oneBallot,
+    ...Object.fromEntries(SWITCH_NAMES.map((name) => [name, provisions[name]])),
     returnCodes,
     votingOnPaper: spares === undefined && paper === undefined ? returnCodes : undefined,
     paper,
     release: release ?? (paper ? false : undefined),
-    ...(provisionsOf(record).reconcile
-      ? { reconcile: true }
-      : { releaseWithin: releaseMs && writtenDuration(releaseMs) }),
+    ...(reconcile ? { reconcile } : { releaseWithin: releaseMs && writtenDuration(releaseMs) }),
     countWithin: countMs && writtenDuration(countMs),
     leastBallots,
-    maker: provisionsOf(record).maker,
+    maker,
     translations: translations && withoutTelephone(translations, description, telephone),
     administrator: draft.administratorName,
   })

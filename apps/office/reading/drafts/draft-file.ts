@@ -24,10 +24,8 @@ import type { DraftFiles } from './appearance/load.ts'
 import { splitAppearance } from './appearance/written.ts'
 import { collectProblems, type DraftField, type DraftRejection } from './draft-field.ts'
 import { partyCalled, readTrustees } from './draft-trustees.ts'
-import type { ElectionFile, FieldsOf } from './file-types.ts'
 import {
   makerNameOf,
-  PROVISION_FIELDS,
   provisionsFor,
   timeIn,
   type WrittenProvisions,
@@ -36,45 +34,13 @@ import {
 import { checkText } from './questions.ts'
 import { returnCodesError } from './return-codes.ts'
 import { type RuledQuestions, ruledIn, type WrittenRules } from './rules.ts'
-import { attachCompanion, checkTelephone, DESCRIBED, publishedTexts } from './translations.ts'
+import { ELECTION } from './schema.ts'
+import { attachCompanion, checkTelephone, publishedTexts } from './translations.ts'
 import { isVacancy } from './vacancy.ts'
 
-const SHORT_CARD = { name: z.string(), publicKey: z.string() }
-const TRUSTEES = z
-  .array(
-    z.union([z.string(), z.strictObject(SHORT_CARD), z.looseObject({ office: z.literal('validator') })], {
-      error:
-        'a trustee is a name that the network knows (psephos governance show), or a card {"name": ' +
-        '"...", "publicKey": "..."}',
-    }),
-  )
-  .optional()
-
-const FILE = z.strictObject({
-  uuid: z.string().optional(),
-  name: z.string(),
-  ...DESCRIBED.shape,
-  questions: z.array(z.unknown()),
-  quorum: z.unknown().optional(),
-  eligible: z.unknown().optional(),
-  weightScale: z.unknown().optional(),
-  opensAt: z.string(),
-  closesAt: z.string(),
-  timeZone: z.string().optional(),
-  ...PROVISION_FIELDS,
-  paperPlace: z.string().optional(),
-  corrects: z.string().optional(),
-  registrars: z.array(z.string()).optional(),
-  registrarThreshold: z.int().optional(),
-  printer: z.string().optional(),
-  trustees: TRUSTEES,
-  trusteeThreshold: z.int().optional(),
-  mandatoryTrustees: TRUSTEES,
-  administrator: z.string().optional(),
-  credentialAuthority: z.string().optional(),
-  organiser: z.unknown().optional(),
+const FILE = ELECTION.extend({
   exchange: z.undefined({ error: 'only `psephos election draft` drafts exchanges' }).optional(),
-} satisfies FieldsOf<ElectionFile>)
+})
 
 /** The context that is needed to read a draft file. */
 export interface DraftFileContext {

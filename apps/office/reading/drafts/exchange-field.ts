@@ -3,42 +3,15 @@
  * credentials before the election, which hides who votes. In a poll, each electorate has its own exchanges,
  * and the file can give the number of voters for each electorate.
  */
-import * as z from 'zod'
+import type * as z from 'zod'
 import { type CodedError, ok, type Result, refuse } from '../../../../core/base/index.ts'
-import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
-import type { ExchangeSize, ExchangeTimes, FieldsOf } from './file-types.ts'
-
-const VOTERS = z.int().min(1).max(MAX_VOTERS)
-const TIMES = z.strictObject({
-  opensAt: z.string().optional(),
-  closesAt: z.string().optional(),
-} satisfies FieldsOf<ExchangeTimes>)
-const VOTES = z.string().regex(/^\d+(?:[.,/]\d+)?$/)
-const WEIGHT = z.union([z.number().positive().max(Number(MAX_TOTAL_WEIGHT)), VOTES])
-const SIZES = z.strictObject({
-  voters: VOTERS.optional(),
-  weights: z.union([z.array(WEIGHT).min(1), z.record(VOTES, VOTERS)]).optional(),
-} satisfies FieldsOf<ExchangeSize>)
-const FIELD = z.union([
-  z.boolean(),
-  z.strictObject({ ...TIMES.shape, ...SIZES.shape, reserve: z.union([z.boolean(), TIMES]).optional() }),
-])
+import { ELECTION, type EXCHANGE, EXCHANGE_SIZE, type EXCHANGE_TIMES } from './schema.ts'
 
 /** Opening and closing times as they are written in the file, not yet parsed. */
-export type WrittenTimes = Readonly<z.infer<typeof TIMES>>
-
-/** The number of voters and their weights, as the draft file states them. */
-interface Sizes {
-  /** The number of voters, if all have the same weight. */
-  readonly voters?: number | undefined
-  /** A list of the weights, or the number of voters for each weight. */
-  readonly weights?: readonly (number | string)[] | Readonly<Record<string, number>> | undefined
-}
+export type WrittenTimes = Readonly<z.infer<typeof EXCHANGE_TIMES>>
 
 /** The `exchange` field of a draft file, after validation against its schema. */
-export interface ExchangeFields extends WrittenTimes, Sizes {
-  readonly reserve?: boolean | WrittenTimes | undefined
-}
+export type ExchangeFields = Readonly<z.infer<typeof EXCHANGE>>
 
 /** A draft file, split into the settings of its exchanges and the rest. */
 export interface DividedFile {
@@ -58,7 +31,7 @@ type FieldRefusal = CodedError<'draft-invalid'>
 export function withoutExchange(json: unknown): Result<DividedFile, FieldRefusal> {
   if (typeof json !== 'object' || json === null || !('exchange' in json)) return ok({ draft: json })
   const { exchange: written, ...draft } = json
-  const read = FIELD.safeParse(written)
+  const read = ELECTION.shape.exchange.unwrap().safeParse(written)
   if (!read.success)
     return refuse(
       'draft-invalid',
@@ -91,7 +64,7 @@ function ofElectorate(
   if (typeof electorate !== 'object' || electorate === null || !('exchange' in electorate))
     return ok({ draft: electorate, exchange: common })
   const { exchange, ...draft } = electorate
-  const sizes = SIZES.safeParse(exchange)
+  const sizes = EXCHANGE_SIZE.safeParse(exchange)
   const quotedName = JSON.stringify('name' in draft ? draft.name : '')
   return sizes.success
     ? ok({ draft, exchange: { ...times, ...sizes.data } })

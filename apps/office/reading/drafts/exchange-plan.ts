@@ -299,7 +299,7 @@ function timesOf(
     : refuse('draft-invalid', `"${field}": closesAt must be after opensAt`)
 }
 
-const isList = (weights: ExchangeFields['weights']): weights is readonly (number | string)[] =>
+const isList = (weights: ExchangeFields['weights']): weights is (number | string)[] =>
   Array.isArray(weights)
 
 function sizesOf(

@@ -7,38 +7,18 @@ import * as z from 'zod'
 import { bigEndian, type CodedError, ok, type Result, refuse, utf8 } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import { base58Digits } from '../../../../core/election/index.ts'
-import { MAX_SERIES, type PaperSeries } from '../../../../core/election/rules/index.ts'
+import type { PaperSeries } from '../../../../core/election/rules/index.ts'
 import { type AccompaniedDraft, companionOf, memberUuid, seriesId } from '../../../../core/ledger/index.ts'
 import { bookletIn } from './appearance/text.ts'
 import { type DraftFileContext, readDraft } from './draft-file.ts'
-import type { BallotPaper, FieldsOf } from './file-types.ts'
-import { shortTexts, TRANSLATIONS_FIELD, translationsAmong } from './translations.ts'
+import { PAPERS } from './schema.ts'
+import { shortTexts, translationsAmong } from './translations.ts'
 
 const NONCE_LENGTH = 22
 
-const VALUE = z.union([z.string(), z.number()]).transform(String)
-const FOR_ADVICE = 'name one column of the list of voters and its values, such as { Ward: [3, 4] }'
-const AUDIENCE = z
-  .record(z.string(), z.union([VALUE, z.array(VALUE)], FOR_ADVICE), FOR_ADVICE)
-  .transform((columns) => Object.entries(columns).map(([column, all]) => ({ column, values: [all].flat() })))
-  .refine((audiences) => audiences.length === 1, FOR_ADVICE)
-
-const PAPER = z.strictObject({
-  name: z.string(),
-  for: AUDIENCE.optional(),
-  description: z.string().optional(),
-  questions: z.array(z.unknown()),
-  quorum: z.unknown().optional(),
-  eligible: z.unknown().optional(),
-} satisfies FieldsOf<BallotPaper>)
-
 const absent = (error: string): z.ZodType<undefined> => z.undefined({ error }).optional()
-const COUNT_ADVICE = `write from 2 to ${MAX_SERIES} ballot papers`
 const FILE = z.looseObject({
-  name: z.string(),
-  papers: z.array(PAPER).min(2, COUNT_ADVICE).max(MAX_SERIES, COUNT_ADVICE),
-  nonce: VALUE.optional(),
-  translations: TRANSLATIONS_FIELD,
+  ...PAPERS.pick({ name: true, papers: true, nonce: true, translations: true }).shape,
   uuid: absent('leave it out: psephos computes the uuids of ballot papers from the file'),
   questions: absent('move them into one of the papers'),
   eligible: absent('move it into the papers, because each has its own voters'),

@@ -15,20 +15,13 @@ import {
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
 import { type DraftFileContext, readDraft } from './draft-file.ts'
-import type { FieldsOf, WrittenElectorate } from './file-types.ts'
+import { OFFICES } from './schema.ts'
 
-/** The fields of a draft that an electorate may set for itself. */
-const OWN = z.strictObject({
+/** `readDraft` checks an electorate's own fields, so that an error can name the electorate. */
+const ELECTORATE = z.strictObject({
   name: z.string(),
-  registrars: z.unknown(),
-  registrarThreshold: z.unknown(),
-  maker: z.unknown(),
-  printer: z.unknown(),
-  trustees: z.unknown(),
-  trusteeThreshold: z.unknown(),
-  mandatoryTrustees: z.unknown(),
-  credentialAuthority: z.unknown(),
-} satisfies FieldsOf<Omit<WrittenElectorate, 'exchange'>>)
+  ...Object.fromEntries(OFFICES.map((name) => [name, z.unknown().optional()])),
+})
 const POLL = z.looseObject({
   name: z.string(),
   uuid: z
@@ -36,10 +29,8 @@ const POLL = z.looseObject({
     .optional(),
   corrects: z.undefined({ error: 'leave it out: a poll cannot take the place of one election' }).optional(),
   electorates: z.array(
-    z.union([z.string(), OWN.partial().required({ name: true })], {
-      error:
-        'an electorate is a name, ' +
-        `or an object with a name and any of ${Object.keys(OWN.shape).slice(1).join(', ')}`,
+    z.union([z.string(), ELECTORATE], {
+      error: `an electorate is a name, or an object with a name and any of ${OFFICES.join(', ')}`,
     }),
   ),
 })

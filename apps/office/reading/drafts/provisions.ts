@@ -1,6 +1,5 @@
 /** Reads the fields of a draft file that say what registrars may change, and how the election ends. */
 
-import * as z from 'zod'
 import { type CodedError, ok, present, type Result } from '../../../../core/base/index.ts'
 import { throwJsonError } from '../../../../core/base/json/index.ts'
 import {
@@ -20,38 +19,15 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { readTime } from '../tables/times.ts'
 import { collectProblems, type DraftField } from './draft-field.ts'
-import type { ElectionFile, NamesOf } from './file-types.ts'
+import { type PROVISIONS, SWITCH_NAMES } from './schema.ts'
 import { whole } from './shares.ts'
 
-const NAMES = [
-  'earliestClosing',
-  'latestClosing',
-  'reopenWithin',
-  'leastVoters',
-  'spares',
-  'withdrawals',
-  'oneBallot',
-  'returnCodes',
-  'votingOnPaper',
-  'paper',
-  'release',
-  'reconcile',
-  'releaseWithin',
-  'countWithin',
-  'leastBallots',
-  'maker',
-] as const satisfies NamesOf<ElectionFile>
-type Field = (typeof NAMES)[number]
+type Field = keyof typeof PROVISIONS
 export type WrittenProvisions = { readonly [Name in Field]?: unknown } & {
   readonly timeZone?: string | undefined
   readonly paperPlace?: string | undefined
 }
 type Times = Pick<ElectionDraft, 'opensAt' | 'closesAt'> & { readonly now: number }
-
-/** The fields, for the schema of a draft file. {@link writtenProvisions} checks their values. */
-export const PROVISION_FIELDS = Object.fromEntries(
-  NAMES.map((name) => [name, z.unknown().optional()]),
-) as Record<Field, z.ZodOptional<z.ZodUnknown>>
 
 /** The default of `leastVoters`. Fewer ballots are too often all alike, which reveals each vote. */
 export const DEFAULT_MIN_VOTERS = 10
@@ -68,8 +44,7 @@ export function writtenProvisions(
   return {
     ...(closing && { closing }),
     ...(spares && { spares }),
-    ...(isSet(file, 'withdrawals') && { withdrawals: true as const }),
-    ...(isSet(file, 'oneBallot') && { oneBallot: true as const }),
+    ...Object.fromEntries(SWITCH_NAMES.filter((name) => isSet(file, name)).map((name) => [name, true])),
     ...returnCodesIn(file, spares, draft),
     ...endingIn(file, draft),
     ...(!isNo(file.maker ?? false) && { maker: true as const }),

@@ -8,53 +8,15 @@
  *   Each ballot proves that it has one list and at least one candidate (`core/election/lists/`). So
  *   there is no blank vote, and no vote for a list alone.
  */
-import * as z from 'zod'
+import type * as z from 'zod'
 import { throwJsonError } from '../../../../core/base/json/index.ts'
-import { METHODS } from '../../../../core/election/counting/index.ts'
 import { type AnyQuestion, isLists, isNumbers, parseAnyQuestions } from '../../../../core/election/index.ts'
 import { methodExtra, type NumbersQuestion, statedMethod } from '../../../../core/election/internal.ts'
-import { APPORTIONMENTS } from '../../../../core/election/rules/index.ts'
 import { MAX_ANSWERS, MAX_NUMBERS, MAX_TEXT_BYTES } from '../../../../core/ledger/index.ts'
 import { count } from '../../format/text.ts'
 import { nameKey } from '../voters/names.ts'
 import type { DraftField } from './draft-field.ts'
-import type {
-  ChoiceQuestion,
-  FieldsOf,
-  NamesOf,
-  PresentationFields,
-  RankedQuestion,
-  WrittenListsQuestion,
-} from './file-types.ts'
-
-const COUNTED = z.strictObject({
-  question: z.string(),
-  answers: z.array(z.string()),
-  method: z.enum(METHODS, { error: `a method is one of ${[...METHODS, ...APPORTIONMENTS].join(', ')}` }),
-  seats: z.int().min(1).optional(),
-  grades: z.array(z.string()).optional(),
-  points: z.int().min(1).max(255).optional(),
-  ties: z.literal('earlier-rounds').optional(),
-  tieOrder: z.array(z.string()).optional(),
-  lot: z.boolean().optional(),
-  blank: z.boolean().default(true),
-} satisfies FieldsOf<Omit<RankedQuestion, 'mistakes' | keyof PresentationFields>>)
-/** The short form of a question in which voters give each answer a number. */
-type CountedQuestion = z.infer<typeof COUNTED>
-
-const LISTS = z.strictObject({
-  question: z.string(),
-  lists: z.array(z.strictObject({ name: z.string(), candidates: z.array(z.string()).default([]) })),
-  blank: z.boolean().optional(),
-} satisfies Partial<FieldsOf<WrittenListsQuestion>>)
-
-const PLAIN_FIELDS: readonly string[] = [
-  'question',
-  'answers',
-  'min',
-  'max',
-  'blank',
-] satisfies NamesOf<ChoiceQuestion>
+import { CHOICE, LISTS, RANKED } from './schema.ts'
 
 /** Maximum points that a voter can give an answer, unless the question sets `points`. */
 const SCORE_POINTS = 10
@@ -83,11 +45,12 @@ function numberOf({ path }: DraftField): number {
 function beleniosForm(question: unknown, field: DraftField): object | string | undefined {
   if (typeof question !== 'object' || question === null) return question as undefined
   if ('method' in question) {
-    const read = COUNTED.safeParse(question)
+    const read = RANKED.safeParse(question)
     return read.success ? countedForm(read.data, field) : issueOf(read.error)
   }
   if (!('lists' in question)) {
-    const unknown = 'answers' in question && Object.keys(question).find((key) => !PLAIN_FIELDS.includes(key))
+    const unknown =
+      'answers' in question && Object.keys(question).find((key) => !Object.hasOwn(CHOICE.shape, key))
     return unknown && !('type' in question)
       ? `unknown field "${unknown}"; see psephos election draft --help`
       : question
@@ -103,7 +66,7 @@ function beleniosForm(question: unknown, field: DraftField): object | string | u
   return { type: 'Lists', value: { answers, question: read.data.question } }
 }
 
-function countedForm(written: CountedQuestion, field: DraftField): object | string | undefined {
+function countedForm(written: z.infer<typeof RANKED>, field: DraftField): object | string | undefined {
   const { question, answers, method, grades = [], seats, points, ties, tieOrder, lot, blank } = written
   if (written.grades && grades.length < 2)
     return field.at('grades').note('grades-few', { number: numberOf(field) })

@@ -26,8 +26,8 @@ import {
 } from '../../../../core/election/rules/index.ts'
 import { applies, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
 import { collectProblems, type DraftField, type DraftRejection } from './draft-field.ts'
-import type { ChoiceQuestion, RankedQuestion, WrittenListsQuestion } from './file-types.ts'
 import { questionsIn, tieOrderOf } from './questions.ts'
+import { RULE } from './schema.ts'
 import { majorityOf, money, phraseOf, QUORUM_WORDS, quorumOf, thresholdOf, votes, whole } from './shares.ts'
 
 type Fields = Readonly<Record<string, unknown>>
@@ -40,11 +40,7 @@ const FIELDS = {
   lists: { needed: ['seats', 'method'], optional: ['threshold', 'candidates', 'unfilled', ...CONTEST] },
   budget: { needed: ['budget', 'currency', 'costs', 'tooCostly'], optional: ['minimumVotes', ...CONTEST] },
   ranked: { needed: ['mistakes'], optional: [] },
-} as const
-const RULE_FIELDS: readonly string[] = Object.values(FIELDS).flatMap((one) => [
-  ...one.needed,
-  ...one.optional,
-]) satisfies (keyof ChoiceQuestion | keyof WrittenListsQuestion | keyof RankedQuestion)[]
+} as const satisfies Record<string, Record<string, readonly (keyof typeof RULE)[]>>
 
 /** An example of each field that a rule can need. */
 const EXAMPLES = {
@@ -140,7 +136,7 @@ function statesRules({ questions, quorum, eligible }: WrittenRules): boolean {
 export function splitRule(written: unknown): { readonly question: unknown; readonly rule: Fields } {
   if (!isFields(written)) return { question: written, rule: {} }
   const isForLists = 'lists' in written || APPORTIONMENTS.some((method) => method === written.method)
-  const keys = 'method' in written && !isForLists ? ['mistakes'] : RULE_FIELDS
+  const keys = 'method' in written && !isForLists ? ['mistakes'] : Object.keys(RULE)
   const entries = Object.entries(written)
   return {
     question: Object.fromEntries(entries.filter(([key]) => !keys.includes(key))),

@@ -6,7 +6,7 @@
 
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import * as z from 'zod'
+import type * as z from 'zod'
 import {
   certifyTranslations,
   splitTelephone,
@@ -31,17 +31,14 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { replaceFile } from '../../../../node/system/index.ts'
 import type { DraftField } from './draft-field.ts'
+import { ELECTION } from './schema.ts'
 import { plainDigits } from './shares.ts'
 
-/** The schema of the field `translations`. */
-export const TRANSLATIONS_FIELD = z.record(z.string(), z.record(z.string(), z.string())).optional()
+// OLD-91: `output/letters/sheets.ts` can take `DESCRIBED.shape.translations`.
+export const TRANSLATIONS_FIELD = ELECTION.shape.translations
 
 /** The fields of a draft file from which its description and its translations are published. */
-export const DESCRIBED = z.object({
-  description: z.string().default(''),
-  telephone: z.string().optional(),
-  translations: TRANSLATIONS_FIELD,
-})
+export const DESCRIBED = ELECTION.pick({ description: true, telephone: true, translations: true }).strip()
 type Described = z.infer<typeof DESCRIBED>
 
 /** Returns a telephone number as it is published; undefined if the text is none. */

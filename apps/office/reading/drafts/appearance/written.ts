@@ -17,8 +17,8 @@ import {
   type QuestionAppearance,
   type Translations,
 } from '../../../../../core/election/rules/index.ts'
-import type { NamesOf, Organiser as WrittenOrganiser, WrittenProfile } from '../file-types.ts'
 import { isFields } from '../rules.ts'
+import { DOCUMENT, ORGANISER, PROFILE } from '../schema.ts'
 import { translationsAmong } from '../translations.ts'
 import type { DraftFiles } from './load.ts'
 import type { FileRole } from './prepare.ts'
@@ -93,10 +93,7 @@ function flagOf(json: unknown, where: string): true | undefined {
 
 function organiserOf(json: unknown, files: Files): ElectionOrganiser {
   if (typeof json === 'string') return { name: json }
-  const { name, colour, logo } = object(json, 'organiser', ['name'], [
-    'colour',
-    'logo',
-  ] satisfies NamesOf<WrittenOrganiser>)
+  const { name, colour, logo } = object(json, 'organiser', ['name'], Object.keys(ORGANISER.shape))
   return {
     name: text(name, 'organiser, name'),
     ...(colour !== undefined && { colour: typeof colour === 'string' ? colour.toLowerCase() : '' }),
@@ -149,10 +146,7 @@ function splitQuestion(
 function profileOf(json: object, where: string, files: Files): Profile {
   if (!('name' in json))
     throwJsonError(where, 'must be a text, in quotes if it has a colon, or have a "name"')
-  const { statement = '', picture: path } = object(json, where, ['name'], [
-    'statement',
-    'picture',
-  ] satisfies NamesOf<WrittenProfile>)
+  const { statement = '', picture: path } = object(json, where, ['name'], Object.keys(PROFILE.shape))
   const picture = path === undefined ? undefined : decodePicture(files.find('picture', path, where))
   if (picture?.ok === false) throwJsonError(where, picture.error.detail)
   return present({
@@ -166,7 +160,7 @@ function documentOf(json: unknown, where: string, files: Files): QuestionAppeara
     isFields(json) ? json : { file: json },
     `${where}, document`,
     ['file'],
-    ['name'],
+    Object.keys(DOCUMENT.shape),
   )
   const file = files.attach(files.find('document', path, where))
   // Windows' rules know both separators of paths.

@@ -7,7 +7,7 @@ import { readBytesAs } from '../../office/files/read-write.ts'
 import { machineTimeZone } from '../../office/format/local-time.ts'
 import { oneLine } from '../../office/format/text.ts'
 import { DRAFT_BYTES_MAX } from '../../office/limits.ts'
-import { planLines, planWarnings } from '../../office/output/text/publication.ts'
+import { planLines } from '../../office/output/text/publication.ts'
 import { type PublicationPlan, planPublication } from '../../office/plans/drafts/plan.ts'
 import {
   planContextOf,
@@ -63,7 +63,6 @@ export async function publishFile(
     )
     if (options.dryRun !== true) await requireUnusedUuid(plan, session)
     if (plan.papers && list) await confirmAllotment(plan.papers.series, list, context)
-    for (const line of planWarnings(plan)) context.warn(line)
     const lines = planLines(plan, timeZoneOf(json) ?? machineTimeZone())
     if (options.dryRun === true) {
       warnOfProblems(context, plan)

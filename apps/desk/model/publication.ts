@@ -5,10 +5,10 @@
 
 import { asResult } from '../../../client/index.ts'
 import { present, toHex, utf8 } from '../../../core/base/index.ts'
-import { applies, isSeriesId } from '../../../core/ledger/index.ts'
 import { isFailure } from '../../office/error.ts'
 import { type PublicationPlan, planPublication } from '../../office/plans/drafts/plan.ts'
 import { signPublication, storeTranslations } from '../../office/plans/drafts/publish.ts'
+import { draftFeatures } from '../../office/reading/drafts/features.ts'
 import { isYes } from '../../office/reading/drafts/provisions.ts'
 import { wholeIn, writtenVotes } from '../../office/reading/drafts/shares.ts'
 import { readStructured } from '../../office/reading/tables/yaml-or-json.ts'
@@ -28,7 +28,7 @@ import { ElectionFolder } from '../store/election.ts'
 import { groupsFile } from '../store/groups.ts'
 import type { Desk } from './desk.ts'
 import { lacksEligible, minBallotsOf } from './draft.ts'
-import { draftContextOf, planContext, takesEndings, takesLots } from './draft-context.ts'
+import { planContext } from './draft-context.ts'
 import { createGroupFolders } from './groups.ts'
 import type { DeskElection } from './load-election.ts'
 import { hasList, viewList } from './voters/list.ts'
@@ -72,10 +72,13 @@ export async function planDraft(
       eligible: { people: listed.length, weight: writtenVotes(weight, Number(listedScale)) },
     }
   }
-  const context = { ...(await planContext(desk, draft, folder.path)), listed, listedScale }
-  if (!progress.isPublishing && (await takesEndings(desk)))
-    draft = withEnding(draft, applies('reconciliation', (await draftContextOf(desk)).version))
-  if (!progress.isPublishing && (await takesLots(desk))) draft = withLots(draft)
+  // A correction has the name of the elections that it replaces, and an interrupted run has published some.
+  const isNew = (draft.corrects ?? progress.replaces) === undefined && !progress.isPublishing
+  const liveElections = isNew ? (await desk.network!.elections()).value : undefined
+  const context = { ...(await planContext(desk, draft, folder.path)), listed, listedScale, liveElections }
+  const { hasEndings, hasReconciliation } = draftFeatures(context.version)
+  if (!progress.isPublishing && hasEndings) draft = withEnding(draft, hasReconciliation)
+  if (!progress.isPublishing && hasReconciliation) draft = withLots(draft)
   const file = draft.paperHeads
     ? papersFile(draft)
     : { ...draft, ...(draft.electorates && { uuid: undefined }) }
@@ -115,8 +118,10 @@ export async function sendDraft(
     folder.progress.change((progress) => ({ ...progress, isPublishing, publisher }))
   const { poll: earlier } = await groupsFile(folder).read()
   const series = plan.papers && new ElectionFolder(desk.folder, plan.papers.id)
-  if (isSeriesId(earlier) && earlier !== series?.uuid)
-    await deleteLists(new ElectionFolder(desk.folder, earlier))
+  // An earlier attempt with other ballot papers has left the list of voters in their folder.
+  const abandoned =
+    earlier === '' || earlier === series?.uuid ? undefined : new ElectionFolder(desk.folder, earlier)
+  if (abandoned && (await abandoned.hasDraft())) await deleteLists(abandoned)
   await createGroupFolders(desk.folder, folder, draft, plan, publisher)
   await setPublishing(true)
   // Another window could edit the draft until now. The folder must keep the draft that is published.

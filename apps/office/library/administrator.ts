@@ -4,7 +4,7 @@ import { utf8 } from '../../../core/base/index.ts'
 import { type ElectionRecord, isVoid, statusOf } from '../../../core/ledger/index.ts'
 import { OfficeError, ofFile } from '../error.ts'
 import { machineTimeZone } from '../format/local-time.ts'
-import { planLines, planWarnings } from '../output/text/publication.ts'
+import { planLines } from '../output/text/publication.ts'
 import { electionName } from '../plans/changes/requests.ts'
 import { earlierPlan, publishedRecords } from '../plans/drafts/earlier-run.ts'
 import { type PlanContext, type PublicationPlan, planPublication } from '../plans/drafts/plan.ts'
@@ -115,7 +115,7 @@ async function recordsOf(
   return earlier?.elections[0] === uuid ? publishedRecords(earlier, context) : records
 }
 
-/** Plans a publication. The warnings that the command prints beside it become problems. */
+/** Plans a publication. The warnings about the list of voters become problems. */
 async function planOf(
   json: unknown,
   list: VoterList | undefined,
@@ -125,7 +125,6 @@ async function planOf(
   const plan =
     (await earlierPlan(json, context, session)) ?? ofFile('the draft', await planPublication(json, context))
   const { problems } = await withProblems(session.reporter, async ({ add, under }) => {
-    for (const line of planWarnings(plan)) under('exchanges').warn(line)
     if (list) warnOfWeights(list.voters, under('weights'))
     if (list && plan.papers) {
       for (const doubt of allot(plan.papers.series, list).doubts) add('papers', doubt)

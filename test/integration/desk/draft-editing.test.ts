@@ -216,7 +216,7 @@ describe('drafts at the desk', () => {
         rmSync(join(scene.folder, 'elections'), { recursive: true })
         const copy = await aCopyOf(scene, id)
         assert.deepEqual([outline(copy.stored()), copy.stored().opensAt], [original, ''])
-        assert.match((await copy.press('check', WRITTEN)).text, /already has this name/)
+        assert.match((await copy.press('check', WRITTEN)).text, /an election with this name and these times/)
       }))
 
   it('do not copy the name of the administrator from the network', () =>

@@ -4,7 +4,6 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { draftProblems } from '../../../apps/desk/model/draft.ts'
-import { warningsOf } from '../../../apps/desk/pages/draft/warnings.ts'
 import type { DraftContent } from '../../../apps/desk/store/draft.ts'
 import { atADesk, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
 import { beginDraft, DRAFT, dayIn, formFields, WRITTEN, wholeForm } from '../../support/desk/desk-drafts.ts'
@@ -30,21 +29,6 @@ describe('a draft', () => {
     assert.deepEqual(fieldsOf({ closesAt: '2027-05-03 07:00' }), ['closes-date'])
     // Summer time begins: the clocks skip the hour from 3 to 4.
     assert.deepEqual(fieldsOf({ opensAt: '2027-03-28 03:30' }), ['opens-time'])
-  })
-
-  it('is questioned if its times are rarely meant', () => {
-    const warnings = (opensAt: string, closesAt: string): readonly string[] =>
-      warningsOf({ ...DRAFT, opensAt, closesAt }, NOW)
-    assert.deepEqual(warnings(DRAFT.opensAt, DRAFT.closesAt), [])
-    for (const exchange of [false, true]) {
-      assert.deepEqual(warningsOf({ ...DRAFT, exchange }, NOW), ['key-gap'])
-      assert.ok(!warningsOf({ ...DRAFT, exchange, opensAt: '2027-03-03 08:00' }, NOW).includes('key-gap'))
-    }
-    assert.deepEqual(warnings('2027-03-24 08:00', '2027-03-30 18:00'), ['clock-change'])
-    assert.deepEqual(warnings('2027-03-03 08:00', '2027-03-07 00:00'), ['letters-late', 'weekend'])
-    assert.deepEqual(warnings('2027-05-03 08:00', '2027-05-03 18:00'), ['short'])
-    assert.deepEqual(warnings('2027-05-03 08:00', '2027-05-08 18:00'), ['weekend'])
-    assert.deepEqual(warnings('2027-03-08 08:00', '2027-03-12 18:00'), ['soon'])
   })
 })
 

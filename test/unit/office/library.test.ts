@@ -88,6 +88,25 @@ describe('psephos/office', () => {
     }, chain)
   })
 
+  it('warns of an election with the same name and times as the command does, until it is withdrawn', () =>
+    inOffice(async ({ administrator, publish, administer, write, warnings }) => {
+      const draft = { ...DRAFT, opensAt: '2090-03-14 08:00', closesAt: '2090-03-16 18:00', timeZone: 'UTC' }
+      const saidOf = async (fields: object): Promise<readonly string[]> => {
+        const before = warnings.length
+        await administrator.planDraft(fields)
+        const { stderr } = await administer('draft', write('draft.json', JSON.stringify(fields)), '--dry-run')
+        return [stderr, warnings.slice(before).join()]
+      }
+      const id = await publish(draft)
+      for (const said of await saidOf(draft)) assert.match(said, new RegExp(`these times.*${id}`))
+      for (const said of await saidOf({ ...draft, closesAt: '2090-03-17 18:00' }))
+        assert.match(said, /already has this name/)
+      for (const said of await saidOf({ ...draft, uuid: id })) assert.doesNotMatch(said, /already has/)
+
+      await administer('withdraw', id, '--reason', 'Sent twice', '--yes')
+      for (const said of await saidOf(draft)) assert.doesNotMatch(said, /already has/)
+    }))
+
   it('publishes no draft whose opening has passed since the plan', () =>
     inOffice(async ({ administrator, chain }) => {
       const plan = await administrator.planDraft(DRAFT)

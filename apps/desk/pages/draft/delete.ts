@@ -1,6 +1,5 @@
 /** The page that deletes an unpublished draft with all its files. It first shows what will be lost. */
 
-import { isSeriesId, memberUuid, pollIdIn } from '../../../../core/ledger/index.ts'
 import { userText } from '../../../office/format/html.ts'
 import { deleteDraft, isSent } from '../../model/draft-editing.ts'
 import { sentGroups } from '../../model/groups.ts'
@@ -11,6 +10,7 @@ import { electionPage } from '../elections/election-page.ts'
 import { actions, countedLines, facts, linkButton, paragraph } from '../frame/components.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
+import { pollDraftOf } from './source.ts'
 
 const QUESTIONS_SHOWN = 10
 
@@ -26,19 +26,20 @@ export const deleteDraftPage: DeskPage = electionPage({
 })
 
 /** Whether the draft is certainly unpublished. The folder of a published election has its voting codes. */
-async function isDeletable(
-  { now, work, network, folder: desk }: DeskPageRequest,
-  election: DeskElection,
-): Promise<boolean> {
+async function isDeletable(request: DeskPageRequest, election: DeskElection): Promise<boolean> {
+  const { now, work, network, folder: desk } = request
   const { uuid, folder, progress, snapshot } = election
   if (isSent(election, await folder.draft.read(), now) || snapshot.files.roll !== undefined) return false
   if (work.at(linkTo('publish', { election: uuid }))?.state === 'running') return false
-  const wasSent = progress.isPublishing || isSeriesId(uuid) || pollIdIn(uuid) !== undefined
+  // The folders of groups and of ballot papers are made for sending, and do not record the attempt.
+  const wasSent =
+    progress.isPublishing || (progress.publisher ?? (await pollDraftOf(request, uuid))) !== undefined
   for (const id of [...(wasSent ? [uuid] : []), ...(await sentGroups(folder))]) {
     if ((await new ElectionFolder(desk, id).roll()) !== undefined) return false
-    const { value, problem } = await network!.election(isSeriesId(id) ? memberUuid(id, 0) : id)
+    const { value, problem } = await network!.group(id)
     // `isSent` has judged a record with the draft's own id, which another administrator may have taken.
-    if (problem !== undefined || (value !== undefined && value.record.draft.uuid !== uuid)) return false
+    if (problem !== undefined || value?.selected.some(({ record }) => record.draft.uuid !== uuid))
+      return false
   }
   return true
 }

@@ -1,4 +1,4 @@
-/** Draws the questions and rules of a draft, and the warnings about it. */
+/** Draws the questions and rules of a draft. */
 
 import { type CountTexts, tieRules } from '../../../../client/counting/index.ts'
 import { joinSentences } from '../../../../client/format/index.ts'
@@ -27,7 +27,6 @@ import { organiserHtml, pictureHtml } from '../appearance/parts.ts'
 import type { DeskAppearance } from '../appearance/shown.ts'
 import {
   block,
-  details,
   heading,
   link,
   list,
@@ -38,7 +37,6 @@ import {
   subheading,
 } from '../frame/components.ts'
 import { formatOf } from '../frame/format.ts'
-import type { DraftWarning } from './warnings.ts'
 
 /** The desk's texts together with the texts of rules. */
 export interface DraftLocale extends RuleLocale {
@@ -171,11 +169,4 @@ function answersHtml(
   if (!isLists(question)) return list(answers, kind)
   const lists = question.answers.map(({ length }) => answers.splice(0, length))
   return list(lists.map(([name, ...candidates]) => [name, list(candidates, kind)]))
-}
-
-/** Shows warnings; nothing if there are none. */
-export function warningsHtml(texts: Texts, warnings: readonly DraftWarning[]): Html | undefined {
-  if (warnings.length === 0) return undefined
-  const t = texts.draft
-  return details(t.warningsHeading, list(warnings.map((one) => t.warnings[one])), true)
 }

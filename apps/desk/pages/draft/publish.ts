@@ -1,13 +1,12 @@
 /** The last step of a draft, in which the clerk reviews it and publishes it. */
 
-import { isBeforeCount, namedMakerOf } from '../../../../core/ledger/index.ts'
+import { namedMakerOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
 import { listed, userText } from '../../../office/format/html.ts'
 import { nameOf } from '../../../office/network/party-names.ts'
 import type { PublicationPlan } from '../../../office/plans/drafts/plan.ts'
 import type { ExchangePlanRejection } from '../../../office/reading/drafts/exchange-plan.ts'
-import { nameKey } from '../../../office/reading/voters/names.ts'
 import { allot } from '../../../office/register/rolls/series/allot.ts'
 import { correctedBy } from '../../model/changes/copies.ts'
 import { draftProblems, lacksEligible } from '../../model/draft.ts'
@@ -18,7 +17,7 @@ import { lacksFiles } from '../../model/tasks/before.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
 import { acceptedList } from '../../model/voters/list.ts'
 import { proofreaderOf, saveProofreader } from '../../store/checks.ts'
-import { accessOf, type DraftContent, groupNames, profilesOf } from '../../store/draft.ts'
+import { accessOf, type DraftContent, profilesOf } from '../../store/draft.ts'
 import { draftDocumentLink, plannedAppearance } from '../appearance/shown.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { ballotsHtml, rulesLink, termsHtml } from '../elections/terms.ts'
@@ -34,12 +33,10 @@ import {
   linkTo,
   type PageResponse,
   type RedirectResponse,
-  type ScreenNotice,
 } from '../page.ts'
 import { allotmentHtml } from '../series/parts.ts'
-import { loadDraftLocale, warningsHtml } from './preview.ts'
+import { loadDraftLocale } from './preview.ts'
 import { stepLink, stepsHtml } from './steps.ts'
-import { warningsOf } from './warnings.ts'
 
 export const publishPage: DeskPage = electionPage({ path: 'publish', show: review, submit: review })
 
@@ -73,27 +70,25 @@ async function review(
   if (allotment?.faults.length) return { title, body: [steps, wards] }
   const doubts = (allotment?.doubts ?? []).map((message) => ({ code: 'values-unused', message }))
   const summary = [steps, wards, await planHtml(request, election, draft, plan.value)]
-  if (snapshot.administrator === undefined)
-    return {
-      title,
-      body: [summary, paragraph(texts.elections.obstacles['not-administrator']), rulesLink(texts, uuid)],
-    }
+  const warnings = [...doubts, ...(plan.value.warnings ?? [])]
+  if (snapshot.administrator === undefined) {
+    const obstacle = paragraph(texts.elections.obstacles['not-administrator'])
+    const lines = warnings.map(({ message }) => paragraph(textOf(message, texts.tag)))
+    return { title, body: [summary, lines, obstacle, rulesLink(texts, uuid)] }
+  }
   const { poll } = plan.value
   const signing: SigningView<PublicationPlan> = {
     title,
-    plan: { ...plan.value, warnings: [...doubts, ...(plan.value.warnings ?? [])] },
+    plan: { ...plan.value, warnings },
     summary,
-    more: await moreHtml(texts, election),
+    more: await moreHtml(texts, election, plan.value),
     button: poll ? t.publishGroups({ count: poll.names.length }) : t.publish,
     path: 'publish',
     fields: { election: uuid },
     sign: (approved, session) => sendDraft(request, folder, draft, approved, session),
     next,
   }
-  const page = await signingPage(request, signing, form)
-  // After an interruption, the network has some of this draft's own elections.
-  if (!('body' in page) || progress.isPublishing) return page
-  return { ...page, notices: [...(page.notices ?? []), await namesakesNotice(request, draft)] }
+  return signingPage(request, signing, form)
 }
 
 export function rejectionHtml(
@@ -120,7 +115,7 @@ export async function planHtml(
   content: DraftContent,
   plan: PublicationPlan,
 ): Promise<PageContent> {
-  const { texts, now } = request
+  const { texts } = request
   const { uuid } = election
   const { papers, poll } = plan
   const draft = plan.content.drafts[0]!
@@ -143,12 +138,7 @@ export async function planHtml(
     ]),
   ]
   const hasProfiles = content.questions.flatMap(profilesOf).some((one) => one.statement || one.picture)
-  return [
-    terms,
-    accessHtml(texts, content, plan),
-    warningsHtml(texts, warningsOf(content, now)),
-    hasProfiles && paragraph(texts.look.forever),
-  ]
+  return [terms, accessHtml(texts, content, plan), hasProfiles && paragraph(texts.look.forever)]
 }
 
 /** Says that voters log in, and lists the steps before the opening with their deadlines. */
@@ -172,28 +162,20 @@ function accessHtml(texts: LocalTexts, content: DraftContent, plan: PublicationP
   ]
 }
 
-async function moreHtml(texts: Texts, { uuid, folder, snapshot }: DeskElection): Promise<PageContent> {
+async function moreHtml(
+  texts: Texts,
+  { uuid, folder, snapshot }: DeskElection,
+  { namesakes }: PublicationPlan,
+): Promise<PageContent> {
+  const links = namesakes.map((one) => link(linkTo('election', { election: one.uuid }), userText(one.name)))
   const value = await proofreaderOf(folder)
   const name = field({ name: 'proofreader', label: texts.draft.wasProofRead, value })
   const form = electionForm('publish', uuid, [name, actions(button(texts.save, undefined, 'secondary'))])
   return [
+    links.length > 0 && details(texts.editor.sameName, list(links)),
     !snapshot.files.isTried &&
       paragraph(link(linkTo('trial', { election: uuid }), texts.elections.tasks.trial)),
     details(texts.publish.proofreader, form, value !== ''),
     rulesLink(texts, uuid),
   ]
-}
-
-/** Warns of coming or open elections with the draft's name, because voters could not tell them apart. */
-async function namesakesNotice(
-  { texts, network }: DeskPageRequest,
-  draft: DraftContent,
-): Promise<ScreenNotice> {
-  const groups = groupNames(draft).map((group) => `${draft.name}: ${group}`)
-  const papers = (draft.paperHeads ?? []).map(({ name }) => name)
-  const names = new Set([draft.name, ...groups, ...papers].map(nameKey))
-  const links = ((await network!.elections()).value ?? [])
-    .filter((one) => isBeforeCount(one) && names.has(nameKey(one.name)))
-    .map(({ uuid, name }) => link(linkTo('election', { election: uuid }), userText(name)))
-  return { rank: 'act', when: links.length > 0, content: [paragraph(texts.editor.sameName), list(links)] }
 }

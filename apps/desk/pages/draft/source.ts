@@ -1,15 +1,14 @@
 /** Finds the content from which an election is copied: this desk's draft, or else the certified record. */
 
-import { type ElectionRecord, isCopy, isPollId, isRoster } from '../../../../core/ledger/index.ts'
+import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
+import { type ElectionRecord, isRoster } from '../../../../core/ledger/index.ts'
 import { fieldTime } from '../../../office/format/local-time.ts'
-import type { CertifiedPapers } from '../../../office/reading/chain/papers.ts'
+import { isPaperGroup, type PaperGroup } from '../../../office/reading/chain/papers.ts'
 import { copyWithFiles } from '../../../office/reading/drafts/appearance/copy.ts'
 import { contentFields } from '../../../office/reading/drafts/copy.ts'
 import { audienceOf } from '../../../office/register/rolls/series/allot.ts'
 import { sentGroups } from '../../model/groups.ts'
-import { papersAt } from '../../model/members.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'
-import { membersOf } from '../../model/polls.ts'
 import { type DraftContent, draftContent, NO_HEAD } from '../../store/draft.ts'
 import { carryFiles, FILES } from '../../store/draft-files.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
@@ -30,9 +29,10 @@ const TIMES = ['opensAt', 'closesAt', 'earliestClosing', 'latestClosing']
 export async function sourceOf(request: DeskPageRequest, id: string): Promise<CopySource | undefined> {
   // The folders of groups and of a series have a draft, but their files stay with the original draft.
   const origin = new ElectionFolder(request.folder, (await pollDraftOf(request, id)) ?? id)
+  const { value: group } = await request.network!.group(id)
   // The draft of a series still has the mistakes of its corrected papers.
-  const isOutdated = (await papersAt(request.network!, id)).value?.papers.some(({ record }) => isCopy(record))
-  if (isOutdated || !(await origin.hasDraft())) return publishedSource(request.network!, id)
+  const isOutdated = group?.kind === 'papers' && group.members.some(({ corrected }) => corrected.length > 0)
+  if (isOutdated || !(await origin.hasDraft())) return group && publishedSource(request.network!, group)
   const own = new ElectionFolder(request.folder, id)
   const draft = await ((await own.hasDraft()) ? own : origin).draft.read()
   return {
@@ -42,26 +42,23 @@ export async function sourceOf(request: DeskPageRequest, id: string): Promise<Co
   }
 }
 
-async function publishedSource(network: NetworkCache, id: string): Promise<CopySource | undefined> {
-  const papers = (await papersAt(network, id)).value
-  const groups = isPollId(id) ? await membersOf(network, id) : undefined
-  const reads =
-    papers?.papers ??
-    (await Promise.all((groups ?? [id]).map(async (one) => (await network.election(one)).value)))
-  const records = reads.flatMap((read) => read?.record ?? [])
+function publishedSource(network: NetworkCache, group: ElectionGroup): CopySource | undefined {
+  const { name, kind, members, missing } = group
+  const records = currentRecords(group)
   const drafts = records.flatMap((record) => draftOf(record) ?? [])
-  if (drafts.length < reads.length) return undefined
-  const common = groups && groupsOf(drafts)
+  if (drafts.length < records.length || missing.length > 0) return undefined
+
   const copyInto = async ({ path }: ElectionFolder): Promise<DraftContent> => {
     const { client } = await network.connection()
     const whole: DraftContent[] = []
-    for (const [i, record] of (papers ? records : records.slice(0, 1)).entries())
+    for (const [i, record] of (kind === 'papers' ? records : records.slice(0, 1)).entries())
       whole.push(
         draftContent.parse(await copyWithFiles(client, record, { ...drafts[i] }, path, `${FILES}/${i + 1}`)),
       )
-    return papers ? joinedPapers(papers, whole) : { ...whole[0]!, ...common }
+    if (isPaperGroup(group)) return joinedPapers(group, whole)
+    return kind === 'poll' ? { ...whole[0]!, name, electorates: members.map((one) => one.name) } : whole[0]!
   }
-  return { name: (papers?.series ?? common ?? drafts[0]!).name, isOwn: false, copyInto }
+  return { name, isOwn: false, copyInto }
 }
 
 /** Writes a published election as a draft; undefined if the form cannot show its questions. */
@@ -76,7 +73,7 @@ export function draftOf(record: ElectionRecord): DraftContent | undefined {
   return draftContent.safeParse({ ...fields, ...Object.fromEntries(times), uuid: '', timeZone }).data
 }
 
-function joinedPapers({ series }: CertifiedPapers, drafts: readonly DraftContent[]): DraftContent {
+function joinedPapers({ series }: PaperGroup, drafts: readonly DraftContent[]): DraftContent {
   const paperHeads = drafts.flatMap(({ name, questions }, paper) =>
     questions.map((_, i) => (i === 0 ? { ...NO_HEAD, name, ...audienceOf(series, paper) } : NO_HEAD)),
   )
@@ -90,12 +87,6 @@ function joinedPapers({ series }: CertifiedPapers, drafts: readonly DraftContent
     questions: drafts.flatMap((one) => one.questions),
     paperHeads,
   }
-}
-
-/** Returns the names of a poll and its groups, whose elections are named "Poll: Group". */
-function groupsOf(drafts: readonly DraftContent[]): Pick<DraftContent, 'name' | 'electorates'> {
-  const name = drafts[0]!.name.split(': ').slice(0, -1).join(': ')
-  return { name, electorates: drafts.map((one) => one.name.slice(name.length + 2)) }
 }
 
 /** Returns the id of this desk's draft of a poll or a series. `id` can also be that of a group. */

@@ -5,8 +5,7 @@ import { custodyText } from '../../plans/drafts/custody.ts'
 import { byElectorate, type PublicationPlan } from '../../plans/drafts/plan.ts'
 import { draftPreview } from '../../plans/drafts/preview.ts'
 import { differenceLines } from '../../reading/drafts/differences.ts'
-import { exchangePreview, exchangeWarnings, sizesPreview } from '../../reading/drafts/exchange-drafts.ts'
-import type { ExchangePlan } from '../../reading/drafts/exchange-plan.ts'
+import { exchangePreview, sizesPreview } from '../../reading/drafts/exchange-drafts.ts'
 import { audienceOf, audienceText } from '../../register/rolls/series/allot.ts'
 
 /** Returns the lines that an administrator reads before signing. */
@@ -22,22 +21,14 @@ export function planLines(plan: PublicationPlan, timeZone: string): readonly str
     ...(ballots ?? draftPreview(draft, timeZone)),
     ...(poll ? [`electorates  ${poll.names.join(', ')}`] : []),
     ...(schedules ? exchangePreview(schedules[0]!, draft, timeZone) : []),
-    ...exchangeLines(plan, sizesPreview).map((line) => `   ${line}`),
+    ...sizeLines(plan).map((line) => `   ${line}`),
     ...custodyPreview(plan),
     ...(original ? differenceLines(original, { ...draft, draft }, timeZone) : []),
   ]
 }
 
-/** Returns the warnings about the plan's exchanges. */
-export function planWarnings(plan: PublicationPlan): readonly string[] {
-  return exchangeLines(plan, (one) => exchangeWarnings(one, plan.content.drafts[0]!))
-}
-
-function exchangeLines(
-  { poll, schedules = [] }: PublicationPlan,
-  linesOf: (one: ExchangePlan) => readonly string[],
-): readonly string[] {
-  const all = schedules.map((one) => linesOf(one).map((line) => line.trim()))
+function sizeLines({ poll, schedules = [] }: PublicationPlan): readonly string[] {
+  const all = schedules.map((one) => sizesPreview(one).map((line) => line.trim()))
   return byElectorate(poll?.names, all, String, (line, name) => `${name}: ${line}`)
 }
 

@@ -7,16 +7,16 @@ import { isUuid } from '../../../../core/election/index.ts'
 import { exchangeIn, exchangeUuid } from '../../../../core/election/internal.ts'
 import {
   type AccompaniedDraft,
-  applies,
   type ElectionDraft,
   type ElectionRecord,
+  type ElectionSummary,
+  isRoster,
   provisionsOf,
   registrarsOf,
 } from '../../../../core/ledger/index.ts'
-import { runtimeWarnings } from '../../../../node/system/index.ts'
 import { type Problem, problemLine } from '../../diagnostics/problem.ts'
 import { risksText } from '../../diagnostics/protocol-risks.ts'
-import { isMidnight, isUtc, machineTimeZone } from '../../format/local-time.ts'
+import { isMidnight, machineTimeZone } from '../../format/local-time.ts'
 import { nameOf } from '../../network/party-names.ts'
 import { changesMaker, correctionRejection } from '../../reading/drafts/copy.ts'
 import { type DraftFileContext, readDraft, timeZoneOf } from '../../reading/drafts/draft-file.ts'
@@ -32,6 +32,7 @@ import {
   type ExchangePlanRejection,
   planExchanges,
 } from '../../reading/drafts/exchange-plan.ts'
+import { draftFeatures } from '../../reading/drafts/features.ts'
 import { labelProblems, labelsOf } from '../../reading/drafts/labels.ts'
 import {
   isPapersFile,
@@ -46,6 +47,7 @@ import { DESCRIBED } from '../../reading/drafts/translations.ts'
 import type { ActPlan } from '../../signing/plan.ts'
 import { custodyProblems } from './custody.ts'
 import { rulesIn } from './preview.ts'
+import { namesakesOf, namesakeWarnings, signerWarnings, timeWarnings, zoneWarnings } from './warnings.ts'
 
 interface Elections {
   /** One election, the electorates of a poll, several ballot papers, or the roster of a meeting. */
@@ -68,6 +70,8 @@ export interface PublicationPlan extends ActPlan<Publication>, Omit<Elections, '
   readonly custodies: readonly Custody[]
   /** The election that a copy corrects. */
   readonly original?: ElectionRecord
+  /** The other elections of which a warning speaks, because they have the name of a draft. */
+  readonly namesakes: readonly ElectionSummary[]
 }
 
 export interface PlanContext extends DraftFileContext, SeriesOrigin {
@@ -75,6 +79,8 @@ export interface PlanContext extends DraftFileContext, SeriesOrigin {
   readonly offices: Parameters<typeof custodyOf>[1]
   /** The weights on the list of voters, if there is one. */
   readonly listed?: readonly bigint[] | undefined
+  /** The elections with which voters could confuse a draft. Default: none. */
+  readonly liveElections?: readonly ElectionSummary[] | undefined
   readonly findRecord: (uuid: string) => Promise<ElectionRecord | undefined>
 }
 
@@ -117,12 +123,12 @@ function makerProblems(
   return [{ code: 'other-maker', field: ['maker'], message: (t) => t.maker.changed({ holder, maker }) }]
 }
 
-/** Returns the removed registrars of a copy's original. Before protocol version 5, no draft can name one. */
+/** Returns the removed registrars of a copy's original, if the copy can name them. */
 function vacantSeatsOf(
   original: ElectionRecord | undefined,
   { genesis, version }: PlanContext,
 ): readonly Uint8Array[] {
-  if (original === undefined || !applies('successors', version)) return []
+  if (original === undefined || !draftFeatures(version).copiesKeepVacantSeats) return []
   return registrarsOf(original).filter(
     (key) => !genesis.registrars.some(({ publicKey }) => equalBytes(publicKey, key)),
   )
@@ -130,7 +136,8 @@ function vacantSeatsOf(
 
 /** Returns the plan that publishes checked drafts. */
 export function publicationOf({ drafts, ...more }: Elections, context: PlanContext): PublicationPlan {
-  const { administrator, offices } = context
+  const { administrator, offices, now } = context
+  const first = drafts[0]!
   const { json, poll, papers, schedules = [] } = more
   const names = poll?.names ?? papers?.series.papers
   const translations = DESCRIBED.safeParse(json).data?.translations
@@ -138,13 +145,17 @@ export function publicationOf({ drafts, ...more }: Elections, context: PlanConte
   const custodies = drafts.map((draft) => custodyOf({ record: { ...draft, draft, administrator } }, offices))
   const ofEach = custodies.map((custody, i) => [
     ...custodyProblems(custody),
-    ...(schedules[i] ? exchangeProblems(schedules[i], timeZone) : []),
+    ...(schedules[i] ? exchangeProblems(schedules[i], drafts[i]!, timeZone) : []),
     ...labelProblems(labelsOf(drafts[i]!.questions), translations),
   ])
   const named = (problem: Problem, name: string): Problem => ({
     ...problem,
     message: (t) => `${name}: ${problem.message(t)}`,
   })
+  const namesakes = namesakesOf(drafts, json, context.liveElections)
+  // People vote in a meeting while it lasts, however soon or short that is.
+  const isMeeting = isRoster({ ...first, draft: first })
+
   return {
     ...more,
     act: 'publish',
@@ -154,16 +165,17 @@ export function publicationOf({ drafts, ...more }: Elections, context: PlanConte
     problems: [
       ...byElectorate(names, ofEach, problemLine, named),
       ...labelProblems([{ kind: poll ? 'electorates' : 'papers', texts: names ?? [] }], translations),
-      ...commonProblems(drafts[0]!, timeZone, context),
+      ...commonProblems(first, timeZone, context),
     ],
-    warnings: zoneWarnings(timeZone, context.now),
+    warnings: [
+      ...namesakeWarnings(namesakes, first),
+      ...signerWarnings(drafts, poll?.names ?? [], context.genesis),
+      ...(isMeeting ? [] : timeWarnings(more, first, timeZone, now)),
+      ...zoneWarnings(timeZone, now),
+    ],
+    namesakes,
     custodies,
   }
-}
-
-function zoneWarnings(timeZone: string, now: number): readonly Problem[] {
-  const old = !isUtc(timeZone) && runtimeWarnings(now).find(({ code }) => code === 'old-time-zones')
-  return old ? [{ code: old.code, message: (t) => t.publish.oldTimeZones, advice: old.advice }] : []
 }
 
 /** Joins the items of all electorates. An item that all share appears once; the others get their electorate's name. */
@@ -258,7 +270,8 @@ async function addExchanges(
   context: PlanContext & { readonly weightScale: number },
 ): Promise<Planned> {
   const { version, genesis, administrator, findRecord } = context
-  if (!applies('allQuestions', version))
+  const { hasExchanges, hasLargeExchanges } = draftFeatures(version)
+  if (!hasExchanges)
     return refuse(
       'wrong-version',
       `this network has protocol version ${version}, and an exchange needs version 2; its validators ` +
@@ -270,7 +283,7 @@ async function addExchanges(
   }
   const drafted = await findExchange(0)
   // A run that began before an upgrade goes on with its groups.
-  const isLarge = drafted ? exchangeIn(drafted.questions)?.isLarge === true : applies('largeCounts', version)
+  const isLarge = drafted ? exchangeIn(drafted.questions)?.isLarge === true : hasLargeExchanges
   const elections = plan.drafts.map((election, i) => ({ election, exchange: fields[i]! }))
   const settings = { ...context, parameters: genesis.parameters, timeZone: timeZoneOf(plan.json), isLarge }
   let plans = planExchanges(elections, { ...settings, drafted })

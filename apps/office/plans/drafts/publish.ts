@@ -46,6 +46,7 @@ export async function planContextOf({ client, trust, key, genesis }: SigningSess
     offices: genesis,
     genesis: genesis.next,
     version: versionIn(await client.governance()),
+    liveElections: (await client.currentElections(1)).elections,
     now: Date.now(),
     newUuid: () => createUuid(systemRandom),
     findRecord: async (uuid) => (await unlessUnknown(client.election(uuid)))?.record,

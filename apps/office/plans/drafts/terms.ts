@@ -4,7 +4,7 @@
  */
 
 import { historyLines } from '../../../../client/changes/index.ts'
-import { type Client, readDescription } from '../../../../client/index.ts'
+import { type Client, readDescription, readOriginals } from '../../../../client/index.ts'
 import { present, shell } from '../../../../core/base/index.ts'
 import type { Booklet } from '../../../../core/election/files/index.ts'
 import { filesOf, type Translations } from '../../../../core/election/rules/index.ts'
@@ -78,9 +78,9 @@ function shortnessLine(record: WithCompanion): string | false {
 /** Returns the terms with all statements. Fails if voters could not load one of the election's files. */
 export async function readTerms(client: Client, record: ElectionRecord): Promise<readonly string[]> {
   const lines = termsLines(record, (await fetchPublished(client, record)).booklet)
-  const { corrects } = companionOf(record)
-  if (corrects === undefined) return lines
-  return [...lines, ...differenceLines((await client.election(corrects)).record, record, machineTimeZone())]
+  const original = (await readOriginals(client, record)).at(-1)
+  if (original === undefined) return lines
+  return [...lines, ...differenceLines(original.record, record, machineTimeZone())]
 }
 
 function translationLines(translations: Translations = {}): readonly string[] {

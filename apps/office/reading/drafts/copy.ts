@@ -17,7 +17,6 @@ import type {
 } from '../../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
-  applies,
   canBeCopied,
   closingOf,
   companionOf,
@@ -27,13 +26,13 @@ import {
   haveSameTexts,
   isVoid,
   keepsOfficers,
-  membershipOf,
   namedMakerOf,
   type Party,
   presentDraft,
   provisionsOf,
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
+import { draftFeatures } from './features.ts'
 import { writtenDuration } from './provisions.ts'
 import { SWITCH_NAMES } from './schema.ts'
 import { COMPARISON_WORDS, QUORUM_WORDS, writtenBase, writtenVotes } from './shares.ts'
@@ -79,7 +78,7 @@ export function correctionRejection(
   { administrator, version }: { readonly administrator: Uint8Array; readonly version: number },
 ): string | undefined {
   const isSame = keepsOfficers({ administrator, draft }, record, version)
-  const others = applies('pollCopies', version)
+  const others = draftFeatures(version).copiesChangeTrustees
     ? ' or other registrars'
     : ', other registrars or other trustees'
   const keepsTexts = record.ending?.electorates === undefined || haveSameTexts(record, { ...draft, draft })
@@ -105,8 +104,7 @@ export function changesMaker({ roll }: ElectionRecord, copy: WithCompanion): boo
 /** Says why no copy can correct an election, as the end of a sentence; undefined if one can. */
 export function whyUncorrectable(record: ElectionRecord): string | undefined {
   if (exchangeIn(record.draft.questions) !== undefined) return 'is an exchange; copy its election'
-  if (membershipOf(record)?.series.kind === 'meeting')
-    return 'belongs to a meeting; word a new motion instead'
+  if (companionOf(record).series?.kind === 'meeting') return 'belongs to a meeting; word a new motion instead'
   if (hasFinalTally(record) && !canBeCopied(record))
     return 'has reached its count; draft a new election instead'
   const command = record.roll === undefined ? 'psephos election withdraw' : 'psephos change cancel'

@@ -24,13 +24,8 @@ import type { DraftFiles } from './appearance/load.ts'
 import { splitAppearance } from './appearance/written.ts'
 import { collectProblems, type DraftField, type DraftRejection } from './draft-field.ts'
 import { partyCalled, readTrustees } from './draft-trustees.ts'
-import {
-  makerNameOf,
-  provisionsFor,
-  timeIn,
-  type WrittenProvisions,
-  writtenProvisions,
-} from './provisions.ts'
+import { checkRulesFor, provisionsFor } from './features.ts'
+import { makerNameOf, timeIn, type WrittenProvisions, writtenProvisions } from './provisions.ts'
 import { checkText } from './questions.ts'
 import { returnCodesError } from './return-codes.ts'
 import { type RuledQuestions, ruledIn, type WrittenRules } from './rules.ts'
@@ -86,9 +81,12 @@ export function readDraft(
   const file = { ...parsed.data, weightScale: parsed.data.weightScale ?? Number(listedScale) }
   const split = splitAppearance(file, loaded)
   if (!split.ok) return split
-  const content = collectProblems((root) =>
-    contentIn({ ...file, questions: split.value.questions }, now, root, version),
-  )
+  const content = collectProblems((root) => {
+    const read = contentIn({ ...file, questions: split.value.questions }, now, root)
+    if (read === undefined) return undefined
+    checkRulesFor(version, read, root)
+    return { ...read, provisions: provisionsFor(version, read.provisions, file, root) }
+  })
   if (!content.ok) return content
   const { questions, rules, opensAt, closesAt } = content.value
   const scale = commonMultiple(listedScale, BigInt(rules?.weightScale ?? 1))
@@ -140,13 +138,8 @@ type WrittenContent = WrittenRules & WrittenProvisions & Pick<z.infer<typeof FIL
 type Content = RuledQuestions & Pick<ElectionDraft, 'opensAt' | 'closesAt'> & { provisions: Provisions }
 
 /** Reads the parts of a draft that depend neither on the network's offices nor on other files. */
-export function contentIn(
-  file: WrittenContent,
-  now: number,
-  draft: DraftField,
-  version: number = NEWEST_VERSION,
-): Content | undefined {
-  const ruled = ruledIn(file, draft, version)
+export function contentIn(file: WrittenContent, now: number, draft: DraftField): Content | undefined {
+  const ruled = ruledIn(file, draft)
   if (file.name === '') draft.at('name').note('name-empty')
   checkText(file.name, draft.at('name'))
   checkText(file.description, draft.at('description'), MAX_DESCRIPTION_BYTES)
@@ -160,7 +153,7 @@ export function contentIn(
     opensAt < closesAt ? { opensAt, closesAt, now } : undefined,
     draft,
   )
-  return ruled && { ...ruled, opensAt, closesAt, provisions: provisionsFor(version, provisions, file, draft) }
+  return ruled && { ...ruled, opensAt, closesAt, provisions }
 }
 
 /** Describes the first error and the field in which it occurs. Lists unknown fields by name. */

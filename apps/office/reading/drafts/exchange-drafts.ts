@@ -6,7 +6,7 @@ import { sha256 } from '../../../../core/crypto/index.ts'
 import { anyQuestionsJson, base58Digits } from '../../../../core/election/index.ts'
 import { type ExchangeTerms, exchangeQuestion, exchangeUuid } from '../../../../core/election/internal.ts'
 import type { AccompaniedDraft, ElectionDraft } from '../../../../core/ledger/index.ts'
-import { keyGapWarnings } from '../../diagnostics/key-gap.ts'
+import { isKeyGapLong } from '../../diagnostics/key-gap.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
 import { fieldTime, localTimeText } from '../../format/local-time.ts'
 import { count, durationText } from '../../format/text.ts'
@@ -135,7 +135,8 @@ function sizeText({ weight, weightScale, voters, groups }: PlannedExchangeSize, 
 
 /** Returns the risks of a plan that the ledger would accept. */
 export function exchangeProblems(
-  { sizes, safeOpensAt, safeExchangeAt, signingMs }: ExchangePlan,
+  { sizes, safeOpensAt, safeExchangeAt, signingMs, first }: ExchangePlan,
+  { opensAt }: ElectionDraft,
   timeZone: string,
 ): readonly Problem[] {
   const problems: Problem[] = []
@@ -156,24 +157,18 @@ export function exchangeProblems(
     })
   if (signingMs !== undefined)
     problems.push({ code: 'short-signing', message: (t) => t.publish.shortSigning })
-  return problems
-}
 
-/** Returns advice on the `exchange` field of a draft file. */
-export function exchangeWarnings(
-  { sizes, first }: ExchangePlan,
-  { opensAt }: ElectionDraft,
-): readonly string[] {
+  // Released programs accept both of these under one code.
   const unsized = sizes.find(({ voters }) => voters === undefined)
-  return [...(unsized === undefined ? [] : [unsizedText(unsized)]), ...keyGapWarnings(first.opensAt, opensAt)]
-}
-
-function unsizedText({ isLarge }: PlannedExchangeSize): string {
-  const risk = isLarge
-    ? 'the times may be too short to shuffle their ballots'
-    : 'all of one weight are shuffled together; this works for up to 16,384 of them'
-  const remedy = 'Say how many with "exchange": {"voters": 240}'
-  return `the draft does not say how many voters there are, so ${risk}. ${remedy}`
+  if (unsized !== undefined)
+    problems.push({
+      code: 'exchanges',
+      message: (t) => t.publish.unsized({ isLarge: unsized.isLarge === true }),
+      advice: 'say how many with "exchange": {"voters": 240}',
+    })
+  if (isKeyGapLong(first.opensAt, opensAt))
+    problems.push({ code: 'exchanges', message: (t) => t.publish.times['key-gap'] })
+  return problems
 }
 
 function tightText(safeOpensAt: number, safeExchangeAt: number | undefined): string {

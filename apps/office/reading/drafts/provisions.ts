@@ -11,12 +11,7 @@ import {
   MIN_WAIT_MS,
   type Provisions,
 } from '../../../../core/election/rules/index.ts'
-import {
-  type AccompaniedDraft,
-  applies,
-  type ElectionDraft,
-  provisionsOf,
-} from '../../../../core/ledger/index.ts'
+import { type AccompaniedDraft, type ElectionDraft, provisionsOf } from '../../../../core/ledger/index.ts'
 import { readTime } from '../tables/times.ts'
 import { collectProblems, type DraftField } from './draft-field.ts'
 import { type PROVISIONS, SWITCH_NAMES } from './schema.ts'
@@ -86,35 +81,6 @@ function endingIn(file: WrittenProvisions, draft: DraftField): Provisions {
         : draft.at('leastBallots').read(least, 'least-ballots-invalid'),
     reconcile: reconcile || undefined,
   })
-}
-
-/**
- * Returns the provisions as a network of this protocol version takes them. An older one does not store `paper`,
- * and cannot keep the other promises.
- */
-export function provisionsFor(
-  version: number,
-  provisions: Provisions,
-  file: WrittenProvisions,
-  draft: DraftField,
-): Provisions {
-  if (provisions.reconcile && !applies('reconciliation', version))
-    throwJsonError(
-      '"reconcile"',
-      `needs protocol version 6, but the network has version ${version}; leave it out`,
-    )
-  if (applies('endings', version)) return provisions
-  const { paper: _, release, releaseMs, countMs, leastBallots, maker, ...older } = provisions
-  const stated = {
-    release: isSet(file, 'release'),
-    releaseWithin: releaseMs,
-    countWithin: countMs,
-    leastBallots,
-    maker,
-  }
-  for (const [name, value] of Object.entries(stated))
-    if (value) draft.at(name).note('needs-upgrade', { version })
-  return older
 }
 
 /** Returns the provisions that `returnCodes` stands for. `votingOnPaper` is only the writer's statement. */

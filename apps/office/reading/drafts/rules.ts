@@ -7,7 +7,6 @@
 import type { Result } from '../../../../core/base/index.ts'
 import { object, oneOf, throwJsonError } from '../../../../core/base/json/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
-import { statedMethod } from '../../../../core/election/internal.ts'
 import {
   APPORTIONMENTS,
   BASE_ERRORS,
@@ -20,11 +19,9 @@ import {
   MAX_WEIGHT_SCALE,
   type Majority,
   type MajorityBase,
-  newerForms,
   parseRules,
   type QuestionRule,
 } from '../../../../core/election/rules/index.ts'
-import { applies, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
 import { collectProblems, type DraftField, type DraftRejection } from './draft-field.ts'
 import { questionsIn, tieOrderOf } from './questions.ts'
 import { RULE } from './schema.ts'
@@ -83,24 +80,15 @@ export function readRuled(file: WrittenRules): Result<RuledQuestions, DraftRejec
 }
 
 /** Reads like {@link readRuled}. The rules of the questions are checked once their wording is right. */
-export function ruledIn(
-  file: WrittenRules,
-  draft: DraftField,
-  version: number = NEWEST_VERSION,
-): RuledQuestions | undefined {
-  const { quorum, eligible } = file
+export function ruledIn(file: WrittenRules, draft: DraftField): RuledQuestions | undefined {
+  const { quorum, eligible, weightScale = 1 } = file
   const parts = file.questions.map(splitRule)
   const field = draft.at('questions')
   const questions = questionsIn(
     parts.map(({ question }) => question),
     field,
   )
-  // Older nodes would accept the question, and then name the first answer as the winner of a tie.
-  if (!applies('reconciliation', version))
-    for (const [i, question] of questions?.entries() ?? [])
-      if (isNumbers(question) && statedMethod(question)?.hasLot)
-        field.at(i, 'lot').note('lot-needs-upgrade', { version })
-  const scale = scaleIn(file, draft.at('weightScale'), version)
+  const scale = draft.at('weightScale').read(whole(weightScale, 1, MAX_WEIGHT_SCALE), 'number-invalid') ?? 1
   if (!statesRules(file) && scale === 1) return questions && { questions }
   const isFixed = Object.values(QUORUM_WORDS.fixed).includes(phraseOf(quorum).ending)
   const code = isFixed ? 'number-invalid' : 'share-invalid'
@@ -114,16 +102,7 @@ export function ruledIn(
   }
   if (questions === undefined || !draft.isValid) return undefined
   const rules = field.take(parseRules(json, questions))
-  if (!applies('finerRules', version))
-    for (const [i, rule] of rules?.questions.entries() ?? [])
-      for (const place of newerForms(rule)) field.at(i, ...place).note('needs-upgrade', { version })
   return rules && { questions, rules }
-}
-
-function scaleIn({ weightScale = 1 }: WrittenRules, field: DraftField, version: number): number {
-  const scale = field.read(whole(weightScale, 1, MAX_WEIGHT_SCALE), 'number-invalid') ?? 1
-  if (scale > 1 && !applies('finerRules', version)) field.note('needs-upgrade', { version })
-  return scale
 }
 
 /** Whether a draft file has any field of a rule. */

@@ -24,13 +24,13 @@ import {
 } from '../../../../core/election/rules/index.ts'
 import {
   type AccompaniedDraft,
-  applies,
   checkDraft,
   type ElectionDraft,
   lacksCompanion,
 } from '../../../../core/ledger/index.ts'
 import { replaceFile } from '../../../../node/system/index.ts'
 import type { DraftField } from './draft-field.ts'
+import { draftFeatures } from './features.ts'
 import { ELECTION } from './schema.ts'
 import { plainDigits } from './shares.ts'
 
@@ -123,7 +123,7 @@ export function attachCompanion(
   )
   if (!description.ok) return description
   const withFile = { ...draft, description: description.value }
-  if (!applies('longerForms', version)) {
+  if (!draftFeatures(version).hasCompanion) {
     const part = BINDING_PARTS.find(([key]) => attachments[key] !== undefined)
     return part === undefined ? checked(withFile) : refuse('draft-invalid', needsUpgrade(part[1], version))
   }

@@ -3,6 +3,7 @@ import { strict as assert } from 'node:assert'
 import { draftPreview } from '../../../../apps/office/plans/drafts/preview.ts'
 import { collectProblems } from '../../../../apps/office/reading/drafts/draft-field.ts'
 import { readDraft } from '../../../../apps/office/reading/drafts/draft-file.ts'
+import { checkRulesFor } from '../../../../apps/office/reading/drafts/features.ts'
 import { ruledIn } from '../../../../apps/office/reading/drafts/rules.ts'
 import { decide, ENGLISH_VERDICTS, resultView } from '../../../../client/verdict/index.ts'
 import { unwrap } from '../../../../core/base/index.ts'
@@ -21,7 +22,11 @@ const COUNCIL = { seats: 21, method: 'dhondt' }
 const BUDGET = { budget: 1, currency: 'EUR', costs: [1, 1, 1], tooCostly: 'skip' }
 
 const read = (rule: object, version?: number) =>
-  collectProblems((draft) => ruledIn({ questions: [{ ...QUESTION, ...rule }] }, draft, version))
+  collectProblems((draft) => {
+    const ruled = ruledIn({ questions: [{ ...QUESTION, ...rule }] }, draft)
+    if (ruled && version) checkRulesFor(version, ruled, draft)
+    return ruled
+  })
 
 function faultOf(rule: object, version?: number): string {
   const result = read(rule, version)

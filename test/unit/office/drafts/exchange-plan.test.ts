@@ -1,9 +1,10 @@
 import { strict as assert } from 'node:assert'
+import { problemLine } from '../../../../apps/office/diagnostics/problem.ts'
 import { readDraft } from '../../../../apps/office/reading/drafts/draft-file.ts'
 import {
   contentOf,
   exchangeDrafts,
-  exchangeWarnings,
+  exchangeProblems,
   uuidOfContents,
 } from '../../../../apps/office/reading/drafts/exchange-drafts.ts'
 import { withoutExchange } from '../../../../apps/office/reading/drafts/exchange-field.ts'
@@ -95,8 +96,11 @@ describe('the exchange of a draft file', () => {
   })
 
   it('promises no number of voters for the times of a large exchange whose size is unknown', () => {
-    const [warning] = exchangeWarnings(unwrap(plan(true, { isLarge: true })), ELECTION)
-    assert.match(warning!, /the times may be too short to shuffle their ballots\. Say how many/)
+    const problems = exchangeProblems(unwrap(plan(true, { isLarge: true })), ELECTION, 'UTC')
+    assert.match(
+      problems.map(problemLine).join(),
+      /the times may be too short to shuffle their ballots.*say how many/,
+    )
   })
 
   it('takes the sizes from the list of voters', () => {

@@ -2,7 +2,8 @@
 
 import { strict as assert } from 'node:assert'
 import { textOf } from '../../../../apps/office/diagnostics/message.ts'
-import { exchangeProblems, exchangeWarnings } from '../../../../apps/office/reading/drafts/exchange-drafts.ts'
+import { problemLine } from '../../../../apps/office/diagnostics/problem.ts'
+import { exchangeProblems } from '../../../../apps/office/reading/drafts/exchange-drafts.ts'
 import type { ExchangeFields } from '../../../../apps/office/reading/drafts/exchange-field.ts'
 import * as plans from '../../../../apps/office/reading/drafts/exchange-plan.ts'
 import { unwrap } from '../../../../core/base/index.ts'
@@ -26,7 +27,9 @@ function planned(fields: ExchangeFields, election: ElectionDraft) {
   const plan = unwrap(
     plans.planExchanges([{ election, exchange: { voters: VOTERS, ...fields } }], AROUND),
   )[0]!
-  const warning = exchangeProblems(plan, 'UTC').find(({ code }) => code === 'tight-exchange')?.advice
+  const warning = exchangeProblems(plan, election, 'UTC').find(
+    ({ code }) => code === 'tight-exchange',
+  )?.advice
   return { plan, warning, roomMs: election.opensAt - (plan.reserve ?? plan.first).closesAt }
 }
 
@@ -57,7 +60,7 @@ describe('the plan of an exchange', () => {
     const { plan, warning } = planned(fields, election)
     assert.deepEqual(plan.first, { opensAt: NOW + 60 * MINUTE, closesAt: NOW + 105 * MINUTE })
     assertSafeAsAdvised(fields, warning)
-    assert.match(textOf(exchangeProblems(plan, 'UTC')[0]!.message), /2027-\d\d-\d\d \d\d:\d\d\./)
+    assert.match(textOf(exchangeProblems(plan, election, 'UTC')[0]!.message), /2027-\d\d-\d\d \d\d:\d\d\./)
   })
 
   it('is not moved so early that its key ceremony cannot be repeated', () => {
@@ -83,9 +86,12 @@ describe('the plan of an exchange', () => {
   it('warns if letters can be exchanged more than a week before the vote', () => {
     const week = 7 * 24 * 60 * MINUTE
     const { plan } = planned({}, anElection(NOW + week))
-    const withGap = (ms: number): string => exchangeWarnings(plan, anElection(plan.first.opensAt + ms)).join()
+    const withGap = (ms: number): string =>
+      exchangeProblems(plan, anElection(plan.first.opensAt + ms), 'UTC')
+        .map(problemLine)
+        .join()
     assert.doesNotMatch(withGap(week), /Safari/)
-    assert.match(withGap(week + 1), /Safari can delete a key/)
+    assert.match(withGap(week + 1), /Safari can delete a voter’s key/)
   })
 
   it('warns in the command and at the desk if missed turns leave no time to sign by hand', () => {
@@ -93,7 +99,7 @@ describe('the plan of an exchange', () => {
     const { plan, warning } = planned({}, election)
     assert.equal(warning, undefined)
     assert.deepEqual(
-      exchangeProblems(plan, 'UTC').map(({ code }) => code),
+      exchangeProblems(plan, election, 'UTC').map(({ code }) => code),
       ['short-signing'],
     )
   })

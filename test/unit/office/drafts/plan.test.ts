@@ -42,11 +42,34 @@ describe('the plan of a publication', () => {
   })
 
   it('warns of old data about time zones, unless the times are in UTC', async () => {
-    const later = { opensAt: '2090-03-09 08:00', closesAt: '2090-03-12 18:00' }
+    const later = { opensAt: '2090-03-14 08:00', closesAt: '2090-03-16 18:00' }
     const codesIn = async (timeZone: string): Promise<readonly string[]> =>
       (await planOf({ ...later, timeZone }, Date.parse('2090-03-01'))).warnings!.map(({ code }) => code)
     assert.deepEqual(await codesIn('Europe/Athens'), ['old-time-zones'])
     assert.deepEqual(await codesIn('UTC'), [])
+  })
+
+  it('questions times that are rarely meant', async () => {
+    const doubts = async (opensAt: string, closesAt: string, more: object = {}): Promise<string> =>
+      (await planOf({ opensAt, closesAt, timeZone: 'Europe/Athens', ...more }))
+        .warnings!.filter(({ code }) => code === 'times-unusual')
+        .map(problemLine)
+        .join()
+    assert.equal(await doubts('2027-05-03 08:00', '2027-05-07 18:00'), '')
+    for (const exchange of [false, true]) {
+      assert.match(await doubts('2027-05-03 08:00', '2027-05-07 18:00', { exchange }), /Safari/)
+      assert.equal(await doubts('2027-03-03 08:00', '2027-03-05 18:00', { exchange }), '')
+    }
+    assert.match(await doubts('2027-03-24 08:00', '2027-03-30 18:00'), /^The clocks change[^.]*\.$/)
+    assert.match(await doubts('2027-03-03 08:00', '2027-03-07 00:00'), /less than four days.*Sunday\.$/)
+    assert.match(await doubts('2027-05-03 08:00', '2027-05-03 18:00'), /^People have less than a day/)
+    assert.match(await doubts('2027-05-03 05:00', '2027-05-07 18:00'), /at night/)
+    assert.match(await doubts('2027-03-08 08:00', '2027-03-12 18:00'), /less than ten days/)
+  })
+
+  it('warns of an electorate that one of two registrars can run alone', async () => {
+    const { warnings } = await planOf({ electorates: ['North', { name: 'South', registrarThreshold: 1 }] })
+    assert.match(warnings!.map(problemLine).join(), /One registrar alone could falsify the result of "South"/)
   })
 
   it('names the electorate that alone has a risk', async () => {

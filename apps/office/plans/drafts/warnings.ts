@@ -1,0 +1,110 @@
+/**
+ * Finds what a draft may have, but is often a mistake. These warnings need no acceptance, because most depend
+ * on the clock or on other elections.
+ */
+import { joinSentences } from '../../../../client/format/index.ts'
+import {
+  type ElectionDraft,
+  type ElectionSummary,
+  type Genesis,
+  isBeforeCount,
+} from '../../../../core/ledger/index.ts'
+import { runtimeWarnings } from '../../../../node/system/index.ts'
+import { isKeyGapLong } from '../../diagnostics/key-gap.ts'
+import { someOf } from '../../diagnostics/message.ts'
+import type { Problem } from '../../diagnostics/problem.ts'
+import { clockAt, isMidnight, isUtc } from '../../format/local-time.ts'
+import type { ExchangePlan } from '../../reading/drafts/exchange-plan.ts'
+import { isFields } from '../../reading/drafts/rules.ts'
+import { isVacancy } from '../../reading/drafts/vacancy.ts'
+import { nameKey } from '../../reading/voters/names.ts'
+import { isShortElection } from './terms.ts'
+
+const DAY_MS = 86_400_000
+/** The number of days that the registrars, the printer and the postal service need before voting opens. */
+const PREPARATION_DAYS = 10
+/** Minimum number of days until a letter arrives: one to sign the roll, one to print, two to deliver. */
+const LETTER_DAYS = 4
+
+/** Returns the other coming or open elections that voters could take for one of the drafts. */
+export function namesakesOf(
+  drafts: readonly ElectionDraft[],
+  json: unknown,
+  liveElections: readonly ElectionSummary[] = [],
+): readonly ElectionSummary[] {
+  const file = isFields(json) ? json : {}
+  const names = new Set([file, ...drafts].flatMap(({ name }) => (name ? nameKey(String(name)) : [])))
+  // A file that states its uuid cannot make a second election.
+  return liveElections.filter(
+    (election) => isBeforeCount(election) && names.has(nameKey(election.name)) && election.uuid !== file.uuid,
+  )
+}
+
+/** Warns that the network has an election with the draft's name, and whether its times are the same too. */
+export function namesakeWarnings(namesakes: readonly ElectionSummary[], draft: ElectionDraft): Problem[] {
+  const twin = namesakes.find(
+    ({ opensAt, closesAt }) => opensAt === draft.opensAt && closesAt === draft.closesAt,
+  )
+  const other = twin ?? namesakes[0]
+  if (other === undefined) return []
+  const advice = `the other election is ${other.uuid}`
+  if (twin) return [{ code: 'drafted-twice', message: (t) => t.publish.draftedTwice, advice }]
+  return [{ code: 'same-name', message: (t) => t.publish.sameName, advice }]
+}
+
+/** Warns of electorates that one registrar would run alone, although the network has a second. */
+export function signerWarnings(
+  drafts: readonly ElectionDraft[],
+  electorates: readonly string[],
+  genesis: Genesis,
+): Problem[] {
+  const names = electorates.filter((_, i) => drafts[i]?.registrarThreshold === 1)
+  if (names.length === 0 || genesis.registrars.filter((one) => !isVacancy(one)).length < 2) return []
+  return [{ code: 'group-alone', message: (t) => t.draft['group-alone']({ name: someOf(t, names, String) }) }]
+}
+
+/** Returns one warning with a sentence for each doubt about the times, the most serious first. */
+export function timeWarnings(
+  { json, schedules = [] }: { readonly json?: unknown; readonly schedules?: readonly ExchangePlan[] },
+  draft: ElectionDraft,
+  timeZone: string,
+  now: number,
+): Problem[] {
+  const { opensAt, closesAt } = draft
+  const [begin, end] = [partsAt(opensAt, timeZone), partsAt(closesAt, timeZone)]
+  const days = (opensAt - now) / DAY_MS
+  const hasLetters = !isFields(json) || json.exchange === undefined
+  // The plan has problems of their own for an early exchange, and for an end at midnight.
+  const hasEarlyExchange = schedules.some(({ first }) => isKeyGapLong(first.opensAt, opensAt))
+  const checks = [
+    ['letters-late', hasLetters && days < LETTER_DAYS],
+    ['short', isShortElection(draft)],
+    ['soon', hasLetters && days >= LETTER_DAYS && days < PREPARATION_DAYS],
+    // Voters can enrol as soon as the draft is published.
+    ['key-gap', !hasLetters && !hasEarlyExchange && isKeyGapLong(now, opensAt)],
+    ['weekend', begin.isWeekend || end.isWeekend],
+    ['night', begin.hour < 6 || (end.hour < 6 && !isMidnight(closesAt, timeZone))],
+    ['clock-change', begin.offset !== end.offset],
+  ] as const
+
+  const doubts = checks.filter(([, isTrue]) => isTrue)
+  if (doubts.length === 0) return []
+  return [
+    { code: 'times-unusual', message: (t) => joinSentences(doubts.map(([key]) => t.publish.times[key])) },
+  ]
+}
+
+/** Warns if this machine may not know the current rules of the draft's time zone. */
+export function zoneWarnings(timeZone: string, now: number): Problem[] {
+  const old = !isUtc(timeZone) && runtimeWarnings(now).find(({ code }) => code === 'old-time-zones')
+  return old ? [{ code: old.code, message: (t) => t.publish.oldTimeZones, advice: old.advice }] : []
+}
+
+/** Returns the kind of day, the hour and the UTC offset of a timestamp in a time zone. */
+function partsAt(
+  ms: number,
+  timeZone: string,
+): { readonly isWeekend: boolean; readonly hour: number; readonly offset: number } {
+  const clock = new Date(clockAt(ms, timeZone))
+  return { isWeekend: [0, 6].includes(clock.getUTCDay()), hour: clock.getUTCHours(), offset: +clock - ms }
+}

@@ -6,7 +6,6 @@
 import { join } from 'node:path'
 import { votesText } from '../../../client/format/index.ts'
 import { shell } from '../../../core/base/index.ts'
-import { isSeriesId } from '../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { count, indent, pairs, table } from '../../office/format/text.ts'
 import { ENROLMENT_ERRORS_MAX, LETTERS_IN_FILE_MAX } from '../../office/limits.ts'
@@ -20,6 +19,7 @@ import { hasField } from '../../office/output/letters/template.ts'
 import type { LetterRules } from '../../office/output/letters/texts.ts'
 import { requireKeysSent } from '../../office/plans/rolls/return-key.ts'
 import { testTrustees } from '../../office/plans/rolls/trustees-test.ts'
+import { mayNamePapers } from '../../office/reading/chain/papers.ts'
 import { scaleOf } from '../../office/reading/voters/scale.ts'
 import { requireNoCodes } from '../../office/register/codes/codes-folder.ts'
 import {
@@ -48,7 +48,7 @@ export async function runGenerate(typed: GenerateOptions, context: CommandContex
   await requireNoCodes(typed.out)
   const given = { ...typed, encryptsWith: await encryptingKey(typed, context) }
   const { election, reserve } = given
-  if (isSeriesId(election)) return runGeneratePapers(given, context)
+  if (mayNamePapers(election)) return runGeneratePapers(given, context)
   const options = await withReturnCodes(given)
   const voters = await votersForLetters(options, context)
   const { files, isWeighted, ...made } = await generateCredentials(voters, options, context)

@@ -1,11 +1,12 @@
 /** Settles the paper voters of a corrected copy's original, when a registrar signs the copy's roll. */
 import { dirname } from 'node:path'
+import { readOriginals } from '../../../client/index.ts'
 import { shell } from '../../../core/base/index.ts'
 import { type ElectionRecord, takesStrikes } from '../../../core/ledger/index.ts'
 import { usageError } from '../../office/error.ts'
 import { count } from '../../office/format/text.ts'
 import { noteCarried } from '../../office/plans/ending/carried-notes.ts'
-import { earlierPaperVoters, readOriginals } from '../../office/plans/ending/release.ts'
+import { earlierPaperVoters } from '../../office/plans/ending/release.ts'
 import type { CheckedRoll, RollInput } from '../../office/plans/rolls/roll-signing.ts'
 import { paperVotersOf } from '../../office/plans/voters/carried-strikes.ts'
 import { planStrikes, requireAllStruck, signStrikes } from '../../office/plans/voters/strike.ts'
@@ -30,7 +31,8 @@ export async function settleEarlierPaper(
 ): Promise<((roll: ApprovedPlan<ActPlan>) => Promise<void>) | undefined> {
   const { client } = session
   const { uuid } = copy.draft
-  const voters = earlierPaperVoters(copy, await readOriginals(client, [copy]))
+  const originals = (await readOriginals(client, copy)).map(({ record }) => record)
+  const voters = earlierPaperVoters(copy, originals)
   if (voters === 0) return undefined
   const fact = `${count(voters, 'voter')} voted on paper before the correction`
   // No register links the credentials of an exchange to people.

@@ -3,7 +3,6 @@
 import { votesText } from '../../../client/format/index.ts'
 import type { Client } from '../../../client/index.ts'
 import { shell, toHex } from '../../../core/base/index.ts'
-import { isSeriesId } from '../../../core/ledger/index.ts'
 import { keepHeapSmall } from '../../../node/system/index.ts'
 import { usageError } from '../../office/error.ts'
 import { count } from '../../office/format/text.ts'
@@ -20,7 +19,7 @@ import {
   signRolls,
 } from '../../office/plans/rolls/roll-signing.ts'
 import { rollStatusOf } from '../../office/plans/rolls/roll-transactions.ts'
-import { fetchPapers } from '../../office/reading/chain/papers.ts'
+import { fetchCodeGroup, isPaperGroup, mayNamePapers } from '../../office/reading/chain/papers.ts'
 import { letterCounts, readRoll, rollOfPeople } from '../../office/register/codes/roll.ts'
 import { isReserveWithPaper } from '../../office/register/rolls/exchange/compare.ts'
 import type { ApprovedPlan } from '../../office/signing/plan.ts'
@@ -46,10 +45,10 @@ export async function runCheck(
     warnOfProblems(context, checked)
     return context.end(saySound(file, { ...checked, isExchanged: false }, list, context))
   }
-  const content = isSeriesId(election) ? undefined : await readRoll(file)
+  const content = mayNamePapers(election) ? undefined : await readRoll(file)
   await withNetwork(options, context, async ({ client }) => {
     const plan = await showRolls(client, election, file, { ...options, content }, context)
-    if (isSeriesId(election)) return reportPapers(election, plan, context)
+    if (isPaperGroup(plan.group)) return reportPapers(election, plan, context)
     const { record, roll, isExchanged } = plan.rolls[0]!
     const status = rollStatusOf(record, roll)
     const signers = namesOf(await client.genesis(), 'registrar', status?.signers ?? [])
@@ -130,9 +129,7 @@ export async function runSign(
   context: CommandContext,
 ): Promise<void> {
   keepHeapSmall()
-  if (isSeriesId(id) && options.voters === undefined && !options.publishes)
-    throw usageError('only your own list of voters shows who must get which ballot paper; add --voters FILE')
-  const content = isSeriesId(id) ? undefined : await readRoll(file)
+  const content = mayNamePapers(id) ? undefined : await readRoll(file)
   await withOffice('registrar', options, context, async (session) => {
     const own = { registrar: session.key.publicKey, signer: { key: options.key, signingKey: session.key } }
     const plan = await showRolls(session.client, id, file, { ...options, ...own, content }, context)
@@ -141,7 +138,7 @@ export async function runSign(
     const approved = await confirmRolls(plan, context)
     const rolls = await signRolls(approved, session)
     await settle?.(approved)
-    if (isSeriesId(id)) reportPapers(id, { ...plan, rolls }, context)
+    if (isPaperGroup(plan.group)) reportPapers(id, { ...plan, rolls }, context)
     else report(rolls[0]!, options.voters, context)
   })
 }
@@ -215,6 +212,7 @@ const QUESTIONS: Readonly<Record<string, readonly [string, string]>> = {
   'partly-sealed': ['sign a roll that was put together from parts', 'Ask the registrar who made the codes'],
   'signatures-lapse': ['replace a roll that other registrars have signed', 'Their signatures still stand'],
   'last-roll': ['publish the last roll that this election takes', 'Check the list of voters first'],
+  'code-revived': ['sign a roll on which revoked codes can vote', 'Ask for a new roll of the copy'],
   'without-ticket': WITHOUT_VOTERS,
   omitted: WITHOUT_VOTERS,
 }
@@ -227,13 +225,17 @@ async function showRolls(
   options: RollOptions,
   context: CommandContext,
 ): Promise<RollPlan> {
-  const series = options.voters && isSeriesId(id) ? (await fetchPapers(client, id)).series : undefined
+  const group = await fetchCodeGroup(client, id)
+  const series = isPaperGroup(group) ? group.series : undefined
   const list = await listInUse({ ...options, series }, context)
   if (list && series) await confirmAllotment(series, list, context)
   const plan = await planRolls(client, id, file, { ...options, list, notesPath: true }, context)
   for (const line of plan.rolls.flatMap(({ terms }) => terms))
     context.show(completeCommands(line, context.given))
-  warnOfProblems(context, plan)
+  // The doubts about the list were printed with the list.
+  warnOfProblems(context, {
+    problems: plan.problems.filter(({ code }) => !['voters', 'papers'].includes(code)),
+  })
   return plan
 }
 

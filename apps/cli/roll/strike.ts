@@ -1,26 +1,20 @@
 /** Implements `psephos roll strike` and `unstrike`. */
 
 import { votesText } from '../../../client/format/index.ts'
-import { type CertifiedElection, readSeries } from '../../../client/index.ts'
-import { fromHex, toHex } from '../../../core/base/index.ts'
-import {
-  applies,
-  firstCredential,
-  isSeriesId,
-  MIN_BATCH_TICKETS,
-  undecidedStrikes,
-} from '../../../core/ledger/index.ts'
-import { warn } from '../../office/diagnostics/message.ts'
+import { MIN_BATCH_TICKETS, undecidedStrikes } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { count, oneLine, table } from '../../office/format/text.ts'
 import { consequenceLines } from '../../office/output/text/changes.ts'
 import { rankingsText, votersAre } from '../../office/output/text/paper-text.ts'
-import { type MarkedList, requireNoLostBallots } from '../../office/plans/voters/marked-list.ts'
 import {
-  checkRegisters,
-  isPaperBallotFor,
+  findListedVoters,
+  type ListedVoters,
+  type PaperFile,
+  planListStrikes,
+  type RegisterOptions,
+} from '../../office/plans/voters/list-strikes.ts'
+import {
   planStrikeRetraction,
-  planStrikes,
   requireAllStruck,
   type StrikeOutcome,
   type StrikePlan,
@@ -29,15 +23,7 @@ import {
 import { planUnstrike } from '../../office/plans/voters/unstrike.ts'
 import { statedScale } from '../../office/reading/voters/scale.ts'
 import type { VoterFileOptions } from '../../office/reading/voters/voters-file.ts'
-import { type AddedVoter, hasAdditions, singleRegister } from '../../office/register/codes/changes/added.ts'
-import { requireUnbrokenSeal } from '../../office/register/codes/register.ts'
-import {
-  credentialIn,
-  loadVoterRegister,
-  type RegisterElection,
-} from '../../office/register/codes/voter-register.ts'
-import { withPapersRegisters } from '../../office/register/rolls/series/people.ts'
-import { withoutUnusedRegisters } from '../../office/register/rolls/unused-registers.ts'
+import { canStrikesLapse } from '../../office/register/codes/older-elections.ts'
 import {
   type PaperOptions,
   type PaperVoter,
@@ -53,25 +39,12 @@ import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { confirmVoters, type ListPrompter } from '../voters.ts'
 
-interface StrikeOptions extends OfficeKeyOptions, ListOptions {
-  readonly register?: readonly string[]
-  /** Whether to accept a register other than the one that this registrar used to sign the roll. */
-  readonly despiteRegister?: boolean
+interface StrikeOptions extends OfficeKeyOptions, RegisterOptions, ListOptions {
   readonly retract?: boolean
 }
 
 /** With `station`, the file has the paper codes that this polling station has scanned. */
 type ListOptions = PaperOptions & VoterFileOptions & { readonly station?: string | undefined }
-
-/** The boxes of an election, the files that name its voters, and the warnings about these files. */
-interface Electorate {
-  readonly boxes: readonly RegisterElection[]
-  readonly registers: readonly string[]
-  readonly added: readonly AddedVoter[]
-  readonly doubts: readonly string[]
-  /** The corrected ballot papers on which a registrar had named voters. */
-  readonly originals?: readonly RegisterElection[]
-}
 
 export async function runStrike(
   id: string,
@@ -79,74 +52,46 @@ export async function runStrike(
   options: StrikeOptions,
   context: CommandContext,
 ): Promise<void> {
-  const { findVoters, list } = await confirmPaperList(id, file, options, context)
-  await withOffice('registrar', options, context, (session) =>
-    withElectorate(session, id, options, async ({ boxes, registers, added, doubts, originals = [] }) => {
-      const unseen = added.filter(({ isSeen }) => !isSeen).length
-      if (unseen > 0) warn(context, (t) => t.spares.unseen({ count: unseen }))
-      let voters = await findVoters(registers, { ...options, added })
-      // A longer list repeats the voters from before a correction, who may have to vote again.
-      for (const box of originals) {
-        const { read, acts } = await session.client.records(box.read.record.draft.uuid)
-        const keys = acts.flatMap(({ struck = [] }) => struck)
-        const named = new Set(keys.map((key) => toHex(firstCredential(read.record, fromHex(key)!))))
-        const isEarlier = ({ credential }: PaperVoter) =>
-          named.has(toHex(credentialIn(box, credential) ?? credential))
-        voters = voters.map((one) => (isEarlier(one) ? { copies: {}, ...one } : one))
-      }
-      for (const { name, registered = name, lines } of voters)
-        if (lines !== undefined)
-          context.warn(
-            `${file}: lines ${lines.join(', ')} mean the same voter, "${registered}". ` +
-              'Find out whether more than one paper ballot was handed out for this voter.',
-          )
-      for (const box of boxes)
-        for (const { name, credential, copies } of voters)
-          if (credentialIn(box, credential) && !isPaperBallotFor(box, copies))
-            context.warn(
-              `${file} does not say whether "${name}" has voted on the corrected ` +
-                `"${oneLine(box.read.record.draft.name)}". If so, strike this voter off ` +
-                `${box.read.record.draft.uuid} with a list of names.`,
-            )
-      if (options.retract) return retract(session, id, boxes, voters, context)
-      const plan = await planStrikes(session, boxes, voters, context)
-      if (list) await requireNoLostBallots(session, list, plan)
-      const lines = [
-        ...plan.records.map(({ draft }, i) => {
-          const { credentials, tickets } = plan.content[i]!
-          const { size } = new Set([...credentials, ...tickets].map(({ voter }) => voter))
-          return `${size} voters in ${file} will be struck off the election "${oneLine(draft.name)}".`
-        }),
-        ...namesText(voters),
-        ...(await codesText(session, plan)),
-        ...ticketsText(plan.content.flatMap(({ tickets }) => tickets).length),
-        ...new Set([...doubts, ...plan.records.flatMap(rankingsText)]),
-        `After that, no electronic ballot from them counts. ${undoingText(plan)}`,
-      ]
-      const approved = await confirmPlan(
-        context,
-        plan,
-        lines,
-        `Strike off ${count(voters.length, 'voter')}?`,
-        'agrees',
-      )
-      if (approved === undefined) {
-        context.say(`\nNobody was struck off.${yesAdvice(context, 'To strike them off')}`)
-        return context.end({ ok: true, done: false, voters: voters.length })
-      }
-      const struck = await signStrikes(approved, session)
-      requireAllStruck(struck)
-      const counts = isSeriesId(id) ? reportPapers(struck, context) : reportElection(struck[0]!, context)
-      context.end({ ok: true, done: true, election: id, voters: voters.length, ...counts })
-    }),
-  )
-}
+  const paperFile = await confirmPaperList(id, file, options, context)
+  await withOffice('registrar', options, context, async (session) => {
+    const listed = await findListedVoters(session, id, paperFile, options)
+    if (options.retract) return retract(session, id, listed, context)
 
-function undoingText({ records, content }: StrikePlan): string {
-  const hasTickets = content.some(({ tickets }) => tickets.length > 0)
-  return records.every((one) => applies('reconciliation', one)) && !hasTickets
-    ? 'The registrars can undo this only together, and only before the count.'
-    : 'This cannot be undone.'
+    const { boxes, voters, doubts } = listed
+    const plan = await planListStrikes(session, listed)
+    const undoing = plan.canBeUndone
+      ? 'The registrars can undo this only together, and only before the count.'
+      : 'This cannot be undone.'
+    const lines = [
+      ...plan.records.map(({ draft }, i) => {
+        const { credentials, tickets } = plan.content[i]!
+        const { size } = new Set([...credentials, ...tickets].map(({ voter }) => voter))
+        return `${size} voters in ${file} will be struck off the election "${oneLine(draft.name)}".`
+      }),
+      ...namesText(voters),
+      ...(await codesText(session, plan)),
+      ...ticketsText(plan.content.flatMap(({ tickets }) => tickets).length),
+      ...new Set([...doubts, ...plan.records.flatMap(rankingsText)]),
+      `After that, no electronic ballot from them counts. ${undoing}`,
+    ]
+    const approved = await confirmPlan(
+      context,
+      plan,
+      lines,
+      `Strike off ${count(voters.length, 'voter')}?`,
+      'agrees',
+    )
+    if (approved === undefined) {
+      context.say(`\nNobody was struck off.${yesAdvice(context, 'To strike them off')}`)
+      return context.end({ ok: true, done: false, voters: voters.length })
+    }
+
+    const struck = await signStrikes(approved, session)
+    requireAllStruck(struck)
+    const hasPapers = boxes.some(({ credentials }) => credentials !== undefined)
+    const counts = hasPapers ? reportPapers(struck, context) : reportElection(struck[0]!, context)
+    context.end({ ok: true, done: true, election: id, voters: voters.length, ...counts })
+  })
 }
 
 export async function runUnstrike(
@@ -155,28 +100,25 @@ export async function runUnstrike(
   options: StrikeOptions & { readonly reason?: string },
   context: CommandContext,
 ): Promise<void> {
-  const { findVoters } = await confirmPaperList(id, file, options, context)
-  await withOffice('registrar', options, context, (session) =>
-    withElectorate(session, id, options, async ({ boxes, registers, added, doubts }) => {
-      const voters = await findVoters(registers, { ...options, added })
-      for (const voter of voters) requireNameless(options.reason, voter)
-      const plan = await planUnstrike(session, boxes, voters, session.key, options)
-      const notes = [
-        'These voters will no longer be struck off:',
-        ...namesText(voters),
-        ...new Set(doubts),
-        ...consequenceLines(plan.requests, ''),
-      ]
-      context.end({ ...(await confirmAndSign(session, plan, notes, context)), voters: voters.length })
-    }),
-  )
+  const paperFile = await confirmPaperList(id, file, options, context)
+  await withOffice('registrar', options, context, async (session) => {
+    const { boxes, voters, doubts } = await findListedVoters(session, id, paperFile, options)
+    for (const voter of voters) requireNameless(options.reason, voter)
+    const plan = await planUnstrike(session, boxes, voters, session.key, options)
+    const notes = [
+      'These voters will no longer be struck off:',
+      ...namesText(voters),
+      ...doubts,
+      ...consequenceLines(plan.requests, ''),
+    ]
+    context.end({ ...(await confirmAndSign(session, plan, notes, context)), voters: voters.length })
+  })
 }
 
 async function retract(
   session: SigningSession,
   id: string,
-  boxes: readonly RegisterElection[],
-  voters: readonly PaperVoter[],
+  { boxes, voters }: ListedVoters,
   context: CommandContext,
 ): Promise<void> {
   const plan = await planStrikeRetraction(session, boxes, voters, context)
@@ -202,46 +144,6 @@ async function retract(
   context.end({ ok: true, done: true, retracted: true, election: id, voters: voters.length, ...counts })
 }
 
-/** Checks the registers of `--register`, and runs `use` while they are unpacked. */
-async function withElectorate(
-  session: SigningSession,
-  id: string,
-  options: StrikeOptions,
-  use: (electorate: Electorate) => Promise<void>,
-): Promise<void> {
-  const { client, key, reporter } = session
-  const check = async (read: CertifiedElection, register: readonly string[]): Promise<readonly string[]> => {
-    const doubts = await checkRegisters(session, read, key, { ...options, register })
-    // A register that this registrar has compared at the signing needs no seal.
-    if (doubts.length > 0 && !options.despiteRegister)
-      for (const file of register) await requireUnbrokenSeal(read.record.draft.uuid, file)
-    return doubts
-  }
-  if (isSeriesId(id))
-    return withPapersRegisters(client, id, options.register ?? [], async (files, registered) => {
-      const voters = await loadVoterRegister(files)
-      const boxes = voters.boxes()
-      const doubts = (await Promise.all(boxes.map(({ read, register }) => check(read, [register])))).flat()
-      const corrected = (await readSeries(client.election, id)).members.flatMap((one) => one.corrected)
-      const papers = corrected.filter(({ record }) => record.paper).map(registered)
-      const originals = (await loadVoterRegister({ ...files, papers })).boxes()
-      await use({ boxes, registers: [files.all], added: voters.added, doubts, originals })
-    })
-  const read = await client.election(id)
-  const registers = await withoutUnusedRegisters(client, id, options.register ?? [], reporter)
-  const load = (file: string) => loadVoterRegister(singleRegister(read.record, file), id)
-  const loaded = hasAdditions(read.record) ? await Promise.all(registers.map(load)) : []
-  const added = loaded.find((one) => one.added.length > 0)?.added ?? []
-  await use({ boxes: [{ read }], registers, added, doubts: await check(read, registers) })
-}
-
-interface PaperFile {
-  /** Absent if the file has scanned codes. */
-  readonly list?: MarkedList
-  /** Finds the file's voters in the registers. */
-  findVoters(registers: readonly string[], known: PaperOptions): Promise<readonly PaperVoter[]>
-}
-
 /** Reads a polling station's file without the network. Throws if the user says that it was misread. */
 export async function confirmPaperList(
   uuid: string,
@@ -251,12 +153,16 @@ export async function confirmPaperList(
 ): Promise<PaperFile> {
   if (station !== undefined) {
     const scans = await readScans(file, { uuid, station })
-    return { findVoters: (registers, known) => scannedVoters(uuid, scans, registers, known) }
+    return {
+      path: file,
+      findVoters: (registers, known) => scannedVoters(uuid, scans, registers, known),
+    }
   }
   const list = await confirmVoters(file, options, prompter, 'paper')
   // A saved mapping does not count as stated, because it can be a proposal that no clerk has checked.
   const stated = (['name', 'id', 'email'] as const).filter((role) => options[`${role}Column`] !== undefined)
   return {
+    path: file,
     list,
     findVoters: (registers, known) => readPaperVoters(uuid, list, registers, { ...known, stated }, prompter),
   }
@@ -356,6 +262,6 @@ export function reportElection({ lists, record }: StrikeOutcome, context: Comman
   const { tickets } = record
   const opening = tickets && { tickets: { named: tickets.named, waiting, absent, opened: tickets.opened } }
   // From protocol version 5 on, the record counts only the made strikes as named.
-  const all = named + (applies('requests', record) && tickets === undefined ? undecided : 0)
+  const all = named + (canStrikesLapse(record) && tickets === undefined ? undecided : 0)
   return { lists, named: all, struck, withdrawn, undecided, registrarThreshold, ...opening }
 }

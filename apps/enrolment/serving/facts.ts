@@ -11,7 +11,6 @@ import {
   cancellationOf,
   companionOf,
   isVoid,
-  membershipOf,
   provisionsOf,
   registrarsOf,
   statusOf,
@@ -55,7 +54,7 @@ export async function readFacts(
       'election-abandoned',
       `election ${uuid} ${statusOf(election.record) === 'failed' ? 'has failed' : 'was abandoned'}: ${reason ?? 'no reason is given'}`,
     )
-  if (provisionsOf(election.record).spares !== undefined || membershipOf(election.record) !== undefined)
+  if (provisionsOf(election.record).spares !== undefined || companionOf(election.record).series !== undefined)
     throw new OfficeError(
       'draft-invalid',
       `election ${uuid} has spare codes or belongs to a series, so a registrar must make its codes. ` +

@@ -1,31 +1,21 @@
 /** Makes codes and plans rolls for programs. */
 import { join } from 'node:path'
 import * as z from 'zod'
-import type { Client } from '../../../client/index.ts'
+import { type Client, currentRecords, type ElectionGroup } from '../../../client/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
-import {
-  companionOf,
-  type ElectionRecord,
-  isSeriesId,
-  isVoid,
-  membershipOf,
-  provisionsOf,
-  statusOf,
-} from '../../../core/ledger/index.ts'
+import { type ElectionRecord, isCopy, isVoid, provisionsOf, statusOf } from '../../../core/ledger/index.ts'
 import { warn } from '../diagnostics/message.ts'
 import { usageError } from '../error.ts'
 import { electionName } from '../plans/changes/requests.ts'
-import { electionsOf } from '../plans/changes/scope.ts'
 import { custodyText } from '../plans/drafts/custody.ts'
 import { type CheckedRoll, planRolls, signedRolls, signRolls } from '../plans/rolls/roll-signing.ts'
 import { rollStatusOf } from '../plans/rolls/roll-transactions.ts'
-import { fetchPapers } from '../reading/chain/papers.ts'
+import { fetchPapersAround, mayNamePapers, papersPlan, requirePapers } from '../reading/chain/papers.ts'
 import { openColumns, openColumnWarning } from '../reading/voters/open-columns.ts'
 import { listAtScale, requiredScale } from '../reading/voters/scale.ts'
-import { listWarnings } from '../reading/voters/warnings.ts'
 import { generateCredentials, linksFor, tableOf } from '../register/codes/credentials.ts'
 import { allCodesIn } from '../register/codes/credentials-file.ts'
-import { allot, audienceColumns } from '../register/rolls/series/allot.ts'
+import { audienceColumns } from '../register/rolls/series/allot.ts'
 import { generatePapers } from '../register/rolls/series/codes.ts'
 import { REGISTERS_FILE } from '../register/rolls/series/registers.ts'
 import type { Registrar } from './api.ts'
@@ -52,8 +42,9 @@ export function codeMaker(officer: Officer): Registrar['makeCodes'] {
       ...(page && { page: [page] }),
     }
     const { files, credentials } = await officer.run(async ({ client, reporter }) => {
-      const records = await electionsOf(client, id)
-      const papers = isSeriesId(id) ? await fetchPapers(client, id) : undefined
+      const group = await client.group(id)
+      const records = currentRecords(group)
+      const papers = group.series && papersPlan(requirePapers(group))
       const files = papers
         ? { roll: join(out, REGISTERS_FILE) }
         : { roll: join(out, 'roll.json'), register: join(out, 'register.csv') }
@@ -64,7 +55,7 @@ export function codeMaker(officer: Officer): Registrar['makeCodes'] {
         return { files, credentials: earlier }
       }
       for (const record of records) {
-        const obstacle = await obstacleToCodes(client, id, record)
+        const obstacle = await obstacleToCodes(client, group, record)
         if (obstacle !== undefined)
           throw usageError(`no codes were made: ${electionName(record)} ${obstacle}`)
       }
@@ -91,18 +82,16 @@ export function codeMaker(officer: Officer): Registrar['makeCodes'] {
 /** Says why new codes that a program hands out would be the wrong ones for this election. */
 async function obstacleToCodes(
   client: Client,
-  id: string,
+  { kind }: ElectionGroup,
   record: ElectionRecord,
 ): Promise<string | undefined> {
   const { uuid, questions } = record.draft
-  const member = membershipOf(record)
-  if (member?.series.kind === 'papers' && member.id !== id)
-    return `is a ballot paper; give the id of all, ${member.id}`
-  if (!isSeriesId(id) && uuid !== id)
-    return 'is one electorate of this poll; make the codes for the uuid of each'
+  const papers = kind === 'election' && !isCopy(record) && (await fetchPapersAround(client, record))
+  if (papers) return `is a ballot paper; give the id of all, ${papers.id}`
+  if (kind === 'poll') return 'is one electorate of this poll; make the codes for the uuid of each'
   if (isVoid(record)) return `is ${statusOf(record)}; it needs a new draft`
   if (record.roll !== undefined) return 'has accepted its roll already, and "out" does not have its codes'
-  if (companionOf(record).corrects !== undefined) return 'is a corrected copy; use psephos credentials copy'
+  if (isCopy(record)) return 'is a corrected copy; use psephos credentials copy'
   if (provisionsOf(record).returnCodes)
     return 'has return codes, which need printed letters; use psephos credentials generate'
   const hasExchanges =
@@ -113,8 +102,7 @@ async function obstacleToCodes(
 /** Returns `planRoll` or `planRollSignature` of a registrar. */
 export function rollPlanner(officer: Officer, publishes: boolean): Registrar['planRoll'] {
   return async (id, files, voters) => {
-    const hasPapers = isSeriesId(checkArgument('id', z.string(), id))
-    const { roll, register } = hasPapers
+    const { roll, register } = mayNamePapers(checkArgument('id', z.string(), id))
       ? checkArgument('files', REGISTERS, files)
       : checkArgument('files', FILES, files)
     const list = listOf(voters)
@@ -123,14 +111,7 @@ export function rollPlanner(officer: Officer, publishes: boolean): Registrar['pl
         const own = { registrar: key.publicKey, signer: { key: officer.keyFile, signingKey: key } }
         const compared = { list, ...(register !== undefined && { register: [register] }) }
         const input = { ...own, ...compared, publishes, isRepeatable: true, notesPath: true }
-        const plan = await planRolls(client, id, roll, input, reporter)
-        const ofPapers = hasPapers ? allot((await fetchPapers(client, id)).series, list).doubts : []
-        const problems = [
-          ...plan.problems,
-          ...listWarnings(list).map((message) => ({ code: 'voters', message })),
-          ...ofPapers.map((message) => ({ code: 'papers', message })),
-        ]
-        return { ...plan, problems }
+        return planRolls(client, id, roll, input, reporter)
       },
       show: ({ rolls, custody }) => ({
         text: [...rolls.flatMap(({ terms }) => terms), ...custodyText(custody)].join('\n'),

@@ -339,9 +339,11 @@ describe('spare codes by commands', () => {
         const late = replace.with(3, 'Dora')
         await both(...late)
         const [roll, register] = [join(copied, 'roll.json'), join(copied, 'register.csv')]
-        succeeded(await as('registrar 1', 'roll', 'publish', copy, roll))
+        const published = await as('registrar 1', 'roll', 'publish', copy, roll)
+        assert.match(published.stderr, /has revoked a code since this copy was drafted.*--old-register/)
         const old = ['--register', register, '--old-register', join(out, south, 'register.csv')]
-        succeeded(await as('registrar 2', 'roll', 'sign', copy, roll, ...list, ...old))
+        const signed = await as('registrar 2', 'roll', 'sign', copy, roll, ...list, ...old)
+        assert.match(signed.stderr, /are valid on this list: "Dora \(15\)"\./)
         assert.match(await both(...late, '--register', register), /letter 2 to Dora.*\n$/)
         assert.equal(recordOf(chain, copy).changes?.made.length, 1)
 

@@ -2,7 +2,7 @@
 
 import { strict as assert } from 'node:assert'
 import type { TaskId } from '../../../apps/desk/model/tasks/task.ts'
-import { isFailure } from '../../../apps/office/error.ts'
+import { isFailure, orFail } from '../../../apps/office/error.ts'
 import type { NetworkConnection } from '../../../apps/office/network/connection.ts'
 import { type AnyPlan, planChange, signChange } from '../../../apps/office/plans/changes/plan.ts'
 import { contestsOf, planDeclaration } from '../../../apps/office/plans/ending/declaration.ts'
@@ -14,10 +14,12 @@ import { paperVotersOf } from '../../../apps/office/plans/voters/carried-strikes
 import { planVoterChange } from '../../../apps/office/plans/voters/code-change.ts'
 import { planStrikes, requireAllStruck, signStrikes } from '../../../apps/office/plans/voters/strike.ts'
 import { planUnstrike } from '../../../apps/office/plans/voters/unstrike.ts'
+import { readVoterList } from '../../../apps/office/reading/voters/voter-list.ts'
 import { singleRegister } from '../../../apps/office/register/codes/changes/added.ts'
 import { loadVoterRegister } from '../../../apps/office/register/codes/voter-register.ts'
 import { type ActPlan, type ApprovedPlan, approve, hashOfPlan } from '../../../apps/office/signing/plan.ts'
 import { openSession, type SigningSession } from '../../../apps/office/signing/session.ts'
+import { utf8 } from '../../../core/base/index.ts'
 import { type ElectionRecord, type PaperTotals, pilesOf, seatOf } from '../../../core/ledger/index.ts'
 import { aGroup } from '../../support/groups.ts'
 import { aChange, changeOffices } from '../../support/ledger/governance-builders.ts'
@@ -207,9 +209,11 @@ export class TownClerks {
   /** Publishes and signs the roll of a corrected copy. */
   signCopy(copy: TownWard): Promise<boolean> {
     const { roll, register, voters } = copy.codes
+    const lines = voters.map(({ name, weight }) => `${name},${weight}`)
+    const list = orFail(readVoterList(utf8(['name,weight', ...lines].join('\n'))))
     return this.#each(`sign the roll of the copy ${copy.uuid}`, async (session, index) => {
       const input = {
-        list: { path: 'voters.csv', voters, otherColumns: [] },
+        list: { ...list, path: 'voters.csv' },
         register: [register],
         oldRegister: copy.original!.codes.register,
         registrar: session.key.publicKey,

@@ -109,8 +109,7 @@ describe('the file with all registers', () => {
   it('is refused if it is damaged or too large', () =>
     inTemporaryDirectory(async (directory) => {
       const file = join(directory, 'registers.zip')
-      const unpack = (): Promise<void> =>
-        withRegisters(file, { ...unwrap(plan()), spares: 0 }, async () => {})
+      const unpack = (): Promise<void> => withRegisters(file, unwrap(plan()), async () => {})
       await writeFile(file, 'name,credential')
       await assert.rejects(unpack, { code: 'register-unfit' })
       await truncate(file, REGISTERS_BYTES_MAX + 1)

@@ -1,14 +1,15 @@
 /** A corrected copy begins without strikes. The clerk decides whether those of its original still hold. */
+
 import { reconciliationOf } from '../../../../client/index.ts'
 import {
-  applies,
-  companionOf,
   type ElectionRecord,
   hasCountBegun,
+  isCopy,
   isSeriesId,
   takesStrikes,
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
+import { canStrikesLapse } from '../../../office/register/codes/older-elections.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
@@ -28,14 +29,14 @@ export interface UncopiedVoters {
 
 /** Counts the voters whose strike has at least one signature. */
 export function namedIn(record: ElectionRecord): number {
-  if (!applies('requests', record)) return (record.paper?.named ?? 0) + (record.tickets?.named ?? 0)
+  if (!canStrikesLapse(record)) return (record.paper?.named ?? 0) + (record.tickets?.named ?? 0)
   return reconciliationOf(record).struckOff + undecidedStrikes(record)
 }
 
 /** Returns the uuids of the corrected copies that take strikes, or have closed. */
 export function copiesAmong(records: readonly ElectionRecord[]): readonly string[] {
   const held = records.filter((one) => takesStrikes(one) || hasCountBegun(one))
-  return held.flatMap((one) => (companionOf(one).corrects ? [one.draft.uuid] : []))
+  return held.filter(isCopy).map(({ draft }) => draft.uuid)
 }
 
 /** Records in new ticks that their ballots are for the current ballot papers. */

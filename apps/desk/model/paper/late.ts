@@ -1,8 +1,9 @@
 /** Finds the people who voted on paper but were not struck off in time. They might have voted twice. */
 
 import { fromHex, toHex } from '../../../../core/base/index.ts'
-import { applies, type ElectionRecord, takesStrikes } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, takesStrikes } from '../../../../core/ledger/index.ts'
 import type { Reporter } from '../../../office/diagnostics/reporter.ts'
+import { canStrikesLapse } from '../../../office/register/codes/older-elections.ts'
 import { credentialIn } from '../../../office/register/codes/voter-register.ts'
 import { type StruckKeys, struckKeys, votedTwice } from '../../../office/register/turnout/double-votes.ts'
 import { type DoubleVoter, type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
@@ -21,8 +22,7 @@ function sentIn({ takenBack = [] }: DeskElection, file: PaperFile): readonly Kno
 export function unconfirmedIn(election: DeskElection, file: PaperFile): readonly KnownVoter[] {
   const records = recordsOf(election)
   // From protocol version 5 on, a strike can lapse, and the strikes of other registrars hide that in the counters.
-  const isSure =
-    !records.some((one) => applies('requests', one)) && !mayLackStrikes(records, file.sent.length)
+  const isSure = !records.some(canStrikesLapse) && !mayLackStrikes(records, file.sent.length)
   return waitingIn({ waiting: [...file.waiting, ...(isSure ? [] : sentIn(election, file))] })
 }
 

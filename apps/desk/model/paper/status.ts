@@ -5,9 +5,7 @@
 
 import { reconciliationOf } from '../../../../client/index.ts'
 import {
-  applies,
   closingOf,
-  companionOf,
   type ElectionRecord,
   isCopy,
   isVoid,
@@ -16,6 +14,7 @@ import {
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
 import { requestDeadline, requestsOf } from '../../../office/reading/chain/requests.ts'
+import { canStrikesLapse } from '../../../office/register/codes/older-elections.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
@@ -131,7 +130,7 @@ function lapsedAmong(records: readonly ElectionRecord[], sent: number, holding: 
   const live = records.filter((one) => !isVoid(one))
   // A corrected ballot paper starts anew, so its counters say nothing about earlier signatures.
   const isComparable = records.length === 1 || (live.length === records.length && !records.some(isCopy))
-  if (!isComparable || !live.some((one) => applies('requests', one))) return 0
+  if (!isComparable || !live.some(canStrikesLapse)) return 0
   const made = live.reduce((sum, one) => sum + reconciliationOf(one).struckOff, 0)
   return Math.max(0, sent - made - holding)
 }
@@ -152,7 +151,7 @@ export function mayLackStrikes(records: readonly ElectionRecord[], sent: number)
     live.some(mayHideLapses) ||
     lapsedAmong(records, sent, 0) > 0 ||
     new Set(live.map(closingOf)).size > 1 ||
-    (records.length > 1 && live.some((record) => companionOf(record).corrects !== undefined))
+    (records.length > 1 && live.some(isCopy))
   )
 }
 

@@ -118,7 +118,8 @@ async function publish(
   if (isRoster(record))
     await saveMotions(folder, await motionsText(record, folder.credentials), await hashIn(folder.credentials))
   const file = join(folder.credentials, papers ? REGISTERS_FILE : 'roll.json')
-  await signOwnRolls(desk, session, uuid, file, { publishes: true }, publishedRolls(election))
+  const input = { publishes: true, oldFiles: await oldFilesOf(desk, election) }
+  await signOwnRolls(desk, session, uuid, file, input, publishedRolls(election))
 }
 
 async function generate(

@@ -1,8 +1,10 @@
 /** The page on which a registrar takes back the signature under a strike that still lacks others. */
-import { applies, takesStrikes } from '../../../../core/ledger/index.ts'
+
+import { takesStrikes } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/format/html.ts'
 import type { StrikePlan } from '../../../office/plans/voters/strike.ts'
+import { canStrikesLapse } from '../../../office/register/codes/older-elections.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import { unfinishedIn } from '../../model/paper/late.ts'
@@ -28,7 +30,7 @@ export const retractStrikePage: DeskPage = electionPage({
 
 /** Whether signatures under this election's strikes can lapse, and can be retracted. */
 export function canRetract(election: DeskElection): boolean {
-  return recordsOf(election).some((one) => applies('requests', one) && takesStrikes(one))
+  return recordsOf(election).some((one) => canStrikesLapse(one) && takesStrikes(one))
 }
 
 /** Offers to sign lapsed strikes again, or to take one back. */

@@ -1,12 +1,7 @@
 /** The page that signs the strikes of all ticked-off voters, and with `again=yes` the unfinished ones. */
 
 import { isNumbers } from '../../../../core/election/index.ts'
-import {
-  applies,
-  type ElectionRecord,
-  registrarsOf,
-  undecidedStrikes,
-} from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, registrarsOf, undecidedStrikes } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
 import { type Html, userText } from '../../../office/format/html.ts'
@@ -73,7 +68,7 @@ async function signing(
     ],
     more: unclear.length > 0 && paragraph(t.unclearLeft({ count: unclear.length })),
     signatures: isFirst ? signaturesOf(records[0]!, [], deadline) : undefined,
-    canBeUndone: records.every((one) => applies('reconciliation', one)) && !ticks.some((one) => one.isTicket),
+    canBeUndone: plan.canBeUndone,
     button: t.strike({ count: ticks.length }),
     path: 'strike',
     fields: { ...fields, ...(trust === 'yes' && { trust }) },

@@ -3,12 +3,11 @@
  * codes can vote for people who abstain, and only they can notice it. So another registrar tells them, at the
  * addresses of its own list: an address from the maker's register could lead to the maker.
  */
-import type { Client } from '../../../../client/index.ts'
+import { type Client, currentRecords } from '../../../../client/index.ts'
 import {
   type ElectionRecord,
   everSeatOf,
   hasCountBegun,
-  isSeriesId,
   isVoid,
   seatOf,
 } from '../../../../core/ledger/index.ts'
@@ -18,7 +17,7 @@ import { OfficeError } from '../../error.ts'
 import { requireFree } from '../../files/read-write.ts'
 import { writeTable } from '../../files/spreadsheet.ts'
 import { tableFormatOf } from '../../files/table-format.ts'
-import { fetchPapers } from '../../reading/chain/papers.ts'
+import { fetchCodeGroup } from '../../reading/chain/papers.ts'
 import { headingsOf } from '../../reading/voters/addresses/address.ts'
 import { addressIn } from '../../reading/voters/addresses/mail-addresses.ts'
 import { finderOf, labelOf } from '../../register/codes/compare.ts'
@@ -79,8 +78,7 @@ export async function writeCastList(
 ): Promise<{ readonly counted: number; readonly withoutAddress: number }> {
   tableFormatOf(out)
   await requireFree(out)
-  const reads = isSeriesId(uuid) ? (await fetchPapers(client, uuid)).papers : [await client.election(uuid)]
-  if (!areBallotsFinal(reads.map(({ record }) => record)))
+  if (!areBallotsFinal(currentRecords(await fetchCodeGroup(client, uuid))))
     throw new OfficeError(
       'wrong-phase',
       `the count of ${uuid} has not begun, so the list could lack ballots. Repeat the command when it has`,

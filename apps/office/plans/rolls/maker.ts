@@ -12,7 +12,6 @@ import {
   lacksMakersSignature,
   MAKER_SEAT,
   MAX_ROLL_REPLACEMENTS,
-  membershipOf,
   namedMakerOf,
   WITHOUT_MAKER,
 } from '../../../../core/ledger/index.ts'
@@ -33,6 +32,8 @@ export interface MakersElection {
   readonly record: ElectionRecord
   /** Undefined if the roll is only checked. */
   readonly registrar: Uint8Array | undefined
+  /** The id of the series, if the election is one of its ballot papers and no copy. */
+  readonly series: string | undefined
 }
 
 /** Adds its register's fingerprint to a roll. Fails unless one register is sealed for exactly this roll. */
@@ -64,14 +65,11 @@ export async function requireMakerFirst(
   roll: RollFile,
   { id, publishes }: { readonly id: string; readonly publishes?: boolean | undefined },
 ): Promise<void> {
-  const { record, registrar } = election
+  const { record, registrar, series } = election
   if (registrar === undefined || record.roll !== undefined) return
-  const member = membershipOf(record)
   // A new roll drops signatures. Papers that are signed one by one could end up with different codes.
-  if (member?.series.kind === 'papers' && id !== member.id)
-    throw usageError(
-      `these ballot papers name a maker, so give their common id ${member.id} and registers.zip`,
-    )
+  if (series !== undefined && id !== series)
+    throw usageError(`these ballot papers name a maker, so give their common id ${series} and registers.zip`)
   if (!publishes) return
   if (!isNamedMaker(record, registrar)) throw await notMaker(election)
   if (isNewRoll(record, roll) && rollsLeft(record) === 0)
@@ -86,7 +84,7 @@ export async function requireMakerFirst(
  * maker may do without that, if the secret codes lie in the same `directory`.
  */
 export async function withOwnRegister(
-  { record, registrar }: MakersElection,
+  { record, registrar, series }: MakersElection,
   roll: RollFile,
   { directory, register }: { readonly directory: string; readonly register: string },
 ): Promise<RollFile> {
@@ -94,10 +92,9 @@ export async function withOwnRegister(
   if (registrar === undefined || roll.fingerprint !== undefined) return roll
   if (isNamedMaker(record, registrar) && (await exists(await credentialsIn(directory))))
     return withFingerprint(roll, uuid, [await readRegisterFile(uuid, register)])
-  const isPaper = membershipOf(record)?.series.kind === 'papers'
   throw usageError(
     `election ${uuid} names a maker of the codes, so your signature covers the register. ` +
-      `Compare it with your own list of voters: add --voters FILE${isPaper ? '' : ' --register FILE'}`,
+      `Compare it with your own list of voters: add --voters FILE${series ? '' : ' --register FILE'}`,
   )
 }
 

@@ -4,29 +4,47 @@
  */
 
 import { dirname, resolve } from 'node:path'
-import type { Client, Custody } from '../../../../client/index.ts'
+import {
+  allRecords,
+  type Client,
+  type Custody,
+  type ElectionGroup,
+  readOriginals,
+} from '../../../../client/index.ts'
 import { equalBytes, shell, toHex } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import {
-  companionOf,
   type ElectionRecord,
   eligibleOf,
   haveSameTexts,
   isCopy,
-  isSeriesId,
   isVoid,
-  membershipOf,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
 import { awaitsItsPoll } from '../../../../core/ledger/record/electorate.ts'
+import { exists } from '../../../../node/home/index.ts'
 import { ImpossibleError } from '../../diagnostics/impossible-error.ts'
+import type { Problem } from '../../diagnostics/problem.ts'
 import { type Reporter, reportFact } from '../../diagnostics/reporter.ts'
-import { OfficeError } from '../../error.ts'
+import { OfficeError, usageError } from '../../error.ts'
 import { pollUntil } from '../../network/transactions.ts'
 import { requireSameQuestions } from '../../reading/chain/other-questions.ts'
-import { fetchPapers, requireSameTerms } from '../../reading/chain/papers.ts'
+import {
+  fetchCodeGroup,
+  fetchPapersAround,
+  isPaperGroup,
+  memberOf,
+  type PaperGroup,
+  requirePapers,
+  requireSameTerms,
+} from '../../reading/chain/papers.ts'
 import { warnOfDescriptions } from '../../reading/chain/polls.ts'
 import { atScale, requiredScale, requireScale, scaleOf } from '../../reading/voters/scale.ts'
+import type { VotersFile } from '../../reading/voters/voters-file.ts'
+import { listWarnings } from '../../reading/voters/warnings.ts'
+import { findRevivedVoters, type OldFiles } from '../../register/codes/changes/copy.ts'
+import { hasRevokedSince } from '../../register/codes/changes/later-changes.ts'
+import { labelOf, quotedNames } from '../../register/codes/compare.ts'
 import { registerIn } from '../../register/codes/credentials-file.ts'
 import { fingerprintOf, fixRegisters } from '../../register/codes/fixed-registers.ts'
 import {
@@ -46,11 +64,10 @@ import {
 import type { ListedExchangeOptions } from '../../register/rolls/exchange/credentials.ts'
 import { noteHolders, warnOfUncomparedGroups } from '../../register/rolls/exchange/groups.ts'
 import { type ProblemCollector, withProblems } from '../../register/rolls/problem-collector.ts'
-import { limitedPaperName } from '../../register/rolls/series/allot.ts'
+import { allot, limitedPaperName } from '../../register/rolls/series/allot.ts'
 import type { RollPaths } from '../../register/rolls/series/registers.ts'
 import type { ActPlan, ApprovedPlan } from '../../signing/plan.ts'
 import type { SigningSession } from '../../signing/session.ts'
-import { readOrigin } from '../changes/scope.ts'
 import { custodyProblems } from '../drafts/custody.ts'
 import { readTerms } from '../drafts/terms.ts'
 import { saveNote } from '../ending/carried-notes.ts'
@@ -67,6 +84,9 @@ import { despiteCopies, publishRoll, rollStatusOf, signRoll } from './roll-trans
 import { comparePapers, ofPaper } from './series-rolls.ts'
 
 export interface RollInput extends ListInput, ListedExchangeOptions {
+  readonly list?: VotersFile | undefined
+  /** The files of a copy's original, for a registrar who compares no list. They show revoked codes. */
+  readonly oldFiles?: OldFiles | undefined
   /** The content of `roll.json`, if the caller has read it before connecting. */
   readonly content?: RollFile | undefined
   /** The registrar who will sign. Without one, the rolls are only checked. */
@@ -96,6 +116,8 @@ export interface RollPlan
     readonly publishes: boolean
     readonly rolls: readonly Pick<RollFile, 'hash' | 'spares' | 'fingerprint'>[]
   }> {
+  /** The ballot papers, or the one election. */
+  readonly group: ElectionGroup
   /** The entries behind the content's hashes. Abandoned and corrected ballot papers are left out. */
   readonly rolls: readonly CheckedRoll[]
   /** The roll of all voters. For ballot papers, it is never published. */
@@ -110,50 +132,92 @@ export interface RollPlan
 }
 
 /** Checks `roll.json` for an election, or `registers.zip` for a series. A registrar signs no roll unseen. */
-export function planRolls(
+export async function planRolls(
   client: Client,
   id: string,
   file: string,
   input: RollInput,
   reporter: Reporter,
 ): Promise<RollPlan> {
-  const { publishes = false } = input
-  return withProblems(reporter, async (collector) => {
-    const check = async (uuid: string, files: RollPaths, own: ListInput): Promise<CheckedRoll> =>
-      checkFor(
+  const { list, registrar, publishes = false } = input
+  const group = await fetchCodeGroup(client, id)
+  const papers = isPaperGroup(group) ? group : undefined
+  if (papers && registrar && !publishes && list === undefined)
+    throw usageError('only your own list of voters shows who must get which ballot paper; add --voters FILE')
+  const around = papers ?? (await fetchPapersAround(client, group.members[0]!.read.record))
+
+  const plan = await withProblems(reporter, async (collector) => {
+    const check = async (uuid: string, files: RollPaths, own: ListInput): Promise<CheckedRoll> => {
+      const roll = { ...(input.content ?? (await readRoll(files.roll))), file }
+      return checkFor(
         client,
         uuid,
-        { ...(input.content ?? (await readRoll(files.roll))), file },
-        { ...input, ...own, id, ownRegister: files.register },
+        roll,
+        { ...input, ...own, id, around, ownRegister: files.register },
         collector,
       )
-    const papers =
-      isSeriesId(id) && (await comparePapers(await fetchPapers(client, id), file, input, check, collector))
-    const rolls = papers
-      ? papers.rolls
-      : [await check(id, { roll: file, register: await registerIn(dirname(file)) }, input)]
-    const elections = rolls.map(({ record }) => record.draft.uuid)
-    const custody = await client.custody(elections[0]!)
-    const problems = [...custodyProblems(custody), ...(input.registrar ? replacementProblems(rolls) : [])]
-    for (const { code, message } of problems) collector.add(code, message)
-
-    // A release trusts only a register that this registrar has published or compared.
-    const isTrusted = publishes || rolls[0]!.compared === 'people'
-    const isNoted = input.notesPath && isTrusted && (papers || isCopy(rolls[0]!.record))
-    const path = papers ? file : (input.register?.[0] ?? (await registerIn(dirname(file))))
-    return {
-      act: 'roll',
-      office: 'registrar' as const,
-      elections,
-      content: { publishes, rolls: rolls.map(({ roll }) => signedPart(roll)) },
-      rolls,
-      all: papers ? papers.all : rolls[0]!,
-      custody,
-      directory: dirname(file),
-      notes: input.signer?.key,
-      pathNote: isNoted ? ([id, resolve(path)] as const) : undefined,
     }
+    if (papers) return { ...(await comparePapers(papers, file, input, check, collector)), register: file }
+
+    const own = await registerIn(dirname(file))
+    const all = await check(id, { roll: file, register: own }, input)
+    return { all, rolls: [all], register: input.register?.[0] ?? own }
   })
+
+  const { all, rolls, register } = plan
+  const { record, compared } = rolls[0]!
+  const custody = await client.custody(record.draft.uuid)
+  const problems = [
+    ...plan.problems,
+    ...custodyProblems(custody),
+    ...(registrar ? replacementProblems(rolls) : []),
+    ...(list ? listProblems(list, papers) : []),
+    ...(around && !papers ? await checkRevocations(client, record, around, register, input) : []),
+  ]
+  // A release trusts only a register that this registrar has published or compared.
+  const isNoted = input.notesPath && (publishes || compared === 'people') && (papers || isCopy(record))
+  return {
+    act: 'roll',
+    office: 'registrar',
+    elections: rolls.map(({ record }) => record.draft.uuid),
+    content: { publishes, rolls: rolls.map(({ roll }) => signedPart(roll)) },
+    problems,
+    group,
+    rolls,
+    all,
+    custody,
+    directory: dirname(file),
+    notes: input.signer?.key,
+    pathNote: isNoted ? [id, resolve(register)] : undefined,
+  }
+}
+
+/** Returns the doubts about the lines of a list, and about the values that decide who gets which paper. */
+function listProblems(list: VotersFile, papers: PaperGroup | undefined): readonly Problem[] {
+  return [
+    ...listWarnings(list).map((message) => ({ code: 'voters', message })),
+    ...(papers ? allot(papers.series, list).doubts : []).map((message) => ({ code: 'papers', message })),
+  ]
+}
+
+/** Warns if the roll of a corrected paper has a code that another paper has revoked, or may have one. */
+async function checkRevocations(
+  client: Client,
+  copy: ElectionRecord,
+  papers: PaperGroup,
+  register: string,
+  { oldRegister, ...input }: RollInput,
+): Promise<readonly Problem[]> {
+  if (!isCopy(copy) || copy.roll !== undefined || !hasRevokedSince(copy, allRecords(papers))) return []
+
+  const files = oldRegister === undefined ? input.oldFiles : { ...input, oldRegister }
+  if (files === undefined || !(await exists(register))) {
+    const advice = 'To find out, add --voters FILE --register FILE --old-register FILE'
+    return [{ code: 'revocations-unchecked', message: (t) => t.spares.mayRevive, advice, isAdvisory: true }]
+  }
+  const revived = await findRevivedVoters(client, copy, { ...files, register })
+  const names = quotedNames(revived.map(labelOf))
+  return revived.length === 0 ? [] : [{ code: 'code-revived', message: (t) => t.spares.revived({ names }) }]
 }
 
 function signedPart({ hash, spares = [], fingerprint }: RollFile): RollPlan['content']['rolls'][number] {
@@ -175,7 +239,9 @@ export function checkRoll(
 
 type NamedRoll = RollFile & { readonly file: string }
 
-interface MemberInput extends RollInput {
+interface MemberInput extends Omit<RollInput, 'list'>, ListInput {
+  /** The ballot papers of which the election is one, or corrects one. */
+  readonly around: PaperGroup | undefined
   /** The id of the series if the election is checked as one of its ballot papers. */
   readonly id: string
   /** The path of the register that comes with the roll. */
@@ -198,15 +264,14 @@ async function checkFor(
   requireTakes(record, accepted, input)
   await requireFitForPoll(client, record)
   const roll = await withScale(client, record, accepted, input)
-  const made = provisionsOf(record).maker && { client, record, registrar }
+  const papers = isCopy(record) ? undefined : input.around
+  const made = provisionsOf(record).maker && { client, record, registrar, series: papers?.id }
   if (made) await requireMakerFirst(made, roll, input)
   requireEnoughVoters(record, rollOfPeople(roll).voters)
   await requireFitForReturnCodes(client, record)
-  const member = membershipOf(record)
   if (registrar !== undefined) {
     await requirePrintersRoll(client, record, { roll, directory: dirname(roll.file) }, registrar)
-    if (id === uuid && member?.series.kind === 'papers')
-      requireSameTerms(await fetchPapers(client, member.id))
+    if (id === uuid && papers) requireSameTerms(requirePapers(papers))
     await warnOfDescriptions(client, uuid, collector.under('descriptions'))
     if (input.earlyReserve !== 'sign')
       await checkReserve(client, record, input.earlyReserve === 'refuse', collector)
@@ -222,7 +287,7 @@ async function checkFor(
   const weights = warnOfWeights(
     rollOfPeople(roll),
     isExchange ? { warn: () => {} } : collector.under('weights'),
-    member?.series.kind === 'papers' ? limitedPaperName(member.series, member.number) : undefined,
+    papers && limitedPaperName(papers.series, memberOf(papers, record)!.number),
   )
   return { ...comparison, roll: sealed, record, terms, weights, isExchanged }
 }
@@ -232,12 +297,13 @@ async function checkFor(
  * The ledger ensures all this only from protocol version 6 on.
  */
 async function requireFitForPoll(client: Client, record: ElectionRecord): Promise<void> {
-  if (!isCopy(record) || record.roll !== undefined) return
-  const origin = await readOrigin(client, record)
+  const originals = record.roll === undefined ? await readOriginals(client, record) : []
+  const [origin, original] = [originals[0]?.record, originals.at(-1)?.record]
+  if (origin === undefined || original === undefined) return
+
   if (awaitsItsPoll(origin)) throw new ImpossibleError((t) => t.earlyCopy, 'poll-incomplete')
   if (origin.ending?.electorates === undefined) return
   requireSameQuestions([origin, record])
-  const { record: original } = await client.election(companionOf(record).corrects!)
   if (!haveSameTexts(record, original)) throw new ImpossibleError((t) => t.otherTexts)
 }
 
@@ -304,7 +370,7 @@ async function checkExchanges(
   client: Client,
   record: ElectionRecord,
   roll: NamedRoll,
-  input: RollInput,
+  input: MemberInput,
   collector: ProblemCollector,
 ): Promise<boolean> {
   const { uuid } = record.draft

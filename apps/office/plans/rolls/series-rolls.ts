@@ -4,7 +4,7 @@ import { toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
 import { isFailure, OfficeError, usageError } from '../../error.ts'
 import { oneLine } from '../../format/text.ts'
-import { type CertifiedPapers, requireSameTerms } from '../../reading/chain/papers.ts'
+import { type PaperGroup, requireSameTerms } from '../../reading/chain/papers.ts'
 import { personKey } from '../../reading/voters/directory.ts'
 import { labelOf, PeopleDiffer } from '../../register/codes/compare.ts'
 import { readRoll } from '../../register/codes/roll.ts'
@@ -18,35 +18,36 @@ type PaperRoll = RollComparison & { readonly record: ElectionRecord; readonly te
 
 /** Runs `check` for each paper's roll in a `registers.zip`, with the voters who get that paper by the list. */
 export async function comparePapers<Roll extends PaperRoll>(
-  certified: CertifiedPapers,
+  group: PaperGroup,
   file: string,
   { list, register, missing }: ListInput,
   check: (uuid: string, files: RollPaths, input: ListInput) => Promise<Roll>,
   collector: ProblemCollector,
 ): Promise<{ readonly all: RollComparison; readonly rolls: readonly Roll[] }> {
-  const { id, series, papers } = certified
+  const { id, series, members } = group
   if (register !== undefined || missing !== undefined)
     throw usageError(`leave out --register and --missing: ${file} has the registers of all voters`)
-  requireSameTerms(certified)
+  requireSameTerms(group)
   const indexes = list && requireAllotment(series, list)
   const inputOf = (files: RollPaths, own: ListInput['list']): ListInput => ({
     list: own,
     register: own ? [files.register] : [],
     unproven: 'refuse',
   })
-  return withRegisters(file, certified, async (files) => {
+  return withRegisters(file, group, async (files) => {
     const roll = { ...(await readRoll(files.get(id)!.roll)), file }
     const all = await compareWithList(roll, undefined, inputOf(files.get(id)!, list), collector)
     const lines = linesOf(all)
     const rolls: Roll[] = []
-    for (const [i, { record }] of papers.entries()) {
+    for (const { number, read } of members) {
+      const { record } = read
       const own = files.get(record.draft.uuid)
       if (own === undefined || isVoid(record)) continue
-      const part = list && { ...list, voters: indexes![i]!.map((index) => list.voters[index]!) }
+      const part = list && { ...list, voters: indexes![number]!.map((index) => list.voters[index]!) }
       const paper = await check(record.draft.uuid, own, inputOf(own, part)).catch(ofPaper(record))
       requireSameLines(lines, paper)
       requireSameSpares(all.lines, paper.lines, paper.record)
-      const head = `BALLOT PAPER ${i + 1} of ${papers.length}, for ${audienceText(audienceOf(series, i))}`
+      const head = `BALLOT PAPER ${number + 1} of ${members.length}, for ${audienceText(audienceOf(series, number))}`
       rolls.push({ ...paper, terms: [head, ...paper.terms] })
     }
     if (rolls.length > 0) return { all, rolls }

@@ -1,5 +1,5 @@
 /** Finds the voters of a corrected copy who were struck off in its original. Their credentials differ. */
-import type { CertifiedElection, Client } from '../../../../client/index.ts'
+import { type CertifiedElection, type Client, readOriginals } from '../../../../client/index.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, firstCredential, isCopy } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
@@ -9,7 +9,6 @@ import { type OldFiles, ownRegister } from '../../register/codes/changes/copy.ts
 import { labelOf } from '../../register/codes/compare.ts'
 import { loadVoterRegister, type VoterRegister } from '../../register/codes/voter-register.ts'
 import type { PaperVoter } from '../../register/turnout/paper-voters.ts'
-import { readOriginals } from '../ending/release.ts'
 
 export interface CarriedVoter extends PaperVoter {
   readonly person: ListedPerson
@@ -29,8 +28,8 @@ async function originalRegister(
   copy: ElectionRecord,
   files: OldFiles,
 ): Promise<VoterRegister> {
-  const earlierCopies = (await readOriginals(client, [copy])).filter(isCopy)
-  for (const earlier of earlierCopies) {
+  const originals = (await readOriginals(client, copy)).map(({ record }) => record)
+  for (const earlier of originals.filter(isCopy).reverse()) {
     const register = await ownRegister(client, earlier, files).catch((error: unknown) => {
       if (error instanceof OfficeError && error.code === 'register-unfit') return undefined
       throw error

@@ -8,7 +8,7 @@
  */
 
 import { votesText } from '../../../../client/format/index.ts'
-import type { Client } from '../../../../client/index.ts'
+import { type Client, currentRecords, type ElectionGroup } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import {
@@ -27,7 +27,7 @@ import { ImpossibleError } from '../../diagnostics/impossible-error.ts'
 import type { TranslatableMessage } from '../../diagnostics/message.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
 import { oneLine } from '../../format/text.ts'
-import { fetchPapers, paperOf } from '../../reading/chain/papers.ts'
+import { fetchPapersAround, memberOf, type PaperGroup } from '../../reading/chain/papers.ts'
 import { waitingRequests } from '../../reading/chain/request-status.ts'
 import { type ListedPerson, personKey } from '../../reading/voters/directory.ts'
 import { lookalikesIn } from '../../register/codes/changes/added.ts'
@@ -92,7 +92,7 @@ export async function planVoterChange(
 
 /** Chooses the elections that lack a person's change, and the spare that they give out. */
 async function chooseCodes(
-  client: Pick<Client, 'voter' | 'election'>,
+  client: Pick<Client, 'voter' | 'election' | 'group'>,
   register: VoterRegister,
   decision: VoterDecision,
   signer: RequestSigner,
@@ -111,8 +111,9 @@ async function chooseCodes(
   if (kind === 'add' && noted && live.length === 0) return { elections: [], problems }
   if (!live.some(({ record }) => takesVoterChanges(record) && (kind === 'remove' || givesCodes(record))))
     throw new ImpossibleError((t) => t.spares.fixed)
-  await requireAllPapers(client, register)
-  const missed = await missedPapers(client, register)
+  const group = await fetchPapersAround(client, register.elections[0]!.record)
+  if (group !== undefined) requireAllPapers(group, register)
+  const missed = group ? endedPaperWarnings(group) : []
   const own = live.filter((codes) => register.currentCode(person, codes))
   if (kind === 'add') requireNew(register, person, own.length > 0)
   else if (own.length === 0)
@@ -127,7 +128,7 @@ async function chooseCodes(
     throw new ImpossibleError((t) => t.spares.fixed)
   if (kind === 'add') {
     requireSamePapers(register, elections, person, signer)
-    await requireCompatible(client, register, elections, person)
+    if (group !== undefined) requireCompatible(group, register, elections, person)
   }
   let { weight = 1n } = decision
   let hasBallot = false
@@ -179,37 +180,37 @@ export function unseenProblems({ unseenAdditions: count }: VoterRegister): reado
  * Returns a warning for each ballot paper that has ended and can still get a corrected copy. That copy takes
  * over the replacements and removals that are made before its codes, but no added voters.
  */
+export function endedPaperWarnings(group: ElectionGroup): readonly TranslatableMessage[] {
+  const ended = group.kind === 'papers' ? currentRecords(group).filter(canBeCopied) : []
+  return ended.map(
+    ({ draft }) =>
+      (t) =>
+        t.spares.missed({ paper: oneLine(draft.name) }),
+  )
+}
+
+// OLD-91: use `endedPaperWarnings`.
 export async function missedPapers(
-  client: Pick<Client, 'election'>,
-  { elections }: VoterRegister,
+  client: Client,
+  { elections: [first] }: VoterRegister,
 ): Promise<readonly TranslatableMessage[]> {
-  const member = await paperOf(elections[0]?.record, client.election)
-  if (member === undefined) return []
-  const { papers } = await fetchPapers(client, member.id)
-  const warnings: TranslatableMessage[] = []
-  for (const { record } of papers)
-    if (canBeCopied(record)) warnings.push((t) => t.spares.missed({ paper: oneLine(record.draft.name) }))
-  return warnings
+  const group = first && (await fetchPapersAround(client, first.record))
+  return group ? endedPaperWarnings(group) : []
 }
 
 /** Fails for one ballot paper alone, also for its copy. It cannot see which spares the others gave out. */
-async function requireAllPapers(
-  client: Pick<Client, 'election'>,
-  { registers }: VoterRegister,
-): Promise<void> {
-  const record = registers.papers.find(({ register }) => register === registers.all)?.read.record
-  const paper = await paperOf(record, client.election)
-  if (paper !== undefined)
-    throw new ImpossibleError((t) => t.spares.ofSeries({ name: oneLine(paper.series.name), id: paper.id }))
+function requireAllPapers({ id, name }: PaperGroup, { registers }: VoterRegister): void {
+  if (registers.papers.some(({ register }) => register === registers.all))
+    throw new ImpossibleError((t) => t.spares.ofSeries({ name: oneLine(name), id }))
 }
 
 /** Fails if a new voter's papers, held or chosen, exclude each other, like those of two wards. */
-async function requireCompatible(
-  client: Pick<Client, 'election'>,
+function requireCompatible(
+  group: PaperGroup,
   { registers, tagOf }: VoterRegister,
   chosen: readonly ElectionCodes[],
   person: ListedPerson,
-): Promise<void> {
+): void {
   const tag = toHex(tagOf(person))
   // A cancelled paper counts, because its copy takes over its voters.
   const held = [...registers.papers, ...(registers.cancelled ?? [])]
@@ -219,9 +220,8 @@ async function requireCompatible(
         ({ request: { change } }) => change.kind === 'add' && toHex(change.person) === tag,
       ),
     )
-  const places = await Promise.all([...held, ...chosen].map(({ record }) => paperOf(record, client.election)))
-  const numbers = places.flatMap((place) => place?.number ?? [])
-  const names = places[0] ? exclusivePapers(places[0].series, numbers) : []
+  const numbers = [...held, ...chosen].flatMap(({ record }) => memberOf(group, record)?.number ?? [])
+  const names = exclusivePapers(group.series, numbers)
   if (names.length > 0)
     throw new ImpossibleError((t) => t.spares.exclusive({ papers: oneLine(names.join(', ')) }))
 }

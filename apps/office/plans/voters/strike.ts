@@ -18,11 +18,11 @@ import { asResult, type CertifiedElection } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { exchangeIn, groupOf } from '../../../../core/election/internal.ts'
 import {
-  companionOf,
   currentCredential,
   type ElectionRecord,
   hasResult,
   isBeforeCount,
+  isCopy,
   isDraft,
   isRoster,
   type Strike as List,
@@ -47,6 +47,7 @@ import {
   fixedRegisters,
   heldExchanges,
 } from '../../register/codes/fixed-registers.ts'
+import { canUndoStrikes } from '../../register/codes/older-elections.ts'
 import { linesIn, readRegisterFile } from '../../register/codes/register.ts'
 import { credentialIn, type RegisterElection } from '../../register/codes/voter-register.ts'
 import { takesPaperCodes } from '../../register/turnout/paper-codes.ts'
@@ -72,10 +73,12 @@ type Strikes = Readonly<Record<'credentials' | 'tickets', readonly Strike[]>>
 export interface StrikePlan extends ActPlan<readonly Strikes[]> {
   readonly act: 'strike' | 'strike-retraction'
   readonly records: readonly ElectionRecord[]
+  /** Whether the registrars can together take all these strikes back. An opened ticket stays open. */
+  readonly canBeUndone: boolean
 }
 
 export function isDraftOfCopy(record: ElectionRecord): boolean {
-  return isDraft(record) && companionOf(record).corrects !== undefined
+  return isDraft(record) && isCopy(record)
 }
 
 /** Says whether a voter's paper ballot is for a box. Undefined if no clerk has decided. */
@@ -83,7 +86,7 @@ export function isPaperBallotFor(
   { read, credentials }: RegisterElection,
   copies?: CopyDecisions,
 ): CopyDecisions[string] | undefined {
-  if (!copies || !companionOf(read.record).corrects) return 'yes'
+  if (!copies || !isCopy(read.record)) return 'yes'
   return copies[read.record.draft.uuid] ?? (credentials ? undefined : 'yes')
 }
 
@@ -134,7 +137,8 @@ async function planLists(
   const content = await Promise.all(open.map((box) => splitByKind(connection, box, voters, reporter)))
   const records = open.map(({ read }) => read.record)
   const elections = records.map(({ draft }) => draft.uuid)
-  return { act: 'strike', office: 'registrar', elections, content, problems, records }
+  const canBeUndone = records.every(canUndoStrikes) && content.every(({ tickets }) => tickets.length === 0)
+  return { act: 'strike', office: 'registrar', elections, content, problems, records, canBeUndone }
 }
 
 /** Plans to take back this registrar's signature under the strikes of these voters. A made strike stays. */

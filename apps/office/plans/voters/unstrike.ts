@@ -3,7 +3,6 @@
 import { reconciliationOf } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import {
-  applies,
   type ElectionRecord,
   firstCredential,
   takesStrikes,
@@ -13,6 +12,7 @@ import {
 import { ImpossibleError } from '../../diagnostics/impossible-error.ts'
 import type { NetworkConnection } from '../../network/connection.ts'
 import { quotedNames } from '../../register/codes/compare.ts'
+import { canUndoStrikes } from '../../register/codes/older-elections.ts'
 import type { RegisterElection } from '../../register/codes/voter-register.ts'
 import { struckKeys } from '../../register/turnout/double-votes.ts'
 import type { PaperVoter } from '../../register/turnout/paper-voters.ts'
@@ -24,7 +24,7 @@ export type UnstrikePlan = ChangePlan<Unstrike>
 
 /** Whether an election has strikes that its registrars can take back now. */
 export function takesUnstrikes(record: ElectionRecord): boolean {
-  return applies('reconciliation', record) && takesStrikes(record) && reconciliationOf(record).struckOff > 0
+  return canUndoStrikes(record) && takesStrikes(record) && reconciliationOf(record).struckOff > 0
 }
 
 /**

@@ -8,6 +8,7 @@ import {
   type Client,
   currentRecords,
   type ElectionGroup,
+  type GroupMember,
   readOriginals,
   readSeries,
 } from '../../../../client/index.ts'
@@ -19,6 +20,7 @@ import {
   companionOf,
   type ElectionRecord,
   eligibleOf,
+  isCopy,
   isSeriesId,
   isVoid,
   type Membership,
@@ -64,6 +66,26 @@ export function requirePapers(group: ElectionGroup): PaperGroup {
     'unknown-election',
     `only ${members.length} ballot papers of ${id} are drafted; ` +
       'the administrator must repeat psephos election draft with the same file',
+  )
+}
+
+/** Reads the elections that share one set of codes: all ballot papers of a series, or exactly one election. */
+export async function fetchCodeGroup(client: Pick<Client, 'group'>, id: string): Promise<ElectionGroup> {
+  const group = await client.group(id)
+  if (group.kind === 'poll')
+    throw new OfficeError('unknown-election', `${id} is a poll; give the uuid of one electorate`)
+  return group.kind === 'election' ? group : requirePapers(group)
+}
+
+/** Whether an id may name ballot papers. Only for commands that have no network; the others read the group. */
+export function mayNamePapers(id: string): boolean {
+  return isSeriesId(id)
+}
+
+/** Returns the member whose place an election holds or has held. */
+export function memberOf({ members }: ElectionGroup, { draft }: ElectionRecord): GroupMember | undefined {
+  return members.find(({ corrected, read }) =>
+    [...corrected, read].some(({ record }) => record.draft.uuid === draft.uuid),
   )
 }
 
@@ -157,8 +179,7 @@ export function requireSameTerms({ members }: Pick<ElectionGroup, 'members'>): v
 }
 
 function faultOfTerms(paper: ElectionRecord, first: ElectionRecord): string | undefined {
-  if (companionOf(paper).corrects !== undefined)
-    return 'corrects another election, so its count would not wait for the other papers'
+  if (isCopy(paper)) return 'corrects another election, so its count would not wait for the other papers'
   return isDeepStrictEqual(provisionsOf(paper), provisionsOf(first))
     ? undefined
     : `has other provisions than "${oneLine(first.draft.name)}", but one letter states the rules for both`

@@ -23,7 +23,6 @@ import {
   type RollEntry,
   rollDigest,
 } from '../../../../core/election/index.ts'
-import { isSeriesId } from '../../../../core/ledger/index.ts'
 import { collectGarbageFor } from '../../../../node/system/index.ts'
 import { warn } from '../../diagnostics/message.ts'
 import { type Reporter, slowProgress } from '../../diagnostics/reporter.ts'
@@ -163,19 +162,22 @@ export function sparesFor(
   return spares
 }
 
-/** Writes the private files and the roll. The lines of the spares follow the voters in the table. */
+/**
+ * Writes the private files and the roll. The lines of the spares follow the voters in the table. The joint
+ * set of several ballot papers (`isJoint`) gets no secret for return codes, because each paper has its own.
+ */
 export async function writeCodeSet(
   directory: string,
   table: VoterTable,
   made: NewCredentials,
   options: Parameters<typeof writeIssued>[3] &
-    Pick<CredentialsOptions, 'election' | 'returnCodes' | 'encryptsWith'>,
+    Pick<CredentialsOptions, 'election' | 'returnCodes' | 'encryptsWith'> & { readonly isJoint?: boolean },
 ): Promise<IssuedFiles & { readonly roll: string }> {
   const { election, returnCodes, encryptsWith } = options
   // A voter who gets only a link or a file would have no check numbers to compare.
   const forLetters = returnCodes && { listOnly: true, linkOf: undefined }
   const files = await writeIssued(directory, table, made, { ...options, ...forLetters })
-  if (returnCodes && !isSeriesId(election)) await writeReturnSecret(directory, election, encryptsWith)
+  if (returnCodes && !options.isJoint) await writeReturnSecret(directory, election, encryptsWith)
   const entries = entriesOf(table.voters, made)
   const first = table.voters.filter(isPerson).length
   const spares = new Set(entries.slice(first))

@@ -4,7 +4,6 @@ import type { CertifiedElection } from '../../../../client/index.ts'
 import { equalBytes, fromHex, present, toHex } from '../../../../core/base/index.ts'
 import { credentialSecret, publicCredential } from '../../../../core/election/index.ts'
 import {
-  applies,
   currentCredential,
   type ElectionRecord,
   firstCredential,
@@ -29,6 +28,7 @@ import {
   tagOf,
 } from './changes/added.ts'
 import { finderOf, labelOf } from './compare.ts'
+import { takesSparesWhenClosed } from './older-elections.ts'
 import { type RegisterEntry, readRegisterFile, type SpareLine } from './register.ts'
 
 /** The codes of one election or ballot paper. */
@@ -189,7 +189,7 @@ export function isUnusedOn({ record, spares }: ElectionCodes, number: number): b
 
 /** Whether an election still takes this kind of change. One whose count waits may have to reopen first. */
 export function isLive({ record }: ElectionCodes, kind: VoterChange['kind']): boolean {
-  if (statusOf(record) === 'closed') return kind === 'remove' || !applies('removals', record)
+  if (statusOf(record) === 'closed') return kind === 'remove' || takesSparesWhenClosed(record)
   return isBeforeCount(record) && statusOf(record) !== 'on-hold'
 }
 

@@ -13,12 +13,13 @@
 import { dirname, join } from 'node:path'
 import { archivedBallots, type Client } from '../../../../client/index.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
-import { isRoster, isSeriesId, revocationOf } from '../../../../core/ledger/index.ts'
+import { isRoster, revocationOf } from '../../../../core/ledger/index.ts'
 import type { Reporter } from '../../diagnostics/reporter.ts'
 import { OfficeError, ofFile } from '../../error.ts'
 import { fetchArchive } from '../../reading/archives/export.ts'
 import { sourceOfShared } from '../../reading/archives/file-source.ts'
 import { withTemporaryFile } from '../../reading/archives/temporary-file.ts'
+import { fetchCodeGroup, isPaperGroup } from '../../reading/chain/papers.ts'
 import type { ListedPerson } from '../../reading/voters/directory.ts'
 import { singleRegister } from '../codes/changes/added.ts'
 import { type RegisterEntry, readRegister } from '../codes/register.ts'
@@ -28,7 +29,7 @@ import {
   loadVoterRegister,
   type RegisterElection,
 } from '../codes/voter-register.ts'
-import { type PapersRegisters, withPapersRegisters } from '../rolls/series/people.ts'
+import { type PapersRegisters, withGroupRegisters } from '../rolls/series/people.ts'
 import { REGISTERS_FILE } from '../rolls/series/registers.ts'
 
 /** How a voter has taken part: with a counting or sealed electronic ballot, on paper, or not at all. */
@@ -55,14 +56,15 @@ export async function readParticipation(
   reporter: Reporter,
   ofCopies: readonly string[] = [],
 ): Promise<readonly Participant[]> {
-  if (!isSeriesId(uuid)) {
+  const group = await fetchCodeGroup(client, uuid)
+  if (!isPaperGroup(group)) {
     const box = await votesIn(client, uuid, reporter)
     const { people } = await loadVoterRegister(singleRegister(box.read.record, register), uuid)
     return participants(people, [box], register)
   }
   const isPacked = register.endsWith('.zip')
   const packed = isPacked ? register : join(dirname(register), REGISTERS_FILE)
-  return withPapersRegisters(client, uuid, [packed, ...ofCopies], async (registers) =>
+  return withGroupRegisters(group, [packed, ...ofCopies], async (registers) =>
     participationOnPapers(
       client,
       registers,

@@ -6,14 +6,9 @@
  *
  * The copy of a copy, or of a single ballot paper, makes no codes for people who are new on the list.
  */
-import type { Client } from '../../../../../client/index.ts'
+import { type Client, readOriginals } from '../../../../../client/index.ts'
 import { toHex } from '../../../../../core/base/index.ts'
-import {
-  companionOf,
-  type ElectionRecord,
-  membershipOf,
-  provisionsOf,
-} from '../../../../../core/ledger/index.ts'
+import { companionOf, type ElectionRecord, isCopy, provisionsOf } from '../../../../../core/ledger/index.ts'
 import { warn } from '../../../diagnostics/message.ts'
 import type { Reporter } from '../../../diagnostics/reporter.ts'
 import { OfficeError, usageError } from '../../../error.ts'
@@ -61,10 +56,11 @@ export async function ownRegister(
   copy: ElectionRecord,
   { oldRegister }: OldFiles,
 ): Promise<VoterRegister> {
-  const { corrects } = companionOf(copy)
-  if (corrects === undefined)
+  const record = (await readOriginals(client, copy)).at(-1)?.record
+  if (record === undefined)
     throw usageError(`${copy.draft.uuid} is no corrected copy; draft one with psephos election copy`)
-  const { record } = await client.election(corrects)
+
+  const corrects = record.draft.uuid
   const former = await loadVoterRegister(singleRegister(record, oldRegister))
   const [first] = former.people
   // Letters can be printed for a draft that never accepts their roll. Then only the seal names the election.
@@ -76,6 +72,27 @@ export async function ownRegister(
     'register-unfit',
     `${oldRegister} is not the register of the roll of ${corrects}; give that one`,
   )
+}
+
+/** Returns the voters whose revoked code is valid again by a copy's register, because its codes are too old. */
+export async function findRevivedVoters(
+  client: Client,
+  copy: ElectionRecord,
+  files: OldFiles & { readonly register: string },
+): Promise<readonly ListedPerson[]> {
+  const former = await originalRegister(client, copy, files)
+  const { people, spares } = await readRegisterFile(copy.draft.uuid, files.register)
+  const find = finderOf(people)
+  // A copy that keeps the letters has as spares only those that were unused when its codes were made.
+  const unused = spares
+    .filter(({ secret }) => secret === former.spares[0]?.secret)
+    .map(({ number }) => number)
+
+  const revived = former.changes.flatMap(({ kind, person, spare = 0, state }) => {
+    const isMissed = kind === 'remove' || (kind !== 'add' && unused.includes(spare))
+    return isMissed && state !== 'waiting' && person !== undefined && find(person) ? [person] : []
+  })
+  return [...new Set(revived)]
 }
 
 /** Finds who each voter of a list was before. Among namesakes, an equal line wins, and then a valid code. */
@@ -103,8 +120,7 @@ export function correctedList(
 ): readonly ListedVoter[] {
   const original = former.elections[0]!
   // The list may have voters of other ballot papers, or voters who were removed before an earlier copy.
-  const isClosed =
-    membershipOf(original.record) !== undefined || companionOf(original.record).corrects !== undefined
+  const isClosed = companionOf(original.record).series !== undefined || isCopy(original.record)
   const before = formerPeople(list, former)
   const listed = new Set(before.values())
   const kept = list.filter((voter) =>

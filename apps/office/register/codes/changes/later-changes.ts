@@ -3,7 +3,7 @@
  * of that paper must not make them valid again.
  */
 import { dirname, join } from 'node:path'
-import { type Client, readSeries } from '../../../../../client/index.ts'
+import { allRecords, type Client } from '../../../../../client/index.ts'
 import { toHex } from '../../../../../core/base/index.ts'
 import {
   awaitsCount,
@@ -20,7 +20,7 @@ import {
 } from '../../../../../core/ledger/index.ts'
 import { OfficeError } from '../../../error.ts'
 import { oneLine } from '../../../format/text.ts'
-import { paperOf } from '../../../reading/chain/papers.ts'
+import { fetchPapersAround, memberOf } from '../../../reading/chain/papers.ts'
 import { type ListedPerson, personKey } from '../../../reading/voters/directory.ts'
 import { registersIn } from '../forget.ts'
 import { readRegisterFile } from '../register.ts'
@@ -43,7 +43,7 @@ interface Revocation {
 
 /** Returns the record of an ended ballot paper as if it had got the later revocations of its series, too. */
 export async function withLaterRevocations(
-  client: Pick<Client, 'election'>,
+  client: Pick<Client, 'election' | 'group'>,
   former: VoterRegister,
   files: OtherRegisters,
 ): Promise<ElectionRecord> {
@@ -63,21 +63,18 @@ export async function withLaterRevocations(
 }
 
 async function laterRevocations(
-  client: Pick<Client, 'election'>,
+  client: Pick<Client, 'election' | 'group'>,
   former: VoterRegister,
   files: OtherRegisters,
 ): Promise<readonly Revocation[]> {
   const ended = former.elections[0]!.record
-  const place = await paperOf(ended, client.election)
-  if (place === undefined) return []
-  const since = ended.course?.cancelledAt ?? draftedAt(ended)
-  const { members } = await readSeries(client.election, place.id)
-  const others = members.filter(({ number }) => number !== place.number)
+  const group = await fetchPapersAround(client, ended)
+  if (group === undefined) return []
+
+  const own = memberOf(group, ended)
   const revocations: Revocation[] = []
-  for (const { record } of others.flatMap(({ corrected, read }) => [...corrected, read])) {
-    const later = madeChanges(record).filter(
-      ({ time, request }) => time >= since && 'credential' in request.change,
-    )
+  for (const record of allRecords({ members: group.members.filter((member) => member !== own) })) {
+    const later = revocationsSince(record, ended.course?.cancelledAt ?? draftedAt(ended))
     if (later.length === 0) continue
     const register = await (files.registerOf?.(record) ?? registerAmong(record, former.registers.all, files))
     if (register === undefined) throw lacking(record)
@@ -92,6 +89,10 @@ async function laterRevocations(
     }
   }
   return revocations.sort((one, other) => one.made.time - other.made.time)
+}
+
+function revocationsSince(record: ElectionRecord, since: number): readonly MadeChange[] {
+  return madeChanges(record).filter(({ time, request }) => time >= since && 'credential' in request.change)
 }
 
 async function registerAmong(
@@ -122,12 +123,12 @@ export interface MissedRevocation {
 
 /** Whether a ballot paper has revoked a code since the copy of another was drafted. Only registers show whose. */
 export function mayMissRevocations(papers: readonly ElectionRecord[]): boolean {
-  return papers.filter(isCopy).some((copy) =>
-    papers
-      .filter((paper) => paper !== copy)
-      .flatMap(madeChanges)
-      .some(({ time, request }) => 'credential' in request.change && time >= draftedAt(copy)),
-  )
+  return papers.filter(isCopy).some((copy) => hasRevokedSince(copy, papers))
+}
+
+/** Whether one of the other papers has revoked a code since this copy was drafted. */
+export function hasRevokedSince(copy: ElectionRecord, papers: readonly ElectionRecord[]): boolean {
+  return papers.some((paper) => paper !== copy && revocationsSince(paper, draftedAt(copy)).length > 0)
 }
 
 /** Finds the revocations that came too late for the codes of a closed copy, and were not repeated there. */

@@ -10,13 +10,7 @@ import type { Client } from '../../../../../client/index.ts'
 import { durationText, equalBytes, shell, toHex } from '../../../../../core/base/index.ts'
 import { type HashedRoll, rollEntries } from '../../../../../core/election/index.ts'
 import { exchangeIn, groupOf, isReserveOf } from '../../../../../core/election/internal.ts'
-import {
-  applies,
-  type ElectionRecord,
-  exchangeFault,
-  isVoid,
-  provisionsOf,
-} from '../../../../../core/ledger/index.ts'
+import { type ElectionRecord, exchangeFault, isVoid, provisionsOf } from '../../../../../core/ledger/index.ts'
 import { warn } from '../../../diagnostics/message.ts'
 import { type Reporter, reportFact } from '../../../diagnostics/reporter.ts'
 import { OfficeError } from '../../../error.ts'
@@ -24,6 +18,7 @@ import { localTime } from '../../../format/local-time.ts'
 import { count } from '../../../format/text.ts'
 import { EXCHANGE_FAIR_MS, EXCHANGE_VOTERS_MIN } from '../../../limits.ts'
 import { heldExchanges } from '../../codes/fixed-registers.ts'
+import { takesDividedReserves } from '../../codes/older-elections.ts'
 import type { ProblemCollector } from '../problem-collector.ts'
 import { type ExchangedRoll, exchangedRoll, type ListedExchangeOptions, rollHash } from './credentials.ts'
 
@@ -70,7 +65,8 @@ export async function requireExchanged(
  * group has published, and void their owners' ballots by voting on paper. Only older elections need groups.
  */
 function requireUndividedReserves(record: ElectionRecord, held: readonly ElectionRecord[]): void {
-  if (!applies('endings', record) || provisionsOf(record).paper === false || record.roll !== undefined) return
+  if (takesDividedReserves(record) || provisionsOf(record).paper === false || record.roll !== undefined)
+    return
   for (const { draft } of held) {
     const stated = exchangeIn(draft.questions)
     if (stated?.isReserve && stated.groups > 1)

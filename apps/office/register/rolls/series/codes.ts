@@ -46,7 +46,10 @@ export async function generatePapers(
   const spares = sparesFor(table.voters, options.spares ?? allowed, reporter)
   const lines = [...table.voters, ...spares]
   const made = await issueWithProgress(id, lines, reporter)
-  const { roll, ...issued } = await writeCodeSet(out, { ...table, voters: lines }, made, writing)
+  const { roll, ...issued } = await writeCodeSet(out, { ...table, voters: lines }, made, {
+    ...writing,
+    isJoint: true,
+  })
   const files = new Map<string, RollPaths>([[id, { roll, register: issued.register }]])
   const uuids = memberUuids(id, series)
   for (const [i, election] of uuids.entries()) {

@@ -4,7 +4,7 @@ import { shell } from '../../../../../core/base/index.ts'
 import { isVoid } from '../../../../../core/ledger/index.ts'
 import { usageError } from '../../../error.ts'
 import { oneLine } from '../../../format/text.ts'
-import { fetchPapers } from '../../../reading/chain/papers.ts'
+import { cancelledWithSpares, type PaperGroup, requirePapers } from '../../../reading/chain/papers.ts'
 import type { SharedRegisters } from '../../codes/changes/added.ts'
 import { readRegisterFile } from '../../codes/register.ts'
 import { REGISTERS_FILE, withRegisters } from './registers.ts'
@@ -19,19 +19,18 @@ export interface RegisteredPaper {
 export type PapersRegisters = SharedRegisters<RegisteredPaper>
 
 /** Runs `use` with the registers in these files: a `registers.zip`, then those of corrected papers. */
-export async function withPapersRegisters<T>(
-  client: Client,
-  id: string,
+export async function withGroupRegisters<T>(
+  group: PaperGroup,
   [packed, ...loose]: readonly string[],
   use: (registers: PapersRegisters, registered: (read: CertifiedElection) => RegisteredPaper) => Promise<T>,
 ): Promise<T> {
   if (packed === undefined)
-    throw usageError(`${id} has several ballot papers; add ${shell`--register ${REGISTERS_FILE}`}`)
-  const certified = await fetchPapers(client, id)
+    throw usageError(`${group.id} has several ballot papers; add ${shell`--register ${REGISTERS_FILE}`}`)
   const ofCopies = new Map<string | undefined, string>()
   for (const file of loose) ofCopies.set((await readRegisterFile('', file)).proven()?.uuid, file)
-  return withRegisters(packed, certified, (files) => {
-    const live = certified.papers.filter(({ record }) => !isVoid(record))
+
+  return withRegisters(packed, group, (files) => {
+    const live = group.members.map(({ read }) => read).filter(({ record }) => !isVoid(record))
     const registered = (read: CertifiedElection): RegisteredPaper => {
       const { uuid, name } = read.record.draft
       const register = files.get(uuid)?.register ?? ofCopies.get(uuid)
@@ -40,7 +39,17 @@ export async function withPapersRegisters<T>(
         `"${oneLine(name)}" was corrected; after ${packed}, also give the register of its copy ${uuid}`,
       )
     }
-    const [papers, cancelled] = [live.map(registered), certified.cancelled.map(registered)]
-    return use({ all: files.get(id)!.register, origin: packed, papers, cancelled }, registered)
+    const [papers, cancelled] = [live.map(registered), cancelledWithSpares(group).map(registered)]
+    return use({ all: files.get(group.id)!.register, origin: packed, papers, cancelled }, registered)
   })
+}
+
+// OLD-91: use `withGroupRegisters`.
+export async function withPapersRegisters<T>(
+  client: Client,
+  id: string,
+  files: readonly string[],
+  use: (registers: PapersRegisters) => Promise<T>,
+): Promise<T> {
+  return withGroupRegisters(requirePapers(await client.group(id)), files, use)
 }

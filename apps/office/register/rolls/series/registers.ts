@@ -41,7 +41,7 @@ export async function packRegisters(path: string, files: SeriesFiles): Promise<v
 /** Unpacks the file into a private temporary directory, which is deleted when `use` ends. */
 export async function withRegisters<T>(
   path: string,
-  { id, series }: PapersPlan,
+  { id, series }: Pick<PapersPlan, 'id' | 'series'>,
   use: (files: SeriesFiles) => Promise<T>,
 ): Promise<T> {
   const parts = unpack(await readInput(path, REGISTERS_BYTES_MAX))

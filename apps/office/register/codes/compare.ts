@@ -155,10 +155,10 @@ export function cellsOf({
   id = '',
   email = '',
   others = [],
-  earlier,
+  alias,
 }: ListedPerson & Pick<ListedVoter, 'others'>): readonly string[] {
   const keys = [name, id, email, ...others].map(nameKey).filter((key) => key !== '')
-  return earlier === undefined ? keys : [...keys, ...cellsOf(earlier)]
+  return alias === undefined ? keys : [...keys, ...cellsOf(alias)]
 }
 
 /**

@@ -10,6 +10,8 @@ import type { ConnectionOptions } from '../office/network/connection.ts'
 export interface RepeatedOptions extends ConnectionOptions {
   readonly key?: string
   readonly passphraseFile?: string
+  /** Whether PSEPHOS_HOME names the network, so that a command in the same shell needs no `--home`. */
+  readonly usesHomeVariable?: boolean
 }
 
 /**
@@ -31,9 +33,11 @@ export function givenIn({
   peer,
   key,
   passphraseFile,
+  usesHomeVariable,
 }: RepeatedOptions): GivenArgs {
   const file = genesis ?? (home === undefined ? 'FILE' : join(home, 'genesis.json'))
-  const source = genesis === undefined ? optionArgs('--home', home ?? 'DIR') : optionArgs('--genesis', file)
+  const homeArgs = usesHomeVariable ? [] : optionArgs('--home', home ?? 'DIR')
+  const source = genesis === undefined ? homeArgs : optionArgs('--genesis', file)
   const changes = optionArgs('--checkpoint', checkpoint)
   return {
     network: [...source, ...changes, ...optionArgs('--peer', peer)],
@@ -47,7 +51,7 @@ export function givenIn({
 
 /** Completes the commands in a text of the office, which knows no options and ends them with `--home DIR`. */
 export function completeCommands(text: string, { network }: GivenArgs): string {
-  return text.replace(/--home DIR$(?<=psephos .*)/gm, () => shell`${network}`)
+  return text.replace(/ --home DIR$(?<=psephos .*)/gm, () => shell` ${network}`)
 }
 
 /** Returns the command with which the maker of a roll publishes it. */

@@ -2,7 +2,7 @@
  * Defines the `Command` class, which extends Commander's class with the options and help texts that several
  * `psephos` commands share.
  */
-import { Command as Base, InvalidArgumentError, Option } from 'commander'
+import { Command as Base, type HelpContext, InvalidArgumentError, Option } from 'commander'
 import type { CommandContext } from './context.ts'
 import { FINALITY_TIMEOUT_S, TIMEOUT_S_MAX } from './limits.ts'
 import { listOptions } from './mapping-options.ts'
@@ -27,6 +27,10 @@ interface Range {
 
 export class Command extends Base {
   readonly #invoke: Invoke
+  /** The commands after `$ ` in the help. At a terminal, `--help` shows the first one of this command. */
+  readonly exampleLines: string[] = []
+  /** If this is set, it prints the help in place of `commander`. */
+  printHelp: (() => void) | undefined
 
   constructor(name: string | undefined, invoke: Invoke) {
     super(name)
@@ -35,6 +39,16 @@ export class Command extends Base {
 
   override createCommand(name?: string): Command {
     return new Command(name, this.#invoke)
+  }
+
+  get subcommands(): readonly Command[] {
+    return this.commands.filter((command) => command instanceof Command)
+  }
+
+  override outputHelp(context?: HelpContext | ((text: string) => string)): void {
+    if (typeof context === 'function') super.outputHelp(context)
+    else if (this.printHelp === undefined || context?.error) super.outputHelp(context)
+    else this.printHelp()
   }
 
   /**
@@ -52,6 +66,7 @@ export class Command extends Base {
   }
 
   explain(text: string): this {
+    this.exampleLines.push(...(text.replace(/ \\\n +/g, ' ').match(/(?<=^ +\$ ).*/gm) ?? []))
     return this.addHelpText('after', text)
   }
 
@@ -144,6 +159,16 @@ export class Command extends Base {
   choice(flags: string, text: string, values: readonly string[]): this {
     return this.addOption(new Option(flags, text).choices(values))
   }
+}
+
+/** Returns the words that name a command, from `psephos` on. */
+export function fullName(command: Base): string {
+  return command.parent === null ? command.name() : `${fullName(command.parent)} ${command.name()}`
+}
+
+/** Returns a command and all commands below it. */
+export function withInner(command: Command): readonly Command[] {
+  return [command, ...command.subcommands.flatMap(withInner)]
 }
 
 const LOG_LEVELS: readonly string[] = ['silent', 'error', 'warn', 'info', 'debug']

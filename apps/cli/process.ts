@@ -74,6 +74,8 @@ export async function runProcess(version: string): Promise<void> {
     ...(isatty(0) && process.stdout.isTTY ? { screen: createScreen(process.stdin, process.stdout) } : {}),
     hasColours: !process.env.NO_COLOR && process.env.TERM !== 'dumb',
     canEraseLines: process.env.TERM !== 'dumb',
+    // An empty variable counts as unset.
+    defaultHome: process.env.PSEPHOS_HOME || undefined,
     signal,
     onHangUp,
     uncaught,

@@ -33,7 +33,7 @@ const GROUPS: Readonly<Record<string, readonly Definition[]>> = {
   ],
   'Found a network:': [
     [defineSetup, 'setup', 'invite', 'admit'],
-    [defineFounding, 'genesis', 'join', 'init'],
+    [defineFounding, 'genesis', 'init'],
     [defineKeys, 'keys'],
   ],
   'Run a node:': [
@@ -89,6 +89,11 @@ export function createProgram(version: string, invoke: Invoke, wanted?: string):
   }
   program.commandsGroup('Learn more:').helpCommand('help [command]', 'what a command does, with examples')
   return program
+}
+
+/** Returns the program with all commands, for readers of their definitions. Its commands cannot run. */
+export function describeProgram(): Command {
+  return createProgram('', () => Promise.reject(new Error('a described program runs no command')))
 }
 
 const OVERVIEW = `

@@ -2,17 +2,20 @@
  * Runs one command. Takes the arguments and the standard streams, prints any error as one line, and returns
  * the exit code.
  */
-import { type Command, CommanderError } from 'commander'
+import { CommanderError } from 'commander'
 import { OfficeError } from '../office/error.ts'
 import { givenIn } from './advice.ts'
-import type { Invocation } from './command.ts'
+import { type Command, fullName, type Invocation, withInner } from './command.ts'
 import type { CommandContext, CommandEnvironment, PromptOptions, PromptTerminal } from './context.ts'
 import { crashOf, type ExitCode, failureOf } from './error.ts'
+import { nameHomeVariable, presetHome, settleHome } from './home-variable.ts'
 import { layOutHelp } from './layout/help.ts'
+import { helpScreen, WELCOME } from './layout/help-screen.ts'
 import { COLUMNS_USUAL, columnsOf, type OutputSink } from './layout/layout.ts'
 import { type CommandOutput, createOutput } from './output.ts'
 import { createProgram } from './program.ts'
 import { createQuestions } from './prompter.ts'
+import { commandOf, describeMistake, nestHelp } from './usage.ts'
 
 export interface ProcessEnvironment extends CommandEnvironment {
   readonly stdout: OutputSink
@@ -20,6 +23,8 @@ export interface ProcessEnvironment extends CommandEnvironment {
   readonly canEraseLines?: boolean
   /** Rejects with the first uncaught error of this process. */
   readonly uncaught?: Promise<never>
+  /** The value of PSEPHOS_HOME. */
+  readonly defaultHome?: string | undefined
 }
 
 /** Commands that run until a person or a supervisor stops them. */
@@ -74,7 +79,7 @@ export async function runCommandLine(
   args: readonly string[],
   around: ProcessEnvironment,
 ): Promise<0 | ExitCode> {
-  const { stdout, stderr, uncaught, ...environment } = around
+  const { stdout, stderr, uncaught, defaultHome, ...environment } = around
   // Look for --json before parsing, so that parse errors are printed as JSON too.
   const output = createOutput(args.includes('--json'), stdout, stderr, around)
   const program = createProgram(
@@ -82,14 +87,13 @@ export async function runCommandLine(
     (invocation) => invoke(invocation, createContext(environment, output, invocation.command.opts())),
     args.find((arg) => !arg.startsWith('-')),
   )
-  const columns = columnsOf(stdout)
-  const quiet = {
-    writeOut: (text: string) => void stdout.write(layOutHelp(text, columns)),
-    writeErr: () => {},
-    // At a terminal, `commander` must not wrap, because it would break commands.
-    getOutHelpWidth: () => (columns === undefined ? COLUMNS_USUAL : Number.MAX_SAFE_INTEGER),
+  const helpArgs = nestHelp(args, program)
+  configureHelp(program, stdout, helpArgs === undefined)
+  if (args.length === 0 && stdout.isTTY) program.printHelp = () => stdout.write(WELCOME)
+  if (defaultHome !== undefined) {
+    for (const command of withInner(program)) presetHome(command, defaultHome)
+    program.hook('preAction', (_program, command) => settleHome(command))
   }
-  for (const command of withInner(program)) command.exitOverride().configureOutput(quiet)
   let isDaemon = false
   program.hook('preAction', (_program, command) => {
     requirePlatform(
@@ -104,17 +108,38 @@ export async function runCommandLine(
     throw error
   })
   try {
-    const done = program.parseAsync(args.length === 0 ? ['--help'] : args, { from: 'user' })
+    const done = program.parseAsync(args.length === 0 ? ['--help'] : (helpArgs ?? args), { from: 'user' })
     await (crashed === undefined ? done : Promise.race([done, crashed]))
     return 0
   } catch (error) {
-    if (error instanceof CommanderError) return ofCommander(error, args, program, output)
+    if (error instanceof CommanderError) {
+      // `commander` also throws after `--help` and `--version`.
+      if (error.exitCode === 0) return 0
+      output.fail('usage', describeMistake(error, args, program, defaultHome !== undefined))
+      return 2
+    }
     const failure = isDaemon && error === crash ? crashOf(error) : failureOf(error, isDaemon)
-    output.fail(failure.code, failure.detail)
+    output.fail(failure.code, nameHomeVariable(failure, commandOf(args, program)))
     if (args.includes('--debug') && error instanceof Error) stderr.write(`${error.stack ?? ''}\n`)
     return failure.exitCode
   } finally {
     output.endProgress()
+  }
+}
+
+/** Makes all commands throw instead of exiting, and print their help to `stdout`. */
+function configureHelp(program: Command, stdout: OutputSink, prefersScreen: boolean): void {
+  const columns = columnsOf(stdout)
+  const quiet = {
+    writeOut: (text: string) => void stdout.write(layOutHelp(text, columns)),
+    writeErr: () => {},
+    // At a terminal, `commander` must not wrap, because it would break commands.
+    getOutHelpWidth: () => (columns === undefined ? COLUMNS_USUAL : Number.MAX_SAFE_INTEGER),
+  }
+  for (const command of withInner(program)) {
+    command.exitOverride().configureOutput(quiet)
+    if (prefersScreen && columns !== undefined)
+      command.printHelp = () => stdout.write(helpScreen(command, columns))
   }
 }
 
@@ -169,38 +194,4 @@ export function requirePlatform(command: string, platform: NodeJS.Platform): voi
       `${command} does not run on Windows, because nodes need a system that makes files durable: ` +
         'use Linux, for example in WSL 2. Commands for clerks, voters and auditors work here',
     )
-}
-
-function withInner(command: Command): readonly Command[] {
-  return [command, ...command.commands.flatMap(withInner)]
-}
-
-/**
- * Handles an error thrown by the `commander` library. It also throws after `--help` and `--version`, and
- * these cases count as success. Anything else is a usage error.
- */
-function ofCommander(
-  error: CommanderError,
-  args: readonly string[],
-  program: Command,
-  output: CommandOutput,
-): 0 | 2 {
-  if (error.exitCode === 0) return 0
-  const command = commandOf(args, program)
-  const reason =
-    error.code === 'commander.help'
-      ? `a command is missing: ${command.commands.map((one) => one.name()).join(', ')}`
-      : error.message.replace(/^error: /, '').replace(/\.$/, '')
-  output.fail('usage', `${reason.replace(/\n\s*/g, ' ')}; see ${fullName(command)} --help`)
-  return 2
-}
-
-function commandOf(args: readonly string[], program: Command): Command {
-  let command = program
-  for (const arg of args) command = command.commands.find((one) => one.name() === arg) ?? command
-  return command
-}
-
-function fullName(command: Command): string {
-  return command.parent === null ? command.name() : `${fullName(command.parent)} ${command.name()}`
 }

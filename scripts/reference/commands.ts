@@ -1,18 +1,18 @@
 /** Generates `commands.md` from the definitions that `--help` prints. */
-import assert from 'node:assert/strict'
 import { type Command, Help } from 'commander'
-import { createProgram } from '../../apps/cli/program.ts'
+import { fullName } from '../../apps/cli/command.ts'
+import { describeProgram } from '../../apps/cli/program.ts'
 import { code, fenced, linkTo, page, paragraph, table } from './markdown.ts'
 
 const HELP = new Help()
 
 export function commandsPage(): string {
-  const program: Command = createProgram('', () => assert.fail('no command runs'))
+  const program: Command = describeProgram()
   const commands = below(program)
   const groups = [...new Set(commands.map((command) => command.helpGroup()))]
   return page(
     'Commands',
-    paragraph('This page has the same texts as `psephos COMMAND --help`. All commands take these options:'),
+    paragraph('This page has the same texts as `psephos help COMMAND`. All commands take these options:'),
     options(program),
     explanation(program),
     groups.flatMap((group) => [`**${group}**`, index(commands.filter((one) => one.helpGroup() === group))]),
@@ -23,7 +23,7 @@ export function commandsPage(): string {
 function section(command: Command, level: string): readonly string[] {
   const description = command.description().replace(/^./, (first) => first.toUpperCase())
   return [
-    `${level} ${nameOf(command)}`,
+    `${level} ${fullName(command)}`,
     paragraph(description.replace(/\.?$/, '.')),
     fenced('text', HELP.commandUsage(command)),
     index(below(command)),
@@ -41,12 +41,11 @@ function below(command: Command): readonly Command[] {
   return HELP.visibleCommands(command).filter((one) => command.commands.includes(one))
 }
 
-function nameOf(command: Command): string {
-  return command.parent === null ? command.name() : `${nameOf(command.parent)} ${command.name()}`
-}
-
 function index(commands: readonly Command[]): string {
-  const rows = commands.map((one) => [linkTo(nameOf(one), code(one.name())), HELP.subcommandDescription(one)])
+  const rows = commands.map((one) => [
+    linkTo(fullName(one), code(one.name())),
+    HELP.subcommandDescription(one),
+  ])
   return table(['command', 'purpose'], rows)
 }
 

@@ -28,6 +28,9 @@ const state = join(tmpdir(), `psephos-test-state-${process.pid}`)
 process.env.XDG_STATE_HOME = state
 process.on('exit', () => rmSync(state, { recursive: true, force: true }))
 
+// The programs that tests start must not find a developer's own node.
+delete process.env.PSEPHOS_HOME
+
 // mocha first tries `require`, which runs a TypeScript file without removing its types if it happens to be
 // valid JavaScript: `f<{ a: boolean }>(b)` is a comparison then. mocha imports the files that it cannot
 // require.

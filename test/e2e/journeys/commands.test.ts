@@ -14,7 +14,7 @@ describe('each command', () => {
       const found: string[] = []
       const groups = ['']
       for (const group of groups) {
-        const help = await (group === '' ? person : colleague).runs(`psephos ${group}--help`)
+        const help = await (group === '' ? person : colleague).runs(`psephos help ${group}`.trim())
         for (const [, name] of help.split(/^ {2}help /m)[0]!.matchAll(/^ {2}([a-z][a-z-]*) {2}/gm)) {
           const command = group + name
           if (listed.some((other) => other.startsWith(`${command} `))) groups.push(`${command} `)

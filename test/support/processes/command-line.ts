@@ -1,6 +1,6 @@
 /** Runs a command line in this process, with its streams in memory. */
 import type { PromptTerminal } from '../../../apps/cli/context.ts'
-import { runCommandLine } from '../../../apps/cli/run.ts'
+import { type ProcessEnvironment, runCommandLine } from '../../../apps/cli/run.ts'
 import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
 import { keepHeapSmall } from '../../../node/system/process/garbage-collection.ts'
 import { assertFields } from '../promises/json-fields.ts'
@@ -13,27 +13,42 @@ export interface CommandRun {
 }
 
 /** Runs `psephos` with these arguments; `stdin` is what standard input holds. Keystores are made cheap. */
-export async function runCommand(
+export function runCommand(
   args: readonly string[],
   stdin = '',
   terminal?: PromptTerminal,
   signal: AbortSignal = new AbortController().signal,
 ): Promise<CommandRun> {
+  return runCommandIn({ input: stdin, signal: () => signal, ...(terminal && { terminal }) }, args)
+}
+
+/** How a run differs from the usual one. With `columns`, stdout is a terminal of this width. */
+export interface RunSetting extends Partial<ProcessEnvironment> {
+  readonly input?: string
+  readonly columns?: number
+}
+
+/** Like {@link runCommand}, in another setting. */
+export async function runCommandIn(
+  { input = '', columns, ...environment }: RunSetting,
+  args: readonly string[],
+): Promise<CommandRun> {
+  const { signal } = new AbortController()
   let stdout = ''
   let stderr = ''
   const exitCode = await runCommandLine(args, {
-    stdout: { write: (text) => (stdout += text) },
+    stdout: { write: (text) => (stdout += text), ...(columns !== undefined && { isTTY: true, columns }) },
     stderr: { write: (text) => (stderr += text) },
     stdin: (async function* () {
-      yield stdin
+      yield input
     })(),
-    ...(terminal === undefined ? {} : { terminal }),
     // A daemon would otherwise open this process's stderr, and listen for its exit.
     log: { write: () => undefined },
     scryptN: MIN_SCRYPT_N,
     signal: () => signal,
     self: ['psephos'],
     version: '1.2.3',
+    ...environment,
   })
   // Some commands make V8 collect garbage sooner, which would slow down all later tests of this process.
   keepHeapSmall(false)

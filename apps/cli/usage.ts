@@ -1,0 +1,48 @@
+/** Finds the command that a user means, and describes mistakes in a command line. */
+import type { CommanderError } from 'commander'
+import { type Command, fullName, withInner } from './command.ts'
+
+/** Returns the innermost command that the arguments name. */
+export function commandOf(args: readonly string[], program: Command): Command {
+  let command = program
+  for (const arg of args) command = command.subcommands.find((one) => one.name() === arg) ?? command
+  return command
+}
+
+/**
+ * Turns `help roll publish` into `roll help publish`, because the `help` of `commander` reads only one name.
+ * Returns undefined if the arguments do not run the command `help`.
+ */
+export function nestHelp(args: readonly string[], program: Command): readonly string[] | undefined {
+  const at = args.indexOf('help')
+  if (at < 0 || commandOf(args.slice(0, at), program).commands.length === 0) return undefined
+
+  const others = args.toSpliced(at, 1)
+  const last = others.indexOf(commandOf(others, program).name(), at)
+  return last < 0 ? args : others.toSpliced(last, 0, 'help')
+}
+
+/** Returns the line for a usage error that `commander` has thrown. */
+export function describeMistake(
+  error: CommanderError,
+  args: readonly string[],
+  program: Command,
+  hasHomeVariable: boolean,
+): string {
+  const command = commandOf(args, program)
+  const seeHelp = `see ${fullName(command)} --help`
+  const isMissing = error.code === 'commander.help'
+
+  if (isMissing || error.code === 'commander.unknownCommand') {
+    const word = command.args.find((arg) => arg !== 'help')
+    const meant = withInner(command).filter((one) => one !== command && one.name() === word)
+    if (meant.length > 0) return `unknown command '${word}'; type ${meant.map(fullName).join(', or ')}`
+    if (isMissing && word !== undefined) return `unknown command '${word}'; ${seeHelp}`
+  }
+  if (isMissing)
+    return `a command is missing: ${command.commands.map((one) => one.name()).join(', ')}; ${seeHelp}`
+
+  const reason = error.message.replace(/^error: |\.$/g, '').replace(/\n\s*/g, ' ')
+  const lacksHome = error.code === 'commander.missingMandatoryOptionValue' && reason.includes("'--home ")
+  return `${reason}${lacksHome && hasHomeVariable ? ', and PSEPHOS_HOME does not apply here' : ''}; ${seeHelp}`
+}

@@ -1,0 +1,72 @@
+import assert from 'node:assert/strict'
+import { existsSync, mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { completeCommands, givenIn } from '../../../apps/cli/advice.ts'
+import { type CommandRun, runCommand, runCommandIn } from '../../support/processes/command-line.ts'
+
+describe('PSEPHOS_HOME', () => {
+  let town = ''
+  const at = (name: string): string => join(town, name)
+  const withHome = (name: string, ...args: readonly string[]): Promise<CommandRun> =>
+    runCommandIn({ defaultHome: at(name) }, args)
+
+  before(async () => {
+    town = mkdtempSync(join(tmpdir(), 'psephos-home-variable-'))
+    assert.equal((await runCommand(['testnet', town, '--validators', '1'])).exitCode, 0)
+  })
+  after(() => rmSync(town, { recursive: true, force: true }))
+
+  it('stands in for a required and for an optional --home', async () => {
+    for (const command of ['show', 'check']) {
+      const typed = await runCommand(['config', command, '--home', at('node-1')])
+      assert.equal(typed.exitCode, 0)
+      assert.deepEqual(await withHome('node-1', 'config', command), typed)
+    }
+  })
+
+  it('gives way to --home, to --genesis, and to another subject', async () => {
+    for (const args of [
+      ['config', 'show', '--home', at('node-1')],
+      ['config', 'check', at('node-1/node.yaml')],
+      ['light', 'show', '--store', at('store'), '--genesis', at('genesis.json')],
+      ['roll', 'check', at('roll.json')],
+    ])
+      assert.deepEqual(await withHome('missing', ...args), await runCommand(args))
+  })
+
+  it('is named if it leads to no home', async () => {
+    assert.match((await withHome('missing', 'status')).stderr, /: the home comes from PSEPHOS_HOME: /)
+    assert.doesNotMatch((await withHome('node-1', 'status', '--home', at('missing'))).stderr, /PSEPHOS_HOME/)
+  })
+
+  it('never names a new home, or a home whose keys are destroyed', async () => {
+    for (const args of [
+      ['init', '--name', 'A', '--listen', '/ip4/127.0.0.1/tcp/7000', '--unencrypted'],
+      ['start', '--observe', '--genesis', at('genesis.json')],
+      ['trustee', 'forget'],
+    ]) {
+      const run = await withHome('new', ...args)
+      assert.equal(run.exitCode, 2)
+      assert.match(run.stderr, /'--home <dir>' not specified, and PSEPHOS_HOME does not apply here/)
+    }
+    assert.ok(!existsSync(at('new')))
+  })
+
+  it('is left out of the advised commands', async () => {
+    const generate = [
+      'credentials',
+      'generate',
+      '--voters',
+      at('voters.csv'),
+      '--election',
+      'MyFirstTownVote',
+    ]
+    const { stdout } = await withHome('node-1', ...generate, '--out', at('letters'))
+    assert.match(stdout, /psephos roll publish .* --key REGISTRAR\.key$/m)
+
+    const given = givenIn({ home: 'town', usesHomeVariable: true })
+    assert.equal(completeCommands('psephos election show E --home DIR', given), 'psephos election show E')
+    assert.deepEqual(given.genesis, ['--genesis', 'town/genesis.json'])
+  })
+})

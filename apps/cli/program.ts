@@ -2,6 +2,7 @@
 import { defineAuditing } from './auditing/commands.ts'
 import { defineChange } from './change/commands.ts'
 import { Command, type Invoke } from './command.ts'
+import { defineCompletion } from './completion/commands.ts'
 import { defineCounting } from './counting/commands.ts'
 import { defineCredentials } from './credentials/commands.ts'
 import { defineDemo } from './demo/commands.ts'
@@ -64,6 +65,7 @@ const GROUPS: Readonly<Record<string, readonly Definition[]>> = {
     [defineCounting, 'count', 'print'],
     [defineLight, 'light'],
   ],
+  'Learn more:': [[(program) => defineCompletion(program, describeProgram), 'completion']],
 }
 
 /**

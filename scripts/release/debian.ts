@@ -18,6 +18,8 @@ import {
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { gzipSync } from 'node:zlib'
+import { completionScript } from '../../apps/cli/completion/completion.ts'
+import { describeProgram } from '../../apps/cli/program.ts'
 import { manifestIn } from '../build/packages.ts'
 import { ROOT } from '../build/settings.ts'
 import type { NodeRuntime } from '../desk-archive/archive.ts'
@@ -28,6 +30,13 @@ const COMMAND = `#!/bin/sh\nexec /${PROGRAM}/node /${PROGRAM}/dist/program/main.
 const TIME_S = Date.UTC(2026, 0, 1) / 1000
 /** The database's sources, and its binaries for other systems. */
 const NEEDLESS = /\/classic-level\/(?:deps|prebuilds\/(?!linux-x64(?:\/|$)))|[.-]musl\b/
+
+/** The places from which Debian's shells load completions. */
+const COMPLETIONS = [
+  ['bash', 'usr/share/bash-completion/completions/psephos'],
+  ['zsh', 'usr/share/zsh/vendor-completions/_psephos'],
+  ['fish', 'usr/share/fish/vendor_completions.d/psephos.fish'],
+] as const
 
 /** The folder of the maintainer scripts. */
 const SCRIPTS = join(ROOT, 'scripts/release/debian')
@@ -82,6 +91,7 @@ export function writeDebianPackage(
     run('find', PROGRAM, '-name', '*.js', '-type', 'f', '-exec', 'chmod', 'a-x', '{}', '+')
     run('find', `${PROGRAM}/dist`, '-name', '*.node', '-exec', 'strip', '--strip-unneeded', '{}', '+')
     put('usr/bin/psephos', COMMAND, 0o755)
+    for (const [shell, path] of COMPLETIONS) put(path, completionScript(describeProgram(), shell))
     for (const unit of readdirSync(join(ROOT, 'ops/systemd'))) {
       const text = readFileSync(join(ROOT, 'ops/systemd', unit), 'utf8')
       put(`usr/lib/systemd/system/${unit}`, text.replaceAll('/usr/local/bin/psephos', '/usr/bin/psephos'))
@@ -128,6 +138,7 @@ Maintainer: ${MAINTAINER}
 Installed-Size: ${kibibytes}
 Depends: libc6 (>= 2.28), libgcc-s1, libstdc++6, passwd
 Recommends: iproute2, tzdata
+Suggests: bash-completion
 Section: net
 Priority: optional
 Description: voting network whose elections anybody can recount

@@ -80,7 +80,7 @@ describe('a release', () => {
     assert.ok(existsSync(join(directory, 'public/index.html')))
   })
 
-  it('has a Debian package with a unit for its command, and a database that loads', () => {
+  it('has a Debian package with a unit and completions for its command, and a database that loads', () => {
     run('dpkg-deb', '--extract', DEBIAN, 'root')
     const path = (name: string): string => join(directory, 'root/usr', name)
     assert.match(
@@ -90,6 +90,14 @@ describe('a release', () => {
     for (const name of ['bin/psephos', 'lib/psephos/node']) assert.equal(statSync(path(name)).mode, 0o100755)
     assert.match(readFileSync(path('share/doc/psephos/copyright'), 'utf8'), /libp2p.*licence of Node\.js/s)
     run(process.execPath, path('lib/psephos/node_modules/classic-level/index.js'))
-    assert.equal(run(process.execPath, path('lib/psephos/dist/program/main.js'), '--version'), `${version}\n`)
+    const psephos = (...words: readonly string[]): string =>
+      run(process.execPath, path('lib/psephos/dist/program/main.js'), ...words)
+    assert.equal(psephos('--version'), `${version}\n`)
+    for (const [shell, file] of Object.entries({
+      bash: 'share/bash-completion/completions/psephos',
+      zsh: 'share/zsh/vendor-completions/_psephos',
+      fish: 'share/fish/vendor_completions.d/psephos.fish',
+    }))
+      assert.equal(readFileSync(path(file), 'utf8'), psephos('completion', shell))
   })
 })

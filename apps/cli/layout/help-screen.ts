@@ -70,7 +70,7 @@ function firstExamples(command: Command): readonly string[] {
 }
 
 function isExampleOf(command: Command, line: string): boolean {
-  return `${line} `.startsWith(`${fullName(command)} `)
+  return `${line} `.includes(`${fullName(command)} `)
 }
 
 /** Breaks a command with backslashes, so that it still works when it is pasted. */

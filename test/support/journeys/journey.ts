@@ -39,7 +39,7 @@ export const JOURNEYS: Readonly<Record<string, readonly string[]>> = {
 /** These commands need no journey, because they ask nothing, show no progress, and end by themselves. */
 export const PLAIN_COMMANDS: readonly string[] = list(`invite, genesis show, config check, config show,
   governance show, election list, election files, credentials template, change voters, meeting show, light show,
-  light check`)
+  light check, completion`)
 
 /** Defines a test with a person at a new computer. It fails unless the person types the journey's commands. */
 export function journey(

@@ -94,12 +94,17 @@ export class JourneyTerminal {
 
   /** Pastes a command, which may have several lines, and presses Enter. */
   type(command: string): void {
+    this.enter(command, `\x1b[200~${command}\x1b[201~`)
+  }
+
+  /** Like {@link type}, but presses each key, so that the shell completes words at a tab. */
+  enter(command: string, keys: string = command): void {
     if (this.#state !== 'ended') this.#fail(`cannot type "${command}" yet`)
     this.history.push(command)
     this.#state = 'typed'
     this.#unansweredRow = 0
     this.#screen.clear()
-    this.press(`\x1b[200~${command}\x1b[201~\r`)
+    this.press(`${keys}\r`)
   }
 
   /** Presses keys, without Enter. */

@@ -65,6 +65,7 @@ describe('the command line', () => {
     [['join'], /type psephos genesis join, or psephos governance propose join$/m],
     [['governance', 'leave'], /type psephos governance propose leave$/m],
     [['help', 'waltz'], /unknown command 'waltz'; see psephos --help/],
+    [['completion', 'csh'], /Allowed choices are bash, zsh, fish/],
     [['audit'], /missing required argument 'file'; see psephos audit --help/],
     [['audit', 'a.bel', 'b.bel'], /too many arguments/],
     [['vote', 'UUID'], /required option '--credential <file>' not specified; see psephos vote --help/],

@@ -34,7 +34,7 @@ describe('help at a terminal', () => {
         .split('\n')
         .at(-1)!
         .trim()
-      assert.ok(`${example} `.startsWith(`${fullName(command)} `), `add an example:\n${screen}`)
+      assert.ok(`${example} `.includes(`${fullName(command)} `), `add an example:\n${screen}`)
       assert.ok(
         withInner(command).some(({ exampleLines }) => exampleLines.includes(example)),
         screen,

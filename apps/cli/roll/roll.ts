@@ -1,10 +1,12 @@
 /** Implements `psephos roll check`, `publish` and `sign`. */
 
+import { custodyLines } from '../../../client/custody/index.ts'
 import { votesText } from '../../../client/format/index.ts'
 import type { Client } from '../../../client/index.ts'
 import { shell, toHex } from '../../../core/base/index.ts'
+import { openingOf, provisionsOf } from '../../../core/ledger/index.ts'
 import { keepHeapSmall } from '../../../node/system/index.ts'
-import { usageError } from '../../office/error.ts'
+import { OfficeError, usageError } from '../../office/error.ts'
 import { count } from '../../office/format/text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { namesOf } from '../../office/network/party-names.ts'
@@ -27,8 +29,10 @@ import { completeCommands } from '../advice.ts'
 import { confirmWarnings, warnOfProblems } from '../confirm.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
+import { atTerminal, inPipe } from '../layout/layout.ts'
 import { reportPapers } from '../series/registrar.ts'
 import { confirmAllotment, listInUse, type VoterListOption } from '../voters.ts'
+import { FOR_PERSON, FOR_SCRIPTS, type Wording, wordingOf } from '../wording.ts'
 import { type EarlierPaperOptions, settleEarlierPaper } from './earlier-paper.ts'
 import { returnKeyAdvice } from './return-key.ts'
 
@@ -84,23 +88,28 @@ function saySound(
     `${file} is a sound roll: ${voters} different credentials, total weight ` +
       `${votesText(totalWeight, roll.weightScale)}, hash ${hash}.`,
     ...sparesText(roll),
-    ...(isExchanged && compared === 'nothing' ? [] : comparedText(compared, list)),
+    ...comparedText({ compared, isExchanged }, list, wordingOf(context)),
   )
   return { ok: true, voters, totalWeight, hash, weights, compared, ...(isExchanged && { isExchanged }) }
 }
 
 /** Says which properties of the roll were compared with the list of voters, and which were not. */
-function comparedText(compared: CheckedRoll['compared'], list: string | undefined): readonly string[] {
+function comparedText(
+  { compared, isExchanged }: Pick<CheckedRoll, 'compared' | 'isExchanged'>,
+  list: string | undefined,
+  { stress }: Wording,
+): readonly string[] {
   switch (compared) {
     case 'nothing':
+      if (isExchanged) return []
       return [
-        'NOT COMPARED: who is on the roll. ' +
+        `${stress('Not compared')}: who is on the roll. ` +
           'If another registrar made it, add --voters FILE and --register FILE.',
       ]
     case 'numbers':
       return [
         `It has as many voters as ${list}, with the same weights.`,
-        'NOT COMPARED: whether they are the same people. ' +
+        `${stress('Not compared')}: whether they are the same people. ` +
           'If another registrar made the roll, add --register FILE.',
       ]
     case 'people':
@@ -135,7 +144,7 @@ export async function runSign(
     const plan = await showRolls(session.client, id, file, { ...options, ...own, content }, context)
     if (!options.publishes) await requireReservesRegister(session.client, plan.rolls[0]!, context)
     const settle = await settleEarlierPaper(session, plan.rolls[0]!, file, options, context)
-    const approved = await confirmRolls(plan, context)
+    const approved = await confirmRolls(plan, options.voters, context)
     const rolls = await signRolls(approved, session)
     await settle?.(approved)
     if (isPaperGroup(plan.group)) reportPapers(id, { ...plan, rolls }, context)
@@ -176,13 +185,22 @@ function report(
   const lists = isExchanged ? [] : ['--voters', 'LIST', '--register', 'REGISTER']
   const missing = registrarThreshold - signatures
   const more = missing === 1 ? '1 more registrar' : `${missing} more registrars`
-  context.say(
-    accepted
-      ? `The roll of election ${election} is accepted: ${voters} voters, hash ${hash}.`
-      : `The roll of election ${election} is complete; ${more} must sign it: ` +
+  const opening = provisionsOf(record).opensByHand
+    ? ''
+    : ` Voting opens: ${FOR_PERSON.time(openingOf(record))}.`
+  const outcome = accepted
+    ? [
+        atTerminal(`The roll of ${count(voters, 'voter')} is accepted.${opening}`),
+        inPipe(`The roll of election ${election} is accepted: ${voters} voters, hash ${hash}.`),
+      ]
+    : [
+        `The roll of election ${election} is complete; ${more} must sign it: ` +
           shell`psephos roll sign ${election} FILE ${lists} --key REGISTRAR.key ${context.given.network}`,
-    ...sparesText(roll),
-    ...(isExchanged && compared === 'nothing' ? [] : comparedText(compared, list)),
+      ]
+  context.say(
+    ...outcome,
+    // A person has read these lines before the question.
+    inPipe(...sparesText(roll), ...comparedText({ compared, isExchanged }, list, FOR_SCRIPTS)),
     ...(signed.awaitsReturnKey ? returnKeyAdvice(context) : []),
   )
   context.end({ ok: true, election, voters, hash, ...signed, weights, compared, isExchanged })
@@ -198,7 +216,6 @@ const WITHOUT_VOTERS = [
 
 /** The problems that need an answer of their own: what the registrar is about to do, and the advice after a no. */
 const QUESTIONS: Readonly<Record<string, readonly [string, string]>> = {
-  terms: ['sign this roll. Sign only if voters were told the same, and have enough time', NEW_DRAFT],
   'outside-trustees': [
     'sign this roll, although the outside trustees could read every ballot',
     'Ask the administrator who holds the keys of the outside trustees',
@@ -230,8 +247,10 @@ async function showRolls(
   const list = await listInUse({ ...options, series }, context)
   if (list && series) await confirmAllotment(series, list, context)
   const plan = await planRolls(client, id, file, { ...options, list, notesPath: true }, context)
-  for (const line of plan.rolls.flatMap(({ terms }) => terms))
-    context.show(completeCommands(line, context.given))
+  for (const line of plan.rolls.flatMap(({ terms }) => terms)) {
+    const text = completeCommands(line, context.given)
+    context.show(options.registrar ? context.preview(text) : text)
+  }
   // The doubts about the list were printed with the list.
   warnOfProblems(context, {
     problems: plan.problems.filter(({ code }) => !['voters', 'papers'].includes(code)),
@@ -240,11 +259,28 @@ async function showRolls(
 }
 
 /** Asks about the terms and each grave problem. Without a terminal, only omitting voters needs `--yes`. */
-async function confirmRolls(plan: RollPlan, context: CommandContext): Promise<ApprovedPlan<RollPlan>> {
-  for (const line of custodyText(plan.custody)) context.show(line)
-  const codes = ['terms', ...plan.problems.map(({ code }) => code)]
+async function confirmRolls(
+  plan: RollPlan,
+  list: string | undefined,
+  context: CommandContext,
+): Promise<ApprovedPlan<RollPlan>> {
+  const { dangers, facts } = custodyLines(plan.custody)
+  context.show(...dangers, ...facts.map(context.preview))
+  if (context.columns('stdout') ?? context.columns('stderr')) showComparison(plan, list, context)
+
   const isAccepted = plan.rolls.every(({ record }) => record.roll !== undefined)
-  const settled = isAccepted ? ['terms', 'without-ticket', 'omitted'] : []
+  const advice = 'Sign only if voters were told the same, and have enough time.'
+  const terms = [
+    inPipe(`You are about to sign this roll. ${advice}`),
+    ...(context.ask ? [atTerminal(advice)] : []),
+  ]
+  const what = plan.rolls.length > 1 ? `these ${plan.rolls.length} rolls` : 'this roll'
+  const question = `Sign ${what} of ${count(rollOfPeople(plan.all.roll).voters, 'voter')}?`
+  if (!isAccepted && !(await context.confirms(terms, question)))
+    throw new OfficeError('not-confirmed', `nothing was signed. ${NEW_DRAFT}`)
+
+  const codes = plan.problems.map(({ code }) => code)
+  const settled = isAccepted ? ['without-ticket', 'omitted'] : []
   const questions = Object.entries(QUESTIONS)
     .filter(([code]) => codes.includes(code) && !settled.includes(code))
     .map(([code, [act, advice]]) => ({
@@ -253,4 +289,31 @@ async function confirmRolls(plan: RollPlan, context: CommandContext): Promise<Ap
       needsYes: code === 'omitted',
     }))
   return confirmWarnings(context, plan, questions)
+}
+
+/** Tells a person the size of the roll, and how far it was compared. Scripts get that after the signature. */
+function showComparison(
+  { all, rolls, group }: RollPlan,
+  list: string | undefined,
+  context: CommandContext,
+): void {
+  const { roll, compared } = all
+  const { voters, totalWeight } = rollOfPeople(roll)
+  const votes = roll.isWeighted ? `, with a total weight of ${votesText(totalWeight, roll.weightScale)}` : ''
+  context.show(`The roll has ${count(voters, 'voter')}${votes}.`, ...sparesText(roll))
+
+  const isExchanged = rolls.every((one) => one.isExchanged)
+  if (compared === 'people') context.show(...comparedText({ compared, isExchanged }, list, FOR_PERSON))
+  if (compared === 'people' || (compared === 'nothing' && isExchanged)) return
+
+  const gap =
+    compared === 'numbers'
+      ? `only the numbers of this roll are compared with ${list}, not the people`
+      : 'this roll is not compared with a list'
+  const files = [list === undefined && '--voters FILE', !isPaperGroup(group) && '--register FILE'].filter(
+    Boolean,
+  )
+  context.warn(
+    `${gap}. If you did not make it, ${context.ask ? 'answer no, and ' : ''}add ${files.join(' ')}.`,
+  )
 }

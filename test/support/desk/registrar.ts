@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import { saveKey } from '../../../node/keys/keys.ts'
 import { aDraft, aTrustee, extend, keyOf, privateKeyOf, recordOf, signed } from '../ledger/ledger-builders.ts'
-import { type CommandRun, runCommand } from '../processes/command-line.ts'
+import { type CommandRun, type RunSetting, runCommandIn } from '../processes/command-line.ts'
 import { type DeskBrowser, type DeskScene, type DeskSceneOptions, PASSPHRASE } from './desk.ts'
 import { previewList } from './lists.ts'
 
@@ -58,10 +58,10 @@ export async function strike(
  * Returns a function that runs `psephos roll` as the second registrar, whose key is in the folder `stick`.
  * Arguments with a line break become files.
  */
-export async function commandsOf({
-  folder,
-  peer,
-}: DeskScene): Promise<(...args: string[]) => Promise<CommandRun>> {
+export async function commandsOf(
+  { folder, peer }: DeskScene,
+  setting: RunSetting = {},
+): Promise<(...args: string[]) => Promise<CommandRun>> {
   await mkdir(join(folder, 'stick'))
   const key = join(folder, 'stick/plain.key')
   await saveKey(key, privateKeyOf('registrar 2'), 'registrar')
@@ -72,7 +72,12 @@ export async function commandsOf({
         await writeFile(args[i], text)
       }
     const network = ['--genesis', join(folder, 'genesis.json'), '--peer', peer]
-    return runCommand(['roll', ...args, ...network, ...(args[0] === 'check' ? [] : ['--key', key])])
+    return runCommandIn(setting, [
+      'roll',
+      ...args,
+      ...network,
+      ...(args[0] === 'check' ? [] : ['--key', key]),
+    ])
   }
 }
 

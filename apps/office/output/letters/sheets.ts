@@ -10,7 +10,7 @@ import { credentialSecret, placeOnRoll, publicCredential } from '../../../../cor
 import { digitsOf, returnLinesError } from '../../../../core/election/return-codes/index.ts'
 import { companionOf, type ElectionRecord, isVoid, provisionsOf } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
-import { TRANSLATIONS_FIELD } from '../../reading/drafts/translations.ts'
+import { DESCRIBED } from '../../reading/drafts/translations.ts'
 import {
   belongsTo,
   isSharedBy,
@@ -46,7 +46,7 @@ export const SHEETS: z.ZodType<ReturnCodeSheets> = z.object({
       questions: z
         .array(QUESTION)
         .refine((all) => returnLinesError(all) === undefined, 'they have no return codes'),
-      translations: TRANSLATIONS_FIELD,
+      translations: DESCRIBED.shape.translations,
       corrects: z.string().exactOptional(),
     }),
   ),

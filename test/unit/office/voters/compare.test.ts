@@ -250,6 +250,29 @@ describe('the comparison of people: the commands of a second registrar', () => {
       assert.match((await roll(...sign)).stdout, /is accepted.*NOT COMPARED: who is on the roll/s)
     }, SECOND))
 
+  it('show a person the size of the roll and the missing comparison before the question', () =>
+    atADesk(async (scene) => {
+      publish(scene)
+      let screen = ''
+      const answers = ['no', 'yes']
+      const stderr = { write: (text: string) => (screen += text), isTTY: true, columns: 200 }
+      const ask = async (question: string): Promise<string> => {
+        screen += question
+        return answers.shift()!
+      }
+      const roll = await commandsOf(scene, { columns: 200, stderr, terminal: { ask } })
+
+      assert.equal((await roll('sign', election, `${ROLL}\n`)).exitCode, 1)
+      assert.match(
+        screen,
+        /\nwarning: this roll is not compared with a list\. .*\nSign this roll of \d voters\?/s,
+      )
+      assert.equal(recordOf(scene.chain, election).roll, undefined)
+
+      const { stdout } = await roll('sign', election, `${ROLL}\n`)
+      assert.match(stdout, /^The roll of \d voters is accepted\. Voting opens: .*\n$/)
+    }, SECOND))
+
   it('replace a published roll, also by an earlier one', () =>
     atADesk(async (scene) => {
       publish(scene)

@@ -1,163 +1,100 @@
-/** The desk, the commands and the library show the same problems of a release, under every id of its papers. */
+/** A revoked code votes on a corrected ballot paper. Its ballot never counts, whichever front end releases. */
 import { strict as assert } from 'node:assert'
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import type { RequestPlan } from '../../../apps/office/library/api.ts'
-import { Registrar } from '../../../apps/office/library/office.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { createBallot, credentialSecret, publicCredential } from '../../../core/election/index.ts'
 import { type PapersScene, succeeded, WARD_LIST } from '../../support/desk/ballot-papers.ts'
-import {
-  change,
-  correctPaper,
-  makeKey,
-  registerOf,
-  see,
-  withOpenPapers,
-} from '../../support/desk/corrections.ts'
-import { agreeOnTotals } from '../../support/desk/ending.ts'
+import { change, correctPaper, makeKey, registerOf, withOpenPapers } from '../../support/desk/corrections.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { sharedScene } from '../../support/desk/shared-scene.ts'
 import { codesIn } from '../../support/desk/spares.ts'
-import { agreeOn, CANCEL } from '../../support/ledger/endings.ts'
+import {
+  commandPreview,
+  DOORS,
+  FRONT_ENDS,
+  libraryPreview,
+  singleSubject,
+} from '../../support/doors/doors.ts'
+import { withFrontEnds, withReaders } from '../../support/doors/scene.ts'
+import { CANDIDATES } from '../../support/doors/stories.ts'
+import { agreeOn, decryptBy } from '../../support/ledger/endings.ts'
 import { beleniosOf, cast, extend, recordOf, seededRandom } from '../../support/ledger/ledger-builders.ts'
 import { aPerson, runCommand } from '../../support/processes/command-line.ts'
 
 interface CorrectedScene extends PapersScene {
   readonly copy: string
-  /** Cy's revoked code, as the copy knows it. */
-  readonly credential: Uint8Array
 }
 
 const withScene = sharedScene<[CorrectedScene]>((use) =>
-  withOpenPapers(async (scene) => use({ ...scene, ...(await voteWithRevokedCode(scene)) })),
+  withOpenPapers(async (scene) => use({ ...scene, copy: await voteWithRevokedCode(scene) })),
 )
 
 const keyFileOf = ({ folder }: PapersScene): string => join(dirname(folder), 'registrar 2.key')
-const uuidsOf = ({ records }: PapersScene): string[] => records().map(({ draft }) => draft.uuid)
 
-/** Replaces Cy's code while the mayor's copy waits for its roll. The old code then votes on the copy. */
-async function voteWithRevokedCode(scene: PapersScene): Promise<Omit<CorrectedScene, keyof PapersScene>> {
+/**
+ * Replaces Cy's code while the mayor's copy waits for its roll, and returns the uuid of the copy. Ben votes for
+ * Voss, and Dora for Haddad. Cy's old code votes for Voss, too.
+ */
+async function voteWithRevokedCode(scene: PapersScene): Promise<string> {
   const { id, chain, folder } = scene
   const replace = () => change(scene, 'replace', id, 'Cy', ...registerOf(scene, id))
   const copy = await correctPaper(scene, 0, WARD_LIST, undefined, replace, {
-    quorum: 'at least 100% of eligible voters',
+    questions: [{ question: 'Mayor?', answers: CANDIDATES, min: 1, max: 1, seats: 1 }],
+    quorum: 'at least 1/2 of eligible voters',
   })
   makeKey(scene, copy)
   extend(chain, [], recordOf(chain, copy).draft.opensAt)
 
-  const secret = credentialSecret(copy, codesIn(plainCodes(folder, id, 'credentials.csv'))[3]!)
-  const ballot = createBallot(beleniosOf(chain, copy), secret, [[1, 0]], seededRandom('thief'))
-  extend(chain, [cast(unwrap(ballot))])
+  const [, , ben, cy, dora] = codesIn(plainCodes(folder, id, 'credentials.csv'))
+  for (const code of [ben, cy, dora]) {
+    assert.ok(code)
+    const answers = [code === dora ? [0, 1] : [1, 0]]
+    const ballot = createBallot(
+      beleniosOf(chain, copy),
+      credentialSecret(copy, code),
+      answers,
+      seededRandom(code),
+    )
+    extend(chain, [cast(unwrap(ballot))])
+  }
   // A standstill over the closing lets the count wait.
   extend(chain, [], recordOf(chain, copy).draft.closesAt)
-  return { copy, credential: publicCredential(secret) }
+  return copy
 }
 
-function removeBallot({ chain, copy, credential }: CorrectedScene): void {
-  agreeOn(chain, copy, { kind: 'remove', credential })
+async function warningsOf(scene: PapersScene, ...args: readonly string[]): Promise<readonly string[]> {
+  return commandPreview(await scene.as('registrar 2', ...args)).problems
 }
 
-async function withLibrary<T>(
-  scene: PapersScene,
-  use: (registrar: Registrar, warnings: string[]) => Promise<T>,
-): Promise<T> {
-  const warnings: string[] = []
-  const registrar = await Registrar.open({
-    genesisFile: join(scene.folder, 'genesis.json'),
-    keyFile: keyFileOf(scene),
-    peers: [scene.peer],
-    onWarning: (warning) => warnings.push(warning),
-  })
-  return use(registrar, warnings).finally(() => registrar.close())
-}
-
-async function warningsOf(scene: PapersScene, ...args: readonly string[]): Promise<string[]> {
-  const { stderr } = await scene.as('registrar 2', ...args)
-  return [...stderr.matchAll(/^warning: (.*)/gm)].map(([, line]) => line!)
-}
-
-async function problemsAtDesk(scene: PapersScene, id: string): Promise<string[]> {
-  const { text } = await scene.browser.open(`release?election=${id}`)
-  return [...text.matchAll(/data-code="[^"]*">(.*?)<\/p>/g)].map(([, line]) =>
-    line!.replace(/<[^>]*>/g, '').replace(/&quot;|&#34;/g, '"'),
-  )
-}
-
-interface Row {
-  readonly title: string
-  /** Returns the ids to ask with, beside that of the series. */
-  readonly arrange: (scene: CorrectedScene) => readonly string[]
-  readonly shown: RegExp
-  /** The codes that a program must accept. */
-  readonly binding: readonly string[]
-}
-
-const ROWS: readonly Row[] = [
-  {
-    title: 'a revoked code that has voted on a corrected paper',
-    arrange: (scene) => [scene.copy, uuidsOf(scene)[2]!],
-    shown: /^Cy.*revoked on another ballot paper.*\nThe quorum of "Mayor".*: 5\. After it: 4\.$/,
-    binding: ['revoked-ballot'],
-  },
-  {
-    title: 'an unfinished correction',
-    arrange: (scene) => {
-      removeBallot(scene)
-      agreeOn(scene.chain, uuidsOf(scene)[2]!, CANCEL)
-      return [uuidsOf(scene)[1]!]
-    },
-    shown: /^South is cancelled.*finish its correction.*\nYour signature does not cover "South"$/,
-    binding: [],
-  },
-  {
-    title: 'paper ballots without strikes, although the draft asks for no reconciliation',
-    arrange: (scene) => {
-      removeBallot(scene)
-      agreeOnTotals(scene.chain, scene.copy, 1, 0)
-      return [scene.copy]
-    },
-    shown: /^"Mayor": paper ballots: 1; voters struck off: 0/,
-    binding: [],
-  },
-]
-
-describe('the release of several ballot papers', () => {
-  for (const { title, arrange, shown, binding } of ROWS)
-    it(`names ${title}, at every front end`, () =>
-      withScene(async (scene) => {
-        const ids = arrange(scene)
-        Object.assign(scene.browser, await scene.restart())
-        const all = await problemsAtDesk(scene, scene.id)
-        assert.match(all.join('\n'), shown)
-        // A signature under the id of one paper leaves no other paper out.
-        const expected = all.filter((line) => !line.startsWith('Your signature does not cover'))
-
-        const printed = await warningsOf(scene, 'change', 'closing', scene.id, '--now')
-        assert.deepEqual(
-          printed.map((line) => line.replace(/(does not cover "\w+"); .*/, '$1')),
-          all,
+describe('the release of ballot papers on which a revoked code has voted', () => {
+  it('has the same problems at every front end, under every id, and as a closing', () =>
+    withScene((scene) =>
+      withFrontEnds(scene, async (ends) => {
+        const { id, copy, records } = scene
+        const closing = await warningsOf(scene, 'change', 'closing', id, '--now')
+        assert.match(
+          closing.join('\n'),
+          /^Cy.*revoked on another ballot paper.*\nThe quorum of "Mayor".*: 3\. After it: 2\.$/,
         )
-        await withLibrary(scene, async (registrar, warnings) => {
-          const check = (plan: RequestPlan): void => {
-            const problems = plan.problems.filter(({ code }) => code !== 'left-out')
-            assert.deepEqual(
-              problems.map(({ code }) => code),
-              binding,
-            )
-            const messages = problems.map(({ message }) => message.replace(/ This plan only removes.*/, ''))
-            assert.deepEqual([...messages, ...warnings.splice(0)], expected)
-          }
-          check(await registrar.planChange(scene.id, { kind: 'close' }))
-          for (const id of [scene.id, ...ids]) check(await registrar.planRelease(id))
-        })
-        for (const id of ids) {
-          assert.deepEqual(await problemsAtDesk(scene, id), all)
-          assert.deepEqual(await warningsOf(scene, 'election', 'release', id), expected)
-        }
-      }))
 
-  it("removes a revoked code's ballot first, and lets a program plan the release again", () =>
+        const planned = await libraryPreview(ends, ends.registrar.planChange(id, { kind: 'close' }))
+        assert.deepEqual(planned.problems, closing)
+        for (const asked of [
+          id,
+          copy,
+          ...records()
+            .slice(2)
+            .map(({ draft }) => draft.uuid),
+        ])
+          for (const [name, preview] of Object.entries(FRONT_ENDS)) {
+            const { problems } = await preview(ends, 'release', { id: asked, home: asked })
+            assert.deepEqual(problems, closing, `${asked} at the ${name}`)
+          }
+      }),
+    ))
+
+  it('removes that ballot first, so that every door finds the tie of the valid codes', () =>
     withScene(async (scene) => {
       const { id, chain, folder, copy } = scene
       const browser = await scene.restart()
@@ -168,8 +105,8 @@ describe('the release of several ballot papers', () => {
         plainCodes(folder, copy, 'register.csv'),
       ]
       const files = ['--register', packed, '--other-registers', own, '--out', `${folder}-voted.csv`]
-      assert.match(succeeded(await scene.as('', 'roll', 'voted', id, ...files)), /1 of 5 voters/)
-      const { requests } = await withLibrary(scene, async (registrar) => {
+      assert.match(succeeded(await scene.as('', 'roll', 'voted', id, ...files)), /3 of 5 voters/)
+      await withFrontEnds(scene, async ({ registrar, browser: clerk }) => {
         const plan = await registrar.planRelease(id)
         await assert.rejects(plan.sign(), { code: 'not-accepted', message: /plan the release again/ })
         const removal = await plan.sign({ accept: ['revoked-ballot'] })
@@ -178,10 +115,20 @@ describe('the release of several ballot papers', () => {
           [false, [['remove', 'made']]],
         )
         assert.deepEqual(await registrar.requests(id), [])
-        return (await registrar.planRelease(id)).sign()
+        await (await registrar.planRelease(id)).sign()
+        await clerk.sign(await clerk.open(`release?election=${id}`))
       })
-      assert.deepEqual([recordOf(chain, copy).voted, requests[0]?.change.kind], [0, 'release'])
-      assert.match(await see(scene, 'release', id), /Electronic ballots that count/)
+      extend(chain, [])
+      while (recordOf(chain, copy).phase === 'sorting') extend(chain, [])
+      decryptBy(chain, copy, ['trustee 1'])
+
+      await withReaders(scene, async (readers) => {
+        // `count` takes only rankings and grades.
+        for (const [name, ask] of Object.entries(DOORS).filter(([door]) => door !== 'count')) {
+          const { claims, lacks } = await ask(readers, singleSubject(copy))
+          assert.deepEqual(claims, name === 'audit' && lacks.length > 0 ? [] : ['tied'], name)
+        }
+      })
     }))
 
   it('warns without the registers, and takes them under the id of the copy', () =>
@@ -195,9 +142,9 @@ describe('the release of several ballot papers', () => {
 
       const registers = [...registerOf(scene, id), registerOf(scene, copy)[1]!]
       assert.equal(JSON.parse(succeeded(await release(1, ...registers))).made, false)
-      assert.equal(recordOf(chain, copy).voted, 1)
+      assert.equal(recordOf(chain, copy).voted, 3)
       succeeded(await release(2, ...registers))
-      assert.equal(recordOf(chain, copy).voted, 0)
+      assert.equal(recordOf(chain, copy).voted, 2)
     }))
 
   it('asks at the terminal for the removal, and again for the release', () =>
@@ -210,7 +157,7 @@ describe('the release of several ballot papers', () => {
       const { stderr } = await runCommand(['election', 'release', id, ...signer], '', aPerson('yes', 'no'))
 
       assert.match(stderr, /a removal is signed, but not the release/)
-      assert.equal(recordOf(chain, copy).voted, 0)
+      assert.equal(recordOf(chain, copy).voted, 2)
     }))
 
   it('refuses a further signature while a revoked code has a ballot, and signs nothing else', () =>
@@ -223,7 +170,7 @@ describe('the release of several ballot papers', () => {
       const signed = await scene.as('registrar 2', 'change', 'sign', id, request, '--yes')
 
       assert.match(signed.stderr, /nothing was signed\. Cy.*revoked.*psephos election release/s)
-      await withLibrary(scene, (registrar) =>
+      await withFrontEnds(scene, ({ registrar }) =>
         assert.rejects(registrar.planSignature(id, request), { code: 'change-invalid' }),
       )
       assert.deepEqual(recordOf(chain, copy), before)
@@ -246,13 +193,12 @@ describe('the release of several ballot papers', () => {
       for (const code of codesIn(plainCodes(folder, id, 'credentials.csv')).filter((_, i) => i !== 3))
         agreeOn(chain, copy, { kind: 'remove', credential: publicCredential(credentialSecret(copy, code)) })
 
-      const { requests } = await withLibrary(scene, async (registrar) => {
+      await withFrontEnds(scene, async ({ registrar }) => {
         const plan = await registrar.planRelease(id)
         await assert.rejects(plan.sign({ accept: ['revoked-ballot'] }), { message: /Cy.*last voter/ })
-        return plan.sign({ accept: ['revoked-ballot-counts', 'left-out'] })
+        const { requests } = await plan.sign({ accept: ['revoked-ballot-counts', 'left-out'] })
+        assert.equal(requests[0]?.change.kind, 'release')
       })
-
-      assert.equal(requests[0]?.change.kind, 'release')
     }))
 
   it('takes no registers for a plain election', () =>

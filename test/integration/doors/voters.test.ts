@@ -1,0 +1,147 @@
+/** The acts that name voters raise the same doubts at the desk and in a command. The library has no such acts. */
+import { strict as assert } from 'node:assert'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { utf8 } from '../../../core/base/index.ts'
+import { pollDrafts } from '../../../core/ledger/index.ts'
+import { makeCodes, registerOf } from '../../support/desk/corrections.ts'
+import { atADesk } from '../../support/desk/desk.ts'
+import { pressButton } from '../../support/desk/lists.ts'
+import { plainCodes } from '../../support/desk/plain-codes.ts'
+import { aDeskDraft, cosign } from '../../support/desk/registrar.ts'
+import { sharedScene } from '../../support/desk/shared-scene.ts'
+import { codesIn, type SparesScene, withSpares } from '../../support/desk/spares.ts'
+import { commandPreview, deskPreview } from '../../support/doors/doors.ts'
+import { withFrontEnds } from '../../support/doors/scene.ts'
+import { plainText } from '../../support/doors/words.ts'
+import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
+import { extend, keyOf } from '../../support/ledger/ledger-builders.ts'
+
+const NAMES = ['Ada', 'Ben', 'Cleo', 'Dan', 'Eve'].flatMap((first) =>
+  ['Lind', 'Moe', 'Nash', 'Orr', 'Pike', 'Quist', 'Reed', 'Sand'].map((last) => `${first} ${last}`),
+)
+
+const MOTION = {
+  question: 'Build it?',
+  answers: ['Yes', 'No'],
+  min: 1,
+  max: 1,
+  motion: { for: 'Yes', against: 'No' },
+  majority: 'more than 1/2 of eligible voters',
+}
+
+/** An open election of forty voters, in which the second voter has voted online. */
+const withScene = sharedScene<[SparesScene]>((use) =>
+  withSpares(
+    async (scene) => {
+      await makeCodes(scene, scene.uuid, ['Name', ...NAMES, ''].join('\n'))
+      scene.open()
+      const [, code] = codesIn(plainCodes(scene.folder, scene.uuid, 'credentials.csv'))
+      assert.ok(code)
+      scene.vote(code)
+      await use(scene)
+    },
+    { questions: [MOTION] },
+  ),
+)
+
+interface MarkedList {
+  readonly heading: string
+  /** Returns the cell of the nth voter who has voted on paper. */
+  readonly mark: (n: string) => string
+  /** The cell of the other voters. Default: empty. */
+  readonly otherwise?: string
+}
+
+/** Each list has all voters. The first, the third and so on have voted on paper. */
+const LISTS: readonly MarkedList[] = [
+  { heading: 'Voted', mark: () => 'x' },
+  { heading: 'Ballot Return Date', mark: (n) => `05/${n}/2027` },
+  { heading: 'Checked in at', mark: (n) => `09:${n}` },
+  { heading: 'Ballot paper', mark: (n) => `B-00${n}` },
+  { heading: 'Ballot status', mark: () => 'Returned', otherwise: 'Not returned' },
+]
+
+function listText({ heading, mark, otherwise = '' }: MarkedList): string {
+  const cellOf = (i: number): string => (i % 2 === 0 ? mark(`${i / 2 + 1}`.padStart(2, '0')) : otherwise)
+  return [`Name,${heading}`, ...NAMES.map((name, i) => `${name},${cellOf(i)}`), ''].join('\n')
+}
+
+describe("a station's list of all voters", () => {
+  for (const list of LISTS)
+    it(`strikes off only the voters who are marked under "${list.heading}"`, () =>
+      withScene(async (scene) => {
+        const { uuid: election, browser, as, save, chain } = scene
+        const { heading, mark, otherwise } = list
+        const file = await save('station.csv', listText(list))
+        const strike = (...options: readonly string[]) =>
+          as('registrar 2', 'roll', 'strike', election, file, ...registerOf(scene, election), ...options)
+        const { height } = chain.state.head
+
+        const stopped = await strike('--yes')
+        assert.match(stopped.stderr, new RegExp(`^error: voters-invalid: .*"${heading}"`, 'm'))
+        assert.equal(chain.state.head.height, height)
+        const asked = await browser.send('paper', { election, does: 'bring', list: utf8(listText(list)) })
+        assert.match(plainText(asked.text), new RegExp(`Which lines are meant.*${heading}`))
+        assert.doesNotMatch(asked.text, /value="take"| checked/)
+
+        const shown = await strike('--only', otherwise ? `${heading}=${mark('')}` : heading)
+        const ticked = await pressButton(browser, asked, 'rows', { 'value-1-0': 'yes' })
+        for (const text of [shown.stdout, plainText(ticked.text)]) {
+          assert.match(text, /\b20 voters|voters 20\b/)
+          assert.match(text, /Ada Lind/)
+          assert.doesNotMatch(text, /Ada Moe/)
+        }
+      }))
+})
+
+describe('the removal of a voter', () => {
+  it('shows how it lowers the votes that a motion needs', () =>
+    withScene(async (scene) => {
+      const { uuid: election, browser, as } = scene
+      const name = 'Ada Lind'
+      const found = await browser.send('spares', { election, does: 'find', name })
+      const [, voter = ''] = /name="voter" value="(\w+)"/.exec(found.text) ?? []
+
+      const desk = await browser.send('spares', { election, voter, cause: 'remove', does: 'check' })
+      const options = ['--reason', 'Moved away', ...registerOf(scene, election)]
+      const command = await as('registrar 2', 'change', 'remove', election, name, ...options)
+
+      for (const { text } of [deskPreview(desk), commandPreview(command)])
+        assert.match(plainText(text), /majority for "Build it\?".*removal: 21\. After it: 20\./)
+    }))
+})
+
+describe('the rolls of three wards that a program signs at once', () => {
+  it('make a command refuse a register in which two voters have changed places', () =>
+    atADesk(async (desk) => {
+      const { chain, folder } = desk
+      extend(chain, [], Date.now())
+      const draft = aDraftWith({}, aDeskDraft({ opensAt: Date.now() + 2_000_000 }))
+      const wards = { poll: 'Town', electorates: ['North', 'South', 'East'] }
+      const { drafts } = pollDrafts(chain.networkId, keyOf('administrator 1'), wards, [draft, draft, draft])
+      for (const one of drafts) extend(chain, [draftBy(chain, one)])
+      const voters = NAMES.slice(0, 3).map((name) => ({ name }))
+      const pathOf = (...names: readonly string[]): string => join(folder, '..', ...names)
+
+      await withFrontEnds(desk, async ({ registrar, sign }) => {
+        const plans = []
+        for (const { uuid } of drafts) {
+          const { files } = await registrar.makeCodes(uuid, { voters, out: pathOf(uuid) })
+          plans.push(await registrar.planRoll(uuid, files, voters))
+        }
+        await Promise.all(plans.map((plan) => plan.sign({ accept: plan.problems.map(({ code }) => code) })))
+
+        writeFileSync(pathOf('station.csv'), 'Name\nAda Lind\n')
+        for (const { uuid } of drafts) {
+          cosign(desk, uuid, 'registrar 1')
+          const register = readFileSync(pathOf(uuid, 'register.csv'), 'utf8')
+          const unsealed = register.replace(/^([^,\n]*,[^,\n]*),.*/gm, '$1')
+          const swapped = unsealed.replace(/Lind|Moe/g, (name) => (name === 'Lind' ? 'Moe' : 'Lind'))
+          writeFileSync(pathOf('wrong.csv'), swapped)
+          const files = [pathOf('station.csv'), '--register', pathOf('wrong.csv')]
+          assert.match((await sign('roll', 'strike', uuid, ...files, '--yes')).stderr, /register-differs/)
+        }
+      })
+    }))
+})

@@ -33,6 +33,11 @@ export function timeLookUp({ now, timeOfDay }: VotingReader, waitedMs = 0): () =
   return () => waitedMs + Math.max(now() - monotonic, timeOfDay() - ofDay) <= PROMPT_LOOK_UP_MS
 }
 
+/** Says which of a voter's ballots counts: the first, the one that names its predecessor, or the last. */
+export function ballotRuleOf(record: ElectionRecord): 'first' | 'named' | 'last' {
+  return provisionsOf(record).oneBallot ? 'first' : applies('replacements', record) ? 'named' : 'last'
+}
+
 /** The parts of a `CastOrder` that depend on what the ballot replaces. */
 export type ReplacementParts = (options: CastOptions) => Pick<CastOrder, 'sign' | 'earlier' | 'rule'>
 
@@ -43,7 +48,7 @@ export function prepareReplacement(
   secret: bigint,
   signBallot: () => SignedBallot,
 ): ReplacementParts {
-  const rule = provisionsOf(record).oneBallot ? 'first' : applies('replacements', record) ? 'named' : 'last'
+  const rule = ballotRuleOf(record)
   let replaced = isPrompt ? counting : undefined
   let signed: SignedBallot | undefined
   const sign = (): SignedBallot => {

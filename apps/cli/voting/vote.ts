@@ -12,6 +12,7 @@ import { shownOrder } from '../../../client/drawing/index.ts'
 import {
   asResult,
   ballotName,
+  ballotRuleOf,
   type CastBallot,
   type CastOptions,
   type CastProgress,
@@ -24,17 +25,16 @@ import {
   notOpenText,
   noVoteText,
   type PreparedBallot,
+  readOriginals,
   toApiQuestion,
 } from '../../../client/index.ts'
 import { fromBase64, jsonOf, ok, type Result, shell } from '../../../core/base/index.ts'
 import {
-  applies,
   companionOf,
   type ElectionRecord,
   isSeriesId,
   isUpcoming,
   provisionsOf,
-  seriesIdIn,
   takesBallots,
   withdrawalsOf,
 } from '../../../core/ledger/index.ts'
@@ -102,6 +102,7 @@ export async function runVote(uuid: string, options: VoteOptions, context: Comma
   const askedAt = firstReadAt ?? Date.now()
   const vote = async (connection: NetworkConnection): Promise<void> => {
     const order = { uuid, credential, given, replaces, askedAt }
+    // Reading the group first would cost each voter a round trip, and load the papers of all other wards.
     const outcome = await (isSeriesId(uuid) ? voteOnPapers : voteOnce)(connection, order, options, context)
     context.end({ ok: true, ...outcome })
   }
@@ -111,9 +112,11 @@ export async function runVote(uuid: string, options: VoteOptions, context: Comma
 
 /** Whether an election is a corrected copy of the election `linked`, or of a member of that series. */
 async function corrects(client: Client, uuid: string, linked: string): Promise<boolean> {
-  const old = companionOf((await client.election(uuid)).record).corrects
-  if (old === undefined) return false
-  return old === linked || seriesIdIn(old) === linked || corrects(client, old, linked)
+  const originals = await readOriginals(client, (await client.election(uuid)).record)
+  if (originals.length === 0) return false
+  if (originals.some(({ record }) => record.draft.uuid === linked)) return true
+  const { id, series } = await client.wholeGroup(uuid)
+  return series !== undefined && id === linked
 }
 
 interface Vote {
@@ -297,19 +300,19 @@ async function castIt(
     return orFail(cast)
   } catch (error) {
     if (!isFailure(error, 'interrupted') || tracker === undefined) throw error
+    const advice = ADVICE_AFTER_STOP[ballotRuleOf(record)]
     throw new OfficeError(
       'interrupted',
-      `stopped before ballot ${tracker} was final. It may still become final. ${adviceAfterStop(record)}`,
+      `stopped before ballot ${tracker} was final. It may still become final. ${advice}`,
     )
   }
 }
 
-function adviceAfterStop(record: ElectionRecord): string {
-  if (provisionsOf(record).oneBallot) return 'Repeat the command: the first ballot that becomes final counts'
-  return applies('replacements', record)
-    ? 'If you vote again, this ballot cannot override the new one'
-    : 'If you vote again, the command first waits until this ballot is final, so that the new one counts'
-}
+const ADVICE_AFTER_STOP = {
+  first: 'Repeat the command: the first ballot that becomes final counts',
+  named: 'If you vote again, this ballot cannot override the new one',
+  last: 'If you vote again, the command first waits until this ballot is final, so that the new one counts',
+} as const
 
 async function prepare(
   client: Client,

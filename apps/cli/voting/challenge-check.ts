@@ -20,6 +20,7 @@ import { indent, oneLine } from '../../office/format/text.ts'
 import { type ConnectionOptions, type NetworkConnection, readTrust } from '../../office/network/connection.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
+import { atTerminal, inPipe } from '../layout/layout.ts'
 import { CHALLENGE_BYTES_MAX, CHALLENGES_MAX } from '../limits.ts'
 
 export interface ChallengeCheckOptions extends ConnectionOptions {
@@ -51,7 +52,8 @@ export async function runChallengeCheck(
   requireFresh(opened)
   for (const one of opened) sayChallenge(one, context)
   const certifiedAt = Math.min(...opened.map((one) => one.certifiedAt ?? 0))
-  context.say(whatIsCertified(isOnline, certifiedAt))
+  const certified = whatIsCertified(isOnline, certifiedAt)
+  context.say(atTerminal(certified), inPipe(certified.replace('was not checked', 'was NOT checked')))
   if (!isOnline && opened.some(({ isOld }) => isOld))
     context.say('These validators have changed since, and could have forged the proof. Ask the network, too.')
   context.end({
@@ -76,7 +78,7 @@ function whatIsCertified(isOnline: boolean, certifiedAt: number): string {
       'Only the network can tell whether the ballot was cast anyway (--peer ADDRESS).'
     )
   return (
-    'Whether the device had the right election and key was NOT checked. ' +
+    'Whether the device had the right election and key was not checked. ' +
     'To check it, give the genesis file (--genesis FILE), or ask the network.'
   )
 }

@@ -16,7 +16,7 @@ export function defineVoting(program: Command): void {
       'a list of numbers for each question, or @FILE with these lists; ' +
         'without it, the command shows the questions and asks',
     )
-    .option('--receipt <file>', 'the file for the receipt')
+    .option('--receipt <file>', 'the file for the receipt (default at a terminal: receipt.json)')
     .option('--qr', 'show a QR code of the ballot, so that you can look it up on another device')
     .option(
       '--challenge <file>',
@@ -40,8 +40,12 @@ export function defineVoting(program: Command): void {
     )
     .explain(`
 At a terminal, the command shows the questions, takes the numbers or names of your answers, and repeats your
-vote in words before it encrypts it. To rank answers, type them in your order, the best one first: 3, 1, 2.
+vote in words before it casts it. To rank answers, type them in your order, the best one first: 3, 1, 2.
 If the count allows equal places, 3, 1 = 2 puts two answers on the second place.
+
+At a terminal, the receipt is saved in the current directory, as receipt.json or under the next free name, such
+as receipt-2.json. Only your account can read it. It does not show your choices, but with it anybody can find
+out whether you vote again. A script gets a receipt only with --receipt.
 
 Programs use --answers, with a list for each question and a number for each answer in it:
 
@@ -95,13 +99,23 @@ one receipt file. --answers and --challenge need the id of one.`)
     .command('check')
     .network()
     .description('ask the network whether a ballot still counts')
-    .argument('<file-or-text>', 'a receipt, or the text in the QR code of a vote')
+    .argument('<file-or-text>', 'a receipt, a tracker, or the text in the QR code of a vote')
+    .option(
+      '--election <uuid>',
+      "a tracker's election; with it, the answer that a ballot is missing is certified",
+    )
     .explain(`
 The exit code is 1 if the ballot does not count: a later ballot was cast with the same credential, the voter
 was struck off after voting on paper, the code was revoked, the election was cancelled, or the ballot is not
 on the board. For a file with several ballot papers, it is 1 if any of its ballots does not count, and --json
-has one entry for each in "receipts".`)
-    .examples('psephos receipt check receipt.json --genesis genesis.json --peer https://vote.example.org/')
+has one entry for each in "receipts".
+
+A tracker shows whether its ballot counts, but not whose ballot it is, or what it says. Only a receipt is
+evidence if a ballot goes missing.`)
+    .examples(
+      'psephos receipt check receipt.json --genesis genesis.json --peer https://vote.example.org/',
+      'psephos receipt check TRACKER --election UUID --home ./town/node-1',
+    )
     .runs(async () => (await import('./receipts.ts')).runReceiptCheck)
 
   const challenge = program

@@ -1,7 +1,4 @@
-/**
- * Asks the voter an election's questions at the terminal. Shows the chosen answers for confirmation before
- * anything is encrypted.
- */
+/** Asks the voter an election's questions at the terminal, and repeats the chosen answers in words. */
 
 import { chosenIn, methodOf, type QuestionMethod, toApiQuestion } from '../../../client/index.ts'
 import { amountText, ENGLISH_RULES } from '../../../client/rules/index.ts'
@@ -12,12 +9,10 @@ import {
   type ElectionRules,
   type QuestionRule,
 } from '../../../core/election/rules/index.ts'
-import { OfficeError } from '../../office/error.ts'
 import { oneLine } from '../../office/format/text.ts'
 import { rulePreview, ruleText, tieLines, withCosts } from '../../office/plans/drafts/preview.ts'
 import { profileLines } from '../../office/reading/drafts/appearance/text.ts'
 import type { CommandContext, PromptTerminal } from '../context.ts'
-import { askYesOrNo } from '../prompter.ts'
 import {
   answerLabels,
   isBlank,
@@ -30,7 +25,7 @@ import {
   typedGradeLabels,
 } from './typed-answers.ts'
 
-type Progress = Pick<CommandContext, 'show'>
+type Display = Pick<CommandContext, 'show'>
 
 /** An answer as the voter sees it. `answer` is its index in the draft; a list comes before its candidates. */
 export interface AnswerRow {
@@ -51,7 +46,7 @@ export interface QuestionLayout {
 export async function promptAnswers(
   questions: readonly AnyQuestion[],
   terminal: PromptTerminal,
-  context: Progress,
+  context: Display,
   rules?: ElectionRules,
   layouts: readonly QuestionLayout[] = [],
 ): Promise<readonly TypedChoice[]> {
@@ -63,16 +58,17 @@ export async function promptAnswers(
     for (const line of [...rulePreview(question, rules, i), ...notes]) context.show(line)
     answers.push(await askOne(question, rules?.questions[i], rows, terminal, context))
   }
-  context.show('\nYour vote:')
+
+  context.show(questions.length > 1 ? '\nYour vote:' : '')
   for (const [i, question] of questions.entries()) {
     const rule = rules?.questions[i]
-    context.show(`  ${oneLine(question.question)}  ${oneLine(choiceText(question, answers[i]!))}`)
+    const label = questions.length > 1 ? `  ${oneLine(question.question)} ` : 'Your vote:'
+    context.show(`${label} ${oneLine(choiceText(question, answers[i]!))}`)
     if (rule?.kind === 'budget') context.show(`    ${sumText(rule, answers[i]!)}`)
   }
   if (questions.some(isNumbers))
     context.show('\nAfter the election, everybody can see each ranking and each grade, without the voter.')
-  if (await askYesOrNo(terminal, '\nCast your vote?')) return answers
-  throw new OfficeError('not-confirmed', 'nothing was encrypted or sent; run the command again to vote')
+  return answers
 }
 
 /** Says what the chosen projects cost together. */
@@ -89,7 +85,7 @@ function askOne(
   rule: QuestionRule | undefined,
   rows: readonly AnswerRow[],
   terminal: PromptTerminal,
-  context: Progress,
+  context: Display,
 ): Promise<TypedChoice> {
   if (isNumbers(question)) return askNumbers(question, rows, terminal, context)
   if (isLists(question)) {
@@ -117,7 +113,7 @@ function askNumbers(
   question: NumbersQuestion,
   rows: readonly AnswerRow[],
   terminal: PromptTerminal,
-  context: Progress,
+  context: Display,
 ): Promise<TypedChoice> {
   const { answers } = question
   const method = methodOf(toApiQuestion(question))
@@ -156,7 +152,7 @@ async function askEach(
   rows: readonly AnswerRow[],
   method: Pick<QuestionMethod, 'grades' | 'most' | 'isBlankAllowed'>,
   terminal: PromptTerminal,
-  context: Progress,
+  context: Display,
 ): Promise<TypedChoice> {
   const { grades, most, isBlankAllowed } = method
   for (const [i, label] of typedGradeLabels(grades).entries())
@@ -193,14 +189,14 @@ function whatToType(answers: readonly string[]): string {
 function showAnswers(
   answers: readonly string[],
   rows: readonly AnswerRow[],
-  context: Progress,
+  context: Display,
   rule?: QuestionRule,
 ): void {
   const [labels, texts] = [answerLabels(answers), withCosts(answers, rule)]
   for (const row of rows) showRow(`  ${labels[row.answer]}  ${oneLine(texts[row.answer]!)}`, row, context)
 }
 
-function showRow(heading: string, { statement = '' }: AnswerRow, context: Progress): void {
+function showRow(heading: string, { statement = '' }: AnswerRow, context: Display): void {
   for (const line of [heading, ...profileLines({ statement })]) context.show(line)
 }
 
@@ -208,7 +204,7 @@ async function askUntil(
   prompt: string,
   read: (text: string) => TypedChoice | string,
   terminal: PromptTerminal,
-  context: Progress,
+  context: Display,
 ): Promise<TypedChoice> {
   for (;;) {
     const choice = read(await terminal.ask(prompt, 'shown'))

@@ -6,19 +6,16 @@
 import { courseLines } from '../../../client/changes/index.ts'
 import {
   asResult,
-  type BallotName,
   invalidText,
-  isBallotName,
   isOfFormerValidators,
   notOpenText,
-  parseBallotName,
   type Standing,
   splitReceipts,
   type TrustRoot,
   type VerifiedReceipt,
   verifyReceipt,
 } from '../../../client/index.ts'
-import { fromBase64, isoTime, shell, toHex } from '../../../core/base/index.ts'
+import { fromBase64, isoTime, shell } from '../../../core/base/index.ts'
 import {
   closingOf,
   type ElectionRecord,
@@ -27,7 +24,7 @@ import {
   provisionsOf,
   statusOf,
 } from '../../../core/ledger/index.ts'
-import { OfficeError, ofFile, orFail } from '../../office/error.ts'
+import { isFailure, OfficeError, ofFile, orFail } from '../../office/error.ts'
 import { readText } from '../../office/files/read-write.ts'
 import { ENGLISH_CHANGES } from '../../office/format/english.ts'
 import { localTime } from '../../office/format/local-time.ts'
@@ -35,23 +32,42 @@ import { oneLine } from '../../office/format/text.ts'
 import { type ConnectionOptions, type NetworkConnection, readTrust } from '../../office/network/connection.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
+import { atTerminal, inPipe } from '../layout/layout.ts'
 import { RECEIPT_BYTES_MAX } from '../limits.ts'
+import { type FoundBallot, findBallot, kindOfArgument } from './find-ballot.ts'
+import { localiseTimes } from './local-times.ts'
+
+export interface ReceiptCheckOptions extends ConnectionOptions {
+  /** The election of a tracker. */
+  readonly election?: string
+}
+
+const WHAT_A_TRACKER_PROVES =
+  'A tracker shows whether its ballot counts, but not whose ballot it is, or what it says. ' +
+  'Only a receipt is evidence if a ballot goes missing.'
 
 export async function runReceiptCheck(
   fileOrText: string,
-  options: ConnectionOptions,
+  options: ReceiptCheckOptions,
   context: CommandContext,
 ): Promise<void> {
-  const texts = isBallotName(fileOrText)
-    ? [undefined]
-    : splitReceipts(await readText(fileOrText, RECEIPT_BYTES_MAX))
+  const kind = await kindOfArgument(fileOrText, options.election)
+  const texts = kind === 'file' ? await readReceipts(fileOrText, context) : [undefined]
   const checked: CheckedBallot[] = []
   await withNetwork(options, context, async (connection) => {
-    for (const text of texts) checked.push(await checkBallot(connection, text, fileOrText))
+    const find = (): Promise<FoundBallot> => findBallot(connection, fileOrText, options.election)
+    for (const text of texts) checked.push(await checkBallot(connection, text, find))
   })
+
   for (const [index, { standing, record, failure }] of checked.entries()) {
     if (index > 0) context.say('')
-    sayStanding(standing, record, context)
+    sayStanding(
+      standing,
+      record,
+      kind === 'tracker' && standing.counts ? [WHAT_A_TRACKER_PROVES] : [],
+      context,
+    )
+    localiseTimes(failure, context)
     if (checked.length > 1 && failure) context.say(`It does not count: ${failure.message}`)
   }
   const failed = checked.filter(({ failure }) => failure !== undefined)
@@ -65,6 +81,17 @@ export async function runReceiptCheck(
     : new OfficeError(failure.code, `the file's ballot does not count for ${names}`)
 }
 
+async function readReceipts(file: string, context: CommandContext): Promise<readonly string[]> {
+  try {
+    return splitReceipts(await readText(file, RECEIPT_BYTES_MAX))
+  } catch (error) {
+    const isLikeTracker = /^[A-Za-z0-9+/=]{20,}$/.test(file) && !context.isJson && context.columns('stderr')
+    if (isLikeTracker && isFailure(error, 'file-not-found'))
+      error.message += '. If this is a tracker, copy it again: a tracker has 43 characters'
+    throw error
+  }
+}
+
 interface CheckedBallot {
   readonly standing: FullStanding
   readonly record: ElectionRecord
@@ -72,15 +99,15 @@ interface CheckedBallot {
   readonly failure: OfficeError | undefined
 }
 
-/** Reads the status of the ballot with the receipt `text`. Without one, `name` identifies it. */
+/** Reads the status of the ballot with the receipt `text`. Without one, `find` identifies it. */
 async function checkBallot(
   connection: NetworkConnection,
   text: string | undefined,
-  name: string,
+  find: () => Promise<FoundBallot>,
 ): Promise<CheckedBallot> {
   const { client, trust } = connection
   const receipt = text === undefined ? undefined : orFail(verifyReceipt(text, trust))
-  const { uuid, ballotId } = receipt === undefined ? nameOf(name, trust) : ballotOf(receipt)
+  const { uuid, ballotId } = receipt === undefined ? await find() : ballotOf(receipt)
   const proved = orFail(
     await asResult(text === undefined ? client.ballotStatus(uuid, ballotId) : client.receiptStatus(text)),
   )
@@ -119,18 +146,7 @@ function checkFields({ standing, record, failure }: CheckedBallot): BallotFields
   }
 }
 
-function nameOf(text: string, { networkId }: TrustRoot): BallotName {
-  const name = orFail(parseBallotName(text))
-  if (toHex(name.networkId) !== toHex(networkId))
-    throw new OfficeError(
-      'wrong-network',
-      `the ballot is of network ${toHex(name.networkId)}, but the genesis file is of another one; ` +
-        'use the genesis file of that network',
-    )
-  return name
-}
-
-function ballotOf({ election, tracker }: VerifiedReceipt): Pick<BallotName, 'uuid' | 'ballotId'> {
+function ballotOf({ election, tracker }: VerifiedReceipt): FoundBallot {
   return { uuid: election, ballotId: fromBase64(tracker, 32) ?? new Uint8Array(32) }
 }
 
@@ -188,16 +204,27 @@ function failureOf(
   )
 }
 
-function sayStanding(standing: FullStanding, record: ElectionRecord, context: CommandContext): void {
+function sayStanding(
+  standing: FullStanding,
+  record: ElectionRecord,
+  notes: readonly string[],
+  context: CommandContext,
+): void {
   const { tracker, height, time, counts, isOnBoard, isStruckOff } = standing
+  const name = oneLine(record.draft.name)
   const where = isOnBoard ? 'is on the board' : 'is not on the board'
   const counting = counts ? ' and is the one that counts for its credential' : ''
-  context.say(
-    `${oneLine(record.draft.name)}\n\n  ${tracker}\n`,
-    `At height ${height} (${localTime(time)}), certified by a quorum, this ballot ${where}${counting}.`,
+  const facts = [
     ...(isStruckOff ? ['It does not count, because its voter was struck off after voting on paper.'] : []),
     statusText(standing, record),
     ...courseLines(record, ENGLISH_CHANGES).map((line) => oneLine(line)),
+    ...notes,
+  ]
+  const certified = `At height ${height} (${localTime(time)}), certified by a quorum, this ballot ${where}${counting}.`
+  const outcome = counts ? 'This ballot counts.' : 'This ballot does not count.'
+  context.say(
+    inPipe(`${name}\n\n  ${tracker}\n`, certified, ...facts),
+    atTerminal(`${name}, ballot`, `  ${tracker}`, ...facts, '', `${outcome} Verified at block ${height}.`),
   )
 }
 
@@ -235,6 +262,8 @@ function statusText({ status, isStruckOff, whyInvalid }: FullStanding, record: E
   }
 }
 
+const UNCOUNTED = 'At that height it did not count for the credential in the receipt.'
+
 export async function runReceiptVerify(
   file: string,
   options: { readonly genesis: string; readonly checkpoint?: string },
@@ -245,7 +274,7 @@ export async function runReceiptVerify(
   const verified = texts.map((text) => ofFile(file, verifyReceipt(text, trust)))
   const check = shell`psephos receipt check ${file} ${context.given.network}`
   const hasOld = verified.some(({ isOld }) => isOld)
-  context.say(...verdictLines(hasOld, trust, check))
+  context.say(inPipe(...verdictLines(hasOld, trust, `run ${check}`)))
   for (const { election, tracker, weight, height, time, counts } of verified) {
     const weighted = weight === 1n ? '' : `, of weight ${weight}`
     if (verified.length > 1) context.say('')
@@ -255,11 +284,15 @@ export async function runReceiptVerify(
       `  ${tracker}`,
       '',
       `is on the board of election ${election} at height ${height} (${localTime(time)}).`,
-      counts
-        ? `At that height it was the ballot that counts for its credential${weighted}.`
-        : `At that height it did not count for the credential in the receipt. To see why, run ${check}`,
+      ...(counts
+        ? [`At that height it was the ballot that counts for its credential${weighted}.`]
+        : [atTerminal(UNCOUNTED), inPipe(`${UNCOUNTED} To see why, run ${check}`)]),
     )
   }
+  const verdict = verdictLines(hasOld, trust, 'ask the network:')
+  const advice = verdict.length > 1 ? [] : ['To see whether it counts now:']
+  context.say(atTerminal('', ...verdict, ...advice, { verbatim: `  ${check}` }))
+
   const receipts = verified.map(({ election, tracker, weight, height, time, counts, isOld = false }) => {
     const needsCheck = isOld || trust.checkpoint === undefined
     return { ok: true, election, tracker, weight, height, time: isoTime(time), counts, isOld, needsCheck }
@@ -267,15 +300,15 @@ export async function runReceiptVerify(
   context.end(fileFields(receipts))
 }
 
-function verdictLines(isOld: boolean, { checkpoint }: TrustRoot, check: string): readonly string[] {
+function verdictLines(isOld: boolean, { checkpoint }: TrustRoot, remedy: string): readonly string[] {
   if (isOld)
     return [
       'The receipt has valid signatures, but it is old: the validators have changed since.',
-      `Former validators could have forged it. To rule that out, run ${check}`,
+      `Former validators could have forged it. To rule that out, ${remedy}`,
     ]
   if (checkpoint !== undefined) return ['The receipt is genuine.']
   return [
     'The receipt is genuine, unless the validators have changed and former ones have forged it.',
-    `To rule that out, run ${check}`,
+    `To rule that out, ${remedy}`,
   ]
 }

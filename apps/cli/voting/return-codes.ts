@@ -11,13 +11,14 @@ import {
   type TrustRoot,
   verifyReceipt,
 } from '../../../client/index.ts'
-import { fromBase64, reasonOf, shell } from '../../../core/base/index.ts'
+import { fromBase64, reasonOf } from '../../../core/base/index.ts'
 import { parseCredential } from '../../../core/election/index.ts'
 import { isFailure, OfficeError, orFail } from '../../office/error.ts'
 import { readText, writeNewFile } from '../../office/files/read-write.ts'
 import { oneLine } from '../../office/format/text.ts'
 import type { CommandContext } from '../context.ts'
 import { RECEIPT_BYTES_MAX } from '../limits.ts'
+import { type SavedReceipt, saySaved } from './save-receipt.ts'
 
 /** The openings of one voter's ballots in one election. Several can wait, although only one can arrive. */
 export interface StoredOpenings {
@@ -94,6 +95,9 @@ function decrypt(key: Uint8Array, bytes: Uint8Array): readonly KeptOpening[] {
   }
 }
 
+/** The fields of `psephos vote --json`. Only a ballot that was cast has a tracker. */
+export type VoteFields = Readonly<Record<string, unknown>> & SavedReceipt & { readonly tracker?: string }
+
 /** What the command needs to get a voter's check numbers in one election. */
 interface Check {
   readonly client: Client
@@ -109,12 +113,12 @@ interface Check {
  * Writes the receipt and shows the check numbers of a kept ballot that counts. Returns the fields for `--json`
  * if there is one.
  */
-export async function finishEarlier(check: Check, context: CommandContext): Promise<object | undefined> {
+export async function finishEarlier(check: Check, context: CommandContext): Promise<VoteFields | undefined> {
   const { client, uuid, openings } = check
   for (const tracker of (await openings.all()).keys()) {
     if (!(await client.ballotStatus(uuid, fromBase64(tracker)!)).counts) continue
     context.say(`Your earlier ballot counts, and no other one can. Its tracker:\n\n  ${tracker}`)
-    const receipt = await saveReceipt(check, tracker, context)
+    const receipt = await saveEarlierReceipt(check, tracker, context)
     return {
       election: uuid,
       tracker,
@@ -130,18 +134,17 @@ export async function finishEarlier(check: Check, context: CommandContext): Prom
  * Writes the receipt of an earlier ballot, unless the earlier run has written it. Returns the field for
  * `--json`. A failure is only a warning, because the voter must still get the check numbers.
  */
-async function saveReceipt(
+async function saveEarlierReceipt(
   { client, trust, receipt: path }: Check,
   tracker: string,
   context: CommandContext,
-): Promise<object> {
+): Promise<SavedReceipt> {
   if (path === undefined) return {}
   try {
     const written = verifyReceipt(await readText(path, RECEIPT_BYTES_MAX).catch(() => ''), trust)
     if (!written.ok || written.value.tracker !== tracker)
       await writeNewFile(path, (await client.receipt(fromBase64(tracker)!)).receipt, 0o600)
-    context.say(shell`The receipt can be checked: psephos receipt verify ${path} ${context.given.genesis}`)
-    return { receipt: path }
+    return saySaved(path, context)
   } catch (error) {
     if (!isFailure(error) || error.code === 'interrupted') throw error
     context.warn(`no receipt was written (${error.message}); keep the ballot's tracker`)

@@ -4,6 +4,7 @@ import { isUpcoming, isVoid, takesBallots } from '../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { oneLine } from '../../office/format/text.ts'
 import type { CommandContext } from '../context.ts'
+import { askYesOrNo } from '../prompter.ts'
 
 const DUE = 'open; no ballot yet'
 
@@ -16,7 +17,7 @@ export async function voteInSeries(
   letter: Parameters<Client['papers']>[0],
   voteIn: ((uuid: string) => Promise<object>) | undefined,
   context: CommandContext,
-): Promise<object> {
+): Promise<{ readonly series: string; readonly ballots: readonly object[] }> {
   const { papers, unready, whyInvalid } = await client.papers(letter)
   if (whyInvalid !== undefined) throw new OfficeError('code-invalid', invalidText(whyInvalid))
   if (unready > 0) context.warn('some ballot papers have no roll yet, and may be yours; try again later')
@@ -38,8 +39,7 @@ export async function voteInSeries(
   for (const paper of due) {
     const { uuid, name } = paper.election
     context.show(`\n${papers.indexOf(paper) + 1} of ${papers.length}: ${oneLine(name)}`)
-    const answer = await context.terminal.ask('Press Enter to vote, or type skip: ', 'shown')
-    if (answer.trim().toLowerCase() !== 'skip') ballots.push(await voteIn(uuid))
+    if (await askYesOrNo(context.terminal, 'Vote on it now?')) ballots.push(await voteIn(uuid))
   }
   context.say(`Ballots cast: ${ballots.length}. Still open for you: ${due.length - ballots.length}.`)
   return { series: letter.series, ballots }

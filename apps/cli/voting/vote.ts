@@ -1,13 +1,12 @@
 /**
  * `psephos vote UUID`: encrypts a ballot on this machine, sends it to the network, waits until it is final,
- * and writes the receipt.
+ * and saves the receipt.
  *
  * With `--challenge`, the command first prints a commitment to the encrypted ballot. Only then does the voter
  * decide whether to cast the ballot or to reveal it for checking (T39).
  */
 
 import { encodeQR } from 'qr'
-import { courseLines, originLines, withdrawalLines } from '../../../client/changes/index.ts'
 import { shownOrder } from '../../../client/drawing/index.ts'
 import {
   asResult,
@@ -16,9 +15,7 @@ import {
   type CastBallot,
   type CastOptions,
   type CastProgress,
-  type CertifiedElection,
   type Client,
-  type ClientError,
   credentialOf,
   joinReceipts,
   notOnRoll,
@@ -28,36 +25,43 @@ import {
   readOriginals,
   toApiQuestion,
 } from '../../../client/index.ts'
-import { fromBase64, jsonOf, ok, type Result, shell } from '../../../core/base/index.ts'
+import { fromBase64, jsonOf, shell } from '../../../core/base/index.ts'
 import {
   companionOf,
   type ElectionRecord,
   isSeriesId,
   isUpcoming,
   provisionsOf,
-  takesBallots,
-  withdrawalsOf,
 } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/system/index.ts'
 import { isFailure, OfficeError, orFail, usageError } from '../../office/error.ts'
 import { readText, requireFree, writeNewFile } from '../../office/files/read-write.ts'
-import { ENGLISH_CHANGES } from '../../office/format/english.ts'
 import { oneLine } from '../../office/format/text.ts'
 import type { ConnectionOptions, NetworkConnection } from '../../office/network/connection.ts'
-import { printCustody } from '../../office/plans/drafts/custody.ts'
 import { quorumPreview } from '../../office/plans/drafts/preview.ts'
 import { questionNotes } from '../../office/reading/drafts/appearance/text.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { readCredential } from '../credential.ts'
+import { atTerminal, inPipe } from '../layout/layout.ts'
 import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import { requireOneStdin } from '../passphrase.ts'
 import { peerName } from '../peer-names.ts'
+import { askYesOrNo } from '../prompter.ts'
 import { ballotFiles } from './ballot-files.ts'
+import { type ElectionRead, introduceElection } from './introduction.ts'
+import { localiseTimes } from './local-times.ts'
 import { awaitOpening } from './opening.ts'
 import { promptAnswers, type QuestionLayout } from './prompt-answers.ts'
 import { optionToReplace, type ReplacesOption, replacesIn } from './replaces.ts'
-import { finishEarlier, printCheckNumbers, type StoredOpenings, storedOpenings } from './return-codes.ts'
+import {
+  finishEarlier,
+  printCheckNumbers,
+  type StoredOpenings,
+  storedOpenings,
+  type VoteFields,
+} from './return-codes.ts'
+import { adviseCheck, type ReceiptOrder, saveReceipt, savesByDefault } from './save-receipt.ts'
 import { voteInSeries } from './series.ts'
 import type { TypedChoice } from './typed-answers.ts'
 
@@ -104,10 +108,16 @@ export async function runVote(uuid: string, options: VoteOptions, context: Comma
     const order = { uuid, credential, given, replaces, askedAt }
     // Reading the group first would cost each voter a round trip, and load the papers of all other wards.
     const outcome = await (isSeriesId(uuid) ? voteOnPapers : voteOnce)(connection, order, options, context)
+    adviseCheck(outcome, context)
     context.end({ ok: true, ...outcome })
   }
   const inLineMs = options.timeout && options.timeout * 1000
-  await withNetwork(options, context, vote, { shelf: ballotFiles(options.keep), inLineMs })
+  await withNetwork(options, context, vote, { shelf: ballotFiles(options.keep), inLineMs }).catch(
+    (error: unknown) => {
+      localiseTimes(error, context)
+      throw error
+    },
+  )
 }
 
 /** Whether an election is a corrected copy of the election `linked`, or of a member of that series. */
@@ -135,19 +145,19 @@ async function voteOnPapers(
   vote: Vote,
   { receipt, ...options }: VoteOptions,
   context: CommandContext,
-): Promise<object> {
+): Promise<VoteFields> {
   if (receipt !== undefined) await requireFree(receipt)
   const receipts: string[] = []
-  const each =
-    receipt === undefined ? options : { ...options, onReceipt: (one: string) => receipts.push(one) }
+  const isSaved = receipt !== undefined || savesByDefault(context)
+  const each = isSaved ? { ...options, onReceipt: (one: string) => receipts.push(one) } : options
   const voteIn = (uuid: string): Promise<object> => voteOnce(connection, { ...vote, uuid }, each, context)
   const canAsk = [vote.given, vote.replaces, options.challenge].every((option) => option === undefined)
   const letter = { series: vote.uuid, credential: vote.credential }
   let written = {}
   const outcome = await voteInSeries(connection.client, letter, canAsk ? voteIn : undefined, context).finally(
     async () => {
-      if (receipt === undefined || receipts.length === 0) return
-      written = await writeReceipt(
+      if (receipts.length === 0) return
+      written = await saveReceipt(
         joinReceipts(receipts),
         { receipt, isOnly: true, hasDigits: false },
         context,
@@ -166,7 +176,7 @@ async function voteOnce(
   vote: Vote,
   options: VoteOptions,
   context: CommandContext,
-): Promise<object> {
+): Promise<VoteFields> {
   const openings = storedOpenings(ballotFiles(options.keep), vote, context)
   const check = {
     ...connection,
@@ -191,9 +201,6 @@ async function voteOnce(
   }
 }
 
-/** The fields for `--json`. Only a ballot that was cast has a tracker. */
-type VoteFields = Readonly<Record<string, unknown>> & { readonly tracker?: string }
-
 type CastingOptions = VoteOptions & { readonly openings: StoredOpenings }
 
 async function castOrChallenge(
@@ -205,26 +212,24 @@ async function castOrChallenge(
   const { uuid, given } = vote
   // Keep this read, because a second one could come from a peer that has not yet seen the opening.
   const known = given === undefined ? await awaitOpening(client, uuid, context).catch(unsent) : undefined
-  // Tell the voter who can decrypt the ballots, and what has changed. With `--answers`, these lookups run in
-  // parallel with the encryption, which saves a round trip.
-  const telling = Promise.all([
-    tellChanges(client, uuid, known, context),
-    printCustody(client, uuid, context),
-  ])
+  // With `--answers`, the introduction runs in parallel with the encryption, which saves a round trip.
+  const telling = introduceElection(client, uuid, known, context)
+  const mayChallenge = options.challenge !== undefined
   const { answers, replaces } =
     given === undefined
-      ? await askVoter(client, vote, telling, context).catch(unsent)
+      ? await askVoter(client, { ...vote, mayChallenge }, telling, context).catch(unsent)
       : { answers: given, replaces: vote.replaces }
-  const [prepared, [read]] = await Promise.all([
-    prepare(client, { ...vote, answers }, context).finally(() => telling),
+  const [prepared, read] = await Promise.all([
+    prepare(client, { ...vote, answers, mayChallenge }, context).finally(() => telling),
     telling,
   ]).catch(unsent)
   if (options.challenge !== undefined && (await isChallenged(prepared, context)))
     return endChallenged(uuid, prepared, options.challenge, context)
   const { oneBallot: isOnly = false, returnCodes: hasDigits = false } = provisionsOf(orFail(read).record)
-  const named = context.columns('stderr') === undefined ? [] : trust.genesis.validators
-  const nameOf = (peer: string): string => oneLine(peerName(named, peer))
-  const cast = await castIt(prepared, orFail(read).record, replaces, { ...options, nameOf }, context)
+  const nameOf = (peer: string): string => oneLine(peerName(trust.genesis.validators, peer))
+  const describe = (progress: CastProgress): string =>
+    context.columns('stderr') === undefined ? logLineOf(progress) : screenLineOf(progress, nameOf)
+  const cast = await castIt(prepared, orFail(read).record, replaces, { ...options, describe }, context)
   return endCast(uuid, cast, { ...options, isOnly, hasDigits, networkId: trust.networkId }, context)
 }
 
@@ -244,12 +249,12 @@ async function readAnswers(text: string): Promise<readonly (readonly number[])[]
  */
 async function askVoter(
   client: Client,
-  { uuid, credential, replaces }: Vote,
-  telling: Promise<readonly [Result<CertifiedElection, ClientError>, unknown]>,
+  { uuid, credential, replaces, mayChallenge }: Vote & { readonly mayChallenge: boolean },
+  telling: Promise<ElectionRead>,
   context: CommandContext,
 ): Promise<Pick<Vote, 'replaces'> & { readonly answers: readonly TypedChoice[] }> {
   const readVoter = async () => client.voter(uuid, credentialOf(uuid, credential).credential)
-  const [voter, [read]] = await Promise.all([readVoter().finally(() => telling), telling])
+  const [voter, read] = await Promise.all([readVoter().finally(() => telling), telling])
   const { record } = orFail(read)
   const { draft } = record
   const isNoVote = noVoteText(draft)
@@ -260,10 +265,12 @@ async function askVoter(
   const { rules } = companionOf(record)
   for (const line of quorumPreview(draft.uuid, rules)) context.show(line)
   const layouts = await layoutsOf(client, record, context)
-  return {
-    answers: await promptAnswers(draft.questions, context.terminal!, context, rules, layouts),
-    replaces: replaces === undefined ? (voter.tracker ?? null) : replaces,
-  }
+  const answers = await promptAnswers(draft.questions, context.terminal!, context, rules, layouts)
+
+  // A device that may be challenged must not learn before it encrypts whether the ballot will be cast (T39).
+  if (!(await askYesOrNo(context.terminal!, mayChallenge ? 'Encrypt your vote?' : 'Cast your vote?')))
+    throw new OfficeError('not-confirmed', 'nothing was encrypted or sent; run the command again to vote')
+  return { answers, replaces: replaces === undefined ? (voter.tracker ?? null) : replaces }
 }
 
 /**
@@ -274,14 +281,19 @@ async function castIt(
   prepared: PreparedBallot,
   record: ElectionRecord,
   replaces: CastOptions['replaces'],
-  { timeout, ignoreEarlier = false, openings, nameOf }: CastingOptions & { nameOf(peer: string): string },
+  {
+    timeout,
+    ignoreEarlier = false,
+    openings,
+    describe,
+  }: CastingOptions & { describe(step: CastProgress): string },
   context: CommandContext,
 ): Promise<CastBallot> {
   let tracker: string | undefined
   const onProgress = (progress: CastProgress): void => {
     if (progress.step === 'sent' || progress.step === 'earlier') tracker = progress.tracker
     if (progress.step === 'sent' && progress.opening) openings.add(progress.tracker, progress.opening)
-    context.progress(wordsOf(progress, nameOf))
+    context.progress(describe(progress))
   }
   try {
     const casting = prepared.cast(timeout && timeout * 1000, { onProgress, ignoreEarlier, replaces })
@@ -316,7 +328,7 @@ const ADVICE_AFTER_STOP = {
 
 async function prepare(
   client: Client,
-  vote: Vote & { readonly answers: readonly (readonly number[])[] },
+  vote: Vote & { readonly answers: readonly (readonly number[])[]; readonly mayChallenge: boolean },
   context: CommandContext,
 ): Promise<PreparedBallot> {
   context.progress('reading the election, and encrypting the ballot on this machine')
@@ -326,7 +338,8 @@ async function prepare(
     vote.answers,
     Math.max(0, Date.now() - vote.askedAt),
   )
-  context.show(`encrypted; this ballot's commitment is ${prepared.commitment}`)
+  const committed = `encrypted; this ballot's commitment is ${prepared.commitment}`
+  context.show(vote.mayChallenge ? committed : inPipe(committed))
   return prepared
 }
 
@@ -351,19 +364,20 @@ async function endChallenged(
 ): Promise<VoteFields> {
   await writeNewFile(file, prepared.challenge(), 0o600)
   const { commitment } = prepared
+  const opened = `The ballot was opened and not cast: ${file} has all the randomness that this device used to encrypt it.`
+  const advice = 'Check it on a device that you trust more than this one:'
+  const command = shell`  psephos challenge check ${file} --commitment ${commitment} --genesis FILE --peer ADDRESS`
+  const caution =
+    'Anybody who sees the file can see your choices. Run vote again to vote, or to challenge once more.'
   context.say(
-    `The ballot was opened and not cast: ${file} has all the randomness that this device used to encrypt it.`,
-    `Check it on a device that you trust more than this one:\n`,
-    shell`  psephos challenge check ${file} --commitment ${commitment} --genesis FILE --peer ADDRESS\n`,
-    'Anybody who sees the file can see your choices. Run vote again to vote, or to challenge once more.',
+    inPipe(opened, `${advice}\n`, `${command}\n`, caution),
+    atTerminal('', opened, caution, advice, { verbatim: command }),
   )
   return { election: uuid, challenged: true, commitment, challenge: file }
 }
 
-interface Ending extends Pick<VoteOptions, 'receipt' | 'onReceipt' | 'qr'> {
+interface Ending extends ReceiptOrder, Pick<VoteOptions, 'onReceipt' | 'qr'> {
   readonly networkId: Uint8Array
-  readonly isOnly: boolean
-  readonly hasDigits: boolean
 }
 
 async function endCast(
@@ -373,8 +387,12 @@ async function endCast(
   context: CommandContext,
 ): Promise<VoteFields> {
   const { tracker, height } = cast
-  context.say(`Your ballot is final (height ${height}). Its tracker:\n\n  ${tracker}\n`)
-  const receipt = await writeReceipt(cast.receipt, options, context)
+  context.say(
+    inPipe(`Your ballot is final (height ${height}). Its tracker:\n\n  ${tracker}\n`),
+    atTerminal('', 'Your ballot is final. Its tracker:', `  ${tracker}`),
+  )
+  options.onReceipt?.(cast.receipt)
+  const receipt = options.onReceipt ? {} : await saveReceipt(cast.receipt, options, context)
   const ballotId = fromBase64(tracker) ?? new Uint8Array(32)
   const name = ballotName({ networkId: options.networkId, uuid, ballotId })
   if (options.qr) {
@@ -383,19 +401,33 @@ async function endCast(
     const code = encodeQR(name, 'ascii', { ecc: 'medium', border: 2 }).trimEnd()
     context.say(
       `\n${code}\n\n${name}\n`,
-      'On another device: psephos receipt check TEXT --genesis FILE --peer ADDRESS',
+      inPipe('On another device: psephos receipt check TEXT --genesis FILE --peer ADDRESS'),
+      atTerminal('On another device, the text of this code can stand in for the receipt.'),
     )
   }
   if (!options.isOnly)
     context.say(
-      'You may vote again until the election closes: the last ballot counts.',
-      'Anybody who has seen your credential or this tracker can find out whether you vote again, ' +
-        'here or on paper.',
+      inPipe(
+        'You may vote again until the election closes: the last ballot counts.',
+        'Anybody who has seen your credential or this tracker can find out whether you vote again, ' +
+          'here or on paper.',
+      ),
+      atTerminal(
+        'You may vote again: the last ballot counts. Anybody who has your code, tracker or receipt ' +
+          'can find out whether you do, here or on paper.',
+      ),
     )
   return { election: uuid, tracker, height, ballot: name, ...receipt }
 }
 
-function wordsOf(progress: CastProgress, nameOf: (peer: string) => string): string {
+/** Describes a step at a terminal, which shows the tracker only once, at the end. */
+function screenLineOf(progress: CastProgress, nameOf: (peer: string) => string): string {
+  if (progress.step === 'sent') return 'sending the ballot'
+  if (progress.step === 'earlier') return 'sending your earlier ballot first, so that the new one counts'
+  return logLineOf(progress, nameOf)
+}
+
+function logLineOf(progress: CastProgress, nameOf: (peer: string) => string = oneLine): string {
   switch (progress.step) {
     case 'sent':
       return progress.attempt === 1
@@ -416,34 +448,6 @@ function wordsOf(progress: CastProgress, nameOf: (peer: string) => string): stri
       )
     case 'earlier-final':
       return `the earlier ballot is final at height ${progress.height}; now casting the new one`
-  }
-}
-
-/**
- * Writes the receipt, and returns the field for `--json`. If writing fails, the error says that the ballot is
- * final anyway. With check numbers it is only a warning, because the voter must still get them.
- */
-async function writeReceipt(
-  json: string,
-  { receipt: path, onReceipt, isOnly, hasDigits }: Omit<Ending, 'networkId'>,
-  context: CommandContext,
-): Promise<object> {
-  if (path === undefined) {
-    if (onReceipt !== undefined) onReceipt(json)
-    else context.say('With --receipt FILE you get a proof that anyone can verify offline.')
-    return {}
-  }
-  try {
-    await writeNewFile(path, json, 0o600)
-    context.say(shell`The receipt can be checked: psephos receipt verify ${path} ${context.given.genesis}`)
-    return { receipt: path }
-  } catch (error) {
-    if (!isFailure(error)) throw error
-    const advice = isOnly ? 'keep its tracker' : 'for a receipt, vote again'
-    const problem = `the ballot is final, but ${error.message}; ${advice}`
-    if (!hasDigits) throw new OfficeError(error.code, problem)
-    context.warn(problem)
-    return {}
   }
 }
 
@@ -488,33 +492,4 @@ async function layoutsOf(
     const rows = order.map((answer) => ({ answer, statement: profiles?.[i]?.[answer]?.statement }))
     return { notes: [...questionNotes(own), ...(own.document || own.pictures ? [advice] : [])], rows }
   })
-}
-
-/** Reads an election unless it is known, prints its notices if it is open, and returns it. */
-async function tellChanges(
-  client: Client,
-  uuid: string,
-  known: CertifiedElection | undefined,
-  context: Pick<CommandContext, 'show'>,
-): Promise<Result<CertifiedElection, ClientError>> {
-  const read = known ? ok(known) : await asResult(client.election(uuid))
-  if (!read.ok || !takesBallots(read.value.record)) return read
-  const { record } = read.value
-  for (const linesOf of [originLines, courseLines, withdrawalLines])
-    for (const line of linesOf(record, ENGLISH_CHANGES)) context.show(oneLine(line))
-  if (withdrawalsOf(record).length > 0)
-    context.show(
-      'A ballot for a withdrawn candidate stays valid, but cannot elect that candidate. ' +
-        'In a ranking, your later choices move up.',
-    )
-  const { leastBallots: count } = provisionsOf(record)
-  if (count !== undefined) context.show(ENGLISH_CHANGES.changes.provisions.leastBallots({ count }))
-  if (provisionsOf(record).oneBallot)
-    context.show('You can cast only one ballot. You cannot change it afterwards.')
-  if (provisionsOf(record).returnCodes)
-    context.show(
-      'Keep your letter at hand: after casting, you compare check numbers with it. ' +
-        'If you see none, or others, call the office before the vote ends.',
-    )
-  return read
 }

@@ -29,7 +29,7 @@ describe('a meeting', () => {
     for (const [member, choice] of Object.entries({ '1-Ada': '1', '2-Ben': '2', '3-Cleo': '1' }))
       await (member === '1-Ada' ? chair : colleague).runs(
         `psephos vote ID --credential letters/voters/${member}.txt --home DIR`,
-        ['Press Enter to vote', ''],
+        ['Vote on it now? (yes/no)', 'y'],
         ...choosing(choice),
       )
     await signs('close ID 2')

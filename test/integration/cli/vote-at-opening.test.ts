@@ -10,7 +10,7 @@ import {
   recordOf,
   seededRandom,
 } from '../../support/ledger/ledger-builders.ts'
-import { runCommand } from '../../support/processes/command-line.ts'
+import { aPerson, runCommand } from '../../support/processes/command-line.ts'
 
 describe('a vote just after the opening', () => {
   it('is asked for although a later answer is one block behind', () => {
@@ -28,7 +28,7 @@ describe('a vote just after the opening', () => {
       const { stderr } = await runCommand(
         ['vote', uuid, '--credential', write('code.txt', code), ...network],
         '',
-        { ask: async () => '1' },
+        aPerson('1', 'no'),
       ).finally(() => peer.stop())
       assert.match(stderr, /^Your vote:/m)
     })

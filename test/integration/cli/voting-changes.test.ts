@@ -61,7 +61,7 @@ describe("the voters' commands when plans change", () => {
         2,
         new RegExp(`${mayor}, ${south}`),
       )
-      const typed = ['skip', '', '1', 'yes']
+      const typed = ['no', 'yes', '1', 'yes']
       const person = { ask: async () => typed.shift() ?? assert.fail('one question too many') }
       assertRun(await runAt(person, 'vote', id, ...options), 0, /2 of 2: South.*Still open for you: 1/)
       assert.deepEqual([recordOf(chain, mayor).voted, recordOf(chain, south).voted], [0, 1])
@@ -74,7 +74,7 @@ describe("the voters' commands when plans change", () => {
     const id = aVotingDay(chain)
     return withChainCommands(chain, async ({ run, runAt, write, path }) => {
       const file = path('receipt')
-      const typed = ['', '1', 'yes', '', '2', 'yes']
+      const typed = ['y', '1', 'yes', 'y', '2', 'yes']
       const options = ['--credential', write('code', BEN), '--keep', path('kept'), '--receipt', file]
       assertRun(
         await runAt({ ask: async () => typed.shift()! }, 'vote', id, ...options),

@@ -1,4 +1,5 @@
 import { strict as assert } from 'node:assert'
+import type { OutputPassage } from '../../../apps/cli/layout/layout.ts'
 import { promptAnswers } from '../../../apps/cli/voting/prompt-answers.ts'
 import { readCandidates, readChoice, readGrade, readRanking } from '../../../apps/cli/voting/typed-answers.ts'
 import { oneLine } from '../../../apps/office/format/text.ts'
@@ -29,8 +30,8 @@ describe('a vote in words', () => {
       readRuled({ questions: [POOL, { question: 'Who?', answers: ['Ada', 'Bo'], method: 'score' }] }),
     ).questions
     const layout = { notes: [], rows: [{ answer: 1, statement: 'Mine\n  1  Yes' }, { answer: 0 }] }
-    const context = { show: (line: string) => void lines.push(line) }
-    const answers = await promptAnswers(questions, aPerson('2', '9', '3', 'yes'), context, undefined, [
+    const context = { show: (line: OutputPassage) => void lines.push(String(line)) }
+    const answers = await promptAnswers(questions, aPerson('2', '9', '3'), context, undefined, [
       layout,
       layout,
     ])
@@ -70,12 +71,11 @@ describe('a vote in words', () => {
                 .trim()
                 .split(' ')[0]!
             let asked = 0
-            const ask = async (): Promise<string> =>
-              [isByName ? name : label(), 'yes'][asked++] ?? assert.fail(name)
+            const ask = async (): Promise<string> => [isByName ? name : label()][asked++] ?? assert.fail(name)
             const [choice] = await promptAnswers(
               [question],
               { ask },
-              { show: (line) => void lines.push(line) },
+              { show: (line) => void lines.push(String(line)) },
             )
             assert.deepEqual(
               choice!.slice(-answers.length),
@@ -107,8 +107,8 @@ describe('a vote in words', () => {
       }),
     )
     const lines: string[] = []
-    const context = { show: (line: string) => void lines.push(line) }
-    assert.deepEqual(await promptAnswers(questions, aPerson('D', 'C', 'yes'), context), [[3, 4]])
+    const context = { show: (line: OutputPassage) => void lines.push(String(line)) }
+    assert.deepEqual(await promptAnswers(questions, aPerson('D', 'C'), context), [[3, 4]])
     assert.ok(lines.includes('  D  B1'))
   })
 
@@ -122,16 +122,15 @@ describe('a vote in words', () => {
       assert.match(String(readChoice(WHO, text)), message)
   })
 
-  it('is repeated before it is encrypted, and given up without a yes', async () => {
+  it('is repeated in words', async () => {
     const lines: string[] = []
-    const context = { show: (line: string) => void lines.push(line) }
-    const answers = await promptAnswers([WHO, POOL], aPerson('Cy', 'blank', 'no', 'yes'), context)
+    const context = { show: (line: OutputPassage) => void lines.push(String(line)) }
+    const answers = await promptAnswers([WHO, POOL], aPerson('Cy', 'blank', 'no'), context)
     assert.deepEqual(answers, [
       [1, 0, 0, 0],
       [0, 1],
     ])
     assert.deepEqual(lines.slice(-3), ['\nYour vote:', '  Who?  blank', '  Shall the pool be rebuilt?  No'])
-    await assert.rejects(promptAnswers([POOL], aPerson('1', 'no'), context), /nothing was encrypted/)
   })
 
   it('is asked for with the rule and the costs of a budget, and repeated with its sum', async () => {
@@ -145,8 +144,8 @@ describe('a vote in words', () => {
     } as const
     await promptAnswers(
       [WHO],
-      aPerson('ada, 3', 'yes'),
-      { show: (line) => void lines.push(line) },
+      aPerson('ada, 3'),
+      { show: (line) => void lines.push(String(line)) },
       { questions: [rule] },
     )
     assert.match(lines.join('\n'), /The budget is 90\sEUR.*60\sEUR: Ada.*Your projects cost 100\sEUR/s)
@@ -242,9 +241,9 @@ describe('a vote in words', () => {
     ]
     const lines: string[] = []
     const person = aPerson(
-      ...['Ada', '2, 1', 'Poor', 'good', '0', '0', '10', '0', '9', 'blue', '200', 'blank', 'yes'],
+      ...['Ada', '2, 1', 'Poor', 'good', '0', '0', '10', '0', '9', 'blue', '200', 'blank'],
     )
-    const answers = await promptAnswers(questions, person, { show: (line) => void lines.push(line) })
+    const answers = await promptAnswers(questions, person, { show: (line) => void lines.push(String(line)) })
     assert.deepEqual(answers, [
       [1, 0, 1],
       [2, 1],

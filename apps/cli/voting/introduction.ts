@@ -1,0 +1,108 @@
+/** Tells a voter which election this is, what is special about it, and whom it makes the voter trust. */
+import { courseLines, originLines, withdrawalLines } from '../../../client/changes/index.ts'
+import {
+  asResult,
+  type CertifiedElection,
+  type Client,
+  type ClientError,
+  type Custody,
+} from '../../../client/index.ts'
+import { ok, type Result } from '../../../core/base/index.ts'
+import {
+  closingOf,
+  type ElectionRecord,
+  provisionsOf,
+  takesBallots,
+  withdrawalsOf,
+} from '../../../core/ledger/index.ts'
+import { ENGLISH_CHANGES } from '../../office/format/english.ts'
+import { briefTime, machineTimeZone } from '../../office/format/local-time.ts'
+import { oneLine } from '../../office/format/text.ts'
+import { custodyText } from '../../office/plans/drafts/custody.ts'
+import type { CommandContext } from '../context.ts'
+import { atTerminal, inPipe, type TextSpan } from '../layout/layout.ts'
+
+export type ElectionRead = Result<CertifiedElection, ClientError>
+
+/**
+ * Reads an election unless it is known, introduces it, and returns it. A voter can go on if no peer says who
+ * can decrypt.
+ */
+export async function introduceElection(
+  client: Client,
+  uuid: string,
+  known: CertifiedElection | undefined,
+  context: Pick<CommandContext, 'show'>,
+): Promise<ElectionRead> {
+  const readAndShow = async (): Promise<ElectionRead> => {
+    const read = known ? ok(known) : await asResult(client.election(uuid))
+    if (read.ok) context.show(atTerminal(headingOf(read.value.record)), ...noticesOf(read.value.record))
+    return read
+  }
+  const [read, custody] = await Promise.all([readAndShow(), asResult(client.custody(uuid))])
+
+  const full = custody.ok
+    ? custodyText(custody.value)
+    : [`could not find out who can decrypt: ${custody.error.detail}`]
+  const isOpen = read.ok && takesBallots(read.value.record)
+  const brief = custody.ok ? trustLines(custody.value) : full
+  context.show(inPipe(...full), atTerminal(...(isOpen ? brief : [])))
+  return read
+}
+
+function headingOf(record: ElectionRecord): string {
+  const name = oneLine(record.draft.name)
+  return takesBallots(record)
+    ? `${name}, open until ${briefTime(closingOf(record), machineTimeZone())}`
+    : name
+}
+
+/** Returns the changes and provisions of an open election that could change a voter's choice. */
+function noticesOf(record: ElectionRecord): readonly string[] {
+  if (!takesBallots(record)) return []
+  const changes = [originLines, courseLines, withdrawalLines].flatMap((of) => of(record, ENGLISH_CHANGES))
+  const notices = changes.map((line) => oneLine(line))
+  const { leastBallots: count, oneBallot, returnCodes } = provisionsOf(record)
+  if (withdrawalsOf(record).length > 0)
+    notices.push(
+      'A ballot for a withdrawn candidate stays valid, but cannot elect that candidate. ' +
+        'In a ranking, your later choices move up.',
+    )
+  if (count !== undefined) notices.push(ENGLISH_CHANGES.changes.provisions.leastBallots({ count }))
+  if (oneBallot) notices.push('You can cast only one ballot. You cannot change it afterwards.')
+  if (returnCodes)
+    notices.push(
+      'Keep your letter at hand: after casting, you compare check numbers with it. ' +
+        'If you see none, or others, call the office before the vote ends.',
+    )
+  return notices
+}
+
+/** Returns two lines: who could read a ballot, and who decides which ballots count. */
+export function trustLines(custody: Custody): readonly (readonly TextSpan[])[] {
+  return [secrecyLine(custody), rollLine(custody)]
+}
+
+function secrecyLine({ alone, outsideSuffice, mandatory, members, threshold }: Custody): readonly TextSpan[] {
+  if (alone.length > 0)
+    return warning(`one trustee alone could read your ballot: ${namesText(alone.map(({ name }) => name))}.`)
+  if (outsideSuffice) return warning('outside trustees, perhaps all one person, could read your ballot.')
+  const needed = mandatory.length + Math.min(threshold, members.length)
+  const all = mandatory.length + members.length
+  return [`${needed < all ? `${needed} of its` : 'Its'} ${all} trustees together could read your ballot.`]
+}
+
+function rollLine({ loneValidator, registrars, registrarThreshold }: Custody): readonly TextSpan[] {
+  if (loneValidator !== undefined)
+    return warning(`one institution alone could leave out ballots: ${oneLine(loneValidator)}.`)
+  if (registrarThreshold === 1) return [`One registrar alone decides who may vote: ${namesText(registrars)}.`]
+  return [`${registrarThreshold} of its ${registrars.length} registrars together decide who may vote.`]
+}
+
+function namesText(names: readonly string[]): string {
+  return oneLine(names.length > 2 ? `${names[0]} or ${names.length - 1} others` : names.join(' or '))
+}
+
+function warning(text: string): readonly TextSpan[] {
+  return [{ state: 'warn', text: 'warning:' }, ` ${text}`]
+}

@@ -47,7 +47,7 @@ export function paperOf({ ballots, counts }: PaperTotals): PaperCount {
   return { ballots, votes: votesOf(counts) }
 }
 
-function pollOf(uuid: string): Pick<Election, 'poll'> {
+function pollField(uuid: string): Pick<Election, 'poll'> {
   const poll = pollIdIn(uuid)
   return poll === undefined ? {} : { poll }
 }
@@ -79,7 +79,7 @@ export function toApiElection({ record, height, time }: CertifiedElection): Elec
     ...((record.review ?? record.mixing)?.votes && { numbers: numbersIn(record) }),
     ...(paper && { paper: paperOf(paper) }),
     ...(exchange && { exchangeFor: exchange.election }),
-    ...pollOf(record.ending?.electorates === undefined ? uuid : (companionOf(record).corrects ?? uuid)),
+    ...pollField(record.ending?.electorates === undefined ? uuid : (companionOf(record).corrects ?? uuid)),
     ...(member && { seriesId: member.id }),
     height,
     time,
@@ -170,7 +170,7 @@ export function listedElections(
       name,
       phase,
       status: statusOf(summary),
-      ...pollOf(summary.ending?.electorates === undefined ? uuid : origin),
+      ...pollField(summary.ending?.electorates === undefined ? uuid : origin),
       ...(exchangeFor !== undefined && { exchangeFor }),
       ...(seriesId !== undefined && { seriesId }),
       ...(roll && cancelledAt !== undefined && { cancelledAt }),

@@ -64,7 +64,7 @@ export function defineElection(program: Command): void {
     .command('result')
     .network()
     .description('show what was decided, and the votes that a quorum has certified')
-    .argument('<uuid>', 'the election, or the id of a poll for the sum and the result of each electorate')
+    .argument('<uuid>', 'the election, or the id of a poll, of several ballot papers or of a meeting')
     .option(
       '--save <file>',
       'also write a new file: a table (.csv, .xlsx), rankings (.blt) or a budget (.pb)',

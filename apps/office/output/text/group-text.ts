@@ -97,7 +97,9 @@ export function seriesText({ name, series, members }: ElectionGroup, genesis: Ce
     ]),
     '',
     ...custodyText(custodyOf(members[0]!.read, genesis)),
-    `psephos election show UUID has the details of a ${isPapers ? 'paper' : 'motion'}.`,
+    isPapers
+      ? 'psephos election show UUID has the details of a paper.'
+      : 'psephos election show UUID has the details of a motion.',
   ].join('\n')
 }
 

@@ -6,7 +6,7 @@ import { keepsCodes } from '../../office/register/codes/changes/copy.ts'
 import { ElectionFolder } from '../store/election.ts'
 import { followUpsFile } from '../store/follow-ups.ts'
 import type { Desk } from './desk.ts'
-import { originalsOf, ownRecord, type PublishedElection, recordsOf, resolveElection } from './members.ts'
+import { originalsIn, ownRecord, type PublishedElection, recordsOf, resolveElection } from './members.ts'
 import { type SpareLetter, spareLettersOf } from './spares.ts'
 import { groupOf } from './tasks/requests.ts'
 import { type DeskFiles, type ElectionSnapshot, requestsIn } from './tasks/task.ts'
@@ -16,7 +16,7 @@ export async function readFollowUps(
   election: PublishedElection,
 ): Promise<Pick<DeskFiles, 'followedUp' | 'spareLetters' | 'inherited'>> {
   const { folder, network, now } = desk
-  const originals = await originalsWithSameCodes(desk, ownRecord(election))
+  const originals = await originalsWithSameCodes(desk, election)
   const inherited = originals.flatMap((record) => lastSpareLetters(record, now))
   const followedUp: Record<string, readonly string[]> = {}
   for (const { draft } of [...recordsOf(election), ...originals])
@@ -37,11 +37,12 @@ export async function readFollowUps(
 
 /** Returns the corrected elections whose letters can still vote in a copy. */
 async function originalsWithSameCodes(
-  { folder, network }: Desk,
-  copy: ElectionRecord | undefined,
+  { folder }: Desk,
+  election: PublishedElection,
 ): Promise<readonly ElectionRecord[]> {
+  const copy = ownRecord(election)
   if (copy === undefined || !isBeforeCount(copy)) return []
-  const originals = await originalsOf(network!, copy)
+  const originals = originalsIn(election, copy)
   const folders = [copy, ...originals].map(({ draft }) => new ElectionFolder(folder, draft.uuid))
   const successors = await Promise.all(folders.map(({ progress }) => progress.read()))
   const end = originals.findIndex((one, i) => successors[i]!.needsLetters || !keepsCodes(one, copy))

@@ -6,13 +6,7 @@
 import type { CertifiedElection } from '../../../client/index.ts'
 import { type CodedError, toHex } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
-import {
-  administratorOf,
-  companionOf,
-  provisionsOf,
-  seriesIdIn,
-  type WithCompanion,
-} from '../../../core/ledger/index.ts'
+import { administratorOf, companionOf, provisionsOf, type WithCompanion } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { canShowTimesIn, machineTimeZone } from '../../office/format/local-time.ts'
 import { LETTERS_IN_FILE_MAX } from '../../office/limits.ts'
@@ -31,14 +25,14 @@ import { afterCorrections } from './changes/after-correction.ts'
 import type { Desk } from './desk.ts'
 import type { DeskElection } from './desk-election.ts'
 import { draftProblems } from './draft.ts'
-import { decisionsOf, hasOpenTie, pollOfMember } from './ending.ts'
+import { decisionsOf, hasOpenTie } from './ending.ts'
 import { readFollowUps } from './follow-ups.ts'
 import { publishedPoll, sentGroups } from './groups.ts'
-import { ownRecord, type PublishedElection, recordsOf, resolveElection, singleMember } from './members.ts'
+import { ownRecord, type PublishedElection, recordsOf, resolveElection, unpublished } from './members.ts'
 import { paperStatus } from './paper/status.ts'
 import { takenBackTicks } from './paper/unstrike.ts'
 import { safekeepingOf } from './safekeeping/status.ts'
-import { type DeskFiles, type ElectionSnapshot, familyIn } from './tasks/task.ts'
+import { type DeskFiles, type ElectionSnapshot, jointRecords } from './tasks/task.ts'
 import { settledFiles } from './voters/settled.ts'
 import { storedRegister } from './voters/stored-register.ts'
 
@@ -63,9 +57,9 @@ export async function loadElection(
   const { folder, progress, originalMaker } = await settledFiles(desk, found, settles)
   // Hide an election that another administrator has published under the uuid of this desk's draft.
   const published: PublishedElection = isTaken(found.slowest, progress)
-    ? { ...singleMember<CertifiedElection>(), voteId: uuid, folder, reading: found.reading }
+    ? unpublished(folder, found.reading)
     : { ...found, folder }
-  const { kind, members, slowest, acceptedRoll, papers } = published
+  const { members, slowest, acceptedRoll, papers, joint } = published
   const draft = await folder.draft.read()
   const timeZone = await electionZone(desk, uuid, slowest?.record)
   const opening = readTime(draft.opensAt, now, timeZone)
@@ -74,10 +68,7 @@ export async function loadElection(
   const counted = await countedIn(folder)
   const keyOf = (office: string): Uint8Array | undefined =>
     held.find((one) => one.office === office)?.publicKey
-  const motions = kind === 'meeting' ? (await network!.meeting(seriesIdIn(uuid)!)).value?.motions : undefined
-  const pollId = slowest && (await pollOfMember(network!, slowest.record))
-  const electorates = pollId === undefined ? undefined : (await network!.electorates(pollId)).value
-  const family = familyIn({ ...published, motions, electorates })
+  const together = jointRecords(published)
   const files: DeskFiles = {
     hasDraft,
     isDraftComplete: hasDraft && draftProblems(draft, now).length === 0,
@@ -103,7 +94,7 @@ export async function loadElection(
     allowsPaper:
       (slowest && provisionsOf(slowest.record).paper) ??
       (progress.votingOnPaper || Boolean(progress.letters?.paperPlace) || paperSetting(draft)),
-    printedDeclaration: printedAt(await afterwardsFile(folder).read(), family.all),
+    printedDeclaration: printedAt(await afterwardsFile(folder).read(), together),
     codeSets: Object.keys(progress.codeSets ?? {}),
     ...(await readFollowUps(desk, published)),
     ...(await afterCorrections(desk, published)),
@@ -114,10 +105,10 @@ export async function loadElection(
   const snapshot: ElectionSnapshot = {
     ...published,
     now,
-    motions,
-    electorates,
-    hasTie: hasOpenTie(family),
-    vacancies: decisions && vacanciesOf(family.all, decisions),
+    // OLD-91
+    electorates: joint?.kind === 'poll' ? together : undefined,
+    hasTie: joint !== undefined && hasOpenTie(joint),
+    vacancies: decisions && vacanciesOf(together, decisions),
     isRemoved: registrar && offices.value && isRemoved(offices.value, 'registrar', registrar),
     administratorName: slowest && offices.value?.nameOf('administrator', administratorOf(slowest.record)),
     files,

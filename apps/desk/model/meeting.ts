@@ -25,9 +25,10 @@ import { ElectionFolder } from '../store/election.ts'
 import type { DeskFolder } from '../store/folder.ts'
 import { type DeskOffice, heldOffices } from '../store/keys.ts'
 import { findMotions } from '../store/motions.ts'
+import { rollHash } from '../store/roll-hash.ts'
 import type { Desk } from './desk.ts'
 import type { Keyring } from './keyring.ts'
-import { loadElection } from './load-election.ts'
+import { acceptedCodes } from './voters/code-sets.ts'
 
 interface Seat {
   readonly keyring: Keyring
@@ -82,7 +83,7 @@ export async function motionsOf(desk: Desk, meeting: MeetingProceedings): Promis
   const seat = seatIn(desk, meeting)
   const { record } = meeting.roster
   const path = await findMotions(rosterFolder(desk, meeting), acceptedRoll(record).hash)
-  const codes = path ? undefined : await acceptedCodes(desk, meeting)
+  const codes = path ? undefined : await findCodes(desk, meeting)
   if (path === undefined && codes === undefined) return undefined
   if (seat.motions !== undefined) return seat.motions
   const text = await (path ? readText(path, MOTIONS_BYTES_MAX) : motionsText(record, codes!))
@@ -91,13 +92,12 @@ export async function motionsOf(desk: Desk, meeting: MeetingProceedings): Promis
 }
 
 /** Returns the directory with the codes of the accepted roll, if this desk has them. */
-async function acceptedCodes(
-  desk: Desk,
-  { roster: { record } }: MeetingProceedings,
-): Promise<string | undefined> {
-  const election = await loadElection(desk, record.draft.uuid)
-  if (election?.snapshot.files.roll !== toHex(acceptedRoll(record).hash)) return undefined
-  const { credentials } = election.folder
+async function findCodes(desk: Desk, meeting: MeetingProceedings): Promise<string | undefined> {
+  const accepted = toHex(acceptedRoll(meeting.roster.record).hash)
+  const { folder } = await acceptedCodes(rosterFolder(desk, meeting), accepted)
+  const roll = await folder.roll()
+  if (roll === undefined || (await rollHash(roll, accepted)) !== accepted) return undefined
+  const { credentials } = folder
   return existsSync(await credentialsIn(credentials)) ? credentials : undefined
 }
 

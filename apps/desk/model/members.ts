@@ -1,25 +1,29 @@
-/** Finds the certified elections that an id stands for: several ballot papers, or a list of one. */
+/** Selects the members of an election group that a folder of the desk is about, and joins their rolls. */
 
 import * as z from 'zod'
-import { type CertifiedElection, type ElectionWithCeremony, readSeries } from '../../../client/index.ts'
+import {
+  allRecords,
+  type CertifiedElection,
+  type ElectionGroup,
+  type ElectionWithCeremony,
+  followCopies,
+  readOriginals,
+} from '../../../client/index.ts'
 import { concatAll, equalBytes, present, toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import {
   closingOf,
-  companionOf,
   type ElectionRecord,
   type ElectionStatus,
   isRoster,
-  isSeriesId,
   isVoid,
-  membershipOf,
-  memberUuid,
+  originalsOf as originalsAmong,
   registrarsOf,
-  seriesIdIn,
   statusOf,
 } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
-import { type CertifiedPapers, papersIn } from '../../office/reading/chain/papers.ts'
+import { isPollWithoutCopies } from '../../office/plans/changes/subjects.ts'
+import { type CertifiedPapers, isPaperGroup, papersIn } from '../../office/reading/chain/papers.ts'
 import type { ElectionFolder } from '../store/election.ts'
 import { fileIn } from '../store/files.ts'
 import { JsonFile } from '../store/json-file.ts'
@@ -34,8 +38,8 @@ export interface SignedRoll {
   readonly signers: readonly Uint8Array[]
 }
 
-/** What an id stands for. A meeting goes by the uuid of its roster. */
-export interface VoteMembers<E = ElectionWithCeremony> {
+/** The members that share one folder: all ballot papers, or one election. A meeting goes by its roster. */
+export interface GroupSelection<E = ElectionWithCeremony> {
   readonly kind: 'election' | 'papers' | 'meeting'
   /** The ballot papers, or a list of the one election. Empty until the network shows them. */
   readonly members: readonly E[]
@@ -48,64 +52,96 @@ export interface VoteMembers<E = ElectionWithCeremony> {
 }
 
 /** An election on the network, with its folder at this desk. */
-export interface PublishedElection extends VoteMembers<CertifiedElection> {
+export interface PublishedElection extends GroupSelection<CertifiedElection> {
   /** The first id of the vote to which this election belongs: that of its series, or of its first original. */
   readonly voteId: string
+  /** The id of the copy that holds this election's place, or else its own id. */
+  readonly holderId: string
+  /** The whole group to which the election belongs. */
+  readonly group?: ElectionGroup | undefined
+  /** The elections that are released and declared with this id: the whole group, or a group of one. */
+  readonly joint?: ElectionGroup | undefined
+  /** The members with their originals and their copies. An original comes before its copy. */
+  readonly lineage: readonly ElectionRecord[]
   readonly folder: ElectionFolder
   readonly reading: Omit<CachedRead<unknown>, 'value'>
   readonly papers?: CertifiedPapers | undefined
 }
 
+/** Reads the group of a folder's id. Ballot papers count as published when all of them are drafted. */
 export async function resolveElection(
   network: NetworkCache,
   folder: ElectionFolder,
 ): Promise<PublishedElection> {
-  const { value: papers, ...ofPapers } = await papersAt(network, folder.uuid)
-  if (papers !== undefined) {
-    const { sets } = await rollSetsFile(folder).read()
-    const originals = await Promise.all(papers.papers.map(({ record }) => originalsOf(network, record)))
-    return {
-      ...paperMembers(papers.id, papers.papers, sets, originals.flat()),
-      voteId: papers.id,
-      folder,
-      papers,
-      reading: ofPapers,
-    }
+  const { value: place, ...reading } = await readPlace(network, folder.uuid)
+  if (place === undefined) {
+    const { corrects } = await folder.draft.read()
+    const original = corrects === undefined ? undefined : (await readPlace(network, corrects)).value
+    return { ...unpublished(folder, reading), voteId: original?.voteId ?? folder.uuid }
   }
-  const { value, ...reading } = await network.election(folder.uuid)
-  const corrects = value ? undefined : (await folder.draft.read()).corrects
-  const known = corrects === undefined ? value : (await network.election(corrects)).value
-  const voteId = known ? await voteIdOf(network, known.record) : folder.uuid
-  return { ...singleMember(value), voteId, folder, reading }
+
+  const { read, ...known } = place
+  const { group } = place
+  if (read !== undefined)
+    return { ...known, ...singleMember(read), joint: jointGroup(group, read), folder, reading }
+
+  const papers = isPaperGroup(group) ? papersIn(group) : undefined
+  const { sets } = await rollSetsFile(folder).read()
+  return { ...known, ...paperMembers(group, sets), joint: group, papers, folder, reading }
 }
 
-/** Returns the first id of an election's vote. A corrected copy has that of its original. */
-export async function voteIdOf(network: NetworkCache, record: ElectionRecord): Promise<string> {
-  const origin = (await originalsOf(network, record)).at(-1) ?? record
-  // While the network is silent, the original may be unread.
-  const { corrects } = companionOf(origin)
-  if (corrects !== undefined) return seriesIdIn(corrects) ?? corrects
-  const member = membershipOf(origin)
-  return member?.series.kind === 'papers' ? member.id : origin.draft.uuid
+/** Where an id stands in its group. */
+interface Place extends Pick<PublishedElection, 'voteId' | 'holderId' | 'lineage'> {
+  readonly group: ElectionGroup
+  /** The election with this id; undefined if the id is that of all ballot papers. */
+  readonly read?: CertifiedElection
 }
 
-/** Returns the id of the copy that holds an election's place, or else the given id. */
-export async function latestUuid(network: NetworkCache, id: string): Promise<string> {
-  const successor = isSeriesId(id) ? undefined : (await network.election(id)).value?.record.course?.successor
-  return successor === undefined ? id : latestUuid(network, successor)
+/** Reads the place of an election or of complete ballot papers. The reading has no value for other ids. */
+export async function readPlace(network: NetworkCache, id: string): Promise<CachedRead<Place>> {
+  const { value: group, ...reading } = await network.wholeGroup(id)
+  if (group?.id === id && group.kind === 'papers' && group.missing.length === 0)
+    return { ...reading, value: { group, voteId: id, holderId: id, lineage: allRecords(group) } }
+  const read = group?.selected.find(({ record }) => record.draft.uuid === id)
+  if (group === undefined || read === undefined) return reading
+
+  const { value, problem } = await network.combine(async (source): Promise<Place> => {
+    const originals = await readOriginals(source, read.record)
+    const [first = read] = originals
+    const { corrected, read: holder } = await followCopies(source, first)
+    const records = [...corrected, holder, ...originals, read].map(({ record }) => record)
+    const lineage = [...new Map(records.map((record) => [record.draft.uuid, record])).values()]
+    const voteId = group.kind === 'papers' ? group.id : first.record.draft.uuid
+    return { group, read, voteId, holderId: holder.record.draft.uuid, lineage }
+  })
+  return { ...reading, ...present({ value, problem }) }
 }
 
-/** Returns the ids under which a vote can have files: its first id, its members and their originals. */
-export async function voteUuids(
-  network: NetworkCache,
-  election: PublishedElection,
-): Promise<readonly string[]> {
-  const records = recordsOf(election)
-  const originals = await Promise.all(records.map((record) => originalsOf(network, record)))
-  return [...new Set([election.voteId, ...[...originals.flat(), ...records].map(({ draft }) => draft.uuid)])]
+/** Returns an election that the network does not show. */
+export function unpublished(
+  folder: ElectionFolder,
+  reading: PublishedElection['reading'],
+): PublishedElection {
+  const { uuid } = folder
+  return { ...singleMember<CertifiedElection>(), voteId: uuid, holderId: uuid, lineage: [], folder, reading }
 }
 
-export function singleMember<E extends ElectionWithCeremony>(election?: E): VoteMembers<E> {
+function jointGroup(group: ElectionGroup, read: CertifiedElection): ElectionGroup {
+  if (isRoster(read.record) || (group.kind === 'poll' && !isPollWithoutCopies(group))) return group
+  const { uuid: id, name } = read.record.draft
+  const members = [{ number: 0, name, read, corrected: [] }]
+  return { id, name, kind: 'election', members, missing: [], selected: [read] }
+}
+
+/** Returns the election that a record of the lineage corrects, then the one which that corrects, and so on. */
+export function originalsIn(
+  { lineage }: Pick<PublishedElection, 'lineage'>,
+  copy: ElectionRecord,
+): readonly ElectionRecord[] {
+  return originalsAmong(copy, (uuid) => lineage.find(({ draft }) => draft.uuid === uuid))
+}
+
+export function singleMember<E extends ElectionWithCeremony>(election?: E): GroupSelection<E> {
   const { roll, rolls = [] } = election?.record ?? {}
   return {
     kind: election && isRoster(election.record) ? 'meeting' : 'election',
@@ -117,36 +153,36 @@ export function singleMember<E extends ElectionWithCeremony>(election?: E): Vote
 }
 
 /** Returns the record of exactly this id. Ballot papers have no common record, and so no common result. */
-export function ownRecord({ kind, slowest }: VoteMembers): ElectionRecord | undefined {
+export function ownRecord({ kind, slowest }: GroupSelection): ElectionRecord | undefined {
   return kind === 'papers' ? undefined : slowest?.record
 }
 
-export function recordsOf({ members }: VoteMembers): readonly ElectionRecord[] {
+export function recordsOf({ members }: GroupSelection): readonly ElectionRecord[] {
   return members.map(({ record }) => record)
 }
 
-/** Returns the election that a copy corrects, then the one which that corrects, and so on. */
+// OLD-91: use `GroupSelection`, or the type of the election that the caller has.
+export type VoteMembers = GroupSelection
+
+// OLD-91: use `originalsIn(election, copy)`.
 export async function originalsOf(
   network: NetworkCache,
   copy: ElectionRecord,
 ): Promise<readonly ElectionRecord[]> {
-  const { corrects } = companionOf(copy)
-  const original = corrects && (await network.election(corrects)).value?.record
-  return original ? [original, ...(await originalsOf(network, original))] : []
+  const { value = [] } = await network.combine((source) => readOriginals(source, copy))
+  return value.map(({ record }) => record).toReversed()
 }
 
-/** Reads the ballot papers with this id. The reading has no value unless all of them are drafted. */
+// OLD-91: use `holderId` of the election, or of `readPlace`.
+export async function latestUuid(network: NetworkCache, id: string): Promise<string> {
+  const { value } = await network.combine(async (source) => followCopies(source, await source.election(id)))
+  return value?.read.record.draft.uuid ?? id
+}
+
+// OLD-91: use `network.group(id)`.
 export async function papersAt(network: NetworkCache, id: string): Promise<CachedRead<CertifiedPapers>> {
-  if (!isSeriesId(id)) return {}
-  let { value: _, ...state } = await network.election(memberUuid(id, 0))
-  const read = async (uuid: string): Promise<CertifiedElection> => {
-    const { value, ...own } = await network.election(uuid)
-    if (own.problem !== undefined) state = own
-    if (value === undefined) throw new OfficeError('unknown-election', `there is no election ${uuid}`)
-    return value
-  }
-  const value = await readSeries(read, id).then(papersIn, () => undefined)
-  return { ...state, ...present({ value }) }
+  const { value } = await network.group(id)
+  return present({ value: value && isPaperGroup(value) ? papersIn(value) : undefined })
 }
 
 /** For the hash of each roll of all voters, the hashes of the papers' rolls by uuid. */
@@ -195,19 +231,16 @@ export const PROGRESS: Readonly<Record<ElectionStatus, number>> = {
   failed: 8,
 }
 
-export function paperMembers<E extends ElectionWithCeremony>(
-  id: string,
-  papers: readonly E[],
-  sets: RollSets,
-  originals: readonly ElectionRecord[] = [],
-): VoteMembers<E> {
-  const rank = ({ record, ceremony }: E): number =>
+export function paperMembers(group: ElectionGroup, sets: RollSets): GroupSelection<CertifiedElection> {
+  const papers = group.members.map(({ read }) => read)
+  const rank = ({ record, ceremony }: CertifiedElection): number =>
     2 * PROGRESS[statusOf(record)] + Number(ceremony.step === 'done')
   const [slowest] = papers.toSorted((a, b) => rank(a) - rank(b) || closingOf(b.record) - closingOf(a.record))
   const records = papers.map(({ record }) => record)
   // A corrected copy has a roll of its own.
-  const sharing = records.filter((one) => !isVoid(one) && seriesIdIn(one.draft.uuid) === id)
-  const ended = [...records, ...originals].filter((one) => one.roll && seriesIdIn(one.draft.uuid) === id)
+  const firsts = group.members.map(({ corrected, read }) => (corrected[0] ?? read).record)
+  const sharing = firsts.filter((record) => !isVoid(record))
+  const ended = firsts.filter(({ roll }) => roll !== undefined)
   return {
     kind: 'papers',
     members: papers,
@@ -225,7 +258,7 @@ function signedRoll(roll: NonNullable<ElectionRecord['roll']> | ElectionRecord['
 function jointRolls(
   records: readonly ElectionRecord[],
   sets: RollSets,
-): Pick<VoteMembers, 'rolls' | 'acceptedRoll'> {
+): Pick<GroupSelection, 'rolls' | 'acceptedRoll'> {
   const registrars = registrarsOf(records[0]!)
   const pendingOf = ({ rolls }: ElectionRecord, key: Uint8Array) =>
     rolls.find((one) => equalBytes(one.registrar, key))

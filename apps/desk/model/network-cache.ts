@@ -26,11 +26,10 @@ import {
   unlessUnknown,
 } from '../../../client/index.ts'
 import { type CodedError, present, reasonOf, toHex } from '../../../core/base/index.ts'
-import type { ElectionRecord, ElectionSummary, Genesis } from '../../../core/ledger/index.ts'
+import type { ElectionSummary, Genesis } from '../../../core/ledger/index.ts'
 import type { Reporter } from '../../office/diagnostics/reporter.ts'
 import { type NetworkConnection, openClient, withClient } from '../../office/network/connection.ts'
 import { foundersOf } from '../../office/network/party-names.ts'
-import { electionsOf } from '../../office/plans/changes/scope.ts'
 import { hasOtherValidators, newerCheckpoint } from '../../office/plans/founding/checkpoint.ts'
 import {
   MEETING_FRESH_MS,
@@ -81,6 +80,8 @@ export class NetworkCache {
   /** Connections with other peers or an older checkpoint. They stay open, because work may still use them. */
   readonly #earlier: ReturnType<typeof openClient>[] = []
   readonly #entries = new Map<string, CachedReading>()
+  /** The poll or series that was read last. A page asks for it once for each member, and verifying it is slow. */
+  #lastGroup: { readonly group: ElectionGroup; readonly readAt: number; readonly until: number } | undefined
   readonly #stop = new AbortController()
   readonly #quiet: Pick<Reporter, 'signal' | 'warn'> = { warn: () => {}, signal: () => this.#stop.signal }
   /** All connections share what they have verified, so that none shows an older state than another. */
@@ -109,6 +110,7 @@ export class NetworkCache {
     this.#startFrom(checkpoint)
     await Promise.all([...this.#entries.values()].map(({ running }) => running))
     this.#entries.clear()
+    this.#lastGroup = undefined
   }
 
   #startFrom(checkpoint: Checkpoint): void {
@@ -167,19 +169,34 @@ export class NetworkCache {
 
   /** Reads the whole group to which an id belongs, with the corrected copies of its members. */
   wholeGroup(id: string): Promise<CachedRead<ElectionGroup>> {
-    return this.#readGroup((source) => readWholeGroup(source, id))
+    const { group, readAt = 0, until = 0 } = this.#lastGroup ?? {}
+    const member = group?.members.find(({ read }) => read.record.draft.uuid === id)
+    if (group === undefined || member === undefined || Date.now() >= until)
+      return this.#readGroup((source) => readWholeGroup(source, id))
+    return Promise.resolve({ value: { ...group, selected: [member.read] }, readAt })
   }
 
-  /** Builds a group from the cached elections. It is as old as its oldest part, and has the first problem. */
   async #readGroup(
     read: (source: GroupSource) => Promise<ElectionGroup>,
   ): Promise<CachedRead<ElectionGroup>> {
+    const begun = Date.now()
+    const reading = await this.combine(read)
+    const { value: group, readAt = 0, problem } = reading
+    // The time of reading does not count, because a large poll would be outdated at once.
+    const until = readAt + (Date.now() - begun) + READING_FRESH_MS
+    if (group !== undefined && group.kind !== 'election' && problem === undefined)
+      this.#lastGroup = { group, readAt, until }
+    return reading
+  }
+
+  /** Builds an answer from cached elections. It is as old as its oldest part, and has the first problem. */
+  async combine<T>(read: (source: GroupSource) => Promise<T>): Promise<CachedRead<T>> {
     let readAt = Date.now()
     let problem: CodedError | undefined
-    const readPart = async <T>(key: string, question: Question<T | undefined>): Promise<T | undefined> => {
+    const readPart = async <P>(key: string, question: Question<P | undefined>): Promise<P | undefined> => {
       // A page waits for a silent network once, and not for each member.
       const known = problem?.code === 'no-peer' ? this.#entries.get(key) : undefined
-      const part = known?.readAt === undefined ? await this.#read(key, question) : (known as CachedRead<T>)
+      const part = known?.readAt === undefined ? await this.#read(key, question) : (known as CachedRead<P>)
       problem ??= part.problem
       if (part.readAt === undefined) throw new PsephosError('no-peer', 'the network has not answered yet')
       readAt = Math.min(readAt, part.readAt)
@@ -195,9 +212,9 @@ export class NetworkCache {
       },
     }
 
-    const group = await asResult(unlessUnknown(read(source)))
-    if (!group.ok) return { problem: problem ?? group.error }
-    return { readAt, ...present({ value: group.value, problem }) }
+    const answer = await asResult(unlessUnknown(read(source)))
+    if (!answer.ok) return { problem: problem ?? answer.error }
+    return { readAt, ...present({ value: answer.value, problem }) }
   }
 
   /** Reads the exchanges in which voters get credentials for an election. */
@@ -215,11 +232,6 @@ export class NetworkCache {
   /** Reads a poll, in which several electorates vote on the same questions. */
   poll(id: string): Promise<CachedRead<CertifiedPoll>> {
     return this.#read(`poll ${id}`, (client) => client.poll(id))
-  }
-
-  /** Reads the electorates of a poll. A corrected copy stands in the place of its original. */
-  electorates(id: string): Promise<CachedRead<readonly ElectionRecord[]>> {
-    return this.#read(`electorates ${id}`, (client) => electionsOf(client, id))
   }
 
   /** Reads how far a meeting has come. */
@@ -271,6 +283,7 @@ export class NetworkCache {
 
   /** Marks the cached answers about an election as outdated, so that the next read asks the network. */
   forget(uuid: string): void {
+    this.#lastGroup = undefined
     // The uuids of a series' members begin with its id.
     const records = [...this.#entries.keys()].filter(
       (key) => key.startsWith(`election ${uuid}`) || key.startsWith('elections '),
@@ -283,6 +296,7 @@ export class NetworkCache {
 
   /** Marks all cached answers as outdated. */
   forgetAll(): void {
+    this.#lastGroup = undefined
     for (const [key, { value, readAt }] of this.#entries)
       if (readAt !== undefined) this.#entries.set(key, { value, readAt, isOutdated: true })
   }

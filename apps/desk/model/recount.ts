@@ -2,7 +2,7 @@
 
 import { createReadStream } from 'node:fs'
 import { stat } from 'node:fs/promises'
-import { seriesIdIn, statusOf } from '../../../core/ledger/index.ts'
+import { statusOf } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { partOf, type Reporter } from '../../office/diagnostics/reporter.ts'
 import { makePrivateDirectory, replaceFile } from '../../office/files/read-write.ts'
@@ -30,6 +30,8 @@ interface Recount {
   readonly calls: number | undefined
   /** The id of the poll with which the election is declared. */
   readonly poll?: string | undefined
+  /** The id of the election's whole group. */
+  readonly group?: string | undefined
 }
 
 export async function recountElection(
@@ -64,11 +66,11 @@ export async function recountElection(
 
 /** Recounts all ballot papers or motions, and writes their one report. Then throws if it has found a fault. */
 export async function recountSeries(
-  { desk, folder, language, calls }: Recount,
+  { desk, folder, language, calls, group }: Recount,
   connection: NetworkConnection,
   reporter: Reporter,
 ): Promise<void> {
-  const series = await wholeSeries(connection.client, seriesIdIn(folder.uuid) ?? folder.uuid)
+  const series = await wholeSeries(connection.client, group ?? folder.uuid)
   if (series === undefined) return
   const counted = series.records.filter(({ result }) => result !== undefined)
   const step = (i: number): Reporter =>

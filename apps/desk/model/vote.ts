@@ -5,7 +5,7 @@ import { ElectionFolder } from '../store/election.ts'
 import { ownCopies, pendingCopies } from './changes/copies.ts'
 import type { Desk } from './desk.ts'
 import { type DeskElection, loadElection } from './load-election.ts'
-import { latestUuid, recordsOf, resolveElection } from './members.ts'
+import { readPlace, recordsOf, resolveElection } from './members.ts'
 import { isUnfinished, type PendingCorrection } from './tasks/correction.ts'
 import { hasDigits } from './tasks/return-codes.ts'
 import type { DeskVote } from './tasks/vote.ts'
@@ -17,7 +17,7 @@ export async function loadVote(desk: Desk, anyId: string): Promise<DeskVote<Desk
   const { voteId } = await resolveElection(network, new ElectionFolder(desk.folder, anyId))
   // A ballot paper stands alone until its series is complete.
   for (const id of new Set([voteId, anyId])) {
-    const placed = await loadElection(desk, await latestUuid(network, id))
+    const placed = await loadElection(desk, (await readPlace(network, id)).value?.holderId ?? id)
     if (placed === undefined) continue
     const corrections = await correctionsIn(desk, placed)
     const current = (placed.kind === 'election' && corrections[0]?.copy) || placed

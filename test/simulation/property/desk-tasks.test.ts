@@ -14,6 +14,7 @@ import { paperStatus } from '../../../apps/desk/model/paper/status.ts'
 import { dueTasks } from '../../../apps/desk/model/tasks/index.ts'
 import { DeskFolder } from '../../../apps/desk/store/folder.ts'
 import { vacanciesOf } from '../../../apps/office/plans/ending/succession.ts'
+import type { CertifiedElection } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import {
   type ChangeRequest,
@@ -30,6 +31,7 @@ import { inTemporaryDirectory } from '../../support/basics/temporary-directory.t
 import { atADesk } from '../../support/desk/desk.ts'
 import { paperTotals, replaceRegistrar } from '../../support/desk/ending.ts'
 import { visibleHtml } from '../../support/desk/page-rules.ts'
+import { aGroup } from '../../support/groups.ts'
 import {
   aRequest,
   aSignature,
@@ -315,7 +317,18 @@ describe('an outstanding signature, spare letter or message to voters', () => {
               record: recordOf(chain, uuid),
               ceremony: electionCeremony(chain.state, uuid)!,
             }))
-            const members = paperMembers(id, papers, {})
+            const members = paperMembers(
+              {
+                ...aGroup([]),
+                members: papers.map((read, number) => ({
+                  number,
+                  name: '',
+                  read: read as CertifiedElection,
+                  corrected: [],
+                })),
+              },
+              {},
+            )
             assert.equal(members.acceptedRoll === undefined, act === 'roll' && isOwed)
             const status = await paperStatus(desk, id, recordsOf(members))
             const files = { hasDraft: false, isDraftComplete: false, isPrinted: false, paper: status }

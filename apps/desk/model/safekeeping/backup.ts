@@ -23,7 +23,7 @@ import { ElectionFolder } from '../../store/election.ts'
 import { groupOfFile } from '../../store/files.ts'
 import { inCodesTurn, inLongTurn } from '../../store/turns.ts'
 import type { Desk } from '../desk.ts'
-import { type PublishedElection, recordsOf, resolveElection, voteUuids } from '../members.ts'
+import { type PublishedElection, recordsOf, resolveElection } from '../members.ts'
 import { settleCodes } from '../voters/code-sets.ts'
 import { addedIn, editionsOf, madeRoll, needsCodes } from './editions.ts'
 import { networkParts } from './network-parts.ts'
@@ -49,9 +49,9 @@ export async function makeBackup(
   for (const { folder, acceptedRoll } of await editionsOf(desk, election))
     if (acceptedRoll) await settleCodes(new ElectionFolder(desk.folder, folder.uuid), acceptedRoll)
   const editions = await editionsOf(desk, election)
-  const ids = await Promise.all(editions.map((one) => voteUuids(desk.network!, one)))
+  const ids = editions.flatMap(({ voteId, lineage }) => [voteId, ...lineage.map(({ draft }) => draft.uuid)])
   const parts = { ...(await networkParts(desk)) }
-  for (const id of new Set(ids.flat())) {
+  for (const id of new Set(ids)) {
     const { path } = new ElectionFolder(desk.folder, id)
     for (const name of (await filesBelow(path)).filter(isBackedUp))
       parts[`${id}/${name}`] = await readInput(join(path, name), HANDOVER_BYTES_MAX)

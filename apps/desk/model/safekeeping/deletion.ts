@@ -1,6 +1,6 @@
 /** Deletes private files in all folders of a vote. */
 
-import { isBeforeCount, isSeriesId } from '../../../../core/ledger/index.ts'
+import { isBeforeCount } from '../../../../core/ledger/index.ts'
 import { holdsSpareLetters } from '../../../office/register/codes/codes-folder.ts'
 import { codesIn, deletePrivate } from '../../../office/register/codes/forget.ts'
 import { fileGroupsLeft } from '../../store/afterwards.ts'
@@ -22,9 +22,10 @@ export async function deleteDuplicateCodes(accepted: readonly PublishedElection[
   for (const one of own) {
     const { codesFrom } = await one.folder.progress.read()
     const series = own.find(({ papers }) => papers !== undefined && papers.id === codesFrom)
-    const isDuplicate = isSeriesId(one.voteId)
-      ? series !== undefined && ((await hasSpares(series)) || !(await hasSpares(one)))
-      : one !== own.at(-1)
+    const isDuplicate =
+      one.group?.kind === 'papers'
+        ? series !== undefined && ((await hasSpares(series)) || !(await hasSpares(one)))
+        : one !== own.at(-1)
     if (isDuplicate) await deletePrivate(await codesIn(one.folder.credentials))
   }
 }

@@ -2,20 +2,14 @@
 
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import {
-  type ElectionRecord,
-  isBeforeCount,
-  isCopy,
-  isRoster,
-  isVoid,
-} from '../../../../core/ledger/index.ts'
+import { isBeforeCount, isCopy, isRoster, isVoid } from '../../../../core/ledger/index.ts'
 import { readInput } from '../../../office/files/read-write.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { ADDED_FILE } from '../../../office/register/codes/changes/added.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { rollHash } from '../../store/roll-hash.ts'
 import type { Desk } from '../desk.ts'
-import { originalsOf, ownRecord, type PublishedElection, recordsOf, resolveElection } from '../members.ts'
+import { type PublishedElection, recordsOf, resolveElection } from '../members.ts'
 import { wholeRegister } from '../spares.ts'
 import { acceptedCodes } from '../voters/code-sets.ts'
 
@@ -32,14 +26,8 @@ export async function editionsOf(
   }
   const first = await resolve(visited.voteId)
   const editions = new Set([first])
-  for (const member of recordsOf(first)) {
-    let record: ElectionRecord | undefined = (await originalsOf(network!, member)).at(-1) ?? member
-    while (record?.course?.successor !== undefined) {
-      const copy: PublishedElection = await resolve(record.course.successor)
-      editions.add(copy)
-      record = ownRecord(copy)
-    }
-  }
+  for (const copy of first.lineage.filter((record) => isCopy(record) && record.roll !== undefined))
+    editions.add(await resolve(copy.draft.uuid))
   if (recordsOf(visited).some(isCopy)) editions.add(visited)
   return [...editions].filter(({ members }) => members.length > 0)
 }

@@ -31,7 +31,7 @@ import { receivedPath } from '../../store/election.ts'
 import { fileIn } from '../../store/files.ts'
 import { findMotions, saveMotions } from '../../store/motions.ts'
 import type { Desk } from '../desk.ts'
-import { noteRolls, originalsOf, ownRecord, type PublishedElection, recordsOf } from '../members.ts'
+import { noteRolls, originalsIn, ownRecord, type PublishedElection, recordsOf } from '../members.ts'
 import { wholeRegister } from '../spares.ts'
 import { storeRegister } from '../voters/stored-register.ts'
 import { addedIn, editionsOf, madeRoll } from './editions.ts'
@@ -143,7 +143,7 @@ export async function takeRegisters(
     const parts = Object.fromEntries(own.map(([name, bytes]) => [name.slice(prefix.length), bytes]))
     if (edition.acceptedRoll === undefined || partNames(edition).some((name) => !(name in parts))) continue
     isUseful = true
-    if ((await makersFiles(edition)).size === 0) await takeEdition(desk, edition, { ...file, parts })
+    if ((await makersFiles(edition)).size === 0) await takeEdition(edition, { ...file, parts })
     const register = await wholeRegister(edition)
     if (ADDED_FILE in parts)
       await mergeNotes(register ? dirname(register) : edition.folder.path, parts[ADDED_FILE]!)
@@ -152,7 +152,6 @@ export async function takeRegisters(
 }
 
 async function takeEdition(
-  { network }: Desk,
   edition: PublishedElection,
   { parts, registrar, isTrusted }: HandedBack,
 ): Promise<void> {
@@ -178,7 +177,7 @@ async function takeEdition(
       ? check(ownRecord(edition)!, { roll, register })
       : withRegisters(roll, papers, async (files) => {
           for (const member of recordsOf(edition)) {
-            const record = (await originalsOf(network!, member)).at(-1) ?? member
+            const record = originalsIn(edition, member).at(-1) ?? member
             if (record.roll) await check(record, files.get(record.draft.uuid)!)
           }
           return checkJointRegister(papers.id, files.get(papers.id)!, [...checked.values()])

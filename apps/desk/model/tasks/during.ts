@@ -20,7 +20,7 @@ import { recordsOf } from '../members.ts'
 import { mayLackStrikes } from '../paper/status.ts'
 import { hasTooFewBallots } from './ending.ts'
 import { hasDigits, isReturnKeyDue } from './return-codes.ts'
-import { blocked, done, familyIn, isRegistrar, requestsIn, type TaskRule, todo, waiting } from './task.ts'
+import { blocked, done, isRegistrar, jointRecords, requestsIn, type TaskRule, todo, waiting } from './task.ts'
 
 const voting: TaskRule = (snapshot) => {
   const { slowest } = snapshot
@@ -37,7 +37,7 @@ const voting: TaskRule = (snapshot) => {
 const hold: TaskRule = (snapshot) => {
   const closed = recordsOf(snapshot).filter(awaitsCount)
   if (!isRegistrar(snapshot)) return undefined
-  if (closed.some(hasTooFewBallots) || reopenableAmong(familyIn(snapshot).all, snapshot.now).length > 0)
+  if (closed.some(hasTooFewBallots) || reopenableAmong(jointRecords(snapshot), snapshot.now).length > 0)
     return todo('too-few')
   return closed.some((one) => snapshot.now < reopeningUntil(one)) ? todo('hold') : undefined
 }

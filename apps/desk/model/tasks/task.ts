@@ -3,11 +3,10 @@
  * from its snapshot.
  */
 
-import type { ElectionWithCeremony } from '../../../../client/index.ts'
+import { currentRecords, type ElectionGroup, type ElectionWithCeremony } from '../../../../client/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
 import { type ElectionRecord, seatOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { ElectionFamily } from '../../../office/plans/changes/scope.ts'
 import type { VacantSeat } from '../../../office/plans/ending/succession.ts'
 import {
   awaits,
@@ -16,7 +15,7 @@ import {
   type SignatureRequestKind,
 } from '../../../office/reading/chain/requests.ts'
 import type { MailsSent } from '../../store/mail.ts'
-import { recordsOf, type VoteMembers } from '../members.ts'
+import { type GroupSelection, recordsOf } from '../members.ts'
 import type { PaperStatus } from '../paper/status.ts'
 import type { SafekeepingStatus } from '../safekeeping/status.ts'
 import type { SpareLetter } from '../spares.ts'
@@ -82,14 +81,14 @@ export interface DeskFiles {
   readonly attendance?: string | undefined
 }
 
-export interface ElectionSnapshot extends VoteMembers {
+export interface ElectionSnapshot extends GroupSelection {
   /** The current time, in milliseconds since 1970. */
   readonly now: number
   /** The certified records of the election's exchanges, if it has any. */
   readonly exchanges?: readonly ElectionWithCeremony[]
-  /** The motions, if the election is the roster of a meeting. */
-  readonly motions?: readonly ElectionWithCeremony[] | undefined
-  /** All electorates, if the election belongs to a poll that is released and declared as a whole. */
+  /** The elections that are released and declared together: a poll, a meeting, or else the members. */
+  readonly joint?: ElectionGroup | undefined
+  // OLD-91: use `joint`.
   readonly electorates?: readonly ElectionRecord[] | undefined
   /** Whether a provisional result has a tie that only a lot can decide. */
   readonly hasTie?: boolean
@@ -174,12 +173,18 @@ export function isRegistrar({ slowest, registrar }: ElectionSnapshot): boolean {
 }
 
 /** Returns the elections that are released and declared together, as this desk has last read them. */
-export function familyIn(
-  snapshot: VoteMembers & Pick<ElectionSnapshot, 'motions' | 'electorates'>,
-): ElectionFamily {
-  const { electorates, motions = [] } = snapshot
-  const all = electorates ?? [...recordsOf(snapshot), ...motions.map(({ record }) => record)]
-  return { all, isPoll: electorates !== undefined }
+export function jointRecords(
+  snapshot: GroupSelection & Pick<ElectionSnapshot, 'joint'>,
+): readonly ElectionRecord[] {
+  return snapshot.joint ? currentRecords(snapshot.joint) : recordsOf(snapshot)
+}
+
+// OLD-91: use `jointRecords(snapshot)` and `snapshot.joint?.kind`.
+export function familyIn(snapshot: ElectionSnapshot): {
+  readonly all: readonly ElectionRecord[]
+  readonly isPoll: boolean
+} {
+  return { all: jointRecords(snapshot), isPoll: snapshot.joint?.kind === 'poll' }
 }
 
 /** Returns all requests, or those of one kind that lack signatures. */
@@ -187,7 +192,7 @@ export function requestsIn(
   snapshot: ElectionSnapshot,
   kind?: SignatureRequestKind,
 ): readonly SignatureRequest[] {
-  const motions = snapshot.motions?.map(({ record }) => record) ?? []
+  const motions = snapshot.kind === 'meeting' ? jointRecords(snapshot).slice(1) : []
   const all = requestsOf([...motions, ...recordsOf(snapshot)], snapshot.now)
   return [...all, ...(snapshot.files.inherited ?? [])].filter(
     (one) => kind === undefined || (one.kind === kind && one.missing > 0),

@@ -6,11 +6,8 @@ import {
   awaitsCount,
   type ElectionSummary,
   isBeforeCount,
-  isMotion,
   isSeriesId,
   isUpcoming,
-  membershipOf,
-  memberUuid,
   pollIdIn,
   seriesIdIn,
   takesBallots,
@@ -22,7 +19,7 @@ import { LIST_LENGTHS, REQUESTS_READ_MAX } from '../../limits.ts'
 import { withLatestCopies } from '../../model/changes/listed.ts'
 import { publishedPoll } from '../../model/groups.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { voteIdOf } from '../../model/members.ts'
+import { readPlace } from '../../model/members.ts'
 import type { ElectionListEntry, NetworkCache } from '../../model/network-cache.ts'
 import { oldVotes } from '../../model/old-votes.ts'
 import { membersAmong } from '../../model/polls.ts'
@@ -166,19 +163,23 @@ async function busyVotes(
     2 * Number(isOwn(one) && isBeforeCount(one)) + Number(isOwn(one) || isBeforeCount(one))
   const newest = all.toSorted((a, b) => rank(a) - rank(b)).slice(-REQUESTS_READ_MAX)
   const readings = await Promise.all(newest.map(({ uuid }) => desk.network!.election(uuid)))
-  const ids = readings
+  const busy = readings
     .flatMap(({ value }) => value?.record ?? [])
     .filter(
       (one) => isBeforeCount(one) || isCorrectable(one, desk.now) || requestsOf([one], desk.now).length > 0,
     )
-    .map((one) => (isMotion(one) ? memberUuid(membershipOf(one)!.id, 0) : voteIdOf(desk.network!, one)))
+
+  const loaded = new Map<string, DeskVote<DeskElection> | undefined>()
+  const load = async (uuid: string): Promise<void> => {
+    const { group, voteId = uuid } = (await readPlace(desk.network!, uuid)).value ?? {}
+    const id = (group?.kind === 'meeting' && group.members[0]?.read.record.draft.uuid) || voteId
+    if (!loaded.has(id)) loaded.set(id, await loadVote(desk, id))
+  }
   // An election whose folder cannot be read must not hide the others. Its own page reports the fault.
-  const loaded = await Promise.all(
-    [...new Set(await Promise.all(ids))].map((id) => loadVote(desk, id).catch(() => undefined)),
-  )
+  for (const { draft } of busy) await load(draft.uuid).catch(() => undefined)
   const isConcerned = ({ current: { snapshot }, corrections }: DeskVote): boolean =>
     isRegistrar(snapshot) || corrections.some(({ original }) => isAdministratorOf(original, snapshot))
-  return loaded.flatMap((one) => (one && isConcerned(one) ? [one] : []))
+  return [...loaded.values()].flatMap((one) => (one && isConcerned(one) ? [one] : []))
 }
 
 /** Removes exchanges from the list, because an exchange appears as a task of its main election. */

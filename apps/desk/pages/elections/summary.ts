@@ -1,9 +1,9 @@
 /** Shows a published election to a registrar who is about to sign its list of voters. */
 
-import { companionOf } from '../../../../core/ledger/index.ts'
 import { userText } from '../../../office/format/html.ts'
 import { nameOf } from '../../../office/network/party-names.ts'
 import type { DeskElection } from '../../model/load-election.ts'
+import { originalsIn } from '../../model/members.ts'
 import { hasOwnKey } from '../../model/tasks/task.ts'
 import { publishedAppearance } from '../appearance/shown.ts'
 import { differenceRows, differencesHtml } from '../changes/differences.ts'
@@ -18,7 +18,7 @@ import { ballotsHtml, rulesLink, termsHtml, termsWarningsHtml } from './terms.ts
  */
 export async function electionSummary(
   { network, texts }: DeskPageRequest,
-  { uuid, papers, members, snapshot }: DeskElection,
+  { uuid, papers, members, snapshot, lineage }: DeskElection,
   { hasSeenBallot }: { readonly hasSeenBallot: boolean },
 ): Promise<{ readonly summary: PageContent; readonly more: PageContent; readonly isShownWhole: boolean }> {
   const records = members.map(({ record }) => record)
@@ -41,8 +41,7 @@ export async function electionSummary(
   ]
   const copies = await Promise.all(
     records.map(async (record) => {
-      const { corrects } = companionOf(record)
-      const original = corrects && (await network!.election(corrects)).value?.record
+      const [original] = originalsIn({ lineage }, record)
       if (!original) return undefined
       const isKnown = hasOwnKey(snapshot, original.roll?.signers)
       const rows = await differenceRows(texts, original, record)

@@ -19,7 +19,6 @@ import { textOf } from '../../../office/diagnostics/message.ts'
 import { type Html, html } from '../../../office/format/html.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import { presentSettings } from '../../model/desk.ts'
-import { pollOfMember } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { ownRecord } from '../../model/members.ts'
 import { recountElection } from '../../model/recount.ts'
@@ -198,8 +197,16 @@ export async function beginRecount(
   path: string,
   run: (...args: Parameters<typeof recountElection>) => Promise<unknown>,
 ): Promise<undefined> {
-  const poll = election.slowest && (await pollOfMember(network!, election.slowest.record))
-  const recount = { desk, folder: election.folder, language: texts.tag, calls: await callsOf(election), poll }
+  const { folder, joint, group } = election
+  const poll = joint?.kind === 'poll' ? joint.id : undefined
+  const recount = {
+    desk,
+    folder,
+    language: texts.tag,
+    calls: await callsOf(election),
+    poll,
+    group: group?.id,
+  }
   await work.begin(linkTo(path, { election: election.uuid }), (reporter) =>
     network!.whileSending(reporter, (connection) => run(recount, connection, reporter)),
   )

@@ -18,7 +18,7 @@ import type { TotalsProgress } from '../../model/paper/counting.ts'
 import { rankedOf, totalsOf } from '../../model/paper/double-entry.ts'
 import { pilesIn } from '../../model/paper/typed-lines.ts'
 import { findTask } from '../../model/tasks/index.ts'
-import { familyIn } from '../../model/tasks/task.ts'
+import { jointRecords } from '../../model/tasks/task.ts'
 import { awaitedHtml } from '../elections/task-parts.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { details, heading, lead, list, type PageContent, paragraph, stack } from '../frame/components.ts'
@@ -63,7 +63,7 @@ export function signing(
     some.map(({ record }) => record.draft.name)
   const papers = all.filter(({ step }) => step === 'sign')
   const later = all.filter(({ step }) => step === 'first')
-  const group = familyIn(election.snapshot).all
+  const group = jointRecords(election.snapshot)
   const plans = papers.map(({ record, registrar, sheet, typed }) =>
     planTotals(record, registrar, totalsOf(sheet, typed)!, election.snapshot.now, group),
   )

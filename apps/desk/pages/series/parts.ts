@@ -6,12 +6,12 @@ import { textOf } from '../../../office/diagnostics/message.ts'
 import { type Html, type HtmlPart, html, userText } from '../../../office/format/html.ts'
 import type { CertifiedPapers } from '../../../office/reading/chain/papers.ts'
 import { type Allotment, audienceOf } from '../../../office/register/rolls/series/allot.ts'
-import { ownRecord, type VoteMembers } from '../../model/members.ts'
+import { type GroupSelection, ownRecord } from '../../model/members.ts'
 import { heading, list, panelOf, rowLink, stack, table } from '../frame/components.ts'
 import { linkTo } from '../page.ts'
 
 /** Returns the id of the series if an election is one of its ballot papers. */
-export function seriesOfPaper(election: VoteMembers): string | undefined {
+export function seriesOfPaper(election: GroupSelection): string | undefined {
   const record = ownRecord(election)
   const member = record && membershipOf(record)
   return member?.series.kind === 'papers' ? member.id : undefined

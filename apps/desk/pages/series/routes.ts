@@ -1,9 +1,8 @@
 /** Says which pages are about all ballot papers together, and which are about a single paper. */
 
+import { isCopy } from '../../../../core/ledger/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { ownRecord } from '../../model/members.ts'
 import { linkTo, type PageResponse } from '../page.ts'
-import { seriesOfPaper } from './parts.ts'
 
 /** The pages about voters, who are the same people on all papers. */
 const OF_ALL: readonly string[] = [
@@ -26,12 +25,14 @@ const OF_ALL: readonly string[] = [
 
 /** Returns the answer that replaces the page `path`, if that page is not meant for this series or paper. */
 export function detourOf(election: DeskElection, path: string): PageResponse | undefined {
-  const { uuid, papers } = election
-  const series = seriesOfPaper(election)
-  if (series !== undefined && OF_ALL.includes(path)) return { goTo: linkTo(path, { election: series }) }
-  const successor = series === undefined && ownRecord(election)?.course?.successor
-  if (successor && OF_ALL.includes(path)) return { goTo: linkTo(path, { election: successor }) }
-  if (papers === undefined) return undefined
-  if (path === 'result') return { goTo: linkTo('papers-result', { election: uuid }) }
-  return undefined
+  const { uuid, papers, group, holderId, slowest } = election
+  if (papers !== undefined)
+    return path === 'result' ? { goTo: linkTo('papers-result', { election: uuid }) } : undefined
+  if (!OF_ALL.includes(path) || slowest === undefined) return undefined
+
+  const { record } = slowest
+  if (group?.kind === 'papers' && !isCopy(record)) return { goTo: linkTo(path, { election: group.id }) }
+  // A copy without a roll has no place yet, and its voters are prepared under its own id.
+  const hasLostPlace = holderId !== uuid && (record.roll !== undefined || !isCopy(record))
+  return hasLostPlace ? { goTo: linkTo(path, { election: holderId }) } : undefined
 }

@@ -4,16 +4,14 @@
  * on, each group has its own folder next to the draft's folder, and `groups.json` lists the ids.
  */
 
-import { isSeriesId } from '../../../core/ledger/index.ts'
 import type { PublicationPlan } from '../../office/plans/drafts/plan.ts'
 import { proofreaderOf, saveProofreader } from '../store/checks.ts'
 import type { DraftContent } from '../store/draft.ts'
 import { ElectionFolder } from '../store/election.ts'
 import type { DeskFolder } from '../store/folder.ts'
 import { groupsFile } from '../store/groups.ts'
-import { papersAt } from './members.ts'
+import { readOutline } from './listing.ts'
 import type { NetworkCache } from './network-cache.ts'
-import { membersOf } from './polls.ts'
 
 /**
  * Returns the id of the poll that was published from a draft, or undefined if any of the poll's elections is
@@ -25,8 +23,7 @@ export async function publishedPoll(
   network: NetworkCache,
 ): Promise<string | undefined> {
   const { poll } = await groupsFile(folder).read()
-  if (isSeriesId(poll)) return (await papersAt(network, poll)).value?.id
-  return poll !== '' && (await membersOf(network, poll)) !== undefined ? poll : undefined
+  return poll === '' ? undefined : (await readOutline(network, poll)).value?.id
 }
 
 /**

@@ -5,7 +5,7 @@
 
 import { existsSync } from 'node:fs'
 import type { MeetingMotion, MeetingProceedings } from '../../../client/index.ts'
-import { equalBytes, toHex } from '../../../core/base/index.ts'
+import { equalBytes, memoize, toHex } from '../../../core/base/index.ts'
 import { administratorOf, registrarsOf } from '../../../core/ledger/index.ts'
 import { readText } from '../../office/files/read-write.ts'
 import type { MotionWording } from '../../office/plans/meeting/drafts.ts'
@@ -28,6 +28,7 @@ import { findMotions } from '../store/motions.ts'
 import { rollHash } from '../store/roll-hash.ts'
 import type { Desk } from './desk.ts'
 import type { Keyring } from './keyring.ts'
+import type { CachedRead, NetworkCache } from './network-cache.ts'
 import { acceptedCodes } from './voters/code-sets.ts'
 
 interface Seat {
@@ -38,6 +39,19 @@ interface Seat {
 }
 
 const SEATS = new WeakMap<DeskFolder, Map<string, Seat>>()
+
+/** The ids of meetings, by the uuids of their elections. */
+const meetingIdsIn = memoize((_: NetworkCache) => new Map<string, string>())
+
+/** Reads the id of an election's meeting. It asks only once, because a meeting's page follows the network. */
+export async function readMeetingId(network: NetworkCache, uuid: string): Promise<CachedRead<string>> {
+  const known = meetingIdsIn(network).get(uuid)
+  if (known !== undefined) return { value: known }
+  const { value: group, ...reading } = await network.wholeGroup(uuid)
+  if (group?.kind !== 'meeting') return reading
+  meetingIdsIn(network).set(uuid, group.id)
+  return { value: group.id }
+}
 
 export function seatIn({ folder, keyring }: Desk, { id }: MeetingProceedings): Seat {
   const all = SEATS.get(folder) ?? new Map<string, Seat>()

@@ -1,6 +1,7 @@
 /** Finds the desk's folders of votes that ended too long ago to be in the network's first list. */
+import { allRecords } from '../../../client/index.ts'
 import { memoize } from '../../../core/base/index.ts'
-import { electorateUuid, hasEnded, isSeriesId, membershipOf, memberUuid } from '../../../core/ledger/index.ts'
+import { hasEnded } from '../../../core/ledger/index.ts'
 import { afterwardsFile, fileGroupsLeft } from '../store/afterwards.ts'
 import { ElectionFolder } from '../store/election.ts'
 import type { DeskFolder } from '../store/folder.ts'
@@ -14,10 +15,10 @@ export interface OldVote {
   readonly name?: string
 }
 
-/** The names of ended votes, by the uuid of their first election. They never change. */
+/** The names of ended votes, by their ids. They never change. */
 const namesIn = memoize((_: NetworkCache) => new Map<string, string>())
 
-/** Returns the old votes among the folders `ids`. `listed` has the uuids in the network's list. */
+/** Returns the old votes among the folders `ids`. `listed` has the ids of the listed elections and groups. */
 export async function oldVotes(
   desk: DeskFolder,
   network: NetworkCache,
@@ -28,14 +29,13 @@ export async function oldVotes(
     const folder = new ElectionFolder(desk, id)
     const { poll } = await groupsFile(folder).read()
     const sent = poll || id
-    const first = isSeriesId(sent) ? memberUuid(sent, 0) : poll ? electorateUuid(poll, 0) : id
-    if (listed.has(first)) return undefined
+    if (listed.has(sent)) return undefined
     // The draft of several papers or groups has no tasks. They have folders of their own.
     const hasTasks = poll === '' && (await fileGroupsLeft(folder)).length > 0
     const mayBeDraft =
       (await folder.hasDraft()) && (await afterwardsFile(folder).read()).archivedAt === undefined
     if (!hasTasks && !mayBeDraft) return { id }
-    const name = await endedName(network, first)
+    const name = await endedName(network, sent)
     return name === undefined ? undefined : { id, ...(hasTasks && { name }) }
   }
   // A folder that cannot be read must not hide the others. Its own page reports the fault.
@@ -43,9 +43,9 @@ export async function oldVotes(
   return found.filter((vote) => vote !== undefined)
 }
 
-async function endedName(network: NetworkCache, uuid: string): Promise<string | undefined> {
+async function endedName(network: NetworkCache, id: string): Promise<string | undefined> {
   const names = namesIn(network)
-  const record = names.has(uuid) ? undefined : (await network.election(uuid)).value?.record
-  if (record && hasEnded(record)) names.set(uuid, membershipOf(record)?.series.name ?? record.draft.name)
-  return names.get(uuid)
+  const group = names.has(id) ? undefined : (await network.group(id)).value
+  if (group && allRecords(group).some(hasEnded)) names.set(id, group.name)
+  return names.get(id)
 }

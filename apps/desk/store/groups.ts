@@ -1,6 +1,7 @@
 /** Stores in `groups.json` which ids were sent for the draft of a poll, or of several ballot papers. */
 
 import * as z from 'zod'
+import { isSeriesId, pollIdIn } from '../../../core/ledger/index.ts'
 import type { ElectionFolder } from './election.ts'
 import { fileIn } from './files.ts'
 import { JsonFile } from './json-file.ts'
@@ -11,6 +12,14 @@ const GROUPS = z.looseObject({
   poll: z.string().default(''),
   elections: z.array(z.string()).default([]),
 })
+
+/**
+ * Whether the desk made a folder for an electorate or for all ballot papers while it published another draft. Only
+ * the folder's name shows this, because the network may never have got its elections.
+ */
+export function isGroupFolder({ uuid }: ElectionFolder): boolean {
+  return isSeriesId(uuid) || pollIdIn(uuid) !== undefined
+}
 
 export function groupsFile({ path }: ElectionFolder): JsonFile<z.infer<typeof GROUPS>> {
   return new JsonFile(fileIn(path, 'groups.json'), GROUPS, { version: 1 })

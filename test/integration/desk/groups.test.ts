@@ -1,7 +1,7 @@
 /** Several groups of voters with the same questions, from the form to the tasks of each group. */
 import { strict as assert } from 'node:assert'
 import { draftProblems } from '../../../apps/desk/model/draft.ts'
-import { entriesOf } from '../../../apps/desk/pages/elections/poll.ts'
+import { entriesOf } from '../../../apps/desk/model/listing.ts'
 import type { DraftContent } from '../../../apps/desk/store/draft.ts'
 import type { ElectionSummary } from '../../../core/ledger/index.ts'
 import { atADesk, PASSPHRASE } from '../../support/desk/desk.ts'
@@ -84,16 +84,22 @@ describe('several groups of voters', () => {
   it('are one entry in the list of elections, in the phase that says most', () => {
     const about = { opensAt: 0, closesAt: 1, phase: 'tallied' } as unknown as ElectionSummary
     const id = 'A'.repeat(28)
+    const members = ['Athens', 'Piraeus'].map((name, i) => ({ uuid: `${id}1${i + 1}`, name }))
+    const poll = { id, kind: 'poll', name: 'Pool: part 2', members } as const
     const entries = entriesOf(
       [
         { ...about, uuid: `${id}12`, name: 'Pool: part 2: Piraeus', phase: 'open' },
         { ...about, uuid: 'AAAAAAAAAAAAAA', name: 'Bridge: old' },
         { ...about, uuid: `${id}11`, name: 'Pool: part 2: Athens' },
       ],
-      new Set([`${id}11`, `${id}12`]),
+      new Map(members.map(({ uuid }) => [uuid, poll])),
     )
     assert.deepEqual(
-      entries.map((entry) => [entry.name, entry.first.phase, ...entry.groups.map((group) => group.name)]),
+      entries.map((entry) => [
+        entry.name,
+        entry.first.phase,
+        ...(entry.electorates ?? []).map((group) => group.name),
+      ]),
       [
         ['Pool: part 2', 'open', 'Athens', 'Piraeus'],
         ['Bridge: old', 'tallied'],

@@ -1,10 +1,10 @@
 /** What the desk offers while the count of an election is on hold. */
 import assert from 'node:assert/strict'
+import { entriesOf } from '../../../apps/desk/model/listing.ts'
 import { type ElectionMail, isInTime } from '../../../apps/desk/model/mail.ts'
 import { singleMember } from '../../../apps/desk/model/members.ts'
 import { MAIL_BEFORE, MAIL_DURING } from '../../../apps/desk/model/tasks/mail.ts'
 import type { ElectionSnapshot } from '../../../apps/desk/model/tasks/task.ts'
-import { entriesOf } from '../../../apps/desk/pages/elections/poll.ts'
 import type { ElectionWithCeremony } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { type ElectionRecord, electorateUuid, statusOf } from '../../../core/ledger/index.ts'
@@ -56,7 +56,8 @@ describe('the desk during a hold', () => {
     const groups = openThenHeld()
       .toReversed()
       .map((record, i) => ({ ...record, ...record.draft, uuid: electorateUuid('A'.repeat(28), i) }))
-    const [poll] = entriesOf(groups, new Set(groups.map(({ uuid }) => uuid)))
+    const outline = { id: 'A'.repeat(28), kind: 'poll', name: 'Pool', members: groups } as const
+    const [poll] = entriesOf(groups, new Map(groups.map(({ uuid }) => [uuid, outline])))
     assert.equal(statusOf(poll!.first), 'open')
   })
 })

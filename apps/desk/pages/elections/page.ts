@@ -6,10 +6,7 @@ import {
   awaitsCount,
   type ElectionSummary,
   isBeforeCount,
-  isSeriesId,
   isUpcoming,
-  pollIdIn,
-  seriesIdIn,
   takesBallots,
 } from '../../../../core/ledger/index.ts'
 import { type Html, html, userText } from '../../../office/format/html.ts'
@@ -18,17 +15,18 @@ import { requestsOf } from '../../../office/reading/chain/requests.ts'
 import { LIST_LENGTHS, REQUESTS_READ_MAX } from '../../limits.ts'
 import { withLatestCopies } from '../../model/changes/listed.ts'
 import { publishedPoll } from '../../model/groups.ts'
+import { type ElectionListRow, entriesOf, type GroupOutline, readListedGroups } from '../../model/listing.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { readPlace } from '../../model/members.ts'
 import type { ElectionListEntry, NetworkCache } from '../../model/network-cache.ts'
 import { oldVotes } from '../../model/old-votes.ts'
-import { membersAmong } from '../../model/polls.ts'
 import { isAdministratorOf, isCorrectable } from '../../model/tasks/correction.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { type DeskVote, voteTasks } from '../../model/tasks/vote.ts'
 import { loadVote } from '../../model/vote.ts'
 import { dueLists } from '../../store/attendance.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
+import { isGroupFolder } from '../../store/groups.ts'
 import {
   actions,
   details,
@@ -44,11 +42,9 @@ import {
   withLink,
 } from '../frame/components.ts'
 import { inZone, zonesOf } from '../frame/subject.ts'
-import { withoutMotions } from '../meeting/entries.ts'
 import { type DeskPage, type DeskPageRequest, linkTo } from '../page.ts'
-import { withPapersJoined } from '../series/entries.ts'
 import { subjectOf } from './due.ts'
-import { type ElectionListRow, entriesOf, statusText } from './poll.ts'
+import { statusText } from './poll.ts'
 import { staleHtml } from './task-parts.ts'
 
 export const electionsPage: DeskPage = {
@@ -62,12 +58,10 @@ export const electionsPage: DeskPage = {
       reading.omitted > 0 && LIST_LENGTHS.find((length) => length > Math.max(newest, reading.value!.length))
     const all = await withoutExchanges(network!, reading.value ?? [])
     const published = await withLatestCopies(network!, all)
-    const known = new Set([...all, ...published].map(({ uuid }) => uuid))
+    const outlines = await readListedGroups(network!, all)
+    const entries = entriesOf(published, outlines)
+    const known = new Set([...[...all, ...published].map(({ uuid }) => uuid), ...entries.map(({ id }) => id)])
     const local = (await electionsIn(folder)).filter((uuid) => !known.has(uuid))
-    const entries = await withPapersJoined(
-      network!,
-      await withoutMotions(network!, entriesOf(published, await membersAmong(network!, published))),
-    )
     const old = reading.omitted > 0 ? await oldVotes(folder, network!, local, known) : []
     const unfinished = old.map(({ id, name }) =>
       name === undefined ? undefined : rowOf(id, name, t.tasks['put-away']),
@@ -93,7 +87,7 @@ export const electionsPage: DeskPage = {
     const titleOf = (uuid: string): string =>
       (all.find((one) => one.uuid === uuid) ?? old.find(({ id }) => id === uuid))?.name ?? t.unnamed
     const reminders = [
-      ...(await requestReminders(request, all)),
+      ...(await requestReminders(request, all, outlines)),
       ...due.map((uuid) =>
         withLink(
           texts.attendance.reminder({ election: titleOf(uuid) }),
@@ -132,9 +126,10 @@ export const electionsPage: DeskPage = {
 async function requestReminders(
   request: DeskPageRequest,
   all: readonly ElectionListEntry[],
+  outlines: ReadonlyMap<string, GroupOutline>,
 ): Promise<readonly Html[]> {
   const t = request.texts.elections
-  const lines = (await busyVotes(request, all)).map(async (vote) => {
+  const lines = (await busyVotes(request, all, outlines)).map(async (vote) => {
     const { name, snapshot } = vote.current
     const task = voteTasks(vote).due.find(
       (one) =>
@@ -155,10 +150,11 @@ async function requestReminders(
 async function busyVotes(
   desk: DeskPageRequest,
   all: readonly ElectionListEntry[],
+  outlines: ReadonlyMap<string, GroupOutline>,
 ): Promise<readonly DeskVote<DeskElection>[]> {
   const folders = new Set(await electionsIn(desk.folder))
   const isOwn = ({ uuid }: ElectionListEntry): boolean =>
-    folders.has(uuid) || folders.has(seriesIdIn(uuid) ?? '')
+    folders.has(uuid) || folders.has(outlines.get(uuid)?.id ?? '')
   const rank = (one: ElectionListEntry): number =>
     2 * Number(isOwn(one) && isBeforeCount(one)) + Number(isOwn(one) || isBeforeCount(one))
   const newest = all.toSorted((a, b) => rank(a) - rank(b)).slice(-REQUESTS_READ_MAX)
@@ -216,7 +212,7 @@ async function draftRow(
   const election = new ElectionFolder(folder, uuid)
   // A registrar's desk can have files for an election that was drafted elsewhere. Such an election gets no
   // row here. Nor does a group's election, because it appears under its poll.
-  if (pollIdIn(uuid) !== undefined || isSeriesId(uuid) || !(await election.hasDraft())) return undefined
+  if (isGroupFolder(election) || !(await election.hasDraft())) return undefined
   if ((await publishedPoll(election, network!)) !== undefined) return undefined
   const { name, corrects } = await election.draft.read()
   // A correction is a task of its vote. If it can no longer be published, the clerk must find it to delete it.
@@ -230,14 +226,14 @@ async function draftRow(
 
 function row(
   { texts }: DeskPageRequest,
-  { id, name, first, groups }: ElectionListRow,
+  { id, name, first, electorates = [] }: ElectionListRow,
   authors: ReadonlyMap<string, string>,
 ): Html {
   const links = list(
-    groups.map((group) => link(linkTo('election', { election: group.election.uuid }), userText(group.name))),
+    electorates.map((one) => link(linkTo('election', { election: one.uuid }), userText(one.name))),
   )
   const more =
-    groups.length === 0 ? undefined : details(texts.elections.groupsOf({ count: groups.length }), links)
+    electorates.length > 0 && details(texts.elections.groupsOf({ count: electorates.length }), links)
   const author = authors.get(first.uuid)
   const by = author && remark(html`${texts.keys.offices.administrator}: ${userText(author)}`)
   return rowOf(id, name, statusText(texts, first), [by, more])

@@ -1,10 +1,10 @@
 /** The one list of a vote's tasks. What needs action comes first, and finished tasks are folded. */
 
 import { storedCause, storedCauseText } from '../../../../client/causes/index.ts'
+import { isUuid } from '../../../../core/election/index.ts'
 import {
   closingOf,
   type ElectionRecord,
-  isPollId,
   isVoid,
   isVoided,
   madeChanges,
@@ -61,17 +61,20 @@ export const tasksPage: DeskPage = {
   path: 'election',
   show: async (request) => {
     const uuid = request.query.election ?? ''
-    const poll = isPollId(uuid) ? await pollScreen(request, uuid) : undefined
-    if (poll !== undefined) return poll
     const pageUrl = linkTo('election', { election: uuid })
     const working = workingScreen(request, pageUrl)
     if (working !== undefined) return working
+    const group = isUuid(uuid) ? (await request.network!.group(uuid)).value : undefined
+    if (group?.kind === 'poll') return pollScreen(request, group)
+    const roster = group?.kind === 'meeting' && group.members[0]?.read.record
+    if (roster) return { goTo: linkTo('election', { election: roster.draft.uuid }) }
+
     const vote = await loadVote(request, uuid)
     if (vote === undefined) return unknownElection(request)
     const election = vote.current
     const id = election.poll ?? vote.id
     if (id !== uuid) return { goTo: linkTo('election', { election: id }) }
-    const meeting = toMeeting(election.slowest?.record)
+    const meeting = toMeeting(election)
     // The members of a cancelled meeting must still be told, and the results of a past one declared.
     const isOwed = election.kind === 'meeting' && dueTasks(election.snapshot).length > 0
     if (meeting !== undefined && !isOwed) return meeting

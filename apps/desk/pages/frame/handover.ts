@@ -1,8 +1,10 @@
 /** Saves and opens the encrypted file that a step passes from one registrar to the others. */
 
+import { equalBytes } from '../../../../core/base/index.ts'
 import { registrarsOf } from '../../../../core/ledger/index.ts'
 import { isFailure } from '../../../office/error.ts'
 import type { Html } from '../../../office/format/html.ts'
+import { nameOf } from '../../../office/network/party-names.ts'
 import {
   type HandoverFiles,
   type HandoverStep,
@@ -10,7 +12,7 @@ import {
   sealHandover,
 } from '../../../office/signing/handover.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { isOwnKey } from '../../model/tasks/task.ts'
+import { heldKey } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
 import type { DeskPageRequest, DownloadResponse, FieldErrors } from '../page.ts'
 import { actions, paragraph } from './components.ts'
@@ -25,14 +27,15 @@ type OrErrors<T> = Promise<T | { readonly errors: FieldErrors }>
 /** Draws the button that saves the file. The page at `path` gets the action `handover`. */
 export async function handoverForm(
   request: DeskPageRequest,
-  { uuid, snapshot }: DeskElection,
+  { uuid, slowest }: Pick<DeskElection, 'uuid' | 'slowest'>,
   path: string,
   errors: FieldErrors = {},
 ): Promise<Html> {
   const { texts } = request
-  const { slowest, nameOf } = snapshot
-  const others = registrarsOf(slowest!.record).filter((key) => !isOwnKey(snapshot, key))
-  const names = formatOf(texts).names(others.map(nameOf))
+  const own = await heldKey(request.folder, 'registrar')
+  const offices = await request.network!.knownOffices()
+  const others = registrarsOf(slowest!.record).filter((key) => own === undefined || !equalBytes(key, own))
+  const names = formatOf(texts).names(others.map((key) => nameOf(offices, 'registrar', key)))
   return electionForm(path, uuid, [
     paragraph(texts.handover.send({ names })),
     await unlockField(request, 'registrar', errors),

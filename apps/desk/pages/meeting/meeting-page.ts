@@ -1,12 +1,13 @@
 /** The shared wrapper of the pages about a meeting. Their address names the roster, as `election`. */
 
 import { followMeeting, type MeetingProceedings } from '../../../../client/index.ts'
-import { closingOf, seriesIdIn } from '../../../../core/ledger/index.ts'
+import { isUuid } from '../../../../core/election/index.ts'
+import { closingOf } from '../../../../core/ledger/index.ts'
 import { type ActPlan, type ApprovedPlan, approve } from '../../../office/signing/plan.ts'
 import { openSession, type SigningSession } from '../../../office/signing/session.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { electionZone } from '../../model/load-election.ts'
-import { meetingKeys } from '../../model/meeting.ts'
+import { meetingKeys, readMeetingId } from '../../model/meeting.ts'
 import { type DeskOffice, keyPath } from '../../store/keys.ts'
 import { unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
@@ -44,9 +45,10 @@ async function withMeeting(
   uuid: string,
   use: (request: DeskPageRequest, meeting: MeetingProceedings) => Promise<PageResponse>,
 ): Promise<PageResponse> {
-  const id = seriesIdIn(uuid)
-  if (id === undefined) return unknownElection(request)
-  const { value, problem } = await request.network!.meeting(id)
+  if (!isUuid(uuid)) return unknownElection(request)
+  const { value: id, problem: unread } = await readMeetingId(request.network!, uuid)
+  if (id === undefined && unread === undefined) return unknownElection(request)
+  const { value, problem = unread } = id === undefined ? {} : await request.network!.meeting(id)
   if (value === undefined) return { title: request.texts.problem, body: errorHtml(request.texts, problem) }
   const { record } = value.roster
   if (record.roll === undefined) return { goTo: linkIn(value, 'election') }

@@ -235,7 +235,7 @@ async function fileHtml(request: DeskPageRequest, meeting: MeetingProceedings): 
   const { keyring } = seatIn(request, meeting)
   if (!(await meetingKeys(request, meeting)).registrar || !(await motionsOf(request, meeting)))
     return undefined
-  const roster = registrars.length > 1 && (await loadElection(request, uuid))
+  const roster = registrars.length > 1 && { uuid, slowest: meeting.roster }
   const content = [
     roster && (await handoverForm({ ...request, keyring }, roster, 'meeting')),
     paragraph(link(linkIn(meeting, 'meeting', { file: 'yes' }), t.saveFile)),

@@ -1,21 +1,24 @@
 /** The parts that the pages of an election get if it has several ballot papers. */
+import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
 import type { PaperSeries } from '../../../../core/election/rules/index.ts'
-import { type ElectionRecord, membershipOf } from '../../../../core/ledger/index.ts'
+import { companionOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
 import { type Html, type HtmlPart, html, userText } from '../../../office/format/html.ts'
-import type { CertifiedPapers } from '../../../office/reading/chain/papers.ts'
 import { type Allotment, audienceOf } from '../../../office/register/rolls/series/allot.ts'
 import { type GroupSelection, ownRecord } from '../../model/members.ts'
 import { heading, list, panelOf, rowLink, stack, table } from '../frame/components.ts'
 import { linkTo } from '../page.ts'
 
-/** Returns the id of the series if an election is one of its ballot papers. */
-export function seriesOfPaper(election: GroupSelection): string | undefined {
+/** Whether an election is one ballot paper of a series, and no copy. */
+export function isSinglePaper(election: GroupSelection): boolean {
   const record = ownRecord(election)
-  const member = record && membershipOf(record)
-  return member?.series.kind === 'papers' ? member.id : undefined
+  return record !== undefined && companionOf(record).series?.kind === 'papers'
 }
+
+// OLD-91: use `isSinglePaper`.
+export const seriesOfPaper = (election: GroupSelection): true | undefined =>
+  isSinglePaper(election) || undefined
 
 export function audienceHtml(texts: Texts, series: PaperSeries, paper: number): HtmlPart {
   const audience = audienceOf(series, paper)
@@ -46,11 +49,11 @@ export function allotmentHtml(
 /** Links to the page `path` of each paper. */
 export function paperLinks(
   texts: Texts,
-  { papers }: CertifiedPapers,
+  papers: ElectionGroup,
   path: string,
   about: (record: ElectionRecord) => HtmlPart,
 ): Html {
-  const rows = papers.map(({ record }) =>
+  const rows = currentRecords(papers).map((record) =>
     rowLink(linkTo(path, { election: record.draft.uuid }), userText(record.draft.name), about(record)),
   )
   return stack([heading(texts.papers.title), list(rows, 'tasks')])

@@ -1,6 +1,6 @@
 /** The page with the results of all ballot papers. One button recounts them all. */
 
-import { type ElectionFigures, lacksPaperTotals } from '../../../../client/index.ts'
+import { currentRecords, type ElectionFigures, lacksPaperTotals } from '../../../../client/index.ts'
 import { closingOf, type ElectionRecord, isVoid, leftOutCount } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { userText } from '../../../office/format/html.ts'
@@ -46,7 +46,7 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
   const { texts } = request
   const t = texts.afterwards.result
   const own = await votersTexts(request, progress.letters)
-  const records = papers.papers.map(({ record }) => record)
+  const records = currentRecords(papers)
   const results = await Promise.all(records.map((record) => resultOf(request, own, record)))
   const words = await loadOverviewLocale(texts, records[0]!)
   const rows = results.map(({ figures }, i) => overviewPaper(records[i]!, words, figures))

@@ -4,12 +4,12 @@
  */
 
 import { fileAmong } from '../../../../core/election/files/index.ts'
-import { pollIdIn } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html } from '../../../office/format/html.ts'
 import type { TrialFile } from '../../../pages/index.ts'
 import { languageOf } from '../../languages.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
+import { isGroupFolder } from '../../store/groups.ts'
 import { documentDownload, draftAppearance } from '../appearance/shown.ts'
 import { heading, linkButton, paragraph, section } from '../frame/components.ts'
 import { type DeskPage, type DeskPageRequest, type DownloadResponse, linkTo } from '../page.ts'
@@ -97,7 +97,7 @@ async function readDraft(
   const election = new ElectionFolder(folder, uuid)
   // Published drafts have no trial run. Neither do the groups of a poll, because their folders are only
   // created when the poll is published.
-  if (pollIdIn(uuid) !== undefined || !(await election.hasDraft())) return []
+  if (isGroupFolder(election) || !(await election.hasDraft())) return []
   if ((await election.progress.read()).isPublishing) return []
   const draft = await election.draft.read()
   const trial = trialElection(draft, now, texts)

@@ -2,8 +2,8 @@
 
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import type { NetworkCache } from '../../../../apps/desk/model/network-cache.ts'
-import { membersAmong } from '../../../../apps/desk/model/polls.ts'
+import { readListedGroups } from '../../../../apps/desk/model/listing.ts'
+import type { ElectionListEntry, NetworkCache } from '../../../../apps/desk/model/network-cache.ts'
 import { gapsOf } from '../../../../apps/desk/pages/results/poll-result.ts'
 import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
 import { groupScreen } from '../../../../apps/pages/results/group.ts'
@@ -84,24 +84,6 @@ describe('an id that an election and a poll both have', () => {
       })
     })
 
-  it('is settled by the desk once, and not for each list', async () => {
-    const chain = aChain()
-    const { drafts } = rivals(chain)
-    const all = [drafts.election!, drafts.north!, drafts.south!]
-    for (const draft of all) extend(chain, [draft])
-    const listed = all.flatMap((one) =>
-      one.kind === 'draft' ? [one.draft] : [],
-    ) as unknown as ElectionSummary[]
-    const codes = ['no-peer', 'unknown-election']
-    const election = async (uuid: string): Promise<object> => ({ value: { record: recordOf(chain, uuid) } })
-    const poll = async (): Promise<object> => ({
-      problem: { code: codes.shift() ?? assert.fail('asked again') },
-    })
-    const cache = { trust: chain, election, poll } as unknown as NetworkCache
-    for (let i = 0; i < 3; i++) assert.equal((await membersAmong(cache, listed)).size, 0)
-    assert.deepEqual(codes, [])
-  })
-
   it('is refused for an election once the poll has its first electorate', () => {
     const chain = aChain()
     const { drafts } = rivals(chain)
@@ -131,21 +113,20 @@ describe('the electorates of a poll: a poll among whose ids another administrato
     assert.equal(entriesOf({ elections, administrators: ['1', '1'] }).length, 2)
   })
 
-  it('is read again by the desk only when the list has a further group, if it is not whole', async () => {
-    const chain = aChain()
-    const id = 'A'.repeat(28)
-    const listed = [{ uuid: electorateUuid(id, 0) }] as ElectionSummary[]
+  it('is read again by the desk only after a silence or with a further group, if it is not whole', async () => {
+    const electorate = (i: number): ElectionListEntry =>
+      ({
+        uuid: electorateUuid('A'.repeat(28), i),
+        name: `Pool: ${i}`,
+        administrator: '1',
+      }) as ElectionListEntry
+    const listed = [electorate(0), electorate(1)]
     let reads = 0
-    const election = async (uuid: string): Promise<object> => {
-      reads++
-      return { value: { record: { draft: aDraft({ uuid }), administrator: keyOf('administrator 2') } } }
-    }
-    const elections = async (): Promise<object> => ({ value: listed })
-    const cache = { trust: chain, election, elections } as unknown as NetworkCache
-    for (let i = 0; i < 3; i++) assert.equal((await membersAmong(cache, listed)).size, 0)
-    assert.equal(reads, 1)
-    listed.push({ uuid: electorateUuid(id, 1) } as ElectionSummary)
-    await membersAmong(cache, listed)
+    const group = async (): Promise<object> => (++reads === 1 ? { problem: { code: 'no-peer' } } : {})
+    const cache = { group, forget: () => {} } as unknown as NetworkCache
+    for (let i = 0; i < 4; i++) assert.equal((await readListedGroups(cache, listed)).size, 0)
+    assert.equal(reads, 2)
+    await readListedGroups(cache, [...listed, electorate(2)])
     assert.equal(reads, 3)
   })
 

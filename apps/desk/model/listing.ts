@@ -1,0 +1,112 @@
+/** Gives each complete poll, series and meeting one entry in the network's list of elections. */
+import { type ElectionGroup, pollsAmong, seriesAmong } from '../../../client/index.ts'
+import { groupBy, memoize } from '../../../core/base/index.ts'
+import {
+  type ElectionStatus,
+  type ElectionSummary,
+  isUpcoming,
+  statusOf,
+} from '../../../core/ledger/index.ts'
+import { PROGRESS } from './members.ts'
+import type { CachedRead, ElectionListEntry, NetworkCache } from './network-cache.ts'
+
+/** The parts of a complete group that its drafts fix. A meeting may have further motions by now. */
+export interface GroupOutline extends Pick<ElectionGroup, 'id' | 'kind' | 'name'> {
+  /** The members as first drafted. */
+  readonly members: readonly { readonly uuid: string; readonly name: string }[]
+}
+
+/** One election, or all members of a group. */
+export interface ElectionListRow {
+  /** The id of the entry's page. */
+  readonly id: string
+  readonly name: string
+  /** The election whose status the entry shows. */
+  readonly first: ElectionSummary
+  /** The electorates of a poll. */
+  readonly electorates?: GroupOutline['members']
+}
+
+const outlinesIn = memoize((_: NetworkCache) => new Map<string, GroupOutline>())
+/** The number of listed members with which an id last failed to be a complete group. */
+const failuresIn = memoize((_: NetworkCache) => new Map<string, number>())
+
+/** A poll shows the electorate whose status has the lowest number. */
+const POLL_ORDER: Readonly<Record<ElectionStatus, number>> = {
+  ...PROGRESS,
+  open: -2,
+  'on-hold': -1,
+  closed: -1,
+}
+
+/** Reads a complete poll, series or meeting once. The reading has no value for any other id. */
+export async function readOutline(network: NetworkCache, id: string): Promise<CachedRead<GroupOutline>> {
+  const known = outlinesIn(network).get(id)
+  if (known !== undefined) return { value: known }
+  const { value: group, ...reading } = await network.group(id)
+  if (group === undefined || group.kind === 'election' || group.missing.length > 0) return reading
+
+  const members = group.members.map(({ name, corrected, read }) => ({
+    uuid: (corrected[0] ?? read).record.draft.uuid,
+    name,
+  }))
+  const value = { id, kind: group.kind, name: group.name, members }
+  outlinesIn(network).set(id, value)
+  return { value }
+}
+
+/** Returns the complete groups in a list, by the uuids of their members. */
+export async function readListedGroups(
+  network: NetworkCache,
+  elections: readonly ElectionListEntry[],
+): Promise<ReadonlyMap<string, GroupOutline>> {
+  const list = { elections, administrators: elections.map(({ administrator }) => administrator) }
+  const failures = failuresIn(network)
+  const groups = new Map<string, GroupOutline>()
+  // Check one at a time, so that thousands of forged polls do not delay the clerk's other reads.
+  for (const { id, members } of [...pollsAmong(list), ...seriesAmong(list)]) {
+    if (failures.get(id) === members.length) continue
+    // The list can be newer than the cached members.
+    if (!outlinesIn(network).has(id)) network.forget(id)
+    const { value, problem } = await readOutline(network, id)
+    if (value === undefined) {
+      if (problem === undefined) failures.set(id, members.length)
+      continue
+    }
+    const uuids = value.kind === 'meeting' ? members : value.members.map(({ uuid }) => uuid)
+    for (const uuid of uuids) groups.set(uuid, value)
+  }
+  return groups
+}
+
+/** Returns the entries of a list, in the network's order. */
+export function entriesOf(
+  elections: readonly ElectionSummary[],
+  groups: ReadonlyMap<string, GroupOutline>,
+): readonly ElectionListRow[] {
+  return [...groupBy(elections, ({ uuid }) => groups.get(uuid) ?? uuid)].flatMap(([group, listed]) => {
+    if (typeof group === 'string') return listed.map(rowOf)
+    const { id, kind, name, members } = group
+    if (kind === 'meeting') return meetingRow(group, listed) ?? []
+
+    const order = kind === 'poll' ? POLL_ORDER : PROGRESS
+    const [first] = listed.toSorted((a, b) => order[statusOf(a)] - order[statusOf(b)])
+    return first ? { id, name, first, ...(kind === 'poll' && { electorates: members }) } : []
+  })
+}
+
+function rowOf(first: ElectionSummary): ElectionListRow {
+  return { id: first.uuid, name: first.name, first }
+}
+
+/** Shows a meeting by its roster. The ledger never opens a roster, and abandons it when the meeting ends. */
+function meetingRow(
+  { members }: GroupOutline,
+  listed: readonly ElectionSummary[],
+): ElectionListRow | undefined {
+  const roster = listed.find(({ uuid }) => uuid === members[0]?.uuid)
+  if (roster === undefined) return undefined
+  if (isUpcoming(roster) && !listed.every(isUpcoming)) return rowOf({ ...roster, phase: 'open', course: {} })
+  const wasHeld = statusOf(roster) === 'abandoned' && roster.roll !== undefined
+  return rowOf(wasHeld ? { ...roster, phase: 'tallied' } : roster)
+}

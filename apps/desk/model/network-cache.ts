@@ -10,7 +10,6 @@ import {
   type CertifiedExchange,
   type CertifiedGenesis,
   type CertifiedGovernance,
-  type CertifiedPoll,
   type CertifiedVoter,
   type Checkpoint,
   type Client,
@@ -227,11 +226,6 @@ export class NetworkCache {
    */
   voter(uuid: string, credential: Uint8Array): Promise<CachedRead<CertifiedVoter>> {
     return this.#read(`voter ${uuid} ${toHex(credential)}`, (client) => client.voter(uuid, credential))
-  }
-
-  /** Reads a poll, in which several electorates vote on the same questions. */
-  poll(id: string): Promise<CachedRead<CertifiedPoll>> {
-    return this.#read(`poll ${id}`, (client) => client.poll(id))
   }
 
   /** Reads how far a meeting has come. */

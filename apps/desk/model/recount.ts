@@ -2,19 +2,15 @@
 
 import { createReadStream } from 'node:fs'
 import { stat } from 'node:fs/promises'
+import { allRecords } from '../../../client/index.ts'
 import { statusOf } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { partOf, type Reporter } from '../../office/diagnostics/reporter.ts'
 import { makePrivateDirectory, replaceFile } from '../../office/files/read-write.ts'
 import type { NetworkConnection } from '../../office/network/connection.ts'
-import {
-  type CertifiedContent,
-  savePublicRecord,
-  seriesReport,
-} from '../../office/output/report/certified.ts'
+import { type CertifiedContent, groupReport, savePublicRecord } from '../../office/output/report/certified.ts'
 import { declarationPage } from '../../office/output/report/declaration.ts'
 import { auditFailure } from '../../office/reading/archives/verify.ts'
-import { wholeSeries } from '../../office/reading/chain/series.ts'
 import { afterwardsFile, isCurrent, stateOf } from '../store/afterwards.ts'
 import { ElectionFolder } from '../store/election.ts'
 import { fileIn } from '../store/files.ts'
@@ -30,8 +26,6 @@ interface Recount {
   readonly calls: number | undefined
   /** The id of the poll with which the election is declared. */
   readonly poll?: string | undefined
-  /** The id of the election's whole group. */
-  readonly group?: string | undefined
 }
 
 export async function recountElection(
@@ -66,13 +60,13 @@ export async function recountElection(
 
 /** Recounts all ballot papers or motions, and writes their one report. Then throws if it has found a fault. */
 export async function recountSeries(
-  { desk, folder, language, calls, group }: Recount,
+  { desk, folder, language, calls }: Recount,
   connection: NetworkConnection,
   reporter: Reporter,
 ): Promise<void> {
-  const series = await wholeSeries(connection.client, group ?? folder.uuid)
-  if (series === undefined) return
-  const counted = series.records.filter(({ result }) => result !== undefined)
+  const series = await connection.client.wholeGroup(folder.uuid)
+  if (series.series === undefined) return
+  const counted = allRecords(series).filter(({ result }) => result !== undefined)
   const step = (i: number): Reporter =>
     partOf(reporter, i / (counted.length + 1), (i + 1) / (counted.length + 1))
   const audited = new Map<string, CertifiedContent>()
@@ -81,7 +75,7 @@ export async function recountSeries(
     const recount = { desk, folder: own, language, calls: undefined }
     audited.set(draft.uuid, await recountElection(recount, connection, step(i)))
   }
-  const { page, problem } = await seriesReport(
+  const { page, problem } = await groupReport(
     series,
     connection,
     step(counted.length),

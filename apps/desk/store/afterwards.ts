@@ -6,13 +6,13 @@ import { isoTime, toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import {
   agreedTotals,
-  applies,
   closingOf,
   companionOf,
   type ElectionRecord,
   statusOf,
   votersOnPaper,
 } from '../../../core/ledger/index.ts'
+import { takesAcceptance } from '../../office/plans/changes/older-acts.ts'
 import { deletePrivate } from '../../office/register/codes/forget.ts'
 import { CONTEST_MS } from '../limits.ts'
 import { ElectionFolder } from './election.ts'
@@ -81,7 +81,7 @@ export function stateOf(record: ElectionRecord): string {
  * accepted a difference.
  */
 function mayBeMiscounted(record: ElectionRecord): boolean {
-  if (!applies('reconciliation', record)) return false
+  if (!takesAcceptance(record)) return false
   if (companionOf(record).rules?.quorum?.counts !== 'people') return false
 
   const isAcceptedPoll =

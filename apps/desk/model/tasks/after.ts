@@ -4,7 +4,6 @@ import { type ElectionWithCeremony, missingForTickets, missingNames } from '../.
 import {
   agreedTotals,
   allTrustees,
-  applies,
   awaitsCount,
   awaitsValidators,
   closingOf,
@@ -19,6 +18,7 @@ import {
   statusOf,
   votersOnPaper,
 } from '../../../../core/ledger/index.ts'
+import { takesDeclaration } from '../../../office/plans/changes/older-acts.ts'
 import { CONTEST_MS } from '../../limits.ts'
 import { recordsOf } from '../members.ts'
 import { declare, hasTooFewBallots, lacksDeclaration, print, provisional, release } from './ending.ts'
@@ -75,8 +75,7 @@ const result: TaskRule = (snapshot) => {
   const { record } = slowest
   if (isRoster(record)) return undefined
   if (hasResult(record)) {
-    if (applies('endings', record) && statusOf(record) !== 'declared')
-      return blocked('result', 'not-declared')
+    if (takesDeclaration(record) && statusOf(record) !== 'declared') return blocked('result', 'not-declared')
     // An older result stays in reach while it lacks its paper totals.
     return files.isRecounted ? done('result') : { ...todo('result'), isOptional: lacksTotals(record) }
   }

@@ -7,14 +7,14 @@ import {
   administratorOf,
   canBeCopied,
   closingOf,
+  companionOf,
   type ElectionRecord,
   isVoid,
   isVoided,
   madeChanges,
-  membershipOf,
   registrarsOf,
 } from '../../../../core/ledger/index.ts'
-import { isChangeable } from '../../../office/plans/changes/scope.ts'
+import { isChangeable } from '../../../office/plans/changes/subjects.ts'
 import { requestsOf, type SignatureRequest } from '../../../office/reading/chain/requests.ts'
 import { CONTEST_MS } from '../../limits.ts'
 import { beginsCorrection } from '../changes/reason.ts'
@@ -63,7 +63,7 @@ export function isUnfinished(correction: PendingCorrection, { now, files }: Elec
   // Registrars void a result in order to vote again.
   if (isVoided(original)) return true
   // Papers without a roll are drafted anew as a whole, so no copy follows their withdrawal.
-  if (original.roll === undefined && membershipOf(original) !== undefined) return hasLapsed
+  if (original.roll === undefined && companionOf(original).series !== undefined) return hasLapsed
   return hasLapsed || madeChanges(original).some(({ request }) => beginsCorrection(request))
 }
 

@@ -1,10 +1,11 @@
 /** Draws the tasks that need action now: what must happen, who must act, by when, and one button. */
 import { changeText, courseLines, withdrawalLines } from '../../../../client/changes/index.ts'
-import { applies, closingOf, hasCountBegun, isVoid, openingOf } from '../../../../core/ledger/index.ts'
+import { closingOf, hasCountBegun, isVoid, openingOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
 import { type Html, type HtmlPart, html, userText } from '../../../office/format/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
+import { offersOf } from '../../../office/plans/changes/older-acts.ts'
 import type { SignatureRequest } from '../../../office/reading/chain/requests.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import { decisionsOf } from '../../model/ending.ts'
@@ -94,7 +95,8 @@ async function trusteesField(
   { texts, network }: DeskPageRequest,
   { hasLapsed }: PendingCorrection,
 ): Promise<PageContent> {
-  const mayChange = hasLapsed && applies('pollCopies', (await decisionsOf(network!))?.version ?? 0)
+  const mayChange =
+    hasLapsed && offersOf((await decisionsOf(network!))?.version ?? 0).letsCopiesChangeTrustees
   return mayChange && checkbox('trustees', texts.successor.otherTrustees, false)
 }
 

@@ -18,7 +18,7 @@ import { ballotsHtml, rulesLink, termsHtml, termsWarningsHtml } from './terms.ts
  */
 export async function electionSummary(
   { network, texts }: DeskPageRequest,
-  { uuid, papers, members, snapshot, lineage }: DeskElection,
+  { uuid, papers, members, snapshot, lineage, group }: DeskElection,
   { hasSeenBallot }: { readonly hasSeenBallot: boolean },
 ): Promise<{ readonly summary: PageContent; readonly more: PageContent; readonly isShownWhole: boolean }> {
   const records = members.map(({ record }) => record)
@@ -33,7 +33,7 @@ export async function electionSummary(
   ]
   // Ballot papers with the same terms show them once.
   const terms = records.map((record) =>
-    stack([termsHtml(texts, record, origin), termsWarningsHtml(texts, record)]),
+    stack([termsHtml(texts, record, origin), termsWarningsHtml(texts, record, group?.kind === 'poll')]),
   )
   const whole = [
     ballotsHtml(words, ballots, papers?.series),

@@ -14,7 +14,7 @@ import { loadTexts as loadCauses } from '../../../locales/compiled/causes.ts'
 import { type Html, html } from '../../../office/format/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
 import { isolated } from '../../../office/output/report/locale.ts'
-import { isChangeable } from '../../../office/plans/changes/scope.ts'
+import { isChangeable } from '../../../office/plans/changes/subjects.ts'
 import { takesVoterChanges } from '../../../office/plans/voters/code-change.ts'
 import { READING_FRESH_MS } from '../../limits.ts'
 import { finishFollowUp } from '../../model/follow-ups.ts'
@@ -47,7 +47,7 @@ import {
 import { errorHtml } from '../frame/errors.ts'
 import { about } from '../frame/subject.ts'
 import { workingScreen, workReport } from '../frame/working.ts'
-import { isPastMeeting, toMeeting } from '../meeting/entries.ts'
+import { isPastMeeting, meetingDetour } from '../meeting/entries.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { tableLinks } from '../voters/table.ts'
@@ -74,7 +74,7 @@ export const tasksPage: DeskPage = {
     const election = vote.current
     const id = election.poll ?? vote.id
     if (id !== uuid) return { goTo: linkTo('election', { election: id }) }
-    const meeting = toMeeting(election)
+    const meeting = meetingDetour(election)
     // The members of a cancelled meeting must still be told, and the results of a past one declared.
     const isOwed = election.kind === 'meeting' && dueTasks(election.snapshot).length > 0
     if (meeting !== undefined && !isOwed) return meeting

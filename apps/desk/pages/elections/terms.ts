@@ -8,7 +8,6 @@ import {
   companionOf,
   isRoster,
   lacksCompanion,
-  pollIdIn,
   provisionsOf,
   releaseMsOf,
   type WithCompanion,
@@ -126,11 +125,11 @@ export function termsHtml(
 }
 
 /** Tells a registrar what the terms of a published election do not show at a glance. */
-export function termsWarningsHtml(texts: Texts, record: WithCompanion): Html {
+export function termsWarningsHtml(texts: Texts, record: WithCompanion, isElectorate = false): Html {
   const { draft } = record
   const place = userText(`(results.html#${draft.uuid})`)
   return stack([
-    companionOf(record).rules && pollIdIn(draft.uuid) !== undefined && paragraph(texts.elections.rulesOfPoll),
+    companionOf(record).rules && isElectorate && paragraph(texts.elections.rulesOfPoll),
     lacksCompanion(record) && paragraph(texts.decision.lacksRules),
     readDescription(draft.description).file && paragraph(html`${texts.elections.readTranslations} ${place}`),
     isShortElection(draft) && !isRoster(record) && paragraph(texts.draft.warnings.short),

@@ -1,11 +1,19 @@
 /** The page that adds up the results of several groups of voters who answered the same questions. */
 
-import { addFigures, type CertifiedPoll, gapOf } from '../../../../client/index.ts'
-import { closingOf, isPollId } from '../../../../core/ledger/index.ts'
+import {
+  addFigures,
+  asResult,
+  countGroup,
+  currentRecords,
+  type GroupResult,
+  gapOf,
+} from '../../../../client/index.ts'
+import { isUuid } from '../../../../core/election/index.ts'
+import { closingOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
 import { otherQuestionsMessage } from '../../../office/reading/chain/other-questions.ts'
-import { publicText, votersTexts } from '../../languages.ts'
+import { votersTexts } from '../../languages.ts'
 import { presentSettings } from '../../model/desk.ts'
 import { electionZone } from '../../model/load-election.ts'
 import { checkedFigures } from '../../store/afterwards.ts'
@@ -15,9 +23,7 @@ import { unknownElection } from '../elections/election-page.ts'
 import { linkButton, panelOf, paragraph } from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { errorHtml } from '../frame/errors.ts'
-import { readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { textLanguageForm } from '../frame/language.ts'
 import { about } from '../frame/subject.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { recountDownload, recountFilesHtml } from './recount-files.ts'
@@ -32,7 +38,7 @@ export const pollResultPage: DeskPage = { path: 'poll-result', show }
  */
 export function gapsOf(
   texts: Texts,
-  { electorates, otherDescriptions }: Pick<CertifiedPoll, 'electorates' | 'otherDescriptions'>,
+  { members: electorates, otherDescriptions }: Pick<GroupResult, 'members' | 'otherDescriptions'>,
 ): readonly string[] {
   const t = texts.afterwards.result
   const silent = electorates.filter((one) => gapOf(one) === 'result')
@@ -51,21 +57,27 @@ async function show(request: DeskPageRequest): Promise<PageResponse> {
   const { texts, network, query } = request
   const t = texts.afterwards.result
   const id = query.poll ?? ''
-  if (!isPollId(id)) return unknownElection(request)
-  const { value: poll, problem } = await network!.poll(id)
+  const { value: poll, problem } = isUuid(id) ? await network!.group(id) : {}
   const back = [linkTo('election', { election: id }), poll?.name ?? texts.elections.title] as const
-  if (poll === undefined) return { title: t.ofAll, back, body: errorHtml(texts, problem) }
-  const { record } = poll.electorates[0]!.read
+  if (poll === undefined && problem !== undefined)
+    return { title: t.ofAll, back, body: errorHtml(texts, problem) }
+  if (poll?.kind !== 'poll') return unknownElection(request)
+  const counted = await asResult(countGroup(poll))
+  if (!counted.ok) return { title: t.ofAll, back, body: errorHtml(texts, counted.error) }
+
+  const { record } = poll.members[0]!.read
   const subject = { name: poll.name, timeZone: await electionZone(request, record.draft.uuid, record) }
-  return about(request, subject, async (local) => ({ back, ...(await resultOf(local, id, poll)) }))
+  return about(request, subject, async (local) => ({ back, ...(await resultOf(local, counted.value)) }))
 }
 
-async function resultOf(request: DeskPageRequest, id: string, poll: CertifiedPoll): Promise<PageResponse> {
+async function resultOf(request: DeskPageRequest, poll: GroupResult): Promise<PageResponse> {
+  const { id } = poll
+  const records = currentRecords(poll)
   const { texts, query } = request
   const t = texts.afterwards.result
   if (poll.otherQuestions !== undefined)
     return { title: t.ofAll, body: panelOf([textOf(otherQuestionsMessage(poll.otherQuestions), texts.tag)]) }
-  const parts = poll.electorates.map(({ read: { record } }) =>
+  const parts = records.map((record) =>
     checkedFigures(new ElectionFolder(request.folder, record.draft.uuid), record),
   )
   const sum = addFigures(await Promise.all(parts))
@@ -80,11 +92,10 @@ async function resultOf(request: DeskPageRequest, id: string, poll: CertifiedPol
   const notice = await noticeText(
     own,
     figures,
-    formatOf(own).time(Math.max(...poll.electorates.map(({ read }) => closingOf(read.record)))),
+    formatOf(own).time(Math.max(...records.map(closingOf))),
     page[0],
   )
-  const elections = poll.electorates.map(({ read }) => read)
-  const warnings = [...gapsOf(own, poll), ...(await loneWarnings(request, own, elections))]
+  const warnings = [...gapsOf(own, poll), ...(await loneWarnings(request, own, poll.selected))]
   return {
     title: t.ofAll,
     body: [
@@ -92,14 +103,12 @@ async function resultOf(request: DeskPageRequest, id: string, poll: CertifiedPol
       await summaryHtml(texts, figures),
       paragraph(linkButton(linkTo('poll-result', { poll: id, file: 'table' }), t.saveTable, 'secondary')),
       recountFilesHtml(texts, figures, (file) => linkTo('poll-result', { poll: id, file })),
-      announcementHtml(
-        texts,
-        elections.map(({ record }) => record),
-        [
-          readyText(texts, 'notice', t.notice, publicText(request, own, [notice, ...warnings].join('\n\n'))),
-          textLanguageForm(texts, own, { page: 'poll-result', id: 'notice', query: { poll: id } }),
-        ],
-      ),
+      announcementHtml(request, own, {
+        records,
+        parts: [notice, ...warnings],
+        page: 'poll-result',
+        query: { poll: id },
+      }),
     ],
   }
 }

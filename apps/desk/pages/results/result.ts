@@ -7,7 +7,6 @@ import { factorProofsOf } from '../../../../client/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
 import {
   agreedTotals,
-  applies,
   closingOf,
   type ElectionRecord,
   leftOutCount,
@@ -17,6 +16,7 @@ import {
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
 import { type Html, html } from '../../../office/format/html.ts'
+import { takesDeclaration } from '../../../office/plans/changes/older-acts.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import { presentSettings } from '../../model/desk.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
@@ -92,26 +92,38 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
       heading(t.recount),
       recordHtml(request, uuid, record, after),
       recountFilesHtml(texts, figures, (file) => linkTo('result', { election: uuid, file })),
-      announcementHtml(
-        texts,
-        [record],
-        [
-          readyText(texts, 'notice', t.notice, publicText(request, own, [notice, ...warnings].join('\n\n'))),
-          textLanguageForm(texts, own, { page: 'result', id: 'notice', query: { election: uuid } }),
-        ],
-      ),
+      announcementHtml(request, own, {
+        records: [record],
+        parts: [notice, ...warnings],
+        page: 'result',
+        query: { election: uuid },
+      }),
       onwardHtml(texts, election),
     ],
   }
 }
 
-/** Draws the text for the public. It is folded while a result is provisional. */
+interface Announcement {
+  readonly records: readonly ElectionRecord[]
+  /** The paragraphs, in the voters' language. */
+  readonly parts: readonly string[]
+  /** The path and query of the page that shows it. */
+  readonly page: string
+  readonly query: Readonly<Record<string, string>>
+}
+
+/** Draws the text for the public in the voters' language `own`. It is folded while a result is provisional. */
 export function announcementHtml(
-  texts: Texts,
-  records: readonly ElectionRecord[],
-  content: PageContent,
+  request: DeskPageRequest,
+  own: Texts,
+  { records, parts, page, query }: Announcement,
 ): PageContent {
-  const isProvisional = records.some((one) => applies('endings', one) && statusOf(one) === 'tallied')
+  const { texts } = request
+  const content = [
+    readyText(texts, 'notice', texts.afterwards.result.notice, publicText(request, own, parts.join('\n\n'))),
+    textLanguageForm(texts, own, { page, id: 'notice', query }),
+  ]
+  const isProvisional = records.some((one) => takesDeclaration(one) && statusOf(one) === 'tallied')
   return isProvisional
     ? details(texts.ending.announceProvisional, content)
     : [heading(texts.afterwards.result.announce), content]
@@ -197,7 +209,7 @@ export async function beginRecount(
   path: string,
   run: (...args: Parameters<typeof recountElection>) => Promise<unknown>,
 ): Promise<undefined> {
-  const { folder, joint, group } = election
+  const { folder, joint } = election
   const poll = joint?.kind === 'poll' ? joint.id : undefined
   const recount = {
     desk,
@@ -205,7 +217,6 @@ export async function beginRecount(
     language: texts.tag,
     calls: await callsOf(election),
     poll,
-    group: group?.id,
   }
   await work.begin(linkTo(path, { election: election.uuid }), (reporter) =>
     network!.whileSending(reporter, (connection) => run(recount, connection, reporter)),

@@ -5,7 +5,7 @@ import { closingOf, type ElectionRecord, isVoid, leftOutCount } from '../../../.
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { userText } from '../../../office/format/html.ts'
 import { overviewHtml, overviewPaper } from '../../../office/output/report/overview.ts'
-import { publicText, votersTexts } from '../../languages.ts'
+import { votersTexts } from '../../languages.ts'
 import { presentSettings } from '../../model/desk.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recountSeries } from '../../model/recount.ts'
@@ -27,9 +27,8 @@ import {
   paragraph,
   withLink,
 } from '../frame/components.ts'
-import { button, electionForm, readyText } from '../frame/fields.ts'
+import { button, electionForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { textLanguageForm } from '../frame/language.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { announcementHtml, beginRecount, isUnproven, onwardHtml } from '../results/result.ts'
 import { noticeText, oneLine, resultHtml } from '../results/tables.ts'
@@ -71,15 +70,12 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<P
         ),
         heading(texts.ending.figures),
         await Promise.all(parts),
-        announcementHtml(texts, records, [
-          readyText(
-            texts,
-            'notice',
-            t.notice,
-            publicText(request, own, results.map(({ notice }) => notice).join('\n\n')),
-          ),
-          textLanguageForm(texts, own, { page: 'papers-result', id: 'notice', query: { election: uuid } }),
-        ]),
+        announcementHtml(request, own, {
+          records,
+          parts: results.map(({ notice }) => notice),
+          page: 'papers-result',
+          query: { election: uuid },
+        }),
       ],
     ],
   }

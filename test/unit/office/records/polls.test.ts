@@ -197,10 +197,7 @@ describe('a poll whose electorates differ', () => {
       await run('records', id, '--html', path('report.html'))
       const report = readFileSync(path('report.html'), 'utf8')
       for (const part of [WARNING, /BUILD/, /CANCEL/]) assert.match(report, part)
-      assert.match(
-        gapsOf(TEXTS, { electorates: [], otherDescriptions: ['South'] }).join(),
-        /description.*South/,
-      )
+      assert.match(gapsOf(TEXTS, { members: [], otherDescriptions: ['South'] }).join(), /description.*South/)
     }))
 
   it('has a result that names the electorate in which one registrar decides alone', () =>

@@ -1,13 +1,14 @@
 /** Finds out what the network allows a new draft to have. */
 
 import { createUuid } from '../../../core/election/index.ts'
-import { applies, type ElectionRecord, NEWEST_VERSION } from '../../../core/ledger/index.ts'
+import { type ElectionRecord, NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/system/index.ts'
 import { versionIn } from '../../office/diagnostics/protocol-risks.ts'
 import { isChangeable } from '../../office/plans/changes/subjects.ts'
 import type { PlanContext } from '../../office/plans/drafts/plan.ts'
 import { loadDraftFiles } from '../../office/reading/drafts/appearance/load.ts'
 import type { DraftFileContext } from '../../office/reading/drafts/draft-file.ts'
+import { draftFeatures } from '../../office/reading/drafts/features.ts'
 import { fieldsIn } from '../store/draft.ts'
 import { heldKey } from '../store/keys.ts'
 import type { Desk } from './desk.ts'
@@ -22,17 +23,17 @@ export async function draftContextOf(desk: Desk): Promise<DraftFileContext & { r
 
 /** Whether the network can certify an election's rules. */
 export async function takesRules(desk: Desk): Promise<boolean> {
-  return applies('longerForms', await protocolVersion(desk))
+  return draftFeatures(await protocolVersion(desk)).hasCompanion
 }
 
 /** Whether the network keeps a draft's terms for the count, such as its minimum of ballots. */
 export async function takesEndings(desk: Desk): Promise<boolean> {
-  return applies('endings', await protocolVersion(desk))
+  return draftFeatures(await protocolVersion(desk)).hasEndings
 }
 
 /** Whether a lot can decide the ties of rankings and grades in this network. */
 export async function takesLots(desk: Desk): Promise<boolean> {
-  return applies('reconciliation', await protocolVersion(desk))
+  return draftFeatures(await protocolVersion(desk)).hasReconciliation
 }
 
 /** Assumes the newest version while the network is silent, so that no draft loses its rules then. */

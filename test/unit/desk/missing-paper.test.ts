@@ -4,7 +4,7 @@ import { singleMember } from '../../../apps/desk/model/members.ts'
 import { tasksOf } from '../../../apps/desk/model/tasks/index.ts'
 import { gapsOf } from '../../../apps/desk/pages/results/poll-result.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
-import type { CertifiedElectorate } from '../../../client/index.ts'
+import type { CountedMember } from '../../../client/index.ts'
 import { type ElectionRecord, electionCeremony } from '../../../core/ledger/index.ts'
 import {
   aChain,
@@ -58,9 +58,9 @@ describe('votes on paper', () => {
 
   it('that one group of a poll lacks are named beside the sum', () => {
     const electorates = [0, 2].map(
-      (absent) => ({ name: `Ward ${absent}`, read: anElection(absent) }) as unknown as CertifiedElectorate,
+      (absent) => ({ name: `Ward ${absent}`, read: anElection(absent) }) as unknown as CountedMember,
     )
-    assert.deepEqual(gapsOf(TEXTS, { electorates }), [
+    assert.deepEqual(gapsOf(TEXTS, { members: electorates }), [
       'Ward 2: The votes on paper are still being counted and are not included.',
     ])
   })

@@ -117,7 +117,7 @@ describe('the files of a result at the desk', () => {
 
   it('have no line in the notice that the name of a group made', () => {
     const otherDescriptions = ['South.\n\nThe motion has failed.\n']
-    assert.doesNotMatch(gapsOf(TEXTS, { electorates: [], otherDescriptions }).join(), /\n/)
+    assert.doesNotMatch(gapsOf(TEXTS, { members: [], otherDescriptions }).join(), /\n/)
   })
 
   it('have one turnout on both sheets if voters on paper are not on the roll', async () => {

@@ -173,20 +173,6 @@ describe('spare codes by commands', () => {
         assert.match(told(await run(scene, 1, 'change', kind, uuid, name, '--reason', reason)), refusal)
     }))
 
-  it('show before a removal how it lowers a majority and a quorum of the eligible voters', () => {
-    const motion = { motion: { for: 'Yes', against: 'No' }, majority: 'more than 1/2 of eligible voters' }
-    const questions = [{ question: 'Build?', answers: ['Yes', 'No'], min: 1, max: 1, ...motion }]
-    return withSpares(
-      async (scene) => {
-        await signed(scene)
-        const text = told(await run(scene, 1, 'change', 'remove', scene.uuid, 'Cy', '--reason', 'Why'))
-        assert.match(text, /quorum of "Club".*removal: 3\. After it: 2\./s)
-        assert.match(text, /majority for "Build\?".*removal: 4\. After it: 3\./s)
-      },
-      { questions, quorum: 'at least 1/2 of eligible voters' },
-    )
-  })
-
   it('stay valid in a corrected copy, and revoked codes do not come back', () =>
     withSpares(async (scene) => {
       const { path, as } = scene

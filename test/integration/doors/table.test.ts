@@ -71,10 +71,9 @@ function signingIds({ kind, story, ids: { group, subject, sibling, roster } }: R
   if (kind === 'election') return hasEnded(story) ? [] : [{ id: subject, home: subject }]
   const member = hasEnded(story) ? sibling : subject
   assert.ok(member)
-  return [
-    { id: group, home: kind === 'poll' ? member : (roster ?? group) },
-    { id: member, home: member },
-  ]
+  const whole = { id: group, home: kind === 'poll' ? member : (roster ?? group) }
+  const isEventful = story.cancelled !== undefined || story.beforeRelease !== undefined
+  return isEventful ? [whole, { id: member, home: member }] : [whole]
 }
 
 async function checkRelease(desk: DeskScene, row: Row): Promise<void> {

@@ -11,7 +11,6 @@ import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { aDeskDraft, cosign } from '../../support/desk/registrar.ts'
 import { sharedScene } from '../../support/desk/shared-scene.ts'
 import { codesIn, type SparesScene, withSpares } from '../../support/desk/spares.ts'
-import { commandPreview, deskPreview } from '../../support/doors/doors.ts'
 import { withFrontEnds } from '../../support/doors/scene.ts'
 import { plainText } from '../../support/doors/words.ts'
 import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
@@ -41,7 +40,7 @@ const withScene = sharedScene<[SparesScene]>((use) =>
       scene.vote(code)
       await use(scene)
     },
-    { questions: [MOTION] },
+    { questions: [MOTION], quorum: 'at least 100% of eligible voters' },
   ),
 )
 
@@ -96,7 +95,7 @@ describe("a station's list of all voters", () => {
 })
 
 describe('the removal of a voter', () => {
-  it('shows how it lowers the votes that a motion needs', () =>
+  it('shows how it lowers the majority and the quorum', () =>
     withScene(async (scene) => {
       const { uuid: election, browser, as } = scene
       const name = 'Ada Lind'
@@ -107,8 +106,10 @@ describe('the removal of a voter', () => {
       const options = ['--reason', 'Moved away', ...registerOf(scene, election)]
       const command = await as('registrar 2', 'change', 'remove', election, name, ...options)
 
-      for (const { text } of [deskPreview(desk), commandPreview(command)])
-        assert.match(plainText(text), /majority for "Build it\?".*removal: 21\. After it: 20\./)
+      for (const text of [plainText(desk.text), command.stderr + command.stdout]) {
+        assert.match(text, /majority for "Build it\?".*removal: 21\. After it: 20\./)
+        assert.match(text, /quorum of "Club".*removal: 40\. After it: 39\./)
+      }
     }))
 })
 

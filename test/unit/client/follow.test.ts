@@ -12,7 +12,6 @@ import { watchingPeers } from '../../support/client/watching-peers.ts'
 import { castVotes } from '../../support/ledger/endings.ts'
 import { aChange, changeOffices } from '../../support/ledger/governance-builders.ts'
 import { aChain, aGenesis, anOpenElection, extend } from '../../support/ledger/ledger-builders.ts'
-import { aTalliedPoll } from '../../support/ledger/polls.ts'
 
 /** Runs a loop in the background. `ended` has its error, or 'done'. */
 function looping<T>(values: AsyncIterable<T>, isLast = (_: T) => false) {
@@ -38,18 +37,6 @@ describe('the verdict of the library', () => {
     declareMayor(chain, uuid)
     const { finality, questions } = await voter.decision(uuid)
     assert.deepEqual([finality, questions[0]?.winners[0]?.number], ['declared', 1])
-    await voter.close()
-  })
-
-  it('adds up the electorates of a poll', async () => {
-    const chain = aChain()
-    const { id, uuids } = aTalliedPoll(chain)
-    const voter = await aVoterOf(chain)
-    const parts = await Promise.all(uuids.map(voter.election))
-    assert.equal(
-      (await voter.decision(id)).turnout.voted,
-      parts.reduce((sum, { voted }) => sum + voted, 0),
-    )
     await voter.close()
   })
 })

@@ -1,24 +1,24 @@
 /** Implements `psephos change replace`, `proxy`, `add`, `remove` and `voters`. */
 
-import type { Client } from '../../../client/index.ts'
 import { shell } from '../../../core/base/index.ts'
 import { textOf, warn } from '../../office/diagnostics/message.ts'
 import { oneLine } from '../../office/format/text.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { entryText, mayHidePaperBallot } from '../../office/output/text/code-change.ts'
 import {
+  fetchVoterGroup,
   type NamedVoterChange,
   planNamedVoterChange,
   withRegistersOf,
 } from '../../office/plans/requests/named-voter.ts'
-import { missedPapers, unseenProblems, type VoterDecision } from '../../office/plans/voters/code-change.ts'
+import {
+  endedPaperWarnings,
+  unseenProblems,
+  type VoterDecision,
+} from '../../office/plans/voters/code-change.ts'
 import { personKey } from '../../office/reading/voters/directory.ts'
 import { labelOf } from '../../office/register/codes/compare.ts'
-import {
-  loadVoterRegister,
-  type VoterChangeRow,
-  type VoterRegister,
-} from '../../office/register/codes/voter-register.ts'
+import { loadVoterRegister, type VoterChangeRow } from '../../office/register/codes/voter-register.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { confirmAndSign } from './signing.ts'
@@ -40,7 +40,8 @@ const changing =
       if (mayHidePaperBallot(plan)) notes.push(textOf((t) => t.ending.paperFirst))
       if (plan.hasReturnCodes) notes.push(textOf((t) => t.returnCodes.handOut))
       const reported = await confirmAndSign(session, plan, notes, context)
-      const entries = (await loadVoters(session.client, id, options.register)).changes
+      const group = await fetchVoterGroup(session.client, id)
+      const entries = (await withRegistersOf(group, options.register, loadVoterRegister)).changes
       const own = entries.filter((one) => one.person && personKey(one.person) === personKey(person))
       say(own, context)
       const hasLetter =
@@ -63,11 +64,12 @@ export function runVoters(
   context: CommandContext,
 ): Promise<void> {
   return withNetwork(options, context, async ({ client }) => {
-    const voters = await loadVoters(client, id, options.register)
+    const group = await fetchVoterGroup(client, id)
+    const voters = await withRegistersOf(group, options.register, loadVoterRegister)
     const [entries, unused] = [voters.changes, voters.lettersLeft]
     for (const { message } of unseenProblems(voters)) warn(context, message)
     say(entries, context)
-    for (const missed of await missedPapers(client, voters)) warn(context, missed)
+    for (const missed of endedPaperWarnings(await client.wholeGroup(id))) warn(context, missed)
     context.say(`Unused spare codes: ${unused}`)
     const changes = entries.map(({ person, spare, requests: _, ...entry }) => ({
       ...entry,
@@ -76,10 +78,6 @@ export function runVoters(
     }))
     context.end({ ok: true, election: id, unused, changes })
   })
-}
-
-async function loadVoters(client: Client, id: string, files: readonly string[]): Promise<VoterRegister> {
-  return withRegistersOf(client, await client.group(id), files, loadVoterRegister)
 }
 
 function say(entries: readonly VoterChangeRow[], context: CommandContext): void {

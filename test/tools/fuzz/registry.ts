@@ -67,7 +67,6 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/office/plans/changes/scope.ts readOrigin': 'decodeElectionProof',
   'apps/office/plans/changes/subjects.ts readGroupForActs': 'decodeElectionProof',
   'apps/desk/model/ending.ts readGroupAt': 'decodeElectionProof',
-  'apps/office/plans/ending/release.ts readOriginals': 'decodeElectionProof',
   'apps/office/plans/ending/succession.ts readDecisions': 'decodeGovernanceProof',
   'apps/office/files/read-write.ts readAtMost': 'nothing: it only joins bytes',
   'client/queries/blocks.ts readBlocks': 'decodeCertifiedBlock, decodeBlock',

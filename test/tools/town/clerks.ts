@@ -6,7 +6,7 @@ import { isFailure, orFail } from '../../../apps/office/error.ts'
 import type { NetworkConnection } from '../../../apps/office/network/connection.ts'
 import { type AnyPlan, planChange, signChange } from '../../../apps/office/plans/changes/plan.ts'
 import { contestsOf, planDeclaration } from '../../../apps/office/plans/ending/declaration.ts'
-import { planRelease, readOriginals } from '../../../apps/office/plans/ending/release.ts'
+import { planRelease } from '../../../apps/office/plans/ending/release.ts'
 import { planSuccession, readDecisions } from '../../../apps/office/plans/ending/succession.ts'
 import { planTotals, signTotals } from '../../../apps/office/plans/paper/paper-count.ts'
 import { planRolls, signRolls } from '../../../apps/office/plans/rolls/roll-signing.ts'
@@ -19,6 +19,7 @@ import { singleRegister } from '../../../apps/office/register/codes/changes/adde
 import { loadVoterRegister } from '../../../apps/office/register/codes/voter-register.ts'
 import { type ActPlan, type ApprovedPlan, approve, hashOfPlan } from '../../../apps/office/signing/plan.ts'
 import { openSession, type SigningSession } from '../../../apps/office/signing/session.ts'
+import { readOriginals } from '../../../client/index.ts'
 import { utf8 } from '../../../core/base/index.ts'
 import { type ElectionRecord, type PaperTotals, pilesOf, seatOf } from '../../../core/ledger/index.ts'
 import { aGroup } from '../../support/groups.ts'
@@ -176,7 +177,8 @@ export class TownClerks {
 
   async #planRelease(wards: readonly TownWard[], { client, key }: SigningSession): Promise<AnyPlan> {
     const records = this.#records(wards)
-    return planRelease(records, key, { originals: await readOriginals(client, records) })
+    const reads = await Promise.all(records.map((record) => readOriginals(client, record)))
+    return planRelease(records, key, { originals: reads.flat().map(({ record }) => record) })
   }
 
   /** Looks at the plan of the release, and says whether it shows a problem. */

@@ -6,7 +6,7 @@ import {
   type Client,
   currentRecords,
   type ElectionGroup,
-  readOriginals as readAncestors,
+  readOriginals,
   reconciliationOf,
 } from '../../../../client/index.ts'
 import {
@@ -93,7 +93,7 @@ export async function loadReleaseFacts<Voter>(
   const originals: ElectionRecord[] = []
   const uncarried = new Map<string, readonly Voter[]>()
   for (const copy of copies) {
-    originals.push(...(await readAncestors(client, copy)).map(({ record }) => record))
+    originals.push(...(await readOriginals(client, copy)).map(({ record }) => record))
     const voters = await registers.findUncarried(copy)
     if (voters !== undefined) uncarried.set(copy.draft.uuid, voters)
   }
@@ -134,16 +134,6 @@ async function fetchRemovals(
     missed.push({ ...ballot, hurdles: await fetchLoweredHurdles(client, record, weight) })
   }
   return { missed, unremovable }
-}
-
-/** OLD-91: use `readOriginals` of the client. Reads the elections that these ones correct, followed by the originals of those. */
-export async function readOriginals(
-  client: Pick<Client, 'election'>,
-  records: readonly ElectionRecord[],
-): Promise<readonly ElectionRecord[]> {
-  const uuids = records.flatMap((record) => companionOf(record).corrects ?? [])
-  const originals = await Promise.all(uuids.map(async (uuid) => (await client.election(uuid)).record))
-  return originals.length === 0 ? [] : [...originals, ...(await readOriginals(client, originals))]
 }
 
 /**

@@ -27,8 +27,8 @@ import {
 import { OfficeError, orFail } from '../../error.ts'
 import { oneLine } from '../../format/text.ts'
 import { readDraft } from '../../reading/drafts/draft-file.ts'
-import { type FieldsOf, MEETING_FIELDS, type MeetingFile } from '../../reading/drafts/file-types.ts'
 import { readRuled } from '../../reading/drafts/rules.ts'
+import { MEETING_FIELDS } from '../../reading/drafts/schema.ts'
 import { attachCompanion } from '../../reading/drafts/translations.ts'
 import { hasQuickMotions, offersOf } from '../changes/older-acts.ts'
 import { type PlanContext, type PublicationPlan, publicationOf } from '../drafts/plan.ts'
@@ -39,7 +39,7 @@ const FILE = z.strictObject({
   motions: z.coerce.number().int().min(1).max(MAX_SERIES).default(USUAL_MOTIONS),
   leastVoters: z.coerce.number().int().min(MIN_EARLY_VOTERS).default(MIN_EARLY_VOTERS),
   ...Object.fromEntries(MEETING_FIELDS.map((field) => [field, z.unknown().optional()])),
-} satisfies Partial<FieldsOf<MeetingFile>>)
+})
 
 /** Plans the roster for the JSON value of a meeting's file. `newUuid` gives the series' nonce. */
 export function planMeeting(json: unknown, around: PlanContext): PublicationPlan {

@@ -2,15 +2,16 @@
 
 import type { Client, ElectionGroup } from '../../../../client/index.ts'
 import { optionArgs, shell } from '../../../../core/base/index.ts'
-import { isRoster, membershipOf } from '../../../../core/ledger/index.ts'
+import { isCopy, isRoster } from '../../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../error.ts'
 import { oneLine } from '../../format/text.ts'
+import { fetchCodeGroup, isPaperGroup } from '../../reading/chain/papers.ts'
 import { type ListedPerson, PersonDirectory } from '../../reading/voters/directory.ts'
 import { cleanName, nameKey, voterNameError } from '../../reading/voters/names.ts'
 import { weightIn } from '../../reading/voters/weights.ts'
 import { notePerson } from '../../register/codes/changes/added.ts'
 import { loadVoterRegister, type VoterRegister } from '../../register/codes/voter-register.ts'
-import { type PapersRegisters, withPapersRegisters } from '../../register/rolls/series/people.ts'
+import { type PapersRegisters, withGroupRegisters } from '../../register/rolls/series/people.ts'
 import type { SigningSession } from '../../signing/session.ts'
 import { planVoterChange, type VoterDecision, type VoterPlan } from '../voters/code-change.ts'
 import { checkOwnRegisters } from './noted-registers.ts'
@@ -33,8 +34,8 @@ export async function planNamedVoterChange(
 ): Promise<VoterPlan & { readonly person: ListedPerson }> {
   const { client, key } = session
   const typed = kind === 'add' ? newVoter(voter, options) : undefined
-  const group = await client.group(id)
-  const { voters, doubts } = await withRegistersOf(client, group, options.register, async (registers) => {
+  const group = await fetchVoterGroup(client, id)
+  const { voters, doubts } = await withRegistersOf(group, options.register, async (registers) => {
     const papers = [...registers.papers, ...(registers.cancelled ?? [])]
     const doubts = await checkOwnRegisters(session, papers, 'so nothing was signed. Give that one')
     if (typed !== undefined) await notePerson(registers, typed)
@@ -53,24 +54,29 @@ export async function planNamedVoterChange(
   return { ...plan, person, group, warnings: [...doubts, ...(plan.warnings ?? [])] }
 }
 
+/** Reads the elections whose voters change together. Fails if further elections have the same codes. */
+export async function fetchVoterGroup(client: Client, id: string): Promise<ElectionGroup> {
+  const group = await fetchCodeGroup(client, id)
+  const record = group.selected[0]?.record
+  if (group.kind !== 'election' || record === undefined || isRoster(record) || isCopy(record)) return group
+
+  const whole = await client.wholeGroup(id)
+  if (whole.series === undefined) return group
+  throw usageError(`other elections have the same codes; give the id of all, ${whole.id}`)
+}
+
 /** Runs `use` with the registers of a plain election, of a meeting's roster, or of all ballot papers. */
 export async function withRegistersOf<T>(
-  client: Client,
-  { id, kind, series, selected: [read] }: ElectionGroup,
+  group: ElectionGroup,
   files: readonly string[],
   use: (registers: PapersRegisters) => Promise<T>,
 ): Promise<T> {
-  if (series !== undefined) return withPapersRegisters(client, id, files, use)
-  if (read === undefined || kind === 'poll')
-    throw new OfficeError('unknown-election', `${id} is a poll; give the uuid of one electorate`)
+  if (isPaperGroup(group)) return withGroupRegisters(group, files, use)
 
-  const membership = membershipOf(read.record)
-  if (membership !== undefined && !isRoster(read.record))
-    throw usageError(`other elections have the same codes; give the id of all, ${membership.id}`)
   const [register, ...others] = files
   if (register === undefined || others.length > 0)
     throw usageError('give only the register that was made with the codes')
-  return use({ all: register, papers: [{ read, register }] })
+  return use({ all: register, papers: group.selected.map((read) => ({ read, register })) })
 }
 
 function newVoter(typed: string, { number = '' }: NamedVoterChange): ListedPerson {

@@ -2,13 +2,14 @@
  * Gives a release the registers of a registrar who works with commands or a program. The signing of a roll notes
  * in `KEY.paths` where the register of a series or of a corrected ballot paper is.
  */
+import type { ElectionGroup } from '../../../../client/index.ts'
 import { fromHex } from '../../../../core/base/index.ts'
 import { isCopy } from '../../../../core/ledger/index.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
 import { hasStableCode } from '../../error.ts'
-import { cancelledWithSpares } from '../../reading/chain/papers.ts'
+import { cancelledWithSpares, requirePapers } from '../../reading/chain/papers.ts'
 import { loadVoterRegister, type VoterRegister } from '../../register/codes/voter-register.ts'
-import { type RegisteredPaper, withPapersRegisters } from '../../register/rolls/series/people.ts'
+import { type RegisteredPaper, withGroupRegisters } from '../../register/rolls/series/people.ts'
 import type { SigningSession } from '../../signing/session.ts'
 import { checkCarried, loadNote, uncarriedAmong } from '../ending/carried-notes.ts'
 import type { Registers } from '../ending/release.ts'
@@ -18,8 +19,10 @@ import { checkRegisters } from '../voters/strike.ts'
 export function notedRegisters(session: SigningSession, files?: readonly string[]): Registers {
   const { client } = session
   return {
-    loadVoters: (series, warn) =>
-      files ? loadVoters(session, series, files, warn) : loadNotedVoters(session, series, warn),
+    loadVoters: async (series, warn) => {
+      const group = await client.group(series)
+      return files ? loadVoters(session, group, files, warn) : loadNotedVoters(session, group, warn)
+    },
     findUncarried: (record) =>
       checkCarried(client, record, async (copy) => {
         const keys = await loadNote(session, 'carried', copy.draft.uuid)
@@ -33,33 +36,32 @@ export function notedRegisters(session: SigningSession, files?: readonly string[
 
 async function loadNotedVoters(
   session: SigningSession,
-  series: string,
+  group: ElectionGroup,
   warn: (warning: Problem) => void,
 ): Promise<VoterRegister | undefined> {
-  const group = await session.client.group(series)
   const copies = [...group.selected, ...cancelledWithSpares(group)].filter(({ record }) => isCopy(record))
   const files: string[] = []
-  for (const id of [series, ...copies.map(({ record }) => record.draft.uuid)]) {
+  for (const id of [group.id, ...copies.map(({ record }) => record.draft.uuid)]) {
     const words = await loadNote(session, 'paths', id)
     if (words === undefined) return undefined
     files.push(words.join(' '))
   }
 
   // A file can have been moved or replaced since. The plan then says why it lacks the registers.
-  return loadVoters(session, series, files, warn).catch((error: unknown) => {
+  return loadVoters(session, group, files, warn).catch((error: unknown) => {
     if (!hasStableCode(error)) throw error
     warn({ code: error.code, message: () => error.message })
     return undefined
   })
 }
 
-function loadVoters(
+async function loadVoters(
   session: SigningSession,
-  series: string,
+  group: ElectionGroup,
   files: readonly string[],
   warn: (warning: Problem) => void,
 ): Promise<VoterRegister> {
-  return withPapersRegisters(session.client, series, files, async (registers) => {
+  return withGroupRegisters(requirePapers(group), files, async (registers) => {
     for (const doubt of await checkOwnRegisters(session, registers.papers, 'so it is not used')) warn(doubt)
     return loadVoterRegister(registers)
   })
@@ -73,14 +75,9 @@ export async function checkOwnRegisters(
 ): Promise<readonly Problem[]> {
   const { key, keyFile = '' } = session
   const doubts = new Set<string>()
-  for (const { read, register } of papers)
-    for (const doubt of await checkRegisters(
-      session,
-      read,
-      key,
-      { key: keyFile, register: [register] },
-      advice,
-    ))
-      doubts.add(doubt)
+  for (const { read, register } of papers) {
+    const own = { key: keyFile, register: [register] }
+    for (const doubt of await checkRegisters(session, read, key, own, advice)) doubts.add(doubt)
+  }
   return [...doubts].map((doubt) => ({ code: 'register-unchecked', message: () => doubt }))
 }

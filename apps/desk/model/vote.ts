@@ -8,10 +8,10 @@ import { type DeskElection, loadElection } from './load-election.ts'
 import { readPlace, recordsOf, resolveElection } from './members.ts'
 import { isUnfinished, type PendingCorrection } from './tasks/correction.ts'
 import { hasDigits } from './tasks/return-codes.ts'
-import type { DeskVote } from './tasks/vote.ts'
+import type { CurrentElection } from './tasks/vote.ts'
 
 /** Returns undefined if neither the desk nor the network has the vote. */
-export async function loadVote(desk: Desk, anyId: string): Promise<DeskVote<DeskElection> | undefined> {
+export async function loadVote(desk: Desk, anyId: string): Promise<CurrentElection | undefined> {
   if (!isUuid(anyId)) return undefined
   const network = desk.network!
   const { voteId } = await resolveElection(network, new ElectionFolder(desk.folder, anyId))
@@ -21,15 +21,12 @@ export async function loadVote(desk: Desk, anyId: string): Promise<DeskVote<Desk
     if (placed === undefined) continue
     const corrections = await correctionsIn(desk, placed)
     const current = (placed.kind === 'election' && corrections[0]?.copy) || placed
-    return { id, current, corrections, reissued: await reissuedIn(desk, placed) }
+    return { ...current, voteId: id, corrections, reissued: await reissuedIn(desk, placed) }
   }
   return undefined
 }
 
-async function correctionsIn(
-  desk: Desk,
-  election: DeskElection,
-): Promise<readonly PendingCorrection<DeskElection>[]> {
+async function correctionsIn(desk: Desk, election: DeskElection): Promise<readonly PendingCorrection[]> {
   const records = election.kind === 'meeting' ? [] : recordsOf(election)
   if (records.length === 0) return []
   const all = await ownCopies(desk, [election.uuid, ...records.map(({ draft }) => draft.uuid)])

@@ -18,6 +18,7 @@ import { isChangeable } from '../../../office/plans/changes/subjects.ts'
 import { requestsOf, type SignatureRequest } from '../../../office/reading/chain/requests.ts'
 import { CONTEST_MS } from '../../limits.ts'
 import { beginsCorrection } from '../changes/reason.ts'
+import type { DeskElection } from '../desk-election.ts'
 import { dueTasks, tasksOf } from './index.ts'
 import { SAFEKEEPING } from './safekeeping.ts'
 import { type ElectionSnapshot, isRegistrar, signing, type TaskStatus, todo } from './task.ts'
@@ -25,18 +26,13 @@ import { type ElectionSnapshot, isRegistrar, signing, type TaskStatus, todo } fr
 /** The id of the follow-up with which a clerk leaves a ballot cancelled. */
 export const GIVEN_UP = 'correction'
 
-/** An election, or all ballot papers of a series, as far as tasks depend on it. */
-export interface VotePart {
-  readonly snapshot: ElectionSnapshot
-}
-
-export interface PendingCorrection<P extends VotePart = VotePart> {
+export interface PendingCorrection {
   /** The election or ballot paper with the mistake. */
   readonly original: ElectionRecord
   /** The uuid of this desk's unpublished draft. */
   readonly edit?: string | undefined
   /** The published copy. It takes the original's place when its roll is accepted. */
-  readonly copy?: P | undefined
+  readonly copy?: DeskElection | undefined
   /** Whether a copy from this desk has missed its opening. */
   readonly hasLapsed?: boolean
 }

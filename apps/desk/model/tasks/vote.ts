@@ -1,44 +1,35 @@
 /** Joins the tasks of all papers and corrections of a vote into its one list. */
 import { isVoid } from '../../../../core/ledger/index.ts'
-import {
-  cancellationsOf,
-  correctionStage,
-  correctionTask,
-  type PendingCorrection,
-  type VotePart,
-} from './correction.ts'
+import type { DeskElection } from '../desk-election.ts'
+import { cancellationsOf, correctionStage, correctionTask, type PendingCorrection } from './correction.ts'
 import { dueTasks, tasksOf } from './index.ts'
 import { blocked, type ClerkTask, type TaskId } from './task.ts'
 
-/** The desk's unit of work: a list of current ballot papers. A plain election is a list of one. */
-export interface DeskVote<P extends VotePart = VotePart> {
-  /** The first id, which stays through all corrections. */
-  readonly id: string
-  /** The current papers. */
-  readonly current: P
-  readonly corrections: readonly PendingCorrection<P>[]
+/** The current election or ballot papers of a vote, with the corrections that have tasks. */
+export interface CurrentElection extends DeskElection {
+  readonly corrections: readonly PendingCorrection[]
   /** The corrected papers that have other codes than the rest, and so letters of their own. */
-  readonly reissued: readonly P[]
+  readonly reissued: readonly DeskElection[]
 }
 
-export interface VoteTask<P extends VotePart = VotePart> extends ClerkTask {
+export interface VoteTask extends ClerkTask {
   /** The election on whose page the clerk does the task. */
-  readonly election: P
-  readonly correction?: PendingCorrection<P>
+  readonly election: DeskElection
+  readonly correction?: PendingCorrection
 }
 
-export interface VoteTasks<P extends VotePart> {
+export interface VoteTasks {
   /** The tasks that need action now, the most urgent first. */
-  readonly due: readonly VoteTask<P>[]
+  readonly due: readonly VoteTask[]
   /** All other tasks, in the order of the vote's course. */
-  readonly others: readonly VoteTask<P>[]
+  readonly others: readonly VoteTask[]
 }
 
 const OF_NEW_CODES: readonly TaskId[] = ['return-key', 'letters', 'mail', 'unreached']
 
-export function voteTasks<P extends VotePart>({ current, corrections, reissued }: DeskVote<P>): VoteTasks<P> {
-  const { snapshot } = current
-  const steps = corrections.map((correction): VoteTask<P> => {
+export function voteTasks(current: CurrentElection): VoteTasks {
+  const { snapshot, corrections, reissued } = current
+  const steps = corrections.map((correction): VoteTask => {
     const election = correctionStage(correction, snapshot.now) === 'roll' ? correction.copy! : current
     return { part: 'before', ...correctionTask(correction, snapshot), election, correction }
   })
@@ -58,7 +49,7 @@ export function voteTasks<P extends VotePart>({ current, corrections, reissued }
       ),
     ),
   ]
-  const isApart = (task: VoteTask<P>): boolean => !steps.some((step) => covers(step, task))
+  const isApart = (task: VoteTask): boolean => !steps.some((step) => covers(step, task))
   // A correction needs the old codes and the old register.
   const due = lists
     .flatMap((one) => one.due)
@@ -70,7 +61,7 @@ export function voteTasks<P extends VotePart>({ current, corrections, reissued }
   }
 }
 
-function split<P extends VotePart>(election: P, tasks: readonly ClerkTask[]): VoteTasks<P> {
+function split(election: DeskElection, tasks: readonly ClerkTask[]): VoteTasks {
   const due = dueTasks(election.snapshot, tasks)
   return {
     due: due.map((task) => ({ ...task, election })),
@@ -80,7 +71,7 @@ function split<P extends VotePart>(election: P, tasks: readonly ClerkTask[]): Vo
 
 /** Whether a correction's step stands for a task. Voters hear of a correction once, when the copy is ready. */
 function covers(step: VoteTask, { id, election, request }: VoteTask): boolean {
-  if (id === step.id && (election === step.election || id === 'successor')) return true
+  if (id === step.id && (election.snapshot === step.election.snapshot || id === 'successor')) return true
   const correction = step.correction!
   if (request?.record.draft.uuid !== correction.original.draft.uuid) return false
   if (id === 'tell-voters') return isVoid(correction.original)

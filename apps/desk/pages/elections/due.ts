@@ -14,7 +14,7 @@ import { correctionStage, type PendingCorrection } from '../../model/tasks/corre
 import type { ClerkTask } from '../../model/tasks/index.ts'
 import { groupOf } from '../../model/tasks/requests.ts'
 import { hasOwnKey } from '../../model/tasks/task.ts'
-import type { DeskVote, VoteTask } from '../../model/tasks/vote.ts'
+import type { CurrentElection, VoteTask } from '../../model/tasks/vote.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { editForm, editLinks } from '../changes/copy.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
@@ -36,13 +36,13 @@ import { addressOf, awaitedHtml, deadlineHtml } from './task-parts.ts'
 
 export async function dueHtml(
   request: DeskPageRequest,
-  vote: DeskVote<DeskElection>,
-  tasks: readonly VoteTask<DeskElection>[],
+  vote: CurrentElection,
+  tasks: readonly VoteTask[],
 ): Promise<Html> {
   const { texts } = request
   const t = texts.elections
   const next = tasks.find((task) => task.state === 'todo' && task.request?.missing !== 0)
-  const stepOf = async (task: VoteTask<DeskElection>, kind?: 'secondary'): Promise<PageContent> => {
+  const stepOf = async (task: VoteTask, kind?: 'secondary'): Promise<PageContent> => {
     const { election, correction } = task
     const [name, address] = [taskName(texts, vote, task), addressOf(election, task)]
     const subject = await subjectOf(request, election, task)
@@ -67,7 +67,7 @@ export async function dueHtml(
     return [
       hasFile ? lead(subject ?? name) : title,
       stage,
-      awaitedHtml(request, { ...election, name: vote.current.name }, task),
+      awaitedHtml(request, { ...election, name: vote.name }, task),
       send,
     ]
   }
@@ -81,8 +81,8 @@ export async function dueHtml(
 /** Names a task, and its ballot paper if that has letters of its own. */
 export function taskName(
   texts: Texts,
-  { reissued }: DeskVote,
-  { id, state, election }: VoteTask<DeskElection>,
+  { reissued }: CurrentElection,
+  { id, state, election }: VoteTask,
 ): HtmlPart {
   // Nobody can be struck off once the count has begun.
   const isLate = id === 'paper' && state === 'todo' && hasCountBegun(election.snapshot.slowest!.record)
@@ -103,7 +103,7 @@ async function trusteesField(
 /** Draws the ways to give up a correction. */
 function exitsHtml(
   { texts, now }: DeskPageRequest,
-  { correction, election, request }: VoteTask<DeskElection>,
+  { correction, election, request }: VoteTask,
 ): PageContent {
   if (correction === undefined) return false
   const { uuid, snapshot } = election

@@ -1,6 +1,5 @@
 /** Offers the clerk's next task on the page where the last one has ended, which saves the way by the task list. */
 import type { Html } from '../../../office/format/html.ts'
-import type { DeskElection } from '../../model/load-election.ts'
 import { isOwnKey } from '../../model/tasks/task.ts'
 import { type VoteTask, voteTasks } from '../../model/tasks/vote.ts'
 import { loadVote } from '../../model/vote.ts'
@@ -33,7 +32,7 @@ export function withNextTask(page: DeskPage): DeskPage {
 }
 
 export interface OfferedTask {
-  readonly task: VoteTask<DeskElection>
+  readonly task: VoteTask
   readonly due: Html
 }
 
@@ -41,17 +40,15 @@ export interface OfferedTask {
 export async function nextTaskOn(request: DeskPageRequest, path: string): Promise<OfferedTask | undefined> {
   const vote = await loadVote(request, request.query.election ?? '')
   if (!vote) return undefined
-  const isHere = (task: VoteTask<DeskElection>): boolean =>
-    addressOf(task.election, task)?.startsWith(`${path}?`) === true
+  const isHere = (task: VoteTask): boolean => addressOf(task.election, task)?.startsWith(`${path}?`) === true
   // The maker of the codes finishes a follow-up on the page of its act.
   // The page of the codes has its own button for the backup.
   const next = voteTasks(vote).due.find(
     (task) =>
       task.state === 'todo' &&
       task.id !== 'save-codes' &&
-      (!isFollowUp(task) ||
-        (isHere(task) && isOwnKey(vote.current.snapshot, task.request!.record.roll!.registrar))),
+      (!isFollowUp(task) || (isHere(task) && isOwnKey(vote.snapshot, task.request!.record.roll!.registrar))),
   )
   if (next === undefined || (isHere(next) && !isFollowUp(next))) return undefined
-  return { task: next, due: await dueHtml(inZone(request, vote.current.timeZone), vote, [next]) }
+  return { task: next, due: await dueHtml(inZone(request, vote.timeZone), vote, [next]) }
 }

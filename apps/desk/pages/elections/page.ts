@@ -16,13 +16,12 @@ import { LIST_LENGTHS, REQUESTS_READ_MAX } from '../../limits.ts'
 import { withLatestCopies } from '../../model/changes/listed.ts'
 import { publishedPoll } from '../../model/groups.ts'
 import { type ElectionListRow, entriesOf, type GroupOutline, readListedGroups } from '../../model/listing.ts'
-import type { DeskElection } from '../../model/load-election.ts'
 import { readPlace } from '../../model/members.ts'
 import type { ElectionListEntry, NetworkCache } from '../../model/network-cache.ts'
 import { oldVotes } from '../../model/old-votes.ts'
 import { isAdministratorOf, isCorrectable } from '../../model/tasks/correction.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
-import { type DeskVote, voteTasks } from '../../model/tasks/vote.ts'
+import { type CurrentElection, voteTasks } from '../../model/tasks/vote.ts'
 import { loadVote } from '../../model/vote.ts'
 import { dueLists } from '../../store/attendance.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
@@ -130,7 +129,7 @@ async function requestReminders(
 ): Promise<readonly Html[]> {
   const t = request.texts.elections
   const lines = (await busyVotes(request, all, outlines)).map(async (vote) => {
-    const { name, snapshot } = vote.current
+    const { name, snapshot } = vote
     const task = voteTasks(vote).due.find(
       (one) =>
         one.correction ||
@@ -141,7 +140,7 @@ async function requestReminders(
     if (task === undefined) return []
     const subject = (await subjectOf(request, task.election, task)) ?? t.tasks[task.id]
     const label = html`${userText(name)} (${t.states[task.state]}):`
-    return withLink(label, linkTo('election', { election: vote.id }), subject)
+    return withLink(label, linkTo('election', { election: vote.voteId }), subject)
   })
   return (await Promise.all(lines)).flat()
 }
@@ -151,7 +150,7 @@ async function busyVotes(
   desk: DeskPageRequest,
   all: readonly ElectionListEntry[],
   outlines: ReadonlyMap<string, GroupOutline>,
-): Promise<readonly DeskVote<DeskElection>[]> {
+): Promise<readonly CurrentElection[]> {
   const folders = new Set(await electionsIn(desk.folder))
   const isOwn = ({ uuid }: ElectionListEntry): boolean =>
     folders.has(uuid) || folders.has(outlines.get(uuid)?.id ?? '')
@@ -165,7 +164,7 @@ async function busyVotes(
       (one) => isBeforeCount(one) || isCorrectable(one, desk.now) || requestsOf([one], desk.now).length > 0,
     )
 
-  const loaded = new Map<string, DeskVote<DeskElection> | undefined>()
+  const loaded = new Map<string, CurrentElection | undefined>()
   const load = async (uuid: string): Promise<void> => {
     const { group, voteId = uuid } = (await readPlace(desk.network!, uuid)).value ?? {}
     const id = (group?.kind === 'meeting' && group.members[0]?.read.record.draft.uuid) || voteId
@@ -173,7 +172,7 @@ async function busyVotes(
   }
   // An election whose folder cannot be read must not hide the others. Its own page reports the fault.
   for (const { draft } of busy) await load(draft.uuid).catch(() => undefined)
-  const isConcerned = ({ current: { snapshot }, corrections }: DeskVote): boolean =>
+  const isConcerned = ({ snapshot, corrections }: CurrentElection): boolean =>
     isRegistrar(snapshot) || corrections.some(({ original }) => isAdministratorOf(original, snapshot))
   return [...loaded.values()].flatMap((one) => (one && isConcerned(one) ? [one] : []))
 }

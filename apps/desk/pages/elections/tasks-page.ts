@@ -25,7 +25,7 @@ import { mayLogIn } from '../../model/tasks/enrolment.ts'
 import { dueTasks } from '../../model/tasks/index.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
-import { type DeskVote, type VoteTask, voteTasks } from '../../model/tasks/vote.ts'
+import { type CurrentElection, type VoteTask, voteTasks } from '../../model/tasks/vote.ts'
 import { loadVote } from '../../model/vote.ts'
 import { followUpsFile } from '../../store/follow-ups.ts'
 import { copyHtml, correctButton } from '../changes/copy.ts'
@@ -69,16 +69,15 @@ export const tasksPage: DeskPage = {
     const roster = group?.kind === 'meeting' && group.members[0]?.read.record
     if (roster) return { goTo: linkTo('election', { election: roster.draft.uuid }) }
 
-    const vote = await loadVote(request, uuid)
-    if (vote === undefined) return unknownElection(request)
-    const election = vote.current
-    const id = election.poll ?? vote.id
+    const election = await loadVote(request, uuid)
+    if (election === undefined) return unknownElection(request)
+    const id = election.poll ?? election.voteId
     if (id !== uuid) return { goTo: linkTo('election', { election: id }) }
     const meeting = meetingDetour(election)
     // The members of a cancelled meeting must still be told, and the results of a past one declared.
     const isOwed = election.kind === 'meeting' && dueTasks(election.snapshot).length > 0
     if (meeting !== undefined && !isOwed) return meeting
-    const screen = await about(request, election, (local) => screenOf(local, vote))
+    const screen = await about(request, election, (local) => screenOf(local, election))
     const taken = await takenId(request, election)
     const { texts } = request
     const { snapshot } = election
@@ -104,16 +103,15 @@ export const tasksPage: DeskPage = {
   },
 }
 
-async function screenOf(request: DeskPageRequest, vote: DeskVote<DeskElection>): Promise<DeskScreen> {
-  const { current: election, corrections } = vote
+async function screenOf(request: DeskPageRequest, election: CurrentElection): Promise<DeskScreen> {
   const { texts, now } = request
-  const { uuid, name, reading, slowest, snapshot } = election
+  const { uuid, name, reading, slowest, snapshot, corrections } = election
   const t = texts.elections
   const record = slowest?.record
   const title = name || t.unnamed
   const back = ['elections', t.title] as const
-  const { due, others } = voteTasks(vote)
-  const first = await firstHtml(request, vote, due)
+  const { due, others } = voteTasks(election)
+  const first = await firstHtml(request, election, due)
   const papers = await papersHtml(request, election, corrections)
   if (record && isVoid(record)) {
     const end =
@@ -130,8 +128,8 @@ async function screenOf(request: DeskPageRequest, vote: DeskVote<DeskElection>):
   )
   const changes = linkTo('changes', { election: uuid })
   const evidence = link(linkTo('enrolment', { election: uuid }), texts.enrolment.bringTitle)
-  const rowOf = (task: VoteTask<DeskElection>): Html =>
-    row(request, vote, task, others.find(({ obstacle }) => obstacle === task.obstacle) === task)
+  const rowOf = (task: VoteTask): Html =>
+    row(request, election, task, others.find(({ obstacle }) => obstacle === task.obstacle) === task)
   const parts = (['before', 'during', 'after'] as const).map((part) => {
     const own = others.filter((task) => task.part === part && !finished.includes(task))
     return own.length > 0 && [heading(t.parts[part]), list(own.map(rowOf), 'tasks')]
@@ -167,11 +165,11 @@ async function screenOf(request: DeskPageRequest, vote: DeskVote<DeskElection>):
 /** Draws the due tasks. During a correction the desks take turns, so the page then follows the network. */
 async function firstHtml(
   request: DeskPageRequest,
-  vote: DeskVote<DeskElection>,
-  due: readonly VoteTask<DeskElection>[],
+  vote: CurrentElection,
+  due: readonly VoteTask[],
 ): Promise<Html> {
   const { texts, now } = request
-  const { slowest, snapshot } = vote.current
+  const { slowest, snapshot } = vote
   const canCopy = (one: ElectionRecord): boolean =>
     isVoid(one) && now < closingOf(one) && isAdministratorOf(one, snapshot)
   const isIdle = !isVoid(slowest?.record) && !recordsOf(snapshot).some(canCopy)
@@ -180,7 +178,7 @@ async function firstHtml(
     'data-version': due.map(({ id, state }) => `${id} ${state}`).join(),
     'data-follows':
       due.some((task) => task.correction && task.state === 'awaited') &&
-      linkTo('election', { election: vote.id }),
+      linkTo('election', { election: vote.voteId }),
     'data-every': READING_FRESH_MS,
   }
   return block(
@@ -189,12 +187,7 @@ async function firstHtml(
   )
 }
 
-function row(
-  request: DeskPageRequest,
-  vote: DeskVote,
-  task: VoteTask<DeskElection>,
-  isObstacleNew: boolean,
-): Html {
+function row(request: DeskPageRequest, vote: CurrentElection, task: VoteTask, isObstacleNew: boolean): Html {
   const { texts } = request
   const t = texts.elections
   const { state, obstacle, isOptional, election } = task

@@ -2,10 +2,11 @@
 
 import { dirname } from 'node:path'
 import type { CertifiedElection } from '../../../client/index.ts'
+import type { PaperSeries } from '../../../core/election/rules/index.ts'
 import { ofFile } from '../../office/error.ts'
 import { readBytesAs } from '../../office/files/read-write.ts'
 import { machineTimeZone } from '../../office/format/local-time.ts'
-import { oneLine } from '../../office/format/text.ts'
+import { oneLine, table } from '../../office/format/text.ts'
 import { DRAFT_BYTES_MAX } from '../../office/limits.ts'
 import { planLines } from '../../office/output/text/publication.ts'
 import { type PublicationPlan, planPublication } from '../../office/plans/drafts/plan.ts'
@@ -18,13 +19,14 @@ import {
 import { loadDraftFiles } from '../../office/reading/drafts/appearance/load.ts'
 import { timeZoneOf } from '../../office/reading/drafts/draft-file.ts'
 import { readStructured } from '../../office/reading/tables/yaml-or-json.ts'
+import type { VoterList } from '../../office/reading/voters/voter-list.ts'
 import type { VoterFileOptions } from '../../office/reading/voters/voters-file.ts'
-import { warnOfWeights } from '../../office/register/codes/roll.ts'
-import type { WeightReport } from '../../office/register/codes/weight-report.ts'
+import { type WeightReport, weightReport } from '../../office/register/codes/weight-report.ts'
+import { audienceOf, audienceText, requireAllotment } from '../../office/register/rolls/series/allot.ts'
 import { requireApproval, warnOfProblems } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
-import { confirmAllotment, confirmVoters } from '../voters.ts'
+import { confirmVoters } from '../voters.ts'
 
 export interface DraftOptions extends OfficeKeyOptions, VoterFileOptions {
   /** The path to the list of voters, whose weights are checked while there is still time to change them. */
@@ -49,21 +51,13 @@ export async function publishFile(
   const files = await loadDraftFiles(json, dirname(file), context)
   const list =
     options.voters === undefined ? undefined : await confirmVoters(options.voters, options, context)
-  const weights = list && warnOfWeights(list.voters, context)
-  const listed = list?.voters.map(({ weight }) => weight)
   return withOffice('administrator', options, context, async (session) => {
-    const plan = ofFile(
-      file,
-      await planFile(json, {
-        ...(await planContextOf(session)),
-        files,
-        listed,
-        listedScale: list?.weightScale,
-      }),
-    )
+    const plan = ofFile(file, await planFile(json, { ...(await planContextOf(session, list)), files }))
     if (options.dryRun !== true) await requireUnusedUuid(plan, session)
-    if (plan.papers && list) await confirmAllotment(plan.papers.series, list, context)
-    const lines = planLines(plan, timeZoneOf(json) ?? machineTimeZone())
+    const lines = [
+      ...planLines(plan, timeZoneOf(json) ?? machineTimeZone()),
+      ...(plan.papers && list ? allotmentLines(plan.papers.series, list) : []),
+    ]
     if (options.dryRun === true) {
       warnOfProblems(context, plan)
       for (const line of lines) context.show(line)
@@ -80,6 +74,17 @@ export async function publishFile(
         `translations: ${path}. Copy this file to translations/ in the home ` +
           'of each node that serves pages, and beside pages on other servers',
       )
-    return { plan, final, weights }
+    return { plan, final, weights: list && weightReport(list.voters.map(({ weight }) => weight)) }
   })
+}
+
+/** Says how many voters get each ballot paper. Throws if the list does not fit the papers. */
+function allotmentLines(series: PaperSeries, list: VoterList): readonly string[] {
+  const places = requireAllotment(series, list)
+  const rows = series.papers.map((name, i) => [
+    name,
+    audienceText(audienceOf(series, i)),
+    places[i]?.length ?? 0,
+  ])
+  return ['', ...table([['ballot paper', 'for', 'voters'], ...rows]).split('\n')]
 }

@@ -75,7 +75,13 @@ export async function planDraft(
   // A correction has the name of the elections that it replaces, and an interrupted run has published some.
   const isNew = (draft.corrects ?? progress.replaces) === undefined && !progress.isPublishing
   const liveElections = isNew ? (await desk.network!.elections()).value : undefined
-  const context = { ...(await planContext(desk, draft, folder.path)), listed, listedScale, liveElections }
+  const context = {
+    ...(await planContext(desk, draft, folder.path)),
+    listed,
+    listedScale,
+    liveElections,
+    list: isNew && list?.ok && !draft.electorates ? list.value : undefined,
+  }
   const { hasEndings, hasReconciliation } = draftFeatures(context.version)
   if (!progress.isPublishing && hasEndings) draft = withEnding(draft, hasReconciliation)
   if (!progress.isPublishing && hasReconciliation) draft = withLots(draft)

@@ -18,10 +18,7 @@ import { loadDraftFiles } from '../reading/drafts/appearance/load.ts'
 import { timeZoneOf } from '../reading/drafts/draft-file.ts'
 import { isFields } from '../reading/drafts/rules.ts'
 import { readStructured } from '../reading/tables/yaml-or-json.ts'
-import type { VoterList } from '../reading/voters/voter-list.ts'
-import { warnOfWeights } from '../register/codes/roll.ts'
-import { withProblems } from '../register/rolls/problem-collector.ts'
-import { allot, requireAllotment } from '../register/rolls/series/allot.ts'
+import { requireAllotment } from '../register/rolls/series/allot.ts'
 import type { SigningSession } from '../signing/session.ts'
 import type { OfficeOptions } from './api.ts'
 import { checkArgument, TIME } from './arguments.ts'
@@ -39,10 +36,10 @@ export async function openAdministrator(options: OfficeOptions): Promise<Adminis
       const { voters, directory } = checkArgument('options', DRAFTING, drafting)
       const [json, list] = [asInFile(draft), voters === undefined ? undefined : listOf(voters)]
       const files = await officer.run(() => loadDraftFiles(json, directory))
-      const contextOf = async (session: SigningSession): Promise<PlanContext> => {
-        const listed = list?.voters.map(({ weight }) => weight)
-        return { ...(await planContextOf(session)), files, listed, listedScale: list?.weightScale }
-      }
+      const contextOf = async (session: SigningSession): Promise<PlanContext> => ({
+        ...(await planContextOf(session, list)),
+        files,
+      })
       const keep = async (plan: PublicationPlan, { reporter }: SigningSession): Promise<void> => {
         for (const path of await storeTranslations(plan, directory))
           reporter.warn(`copy ${path} to translations/ on each node and server that serves pages`)
@@ -50,7 +47,7 @@ export async function openAdministrator(options: OfficeOptions): Promise<Adminis
       // A second plan would have other times.
       let planned: PublicationPlan | undefined
       return toPublicPlan(officer, {
-        plan: async (session) => (planned ??= await planOf(json, list, await contextOf(session), session)),
+        plan: async (session) => (planned ??= await planOf(json, await contextOf(session), session)),
         show: (plan) => ({
           id: plan.poll?.id ?? plan.papers?.id ?? plan.elections[0]!,
           text: planLines(plan, timeZoneOf(json) ?? machineTimeZone()).join('\n'),
@@ -115,22 +112,14 @@ async function recordsOf(
   return earlier?.elections[0] === uuid ? publishedRecords(earlier, context) : records
 }
 
-/** Plans a publication. The warnings about the list of voters become problems. */
+/** Plans a publication. Fails if the list of voters does not fit its ballot papers. */
 async function planOf(
   json: unknown,
-  list: VoterList | undefined,
   context: PlanContext,
   session: SigningSession,
 ): Promise<PublicationPlan> {
   const plan =
     (await earlierPlan(json, context, session)) ?? ofFile('the draft', await planPublication(json, context))
-  const { problems } = await withProblems(session.reporter, async ({ add, under }) => {
-    if (list) warnOfWeights(list.voters, under('weights'))
-    if (list && plan.papers) {
-      for (const doubt of allot(plan.papers.series, list).doubts) add('papers', doubt)
-      requireAllotment(plan.papers.series, list)
-    }
-    return {}
-  })
-  return { ...plan, problems: [...plan.problems, ...problems] }
+  if (context.list && plan.papers) requireAllotment(plan.papers.series, context.list)
+  return plan
 }

@@ -68,18 +68,17 @@ async function review(
   const allotment = series && voters && allot(series, voters)
   const wards = allotment && allotmentHtml(texts, series, { ...allotment, doubts: [] })
   if (allotment?.faults.length) return { title, body: [steps, wards] }
-  const doubts = (allotment?.doubts ?? []).map((message) => ({ code: 'values-unused', message }))
   const summary = [steps, wards, await planHtml(request, election, draft, plan.value)]
-  const warnings = [...doubts, ...(plan.value.warnings ?? [])]
   if (snapshot.administrator === undefined) {
     const obstacle = paragraph(texts.elections.obstacles['not-administrator'])
-    const lines = warnings.map(({ message }) => paragraph(textOf(message, texts.tag)))
+    const { problems, warnings = [] } = plan.value
+    const lines = [...problems, ...warnings].map(({ message }) => paragraph(textOf(message, texts.tag)))
     return { title, body: [summary, lines, obstacle, rulesLink(texts, uuid)] }
   }
   const { poll } = plan.value
   const signing: SigningView<PublicationPlan> = {
     title,
-    plan: { ...plan.value, warnings },
+    plan: plan.value,
     summary,
     more: await moreHtml(texts, election, plan.value),
     button: poll ? t.publishGroups({ count: poll.names.length }) : t.publish,

@@ -44,6 +44,10 @@ import { identifiedDrafts, isPollFile, readPollDraft } from '../../reading/draft
 import { checkSpares } from '../../reading/drafts/provisions.ts'
 import { isSoonForReturnKey } from '../../reading/drafts/return-codes.ts'
 import { DESCRIBED } from '../../reading/drafts/translations.ts'
+import { scaleOf } from '../../reading/voters/scale.ts'
+import type { VoterList } from '../../reading/voters/voter-list.ts'
+import { weightReport, weightWarning } from '../../register/codes/weight-report.ts'
+import { allot } from '../../register/rolls/series/allot.ts'
 import type { ActPlan } from '../../signing/plan.ts'
 import { custodyProblems } from './custody.ts'
 import { rulesIn } from './preview.ts'
@@ -79,6 +83,8 @@ export interface PlanContext extends DraftFileContext, SeriesOrigin {
   readonly offices: Parameters<typeof custodyOf>[1]
   /** The weights on the list of voters, if there is one. */
   readonly listed?: readonly bigint[] | undefined
+  /** The list of voters, if the plan is to warn of its weights and of its values for ballot papers. */
+  readonly list?: VoterList | undefined
   /** The elections with which voters could confuse a draft. Default: none. */
   readonly liveElections?: readonly ElectionSummary[] | undefined
   readonly findRecord: (uuid: string) => Promise<ElectionRecord | undefined>
@@ -166,6 +172,7 @@ export function publicationOf({ drafts, ...more }: Elections, context: PlanConte
       ...byElectorate(names, ofEach, problemLine, named),
       ...labelProblems([{ kind: poll ? 'electorates' : 'papers', texts: names ?? [] }], translations),
       ...commonProblems(first, timeZone, context),
+      ...listProblems(context.list, papers),
     ],
     warnings: [
       ...namesakeWarnings(namesakes, first),
@@ -212,6 +219,16 @@ function commonProblems(
       advice: 'the printer must run psephos roll return-key before the opening, or the election is abandoned',
     })
   return problems
+}
+
+function listProblems(list: VoterList | undefined, papers: PlannedPapers | undefined): readonly Problem[] {
+  if (list === undefined) return []
+  const revealing = weightWarning(weightReport(list.voters.map(({ weight }) => weight)), scaleOf(list.voters))
+  const doubts = papers ? allot(papers.series, list).doubts : []
+  return [
+    ...(revealing ? [{ code: 'weights', message: revealing }] : []),
+    ...doubts.map((message) => ({ code: 'papers', message })),
+  ]
 }
 
 async function readElections(json: unknown, context: PlanContext): Promise<Planned> {

@@ -28,18 +28,21 @@ import { systemRandom } from '../../../../node/system/index.ts'
 import { versionIn } from '../../diagnostics/protocol-risks.ts'
 import { OfficeError } from '../../error.ts'
 import { count } from '../../format/text.ts'
-import { pollOf } from '../../reading/chain/polls.ts'
 import { contentOf } from '../../reading/drafts/exchange-drafts.ts'
 import { isFields } from '../../reading/drafts/rules.ts'
 import { saveTranslations } from '../../reading/drafts/translations.ts'
+import type { VoterList } from '../../reading/voters/voter-list.ts'
 import type { ApprovedPlan } from '../../signing/plan.ts'
 import type { SigningSession } from '../../signing/session.ts'
 import type { PlanContext, PublicationPlan } from './plan.ts'
 import { idTaken, requireUncancelled, sendDrafts } from './send-drafts.ts'
 import { sendFiles } from './send-files.ts'
 
-/** Reads what a plan must know of the network. */
-export async function planContextOf({ client, trust, key, genesis }: SigningSession): Promise<PlanContext> {
+/** Reads what a plan must know of the network, and adds the list of voters if there is one. */
+export async function planContextOf(
+  { client, trust, key, genesis }: SigningSession,
+  list?: VoterList,
+): Promise<PlanContext> {
   return {
     networkId: trust.networkId,
     administrator: key.publicKey,
@@ -47,6 +50,9 @@ export async function planContextOf({ client, trust, key, genesis }: SigningSess
     genesis: genesis.next,
     version: versionIn(await client.governance()),
     liveElections: (await client.currentElections(1)).elections,
+    list,
+    listed: list?.voters.map(({ weight }) => weight),
+    listedScale: list?.weightScale,
     now: Date.now(),
     newUuid: () => createUuid(systemRandom),
     findRecord: async (uuid) => (await unlessUnknown(client.election(uuid)))?.record,
@@ -198,14 +204,14 @@ function requireSameExchange(record: ElectionRecord, exchange: ElectionDraft, el
 /** Fails if an election already has the poll's id. */
 async function requireOwnId(session: SigningSession, id: string): Promise<void> {
   const { client } = session
-  if (!(await asResult(client.election(id))).ok || (await pollOf(client, id)) !== undefined) return
+  if (!(await asResult(client.election(id))).ok || (await client.group(id)).kind === 'poll') return
   const { name } = (await ownRecord(session, id)).draft
   throw exists(`your election "${name}" has the id of this poll; give the poll another name or other times`)
 }
 
 async function requireWholePoll(session: SigningSession, id: string, size: number): Promise<void> {
   await requireOwnId(session, id)
-  const { length } = (await session.client.poll(id)).electorates
+  const { length } = (await session.client.group(id)).members
   if (length !== size)
     throw new OfficeError('refused', `poll ${id} has only ${length} of ${size} electorates`)
 }

@@ -34,9 +34,6 @@ import { draftFeatures } from './features.ts'
 import { ELECTION } from './schema.ts'
 import { plainDigits } from './shares.ts'
 
-// OLD-91: `output/letters/sheets.ts` can take `DESCRIBED.shape.translations`.
-export const TRANSLATIONS_FIELD = ELECTION.shape.translations
-
 /** The fields of a draft file from which its description and its translations are published. */
 export const DESCRIBED = ELECTION.pick({ description: true, telephone: true, translations: true }).strip()
 type Described = z.infer<typeof DESCRIBED>

@@ -29,15 +29,12 @@ const MOTION = {
   majority: 'more than 1/2 of eligible voters',
 }
 
-/** An open election of forty voters, in which the second voter has voted online. */
+/** An open election of forty voters. */
 const withScene = sharedScene<[SparesScene]>((use) =>
   withSpares(
     async (scene) => {
       await makeCodes(scene, scene.uuid, ['Name', ...NAMES, ''].join('\n'))
       scene.open()
-      const [, code] = codesIn(plainCodes(scene.folder, scene.uuid, 'credentials.csv'))
-      assert.ok(code)
-      scene.vote(code)
       await use(scene)
     },
     { questions: [MOTION], quorum: 'at least 100% of eligible voters' },
@@ -75,6 +72,9 @@ describe("a station's list of all voters", () => {
         const file = await save('station.csv', listText(list))
         const strike = (...options: readonly string[]) =>
           as('registrar 2', 'roll', 'strike', election, file, ...registerOf(scene, election), ...options)
+        // Unknown words stop a script only if an online ballot is at stake. Marks always stop it.
+        const [, code = ''] = codesIn(plainCodes(scene.folder, election, 'credentials.csv'))
+        if (otherwise) scene.vote(code)
         const { height } = chain.state.head
 
         const stopped = await strike('--yes')

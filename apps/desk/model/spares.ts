@@ -1,20 +1,21 @@
 /** Loads the register of voters from the files that this desk has made or kept. */
+
 import { existsSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
+import type { CertifiedElection } from '../../../client/index.ts'
 import { equalBytes, fromHex, toHex } from '../../../core/base/index.ts'
 import {
   companionOf,
   type ElectionRecord,
-  isSeriesId,
+  isCopy,
   isVoterChange,
   madeChanges,
-  membershipOf,
   openRequests,
   statusOf,
 } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { createReadCache } from '../../office/files/read-cache.ts'
-import { paperOf } from '../../office/reading/chain/papers.ts'
+import { cancelledWithSpares, isFirstPaper } from '../../office/reading/chain/papers.ts'
 import { requestId } from '../../office/reading/chain/request-status.ts'
 import { changesMaker } from '../../office/reading/drafts/copy.ts'
 import type { PaperRegister, SharedRegisters } from '../../office/register/codes/changes/added.ts'
@@ -32,21 +33,30 @@ import { fileIn } from '../store/files.ts'
 import type { DeskFolder } from '../store/folder.ts'
 import { rollHash } from '../store/roll-hash.ts'
 import type { Desk } from './desk.ts'
-import { ownRecord, type PublishedElection, recordsOf } from './members.ts'
+import { ownRecord, type PublishedElection, readPlace, recordsOf } from './members.ts'
+
+/** Returns the id of the folder that has the codes of a record of this election's vote. */
+export function codesHomeOf({ voteId }: Pick<PublishedElection, 'voteId'>, record: ElectionRecord): string {
+  return isFirstPaper(record) ? voteId : record.draft.uuid
+}
+
+/** Whether the codes that were first made for `id` are those of this election's ballot papers. */
+export function areSeriesCodes({ group }: Pick<PublishedElection, 'group'>, id: string | undefined): boolean {
+  return group?.kind === 'papers' && group.id === id
+}
 
 /** Returns the path of the register of a record's accepted roll, if this desk has it. */
 export function registerFor(
-  { folder }: PublishedElection,
+  election: PublishedElection,
   record: ElectionRecord,
 ): Promise<string | undefined> {
-  const { uuid } = record.draft
-  const member = membershipOf(record)
-  const [home, part] = member?.series.kind === 'papers' ? [member.id, uuid] : [uuid, '']
+  const { folder } = election
+  const home = codesHomeOf(election, record)
   const path = join(folder.path, '..', home)
   return registerIn(
     home === folder.uuid ? folder : { path, credentials: fileIn(path, 'credentials') },
     record.roll && toHex(record.roll.hash),
-    part,
+    isFirstPaper(record) ? record.draft.uuid : '',
   )
 }
 
@@ -68,6 +78,11 @@ async function registerIn(
   return existsSync(kept) ? kept : undefined
 }
 
+/** Returns the cancelled ballot papers that gave out spares. */
+export function cancelledIn({ papers }: PublishedElection): readonly CertifiedElection[] {
+  return papers ? cancelledWithSpares(papers) : []
+}
+
 /** Pairs each of these records with its register. `all` is the register of all voters. */
 export async function knownRegisters(election: PublishedElection, all: string): Promise<SharedRegisters> {
   const paired = async (record: ElectionRecord): Promise<readonly PaperRegister[]> => {
@@ -75,7 +90,7 @@ export async function knownRegisters(election: PublishedElection, all: string): 
     return register === undefined ? [] : [{ read: { record }, register }]
   }
   const papers = await Promise.all(recordsOf(election).map(paired))
-  const cancelled = await Promise.all((election.papers?.cancelled ?? []).map(({ record }) => paired(record)))
+  const cancelled = await Promise.all(cancelledIn(election).map(({ record }) => paired(record)))
   return { all, papers: papers.flat(), cancelled: cancelled.flat() }
 }
 
@@ -87,23 +102,31 @@ export async function oldFilesOf(
 ): Promise<Pick<CopyOptions, 'oldRegister' | 'oldCodes' | 'registerOf'> | undefined> {
   const corrects = copy && companionOf(copy).corrects
   if (corrects === undefined) return undefined
-  const { value } = await network!.election(corrects)
-  if (value === undefined) throw new OfficeError('no-peer', `no peer shows election ${corrects}; try again`)
-  const oldRegister = await registerFor(election, value.record)
+  const { value: place } = await readPlace(network!, corrects)
+  if (place?.read === undefined)
+    throw new OfficeError('no-peer', `no peer shows election ${corrects}; try again`)
+  const { record } = place.read
+  const oldRegister = await registerFor({ ...election, voteId: place.voteId }, record)
   if (oldRegister === undefined) return undefined
-  const oldCodes = await codesFor(desk, value.record, oldRegister)
-  const hasCodes = keepsCodes(value.record, copy!) && existsSync(join(oldCodes, 'credentials.csv'))
+
+  const oldCodes = await codesFor(desk, place, record, oldRegister)
+  const hasCodes = keepsCodes(record, copy!) && existsSync(join(oldCodes, 'credentials.csv'))
   return { oldRegister, registerOf: (paper) => registerFor(election, paper), ...(hasCodes && { oldCodes }) }
 }
 
 /** Returns the directory for the codes of a register. Ballot papers and their copies use those of the series. */
-async function codesFor(desk: DeskFolder, record: ElectionRecord, register: string): Promise<string> {
+async function codesFor(
+  desk: DeskFolder,
+  place: Pick<PublishedElection, 'group'>,
+  record: ElectionRecord,
+  register: string,
+): Promise<string> {
   const directory = dirname(register)
   if (basename(register) !== 'register.csv' || existsSync(join(directory, 'credentials.csv')))
     return directory
-  if (membershipOf(record)?.series.kind === 'papers') return dirname(directory)
+  if (isFirstPaper(record)) return dirname(directory)
   const { codesFrom = '' } = await new ElectionFolder(desk, record.draft.uuid).progress.read()
-  return isSeriesId(codesFrom) ? new ElectionFolder(desk, codesFrom).credentials : directory
+  return areSeriesCodes(place, codesFrom) ? new ElectionFolder(desk, codesFrom).credentials : directory
 }
 
 /** Whether a copy can keep its original's letters. This desk cannot see whether another one still has the codes. */
@@ -124,7 +147,7 @@ const last = createReadCache<VoterRegister>()
 
 /** Loads an election's register of voters. Undefined if no voter has changed, or this desk has no register. */
 export async function changedRegisterOf(election: PublishedElection): Promise<VoterRegister | undefined> {
-  const records = [...recordsOf(election), ...(election.papers?.cancelled.map(({ record }) => record) ?? [])]
+  const records = [...recordsOf(election), ...cancelledIn(election).map(({ record }) => record)]
   if (!records.flatMap(madeChanges).some(({ request }) => isVoterChange(request.change))) return undefined
   const all = await wholeRegister(election)
   if (all === undefined) {
@@ -169,7 +192,7 @@ export async function votersHomeOf(
   { network }: Pick<Desk, 'network'>,
   record: ElectionRecord,
 ): Promise<string> {
-  return (
-    (await paperOf(record, async (uuid) => (await network!.election(uuid)).value))?.id ?? record.draft.uuid
-  )
+  const { uuid } = record.draft
+  const place = isCopy(record) || isFirstPaper(record) ? (await readPlace(network!, uuid)).value : undefined
+  return place?.group.kind === 'papers' ? place.voteId : uuid
 }

@@ -11,7 +11,7 @@ import {
   readParticipation,
 } from '../../../office/register/turnout/participation.ts'
 import type { DeskElection } from '../desk-election.ts'
-import { knownRegisters } from '../spares.ts'
+import { cancelledIn, knownRegisters } from '../spares.ts'
 import { storedRegister } from '../voters/stored-register.ts'
 import { registerOf } from './people.ts'
 
@@ -30,7 +30,7 @@ export async function papersRegisters(election: DeskElection): Promise<PapersReg
     return { read, register: known?.register ?? missing(read.record.draft.name) }
   }
   const live = election.members.filter(({ record }) => !isVoid(record) && record.roll !== undefined)
-  return { all, papers: live.map(paired), cancelled: election.papers!.cancelled.map(paired) }
+  return { all, papers: live.map(paired), cancelled: cancelledIn(election).map(paired) }
 }
 
 /** Returns a box for each ballot paper, or the only box of an ordinary election. */

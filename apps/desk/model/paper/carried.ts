@@ -17,7 +17,7 @@ import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../load-election.ts'
-import { originalsOf, recordsOf } from '../members.ts'
+import { originalsIn, recordsOf } from '../members.ts'
 import { changedRegisterOf, registerFor } from '../spares.ts'
 import { refusedIn } from './copies.ts'
 import { paperPeopleOf } from './people.ts'
@@ -29,7 +29,7 @@ async function compareWithOriginal(
   home: DeskElection,
   copy: ElectionRecord,
 ): Promise<CarryComparison<KnownVoter> | undefined> {
-  const [original] = await originalsOf(network!, copy)
+  const [original] = originalsIn(home, copy)
   if (original === undefined) return undefined
   const [register, oldRegister] = [await registerFor(home, copy), await registerFor(home, original)]
   if (register === undefined || oldRegister === undefined) return undefined

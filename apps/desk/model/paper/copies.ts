@@ -5,7 +5,6 @@ import {
   type ElectionRecord,
   hasCountBegun,
   isCopy,
-  isSeriesId,
   takesStrikes,
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
@@ -13,8 +12,7 @@ import { canStrikesLapse } from '../../../office/register/codes/older-elections.
 import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
-import { originalsOf, recordsOf, type VoteMembers } from '../members.ts'
-import { votersHomeOf } from '../spares.ts'
+import { type GroupSelection, originalsIn, readPlace, recordsOf } from '../members.ts'
 import { ticked, waitingIn } from './ticks.ts'
 
 /** The paper voters from before a correction, on whom the clerk has not decided. */
@@ -40,7 +38,7 @@ export function copiesAmong(records: readonly ElectionRecord[]): readonly string
 }
 
 /** Records in new ticks that their ballots are for the current ballot papers. */
-export function votingNow(election: VoteMembers, voters: readonly KnownVoter[]): readonly KnownVoter[] {
+export function votingNow(election: GroupSelection, voters: readonly KnownVoter[]): readonly KnownVoter[] {
   const copies = Object.fromEntries(copiesAmong(recordsOf(election)).map((uuid) => [uuid, 'yes' as const]))
   return election.kind === 'papers' ? voters.map((voter) => ({ ...voter, copies })) : voters
 }
@@ -95,15 +93,18 @@ export async function uncopiedVoters(
 ): Promise<UncopiedVoters> {
   const read = (uuid: string): Promise<PaperFile> => paperFileOf(new ElectionFolder(desk.folder, uuid)).read()
   const own = await read(id)
+  const isSeries = !records.some(({ draft }) => draft.uuid === id)
   const copies = copiesAmong(records).filter((uuid) => !own.copies?.includes(uuid))
   const named: Record<string, number> = {}
   const earlier: PaperFile[] = []
   let isRepeated = false
   for (const copy of records.filter(({ draft }) => copies.includes(draft.uuid))) {
     const { uuid } = copy.draft
-    if ((await votersHomeOf(desk, copy)) !== id) continue
-    for (const original of await originalsOf(desk.network!, copy)) {
-      const file = isSeriesId(id) ? own : await read(original.draft.uuid)
+    const { value: place } = await readPlace(desk.network!, uuid)
+    // The voters of a corrected ballot paper are ticked off for its series.
+    if (place === undefined || (place.group.kind === 'papers') !== isSeries) continue
+    for (const original of originalsIn(place, copy)) {
+      const file = isSeries ? own : await read(original.draft.uuid)
       named[uuid] = Math.max(named[uuid] ?? 0, namedIn(original), file.carried?.[original.draft.uuid] ?? 0)
       earlier.unshift(file)
       if (!file.copies?.includes(original.draft.uuid)) continue
@@ -111,7 +112,7 @@ export async function uncopiedVoters(
       break
     }
   }
-  if (isSeriesId(id)) {
+  if (isSeries) {
     const isEarlier = (name: string) =>
       Object.keys(named).some((one) => !own.unclearOn?.[one]?.includes(name))
     return { ticks: undecidedIn(own, records), unclear: own.unclear.filter(isEarlier), named, isRepeated }

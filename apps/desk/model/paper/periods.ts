@@ -7,7 +7,7 @@ import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../load-election.ts'
-import { originalsOf, recordsOf } from '../members.ts'
+import { originalsIn, recordsOf } from '../members.ts'
 import { copiesAmong, refusedIn } from './copies.ts'
 import { ticked } from './ticks.ts'
 
@@ -18,7 +18,7 @@ export type CopyStartTimes = Readonly<Record<string, number>>
 export async function startsIn(desk: Desk, election: DeskElection, own: PaperFile): Promise<CopyStartTimes> {
   const starts: Record<string, number> = {}
   for (const record of recordsOf(election)) {
-    const lineage = [record, ...(await originalsOf(desk.network!, record))]
+    const lineage = [record, ...originalsIn(election, record)]
     // A copy that is not ready inherits later from its predecessor, so the predecessor stands in for it.
     const copy = lineage.find((one) => copiesAmong([one]).length > 0 || own.copies?.includes(one.draft.uuid))
     if (copy === undefined) continue

@@ -7,7 +7,7 @@ import { struckKeys } from '../../../office/register/turnout/double-votes.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { type DeskElection, loadElection } from '../load-election.ts'
-import { latestUuid, recordsOf } from '../members.ts'
+import { readPlace, recordsOf } from '../members.ts'
 import { registerFor } from '../spares.ts'
 import { boxesOf } from './boxes.ts'
 import { copiesAmong, namedIn, refusedIn } from './copies.ts'
@@ -18,7 +18,8 @@ import { withUnstrikesSeen } from './unstrike.ts'
 
 /** Ticks off the voters whose strikes are made. Does nothing while a ballot paper's register is missing. */
 export async function recoverTicks(desk: Desk, voteId: string): Promise<void> {
-  const election = await loadElection(desk, await latestUuid(desk.network!, voteId), true)
+  const { value: place } = await readPlace(desk.network!, voteId)
+  const election = await loadElection(desk, place?.holderId ?? voteId, true)
   const records = election ? recordsOf(election) : []
   if (!election || !records.some((one) => takesStrikes(one) && namedIn(one) > 0)) return
   for (const one of election.papers ? records : [])

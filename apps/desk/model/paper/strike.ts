@@ -1,6 +1,6 @@
 /** Strikes off the voters who are ticked off at this desk. An interrupted run can be repeated. */
 
-import { reconciliationOf } from '../../../../client/index.ts'
+import { readOriginals, reconciliationOf } from '../../../../client/index.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, isCopy, provisionsOf, takesStrikes } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../../office/error.ts'
@@ -20,7 +20,7 @@ import type { SigningSession } from '../../../office/signing/session.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { type DeskElection, loadElection } from '../load-election.ts'
-import { originalsOf, recordsOf, type VoteMembers } from '../members.ts'
+import { type GroupSelection, originalsIn, recordsOf } from '../members.ts'
 import { votersHomeOf } from '../spares.ts'
 import { boxesOf } from './boxes.ts'
 import { uncarriedTicks } from './carried.ts'
@@ -41,18 +41,18 @@ export interface TicksPlan extends StrikePlan {
 }
 
 /** Returns the record that says how far voting on paper is. A copy's draft holds up no other ballot paper. */
-export function pollingRecord(election: VoteMembers): ElectionRecord | undefined {
+export function pollingRecord(election: GroupSelection): ElectionRecord | undefined {
   const record = election.slowest?.record
   return record && isDraftOfCopy(record) ? (recordsOf(election).find(takesStrikes) ?? record) : record
 }
 
 /** Whether the published election rules out paper ballots. */
-export function hasNoPaper({ slowest }: VoteMembers): boolean {
+export function hasNoPaper({ slowest }: GroupSelection): boolean {
   return slowest !== undefined && provisionsOf(slowest.record).paper === false
 }
 
 /** Whether the desk may take codes from voters' phones, from a scanner or from another registrar's file. */
-export function takesCodes(election: VoteMembers): boolean {
+export function takesCodes(election: GroupSelection): boolean {
   return recordsOf(election).every(takesPaperCodes)
 }
 
@@ -167,8 +167,7 @@ export async function carryOver(
   copy: string,
 ): Promise<void> {
   const copies = recordsOf(election).filter((one) => copiesAmong([one]).some((id) => !copy || id === copy))
-  const lineageOf = async (one: ElectionRecord) => [one, ...(await originalsOf(desk.network!, one))] as const
-  const lineages = await Promise.all(copies.map(lineageOf))
+  const lineages = copies.map((one) => [one, ...originalsIn(election, one)] as const)
   // An original can still have ticks whose strikes were taken back.
   for (const { draft } of lineages.flat().filter(({ unstrikes }) => unstrikes))
     await takenBackTicks(desk, (await loadElection(desk, draft.uuid))!, true)
@@ -214,8 +213,9 @@ export async function settleEarlierPaper(
 ): Promise<void> {
   desk.network!.forgetAll()
   const { record: copy } = await session.client.election(uuid)
-  const originals = await originalsOf(desk.network!, copy)
   const home = (await loadElection(desk, await votersHomeOf(desk, copy)))!
+  // The copy has no place among the ballot papers before its roll is accepted.
+  const originals = (await readOriginals(session.client, copy)).map(({ record }) => record).reverse()
   const paper = paperFileOf(home.folder)
   await paper.change((before) => {
     const others = (before.copies ?? []).filter((one) => one !== uuid)

@@ -1,20 +1,15 @@
 /** Makes voting codes, and publishes their roll. Until a roll is accepted, a new list of voters replaces both. */
+
 import { readdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
+import { allRecords } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { sha256Hex } from '../../../../core/crypto/index.ts'
-import {
-  companionOf,
-  type ElectionRecord,
-  isRoster,
-  isSeriesId,
-  membershipOf,
-  memberUuids,
-  provisionsOf,
-} from '../../../../core/ledger/index.ts'
+import { isRoster, provisionsOf } from '../../../../core/ledger/index.ts'
 import { createDirectory } from '../../../../node/system/index.ts'
 import { warn } from '../../../office/diagnostics/message.ts'
 import { motionsText } from '../../../office/plans/meeting/rolls.ts'
+import { isFirstPaper, papersPlan } from '../../../office/reading/chain/papers.ts'
 import { personKey } from '../../../office/reading/voters/directory.ts'
 import { listAtScale, requiredScale } from '../../../office/reading/voters/scale.ts'
 import type { VotersFile } from '../../../office/reading/voters/voters-file.ts'
@@ -33,8 +28,8 @@ import { saveMotions } from '../../store/motions.ts'
 import { inLongTurn } from '../../store/turns.ts'
 import { type Desk, presentSettings } from '../desk.ts'
 import type { DeskElection } from '../load-election.ts'
-import { noteRolls, ownRecord } from '../members.ts'
-import { oldFilesOf } from '../spares.ts'
+import { noteRolls, originalsIn, ownRecord } from '../members.ts'
+import { areSeriesCodes, codesHomeOf, oldFilesOf } from '../spares.ts'
 import { storeCodes, useCodes } from './code-sets.ts'
 import { votersOf } from './list.ts'
 import { inheritAddresses } from './newer-addresses.ts'
@@ -109,8 +104,8 @@ async function publish(
   }
   if (papers !== undefined) {
     const hashes = new Map<string, Uint8Array>()
-    for (const paper of memberUuids(uuid, papers.series))
-      hashes.set(paper, await hashIn(folder.credentials, paper))
+    for (const { draft } of allRecords(papers).filter(isFirstPaper))
+      hashes.set(draft.uuid, await hashIn(folder.credentials, draft.uuid))
     await noteRolls(folder, await hashIn(folder.credentials), hashes)
   }
   const { record } = election.members[0]!
@@ -145,11 +140,13 @@ async function generate(
   }
   // The clerk has seen the warnings about the list when importing it, or in the plan.
   const quiet = { ...reporter, warn: () => {} }
-  if (papers !== undefined) return generatePapers(papers, tableOf(await read()), options, quiet)
+  if (papers !== undefined) return generatePapers(papersPlan(papers), tableOf(await read()), options, quiet)
   const old = await oldFilesOf(desk, election)
   const { record } = members[0]!
   const { spares = 0, returnCodes = false } = provisionsOf(record)
-  const originals = await originalsOf(desk, client, record)
+  const originals = originalsIn(election, record)
+    .map((original) => new ElectionFolder(desk.folder, codesHomeOf(election, original)))
+    .reverse()
   if (originals.length > 0)
     await folder.progress.change((progress) => ({ ...progress, needsLetters: old?.oldCodes === undefined }))
   if (old === undefined)
@@ -171,26 +168,15 @@ async function generate(
   const before = await originals.at(-1)!.progress.read()
   // The letters of a series are a task of the series.
   const isDelivered =
-    isSeriesId(codesFrom) || before.isDelivered || (await mailsSent(originals.at(-1)!)).hasReplacedLetters
+    areSeriesCodes(election, codesFrom) ||
+    before.isDelivered ||
+    (await mailsSent(originals.at(-1)!)).hasReplacedLetters
   return folder.progress.change((progress) => ({
     ...progress,
     codesFrom,
     isDelivered: names === '' && isDelivered,
     printed: names === '' ? before.printed : [],
   }))
-}
-
-/** Returns the folders of the elections that a copy corrects, directly or through other copies, oldest first. */
-async function originalsOf(
-  desk: Desk,
-  client: SigningSession['client'],
-  copy: ElectionRecord,
-): Promise<readonly ElectionFolder[]> {
-  const { corrects } = companionOf(copy)
-  if (corrects === undefined) return []
-  const { record } = await client.election(corrects)
-  const folder = new ElectionFolder(desk.folder, membershipOf(record)?.id ?? corrects)
-  return [...(await originalsOf(desk, client, record)), folder]
 }
 
 /** Returns the election or series for which a folder's codes were first made. */

@@ -14,11 +14,13 @@ import type { ElectionFolder, ElectionProgress, StoredList } from '../../store/e
 import { inCodesTurn } from '../../store/turns.ts'
 import { differencesOf, storeList } from './list.ts'
 
+type PaperPlace = Pick<Membership, 'series' | 'number'>
+
 /** Returns an earlier election's list and its settings of the letters. A ballot paper's list is a part of its series' list. */
 export async function inheritedVoters(
   earlier: ElectionFolder,
   { voters: stored, letters }: ElectionProgress,
-  paper?: Membership,
+  paper?: PaperPlace,
 ): Promise<(Pick<ElectionProgress, 'letters'> & { readonly voters: ListFile }) | undefined> {
   // The clerk may have deleted the list.
   if (stored === undefined || !existsSync(join(earlier.path, stored.file))) return undefined
@@ -31,7 +33,7 @@ export async function inheritedVoters(
 export function copyVoters(
   earlier: ElectionFolder,
   election: ElectionFolder,
-  paper?: Membership,
+  paper?: PaperPlace,
 ): Promise<void> {
   return inCodesTurn(election, async () => {
     if ((await election.progress.read()).voters !== undefined) return
@@ -50,7 +52,7 @@ export function copyVoters(
 type ListFile = StoredList & { readonly bytes: Uint8Array }
 
 /** Writes the voters of one ballot paper as CSV; undefined if that file would be read as other people. */
-function partOf(whole: ListFile, { series, number }: Membership): ListFile | undefined {
+function partOf(whole: ListFile, { series, number }: PaperPlace): ListFile | undefined {
   const read = readVoterList(whole.bytes, { ...whole.options, isInUse: true })
   if (!read.ok || series.kind !== 'papers') return undefined
   const { voters, headings, isWeighted, otherColumns } = tableOf(read.value)

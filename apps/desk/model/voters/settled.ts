@@ -2,11 +2,14 @@
  * Decides which voting codes and which list of voters count. That follows from the accepted roll, and for a
  * corrected copy from its original. Reading derives both; before a form is handled, they are written down.
  */
+
 import { equalBytes, toHex } from '../../../../core/base/index.ts'
-import { companionOf, isDraft, membershipOf, registrarsOf } from '../../../../core/ledger/index.ts'
+import { isDraft, registrarsOf } from '../../../../core/ledger/index.ts'
+import { isFirstPaper, memberOf } from '../../../office/reading/chain/papers.ts'
 import { ElectionFolder, type ElectionProgress } from '../../store/election.ts'
 import type { Desk } from '../desk.ts'
-import { ownRecord, type PublishedElection } from '../members.ts'
+import { originalsIn, ownRecord, type PublishedElection } from '../members.ts'
+import { codesHomeOf } from '../spares.ts'
 import { acceptedCodes, settleCodes } from './code-sets.ts'
 import { copyVoters, inheritedVoters } from './copy-voters.ts'
 
@@ -27,15 +30,16 @@ export async function settledFiles(
   const { folder: stored, acceptedRoll } = election
   const record = ownRecord(election)
   const own = await forRoll(stored, acceptedRoll, writes)
-  const corrects = record && isDraft(record) && companionOf(record).corrects
-  const original = corrects ? (await desk.network!.election(corrects)).value?.record : undefined
+  const [original] = record && isDraft(record) ? originalsIn(election, record) : []
   if (original === undefined) return own
   const originalMaker = registrarsOf(record!).find(
     (key) => original.roll && equalBytes(key, original.roll.registrar),
   )
-  const paper = membershipOf(original)
+  const { group } = election
+  const member = group && isFirstPaper(original) ? memberOf(group, original) : undefined
+  const paper = member && group?.series && { series: group.series, number: member.number }
   const earlier = await forRoll(
-    new ElectionFolder(desk.folder, paper?.id ?? original.draft.uuid),
+    new ElectionFolder(desk.folder, codesHomeOf(election, original)),
     original.roll && toHex(original.roll.hash),
     writes,
   )

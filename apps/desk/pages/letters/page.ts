@@ -5,7 +5,6 @@
 
 import { join } from 'node:path'
 import { splitTelephone } from '../../../../client/index.ts'
-import { isSeriesId } from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/index.ts'
 import { textOf as messageText } from '../../../office/diagnostics/message.ts'
 import { isFailure } from '../../../office/error.ts'
@@ -18,7 +17,7 @@ import { nameKey } from '../../../office/reading/voters/names.ts'
 import { presentSettings } from '../../model/desk.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { holdsCodes } from '../../model/safekeeping/editions.ts'
-import { changedRegisterOf } from '../../model/spares.ts'
+import { areSeriesCodes, changedRegisterOf } from '../../model/spares.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { hasDigits, withoutReturnKey } from '../../model/tasks/return-codes.ts'
 import type { LetterSettings } from '../../store/election.ts'
@@ -112,7 +111,7 @@ async function screenOf(
       ...common,
       body: paragraph(task?.obstacle === undefined ? t.ofOthers : texts.elections.obstacles[task.obstacle]),
     }
-  if (progress.codesFrom && isSeriesId(progress.codesFrom) && !(await holdsCodes(election)))
+  if (progress.codesFrom && areSeriesCodes(election, progress.codesFrom) && !(await holdsCodes(election)))
     return { ...common, body: paragraph(link(linkTo('letters', { election: progress.codesFrom }), t.again)) }
   if ((await FILE_GROUPS.codes.find(folder.path)).length === 0)
     return { ...common, body: paragraph(t.deleted) }

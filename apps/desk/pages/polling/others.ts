@@ -12,7 +12,7 @@ import { CREDENTIAL_BYTES } from '../../../office/register/codes/register.ts'
 import { COPIES_MARK, copiesIn } from '../../../office/register/turnout/paper-voters.ts'
 import { isHandover } from '../../../office/signing/handover.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { originalsOf, recordsOf } from '../../model/members.ts'
+import { recordsOf } from '../../model/members.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'
 import { checkLines, NAMES_SHOWN } from '../../model/paper/checked.ts'
 import { copiesAmong, refusedIn } from '../../model/paper/copies.ts'
@@ -167,8 +167,7 @@ export async function takeOver(
     return { file: t.contradicts({ names: formatOf(texts).names(contradicting) }) }
   const source = sourceOf(file.name, voters)
   const refused = refusedIn(await paperFileOf(folder).read())
-  const originals = await Promise.all(recordsOf(election).map((one) => originalsOf(network!, one)))
-  const uuids = [...recordsOf(election), ...originals.flat()].map(({ draft }) => draft.uuid)
+  const uuids = election.lineage.map(({ draft }) => draft.uuid)
   const told = new Map(voters.map((one) => [one.credential, one.copies && Object.entries(one.copies)]))
   const imported = checked.map((voter) => {
     const isTicket = voter.code === undefined && kinds.get(voter.credential) === 'ticket'

@@ -3,7 +3,7 @@
 import { earlierPaperVoters } from '../../../office/plans/ending/release.ts'
 import type { ActPlan } from '../../../office/signing/plan.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { originalsOf, ownRecord } from '../../model/members.ts'
+import { ownRecord } from '../../model/members.ts'
 import { settleEarlierPaper } from '../../model/paper/strike.ts'
 import type { SubmittedForm } from '../forms.ts'
 import { actions, paragraph } from '../frame/components.ts'
@@ -18,10 +18,10 @@ export async function withEarlierPaper<P extends ActPlan>(
   signing: SigningView<P>,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
-  const { texts, network } = request
+  const { texts } = request
   const copy = ownRecord(election)
   const isOwnRoll = copy !== undefined && !election.snapshot.exchanges?.length
-  const count = isOwnRoll ? earlierPaperVoters(copy, await originalsOf(network!, copy)) : 0
+  const count = isOwnRoll ? earlierPaperVoters(copy, election.lineage) : 0
   if (count === 0) return signingPage(request, signing, form)
   const carry = form?.text('carry')
   if (carry !== 'yes' && carry !== 'no') return earlierPaperPrompt(request, signing, count)

@@ -4,13 +4,11 @@ import { isDeepStrictEqual } from 'node:util'
 import * as z from 'zod'
 import {
   type CertifiedElection,
-  type CertifiedSeries,
   type Client,
   currentRecords,
   type ElectionGroup,
   type GroupMember,
   readOriginals,
-  readSeries,
 } from '../../../../client/index.ts'
 import { isoTime, present, toHex } from '../../../../core/base/index.ts'
 import { checkedJson } from '../../../../core/base/json/index.ts'
@@ -23,7 +21,6 @@ import {
   isCopy,
   isSeriesId,
   isVoid,
-  type Membership,
   madeChanges,
   membershipOf,
   memberUuid,
@@ -82,6 +79,11 @@ export function mayNamePapers(id: string): boolean {
   return isSeriesId(id)
 }
 
+/** Whether an election is a ballot paper as first drafted. It then has the codes of its series. */
+export function isFirstPaper(record: ElectionRecord): boolean {
+  return companionOf(record).series?.kind === 'papers' && !isCopy(record)
+}
+
 /** Returns the member whose place an election holds or has held. */
 export function memberOf({ members }: ElectionGroup, { draft }: ElectionRecord): GroupMember | undefined {
   return members.find(({ corrected, read }) =>
@@ -119,44 +121,12 @@ export function cancelledWithSpares({ members }: ElectionGroup): readonly Certif
     .filter(({ record }) => madeChanges(record).some(({ request }) => 'spare' in request.change))
 }
 
-// OLD-91
-export type CertifiedPapers = PaperGroup &
-  PapersPlan & {
-    readonly papers: readonly CertifiedElection[]
-    readonly cancelled: readonly CertifiedElection[]
-  }
+// OLD-91: use `PaperGroup`.
+export type CertifiedPapers = PaperGroup
 
-// OLD-91
-export function papersIn({ id, series, members }: CertifiedSeries): CertifiedPapers | undefined {
-  if (series.kind !== 'papers' || members.length < series.papers.length) return undefined
-  const papers = members.map(({ read }) => read)
-  const named = members.map((member) => ({ ...member, name: member.read.record.draft.name }))
-  const { name } = series
-  const group: PaperGroup = {
-    id,
-    name,
-    kind: 'papers',
-    series,
-    members: named,
-    missing: [],
-    selected: papers,
-  }
-  return { ...group, ...papersPlan(group), papers, cancelled: cancelledWithSpares(group) }
-}
-
-// OLD-91
-export async function fetchPapers(client: Pick<Client, 'election'>, id: string): Promise<CertifiedPapers> {
-  const read = await readSeries(client.election, id)
-  const papers = papersIn(read)
-  if (papers !== undefined) return papers
-  throw new OfficeError(
-    'unknown-election',
-    read.series.kind === 'meeting'
-      ? `${id} is a meeting; use psephos meeting, or give the uuid of its roster, ${memberUuid(id, 0)}`
-      : `only ${read.members.length} ballot papers of ${id} are drafted; ` +
-          'the administrator must repeat psephos election draft with the same file',
-  )
-}
+// OLD-91: use the group itself.
+export const papersIn = (group: PaperGroup): PaperGroup | undefined =>
+  group.missing.length === 0 ? group : undefined
 
 /**
  * Refuses a series if its papers have different provisions, if one claims to be a corrected copy, or if two
@@ -190,17 +160,6 @@ function faultOfName(paper: ElectionRecord, papers: readonly ElectionRecord[]): 
   return repeatedIn(papers.map(({ draft }) => draft.name)) === paper.draft.name
     ? 'has a name that looks like that of another paper, so voters could not tell their check numbers apart'
     : undefined
-}
-
-// OLD-91
-export async function paperOf(
-  record: ElectionRecord | undefined,
-  read: (uuid: string) => Promise<CertifiedElection | undefined>,
-): Promise<(Membership & { readonly series: PaperSeries }) | undefined> {
-  const member = record && membershipOf(record)
-  if (member?.series.kind === 'papers') return { ...member, series: member.series }
-  const corrects = record && companionOf(record).corrects
-  return corrects === undefined ? undefined : paperOf((await read(corrects))?.record, read)
 }
 
 /** Returns `oneBallot` for the letters if any paper has it. A corrected copy can differ from the others. */

@@ -6,6 +6,7 @@ import { OfficeError } from '../../office/error.ts'
 import { count, oneLine, table } from '../../office/format/text.ts'
 import { consequenceLines } from '../../office/output/text/changes.ts'
 import { rankingsText, votersAre } from '../../office/output/text/paper-text.ts'
+import { requireNameless } from '../../office/plans/requests/named-voter.ts'
 import {
   findListedVoters,
   type ListedVoters,
@@ -33,7 +34,6 @@ import {
 import { readScans } from '../../office/register/turnout/scans.ts'
 import type { SigningSession } from '../../office/signing/session.ts'
 import { confirmAndSign, requireAgreement } from '../change/signing.ts'
-import { requireNameless } from '../change/voters.ts'
 import { confirmPlan, yesAdvice } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'

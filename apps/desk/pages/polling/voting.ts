@@ -28,7 +28,7 @@ import { formatOf } from '../frame/format.ts'
 import { textLanguageForm } from '../frame/language.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { callsLink } from '../return-codes/calls.ts'
-import { paperLinks, seriesOfPaper } from '../series/parts.ts'
+import { isSinglePaper, paperLinks } from '../series/parts.ts'
 import { helpHtml, type SearchResult, takeHelp } from './look-up.ts'
 import { turnoutText } from './turnout.ts'
 
@@ -68,7 +68,7 @@ async function screenOf(
         ? paperLinks(texts, election.papers, 'voting', (one) => turnoutText(texts, summariseTurnout(one)))
         : await turnoutHtml(request, election, slowest),
       callsLink(texts, election),
-      !isOver && seriesOfPaper(election) === undefined && (await helpHtml(request, election, help)),
+      !isOver && !isSinglePaper(election) && (await helpHtml(request, election, help)),
       (mayList || snapshot.files.attendance !== undefined) &&
         paragraph(link(linkTo('attendance', { election: uuid }), texts.attendance.title)),
     ],

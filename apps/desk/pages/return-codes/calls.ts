@@ -19,7 +19,7 @@ import { actions, heading, lead, linkButton, list, paragraph, stack } from '../f
 import { button, electionForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
-import { seriesOfPaper } from '../series/parts.ts'
+import { isSinglePaper } from '../series/parts.ts'
 
 const PATH = 'calls'
 
@@ -40,7 +40,7 @@ export function callsLink({ digits }: Texts, { uuid, snapshot }: DeskElection): 
  * states no number. Calls about several ballot papers are only in their joint report.
  */
 export async function callsOf({ folder, snapshot }: DeskElection): Promise<number | undefined> {
-  if (seriesOfPaper(snapshot) !== undefined) return undefined
+  if (isSinglePaper(snapshot)) return undefined
   const { calls } = await afterwardsFile(folder).read()
   return calls ?? (printsDigits(snapshot) ? 0 : undefined)
 }

@@ -189,15 +189,6 @@ export function endedPaperWarnings(group: ElectionGroup): readonly TranslatableM
   )
 }
 
-// OLD-91: use `endedPaperWarnings`.
-export async function missedPapers(
-  client: Client,
-  { elections: [first] }: VoterRegister,
-): Promise<readonly TranslatableMessage[]> {
-  const group = first && (await fetchPapersAround(client, first.record))
-  return group ? endedPaperWarnings(group) : []
-}
-
 /** Fails for one ballot paper alone, also for its copy. It cannot see which spares the others gave out. */
 function requireAllPapers({ id, name }: PaperGroup, { registers }: VoterRegister): void {
   if (registers.papers.some(({ register }) => register === registers.all))

@@ -1,3 +1,4 @@
+/** Says how the rolls and strikes of an election differ if it was drafted under an earlier protocol version. */
 import { applies, type ElectionRecord } from '../../../../core/ledger/index.ts'
 
 /** Whether a signature under a strike lapses if the other registrars do not follow, and can be retracted. */

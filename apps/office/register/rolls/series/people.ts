@@ -1,10 +1,10 @@
 /** Pairs each ballot paper with its register. */
-import type { CertifiedElection, Client } from '../../../../../client/index.ts'
+import type { CertifiedElection } from '../../../../../client/index.ts'
 import { shell } from '../../../../../core/base/index.ts'
 import { isVoid } from '../../../../../core/ledger/index.ts'
 import { usageError } from '../../../error.ts'
 import { oneLine } from '../../../format/text.ts'
-import { cancelledWithSpares, type PaperGroup, requirePapers } from '../../../reading/chain/papers.ts'
+import { cancelledWithSpares, type PaperGroup } from '../../../reading/chain/papers.ts'
 import type { SharedRegisters } from '../../codes/changes/added.ts'
 import { readRegisterFile } from '../../codes/register.ts'
 import { REGISTERS_FILE, withRegisters } from './registers.ts'
@@ -42,14 +42,4 @@ export async function withGroupRegisters<T>(
     const [papers, cancelled] = [live.map(registered), cancelledWithSpares(group).map(registered)]
     return use({ all: files.get(group.id)!.register, origin: packed, papers, cancelled }, registered)
   })
-}
-
-// OLD-91: use `withGroupRegisters`.
-export async function withPapersRegisters<T>(
-  client: Client,
-  id: string,
-  files: readonly string[],
-  use: (registers: PapersRegisters) => Promise<T>,
-): Promise<T> {
-  return withGroupRegisters(requirePapers(await client.group(id)), files, use)
 }

@@ -82,8 +82,6 @@ export * from './queries/listed-groups.ts'
 export * from './queries/motions.ts'
 export { certifiedGenesis } from './queries/offices.ts'
 export {
-  type CertifiedElectorate,
-  type CertifiedPoll,
   type CountedMember,
   countGroup,
   type GroupResult,

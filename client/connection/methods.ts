@@ -39,7 +39,7 @@ export {
   readGovernance as governance,
   readValidators as validators,
 } from '../queries/offices.ts'
-export { oldPoll as poll, readPollResult as pollResult, readResult as result } from '../queries/results.ts'
+export { readPollResult as pollResult, readResult as result } from '../queries/results.ts'
 export { waitFor } from '../queries/wait.ts'
 export {
   fetchWithExchanges as election,

@@ -174,16 +174,6 @@ export function pollDifferences(
   return otherDescriptions.length > 0 ? { otherDescriptions } : {}
 }
 
-// OLD-91: use `countGroup(await client.group(id))`, whose `members` are the electorates.
-export type CertifiedElectorate = Pick<CountedMember, 'name' | 'read' | 'result'>
-// OLD-91
-export type CertifiedPoll = GroupResult & { readonly electorates: readonly CertifiedElectorate[] }
-// OLD-91
-export async function oldPoll(reader: ChainReader, id: string): Promise<CertifiedPoll> {
-  const poll = await readPollResult(reader, id)
-  return { ...poll, electorates: poll.members }
-}
-
 /** Returns what an electorate tells its voters beside the questions. A copy has a companion of its own. */
 function wordingOf(record: ElectionRecord): string {
   return JSON.stringify([splitDescription(record.draft.description).text, companionOf(record).translations])

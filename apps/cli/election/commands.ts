@@ -49,7 +49,7 @@ export function defineElection(program: Command): void {
     .command('show')
     .network()
     .description('show an election, certified by a quorum: phase, times, questions, and who has to act next')
-    .argument('<uuid>', 'the election, or the id of a poll for all its electorates')
+    .argument('<uuid>', 'the election, or the id of a poll, of several ballot papers or of a meeting')
     .examples('psephos election show UUID --home ./town/node-1')
     .runs(async () => (await import('./read.ts')).runShow)
   election

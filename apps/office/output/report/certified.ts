@@ -128,9 +128,6 @@ export async function groupReport(
   return { page, sum: addFigures(electorates), problem }
 }
 
-// OLD-91: use `groupReport`.
-export const seriesReport: typeof groupReport = groupReport
-
 /** Verifies the changes of plans and the ballots that were left out, as `psephos verify` does. */
 async function problemOfChanges(
   client: Client,

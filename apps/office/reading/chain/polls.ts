@@ -6,12 +6,6 @@ import type { Reporter } from '../../diagnostics/reporter.ts'
 import { oneLine } from '../../format/text.ts'
 import { otherQuestionsMessage } from './other-questions.ts'
 
-// OLD-91: use `(await client.group(id)).kind === 'poll'`.
-export async function pollOf(client: Client, id: string): Promise<ElectionGroup | undefined> {
-  const group = await client.group(id)
-  return group.kind === 'poll' ? group : undefined
-}
-
 /**
  * Returns a warning if the electorates have different questions or descriptions. That can happen because a
  * poll's id covers neither copies nor descriptions.

@@ -64,7 +64,6 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/office/reading/voters/open-columns.ts openColumnWarning': 'nothing: it words a doubt',
   'node/system/log/writer.ts openStderr': 'nothing: it only writes',
   'node/system/process/open-file-limit.ts readFileLimit': 'nothing foreign: one number from the kernel',
-  'apps/office/plans/changes/scope.ts readOrigin': 'decodeElectionProof',
   'apps/office/plans/changes/subjects.ts readGroupForActs': 'decodeElectionProof',
   'apps/desk/model/ending.ts readGroupAt': 'decodeElectionProof',
   'apps/office/plans/ending/succession.ts readDecisions': 'decodeGovernanceProof',

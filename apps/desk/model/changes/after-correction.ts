@@ -9,7 +9,7 @@ import {
 import { requestId, waitingRequests } from '../../../office/reading/chain/request-status.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import type { Desk } from '../desk.ts'
-import { originalsOf, type PublishedElection, recordsOf } from '../members.ts'
+import { originalsIn, type PublishedElection, recordsOf } from '../members.ts'
 import { namedIn } from '../paper/copies.ts'
 import { changedRegisterOf } from '../spares.ts'
 import type { DeskFiles } from '../tasks/task.ts'
@@ -20,7 +20,7 @@ export async function afterCorrections(
 ): Promise<Pick<DeskFiles, 'unnoticed' | 'lagging'>> {
   const copies = recordsOf(election).filter((one) => isCopy(one) && isBeforeCount(one))
   const unnoticed: string[] = []
-  for (const copy of copies) if (await isUnnoticed(desk, copy)) unnoticed.push(copy.draft.uuid)
+  for (const copy of copies) if (await isUnnoticed(desk, election, copy)) unnoticed.push(copy.draft.uuid)
   return {
     unnoticed,
     lagging: election.papers && copies.length > 0 ? await laggingIn(election, desk.now) : [],
@@ -28,8 +28,12 @@ export async function afterCorrections(
 }
 
 /** Whether no voter could vote before the correction, and the letters are still right. */
-async function isUnnoticed({ network, folder }: Desk, copy: ElectionRecord): Promise<boolean> {
-  const originals = await originalsOf(network!, copy)
+async function isUnnoticed(
+  { folder }: Desk,
+  election: PublishedElection,
+  copy: ElectionRecord,
+): Promise<boolean> {
+  const originals = originalsIn(election, copy)
   for (const [i, original] of originals.entries()) {
     if (original.roll === undefined) continue
     const { progress } = new ElectionFolder(folder, (originals[i - 1] ?? copy).draft.uuid)

@@ -1,8 +1,8 @@
 /** Gives an election and its corrected copies one line in the network's list. */
+import { readOriginals } from '../../../../client/index.ts'
 import { groupBy } from '../../../../core/base/index.ts'
 import { hasEnded, isCopy, isVoid, pollIdIn, seriesIdIn } from '../../../../core/ledger/index.ts'
 import { REQUESTS_READ_MAX } from '../../limits.ts'
-import { originalsOf } from '../members.ts'
 import type { ElectionListEntry, NetworkCache } from '../network-cache.ts'
 
 type FirstDraft = Pick<ElectionListEntry, 'uuid' | 'name'>
@@ -23,8 +23,10 @@ export async function withLatestCopies(
     .sort((a, b) => Number(hasEnded(b)) - Number(hasEnded(a)))
   const read = async ({ uuid }: ElectionListEntry): Promise<void> => {
     const record = (await network.election(uuid)).value?.record
-    const origin = record && ((await originalsOf(network, record)).at(-1) ?? record)
-    if (origin && !isCopy(origin)) known.set(uuid, { uuid: origin.draft.uuid, name: origin.draft.name })
+    if (record === undefined) return
+    const { value: [first] = [] } = await network.combine((source) => readOriginals(source, record))
+    const origin = first?.record ?? record
+    if (!isCopy(origin)) known.set(uuid, { uuid: origin.draft.uuid, name: origin.draft.name })
   }
   await Promise.all(unread.slice(-REQUESTS_READ_MAX).map(read))
   const originals = new Map(all.map((one) => [one.course?.successor, one]))

@@ -24,8 +24,8 @@ import {
   blocked,
   done,
   type ElectionSnapshot,
-  familyIn,
   isRegistrar,
+  jointRecords,
   passed,
   requestsIn,
   signing,
@@ -33,9 +33,9 @@ import {
   todo,
 } from './task.ts'
 
-/** Returns the elections of the family that need a declaration, or have one. */
+/** Returns the elections of the group that need a declaration, or have one. */
 function toDeclare(snapshot: ElectionSnapshot): readonly ElectionRecord[] {
-  return familyIn(snapshot).all.filter(isDeclarable)
+  return jointRecords(snapshot).filter(isDeclarable)
 }
 
 /** Whether a result of these elections, or one that is still to come, lacks its declaration. */
@@ -50,7 +50,7 @@ export { hasTooFewBallots }
 export const release: TaskRule = (snapshot) => {
   const requests = requestsIn(snapshot, 'release')
   const isUnreleased = recordsOf(snapshot).some((one) => awaitsCount(one) && !one.ending?.release)
-  const lacksPaper = isUnreleased && familyIn(snapshot).all.some(awaitsTotals)
+  const lacksPaper = isUnreleased && jointRecords(snapshot).some(awaitsTotals)
   if (requests.length > 0 || lacksPaper) {
     if (needsOwnSignature(snapshot.files.paper)) return blocked('release', 'not-struck')
     // The request has the deadline of an election that does not wait for its totals.
@@ -81,9 +81,9 @@ export const declare: TaskRule = (snapshot) => {
   const requests = requestsIn(snapshot, 'declare')
   const asked = requests.filter(({ waiting }) => waiting)
   if (asked.length > 0) return signing(id, asked, snapshot)
-  const { all, isPoll } = familyIn(snapshot)
+  const isPoll = snapshot.joint?.kind === 'poll'
   const lacksPaper = records.some((one) => hasResult(one) && lacksTotals(one))
-  if (requests.length === 0 || (isPoll && (lacksPaper || !all.every(hasEnded))))
+  if (requests.length === 0 || (isPoll && (lacksPaper || !jointRecords(snapshot).every(hasEnded))))
     return blocked(id, lacksPaper ? 'no-totals' : 'no-result')
   return signing(snapshot.hasTie ? 'lot' : id, requests, snapshot)
 }

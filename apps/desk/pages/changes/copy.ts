@@ -8,7 +8,6 @@ import {
   isVoid,
   isVoided,
   membershipOf,
-  pollIdIn,
   provisionsOf,
   statusOf,
   type Withdrawal,
@@ -158,7 +157,8 @@ export function correctButton(
     return paper === undefined && editForm(election.uuid, button(label, undefined, 'secondary'))
   const record = paper ?? ownRecord(election)
   // The copy of an electorate must keep its ballot.
-  if (!record || kind === 'meeting' || pollIdIn(election.voteId) || !isChangeable(record, now)) return false
+  if (!record || kind === 'meeting' || election.group?.kind === 'poll' || !isChangeable(record, now))
+    return false
   const { uuid, name } = record.draft
   const named = { 'aria-label': paper && `${label}: ${name}` }
   if (isAdministratorOf(record, snapshot))

@@ -17,7 +17,7 @@ import { draftProblems } from '../../model/draft.ts'
 import { draftContextOf } from '../../model/draft-context.ts'
 import { isSent } from '../../model/draft-editing.ts'
 import { type DeskElection, loadElection } from '../../model/load-election.ts'
-import { originalsOf, recordsOf, resolveElection } from '../../model/members.ts'
+import { recordsOf, resolveElection } from '../../model/members.ts'
 import { planDraft } from '../../model/publication.ts'
 import { lacksFiles } from '../../model/tasks/before.ts'
 import { findTask } from '../../model/tasks/index.ts'
@@ -66,7 +66,8 @@ async function review(
   if (corrects === undefined || edit.members.length > 0 || edit.poll) return onward(request, edit)
   const title = texts.plans.acts.correct
   const refusal = (content: PageContent): PageResponse => ({ title, body: [content, editLinks(texts, uuid)] })
-  const originals = recordsOf(await resolveElection(network!, new ElectionFolder(request.folder, corrects)))
+  const corrected = await resolveElection(network!, new ElectionFolder(request.folder, corrects))
+  const originals = recordsOf(corrected)
   if (originals.length === 0) return refusal(paragraph(texts.errors['no-peer']))
   if (!snapshot.administrator) return refusal(paragraph(texts.elections.obstacles['not-administrator']))
   if (originals.length > 1 && originals.some(({ roll }) => roll))
@@ -92,7 +93,7 @@ async function review(
   if (plan === undefined) return onward(request, edit)
 
   const frame = { title, path: PATH, fields: { election: uuid, opening: draft.opensAt } }
-  const onPaper = await paperVotersIn(request, plan)
+  const onPaper = paperVotersIn(plan, corrected.lineage)
   const carry = form?.text('carry') ?? ''
   if (onPaper > 0 && carry !== 'yes' && carry !== 'no') return earlierPaperPrompt(request, frame, onPaper)
   const isCarried = onPaper > 0 ? carry === 'yes' : undefined
@@ -167,16 +168,10 @@ function reasonOf(texts: LocalTexts, { draft }: ElectionRecord, rows: readonly D
 }
 
 /** Counts the earlier paper voters, if this signature covers the copy's roll. */
-async function paperVotersIn(
-  { network }: DeskPageRequest,
-  { content, publication, originals }: CorrectionPlan,
-): Promise<number> {
+function paperVotersIn({ content, publication }: CorrectionPlan, lineage: readonly ElectionRecord[]): number {
   if (content.list === undefined) return 0
   const draft = publication.content.drafts[0]!
-  return earlierPaperVoters({ ...draft, draft }, [
-    ...originals,
-    ...(await originalsOf(network!, originals[0]!)),
-  ])
+  return earlierPaperVoters({ ...draft, draft }, lineage)
 }
 
 function effectsHtml(

@@ -38,7 +38,6 @@ import { details, linkButton, paragraph, remark, sheet, subheading } from '../fr
 import { errorHtml } from '../frame/errors.ts'
 import { readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { toMeeting } from '../meeting/entries.ts'
 import { type DeskPage, type DeskPageRequest, linkTo, type PageResponse } from '../page.ts'
 import { changeSigningPage } from './signing.ts'
 
@@ -145,8 +144,8 @@ async function answer(
   if (does === 'sign' && isVoterChange(change))
     return { goTo: linkTo('spares', { election: home, request: id }) }
   // Only the meeting's page checks that a motion's codes are still valid.
-  const meeting = does === 'sign' && change.kind === 'open' && toMeeting(record)
-  if (meeting) return meeting
+  if (does === 'sign' && change.kind === 'open' && group.kind === 'meeting')
+    return { goTo: linkTo('meeting', { election: currentRecords(group)[0]!.draft.uuid }) }
   let plan: AnyPlan
   try {
     const signer = { publicKey: snapshot.registrar! }

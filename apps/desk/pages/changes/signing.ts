@@ -1,7 +1,6 @@
 /** Shows any change, or the retraction from any request, on the signing page. */
 
 import { changeText } from '../../../../client/changes/index.ts'
-import { isSeriesId } from '../../../../core/ledger/index.ts'
 import { listed, userText } from '../../../office/format/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
 import { type AnyPlan, requireInTime, signChange } from '../../../office/plans/changes/plan.ts'
@@ -45,7 +44,7 @@ export async function changeSigningPage(
   )
   const pageUrl = linkTo(path === 'spares' ? path : 'changes', { election: election.uuid })
   // The task list has the next step of a correction, and the ways on from a cancelled ballot paper.
-  const isOfPaper = isSeriesId(election.voteId) && election.papers === undefined
+  const isOfPaper = election.group?.kind === 'papers' && election.papers === undefined
   const next = act === 'correct' || isOfPaper ? linkTo('election', { election: election.voteId }) : pageUrl
   const button = isRetraction ? t.retract : t.sign
   const isOfVoting = act !== 'draft' && act !== 'void'

@@ -1,10 +1,10 @@
 /** The page from which the clerk prints the declaration, and the file itself. */
 import { declarationPage as declarationFile } from '../../../office/output/report/declaration.ts'
-import { declarationId, declaredAt } from '../../model/ending.ts'
+import { declaredAt, folderIdsOf } from '../../model/ending.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recountElection, recountSeries } from '../../model/recount.ts'
 import { findTask } from '../../model/tasks/index.ts'
-import { familyIn } from '../../model/tasks/task.ts'
+import { jointRecords } from '../../model/tasks/task.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
@@ -20,20 +20,21 @@ export const declarationFilePage: DeskPage = electionPage({
   path: 'declaration-file',
   show: async (request, election) => {
     const { texts, network, query } = request
-    if (declaredAt(familyIn(election.snapshot).all) === 0) return unknownElection(request)
-    const text = await declarationFile(
-      await declarationId(network!, election),
-      await network!.connection(),
-      texts.tag,
-    )
+    if (declaredAt(jointRecords(election.snapshot)) === 0) return unknownElection(request)
+    const text = await declarationFile(declarationId(election), await network!.connection(), texts.tag)
     return query.save === undefined ? printable(text) : savedFile('declaration.html', text)
   },
 })
 
+/** Returns the id under which the declaration of an election is printed: that of its poll or series, if any. */
+function declarationId({ uuid, group, joint }: DeskElection): string {
+  return group && (group.series || joint?.kind === 'poll') ? group.id : uuid
+}
+
 function show({ texts }: DeskPageRequest, { uuid, snapshot }: DeskElection): PageResponse {
   const t = texts.ending
   const title = texts.elections.tasks.declaration
-  if (declaredAt(familyIn(snapshot).all) === 0)
+  if (declaredAt(jointRecords(snapshot)) === 0)
     return { title, body: paragraph(texts.elections.obstacles['not-declared']) }
   const file = linkTo('declaration-file', { election: uuid })
   return {
@@ -54,8 +55,8 @@ function show({ texts }: DeskPageRequest, { uuid, snapshot }: DeskElection): Pag
 async function submit(request: DeskPageRequest, election: DeskElection): Promise<PageResponse> {
   const { folder } = request
   const { uuid, kind, snapshot } = election
-  const printed = { printedDeclaration: declaredAt(familyIn(snapshot).all), isPrintedByBallots: true }
-  for (const id of snapshot.electorates?.map(({ draft }) => draft.uuid) ?? [uuid])
+  const printed = { printedDeclaration: declaredAt(jointRecords(snapshot)), isPrintedByBallots: true }
+  for (const id of folderIdsOf(election))
     await afterwardsFile(new ElectionFolder(folder, id)).change((after) => ({ ...after, ...printed }))
   if (findTask(snapshot, 'result')?.state !== 'todo') return { goTo: linkTo('election', { election: uuid }) }
   const path = kind === 'papers' ? 'papers-result' : 'result'

@@ -16,7 +16,7 @@ import {
 import { planSignature } from '../../../office/plans/requests/cosign.ts'
 import { idOf } from '../../../office/reading/chain/request-status.ts'
 import { requestsOf } from '../../../office/reading/chain/requests.ts'
-import { declaredAt, readGroupAt } from '../../model/ending.ts'
+import { declaredAt, folderIdsOf, readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection, whyNoRecord } from '../../model/load-election.ts'
 import { castMailWarning } from '../../model/mail.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
@@ -251,7 +251,7 @@ async function signing(
  */
 async function loadCastMail(request: DeskPageRequest, election: DeskElection): Promise<Problem | undefined> {
   const elections: DeskElection[] = []
-  for (const uuid of election.snapshot.electorates?.map(({ draft }) => draft.uuid) ?? [election.uuid]) {
+  for (const uuid of folderIdsOf(election)) {
     const one = uuid === election.uuid ? election : await loadElection(request, uuid)
     if (one !== undefined) elections.push(one)
   }

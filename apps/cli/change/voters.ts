@@ -25,9 +25,6 @@ import { confirmAndSign } from './signing.ts'
 
 type Options = OfficeKeyOptions & NamedVoterChange
 
-// OLD-91: import it from the plan.
-export { requireNameless } from '../../office/plans/requests/named-voter.ts'
-
 type Run = (id: string, voter: string, options: Options, context: CommandContext) => Promise<void>
 
 const changing =

@@ -90,7 +90,6 @@ export {
   requireResult,
 } from './queries/results.ts'
 export * from './queries/same-questions.ts'
-export * from './queries/series.ts'
 export { canChange, invalidText } from './queries/status.ts'
 export { splitTelephone, withoutTelephone, withTelephone } from './queries/telephone.ts'
 export * from './queries/translations.ts'

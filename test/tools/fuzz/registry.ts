@@ -53,7 +53,6 @@ export const READERS: Readonly<Record<string, string>> = {
   'core/election/return-codes/envelopes.ts openEnvelopes': 'verifyEnvelopes, parseOpeningText',
   'apps/office/reading/archives/companion.ts readCompanion': 'decodeCompanion',
   'apps/office/reading/archives/proofs.ts readProofs': 'decodeProofsFile',
-  'client/queries/series.ts readSeries': 'decodeElectionProof',
   'client/archive/declaration.ts readDeclarationProof':
     'decodeElectionProof, decodeGovernanceProof, decodeTransaction',
   'client/queries/status.ts readElectionStatus': 'decodeElectionProof',

@@ -114,6 +114,7 @@ describe('a meeting at the desk', () => {
       for (const registrar of [1, 2, 1] as const) await act(registrar, 'open', 1)
       assert.equal(vote(1, 0), true)
       assert.doesNotMatch((await browser.open('elections')).text, /In preparation/)
+      assert.doesNotMatch((await browser.open(`election?election=${id}`)).text, /Election not found/)
       await run('change', 'cancel', id, '--reason', 'Fire', '--key', path('registrar 1.key'), '--yes')
       const preview = await browser.send('change', { election: roster, act: 'cancel', reason: 'Fire' })
       await browser.send('change', { ...formFields(preview.text), does: 'sign', passphrase: PASSPHRASE })

@@ -105,8 +105,6 @@ export async function loadElection(
   const snapshot: ElectionSnapshot = {
     ...published,
     now,
-    // OLD-91
-    electorates: joint?.kind === 'poll' ? together : undefined,
     hasTie: joint !== undefined && hasOpenTie(joint),
     vacancies: decisions && vacanciesOf(together, decisions),
     isRemoved: registrar && offices.value && isRemoved(offices.value, 'registrar', registrar),

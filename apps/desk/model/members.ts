@@ -17,13 +17,13 @@ import {
   type ElectionStatus,
   isRoster,
   isVoid,
-  originalsOf as originalsAmong,
+  originalsOf,
   registrarsOf,
   statusOf,
 } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { isPollWithoutCopies } from '../../office/plans/changes/subjects.ts'
-import { type CertifiedPapers, isPaperGroup, papersIn } from '../../office/reading/chain/papers.ts'
+import { isPaperGroup, type PaperGroup } from '../../office/reading/chain/papers.ts'
 import type { ElectionFolder } from '../store/election.ts'
 import { fileIn } from '../store/files.ts'
 import { JsonFile } from '../store/json-file.ts'
@@ -65,7 +65,7 @@ export interface PublishedElection extends GroupSelection<CertifiedElection> {
   readonly lineage: readonly ElectionRecord[]
   readonly folder: ElectionFolder
   readonly reading: Omit<CachedRead<unknown>, 'value'>
-  readonly papers?: CertifiedPapers | undefined
+  readonly papers?: PaperGroup | undefined
 }
 
 /** Reads the group of a folder's id. Ballot papers count as published when all of them are drafted. */
@@ -85,7 +85,7 @@ export async function resolveElection(
   if (read !== undefined)
     return { ...known, ...singleMember(read), joint: jointGroup(group, read), folder, reading }
 
-  const papers = isPaperGroup(group) ? papersIn(group) : undefined
+  const papers = isPaperGroup(group) ? group : undefined
   const { sets } = await rollSetsFile(folder).read()
   return { ...known, ...paperMembers(group, sets), joint: group, papers, folder, reading }
 }
@@ -138,7 +138,7 @@ export function originalsIn(
   { lineage }: Pick<PublishedElection, 'lineage'>,
   copy: ElectionRecord,
 ): readonly ElectionRecord[] {
-  return originalsAmong(copy, (uuid) => lineage.find(({ draft }) => draft.uuid === uuid))
+  return originalsOf(copy, (uuid) => lineage.find(({ draft }) => draft.uuid === uuid))
 }
 
 export function singleMember<E extends ElectionWithCeremony>(election?: E): GroupSelection<E> {
@@ -159,30 +159,6 @@ export function ownRecord({ kind, slowest }: GroupSelection): ElectionRecord | u
 
 export function recordsOf({ members }: GroupSelection): readonly ElectionRecord[] {
   return members.map(({ record }) => record)
-}
-
-// OLD-91: use `GroupSelection`, or the type of the election that the caller has.
-export type VoteMembers = GroupSelection
-
-// OLD-91: use `originalsIn(election, copy)`.
-export async function originalsOf(
-  network: NetworkCache,
-  copy: ElectionRecord,
-): Promise<readonly ElectionRecord[]> {
-  const { value = [] } = await network.combine((source) => readOriginals(source, copy))
-  return value.map(({ record }) => record).toReversed()
-}
-
-// OLD-91: use `holderId` of the election, or of `readPlace`.
-export async function latestUuid(network: NetworkCache, id: string): Promise<string> {
-  const { value } = await network.combine(async (source) => followCopies(source, await source.election(id)))
-  return value?.read.record.draft.uuid ?? id
-}
-
-// OLD-91: use `network.group(id)`.
-export async function papersAt(network: NetworkCache, id: string): Promise<CachedRead<CertifiedPapers>> {
-  const { value } = await network.group(id)
-  return present({ value: value && isPaperGroup(value) ? papersIn(value) : undefined })
 }
 
 /** For the hash of each roll of all voters, the hashes of the papers' rolls by uuid. */

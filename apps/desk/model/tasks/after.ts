@@ -19,9 +19,10 @@ import {
   votersOnPaper,
 } from '../../../../core/ledger/index.ts'
 import { takesDeclaration } from '../../../office/plans/changes/older-acts.ts'
+import { hasTooFewBallots } from '../../../office/plans/ending/release.ts'
 import { CONTEST_MS } from '../../limits.ts'
 import { recordsOf } from '../members.ts'
-import { declare, hasTooFewBallots, lacksDeclaration, print, provisional, release } from './ending.ts'
+import { declare, lacksDeclaration, print, provisional, release } from './ending.ts'
 import {
   blocked,
   type ClerkTask,

@@ -16,9 +16,9 @@ import {
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
 import { reopenableAmong } from '../../../office/plans/changes/reopening.ts'
+import { hasTooFewBallots } from '../../../office/plans/ending/release.ts'
 import { recordsOf } from '../members.ts'
 import { mayLackStrikes } from '../paper/status.ts'
-import { hasTooFewBallots } from './ending.ts'
 import { hasDigits, isReturnKeyDue } from './return-codes.ts'
 import { blocked, done, isRegistrar, jointRecords, requestsIn, type TaskRule, todo, waiting } from './task.ts'
 

@@ -88,8 +88,6 @@ export interface ElectionSnapshot extends GroupSelection {
   readonly exchanges?: readonly ElectionWithCeremony[]
   /** The elections that are released and declared together: a poll, a meeting, or else the members. */
   readonly joint?: ElectionGroup | undefined
-  // OLD-91: use `joint`.
-  readonly electorates?: readonly ElectionRecord[] | undefined
   /** Whether a provisional result has a tie that only a lot can decide. */
   readonly hasTie?: boolean
   /** The seats whose holders the validators have removed. */
@@ -177,14 +175,6 @@ export function jointRecords(
   snapshot: GroupSelection & Pick<ElectionSnapshot, 'joint'>,
 ): readonly ElectionRecord[] {
   return snapshot.joint ? currentRecords(snapshot.joint) : recordsOf(snapshot)
-}
-
-// OLD-91: use `jointRecords(snapshot)` and `snapshot.joint?.kind`.
-export function familyIn(snapshot: ElectionSnapshot): {
-  readonly all: readonly ElectionRecord[]
-  readonly isPoll: boolean
-} {
-  return { all: jointRecords(snapshot), isPoll: snapshot.joint?.kind === 'poll' }
 }
 
 /** Returns all requests, or those of one kind that lack signatures. */

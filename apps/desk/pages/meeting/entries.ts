@@ -1,12 +1,5 @@
 /** Leads from the tasks of a meeting's elections to the meeting's page. */
-import {
-  type ElectionRecord,
-  isMotion,
-  isRoster,
-  isVoid,
-  membershipOf,
-  memberUuid,
-} from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, isMotion, isRoster, isVoid } from '../../../../core/ledger/index.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { linkTo, type RedirectResponse } from '../page.ts'
 
@@ -20,12 +13,4 @@ export function meetingDetour({ slowest, group }: DeskElection): RedirectRespons
   const roster = group?.members[0]?.read.record
   if (!roster || !slowest || !(isMotion(slowest.record) || isPastMeeting(slowest.record))) return undefined
   return { goTo: linkTo('meeting', { election: roster.draft.uuid }) }
-}
-
-// OLD-91: use `meetingDetour`, or link to the roster of `election.group`.
-export function toMeeting(record: ElectionRecord): RedirectResponse | undefined {
-  const member = membershipOf(record)
-  return member && isMotion(record)
-    ? { goTo: linkTo('meeting', { election: memberUuid(member.id, 0) }) }
-    : undefined
 }

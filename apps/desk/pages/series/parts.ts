@@ -16,10 +16,6 @@ export function isSinglePaper(election: GroupSelection): boolean {
   return record !== undefined && companionOf(record).series?.kind === 'papers'
 }
 
-// OLD-91: use `isSinglePaper`.
-export const seriesOfPaper = (election: GroupSelection): true | undefined =>
-  isSinglePaper(election) || undefined
-
 export function audienceHtml(texts: Texts, series: PaperSeries, paper: number): HtmlPart {
   const audience = audienceOf(series, paper)
   if (audience === undefined) return texts.table.title

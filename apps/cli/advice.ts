@@ -23,6 +23,8 @@ export interface GivenArgs {
   readonly genesis: readonly string[]
   /** The key. Use it only in a registrar's command, and for the same registrar. */
   readonly key: readonly string[]
+  /** The home, if PSEPHOS_HOME gave it. */
+  readonly presetHome: string | undefined
 }
 
 /** Returns the arguments that repeat these options. */
@@ -46,6 +48,7 @@ export function givenIn({
       ...optionArgs('--key', key ?? 'REGISTRAR.key'),
       ...optionArgs('--passphrase-file', passphraseFile === '-' ? 'FILE' : passphraseFile),
     ],
+    presetHome: usesHomeVariable ? home : undefined,
   }
 }
 

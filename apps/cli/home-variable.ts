@@ -4,6 +4,7 @@
  * the variable.
  */
 import type { Command, OptionValues } from 'commander'
+import { shell } from '../../core/base/index.ts'
 import { fullName } from './command.ts'
 import type { CommandFailure } from './error.ts'
 
@@ -67,9 +68,19 @@ export function settleHome(command: Command): void {
     })
 }
 
+/** Leaves out the variable's home in the commands of a text, except in those that need it typed. */
+export function omitHome(text: string, home: string): string {
+  const option = shell` --home ${home}`
+  return text.replace(/psephos [a-z](?:(?!psephos [a-z]).)*/g, (command) => {
+    const isNeeded = [...NEEDING_TYPED_HOME].some((name) => command.startsWith(`${name} `))
+    return isNeeded ? command : `${command} `.replace(`${option} `, ' ').slice(0, -1)
+  })
+}
+
 /** Returns a failure's message. It names the variable if that is the source of a bad home. */
 export function nameHomeVariable({ code, detail }: CommandFailure, command: Command): string {
-  const isFromVariable = command.getOptionValueSource('home') === 'env'
+  if (command.getOptionValueSource('home') !== 'env') return detail
+  const text = omitHome(detail, command.opts().home)
   // The note comes first, because a message may end with a command to paste.
-  return isFromVariable && HOME_ERRORS.has(code) ? `the home comes from PSEPHOS_HOME: ${detail}` : detail
+  return HOME_ERRORS.has(code) ? `the home comes from PSEPHOS_HOME: ${text}` : text
 }

@@ -2,6 +2,7 @@
  * Implements `psephos demo`. The command starts its own daemons, runs a whole election from key generation to
  * the audited result, and suggests what to try next.
  */
+
 import { mkdtemp, readdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join, relative, resolve } from 'node:path'
@@ -31,6 +32,8 @@ import { readStructured } from '../../office/reading/tables/yaml-or-json.ts'
 import type { CommandContext } from '../context.ts'
 import { startDaemons } from '../daemons.ts'
 import { createTestnet } from '../founding/testnet.ts'
+import { atTerminal, inPipe } from '../layout/layout.ts'
+import { wordingOf } from '../wording.ts'
 import { holdOpenElection } from './open.ts'
 import { holdInTime, prepareElection } from './prepare.ts'
 import {
@@ -168,7 +171,7 @@ async function conclude(outcome: DemoOutcome, context: CommandContext): Promise<
     ...(hasSameResult ? [] : ['the result in the archive differs from the one on the ledger']),
   ]
   const archive = join(directory, ARCHIVE_NAME)
-  const count = isSameResult(result, expected) ? 'is the same' : 'DIFFERS'
+  const count = isSameResult(result, expected) ? 'is the same' : wordingOf(context).stress('differs')
   context.say(
     `\n${election.name}\n\n${resultText(decide(recordFigures(record)))}`,
     `\nThe audit of the archive:\n\n${checksTable(audit.report.checks)}`,
@@ -201,17 +204,20 @@ function suggest({ uuid, stage }: DemoOutcome, context: CommandContext): void {
   const home = here(testnet.nodes[0]?.home ?? '')
   context.say(
     '',
-    'What to try next:',
-    '',
-    "Recount the archive, and check a voter's receipt:",
-    shell`  psephos audit ${here(join(directory, ARCHIVE_NAME))}`,
-    shell`  psephos receipt verify ${here(join(directory, RECEIPT_NAME))} --genesis ${here(testnet.genesisPath)}`,
-    'Vote in your browser, and watch the count:',
-    '  psephos demo --open',
-    'Run this network again, also for an election of your own:',
-    shell`  psephos testnet ${here(testnet.directory)} --start`,
-    'While it runs, ask it for the result:',
-    shell`  psephos election result ${uuid} --home ${home}`,
+    atTerminal('Next, vote in your browser, and watch the count:', '  psephos demo --open'),
+    inPipe(
+      'What to try next:',
+      '',
+      "Recount the archive, and check a voter's receipt:",
+      shell`  psephos audit ${here(join(directory, ARCHIVE_NAME))}`,
+      shell`  psephos receipt verify ${here(join(directory, RECEIPT_NAME))} --genesis ${here(testnet.genesisPath)}`,
+      'Vote in your browser, and watch the count:',
+      '  psephos demo --open',
+      'Run this network again, also for an election of your own:',
+      shell`  psephos testnet ${here(testnet.directory)} --start`,
+      'While it runs, ask it for the result:',
+      shell`  psephos election result ${uuid} --home ${home}`,
+    ),
     ...pathAdvice(),
   )
 }

@@ -10,6 +10,7 @@ import { networkOf } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import type { StatusReport } from '../operating/report.ts'
 import { loadTasks } from '../operating/status.ts'
+import { sayAdvice } from '../say-advice.ts'
 import { wordingOf } from '../wording.ts'
 import { checkChain } from './chain.ts'
 import { completeResults, type DoctorResult, resultMakers, resultsView } from './check-results.ts'
@@ -59,7 +60,7 @@ export async function runDoctor(
   if (context.signal().aborted) throw new OfficeError('interrupted', 'stopped on request before it was done')
   const bad = findings.filter(({ state }) => state === 'fail' || (options.strict && state === 'warn'))
   const isSeen = findings.some(({ check, state }) => check === 'ports' && state === 'ok')
-  context.say(...resultsView(findings, wordingOf(context)))
+  sayAdvice(context, ...resultsView(findings, wordingOf(context)))
   context.end({ ok: bad.length === 0 && isSeen, address: target.address, findings })
   const checks = [...new Set(bad.map(({ check }) => check))].join(', ')
   if (bad.length > 0) throw new OfficeError('checks-failed', `follow the advice for: ${checks}`)

@@ -1,4 +1,5 @@
 /** Implements `psephos enrolment key` and `check`. */
+
 import { createInterface } from 'node:readline'
 import { Readable } from 'node:stream'
 import { createEnrolmentKey } from '../../enrolment/key.ts'
@@ -12,6 +13,7 @@ import { localTime } from '../../office/format/local-time.ts'
 import { readTime } from '../../office/reading/tables/times.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
+import { type Wording, wordingOf } from '../wording.ts'
 
 export async function runKey(
   uuid: string,
@@ -33,7 +35,6 @@ export async function runKey(
   context.end({ ok: true, election: uuid, registrar, until, out })
 }
 
-const MARKS = { ok: 'ok      ', warning: 'warning ', problem: 'PROBLEM ' }
 /** The checks that must pass before a log-in can be tried. */
 const NEEDED: readonly SettingsCheck['about'][] = ['files', 'provider']
 
@@ -43,7 +44,7 @@ export async function runCheck(
 ): Promise<void> {
   const settings = await readSettings(config)
   const findings = [...(await trySettings(settings, context))]
-  context.say(...findings.map(findingText))
+  context.say(...findings.map((one) => findingText(one, wordingOf(context))))
   const isBlocked = findings.some(({ about, result }) => result === 'problem' && NEEDED.includes(about))
   let trial: TrialLogIn | undefined
   if (logIn && isBlocked) context.warn('no log-in was tried; solve the problems of files and provider first')
@@ -55,7 +56,7 @@ export async function runCheck(
     context.say(
       ...claimLines('The ID token has:', trial.claims),
       ...claimLines('The userinfo answer has:', trial.userinfo),
-      findingText(trial.verdict),
+      findingText(trial.verdict, wordingOf(context)),
     )
   }
   const problems = findings.filter(({ result }) => result === 'problem').length
@@ -68,8 +69,8 @@ export async function runCheck(
   }
 }
 
-function findingText({ about, result, text }: SettingsCheck): string {
-  return `${MARKS[result]}${about}: ${text}`
+function findingText({ about, result, text }: SettingsCheck, { stress }: Wording): string {
+  return `${(result === 'problem' ? stress(result) : result).padEnd(8)}${about}: ${text}`
 }
 
 function claimLines(heading: string, claims: TrialLogIn['claims']): readonly string[] {

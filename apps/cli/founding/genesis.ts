@@ -18,7 +18,9 @@ import { giveCheckpoint, presentIdLines } from '../../office/plans/founding/chec
 import { createFounderHome, joinNetwork } from '../../office/plans/founding/founder-home.ts'
 import { foundNetwork } from '../../office/plans/founding/founding.ts'
 import type { CommandContext } from '../context.ts'
+import { atTerminal, inPipe } from '../layout/layout.ts'
 import { chosenProtection, type ProtectionOptions } from '../passphrase.ts'
+import { sayAdvice } from '../say-advice.ts'
 import { wordingOf } from '../wording.ts'
 import { genesisJson, genesisText } from './genesis-text.ts'
 
@@ -38,9 +40,20 @@ export async function runInit(options: NodeInitOptions, context: CommandContext)
   const settings = { name, listen, peers: [], logLevel: 'info' as const, ...http }
   const card = await createFounderHome(home, { settings, addresses, now: Date.now() }, protection)
   const cardFile = join(home, 'card.json')
-  context.say(
-    `The home of ${name} is ${home}. ` +
-      `It has the keys of its validator and its trustee. Its card, ${cardFile}:`,
+  const made = `The home of ${name} is ${home}. It has the keys of its validator and its trustee.`
+  const joining = shell`  psephos genesis join --home ${home} genesis.json`
+  const forPerson = atTerminal(
+    made,
+    'These keys cannot be made again. Copy them with psephos backup, and keep the passphrase in another place.',
+    'Before the first election, read how the trustee can destroy old keys: psephos help trustee month-keys',
+    'To join a network that is already running, see psephos help governance',
+    '',
+    `To found one, send ${cardFile} to the other founders; it holds no secret. One of you makes the genesis ` +
+      'file from all cards, with psephos genesis create. Then each of you joins:',
+    joining,
+  )
+  const forScripts = inPipe(
+    `${made} Its card, ${cardFile}:`,
     '',
     { verbatim: JSON.stringify(card, null, 2) },
     '',
@@ -52,9 +65,10 @@ export async function runInit(options: NodeInitOptions, context: CommandContext)
       'Once all cards are there, one of you makes the genesis file:',
     '  psephos genesis create --name NETWORK --card FILE ... --administrator FILE ... --registrar FILE ...',
     'and each of you joins with it:',
-    shell`  psephos genesis join --home ${home} genesis.json`,
+    joining,
     'If the network is already running, its validators decide whether you join: psephos governance --help',
   )
+  context.say(forPerson, forScripts)
   context.end({ ok: true, home, card, cardFile, encrypted: protection !== undefined })
 }
 
@@ -100,6 +114,7 @@ export async function runGenesisCreate(
   const file = genesisFile(genesis)
   await writeNewFile(options.out, file, 0o644)
   const networkId = networkIdOf(file)
+  const { isForPerson } = wordingOf(context)
   const risks = risksText(options.protocol)
   if (risks !== undefined) context.warn(risks)
   context.say(
@@ -108,8 +123,9 @@ export async function runGenesisCreate(
     genesisText(genesis, networkId, wordingOf(context)),
     '',
     'Send it to the other founders. ' +
-      'Each of them looks at it, compares the network id with the others by telephone, and joins:',
-    shell`  psephos genesis show ${options.out}`,
+      `Each of them looks at it${isForPerson ? ' with psephos genesis show' : ''}, ` +
+      'compares the network id with the others by telephone, and joins:',
+    inPipe(shell`  psephos genesis show ${options.out}`),
     shell`  psephos genesis join --home DIR ${options.out}`,
   )
   context.end({ ok: true, genesis: options.out, ...genesisJson(genesis, networkId) })
@@ -163,7 +179,8 @@ export async function runGenesisJoin(
   await giveCheckpoint(home, trust)
   if (trust.hasOtherLineEnds) context.warn(OTHER_LINE_ENDS)
   const partners = newcomer ? 'one of its validators' : 'the other founders'
-  context.say(
+  sayAdvice(
+    context,
     newcomer
       ? `${card.name} follows "${genesis.network}" with this file, and has no vote yet. The network id:`
       : `${card.name} is one of the ${genesis.validators.length} validators of "${genesis.network}", ` +

@@ -17,6 +17,7 @@ import { indent } from '../../office/format/text.ts'
 import { fingerprintOfCards } from '../../office/plans/founding/reply.ts'
 import { cardFileOf, createOfficeKey } from '../../office/signing/keys.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
+import { atTerminal, inPipe } from '../layout/layout.ts'
 import { chosenProtection, newPassphrase, type ProtectionOptions, requireOneStdin } from '../passphrase.ts'
 import { homePassphrase, updatePassphrase } from '../setup/stored-passphrase.ts'
 
@@ -33,11 +34,12 @@ export async function runKeysCreate(options: KeysCreateOptions, context: Command
   const protection = await chosenProtection(options, context, out)
   const card = await createOfficeKey(out, { office, name }, protection)
   const check = fingerprintOfCards([card])
-  context.say(
+  const made =
     `The key of the ${office} ${name} is in ${out}. ` +
-      `Send their card, ${cardFile}, to the founder who makes the genesis file:`,
-    '',
-    { verbatim: JSON.stringify(card, null, 2) },
+    `Send their card, ${cardFile}, to the founder who makes the genesis file`
+  context.say(
+    atTerminal(`${made}.`),
+    inPipe(`${made}:`, '', { verbatim: JSON.stringify(card, null, 2) }),
     '',
     'If the network is already running, send the card to its institutions. They call you for this fingerprint:',
     `  ${check}`,

@@ -45,6 +45,8 @@ export async function runTestnet(
   if (sample && !start) throw usageError('--sample needs a running network; add --start')
   if (sample && !applies('limits', options.protocol ?? NEWEST_VERSION)) throw usageError(SAMPLE_VERSION)
   const isThere = await exists(genesisPath(directory))
+  if (isThere && !start && !context.isJson)
+    throw new OfficeError('file-exists', `${directory} already has a network; to run it, add --start`)
   const testnet = await (start && isThere ? reopen : create)(directory, options, context)
   await writeSample(testnet)
   const unlock = passphraseFile === '-' ? [] : ['--passphrase-file', resolve(passphraseFile)]

@@ -25,6 +25,7 @@ import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { genesisJson, membersText } from '../founding/genesis-text.ts'
 import { MOTION_DIGITS_MIN, SAFE_ID_DIGITS } from '../limits.ts'
+import { sayAdvice } from '../say-advice.ts'
 import { withHomePassphrase } from '../setup/stored-passphrase.ts'
 import { wordingOf } from '../wording.ts'
 import { addressLines, requireUsableAddresses } from './addresses.ts'
@@ -51,7 +52,7 @@ export interface DecideOptions extends ConnectionOptions {
 export async function runGovernanceList(options: ConnectionOptions, context: CommandContext): Promise<void> {
   await withNetwork(options, context, async (connection) => {
     const state = await readGovernanceState(connection)
-    context.say(governanceText(state, options.home))
+    sayAdvice(context, governanceText(state, options.home))
     context.end({ ok: true, ...governanceJson(state) })
   })
 }
@@ -192,7 +193,7 @@ export async function decide(
       )
     if (isDecided || (motion !== undefined && hasApproved(read, motion, validator))) {
       const state = await readGovernanceState(connection)
-      context.say(outcomeText(sent, state, approval, network.home))
+      sayAdvice(context, outcomeText(sent, state, approval, network.home))
       context.end({ ok: true, motion: toHex(id), decided: isDecided, ...governanceJson(state) })
       return
     }

@@ -35,7 +35,7 @@ export async function runProposeAddress(
       throw new OfficeError(
         'wrong-version',
         `publishing an address needs protocol version 5, and the network has ${version}; ` +
-          'see psephos governance propose upgrade --help. ' +
+          'see psephos help governance propose upgrade. ' +
           `Until then, ask the other operators to add this to peers in their node.yaml: ${addresses[0]}`,
       )
     const measure = { kind: 'addresses', validator: validator.publicKey, addresses, from: 0 } as const

@@ -33,6 +33,7 @@ import { type ConnectionOptions, trustOf, withClient } from '../../office/networ
 import { foundersOf, namesOf } from '../../office/network/party-names.ts'
 import { networkOf } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
+import { atTerminal, inPipe } from '../layout/layout.ts'
 import { LIGHT_WATCH_MS } from '../limits.ts'
 import { peerName } from '../peer-names.ts'
 import { type Wording, wordingOf } from '../wording.ts'
@@ -48,7 +49,7 @@ const DAY_MS = 86_400_000
 
 export async function runLightSync(options: LightOptions, context: CommandContext): Promise<void> {
   await withLight(options, context, async ({ trust, store, client }) => {
-    context.progress(`following the chain from ${wordsOf(store)} on`)
+    context.progress(`following the chain from ${wordsOf(store, wordingOf(context, 'stderr'))} on`)
     const followed = await client.light.sync({ signal: context.signal() }).catch(interrupted)
     await keepFork(store.fork() ?? store.settledFork(), options, context)
     const result = orFail(followed)
@@ -69,7 +70,8 @@ export async function runLightSync(options: LightOptions, context: CommandContex
       headText(head, members, now, wordingOf(context)),
       '',
       table([['peer', 'height', 'age'], ...rows]),
-      `\n${blocks} headers verified from height ${from} on; ${requests} requests, ${bytes} bytes.`,
+      atTerminal(`\nThe chain is verified up to height ${head.height}.`),
+      inPipe(`\n${blocks} headers verified from height ${from} on; ${requests} requests, ${bytes} bytes.`),
     )
     const heads = peers.map(({ peer, height, time }) => ({ peer, height, time: isoTime(time) }))
     const network = toHex(trust.networkId)
@@ -333,9 +335,9 @@ function forkText({ first, second }: ForkEvidence): string {
   )
 }
 
-function wordsOf(store: LightStore): string {
+function wordsOf(store: LightStore, wording: Wording): string {
   const { height, time } = store.newest()
-  return height === 0 ? 'the genesis file' : `height ${height} of ${isoTime(time)}`
+  return height === 0 ? 'the genesis file' : `height ${height} of ${wording.time(time)}`
 }
 
 function unlessAborted(error: unknown): undefined {

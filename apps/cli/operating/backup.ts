@@ -2,6 +2,7 @@
  * `psephos backup` copies a node's home directory, even while the daemon is running. `psephos restore`
  * creates a home directory from that copy.
  */
+
 import { join, resolve } from 'node:path'
 import { megabytes, shell } from '../../../core/base/index.ts'
 import { exists, type NodeSettings, type PassphraseProvider } from '../../../node/home/index.ts'
@@ -18,7 +19,9 @@ import { slowProgress } from '../../office/diagnostics/reporter.ts'
 import { usageError } from '../../office/error.ts'
 import { count } from '../../office/format/text.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
+import { sayAdvice } from '../say-advice.ts'
 import { isPassphraseLacking, OLD_PASSPHRASE, withHomePassphrase } from '../setup/stored-passphrase.ts'
+import { wordingOf } from '../wording.ts'
 import { heightsTo } from './db.ts'
 import { asHomeOwner, handOver, ownerBacksUp } from './owner.ts'
 import { adviceFields, LOCKED_KEYS, peerCheckOptions } from './repair.ts'
@@ -68,7 +71,8 @@ async function makeBackup(options: BackupOptions, context: CommandContext): Prom
   const bytes = files.reduce((sum, one) => sum + one.bytes, 0)
   const what =
     about.height === 0 ? 'without a chain, which it does not have yet' : `up to height ${about.height}`
-  context.say(
+  sayAdvice(
+    context,
     `${out} has the home of ${about.name} ${what}: ${files.length} files, ${megabytes(bytes)}.`,
     missingKeys.length > 0
       ? shell`The copy lacks a key. To see how to get it back: psephos repair --home ${home}`
@@ -108,9 +112,12 @@ export async function runRestore(
   await handOver(home)
   const { name, height, blockId, madeAt } = manifest
   const noChain = withoutChain ? 'without its chain' : 'before it had a chain'
+  const { isForPerson, time } = wordingOf(context)
+  const when = isForPerson ? time(Date.parse(madeAt)) : madeAt
   const lines = advice === undefined ? [JOINS] : [...advice.lines, '', ...advice.way]
-  context.say(
-    `${home} is the home of ${name} as it was at ${madeAt}, ${height === 0 ? noChain : `height ${height}`}.`,
+  sayAdvice(
+    context,
+    `${home} is the home of ${name} as it was at ${when}, ${height === 0 ? noChain : `height ${height}`}.`,
     ...(lines.includes(STOP_THE_OLD) ? lines : [STOP_THE_OLD, ...lines]),
   )
   for (const what of missingKeys) context.warn(`${what}: the card names it, but the backup never had it`)

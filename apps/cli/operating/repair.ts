@@ -2,6 +2,7 @@
  * `psephos repair --home DIR`: shows what is damaged or missing in a node's home directory, and how it can be
  * repaired. Makes the repair if the operator agrees.
  */
+
 import { setTimeout as sleep } from 'node:timers/promises'
 import { usableAddresses } from '../../../network/multiaddrs.ts'
 import { MAX_PEER_ADDRESSES, once } from '../../../node/home/index.ts'
@@ -27,8 +28,9 @@ import { OfficeError, usageError } from '../../office/error.ts'
 import { count, indent } from '../../office/format/text.ts'
 import { yesAdvice } from '../confirm.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
+import { sayAdvice } from '../say-advice.ts'
 import { isPassphraseLacking, OLD_PASSPHRASE, withHomePassphrase } from '../setup/stored-passphrase.ts'
-import { heightsTo } from './db.ts'
+import { explainInUse, heightsTo } from './db.ts'
 
 interface Options extends RepairChoices, PromptOptions {
   readonly home: string
@@ -73,7 +75,7 @@ export async function runRepair(options: Options, context: CommandContext): Prom
     await first.close()
     await offerBlocks(home, backup, context)
     return openRepair(look)
-  })
+  }).catch(explainInUse(home, context))
   await offer(repair, home, context).finally(repair.close)
   if (lacksPassphrase) context.warn(OLD_PASSPHRASE)
 }
@@ -191,12 +193,16 @@ async function offer(repair: Repair, home: string, context: CommandContext): Pro
   const report = { found: statesOf(story), details }
   const refuse = (refusal: RepairAdvice): never => {
     const { code, detail } = refusal.error!
-    if (refusal.way.length > 0) context.say('', ...refusal.way)
+    if (refusal.way.length > 0) sayAdvice(context, '', ...refusal.way)
     context.end({ ok: false, ...report, ...adviceFields(refusal), error: { code, detail } })
     throw new OfficeError(code, detail)
   }
-  context.say(`Found in ${home}:\n${indent(details.join('\n'))}`, ...(repair.isLocked ? [LOCKED_KEYS] : []))
-  if (advice.lines.length > 0) context.say('', ...advice.lines)
+  sayAdvice(
+    context,
+    `Found in ${home}:\n${indent(details.join('\n'))}`,
+    ...(repair.isLocked ? [LOCKED_KEYS] : []),
+  )
+  if (advice.lines.length > 0) sayAdvice(context, '', ...advice.lines)
   if (!plan.ok) return refuse(advice)
   const steps = stepTexts(plan, story)
   const result = { ok: true, ...report, steps, ...adviceFields(advice) }
@@ -213,7 +219,7 @@ async function offer(repair: Repair, home: string, context: CommandContext): Pro
   const kept =
     setAside.length === 0 ? '' : ` Kept, until you no longer need it:\n${indent(setAside.join('\n'))}`
   const idle = plan.next === 'start' ? '\nNothing has to be repaired.' : ''
-  context.say(steps.length === 0 ? idle : `\nDone.${kept}`, ...advice.way)
+  sayAdvice(context, steps.length === 0 ? idle : `\nDone.${kept}`, ...advice.way)
   context.end({ ...result, done: steps.length > 0, setAside })
 }
 

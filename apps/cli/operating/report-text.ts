@@ -218,12 +218,15 @@ export function electionsLine({ elections, statuses }: StatusReport): string {
   return present.map(([status, count]) => `${count} ${status}`).join(', ') || 'none'
 }
 
-export function protocolText({ version, knownTo, upgrade }: StatusReport['protocol']): string {
+export function protocolText(
+  { version, knownTo, upgrade }: StatusReport['protocol'],
+  { stress }: Wording = FOR_SCRIPTS,
+): string {
   const now = `version ${version}; this node knows up to version ${knownTo}`
   if (upgrade === undefined) return now
   const { version: next, from, blocksLeft, aboutMs, isKnown } = upgrade
   const then = `version ${next} from height ${from} on, in ${blocksLeft} blocks, about ${durationText(aboutMs)}`
   return isKnown
     ? `${now}; ${then}`
-    : `${now}; ${then}: THIS NODE WILL STOP THERE unless a release that knows version ${next} is installed`
+    : `${now}; ${then}: ${stress('this node will stop there')} unless a release that knows version ${next} is installed`
 }

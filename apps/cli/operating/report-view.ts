@@ -41,7 +41,7 @@ export function reportView(
       ['block', report.blockId],
       ['state root', report.stateRoot],
       ['release', report.release ?? 'older'],
-      ['protocol', protocolText(report.protocol)],
+      ['protocol', protocolText(report.protocol, FOR_PERSON)],
       ['proofs', `verified: ${proofsLine(report)}`],
       ['peer id', report.peerId],
       ['addresses', withoutPeerIds(report.addresses.join(' '))],

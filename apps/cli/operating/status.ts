@@ -2,6 +2,7 @@
  * `psephos status`: shows a node's status report and the operator's tasks. The report is the node's own
  * claim: none of it comes with a proof.
  */
+
 import { join } from 'node:path'
 import { asResult, type Client, type TrustRoot } from '../../../client/index.ts'
 import { shell } from '../../../core/base/index.ts'
@@ -14,6 +15,7 @@ import { type ConnectionOptions, withClient } from '../../office/network/connect
 import { networkOf } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { peerName } from '../peer-names.ts'
+import { sayAdvice } from '../say-advice.ts'
 import { fetchReport, type StatusReport } from './report.ts'
 import { reportText, taskLines } from './report-text.ts'
 import { reportView } from './report-view.ts'
@@ -29,11 +31,11 @@ export async function runStatus(options: ConnectionOptions, context: CommandCont
     return { report, validators: isTerminal ? await validatorsFor(report, trust, client) : [] }
   }).catch(async (error: unknown) => {
     const lines = taskLines(await loadTasks(undefined, options))
-    if (lines.length > 0) context.say(...lines)
+    if (lines.length > 0) sayAdvice(context, ...lines)
     throw error
   })
   const tasks = await loadTasks(report, options)
-  if (isTerminal) context.say(...reportView(report, tasks, (peer) => peerName(validators, peer)))
+  if (isTerminal) sayAdvice(context, ...reportView(report, tasks, (peer) => peerName(validators, peer)))
   else context.say(reportText(report, tasks))
   context.end({ ok: true, ...report, tasks, risks: risksOf(report.protocol.version) })
 }
@@ -71,8 +73,9 @@ export async function withNode<T>(
   const own = ownPeers.length > 0 && options.peer === undefined
   if (!own && options.home !== undefined && options.peer === undefined) await requireNoNode(options.home)
   const asked = own ? ownPeers : peers
+  const isBrief = context.columns('stderr') !== undefined && !context.isJson
   return withClient(trust, asked, context, ({ transport, client }) =>
-    use(() => firstReport(transport, asked, own ? options.home : undefined), trust, client),
+    use(() => firstReport(transport, asked, own ? options.home : undefined, isBrief), trust, client),
   )
 }
 
@@ -100,6 +103,7 @@ async function firstReport(
   transport: Transport,
   addresses: readonly string[],
   home: string | undefined,
+  isBrief: boolean,
 ): Promise<StatusReport> {
   const reasons: string[] = []
   for (const address of addresses) {
@@ -114,10 +118,13 @@ async function firstReport(
   }
   const why = reasons.join('; ') || 'no address is known'
   if (home === undefined) throw new OfficeError('no-peer', `no node answers: ${why}`)
+  const start = `To start it: ${serviceCommands(home).start}`
+  if (isBrief && reasons.every((reason) => reason.endsWith('nobody listens there')))
+    throw new OfficeError('no-peer', `the node of ${home} is not running. ${start}`)
   throw new OfficeError(
     'no-peer',
     `the node of ${home} does not answer: ${why}. ` +
       shell`What the others see: psephos status --genesis ${join(home, 'genesis.json')}; ` +
-      `the last line of the log says why it stopped. To start it: ${serviceCommands(home).start}`,
+      `the last line of the log says why it stopped. ${start}`,
   )
 }

@@ -2,10 +2,12 @@
  * `psephos top`: a live version of `psephos status`. In a terminal, it fills the screen. Otherwise it prints
  * each update as plain text.
  */
+
 import { setTimeout as wait } from 'node:timers/promises'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import type { CommandContext } from '../context.ts'
 import { TOP_INTERVAL_MS } from '../limits.ts'
+import { sayAdvice } from '../say-advice.ts'
 import { loadTasks, withNode } from './status.ts'
 import { frameOf, pipeText, sectionsOf, type TopReport } from './top-frame.ts'
 
@@ -60,7 +62,7 @@ function asText(context: CommandContext): Show {
   const draw: Show['draw'] = (report, trouble) =>
     context.columns('stdout') === undefined
       ? context.say(pipeText(report, trouble), '')
-      : context.say(...sectionsOf(report, trouble).flatMap((section) => [...section, '']))
+      : sayAdvice(context, ...sectionsOf(report, trouble).flatMap((section) => [...section, '']))
   return { draw, close: () => undefined }
 }
 

@@ -80,7 +80,7 @@ function serverText(server: ServerReport, release: string, { stress }: Wording):
       : [`present id (validators since height ${floor.height + 1}):`, indent(idText(fromHex(floor.id)!))]),
   ]
   const outcome =
-    differences.length === 0 ? `sent this command the same pages as release ${release}` : 'DIFFERS'
+    differences.length === 0 ? `sent this command the same pages as release ${release}` : stress('differs')
   return [`${address}\n  ${outcome}`, ...[...lines, ...settings].map(indent)].join('\n')
 }
 

@@ -1,4 +1,5 @@
 /** Implements `psephos invite`. */
+
 import { floorOf, type TrustRoot } from '../../../client/index.ts'
 import { shell, toHex } from '../../../core/base/index.ts'
 import type { Genesis } from '../../../core/ledger/index.ts'
@@ -12,6 +13,7 @@ import { presentId } from '../../office/plans/founding/checkpoint.ts'
 import { encodeInvitation } from '../../office/plans/founding/invitation.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
+import { sayAdvice } from '../say-advice.ts'
 import { sentryOf } from './options.ts'
 
 export async function runInvite(
@@ -20,7 +22,7 @@ export async function runInvite(
 ): Promise<void> {
   await withNetwork({ home }, context, async ({ client, trust }) => {
     await writeNewFile(out, await invitationOf(home, (await client.genesis()).next), 0o644)
-    context.say(...invitationLines(home, out, trust))
+    sayAdvice(context, ...invitationLines(home, out, trust))
     context.end({ ok: true, invitation: out, network: toHex(trust.networkId), id: toHex(presentId(trust)) })
   })
 }

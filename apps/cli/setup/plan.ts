@@ -230,7 +230,7 @@ async function requireSameNetwork(
       'wrong-network',
       `${directory} already belongs to "${genesis.network}"; go on with only --home, or name another --home`,
     )
-  if (card.length > 0) context.warn('the network is founded, so --card is ignored; see psephos admit --help')
+  if (card.length > 0) context.warn('the network is founded, so --card is ignored; see psephos help admit')
 }
 
 export function previewOf({ home, choices, settings, before, invitation }: SetupPlan): readonly string[] {

@@ -135,7 +135,7 @@ function requireSameCard(
       'home-exists',
       `this is the home of "${before.name}", and ${changed} would change its card; ` +
         'leave the option out, or see ' +
-        shell`psephos governance ${changed === '--name' ? [] : ['propose', 'address']} --help`,
+        shell`psephos help governance ${changed === '--name' ? [] : ['propose', 'address']}`,
     )
 }
 

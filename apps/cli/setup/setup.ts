@@ -38,6 +38,7 @@ import { asHomeOwner } from '../operating/owner.ts'
 import { taskLines } from '../operating/report-text.ts'
 import { loadTasks, withNode } from '../operating/status.ts'
 import { newPassphrase } from '../passphrase.ts'
+import { sayAdvice } from '../say-advice.ts'
 import { wordingOf } from '../wording.ts'
 import { lastPid, startInBackground } from './background.ts'
 import { arrangeBackup } from './daily-backup.ts'
@@ -65,7 +66,7 @@ export async function runSetup(
   // A later run takes a stored choice of backup as arranged, so a run that fails must not store a new one.
   await asOwner(plan, () => saveChoices(home, { ...choices, backup: kept?.backup }))
   const card = choices.way === 'copy' ? undefined : await loadOwnCard(home)
-  if (card && before === undefined) context.say('', next.MONTH_KEYS)
+  if (card && before === undefined) sayAdvice(context, '', next.MONTH_KEYS)
   if (choices.service === 'systemd') await tryAsService(plan, context)
   const waiting =
     card && (await isOfNoNetwork(home)) ? await enterNetwork(plan, card, options, context) : undefined

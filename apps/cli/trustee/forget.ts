@@ -32,7 +32,9 @@ import { requireSeed } from '../../office/plans/trustee/trustee-home.ts'
 import { yesAdvice } from '../confirm.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
+import { inPipe } from '../layout/layout.ts'
 import { newPassphrase, requireOneStdin } from '../passphrase.ts'
+import { sayAdvice } from '../say-advice.ts'
 import { homePassphrase } from '../setup/stored-passphrase.ts'
 import { wordingOf } from '../wording.ts'
 import { latestLines, planLines, recordLines } from './forget-text.ts'
@@ -62,13 +64,16 @@ export async function runMonthKeys(
         )
     }
     const { card, months } = await beginMonthKeys(stopped, await placeOf(out, options, context))
-    context.say(
+    sayAdvice(
+      context,
       `The trustee ${card.name} has month keys. It uses them in each key ceremony that begins from now on.`,
       `${out} is its backup for all future elections. Keep it and its passphrase in different places.`,
       'Backups without month keys do not serve these elections, so make a new one with psephos backup, too.',
       `Start the node or trustee again: ${serviceCommands(directory).start}`,
-      'After an election, this shows what the trustee can forget:',
-      shell`  psephos trustee forget --home ${directory}`,
+      inPipe(
+        'After an election, this shows what the trustee can forget:',
+        shell`  psephos trustee forget --home ${directory}`,
+      ),
     )
     const [network, firstMonth] = [toHex(home.networkId), monthText(months.month)]
     context.end({ ok: true, backup: out, network, card, firstMonth })

@@ -19,6 +19,7 @@ import { startTrustee } from '../../office/plans/trustee/standalone.ts'
 import { yesAdvice } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
 import { type DaemonOptions, prepareDaemon } from '../operating/start.ts'
+import { wordingOf } from '../wording.ts'
 
 /**
  * Runs the trustee, prints one line when it is ready, and resolves when it has stopped gracefully. The
@@ -53,8 +54,13 @@ export async function runAllow(
   await readAnyHome(home)
   const decryptions = openDecryptions(home)
   const all = await decryptions.waiting()
+  const { isForPerson, time } = wordingOf(context)
+  const textOf = (one: WaitingDecryption): string =>
+    waitingText(
+      isForPerson && one.closedAt !== '' ? { ...one, closedAt: time(Date.parse(one.closedAt)) } : one,
+    )
   if (election === undefined) {
-    context.say(all.map(waitingText).join('\n\n') || 'No election waits for your permission.')
+    context.say(all.map(textOf).join('\n\n') || 'No election waits for your permission.')
     return context.end({ ok: true, waiting: all, allowed: false })
   }
   const waiting = all.filter((one) => one.election === election)
@@ -64,10 +70,7 @@ export async function runAllow(
       `election ${election} does not wait for permission to decrypt with ${home}; ` +
         shell`to list the elections that do, run psephos trustee allow --home ${home}`,
     )
-  const allowed = await context.agrees(
-    waiting.map(waitingText).join('\n\n'),
-    'Allow this trustee to decrypt?',
-  )
+  const allowed = await context.agrees(waiting.map(textOf).join('\n\n'), 'Allow this trustee to decrypt?')
   if (allowed) for (const one of waiting) await decryptions.allow(one, one.hash)
   const when = waiting.every(({ isEarly }) => isEarly) ? 'at the count' : 'within seconds, or when it starts'
   context.say(

@@ -1,4 +1,5 @@
 /** `psephos trustee init`, `backup` and `restore`: create, back up and restore a trustee's keys. */
+
 import { shell, toHex } from '../../../core/base/index.ts'
 import {
   decodeBackup,
@@ -25,7 +26,7 @@ import {
   restoreTrustee,
 } from '../../office/plans/trustee/trustee-home.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
-import type { OutputPassage } from '../layout/layout.ts'
+import { atTerminal, inPipe, type OutputPassage } from '../layout/layout.ts'
 import {
   chosenProtection,
   newPassphrase,
@@ -34,6 +35,7 @@ import {
   requireOneStdin,
 } from '../passphrase.ts'
 import { askYesOrNo } from '../prompter.ts'
+import { sayAdvice } from '../say-advice.ts'
 import { homePassphrase } from '../setup/stored-passphrase.ts'
 
 const FILE_OPTION = '--backup-passphrase-file'
@@ -60,12 +62,18 @@ export async function runInit(options: TrusteeInitOptions, context: CommandConte
     '',
     ...cardLines(card),
     '',
+    atTerminal(
+      'While psephos trustee run is running, the trustee works for all elections that name it.',
+      'If it is to destroy its shares after elections, see psephos help trustee month-keys',
+    ),
     'Make a backup before the first election, because a lost seed cannot be made again:',
     shell`  psephos trustee backup --home ${directory} --out FILE`,
-    'If the trustee is to destroy its shares after elections, make that backup with this command instead:',
-    shell`  psephos trustee month-keys --home ${directory} --out FILE`,
-    'Then run the trustee. It works for all elections that name it:',
-    shell`  psephos trustee run --home ${directory}`,
+    inPipe(
+      'If the trustee is to destroy its shares after elections, make that backup with this command instead:',
+      shell`  psephos trustee month-keys --home ${directory} --out FILE`,
+      'Then run the trustee. It works for all elections that name it:',
+      shell`  psephos trustee run --home ${directory}`,
+    ),
   )
   context.end({ ok: true, home: directory, network, card, encrypted: protection !== undefined })
 }
@@ -96,7 +104,8 @@ export async function runBackup(options: BackupOptions, context: CommandContext)
     'use the backup only after this machine has stopped for good: ' +
       'two machines must never run the same trustee',
   )
-  context.say(
+  sayAdvice(
+    context,
     `The trustee ${card.name} is backed up in ${out} (network id ${network}).`,
     firstMonth === undefined
       ? 'The backup opens its shares of all elections. To be able to destroy future shares, see ' +
@@ -167,7 +176,7 @@ async function requireOldIsStopped(
   if (!(terminal && (await askYesOrNo(terminal, 'Is the old trustee stopped for good?'))))
     throw new OfficeError(
       'old-not-stopped',
-      'nothing was restored; stop the old trustee for good, then repeat the command with --old-is-stopped',
+      `nothing was restored; stop the old trustee for good, then repeat the command${terminal ? '' : ' with --old-is-stopped'}`,
     )
 }
 

@@ -152,7 +152,7 @@ describe('psephos db', () => {
       await runCommand(['backup', '--home', home, '--out', copy])
       for (const command of ['check', 'stat', 'compact']) {
         const run = await runCommand(['db', command, '--home', home])
-        assert.match(run.stderr, /^error: home-in-use: .*stop the psephos/m)
+        assert.match(run.stderr, /^error: home-in-use: .*stop its node first/m)
         assert.match(
           (await runCommand(['db', command, '--home', copy])).stderr,
           /^error: home-missing: .*is a backup/,

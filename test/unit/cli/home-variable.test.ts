@@ -3,6 +3,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { completeCommands, givenIn } from '../../../apps/cli/advice.ts'
+import { omitHome } from '../../../apps/cli/home-variable.ts'
 import { type CommandRun, runCommand, runCommandIn } from '../../support/processes/command-line.ts'
 
 describe('PSEPHOS_HOME', () => {
@@ -68,5 +69,21 @@ describe('PSEPHOS_HOME', () => {
     const given = givenIn({ home: 'town', usesHomeVariable: true })
     assert.equal(completeCommands('psephos election show E --home DIR', given), 'psephos election show E')
     assert.deepEqual(given.genesis, ['--genesis', 'town/genesis.json'])
+  })
+
+  it('stays in advice for another home, and for a command that needs it typed', () => {
+    const kept = 'psephos start --home town-2; psephos setup --home town'
+    assert.equal(omitHome(`${kept}; psephos start --home town`, 'town'), `${kept}; psephos start`)
+    assert.equal(omitHome('psephos setup --home town\n', 'town'), 'psephos setup --home town\n')
+    assert.equal(omitHome('psephos backup --home "a b" --out DIR', 'a b'), 'psephos backup --out DIR')
+  })
+
+  it('tells a person in one line how to start a stopped node, and keeps the text for pipes', async () => {
+    let shown = ''
+    const stderr = { isTTY: true, columns: 200, write: (text: string) => (shown += text) }
+    const { stdout } = await runCommandIn({ defaultHome: at('node-1'), columns: 200, stderr }, ['status'])
+    assert.match(shown, /^error: no-peer: the node of \S+ is not running\. To start it: psephos start\n$/)
+    assert.match(stdout, /psephos backup --into FOLDER$/m)
+    assert.match((await withHome('node-1', 'status')).stdout, /psephos backup --home \S+ --into FOLDER$/m)
   })
 })

@@ -106,7 +106,7 @@ describe('psephos testnet', () => {
       const before = readFileSync(join(directory, 'genesis.json'))
       const again = await runCommand(['testnet', directory, '--validators', '1'])
       assert.equal(again.exitCode, 1)
-      assert.match(again.stderr, /^error: file-exists: .*genesis\.json already exists/)
+      assert.match(again.stderr, /^error: file-exists: .* already has a network; to run it, add --start/)
       assert.deepEqual(readFileSync(join(directory, 'genesis.json')), before)
     }))
 })

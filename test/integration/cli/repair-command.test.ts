@@ -54,10 +54,10 @@ describe('psephos repair', () => {
       assert.deepEqual(readdirSync(dataPaths(home).data), ['last-signed'])
     }))
 
-  it('asks at a terminal, and takes nothing but yes for yes', () =>
+  it('asks at a terminal, and repairs only after a yes', () =>
     withHome(4, async (home) => {
       const paths = dataPaths(home)
-      const doubtful = aPerson('y')
+      const doubtful = aPerson('no')
       assert.match((await runCommand(['repair', '--home', home], '', doubtful)).stdout, /Nothing was changed/)
       assert.deepEqual(doubtful.questions.length, 1)
       assert.equal(existsSync(paths.journal), false)

@@ -265,7 +265,7 @@ describe('psephos trustee restore', () => {
       assert.ok(!existsSync(stage.at('new')))
       const person = aPerson('yes')
       assert.equal((await runCommand(all, '', person)).exitCode, 0)
-      assert.match(person.questions[0] ?? '', /stopped, for good\?.*\(shown\)/)
+      assert.match(person.questions[0] ?? '', /stopped for good\?.*\(fresh\)/)
     }))
 
   it('refuses another network, a wrong passphrase and a damaged file, and writes nothing', () =>

@@ -143,6 +143,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'node/home/home.ts openHome': 'readHome, openKey',
   'node/repair/repair.ts openRepair': 'checkChain, signedAccordingTo, readLastSigned',
   'apps/cli/operating/observe.ts openObserver': 'parseGenesis',
+  'apps/cli/founding/testnet-opening.ts openSample': 'opens an election, by the commands that draft and vote',
   'apps/cli/governance/decisions.ts readGovernanceState': 'readGovernance, readValidators',
   'apps/office/files/read-write.ts readInput': 'bytes with a limit, as they are',
   'apps/desk/store/small-files.ts readDeskFile': 'bytes with a limit, as they are',

@@ -3,15 +3,9 @@
 import type { GivenArgs, RepeatedOptions } from './advice.ts'
 import type { FullScreen } from './operating/screen.ts'
 import type { CommandOutput } from './output.ts'
-import type { Prompter } from './prompter.ts'
+import type { Prompter, PromptTerminal } from './prompter.ts'
 
-export interface PromptTerminal {
-  /**
-   * Asks a question and returns the line that the user types. Rejects with `interrupted` if the input ends or
-   * `signal` is aborted. `fresh` typing is shown, and discards the keys that were pressed before the question.
-   */
-  ask(question: string, typing: 'shown' | 'fresh' | 'hidden', signal?: AbortSignal): Promise<string>
-}
+export type { PromptTerminal }
 
 export interface CommandEnvironment extends Pick<Prompter, 'signal'> {
   /** Standard input. A command reads it only if an option says so. */

@@ -12,6 +12,7 @@
  * - Many short lines can push other text out of sight.
  */
 import { assert } from '../../core/base/index.ts'
+import type { Reporter } from '../office/diagnostics/reporter.ts'
 import { oneLine, toJson } from '../office/format/text.ts'
 import {
   COLUMNS_USUAL,
@@ -23,11 +24,12 @@ import {
   plainText,
 } from './layout/layout.ts'
 import { cutTo } from './layout/wrap.ts'
-import type { Prompter } from './prompter.ts'
 
 const ERASE_LINE = '\r\x1b[K'
 
-export interface CommandOutput extends Pick<Prompter, 'progress' | 'show' | 'warn'> {
+export interface CommandOutput extends Pick<Reporter, 'progress' | 'warn'> {
+  /** Prints facts on stderr. Unlike progress, they stay on the screen. */
+  show(...lines: readonly OutputPassage[]): void
   readonly isJson: boolean
   /** Returns the width of a stream's terminal, or undefined if the stream is no terminal. */
   columns(stream: 'stdout' | 'stderr'): number | undefined

@@ -1,13 +1,19 @@
 /** The questions that a command can ask at the terminal. All questions for a yes or no take the same answers. */
 import type { PassphraseProvider } from '../../node/home/index.ts'
 import type { Reporter } from '../office/diagnostics/reporter.ts'
-import type { PromptTerminal } from './context.ts'
 import { inPipe, type OutputPassage } from './layout/layout.ts'
 import type { CommandOutput } from './output.ts'
 
+export interface PromptTerminal {
+  /**
+   * Asks a question and returns the line that the user types. Rejects with `interrupted` if the input ends or
+   * `signal` is aborted. `fresh` typing is shown, and discards the keys that were pressed before the question.
+   */
+  ask(question: string, typing: 'shown' | 'fresh' | 'hidden', signal?: AbortSignal): Promise<string>
+}
+
 export interface Prompter extends Reporter {
-  /** Prints facts on stderr. Unlike progress, they stay on the screen. */
-  show(...lines: readonly OutputPassage[]): void
+  show: CommandOutput['show']
   /** Marks the preview of an act. Under `--yes` a terminal does not show it, because nobody decides any more. */
   preview(text: string): OutputPassage
   /**

@@ -1,27 +1,8 @@
-/** The small differences between a text for a person at a terminal, and the released text that scripts read. */
-import { isoTime } from '../../core/base/index.ts'
-import { clockTime, machineTimeZone } from '../office/format/local-time.ts'
+/** Chooses between the wording for a person and the wording for scripts. */
+import { FOR_PERSON, FOR_SCRIPTS, type Wording } from '../office/format/wording.ts'
 import type { CommandOutput } from './output.ts'
 
-export interface Wording {
-  readonly isForPerson: boolean
-  /** Returns words that scripts get in capitals, such as "Not checked". */
-  stress(words: string): string
-  /** Formats a time: local for a person, and as ISO 8601 for scripts. */
-  time(ms: number): string
-}
-
-export const FOR_SCRIPTS: Wording = {
-  isForPerson: false,
-  stress: (words) => words.toUpperCase(),
-  time: isoTime,
-}
-
-export const FOR_PERSON: Wording = {
-  isForPerson: true,
-  stress: (words) => words,
-  time: (ms) => `${clockTime(ms)} (${machineTimeZone()})`,
-}
+export { FOR_PERSON, FOR_SCRIPTS, type Wording }
 
 /** Returns the wording that fits a stream of the command. */
 export function wordingOf(

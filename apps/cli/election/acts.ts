@@ -2,11 +2,12 @@
 
 import { isoTime, shell } from '../../../core/base/index.ts'
 import { allTrustees, companionOf, provisionsOf } from '../../../core/ledger/index.ts'
-import { localTime } from '../../office/format/local-time.ts'
+import { briefTime, localTime, machineTimeZone } from '../../office/format/local-time.ts'
 import { oneLine, table } from '../../office/format/text.ts'
 import { codesFolder } from '../../office/register/codes/codes-folder.ts'
 import { draftedTable, listedExchanges } from '../../office/register/rolls/exchange/view.ts'
 import type { CommandContext } from '../context.ts'
+import { atTerminal, inPipe, passagesFor } from '../layout/layout.ts'
 import { printerAdvice } from '../roll/return-key.ts'
 import { reportDraftedPapers } from '../series/election.ts'
 import { type DraftOptions, publishFile } from './publish.ts'
@@ -88,6 +89,7 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
   const shown = advice.length > 0 ? ['--draft', 'show.json'] : []
   const flags = ['--voters', voters, '--election', uuid, ...shown, '--out', folder]
   const generate = shell`  psephos credentials generate ${flags}`
+  const publish = shell`  psephos roll publish ${uuid} ${roll} --key REGISTRAR.key ${context.given.network}`
   const canKeepCodes = companionOf(record).corrects !== undefined && !provisionsOf(record).returnCodes
   const making = canKeepCodes
     ? [
@@ -98,7 +100,7 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
         'Then publish it:',
       ]
     : [generate]
-  context.say(
+  const full = inPipe(
     `Election ${draft.uuid} is drafted (final at height ${height}).`,
     `It opens on ${localTime(draft.opensAt)} and closes on ${localTime(draft.closesAt)}.`,
     'Before it opens, its trustees make its key by themselves. ' +
@@ -110,8 +112,16 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
       ? [shell`  psephos election show ${draft.uuid} --json ${context.given.network} > show.json`]
       : []),
     ...(hasCodes ? [] : making),
-    shell`  psephos roll publish ${uuid} ${roll} --key REGISTRAR.key ${context.given.network}`,
+    publish,
     ...advice,
   )
+  const brief = atTerminal(
+    `Election ${uuid} is drafted: "${oneLine(draft.name)}".`,
+    `Its roll must be signed before ${briefTime(draft.opensAt, machineTimeZone())}, or it is abandoned.`,
+    ...(hasCodes ? ['Publish the roll:', publish] : ['First make the voting codes:', generate]),
+  )
+  // A copy and return codes need several steps in the right order.
+  const isUsual = advice.length === 0 && (hasCodes || !canKeepCodes)
+  context.say(...(isUsual ? [brief, full] : passagesFor('inPipe', [full])))
   context.end({ ok: true, election: draft.uuid, height, ...times, ...(weights && { weights }) })
 }

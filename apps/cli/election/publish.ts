@@ -27,6 +27,7 @@ import { requireApproval, warnOfProblems } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { confirmVoters } from '../voters.ts'
+import { wordingOf } from '../wording.ts'
 
 export interface DraftOptions extends OfficeKeyOptions, VoterFileOptions {
   /** The path to the list of voters, whose weights are checked while there is still time to change them. */
@@ -54,8 +55,9 @@ export async function publishFile(
   return withOffice('administrator', options, context, async (session) => {
     const plan = ofFile(file, await planFile(json, { ...(await planContextOf(session, list)), files }))
     if (options.dryRun !== true) await requireUnusedUuid(plan, session)
+    const wording = wordingOf(context, 'stderr')
     const lines = [
-      ...planLines(plan, timeZoneOf(json) ?? machineTimeZone()),
+      ...planLines(plan, timeZoneOf(json) ?? machineTimeZone(), wording),
       ...(plan.papers && list ? allotmentLines(plan.papers.series, list) : []),
     ]
     if (options.dryRun === true) {

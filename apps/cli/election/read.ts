@@ -49,6 +49,7 @@ import { papersJson, requirePapers } from '../../office/reading/chain/papers.ts'
 import { statusText } from '../../office/reading/chain/request-status.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
+import { type Wording, wordingOf } from '../wording.ts'
 import { declareAdvice } from './declare-advice.ts'
 
 /** Number of newest elections that the list has, however long ago they ended. */
@@ -126,7 +127,7 @@ export async function runShow(
     let fields: object
     if (group.kind === 'election') {
       const exchanges = await client.exchanges(read)
-      context.say(electionText(read, genesis, exchanges))
+      context.say(electionText(read, genesis, exchanges, wordingOf(context)))
       fields = electionJson(read, genesis, exchanges)
     } else {
       const members = group.members.map((member) => electionJson(member.read, genesis))
@@ -166,15 +167,18 @@ export async function runResult(id: string, options: ResultOptions, context: Com
           shell`for their uuids, run psephos election show ${id} ${network}`,
       )
 
-    const { lines, json, figures } = SHOW_RESULT[group.kind](group, await client.genesis())
+    const wording = wordingOf(context)
+    const { lines, json, figures } = SHOW_RESULT[group.kind](group, await client.genesis(), wording)
     const saved = file && (await saveResult(file, figures[0]!, groupTable(group)))
     const isPoll = group.kind === 'poll'
     const canDeclare = !isPoll || currentRecords(group).every(hasEnded)
     const votes = figures.filter(({ questions }) => canDeclare && !exchangeIn(questions))
+    const declaring = declareAdvice(id, votes.map(decide), context.given)
+    const recounting = shell`To recount the ballots: psephos verify ${id} ${network}`
     context.say(
       ...lines,
-      ...(isPoll ? [] : [shell`To recount the ballots: psephos verify ${id} ${network}`]),
-      ...declareAdvice(id, votes.map(decide), context.given),
+      ...(isPoll || (wording.isForPerson && declaring.length > 0) ? [] : [recounting]),
+      ...declaring,
       ...(saved === undefined ? [] : ['', saved]),
     )
     context.end({ ok: true, ...json })
@@ -188,7 +192,11 @@ const SHOW_RESULT = {
   meeting: showSeriesResult,
 }
 
-function showElectionResult({ id, members }: GroupResult, genesis: CertifiedGenesis): ShownResult {
+function showElectionResult(
+  { id, members }: GroupResult,
+  genesis: CertifiedGenesis,
+  wording: Wording,
+): ShownResult {
   const { read, result, paper } = members[0]!
   if (result === undefined) throw new OfficeError('not-tallied', whyNoResult(read))
   const { record, height, time } = read
@@ -197,8 +205,8 @@ function showElectionResult({ id, members }: GroupResult, genesis: CertifiedGene
   const decision = decide(figures)
   const lines = [
     `${oneLine(record.draft.name)}\n`,
-    resultText(decision),
-    `\n${ballotsText(record)}`,
+    resultText(decision, wording),
+    ...(wording.isForPerson && isPlainCount(record) ? [] : [`\n${ballotsText(record)}`]),
     ...(beside === undefined ? [] : [beside]),
     ...changedLines(record, time),
     `Certified at height ${height}. ${proofsText(record)}`,
@@ -217,6 +225,11 @@ function showElectionResult({ id, members }: GroupResult, genesis: CertifiedGene
   return { lines, json, figures: [figures] }
 }
 
+/** Whether the turnout says all about the ballots. */
+function isPlainCount(record: ElectionRecord): boolean {
+  return ballotsText(record) === `Electronic ballots: ${record.voted}.` && paperText(record) === undefined
+}
+
 function showPollResult(poll: GroupResult, genesis: CertifiedGenesis): ShownResult {
   return {
     figures: [talliedFigures(poll)],
@@ -225,7 +238,7 @@ function showPollResult(poll: GroupResult, genesis: CertifiedGenesis): ShownResu
   }
 }
 
-function showSeriesResult(group: GroupResult): ShownResult {
+function showSeriesResult(group: GroupResult, _genesis: CertifiedGenesis, wording: Wording): ShownResult {
   const votes = contestsIn(group)
     .flat()
     .map(({ read }) => read)
@@ -234,7 +247,10 @@ function showSeriesResult(group: GroupResult): ShownResult {
     throw new OfficeError('not-tallied', awaited ? whyNoResult(awaited) : `${group.id} has no motion yet`)
   }
 
-  const [heading, field] = group.kind === 'papers' ? ['BALLOT PAPER', 'papers'] : ['MOTION', 'motions']
+  const [heading, field] =
+    group.kind === 'papers'
+      ? [wording.stress('Ballot paper'), 'papers']
+      : [wording.stress('Motion'), 'motions']
   const lines = [oneLine(group.name)]
   const views: object[] = []
   const figures: ElectionFigures[] = []
@@ -251,7 +267,7 @@ function showSeriesResult(group: GroupResult): ShownResult {
     const counted = recordFigures(record)
     const decision = decide(counted)
     figures.push(counted)
-    lines.push(resultText(decision), `\n${ballotsText(record)}`, paperText(record) ?? '')
+    lines.push(resultText(decision, wording), `\n${ballotsText(record)}`, paperText(record) ?? '')
     views.push({ ...view, ...resultFields(decision), voted: record.voted })
   }
   for (const name of group.missing)

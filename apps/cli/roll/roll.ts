@@ -246,7 +246,8 @@ async function showRolls(
   const series = isPaperGroup(group) ? group.series : undefined
   const list = await listInUse({ ...options, series }, context)
   if (list && series) await confirmAllotment(series, list, context)
-  const plan = await planRolls(client, id, file, { ...options, list, notesPath: true }, context)
+  const hasCards = wordingOf(context, 'stderr').isForPerson
+  const plan = await planRolls(client, id, file, { ...options, list, notesPath: true, hasCards }, context)
   for (const line of plan.rolls.flatMap(({ terms }) => terms)) {
     const text = completeCommands(line, context.given)
     context.show(options.registrar ? context.preview(text) : text)
@@ -265,7 +266,8 @@ async function confirmRolls(
   context: CommandContext,
 ): Promise<ApprovedPlan<RollPlan>> {
   const { dangers, facts } = custodyLines(plan.custody)
-  context.show(...dangers, ...facts.map(context.preview))
+  // A terminal has shown this on the cards, unless `--yes` has hidden them.
+  context.show(inPipe(...dangers, ...facts), ...(context.ask ? [] : [atTerminal(...dangers)]))
   if (context.columns('stdout') ?? context.columns('stderr')) showComparison(plan, list, context)
 
   const isAccepted = plan.rolls.every(({ record }) => record.roll !== undefined)

@@ -21,18 +21,27 @@ const SEAT_SIGNS: Readonly<Record<SeatGroup['kind'], string>> = { won: '●', un
 export function drawResult(decision: DecidedElection, words: VerdictLocale): string {
   const { finality, questions, turnout } = resultView(decision, words)
   const more = isExchange(decision) ? [] : [linesText(turnout), linesText(finality)]
-  return paragraphs([...questions.map(questionText), ...more])
+  return paragraphs([...questions.map((view) => questionText(view)), ...more])
 }
 
-function questionText(view: QuestionView): string {
+/** Draws a result in few lines. It leaves out each rule, because its verdict says what the rule needed. */
+export function drawBriefResult(decision: DecidedElection, words: VerdictLocale): string {
+  const { finality, questions, turnout } = resultView(decision, words)
+  const drawn = questions.map((view) =>
+    questionText(view.reasons.length === 0 ? view : { ...view, rule: [] }, '\n'),
+  )
+  return paragraphs([...drawn, isExchange(decision) ? '' : linesText([...turnout, ...finality])])
+}
+
+function questionText(view: QuestionView, gap = '\n\n'): string {
   const content = paragraphs([
     linesText([...view.headline, ...view.reasons]),
     seatsText(view.seats),
-    view.table === undefined ? '' : tableText(view.table),
+    view.table === undefined ? '' : tableText(view.table, gap),
     partsText(view.details),
     view.rule.length === 0 ? '' : `The rule:\n${indent(linesText(view.rule))}`,
   ])
-  return `${oneLine(view.question)}\n\n${indent(content)}`
+  return `${oneLine(view.question)}${gap}${indent(content)}`
 }
 
 function seatsText(groups: readonly SeatGroup[]): string {
@@ -44,7 +53,7 @@ function seatsText(groups: readonly SeatGroup[]): string {
   )
 }
 
-function tableText({ heading, columns, rows, lines, notes }: VotesTable): string {
+function tableText({ heading, columns, rows, lines, notes }: VotesTable, gap: string): string {
   const widths = columns.map((name, i) => Math.max(name.length, ...rows.map(({ cells }) => cells[i]!.length)))
   const aligned = (cells: readonly string[]): readonly string[] =>
     cells.map((cell, i) => cell.padStart(widths[i]!))
@@ -56,7 +65,7 @@ function tableText({ heading, columns, rows, lines, notes }: VotesTable): string
     bar === undefined ? mark : `${barText(bar, percents)}  ${mark}`.trimEnd(),
   ])
   const drawn = table([[heading, ...aligned(columns)], ...body]).replace(/ +$/gm, '')
-  return paragraphs([drawn, linesText([...sorted.map(({ label }) => `| ${label}`), ...notes])])
+  return paragraphs([drawn, linesText([...sorted.map(({ label }) => `| ${label}`), ...notes])], gap)
 }
 
 /**
@@ -83,6 +92,6 @@ function linesText(lines: readonly string[]): string {
   return lines.map(oneLine).join('\n')
 }
 
-function paragraphs(texts: readonly string[]): string {
-  return texts.filter((text) => text !== '').join('\n\n')
+function paragraphs(texts: readonly string[], gap = '\n\n'): string {
+  return texts.filter((text) => text !== '').join(gap)
 }

@@ -1,11 +1,14 @@
-/** Types every command of the README, in its order, in a checkout. */
+/**
+ * Types every command of the README, in its order, in a checkout and on the real clock. The screens must equal
+ * `readme-screens.txt`. After an intended change, write that file again with `PSEPHOS_WRITE_VECTORS=1`.
+ */
 import { strict as assert } from 'node:assert'
-import { chmodSync, readFileSync, statSync, symlinkSync } from 'node:fs'
+import { chmodSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Computer, withComputer } from '../../support/journeys/computer.ts'
 import { copyBuild } from '../../support/journeys/installation.ts'
 import { commandsIn } from '../../support/journeys/manual.ts'
-import type { JourneyTerminal } from '../../support/journeys/terminal.ts'
+import type { JourneyTerminal, PromptReply } from '../../support/journeys/terminal.ts'
 import { until } from '../../support/journeys/until.ts'
 import { program, skipWithout } from '../../support/programs/needs.ts'
 import { ROOT } from '../../support/source/source-files.ts'
@@ -14,12 +17,31 @@ const CHECKOUT = 'my checkout'
 /** `.ci/run` runs these commands, and this test is a part of the second. */
 const RUN_BY_CI = ['npm ci && npm run demo', 'npm ci && npm test']
 
+const SCREENS = join(ROOT, 'test/unit/smoke/readme-screens.txt')
+const VOTING: readonly PromptReply[] = [
+  ['Numbers or names', 'Yes'],
+  ['(yes/no)', 'y'],
+]
+const SCREEN_ROWS = 24
+/** The values that differ between runs, and their placeholders. */
+const VARYING: readonly (readonly [RegExp, string])[] = [
+  [/(?<=127\.0\.0\.1(?::|\/tcp\/))\d+/g, 'PORT'],
+  [/(?<=\/metrics +)\d+$/gm, 'PID'],
+  [/(?<=#MyFirstTownVote\/)\S+/g, 'CODE'],
+  [/"[^"]*\/town"/g, 'town'],
+  [/[\w+/]{43,}/g, 'HASH'],
+  [/\w+day,?\s+\d+\s+\w+\s+\d{4},\s+\d\d:\d\d\s+\([^)]+\)/g, 'TIME'],
+  [/(?<=(?:height|block)\s+)\d+/g, 'N'],
+]
+
 interface Reader {
   readonly computer: Computer
   readonly first: JourneyTerminal
   readonly second: JourneyTerminal
   /** Takes the README's next command, which must begin with these words. */
   next(start: string): string
+  /** The commands and their screens, so far. */
+  readonly screens: string[]
 }
 
 describe('the README', () => {
@@ -34,21 +56,26 @@ describe('the README', () => {
 })
 
 async function followReadme(computer: Computer): Promise<void> {
-  const commands = commandsIn('README.md').filter((command) => !RUN_BY_CI.includes(command))
+  // The fenced blocks are pictures and output.
+  const shown =
+    readFileSync(join(ROOT, 'README.md'), 'utf8')
+      .match(/^```[\s\S]*?^```/gm)
+      ?.join() ?? ''
+  const commands = commandsIn('README.md').filter((one) => !RUN_BY_CI.includes(one) && !shown.includes(one))
   const next = (start: string): string => {
     assert.ok(commands[0]?.startsWith(start), `the journey expects "${start}", not "${commands[0]}"`)
     return commands.shift()!
   }
   makeCheckout(computer)
   const first = await computer.terminal(CHECKOUT, { npm_config_update_notifier: 'false' })
-  const reader = { computer, first, second: await computer.terminal(CHECKOUT), next }
+  const reader: Reader = { computer, first, second: await computer.terminal(CHECKOUT), next, screens: [] }
   await openDesk(reader)
   await startNetwork(reader)
-  await openElection(reader)
   await voteAndCount(reader)
   await watch(reader)
   await runOneValidator(reader)
   assert.deepEqual(commands, [], 'the journey must run these commands, too')
+  compareScreens(reader.screens)
   assert.match(await first.run('echo *'), /^bin dist package.json town$/)
   assert.match(readFileSync(join(ROOT, '.gitignore'), 'utf8'), /^\/town\/$/m)
 }
@@ -72,7 +99,7 @@ async function openDesk({ first, next }: Reader): Promise<void> {
   await first.exitCode()
 }
 
-async function startNetwork({ computer, first, second, next }: Reader): Promise<void> {
+async function startNetwork({ computer, first, second, next, screens }: Reader): Promise<void> {
   await first.run(next('npm run build'))
   const setPath = async (terminal: JourneyTerminal): Promise<void> => {
     await terminal.run(next('export PATH='))
@@ -81,61 +108,36 @@ async function startNetwork({ computer, first, second, next }: Reader): Promise<
   await setPath(first)
   first.type(next('psephos testnet'))
   await first.sees('The network of 4 validators is running')
-  assertFits(first)
+  screens.push(readScreen(first))
   await setPath(second)
   await second.run(next('cd town'))
   await second.run(first.advice('cd "'))
 }
 
-/** Publishes the sample, and leaves the first voter at the question. */
-async function openElection({ computer, first, second, next }: Reader): Promise<void> {
-  const advised = (start: string): string => {
-    const command = next(start)
-    assert.equal(first.advice(start).replace(/\s+/g, ' '), command.replace(/\s+/g, ' '))
-    return command
-  }
-  await second.run(advised('psephos credentials generate'), ['(yes/no)', 'y'])
-  assertFits(second)
-  // The reader takes a break. Then the clock stands still, so that a slow machine does not miss the opening.
-  const now = computer.now() + 7 * 86_400_000
-  computer.skipTo(now)
-  const hold = setInterval(() => computer.skipTo(Math.min(computer.now(), now + 5000)), 500)
-  try {
-    assert.doesNotMatch(await second.run(advised('psephos election draft')), /credentials generate/)
-    await second.sees('is accepted: 3 voters')
-    assertFits(second)
-    second.type(advised('psephos vote'))
-    await second.sees('waiting for the election to open')
-    await served(`${addresses(first, '/')[0]}api/elections.json`, /"status": ?"frozen"/)
-  } finally {
-    clearInterval(hold)
-  }
-  computer.skipTo(computer.now() + 32_000)
-}
+async function voteAndCount({ first, second, next, screens }: Reader): Promise<void> {
+  const vote = next('psephos vote')
+  assert.equal(first.advice('psephos vote'), vote)
+  await second.run(vote, ...VOTING)
+  screens.push(readScreen(second))
+  await second.run(second.advice('psephos receipt check'))
+  screens.push(readScreen(second))
 
-async function voteAndCount({ second, next }: Reader): Promise<void> {
-  for (const [index, answer] of ['Yes', 'No', '1'].entries()) {
-    if (index > 0) second.type(next('psephos vote'))
-    await second.answer('(choose 1):', answer)
-    await second.answer('(yes/no)', 'y')
-    assert.match(await second.ends(), /Your ballot is final/)
-    assertFits(second)
-  }
   await second.run(next('psephos change closing'), ['(yes/no)', 'y'])
-  assertFits(second)
+  screens.push(readScreen(second))
+  // Ben has voted for the motion, and Cy against it.
   assert.match(await second.run(next('psephos election result')), /Yes +2 .*\n +No +1 /)
-  assertFits(second)
+  screens.push(readScreen(second))
 }
 
-async function watch({ first, second, next }: Reader): Promise<void> {
+async function watch({ first, second, next, screens }: Reader): Promise<void> {
   await second.run(next('psephos election list'))
-  await second.sees('The town pool')
-  assertFits(second)
+  screens.push(readScreen(second))
   second.type(next('psephos light watch'))
   await second.sees(/height \d+ .* by (?:one peer|\d peers)/)
   await second.interrupt()
-  assertFits(second)
+  readScreen(second)
   const head = await second.run(next('curl').replace('PORT', new URL(addresses(first, '/')[0]!).port))
+  assert.ok(second.rows.length <= SCREEN_ROWS)
   assert.match(head.replaceAll('\n', ''), /"height":[1-9].*"certificate":\{"header":/)
   second.type(next('psephos top'))
   for (const name of ['node-2', 'node-3', 'node-4']) await second.sees(new RegExp(`${name} .{0,30}\\bup\\b`))
@@ -150,7 +152,7 @@ async function runOneValidator({ computer, first, next }: Reader): Promise<void>
   for (const node of [1, 2, 3, 4])
     assert.match(computer.read(`${CHECKOUT}/town/node-${node}/log.jsonl`), /"msg":"stopped"/)
   first.type(next('psephos start --home town/node-1'))
-  await first.sees('node-1 is ready')
+  await first.sees('node-1 has started')
   // The node also measures the machine. No other check may make it "not ready".
   await first.sees(/waiting for other validators|event-loop/)
   assert.match(await first.interrupt(), /INFO.* stopped/)
@@ -169,10 +171,23 @@ async function served(url: string, expected: RegExp): Promise<void> {
   await until(`${expected} at ${url}`, async () => expected.test(await (await fetch(url)).text()))
 }
 
-/** The terminal's edge may only cut a command, or a single long word. */
-function assertFits({ cutLines }: JourneyTerminal): void {
+/** Returns the last command and its output. They must fit the screen, whose edge may cut only a command or a word. */
+function readScreen({ cutLines, history, rows, text }: JourneyTerminal): string {
   assert.deepEqual(
     cutLines.filter((line) => !/^ *(?:psephos |cd |\S+$)/.test(line)),
     [],
   )
+  assert.ok(rows.length <= SCREEN_ROWS, text)
+  const screen = `$ ${history.at(-1)}\n${text.replace(/^\n+/, '')}\n`
+  return VARYING.reduce((text, [value, placeholder]) => text.replace(value, placeholder), screen)
+}
+
+/** Compares the words of the screens with the stored ones. The length of a date or a path moves the line breaks. */
+function compareScreens(screens: readonly string[]): void {
+  if (process.env.PSEPHOS_WRITE_VECTORS === '1') writeFileSync(SCREENS, screens.join('\n'))
+  const paragraphsOf = (text: string): readonly string[] =>
+    text.split(/\n{2,}/).map((paragraph) => paragraph.replace(/[\s-]+/g, ' ').trim())
+  const paragraphs = paragraphsOf(screens.join('\n'))
+  assert.deepEqual(paragraphs, paragraphsOf(readFileSync(SCREENS, 'utf8')))
+  assert.deepEqual([...new Set(paragraphs)], paragraphs, 'no paragraph may appear twice')
 }

@@ -51,9 +51,11 @@ import {
   statusOf,
 } from '../../../../core/ledger/index.ts'
 import { ENGLISH_CHANGES, ENGLISH_VERDICTS } from '../../format/english.ts'
-import { localTime, machineTimeZone } from '../../format/local-time.ts'
+import { briefTime, localTime, machineTimeZone } from '../../format/local-time.ts'
 import { count, indent, oneLine, pairs, table, toIntegers } from '../../format/text.ts'
+import { FOR_SCRIPTS, type Wording } from '../../format/wording.ts'
 import { namesOf } from '../../network/party-names.ts'
+import { electionCard } from '../../plans/drafts/card.ts'
 import {
   answerLines,
   provisionsPreview,
@@ -178,10 +180,15 @@ const LATE_EXCHANGE =
   'Registrars cannot make the roll before the exchanges are decrypted. ' +
   'psephos records EXCHANGE shows when each trustee decrypted.'
 
+/** The rows that an election's card gets in addition to its terms. */
+const ROWS_OF_STATE = ['uuid', 'phase', 'waiting', 'files', 'exchange', 'roll', 'ballots', 'paper', 'result']
+
+/** Describes an election. A person gets its card. */
 export function electionText(
   read: CertifiedElection,
   genesis: CertifiedGenesis,
   exchanges: readonly CertifiedExchange[] = [],
+  { isForPerson }: Wording = FOR_SCRIPTS,
 ): string {
   const { record, height, time, ceremony } = read
   const { draft } = record
@@ -237,6 +244,27 @@ export function electionText(
           ...(statusOf(record) === 'abandoned' && roll === undefined ? [LATE_EXCHANGE] : []),
         ]
   const changed = [...requestsText(read, genesis), ...changedLines(record, time)]
+  if (isForPerson) {
+    const timeZone = machineTimeZone()
+    const isMoved = record.course?.awaitsOpening || openingOf(record) !== draft.opensAt
+    const state = known.filter(([name]) => ROWS_OF_STATE.includes(name) || (name === 'opens' && isMoved))
+    const closes = ['closes', briefTime(closingOf(record), timeZone)] as const
+    const card = electionCard({ ...draft, ...present({ companion: record.companion }) }, custody, {
+      timeZone,
+      rows: [closes, ...state],
+    })
+    // The trustees' steps matter only while one of them is awaited, or has failed.
+    const isAboutTrustees =
+      waitingText(read) !== undefined || ['abandoned', 'failed'].includes(statusOf(record))
+    const steps = isAboutTrustees ? ['', indent(people)] : []
+    const verdicts = verdictLines(decision).flatMap((lines, i) =>
+      lines.length === 0 ? [] : ['', oneLine(decision.questions[i]?.question.question ?? ''), ...lines],
+    )
+    return [...card, ...changed, ...before, ...steps, ...verdicts, '', `Verified at height ${height}.`].join(
+      '\n',
+    )
+  }
+
   const plans = [
     ...(changed.length > 0 ? ['', ...changed] : []),
     ...provisionsPreview(record, machineTimeZone()),

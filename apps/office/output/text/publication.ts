@@ -1,6 +1,9 @@
 /** Describes the plan of a publication in English, for commands and programs. */
 
+import type { AccompaniedDraft } from '../../../../core/ledger/index.ts'
 import { oneLine } from '../../format/text.ts'
+import { FOR_SCRIPTS, type Wording } from '../../format/wording.ts'
+import { electionCard } from '../../plans/drafts/card.ts'
 import { custodyText } from '../../plans/drafts/custody.ts'
 import { byElectorate, type PublicationPlan } from '../../plans/drafts/plan.ts'
 import { draftPreview } from '../../plans/drafts/preview.ts'
@@ -8,21 +11,35 @@ import { differenceLines } from '../../reading/drafts/differences.ts'
 import { exchangePreview, sizesPreview } from '../../reading/drafts/exchange-drafts.ts'
 import { audienceOf, audienceText } from '../../register/rolls/series/allot.ts'
 
-/** Returns the lines that an administrator reads before signing. */
-export function planLines(plan: PublicationPlan, timeZone: string): readonly string[] {
-  const { content, papers, poll, schedules, original } = plan
+/** Returns the lines that an administrator reads before signing. A person gets a card for each ballot paper. */
+export function planLines(
+  plan: PublicationPlan,
+  timeZone: string,
+  { isForPerson, stress }: Wording = FOR_SCRIPTS,
+): readonly string[] {
+  const { content, custodies, papers, poll, schedules, original } = plan
   const draft = content.drafts[0]!
+  const [custody] = custodies
+  const texts = custodies.map(custodyText)
+  const isShared = new Set(texts.map((lines) => lines.join('\n'))).size === 1
+  const hasCards = isForPerson && isShared && custody !== undefined
+  const preview = (one: AccompaniedDraft): readonly string[] =>
+    hasCards ? electionCard(one, custody, { timeZone }) : draftPreview(one, timeZone)
+
   const ballots = papers?.drafts.flatMap((paper, i) => [
     '',
-    `BALLOT PAPER ${i + 1} of ${papers.drafts.length}, for ${audienceText(audienceOf(papers.series, i))}`,
-    ...draftPreview(paper, timeZone),
+    `${stress('Ballot paper')} ${i + 1} of ${papers.drafts.length}, for ${audienceText(audienceOf(papers.series, i))}`,
+    ...preview(paper),
   ])
+  const trust = isShared
+    ? ['', ...texts[0]!]
+    : content.drafts.flatMap(({ name }, i) => ['', `${oneLine(name)}:`, ...texts[i]!])
   return [
-    ...(ballots ?? draftPreview(draft, timeZone)),
+    ...(ballots ?? preview(draft)),
     ...(poll ? [`electorates  ${poll.names.join(', ')}`] : []),
     ...(schedules ? exchangePreview(schedules[0]!, draft, timeZone) : []),
     ...sizeLines(plan).map((line) => `   ${line}`),
-    ...custodyPreview(plan),
+    ...(hasCards ? [] : trust),
     ...(original ? differenceLines(original, { ...draft, draft }, timeZone) : []),
   ]
 }
@@ -30,11 +47,4 @@ export function planLines(plan: PublicationPlan, timeZone: string): readonly str
 function sizeLines({ poll, schedules = [] }: PublicationPlan): readonly string[] {
   const all = schedules.map((one) => sizesPreview(one).map((line) => line.trim()))
   return byElectorate(poll?.names, all, String, (line, name) => `${name}: ${line}`)
-}
-
-/** Says who can decrypt. If the electorates of a poll have different trustees, lists each one separately. */
-function custodyPreview({ content, custodies }: PublicationPlan): readonly string[] {
-  const texts = custodies.map(custodyText)
-  if (new Set(texts.map((lines) => lines.join('\n'))).size === 1) return ['', ...texts[0]!]
-  return content.drafts.flatMap(({ name }, i) => ['', `${oneLine(name)}:`, ...texts[i]!])
 }

@@ -7,11 +7,12 @@ import {
 } from '../../../../client/verdict/index.ts'
 import { ENGLISH_VERDICTS } from '../../format/english.ts'
 import { oneLine } from '../../format/text.ts'
-import { drawResult } from '../../terminal/result-drawing.ts'
+import { FOR_SCRIPTS, type Wording } from '../../format/wording.ts'
+import { drawBriefResult, drawResult } from '../../terminal/result-drawing.ts'
 
 /** Draws a result in English. */
-export function resultText(decision: DecidedElection): string {
-  return drawResult(decision, ENGLISH_VERDICTS)
+export function resultText(decision: DecidedElection, { isForPerson }: Wording = FOR_SCRIPTS): string {
+  return (isForPerson ? drawBriefResult : drawResult)(decision, ENGLISH_VERDICTS)
 }
 
 /** Returns each question's verdict as indented lines. There are none before the tally. */

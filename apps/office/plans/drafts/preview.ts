@@ -51,9 +51,25 @@ export function draftPreview(
   draft: AccompaniedDraft,
   timeZone: string,
   describe: (text: string) => string = (text) => text,
+  booklet?: Booklet,
+): readonly string[] {
+  const { opensAt, closesAt } = draft
+  return [
+    ...ballotPreview(draft, describe, booklet),
+    '',
+    `opens   ${localTimeText(opensAt, timeZone)}`,
+    `closes  ${localTimeText(closesAt, timeZone)}, ${durationText(closesAt - opensAt)} later`,
+    ...provisionsPreview({ ...draft, draft }, timeZone),
+  ]
+}
+
+/** Returns the lines of {@link draftPreview} that have the texts and rules. */
+export function ballotPreview(
+  draft: AccompaniedDraft,
+  describe: (text: string) => string,
   booklet: Booklet | undefined = bookletIn(draft),
 ): readonly string[] {
-  const { uuid, name, opensAt, closesAt } = draft
+  const { uuid, name } = draft
   const questions = isRoster({ ...draft, draft }) ? [] : draft.questions
   const { text } = readDescription(draft.description)
   const { rules, appearance } = companionOf({ ...draft, draft })
@@ -75,10 +91,6 @@ export function draftPreview(
     ]),
     ...(quorum.length === 0 ? [] : ['', ...quorum]),
     ...notesOn(questions),
-    '',
-    `opens   ${localTimeText(opensAt, timeZone)}`,
-    `closes  ${localTimeText(closesAt, timeZone)}, ${durationText(closesAt - opensAt)} later`,
-    ...provisionsPreview({ ...draft, draft }, timeZone),
   ]
 }
 

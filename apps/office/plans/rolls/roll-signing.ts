@@ -97,6 +97,8 @@ export interface RollInput extends ListInput, ListedExchangeOptions {
   readonly isRepeatable?: boolean
   /** Whether to note where the register of ballot papers is, so that a release finds it. */
   readonly notesPath?: boolean
+  /** Whether the terms are cards for a person at a terminal, which also say whom an election trusts. */
+  readonly hasCards?: boolean
   /** What to do with the roll of a reserve exchange that is not needed so far. By default, it is a problem. */
   readonly earlyReserve?: 'refuse' | 'sign'
 }
@@ -276,7 +278,7 @@ async function checkFor(
     if (input.earlyReserve !== 'sign')
       await checkReserve(client, record, input.earlyReserve === 'refuse', collector)
   }
-  const terms = await readTerms(client, record)
+  const terms = await readTerms(client, record, input.hasCards)
   const isExchanged = await checkExchanges(client, record, roll, input, collector)
   const comparison = await compareWithList(roll, { client, record }, input, collector)
   const own = { directory: dirname(roll.file), register: input.ownRegister }

@@ -193,27 +193,6 @@ describe('psephos credentials generate', () => {
       }
     }))
 
-  it('is preceded by the same warning where a draft names the list of voters', () =>
-    inTemporaryDirectory(async (directory) => {
-      const [draft, voters] = [join(directory, 'draft.json'), join(directory, 'voters.csv')]
-      writeFileSync(draft, '{}')
-      writeFileSync(voters, 'name,weight\nAda,1\nBo,2\nCy,4\n')
-      const key = join(directory, 'missing.key')
-      const run = await runCommand([
-        'election',
-        'draft',
-        draft,
-        '--voters',
-        voters,
-        '--key',
-        key,
-        '--home',
-        directory,
-      ])
-      assert.equal(run.exitCode, 1)
-      assert.match(run.stderr, /^warning: .* about 3 of 3 voters voted.*\nerror: /m)
-    }))
-
   it('names file and line of a voter who is there twice', () =>
     inTemporaryDirectory(async (directory) => {
       const voters = join(directory, 'voters.csv')

@@ -90,6 +90,31 @@ describe('the architecture', () => {
     assert.deepEqual(checkFolders(PRODUCT), [])
   })
 
+  it('leaves ids and protocol versions to the reader of groups and the office', () => {
+    const frontEndsWith = (pattern: RegExp): readonly string[] =>
+      PRODUCT.filter(({ path, text }) => /^apps\/(?:cli|desk|pages)\//.test(path) && pattern.test(text))
+        .map(({ path }) => path)
+        .sort()
+    // These files have no group at hand: they see only a list, a folder's name, a code, or a voter's own papers.
+    assert.deepEqual(
+      frontEndsWith(/\b(?:isPollId|isSeriesId|pollIdIn|seriesIdIn|electorateUuid|memberUuids?)\(/),
+      [
+        'apps/cli/credential.ts',
+        'apps/cli/meeting/setup.ts',
+        'apps/cli/voting/vote.ts',
+        'apps/desk/model/changes/listed.ts',
+        'apps/desk/store/groups.ts',
+        'apps/pages/results/observing.ts',
+      ],
+    )
+    // These commands make, change or run a network of a chosen version.
+    const ofNetworks = /^apps\/cli\/(?:demo|founding|governance|setup|trustee)\//
+    assert.deepEqual(
+      frontEndsWith(/\bapplies\(/).filter((path) => !ofNetworks.test(path)),
+      [],
+    )
+  })
+
   it('keeps the folders of the ledger in layers', () => {
     const planted = [
       aSourceFile(

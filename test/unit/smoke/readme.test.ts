@@ -161,7 +161,7 @@ async function runOneValidator({ computer, first, next }: Reader): Promise<void>
 
 /** Returns the four printed addresses with this path. */
 function addresses({ text }: JourneyTerminal, path: string): readonly string[] {
-  const found = text.match(/http:\S+/g)?.filter((url) => new URL(url).pathname === path) ?? []
+  const found = text.match(/http:\S+/g)?.filter((url) => url.endsWith(`${new URL(url).port}${path}`)) ?? []
   assert.equal(found.length, 4, text)
   return found
 }

@@ -2,15 +2,9 @@
 
 import { missingNames } from '../../../../client/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
-import {
-  applies,
-  awaitsCount,
-  hasCountBegun,
-  isDraft,
-  isVoid,
-  missingPieces,
-} from '../../../../core/ledger/index.ts'
+import { awaitsCount, hasCountBegun, isDraft, isVoid, missingPieces } from '../../../../core/ledger/index.ts'
 import { rollsLeft } from '../../../office/plans/rolls/maker.ts'
+import { keepsCosignedRolls } from '../../../office/register/codes/older-elections.ts'
 import type { SignedRoll } from '../members.ts'
 import { recordsOf } from '../members.ts'
 import { hasOtherMaker, isOffered, makerOf, namesMaker } from '../voters/maker.ts'
@@ -84,7 +78,7 @@ export function hasSignedOthersRoll(snapshot: ElectionSnapshot): boolean {
 export function isCosigned(snapshot: ElectionSnapshot): boolean {
   if (namesMaker(snapshot)) return false
   return recordsOf(snapshot)
-    .flatMap((record) => (applies('strictRolls', record) ? record.rolls : []))
+    .flatMap((record) => (keepsCosignedRolls(record) ? record.rolls : []))
     .filter((roll) => isOwnKey(snapshot, roll.registrar))
     .some((roll) => roll.signers.some((key) => !isOwnKey(snapshot, key)))
 }

@@ -43,9 +43,6 @@ export function lacksDeclaration(snapshot: ElectionSnapshot): boolean {
   return toDeclare(snapshot).some((one) => statusOf(one) !== 'declared')
 }
 
-// OLD-91: import it from the plan of the release.
-export { hasTooFewBallots }
-
 /** The task exists from the start if the draft asks for a release, and otherwise only while the count waits. */
 export const release: TaskRule = (snapshot) => {
   const requests = requestsIn(snapshot, 'release')

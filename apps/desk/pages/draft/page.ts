@@ -5,7 +5,7 @@
 
 import { LANGUAGES } from '../../../locales/index.ts'
 import { html, userText } from '../../../office/format/html.ts'
-import { isChangeable } from '../../../office/plans/changes/scope.ts'
+import { isChangeable } from '../../../office/plans/changes/subjects.ts'
 import { draftProblems } from '../../model/draft.ts'
 import { draftContextOf, takesEndings, takesLots, takesRules } from '../../model/draft-context.ts'
 import { isSent, saveDraft } from '../../model/draft-editing.ts'

@@ -121,13 +121,6 @@ export function cancelledWithSpares({ members }: ElectionGroup): readonly Certif
     .filter(({ record }) => madeChanges(record).some(({ request }) => 'spare' in request.change))
 }
 
-// OLD-91: use `PaperGroup`.
-export type CertifiedPapers = PaperGroup
-
-// OLD-91: use the group itself.
-export const papersIn = (group: PaperGroup): PaperGroup | undefined =>
-  group.missing.length === 0 ? group : undefined
-
 /**
  * Refuses a series if its papers have different provisions, if one claims to be a corrected copy, or if two
  * papers with return codes have the same name. The ledger compares only their times. This check skips ended

@@ -12,7 +12,3 @@ export type PollFile = z.input<typeof POLL>
 /** `docs/reference/drafts.md` lists the fields under this name. */
 export type PapersFile = z.input<typeof PAPERS>
 export type MeetingFile = z.input<typeof MEETING>
-
-// OLD-91: `plans/meeting/drafts.ts` can import the fields from `schema.ts`, and needs no `FieldsOf` then.
-export { MEETING_FIELDS } from './schema.ts'
-export type FieldsOf<File> = Readonly<Record<keyof File, unknown>>

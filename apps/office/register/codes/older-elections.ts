@@ -20,3 +20,8 @@ export function takesSparesWhenClosed(record: ElectionRecord): boolean {
 export function takesDividedReserves(record: ElectionRecord): boolean {
   return !applies('endings', record)
 }
+
+/** Whether a registrar cannot replace a roll that another registrar has signed. */
+export function keepsCosignedRolls(record: ElectionRecord): boolean {
+  return applies('strictRolls', record)
+}

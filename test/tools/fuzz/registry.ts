@@ -185,7 +185,6 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/enrolment/open.ts openEnrolmentServer': 'parseSettings, readServerFiles',
   'apps/enrolment/entries/records.ts readStatus': 'nothing: what the server itself has stored',
   'apps/enrolment/settings.ts readSettings': 'parseSettings',
-  'apps/cli/founding/testnet-opening.ts openSample': 'nothing: it runs commands',
   'apps/office/signing/session.ts openSession': 'nothing: a key and a connection that are open',
   'apps/office/plans/drafts/terms.ts readTerms': 'nothing: what the client has verified',
   'apps/office/register/codes/register.ts readSpareCodes': 'readCredentials',

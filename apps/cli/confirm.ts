@@ -35,10 +35,12 @@ export async function confirmPlan<P extends ActPlan>(
 ): Promise<ApprovedPlan<P> | undefined> {
   const shown = hashOfPlan(plan)
   warnOfProblems(prompter, plan)
-  const facts = prompter.preview(lines.join('\n'))
+  const text = lines.join('\n')
+  const dangers = plan.problems.filter(isAboutCustody).map((problem) => `warning: ${problemLine(problem)}`)
+  // The text of an act that needs `--yes` has instructions, so it is always shown.
   const isWanted = await (kind === 'agrees'
-    ? prompter.agrees(facts, question)
-    : prompter.confirms([facts], question))
+    ? prompter.agrees(text, question)
+    : prompter.confirms([prompter.preview(text, dangers)], question))
   return isWanted ? approve(plan, shown) : undefined
 }
 

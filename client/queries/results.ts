@@ -145,7 +145,7 @@ export async function countGroup(
     group.missing.length === 0 &&
     !contestsIn({ ...group, members })
       .flat()
-      .some(gapOf)
+      .some((member) => gapOf(member) || (group.series !== undefined && isVoided(member.read.record)))
   const counted = { ...group, members, isComplete }
   if (group.kind !== 'poll') return counted
 

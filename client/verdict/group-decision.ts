@@ -1,6 +1,6 @@
 /** Decides a whole group, as data for programs. */
 import { present } from '../../core/base/index.ts'
-import { isVoid, statusOf } from '../../core/ledger/index.ts'
+import { canBeCopied, isVoid, statusOf } from '../../core/ledger/index.ts'
 import { contestsIn, currentRecords } from '../queries/group.ts'
 import type { GroupResult } from '../queries/results.ts'
 import { pollFigures, recordFigures } from '../records/figures.ts'
@@ -29,11 +29,19 @@ export function groupDecision(group: GroupResult): DecisionField {
   const questions = members.flatMap(({ election, decision }) =>
     (decision?.questions ?? []).map((question) => ({ election, ...question })),
   )
-  // A meeting can get further motions, so only its members have a finality.
-  const isDeclared =
-    group.missing.length === 0 && records.every((record) => isVoid(record) || statusOf(record) === 'declared')
-  const hasFinality = group.kind === 'papers' && busiest.finality !== undefined
-  const finality = isDeclared ? 'declared' : 'provisional'
   const whole = { questions, ...present({ weightScale }), turnout, mayLackPaper, members }
-  return { decision: hasFinality ? { ...whole, finality } : whole }
+  // A meeting can get further motions, so only its members have a finality.
+  if (group.kind === 'meeting' || members.every(({ decision }) => decision?.finality === undefined))
+    return { decision: whole }
+
+  // A void paper can still get a copy, which adds questions and winners.
+  const isDeclared =
+    group.missing.length === 0 &&
+    records.every((record) => statusOf(record) === 'declared' || (isVoid(record) && !canBeCopied(record)))
+  if (!isDeclared) return { decision: { ...whole, finality: 'provisional' } }
+  const declaredAt = members
+    .flatMap(({ decision }) => decision?.declaredAt ?? [])
+    .sort()
+    .at(-1)
+  return { decision: { ...whole, finality: 'declared', ...present({ declaredAt }) } }
 }

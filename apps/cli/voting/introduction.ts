@@ -18,6 +18,7 @@ import {
 import { ENGLISH_CHANGES } from '../../office/format/english.ts'
 import { briefTime, machineTimeZone } from '../../office/format/local-time.ts'
 import { oneLine } from '../../office/format/text.ts'
+import { unusualFacts } from '../../office/plans/drafts/card.ts'
 import { custodyText } from '../../office/plans/drafts/custody.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe, type TextSpan } from '../layout/layout.ts'
@@ -78,9 +79,17 @@ function noticesOf(record: ElectionRecord): readonly string[] {
   return notices
 }
 
-/** Returns two lines: who could read a ballot, and who decides which ballots count. */
+/** Says who could read a ballot, and who decides which ballots count. Most elections need only two lines. */
 export function trustLines(custody: Custody): readonly (readonly TextSpan[])[] {
-  return [secrecyLine(custody), rollLine(custody)]
+  const { loneValidator: lone } = custody
+  return [
+    secrecyLine(custody),
+    ...(lone === undefined
+      ? []
+      : [warning(`one institution alone could leave out ballots: ${oneLine(lone)}.`)]),
+    rollLine(custody),
+    ...unusualFacts(custody).map((fact) => [fact]),
+  ]
 }
 
 function secrecyLine({ alone, outsideSuffice, mandatory, members, threshold }: Custody): readonly TextSpan[] {
@@ -92,9 +101,7 @@ function secrecyLine({ alone, outsideSuffice, mandatory, members, threshold }: C
   return [`${needed < all ? `${needed} of its` : 'Its'} ${all} trustees together could read your ballot.`]
 }
 
-function rollLine({ loneValidator, registrars, registrarThreshold }: Custody): readonly TextSpan[] {
-  if (loneValidator !== undefined)
-    return warning(`one institution alone could leave out ballots: ${oneLine(loneValidator)}.`)
+function rollLine({ registrars, registrarThreshold }: Custody): readonly TextSpan[] {
   if (registrarThreshold === 1) return [`One registrar alone decides who may vote: ${namesText(registrars)}.`]
   return [`${registrarThreshold} of its ${registrars.length} registrars together decide who may vote.`]
 }

@@ -74,13 +74,14 @@ export async function planDraft(
   }
   // A correction has the name of the elections that it replaces, and an interrupted run has published some.
   const isNew = (draft.corrects ?? progress.replaces) === undefined && !progress.isPublishing
+  const isListChecked = isNew || (draft.paperHeads !== undefined && !progress.isPublishing)
   const liveElections = isNew ? (await desk.network!.elections()).value : undefined
   const context = {
     ...(await planContext(desk, draft, folder.path)),
     listed,
     listedScale,
     liveElections,
-    list: isNew && list?.ok && !draft.electorates ? list.value : undefined,
+    list: isListChecked && list?.ok && !draft.electorates ? list.value : undefined,
   }
   const { hasEndings, hasReconciliation } = draftFeatures(context.version)
   if (!progress.isPublishing && hasEndings) draft = withEnding(draft, hasReconciliation)

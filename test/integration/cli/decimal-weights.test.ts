@@ -95,6 +95,12 @@ describe('decimal weights', () => {
         assert.match(refused.stderr, /scale-differs.*weightScale: 10/s)
       }))
 
+  it('get a warning at the draft if they give votes away', () =>
+    withSpares(async (scene) => {
+      const { stderr } = await draft(scene, {}, 'name,weight\nAda,0.1\nBo,0.2\nCy,0.4\n')
+      assert.match(stderr, /^warning: .* about 3 of 3 voters voted/m)
+    }))
+
   it('are the unit of the numbers in a draft, and in its copy', () =>
     withSpares(async (scene) => {
       const numbers = { quorum: 'more than 10 weight', eligible: { people: 4, weight: 200 } }

@@ -152,9 +152,10 @@ describe('psephos vote at a terminal', () => {
       ],
       [{ mandatory: holders('m') }, /^4 of its 5 trustees/],
       [{ outsideSuffice: true }, /^warning: outside trustees/],
+      [{ maker: 'r' }, /who may vote\.\n.*\br\b/],
       [
         { alone: holders('a'), loneValidator: 'v' },
-        /^warning: one trustee .*: a\.\nwarning: one inst.*: v\.$/,
+        /^warning: one trustee .*: a\.\nwarning: one inst.*: v\.\n2 of its 3 registrars/,
       ],
     ] as const)
       assert.match(plainText(trustLines({ ...usual, ...other })), text)

@@ -1,5 +1,6 @@
 /** Describes the plan of a publication in English, for commands and programs. */
 
+import { isDeepStrictEqual } from 'node:util'
 import type { AccompaniedDraft } from '../../../../core/ledger/index.ts'
 import { oneLine } from '../../format/text.ts'
 import { FOR_SCRIPTS, type Wording } from '../../format/wording.ts'
@@ -22,7 +23,8 @@ export function planLines(
   const [custody] = custodies
   const texts = custodies.map(custodyText)
   const isShared = new Set(texts.map((lines) => lines.join('\n'))).size === 1
-  const hasCards = isForPerson && isShared && custody !== undefined
+  const hasCards =
+    isForPerson && custody !== undefined && custodies.every((one) => isDeepStrictEqual(one, custody))
   const preview = (one: AccompaniedDraft): readonly string[] =>
     hasCards ? electionCard(one, custody, { timeZone }) : draftPreview(one, timeZone)
 

@@ -38,8 +38,8 @@ export function electionCard(
   ]
 }
 
-/** Returns the sentences on trust that the card's two rows do not cover. */
-function unusualFacts(custody: Custody): readonly string[] {
+/** Returns the sentences on trust that go beyond who could read ballots and who decides on the roll. */
+export function unusualFacts(custody: Custody): readonly string[] {
   const { mandatory, members, threshold, alone, outsideSuffice, registrars, registrarThreshold } = custody
   const usual = custodyLines({
     mandatory,

@@ -4,7 +4,7 @@
  * this module. The rules themselves are in the ledger.
  */
 
-import { isoTime, listText, toHex } from '../../core/base/index.ts'
+import { isoTime, listText, shell, toHex } from '../../core/base/index.ts'
 import {
   allTrustees,
   awaitedPlaces,
@@ -30,6 +30,7 @@ import { type CertifiedOffices, keyHolder } from '../custody/holders.ts'
 import { holderText } from '../custody/index.ts'
 import type { ElectionWithCeremony } from '../types.ts'
 import { missingForTickets, type TicketStep, ticketSteps } from './awaited-trustees.ts'
+import { leastToDecrypt, revealsVotes } from './secrecy.ts'
 
 export { awaitedExchanges, missingForTickets, ticketSteps } from './awaited-trustees.ts'
 
@@ -261,7 +262,17 @@ function decryptingText(election: ElectionWithCeremony): string {
     const name = namesText(election, [placeOfOwner(record.draft, ceremony, turn)])
     return `waits for ${name} to shuffle the ballots, until ${isoTime(deadline)}; then the next trustee takes its turn`
   }
-  const { mandatory, members, needed } = missingDecryptions(record, ceremony)
+
+  const least = leastToDecrypt(record)
+  if (!revealsVotes(record.voted, least)) return decryptionsText(election)
+  return (
+    `${decryptionsText(election)}; it has ${record.voted} of the ${least} ballots that keep votes secret, so a ` +
+    `trustee decrypts only after its operator runs ${shell`psephos trustee allow ${record.draft.uuid} --home DIR`}`
+  )
+}
+
+function decryptionsText(election: ElectionWithCeremony): string {
+  const { mandatory, members, needed } = missingDecryptions(election.record, election.ceremony)
   const of = `of: ${namesText(election, members)}`
   if (mandatory.length === 0)
     return `waits for ${needed} more partial decryption${needed === 1 ? '' : 's'} ${of}`

@@ -31,7 +31,7 @@
  *   share that it received. This works even after a proper restore.
  */
 
-import type { ElectionWithCeremony } from '../../client/index.ts'
+import { type ElectionWithCeremony, leastToDecrypt, revealsVotes } from '../../client/index.ts'
 import { assert, concat, concatAll, reasonOf, shell, toHex } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import { decodeTally, payloadHash, tallyJson } from '../../core/election/index.ts'
@@ -46,7 +46,6 @@ import {
   type Succession,
   statusOf,
   successionsOf,
-  tooFewBallots,
   trusteePlace,
 } from '../../core/ledger/index.ts'
 import type {
@@ -341,19 +340,16 @@ export class DecryptionGate {
   async #isAllowed({ record }: ElectionWithCeremony, decryption: RecordedDecryption): Promise<boolean> {
     const { draft } = record
     const { decryptions } = this.#dependencies
-    const isShortened = closingOf(record) < draft.closesAt || record.course?.openedAt !== undefined
-    const leastVoters = isShortened ? provisionsOf(record).closing?.leastVoters : undefined
-    // The ledger applies this minimum itself, but a faulty quorum can certify any state.
-    const leastBallots = tooFewBallots(record) && provisionsOf(record).leastBallots
-    const minVoters = Math.max(this.#options.minVoters, leastVoters ?? 0, leastBallots ?? 0)
+    const minVoters = Math.max(this.#options.minVoters, leastToDecrypt(record))
     const { at: _, ...rest } = decryption
     const { election, hash, voters } = decryption
     const mark = await this.#loadMark()
     const isRestored = mark !== undefined && (await this.#isHeldBy(mark, record))
     const copied = this.#dependencies.board.copied?.(`${election} ${hash}`) ?? 'yes'
     if (copied === 'soon') return false
-    // The tally is checked by now. An empty one reveals no vote.
-    if ((voters >= minVoters || voters === 0) && !isRestored && copied === 'yes') return true
+    // The tally is checked by now.
+    const isRevealing = revealsVotes(voters, minVoters)
+    if (!isRevealing && !isRestored && copied === 'yes') return true
     if (await decryptions.isAllowed(decryption, hash)) return true
     // If several reasons apply, report the gravest, because the message shows the number of voters anyway.
     const reason = isRestored ? 'restored' : copied === 'overdue' ? 'no-copy' : 'few-voters'
@@ -363,7 +359,7 @@ export class DecryptionGate {
     this.#tell(election, 'warn', WAITING_TEXTS[reason], {
       voters,
       ...marked,
-      ...(voters < minVoters ? { minVoters } : {}),
+      ...(isRevealing ? { minVoters } : {}),
       command: shell`psephos trustee allow ${election} --home ${decryptions.home}`,
     })
     return false

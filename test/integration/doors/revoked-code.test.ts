@@ -2,8 +2,9 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { unwrap } from '../../../core/base/index.ts'
+import { isoTime, unwrap } from '../../../core/base/index.ts'
 import { createBallot, credentialSecret, publicCredential } from '../../../core/election/index.ts'
+import { awaitsCount } from '../../../core/ledger/index.ts'
 import { type PapersScene, succeeded, WARD_LIST } from '../../support/desk/ballot-papers.ts'
 import { change, correctPaper, makeKey, registerOf, withOpenPapers } from '../../support/desk/corrections.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
@@ -18,7 +19,8 @@ import {
 } from '../../support/doors/doors.ts'
 import { withFrontEnds, withReaders } from '../../support/doors/scene.ts'
 import { CANDIDATES } from '../../support/doors/stories.ts'
-import { agreeOn, decryptBy } from '../../support/ledger/endings.ts'
+import { plainText } from '../../support/doors/words.ts'
+import { agreeOn, decryptBy, RELEASE } from '../../support/ledger/endings.ts'
 import { beleniosOf, cast, extend, recordOf, seededRandom } from '../../support/ledger/ledger-builders.ts'
 import { aPerson, runCommand } from '../../support/processes/command-line.ts'
 
@@ -27,7 +29,12 @@ interface CorrectedScene extends PapersScene {
 }
 
 const withScene = sharedScene<[CorrectedScene]>((use) =>
-  withOpenPapers(async (scene) => use({ ...scene, copy: await voteWithRevokedCode(scene) })),
+  withOpenPapers(async (scene) => {
+    const copy = await voteWithRevokedCode(scene)
+    // A standstill over the closing lets the count wait.
+    extend(scene.chain, [], recordOf(scene.chain, copy).draft.closesAt)
+    await use({ ...scene, copy })
+  }),
 )
 
 const keyFileOf = ({ folder }: PapersScene): string => join(dirname(folder), 'registrar 2.key')
@@ -36,12 +43,13 @@ const keyFileOf = ({ folder }: PapersScene): string => join(dirname(folder), 're
  * Replaces Cy's code while the mayor's copy waits for its roll, and returns the uuid of the copy. Ben votes for
  * Voss, and Dora for Haddad. Cy's old code votes for Voss, too.
  */
-async function voteWithRevokedCode(scene: PapersScene): Promise<string> {
+async function voteWithRevokedCode(scene: PapersScene, fields: object = {}): Promise<string> {
   const { id, chain, folder } = scene
   const replace = () => change(scene, 'replace', id, 'Cy', ...registerOf(scene, id))
   const copy = await correctPaper(scene, 0, WARD_LIST, undefined, replace, {
     questions: [{ question: 'Mayor?', answers: CANDIDATES, min: 1, max: 1, seats: 1 }],
     quorum: 'at least 1/2 of eligible voters',
+    ...fields,
   })
   makeKey(scene, copy)
   extend(chain, [], recordOf(chain, copy).draft.opensAt)
@@ -58,8 +66,6 @@ async function voteWithRevokedCode(scene: PapersScene): Promise<string> {
     )
     extend(chain, [cast(unwrap(ballot))])
   }
-  // A standstill over the closing lets the count wait.
-  extend(chain, [], recordOf(chain, copy).draft.closesAt)
   return copy
 }
 
@@ -129,6 +135,41 @@ describe('the release of ballot papers on which a revoked code has voted', () =>
           assert.deepEqual(claims, name === 'audit' && lacks.length > 0 ? [] : ['tied'], name)
         }
       })
+    }))
+
+  it('says that the trustees must allow the count, if the removal follows an early closing', () =>
+    withOpenPapers(async (scene) => {
+      const { id, chain } = scene
+      const earliest = Math.ceil(Date.now() / 1000) * 1000 + 1_000_000
+      const terms = { earliestClosing: isoTime(earliest), leastVoters: 3, release: true }
+      const copy = await voteWithRevokedCode(scene, terms)
+      agreeOn(chain, copy, { kind: 'move', from: recordOf(chain, copy).draft.closesAt, to: earliest })
+      extend(chain, [], earliest)
+
+      await withFrontEnds(scene, async (ends) => {
+        const expectWarning = async (warning: RegExp) => {
+          for (const [name, preview] of Object.entries(FRONT_ENDS)) {
+            const { problems, text } = await preview(ends, 'release', { id: copy, home: copy })
+            assert.match([...problems, text].join(), warning, name)
+          }
+        }
+        await expectWarning(/at least 3 ballots.*removal leaves fewer.*waits until the trustees allow it/)
+        await ends.browser.sign(await ends.browser.open(`release?election=${id}`))
+        await (await ends.registrar.planRelease(copy)).sign({ accept: ['revoked-ballot'] })
+        await expectWarning(/at least 3 ballots\. It has fewer, so the count will wait until the trustees/)
+      })
+      const others = scene.records().filter(awaitsCount)
+      for (const uuid of [...others.map(({ draft }) => draft.uuid), copy]) agreeOn(chain, uuid, RELEASE)
+      extend(chain, [])
+      while (recordOf(chain, copy).phase === 'sorting') extend(chain, [])
+
+      for (const command of ['show', 'result']) {
+        const { stdout, stderr } = await scene.as('', 'election', command, copy)
+        assert.match(
+          plainText(stdout + stderr),
+          /trustee 1.*; it has 2 of the 3 ballots.*psephos trustee allow/,
+        )
+      }
     }))
 
   it('warns without the registers, and takes them under the id of the copy', () =>

@@ -1,7 +1,8 @@
 /** When trustees decrypt an election whose closing the registrars have moved (T22). */
 
 import { strict as assert } from 'node:assert'
-import { choiceElectionOf, type PlanChange } from '../../../core/ledger/index.ts'
+import { waitingText } from '../../../client/index.ts'
+import { choiceElectionOf, electionCeremony, type PlanChange } from '../../../core/ledger/index.ts'
 import { memoryDecryptions, type WaitingDecryption } from '../../../node/home/trustee-decryptions.ts'
 import { SILENT } from '../../../node/index.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
@@ -130,6 +131,8 @@ describe('a trustee of an election whose closing has moved', () => {
 
   it('T22 waits for its operator if strikes leave too few ballots after an early closing', async () => {
     const on = await closedAt(EARLY, [0])
+    const read = { record: recordOn(on, uuid), ceremony: electionCeremony(chainViewOf(on).state, uuid)! }
+    assert.match(waitingText(read) ?? '', new RegExp(`City .*; it has 2 of the 3 .*trustee allow ${uuid} `))
     const decryptions = memoryDecryptions()
     assert.equal(await decryptsAt(on, LATE, { decryptions }), false)
     const [waiting] = await decryptions.waiting()

@@ -1,16 +1,16 @@
-/** Tells a registrar how a removal changes the rules that depend on the eligible voters, or on the ballots. */
+/** Tells a registrar how a removal changes the quorum and the majorities, and when ballots are too few. */
 
 import { votesText } from '../../../../client/format/index.ts'
-import { type Client, currentRecords } from '../../../../client/index.ts'
+import { type Client, currentRecords, leastToDecrypt, revealsVotes } from '../../../../client/index.ts'
 import { dependsOnEligible } from '../../../../client/rules/index.ts'
 import { lowerHurdles } from '../../../../client/verdict/index.ts'
 import {
-  closingOf,
   companionOf,
   type ElectionRecord,
   eligibleOf,
   isVoid,
   provisionsOf,
+  tooFewBallots,
 } from '../../../../core/ledger/index.ts'
 import type { TranslatableMessage } from '../../diagnostics/message.ts'
 import type { Problem } from '../../diagnostics/problem.ts'
@@ -45,18 +45,18 @@ export async function fetchLoweredHurdles(
   })
 }
 
-/** Warns if the removal of a voter with a ballot would leave fewer ballots than the draft asks for. */
-export function shortageWarnings({ record, request }: AnyRequested): readonly Problem[] {
+/** Warns if a removal can leave fewer ballots than the draft asks for, or if a release meets so few. */
+export function shortageWarnings({ record, request: { change } }: AnyRequested): readonly Problem[] {
+  // The ledger seals or refuses so few ballots, so the trustees never see them.
+  if (tooFewBallots(record)) return []
+
   const { draft, voted } = record
-  if (request.change.kind !== 'remove' || voted <= 1) return []
+  const values = { name: oneLine(draft.name), least: leastToDecrypt(record) }
+  if (change.kind === 'release' && revealsVotes(voted, values.least))
+    return [{ code: 'count-needs-permission', message: (t) => t.ending.needsPermission(values) }]
+  if (change.kind !== 'remove' || !revealsVotes(voted - 1, values.least)) return []
 
-  const name = oneLine(draft.name)
-  const { leastBallots = 0, closing } = provisionsOf(record)
-  if (voted === leastBallots)
-    return [{ code: 'ballots-too-few', message: (t) => t.spares.uncounted({ name, least: leastBallots }) }]
-
-  // The ledger checks `leastVoters` only when it brings the closing forward.
-  const least = closingOf(record) < draft.closesAt ? (closing?.leastVoters ?? 0) : 0
-  if (voted > least || voted < leastBallots) return []
-  return [{ code: 'ballots-exposed', message: (t) => t.spares.exposed({ name, least }) }]
+  if (voted === provisionsOf(record).leastBallots)
+    return [{ code: 'ballots-too-few', message: (t) => t.spares.uncounted({ ...values, least: voted }) }]
+  return [{ code: 'ballots-exposed', message: (t) => t.spares.exposed(values) }]
 }

@@ -227,7 +227,7 @@ export function checkRelease(plan: AnyPlan, options: ReleaseOptions): ReleasePla
       message: (t) => t.ending.mayBeRevoked,
       advice: 'give them to psephos election release with --register',
     })
-  return { ...plan, problems, warnings: [...registerWarnings, ...warnings] }
+  return { ...plan, problems, warnings: [...registerWarnings, ...(plan.warnings ?? []), ...warnings] }
 }
 
 /** Whether the count cannot begin, because a result of so few ballots would reveal votes. */

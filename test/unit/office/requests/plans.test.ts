@@ -253,6 +253,8 @@ describe('the plan of a removal', () => {
       [['ballots-exposed'], []],
     )
     assert.deepEqual(warningsAt(record, 3), [])
+    assert.deepEqual(warningsAt({ ...record, course: { openedAt: 1 } }, 3), ['ballots-exposed'])
+    assert.deepEqual(warningsAt(early, 1), [])
   })
 })
 

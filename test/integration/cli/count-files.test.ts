@@ -135,13 +135,19 @@ describe('psephos count with several files and options', () => {
       '0.bel paper.csv',
       '0.bel 2.bel',
       '1.bel 2.bel',
-      '0.bel 1.bel copy.bel',
+      '1.bel copy.bel',
     ]) {
       const { winners, withheld } = await count(files, line)
       assert.deepEqual([winners, withheld], [[], 'part-of-poll'], line)
     }
-    for (const line of ['2.bel 0.bel 1.bel', '0.bel copy.bel 2.bel', 'plain.bel'])
-      assert.deepEqual((await count(files, line)).winners, ['Ann'], line)
+    for (const line of ['2.bel 0.bel 1.bel', '0.bel copy.bel 2.bel', 'plain.bel']) {
+      const counted = await count(files, line)
+      assert.deepEqual(counted.winners, ['Ann'], line)
+      assert.doesNotMatch(JSON.stringify(counted), /only one electorate/, line)
+    }
+    const corrected = await count(files, '0.bel 1.bel copy.bel 2.bel')
+    assert.deepEqual([corrected.winners, corrected.ballots.all], [['Ann'], 9])
+    assert.match(corrected.files[1].understood.join(), /it corrects .*1\.bel, which is not counted/)
 
     const sized = { ...files, '1.poll': JSON.stringify({ poll: 'a'.repeat(28), electorates: 3 }) }
     const { winners, withheld } = await count(sized, '0.bel 1.bel')
@@ -152,6 +158,29 @@ describe('psephos count with several files and options', () => {
       /only if poll a+ has exactly 2 electorates/,
     )
     assert.match((await count({ ...files, '1.poll': '{}' }, '0.bel 1.bel')).error.detail, /1.poll is damaged/)
+  })
+
+  it('names a winner only if the ballots of all files reach the quorum', async () => {
+    const half = { comparison: 'at-least', numerator: 1, denominator: 2 }
+    const countWith = async (needs: number | object, voters: number, line = 'a.bel') => {
+      const questions = [{ kind: 'none' }, { kind: 'ranked', mistakes: 'invalid' }]
+      const companion = JSON.stringify({
+        format: 1,
+        rules: { questions, quorum: { counts: 'people', needs } },
+      })
+      const archive = anArchiveOf({ description: withCompanionLine('', companion), voters }, CHAIR)
+      const { winners, withheld, error } = await count(
+        { ...FILES, 'a.bel': archive, 'a.companion': companion },
+        line,
+      )
+      return error ?? withheld ?? winners.join()
+    }
+
+    assert.equal(await countWith(3, 9), 'Ann')
+    assert.equal(await countWith(4, 9), 'no-quorum')
+    assert.equal(await countWith(6, 9, 'a.bel paper.csv'), 'Bob')
+    assert.equal(await countWith(half, 6), 'Ann')
+    assert.equal(await countWith(half, 7), 'changes', 'the registrars may have removed a voter')
   })
 
   it('leaves the tie of an archive open until it is given the lot', async () => {

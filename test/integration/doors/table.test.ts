@@ -141,7 +141,9 @@ function questionsOf({ kind, story, ids }: Row): readonly Question[] {
     story.ending === 'void'
       ? ask('the North', sibling, story.verdict)
       : { ...ask('the North', sibling, []), lack: 'part-of-poll' }
-  const poll = { ...whole, page: `poll-result?poll=${group}` }
+  // An export of the poll also writes the archive of a corrected electorate.
+  const uuids = original === undefined ? whole.uuids : [...whole.uuids, original]
+  const poll = { ...whole, uuids, page: `poll-result?poll=${group}` }
   return [hasEnded(story) ? { ...poll, lack: 'electorates' } : poll, north, ...corrected]
 }
 

@@ -21,13 +21,14 @@ export function aDescribedArchive(description: string, ...ranked: readonly Archi
   return anArchiveOf({ description }, ...ranked)
 }
 
-/** Like {@link aRankedArchive}, with another uuid, name or description. */
+/** Like {@link aRankedArchive}, with another uuid, name, description or number of voters. */
 export function anArchiveOf(
   {
     uuid = 'aaaaaaaaaaaaaa',
     name = 'Board',
     description = '',
-  }: Partial<Record<'uuid' | 'name' | 'description', string>>,
+    voters = 0,
+  }: Partial<Record<'uuid' | 'name' | 'description', string>> & { readonly voters?: number },
   ...ranked: readonly ArchivedRanking[]
 ): Uint8Array {
   const questions = ranked.map(({ question, answers, extra }) => {
@@ -48,11 +49,13 @@ export function anArchiveOf(
   })
   const result = JSON.stringify({ result: [[1, 0], ...ranked.map(({ rows }) => rows)] })
   const hash = payloadHash(election)
-  const setup = setupJson(hash, hash, hash)
+  const roll = JSON.stringify(Array.from({ length: voters }, (_, voter) => `${voter}`))
+  const setup = setupJson(hash, hash, voters > 0 ? payloadHash(roll) : hash)
   const first = nextEvent(undefined, 'Setup', payloadHash(setup))
   const last = nextEvent(first.head, 'Result', payloadHash(result))
   return writeArchive(1_800_000_000, [
     { kind: 'data', json: election },
+    ...(voters > 0 ? [{ kind: 'data', json: roll } as const] : []),
     { kind: 'data', json: setup },
     { kind: 'event', json: first.json },
     { kind: 'data', json: result },

@@ -129,6 +129,13 @@ export const STORIES: readonly Story[] = [
     leastBallots: 3,
     verdict: ['carried', 'Haddad'],
   },
+  {
+    title: 'without its quorum',
+    kinds: ['election', 'poll'],
+    voters: 'VHH--',
+    terms: { quorum: QUORUM_OF_FIVE },
+    verdict: ['no-quorum'],
+  },
   { title: 'without rules', kinds: ['poll'], voters: 'VHH', lacksRules: true, verdict: ['Haddad'] },
 ]
 

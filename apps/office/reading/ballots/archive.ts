@@ -33,6 +33,7 @@ interface Ranked {
   readonly question: NumbersQuestion
   readonly rows: unknown
   readonly election: AnyElection
+  readonly voters: number
 }
 
 /**
@@ -75,6 +76,7 @@ export function readArchivedRankings(
     }),
     ...(stated?.hasLot && { hasLot: true }),
     archived: { ...question.election, index: question.number - 1 },
+    voters: question.voters,
     account: [
       'the electronic ballots that the archive states; psephos audit proves them',
       ...(stated?.hasLot ? ['without the lot that decides a tie; give its order with --tie-order'] : []),
@@ -94,7 +96,20 @@ function isTexts(value: unknown): value is readonly string[] {
   return Array.isArray(value) && value.length > 0 && value.every((one) => typeof one === 'string')
 }
 
-function questionsIn(bytes: Uint8Array): Result<readonly Ranked[], RankingsRejection> {
+/** Returns the election of an archive, even without a result; undefined if the archive is malformed. */
+export function archivedElection(bytes: Uint8Array): AnyElection | undefined {
+  const parts = partsOf(bytes)
+  return parts.ok ? parts.value.election : undefined
+}
+
+interface ArchiveParts {
+  readonly election: AnyElection | undefined
+  /** These return JSON texts, which are empty if the archive lacks them. */
+  readonly roll: () => string
+  readonly result: () => string
+}
+
+function partsOf(bytes: Uint8Array): Result<ArchiveParts, RankingsRejection> {
   const directory = archiveDirectory(bytes)
   if (!directory.ok) return directory
   const { files } = directory.value
@@ -110,22 +125,37 @@ function questionsIn(bytes: Uint8Array): Result<readonly Ranked[], RankingsRejec
     }
     return ''
   }
-  const result = payloadOf('Result')
+  const setup = parseSetup(payloadOf('Setup'))
+  const election = setup.ok ? parseAnyElection(textOf(setup.value.election)) : setup
+  return ok({
+    election: election.ok ? election.value : undefined,
+    roll: () => (setup.ok ? textOf(setup.value.credentials) : ''),
+    result: () => payloadOf('Result'),
+  })
+}
+
+function questionsIn(bytes: Uint8Array): Result<readonly Ranked[], RankingsRejection> {
+  const parts = partsOf(bytes)
+  if (!parts.ok) return parts
+  const { election } = parts.value
+  const result = parts.value.result()
   if (result === '')
     return refuse(
       'rankings-invalid',
-      'this election has no result yet; if a copy corrects it, leave this archive out',
+      'this election has no result yet; if a copy corrects it, give the archive of the copy',
     )
-  const setup = parseSetup(payloadOf('Setup'))
-  const election = setup.ok ? parseAnyElection(textOf(setup.value.election)) : setup
+
   const rows = (jsonOf(result) as { result?: unknown } | undefined)?.result
-  if (!election.ok || !Array.isArray(rows))
+  if (election === undefined || !Array.isArray(rows))
     return refuse('rankings-invalid', 'the archive is malformed; psephos audit says where')
-  if (exchangeIn(election.value.questions) !== undefined)
+  if (exchangeIn(election.questions) !== undefined)
     return refuse('rankings-invalid', 'this is an exchange of credentials, in which nobody ranked anything')
+
+  const roll = jsonOf(parts.value.roll())
+  const voters = Array.isArray(roll) ? roll.length : 0
   return ok(
-    election.value.questions.flatMap((question, i) =>
-      isNumbers(question) ? [{ number: i + 1, question, rows: rows[i], election: election.value }] : [],
+    election.questions.flatMap((question, i) =>
+      isNumbers(question) ? [{ number: i + 1, question, rows: rows[i], election, voters }] : [],
     ),
   )
 }

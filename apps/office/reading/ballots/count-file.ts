@@ -9,6 +9,7 @@ import { numberIn } from './cells.ts'
 import { KINDS } from './kinds.ts'
 import { type KnownBallots, prepareKnownBallots } from './known.ts'
 import { type LoadedFile, loadFiles } from './load-files.ts'
+import { type UnreachedQuorum, unreachedQuorum } from './quorum.ts'
 import { catchRejection, checkSize } from './rankings.ts'
 import { type CountOptions, type CountPlan, planOf } from './settings.ts'
 
@@ -21,6 +22,8 @@ export interface FileCount extends CountedNumbers {
   readonly title?: string
   /** The votes that the files are known to lack. The count then has no winners. */
   readonly lacks?: MissingVotes
+  /** Set if the ballots do not reach the quorum of their archives. The count then has no winners either. */
+  readonly quorum?: UnreachedQuorum
   readonly files: readonly CountedFile[]
   /** The ballots of all files, in the order of `files`. */
   readonly ballots: readonly NumbersBallot[]
@@ -56,15 +59,18 @@ export async function countFiles(paths: readonly string[], options: CountOptions
   const ballots = files.flatMap((file) => file.ballots)
   orFail(catchRejection(() => checkSize(answers.length, ballots.length)))
   const plain = { ...plan, outcome: countBallots(method, ballots, settings) }
-  const lacksLot = lacks === undefined && options.tieOrder === undefined && read.some(({ hasLot }) => hasLot)
+  const spoiled = files.flatMap((file) => file.spoiled).map((_, i) => ballots.length + i)
+  const quorum = lacks ? undefined : unreachedQuorum(read, ballots.length + spoiled.length)
+  const isDecided = lacks === undefined && quorum === undefined
+  const lacksLot = isDecided && options.tieOrder === undefined && read.some(({ hasLot }) => hasLot)
   const tie = lacksLot ? decisiveTie(plain, ballots) : undefined
   const untied = tie === undefined ? plain : untilTie(plain, tie)
-  const { outcome, ...counted } = lacks === undefined ? untied : withoutWinners(plain)
-  const spoiled = files.flatMap((file) => file.spoiled).map((_, i) => ballots.length + i)
+  const { outcome, ...counted } = isDecided ? untied : withoutWinners(plain)
   const { title } = files[0]!
   return {
     ...counted,
     ...(lacks && { lacks }),
+    ...(quorum && { quorum }),
     ...(title !== undefined && { title }),
     files,
     ballots,

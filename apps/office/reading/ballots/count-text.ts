@@ -28,14 +28,27 @@ const NO_WINNER = {
 export function countText(counted: FileCount): string {
   return [
     ...(counted.title === undefined ? [] : [oneLine(counted.title)]),
-    counted.lacks === undefined ? partsText(explainCount(counted, PLAIN_ENGLISH)) : NO_WINNER[counted.lacks],
+    outcomeText(counted),
     ...invalidText(counted),
   ].join('\n\n')
 }
 
+function outcomeText(counted: FileCount): string {
+  const { lacks, quorum } = counted
+  if (lacks !== undefined) return NO_WINNER[lacks]
+  if (quorum === undefined) return partsText(explainCount(counted, PLAIN_ENGLISH))
+
+  const figures = `${count(quorum.needed, 'ballot')}, and this count has ${quorum.reached}`
+  if (quorum.isCertain) return `Nothing is decided: the quorum was not reached. It needs ${figures}.`
+  return (
+    `No winner is named, because the quorum may be missed. It needs up to ${figures}. An archive cannot tell, ` +
+    'because it lacks spare codes, removed voters and sealed ballots. See psephos election result.'
+  )
+}
+
 /** Returns the count as JSON. `files` says how each file was read, and names all that was left out. */
 export function fileCountView(counted: FileCount): object {
-  const { title, lacks, openTie, answers } = counted
+  const { title, lacks, quorum, openTie, answers } = counted
   const files = counted.files.map((one) => {
     const { file, account, leftOut, warnings, table } = one
     return {
@@ -51,6 +64,7 @@ export function fileCountView(counted: FileCount): object {
     ...(title !== undefined && { title }),
     ...countView(counted),
     ...(lacks && { withheld: lacks }),
+    ...(quorum && { withheld: quorum.isCertain ? 'no-quorum' : 'changes' }),
     ...(openTie && { tied: openTie.answers.map((answer) => answers[answer]) }),
     files,
   }

@@ -14,7 +14,7 @@ import { companionNote, readCompanion } from '../archives/companion.ts'
 import { requireUnpacked } from '../archives/file-source.ts'
 import { loadPollSize } from '../archives/poll-size.ts'
 import { isZip } from '../tables/workbook.ts'
-import { isArchive } from './archive.ts'
+import { archivedElection, isArchive } from './archive.ts'
 import { isAmong } from './cells.ts'
 import { columnIndex } from './layout.ts'
 import type { FileRankings } from './rankings.ts'
@@ -35,6 +35,14 @@ export interface LoadedFile extends FileRankings {
   readonly isWorkbook: boolean
 }
 
+interface Input {
+  readonly file: string
+  readonly path: string
+  readonly bytes: Uint8Array
+  /** The archives that this one replaces as a corrected copy, the earliest first. */
+  readonly replaces?: readonly { readonly file: string; readonly electorate: string | undefined }[]
+}
+
 /**
  * Reads files, archives first. The first one tells the readers of the others the answers, grades and
  * method.
@@ -43,24 +51,27 @@ export async function loadFiles(
   files: readonly string[],
   options: BallotLoadOptions,
 ): Promise<readonly LoadedFile[]> {
-  const inputs: { file: string; path: string; bytes: Uint8Array }[] = []
+  const given: Input[] = []
   for (const file of files) {
     const bytes = await readInput(file, ARCHIVE_BYTES_MAX)
     requireUnpacked(file, bytes)
     const path = await realpath(file).catch(() => file)
-    if (inputs.some((input) => input.path === path))
+    if (given.some((input) => input.path === path))
       throw usageError(`${file} is given twice, so its ballots would count twice; give it once`)
-    inputs.push({ file, path, bytes })
+    given.push({ file, path, bytes })
   }
-  inputs.sort((one, other) => Number(isArchive(other.bytes)) - Number(isArchive(one.bytes)))
+  const inputs = (await withoutCorrected(given)).toSorted(
+    (one, other) => Number(isArchive(other.bytes)) - Number(isArchive(one.bytes)),
+  )
   const all: LoadedFile[] = []
   let known: BallotLoadOptions = {
     ...options,
     isInherited: !options.answers,
-    hasOtherFiles: files.length > 1,
+    hasOtherFiles: inputs.length > 1,
   }
-  for (const { file, bytes } of inputs) {
-    const read = await withRules(file, ofFile(file, readRankings(bytes, known)), options)
+  for (const input of inputs) {
+    const { file, bytes } = input
+    const read = await withRules(input, ofFile(file, readRankings(bytes, known)), options)
     const { method, grades, isUnnamed, archived, warnings = [] } = read
     const twin = all.find(
       (one, i) =>
@@ -86,6 +97,41 @@ export async function loadFiles(
   checkSheetOptions(all.filter(({ table }) => table).length, options)
   for (const name of [...(options.leaveOut ?? []), ...(options.copies ?? [])]) requireOneMeaning(name, all)
   return all
+}
+
+/** Leaves out each archive that a copy among the others corrects. An export of a poll writes both. */
+async function withoutCorrected(inputs: readonly Input[]): Promise<readonly Input[]> {
+  const archives = inputs.filter(({ bytes }) => isArchive(bytes))
+  if (archives.length < 2) return inputs
+
+  const links: {
+    input: Input
+    uuid: string
+    corrects: string | undefined
+    electorate: string | undefined
+  }[] = []
+  for (const input of archives) {
+    const election = archivedElection(input.bytes)
+    if (election === undefined) continue
+    const { companion } = checkCompanion(election, await readCompanion(input.file))
+    const electorate = archivedElectorate(election, companion)
+    links.push({ input, uuid: election.uuid, corrects: companion?.corrects, electorate })
+  }
+
+  const originalsOf = (input: Input): typeof links => {
+    const chain = links.filter((link) => link.input === input)
+    for (const { corrects } of chain)
+      chain.push(...links.filter((link) => link.uuid === corrects && !chain.includes(link)))
+    return chain.slice(1).toReversed()
+  }
+  const corrected = new Set(archives.flatMap(originalsOf).map(({ input }) => input))
+  const current = inputs.filter((input) => !corrected.has(input))
+  if (!current.some((input) => archives.includes(input)))
+    throw usageError('the archives correct each other; export them again')
+  return current.map((input) => ({
+    ...input,
+    replaces: originalsOf(input).map(({ input: { file }, electorate }) => ({ file, electorate })),
+  }))
 }
 
 /** Refuses a name such as "N" that is a heading in one file, and was taken for a column's letter in another. */
@@ -120,14 +166,9 @@ function inferredText(answers: readonly string[]): string {
   return `inferred as the answers: ${names}. To be sure, name all answers with --answers`
 }
 
-const LACKING = {
-  'part-of-poll': 'it has only one electorate of a poll; a count needs the ballots of all',
-  paper: 'it lacks the paper ballots; a count needs them, too',
-} as const
-
 /** Adds an archive's rule for mistakes and the votes that it lacks, by its companion. Asks for withdrawals. */
 async function withRules(
-  file: string,
+  { file, replaces = [] }: Input,
   read: FileRankings,
   options: BallotLoadOptions,
 ): Promise<FileRankings> {
@@ -143,7 +184,8 @@ async function withRules(
         shell`psephos election show ${archived.uuid} --home DIR`,
     )
   const lacks = missingVotes(archived, companion).filter((votes) => votes !== 'paper' || !options.noPaper)
-  const electorate = archivedElectorate(archived, companion)
+  // A copy of a copy does not name its poll.
+  const electorate = archivedElectorate(archived, companion) ?? replaces[0]?.electorate
   const poll = electorate && pollIdIn(electorate)
   const pollSize = poll && (await loadPollSize(file, poll))
   const part = {
@@ -151,18 +193,22 @@ async function withRules(
     lacks,
     ...(electorate && { electorate }),
     ...(pollSize && { pollSize }),
-    account: [...read.account, ...lacks.map((votes) => LACKING[votes])],
+    ...(companion && { companion }),
+    account: [
+      ...read.account,
+      ...replaces.map((original) => `it corrects ${original.file}, which is not counted`),
+      ...(lacks.includes('paper') ? ['it lacks the paper ballots; a count needs them, too'] : []),
+    ],
   }
   if (method === undefined || settings === undefined) return part
   if (note !== undefined && mistakesOf(options.method ?? method) && options.mistakes === undefined)
     throw new OfficeError('rankings-invalid', `${file}: ${note} Or give the rule with --mistakes.`)
   const rule = companion?.rules?.questions[archived.index]
-  const mayHaveQuorum = note !== undefined || companion?.rules?.quorum !== undefined
   return {
     ...part,
     ...(rule?.kind === 'ranked' && { settings: { ...settings, mistakes: rule.mistakes } }),
     warnings: [
-      ...(mayHaveQuorum ? ['this count checks no quorum; psephos election result does'] : []),
+      ...(note !== undefined ? ['this count checks no quorum; psephos election result does'] : []),
       ...(note !== undefined && !isStated
         ? ['without its companion, it is unknown if candidates could withdraw']
         : []),

@@ -8,6 +8,7 @@ import type {
   NumbersBallot,
 } from '../../../../core/election/counting/index.ts'
 import type { AnyElection } from '../../../../core/election/internal.ts'
+import type { Companion } from '../../../../core/election/rules/index.ts'
 import { COLUMNS_MAX, ROWS_MAX } from '../../limits.ts'
 import type { ReadOptions } from '../tables/read.ts'
 import { type BallotKind, KINDS } from './kinds.ts'
@@ -40,6 +41,10 @@ export interface FileRankings {
   readonly settings?: CountSettings
   /** The election and the index of the question, if the file is an archive. */
   readonly archived?: AnyElection & { readonly index: number }
+  /** The number of credentials on an archive's roll. */
+  readonly voters?: number
+  /** An archive's companion, if it is at hand and belongs to the archive. */
+  readonly companion?: Companion
   /** The votes that an archive is known to lack. */
   readonly lacks?: readonly MissingVotes[]
   /** The uuid of the electorate, if an archive has a part of a poll. */

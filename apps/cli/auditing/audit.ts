@@ -5,6 +5,7 @@
 import { type AuditOptions, auditFile } from '../../office/output/report/audit-file.ts'
 import { requireSound } from '../../office/reading/archives/require-sound.ts'
 import type { CommandContext } from '../context.ts'
+import { inPipe } from '../layout/layout.ts'
 
 /** Audits a file; fails with `audit-failed` if a check fails. */
 export async function runAudit(file: string, options: AuditOptions, context: CommandContext): Promise<void> {
@@ -12,7 +13,9 @@ export async function runAudit(file: string, options: AuditOptions, context: Com
   const { report, summary } = audit
   const { auditText } = await import('../../office/reading/archives/timed-audit.ts')
   const failed = report.checks.filter((check) => !check.ok)
-  if (report.election !== '' || failed.length > 1) context.say(auditText(audit))
+  // If no election can be read, the error tells a person all that the table would.
+  if (report.election !== '') context.say(auditText(audit))
+  else if (failed.length > 1) context.say(inPipe(auditText(audit)))
   context.end(summary)
   requireSound(file, report)
 }

@@ -38,6 +38,7 @@ import { otherQuestionsMessage } from '../../office/reading/chain/other-question
 import { statusText } from '../../office/reading/chain/request-status.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
+import { wordingOf } from '../wording.ts'
 
 const LACKS_CHANGES = 'An archive shows neither spare codes nor withdrawn candidates.'
 const LACKS_PAPER =
@@ -184,7 +185,8 @@ async function writeDeclaration(id: string, { file, network, context, language }
 async function reportOne(uuid: string, { file, network, context, language }: PageJob): Promise<void> {
   const { chain, summary, problem } = await reportElection(uuid, file, network, context, language)
   const { read, acts } = chain.records
-  const outcome = problem === undefined ? 'every check passed' : 'a check that FAILED'
+  const outcome =
+    problem === undefined ? 'every check passed' : `a check that ${wordingOf(context).stress('failed')}`
   const audited = summary === undefined ? '' : ` and ${outcome}`
   context.say(
     `${file}: the report of ${oneLine(read.record.draft.name)}, with ${acts.length} acts${audited}. ` +
@@ -203,7 +205,7 @@ async function reportGroup(
   const { page, sum, problem } = await groupReport(group, network, context, language)
   await writeNewFile(file, page, 0o644)
 
-  const failures = problem === undefined ? [] : ['a check that FAILED']
+  const failures = problem === undefined ? [] : [`a check that ${wordingOf(context).stress('failed')}`]
   const [contents, part] =
     group.kind === 'poll'
       ? [[`the sum of ${group.members.length} electorates`, ...failures], 'them']

@@ -1,11 +1,14 @@
 /** Implements `psephos change cancel`, `closing` and `withdraw`. */
 
+import { shell } from '../../../core/base/index.ts'
+import { provisionsOf } from '../../../core/ledger/index.ts'
 import { usageError } from '../../office/error.ts'
 import { notesOf } from '../../office/output/text/request-preview.ts'
 import { type NamedChange, planNamedChange } from '../../office/plans/requests/by-name.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { release } from '../election/ending.ts'
+import { atTerminal } from '../layout/layout.ts'
 import { confirmAndSign, leftOutJson } from './signing.ts'
 
 interface AskOptions extends OfficeKeyOptions {
@@ -40,6 +43,13 @@ function ask(id: string, options: AskOptions, context: CommandContext, change: N
     const plan = await planNamedChange(session, id, change, options.reason)
     if ('records' in plan) return release(session, id, plan, context)
     const reported = await confirmAndSign(session, plan, notesOf(plan, id), context)
+    if (reported.made && change.kind === 'close') {
+      const { key, network } = context.given
+      const next = plan.requests.some(({ record }) => provisionsOf(record).release)
+        ? ['When all is ready, release the count:', shell`  psephos election release ${id} ${key} ${network}`]
+        : ['To wait for the result:', shell`  psephos election result ${id} --wait ${network}`]
+      context.say(atTerminal(`Voting is closed. ${next.join('\n')}`))
+    }
     context.end({ ...reported, leftOut: leftOutJson(plan) })
   })
 }

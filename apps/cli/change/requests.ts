@@ -21,6 +21,7 @@ import { requestsOf, type SignatureRequest } from '../../office/reading/chain/re
 import type { SigningSession } from '../../office/signing/session.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
+import { wordingOf } from '../wording.ts'
 import { confirmAndSign, report, requireAgreement } from './signing.ts'
 
 export function runList(id: string, options: ConnectionOptions, context: CommandContext): Promise<void> {
@@ -52,15 +53,16 @@ function halfSigned(record: ElectionRecord): readonly SignatureRequest[] {
   )
 }
 
-function listText(record: ElectionRecord, genesis: CertifiedGenesis, { given }: CommandContext): string {
+function listText(record: ElectionRecord, genesis: CertifiedGenesis, context: CommandContext): string {
+  const wording = wordingOf(context)
   const made = madeChanges(record).flatMap((one) => [
     oneLine(madeText(one, record.draft, ENGLISH_CHANGES)),
-    ...outcomeLines(outcomeOf({ record, request: one.request }), genesis).map(indent),
+    ...outcomeLines(outcomeOf({ record, request: one.request }), genesis, wording).map(indent),
   ])
   const asked = [...waitingActs([record]), ...dormantRequests([record])].flatMap((one) => [
     '',
     ...requestLines(one, genesis),
-    ...outcomeLines(one, genesis).map(indent),
+    ...outcomeLines(one, genesis, wording).map(indent),
   ])
   const others = halfSigned(record).flatMap((one) => {
     const { uuid } = record.draft
@@ -68,7 +70,7 @@ function listText(record: ElectionRecord, genesis: CertifiedGenesis, { given }: 
       one.kind === 'strikes'
         ? shell`psephos roll strike ${uuid} FILE --register REGISTER --retract`
         : shell`psephos change retract ${uuid} ${ROLL}`
-    const signer = shell`--key REGISTRAR.key ${given.network}`
+    const signer = shell`--key REGISTRAR.key ${context.given.network}`
     const advice = isRetractable(record) ? [indent(`To take your signature back: ${command} ${signer}`)] : []
     return ['', requestText(one, genesis), ...advice]
   })

@@ -1,6 +1,7 @@
 /** The steps that all commands for requests share: show the requests, ask, sign, and report. */
 
 import type { CertifiedGenesis } from '../../../client/index.ts'
+import type { WholeAct } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { outcomeJson, outcomeLines } from '../../office/output/text/changes.ts'
 import { byElection, leftOutLines, previewLines } from '../../office/output/text/request-preview.ts'
@@ -16,6 +17,7 @@ import type { ActPlan, ApprovedPlan } from '../../office/signing/plan.ts'
 import type { SigningSession } from '../../office/signing/session.ts'
 import { confirmPlan, warnOfProblems, yesAdvice } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
+import { wordingOf } from '../wording.ts'
 
 /** The result of a command, as `--json` prints it. */
 export interface RequestReport {
@@ -23,6 +25,31 @@ export interface RequestReport {
   /** Whether the change is made in all elections. */
   readonly made: boolean
   readonly requests: readonly object[]
+}
+
+const QUESTIONS: Readonly<Record<WholeAct['kind'], string>> = {
+  cancel: 'Cancel the vote',
+  open: 'Open the voting now',
+  close: 'Close the voting now',
+  move: 'Move the closing',
+  replace: 'Replace this code',
+  proxy: 'Give this vote to a proxy',
+  add: 'Add this voter',
+  remove: 'Remove this voter',
+  withdraw: 'Withdraw this candidate',
+  unstrike: 'Take these strikes back',
+  totals: 'Sign these totals',
+  release: 'Release the count',
+  declare: 'Declare the result',
+  succeed: 'Appoint this successor',
+}
+
+/** Returns the question that names a plan's act, and its number of elections if there are several. */
+function questionOf({ requests }: AnyPlan): string {
+  const [kind, ...others] = new Set(requests.map(({ request }) => request.change.kind))
+  const { size } = new Set(requests.map(({ record }) => record.draft.uuid))
+  const act = kind === undefined || others.length > 0 ? 'Sign these changes' : QUESTIONS[kind]
+  return size > 1 ? `${act} in ${size} elections?` : `${act}?`
 }
 
 /** Shows a plan and `notes`, signs it if the registrar agrees, and prints how its requests then stand. */
@@ -38,10 +65,11 @@ export async function confirmAndSign(
     context.say('Nothing is left to sign.')
   }
   const lines = previewLines(plan, notes, session)
-  const outcomes = settled ?? (await signChange(await requireAgreement(plan, lines, context), session))
+  const outcomes =
+    settled ?? (await signChange(await requireAgreement(plan, lines, context, questionOf(plan)), session))
   const reported = report(outcomes, session.genesis, context)
   requireInTime(plan, outcomes)
-  if (plan.leftOut.length > 0) context.say(...leftOutLines(plan))
+  if (plan.leftOut.length > 0) context.say(...leftOutLines(plan, wordingOf(context)))
   return { ...reported, made: isMade(plan, outcomes) }
 }
 
@@ -54,7 +82,7 @@ export async function requireAgreement<P extends ActPlan>(
   plan: P,
   lines: readonly string[],
   context: CommandContext,
-  question = 'Sign this change?',
+  question: string,
 ): Promise<ApprovedPlan<P>> {
   if (context.isJson) context.show(lines.join('\n'))
   const approved = await confirmPlan(context, plan, lines, question, 'agrees')
@@ -70,7 +98,7 @@ export function report(
 ): RequestReport {
   context.say(
     '',
-    byElection(outcomes, (one) => outcomeLines(one, genesis)),
+    byElection(outcomes, (one) => outcomeLines(one, genesis, wordingOf(context))),
   )
   const made = outcomes.every(({ state }) => state === 'made')
   return { ok: true, made, requests: outcomes.map((one) => outcomeJson(one, genesis)) }

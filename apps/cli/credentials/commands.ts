@@ -160,7 +160,7 @@ function defineLetters(credentials: Command): void {
       "for example Europe/Athens, instead of the draft's or this machine's time zone",
     )
     .explain(`
-The file is AS SECRET AS THE CREDENTIALS: anybody who has it can vote in the place of all voters. Only its
+The file is as secret as the credentials: anybody who has it can vote in the place of all voters. Only its
 owner can read it, and the command never overwrites another file. Print it on a machine and a printer that
 you trust, then delete it with \`psephos credentials forget\`.
 
@@ -181,7 +181,7 @@ The letterhead has the name, logo and colour of the election's organiser, which 
 preview, open the file in a browser. The command warns if your own text may not fit on one page.
 
 With return codes, each letter has check numbers from its second page on, and an even number of pages. PRINT
-ON BOTH SIDES. --contact must have a telephone number. If you name the network with --home or --genesis, the
+on both sides. --contact must have a telephone number. If you name the network with --home or --genesis, the
 command compares the questions and answers with the certified ones. If the return key is sent, it also tests
 whether the nodes that --page asks reach all trustees, and warns if not. If you made the codes with an encrypted
 --key, give that key again, and its passphrase at the terminal or with --passphrase-file.

@@ -8,6 +8,7 @@ import { publishCommand } from '../advice.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { confirmVoters } from '../voters.ts'
+import { wordingOf } from '../wording.ts'
 import { encryptingKey, type KeyOption, secretText } from './printers-key.ts'
 
 export async function runCopy(
@@ -28,13 +29,14 @@ export async function runCopy(
       `${made.voters - made.newLetters.length} of ${made.voters} voters keep their codes.`,
       ...made.newLetters.map((name) => `  ${name} needs a new letter`),
     ]
-    const allNew = `With return codes, no old letter stays valid. ALL ${made.voters} VOTERS NEED NEW LETTERS.`
+    const wording = wordingOf(context)
+    const allNew = `With return codes, no old letter stays valid. ${wording.stress(`All ${made.voters} voters need new letters`)}.`
     context.say(
       ...(made.areAllNew ? [allNew] : kept),
-      `${options.out} is PRIVATE. Publish its roll:`,
+      `${options.out} is ${wording.stress('private')}. Publish its roll:`,
       `  ${publishCommand(election, made.roll, context.given)}`,
       'If the original had an accepted roll, the other registrars sign with --old-register.',
-      ...(await secretText(options.out)),
+      ...(await secretText(options.out, wording)),
     )
     context.end({ ok: true, election, ...made })
   })

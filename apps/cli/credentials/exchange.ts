@@ -16,6 +16,7 @@ import { readCredential } from '../credential.ts'
 import { requireOneStdin } from '../passphrase.ts'
 import { ballotFiles } from '../voting/ballot-files.ts'
 import { optionToReplace, type ReplacesOption, replacesIn } from '../voting/replaces.ts'
+import { wordingOf } from '../wording.ts'
 
 export interface ExchangeCommandOptions extends ConnectionOptions, PromptOptions, ReplacesOption {
   /** A file with the letter's code, or `-` for standard input. */
@@ -62,7 +63,7 @@ export async function runExchange(
       context.say(
         `Your letter is exchanged (final at height ${height}). You no longer need it.`,
         '',
-        `${out}  PRIVATE: your credential for ${oneLine(draft.name)}. You need it to vote. Keep it secret.`,
+        `${out}  ${wordingOf(context).stress('private')}: your credential for ${oneLine(draft.name)}. You need it to vote. Keep it secret.`,
         '',
         `If you lose it, exchange the letter again until ${localTime(closesAt)}: the last exchange counts.`,
         `Then, before the vote opens on ${localTime(draft.opensAt)}, check that you are on the roll:`,

@@ -33,6 +33,7 @@ import { requireUuid } from '../../office/register/codes/credentials.ts'
 import { desktopOpener, openBrowser } from '../browser.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
+import { wordingOf } from '../wording.ts'
 import {
   type EnrolmentFile,
   earlierEntry,
@@ -320,7 +321,7 @@ async function sayWhatNow(
   context.say(
     `${state} for ${oneLine(draft.name)}. ${serversHave} stored your entry.`,
     '',
-    `${out}  PRIVATE: your credential. You need it to vote. ` +
+    `${out}  ${wordingOf(context).stress('private')}: your credential. You need it to vote. ` +
       `Keep it secret. It cannot be replaced after ${localTime(closesAt)}.`,
     `${enrolmentPath(out)}  the receipts, in case you are missing on the roll`,
     '',

@@ -4,6 +4,7 @@ import { isKeystore, openKey, readKeyFile } from '../../../node/home/index.ts'
 import { isEncrypted, returnSecretsIn } from '../../office/register/codes/return-secret.ts'
 import type { SigningKey } from '../../office/signing/session.ts'
 import type { Prompter } from '../prompter.ts'
+import type { Wording } from '../wording.ts'
 
 export interface KeyOption {
   readonly key?: string
@@ -30,13 +31,13 @@ export async function encryptingKey(
 }
 
 /** Says whether the new secret in a directory is encrypted. Empty without return codes. */
-export async function secretText(directory: string): Promise<readonly string[]> {
+export async function secretText(directory: string, { stress }: Wording): Promise<readonly string[]> {
   const [secret] = await returnSecretsIn(directory)
   if (secret === undefined) return []
   return [
     isEncrypted(secret)
       ? 'The secret of the check numbers is encrypted. Give the same --key to psephos credentials letters.'
-      : 'The secret of the check numbers is NOT ENCRYPTED. To encrypt it, make the codes with --key and ' +
+      : `The secret of the check numbers is ${stress('not encrypted')}. To encrypt it, make the codes with --key and ` +
         "the printer's encrypted key.",
   ]
 }

@@ -39,6 +39,7 @@ import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { runGeneratePapers } from '../series/registrar.ts'
 import { confirmVoters, listInUse, votersForLetters } from '../voters.ts'
+import { wordingOf } from '../wording.ts'
 import { encryptingKey, type KeyOption, printersKey, secretText } from './printers-key.ts'
 
 type GenerateOptions = CredentialsOptions & KeyOption & { readonly draft?: string }
@@ -59,7 +60,7 @@ export async function runGenerate(typed: GenerateOptions, context: CommandContex
     ...(options.spares
       ? [`Print the ${count(options.spares, 'spare code')} with psephos credentials letters --spares.`]
       : []),
-    ...(await secretText(options.out)),
+    ...(await secretText(options.out, wordingOf(context))),
     ...(reserve === undefined
       ? []
       : [
@@ -96,7 +97,8 @@ export async function runTickets(
     `${voters} letters for the exchanges of election ${election}, in a directory for each exchange:`,
     table([['exchange', 'letters'], ...made.map((one) => [one.election, one.voters])]),
     '',
-    'Each directory is PRIVATE. Print its letters, and publish the roll before the exchange opens; ' +
+    `Each directory is ${wordingOf(context).stress('private')}. ` +
+      'Print its letters, and publish the roll before the exchange opens; ' +
       'if people also log in, make the roll with both (psephos enrolment roll --letters):',
     shell`  psephos credentials letters ${join(out, 'EXCHANGE')} ` +
       shell`--draft ${join(out, 'EXCHANGE', 'exchange.json')} --out FILE.html`,
@@ -132,7 +134,7 @@ export async function runCollect(
     ...(isShort ? ['', table(matchRows(made.matches)), ''] : []),
     'An entry does not prove who made it, and a file can show another name than it enrols.',
     'Before you publish or sign the roll, check in the table that each file enrols only its sender.',
-    `  ${made.matchesFile}  CONFIDENTIAL: the table of the voters that each file enrols`,
+    `  ${made.matchesFile}  ${wordingOf(context).stress('confidential')}: the table of the voters that each file enrols`,
     ...filesText(election, made.roll, context, files),
   )
   context.end({ ok: true, election, ...made, ...files })
@@ -141,23 +143,24 @@ export async function runCollect(
 function filesText(
   election: string,
   roll: string,
-  { given }: CommandContext,
+  context: CommandContext,
   files?: IssuedFiles,
 ): readonly string[] {
   const { credentials, letters, register, reserveRegister } = files ?? {}
+  const { stress } = wordingOf(context)
   const rows = [
     [
       credentials,
-      'PRIVATE: voter and credential; psephos credentials letters prints them, credentials forget removes them',
+      `${stress('private')}: voter and credential; psephos credentials letters prints them, credentials forget removes them`,
     ],
-    [letters && `${letters}/`, 'PRIVATE: the same, one file per voter'],
-    [register, 'CONFIDENTIAL: who has which entry of the roll; psephos roll strike needs it'],
-    [reserveRegister, 'CONFIDENTIAL: the same for the exchange in reserve'],
+    [letters && `${letters}/`, `${stress('private')}: the same, one file per voter`],
+    [register, `${stress('confidential')}: who has which entry of the roll; psephos roll strike needs it`],
+    [reserveRegister, `${stress('confidential')}: the same for the exchange in reserve`],
     [roll, 'public: publish it with'],
   ] as const
   return [
     indent(pairs(rows.flatMap(([path, text]) => (path === undefined ? [] : [[path, text] as const])))),
-    `    ${publishCommand(election, roll, given)}`,
+    `    ${publishCommand(election, roll, context.given)}`,
   ]
 }
 
@@ -185,7 +188,8 @@ export async function runLetters(
   const written = await writeLetters(directory, options, context, key)
   warnOfUnchecked(options.draft, context)
   const { letters, files, uuid, language, opens, closes, pages, back } = written
-  const layout = back ? 'with check numbers, TO PRINT ON BOTH SIDES' : 'one page each'
+  const { stress } = wordingOf(context)
+  const layout = back ? `with check numbers, ${stress('to print on both sides')}` : 'one page each'
   const isOne = files.length === 1
   const paths = isOne ? out : `${files[0]} to ${files.at(-1)}`
   const split = isOne ? '' : `, in ${files.length} files of up to ${LETTERS_IN_FILE_MAX}`
@@ -195,9 +199,9 @@ export async function runLetters(
     `It ends: ${closes}`,
     ...codesText(written),
     isOne
-      ? 'PRIVATE: anybody who has this file can vote in place of all these voters. ' +
+      ? `${stress('Private')}: anybody who has this file can vote in place of all these voters. ` +
           'Open it in a browser that is offline, and print it. After you have posted the letters, delete it:'
-      : 'PRIVATE: anybody who has these files can vote in place of all these voters. Open them in ' +
+      : `${stress('Private')}: anybody who has these files can vote in place of all these voters. Open them in ` +
           'a browser that is offline, and print them. After you have posted the letters, delete them:',
     shell`  psephos credentials forget ${directory} ${back ? context.given.network : []}`,
   )

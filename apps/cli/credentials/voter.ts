@@ -10,6 +10,7 @@ import { voterNameError } from '../../office/reading/voters/names.ts'
 import { requireUuid } from '../../office/register/codes/credentials.ts'
 import { enrolmentLine } from '../../office/register/codes/enrolments-file.ts'
 import type { CommandContext } from '../context.ts'
+import { wordingOf } from '../wording.ts'
 import type { LogInCommandOptions } from './log-in.ts'
 
 export interface EnrolOptions extends Omit<LogInCommandOptions, 'logIn'> {
@@ -48,7 +49,7 @@ export async function runEnrol(options: EnrolOptions, context: CommandContext): 
   const line = enrolmentLine(enrolment)
   if (entry !== undefined) await writeNewFile(entry, `${line}\n`, 0o644)
   context.say(
-    `${out}  PRIVATE: your credential for election ${uuid}. Keep it secret until the election is over.`,
+    `${out}  ${wordingOf(context).stress('private')}: your credential for election ${uuid}. Keep it secret until the election is over.`,
     '',
     entry === undefined
       ? 'Hand in this line, which is public:'

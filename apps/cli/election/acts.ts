@@ -91,10 +91,11 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
   const generate = shell`  psephos credentials generate ${flags}`
   const publish = shell`  psephos roll publish ${uuid} ${roll} --key REGISTRAR.key ${context.given.network}`
   const canKeepCodes = companionOf(record).corrects !== undefined && !provisionsOf(record).returnCodes
+  const copy = shell`  psephos credentials copy OLD-FOLDER ${flags} ${context.given.network}`
   const making = canKeepCodes
     ? [
         'To keep the old letters valid, make it from their folder of codes:',
-        shell`  psephos credentials copy OLD-FOLDER ${flags} ${context.given.network}`,
+        copy,
         'Or make new codes, which need new letters:',
         generate,
         'Then publish it:',
@@ -115,13 +116,15 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
     publish,
     ...advice,
   )
+  const first = canKeepCodes
+    ? ['To keep the old letters valid, first copy their codes:', copy]
+    : ['First make the voting codes:', generate]
   const brief = atTerminal(
     `Election ${uuid} is drafted: "${oneLine(draft.name)}".`,
     `Its roll must be signed before ${briefTime(draft.opensAt, machineTimeZone())}, or it is abandoned.`,
-    ...(hasCodes ? ['Publish the roll:', publish] : ['First make the voting codes:', generate]),
+    ...(hasCodes ? ['Publish the roll:', publish] : first),
   )
-  // A copy and return codes need several steps in the right order.
-  const isUsual = advice.length === 0 && (hasCodes || !canKeepCodes)
-  context.say(...(isUsual ? [brief, full] : passagesFor('inPipe', [full])))
+  // Return codes need several steps in the right order.
+  context.say(...(advice.length === 0 ? [brief, full] : passagesFor('inPipe', [full])))
   context.end({ ok: true, election: draft.uuid, height, ...times, ...(weights && { weights }) })
 }

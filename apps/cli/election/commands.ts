@@ -73,7 +73,10 @@ export function defineElection(program: Command): void {
     .option('--ballots', 'with --save NAME.csv: write the rankings or grades instead of the table')
     .question('the question whose ballots or budget are saved, if several fit')
     .explain(RESULT_HELP)
-    .examples('psephos election result UUID --save result.xlsx --home ./town/node-1')
+    .examples(
+      'psephos election result UUID --home ./town/node-1',
+      'psephos election result UUID --save result.xlsx --home ./town/node-1',
+    )
     .runs(async () => (await import('./read.ts')).runResult)
   election
     .command('paper')
@@ -108,7 +111,10 @@ function defineEnding(election: Command): void {
     .runs(async () => (await import('./ending.ts')).runRelease)
   declaring(signing('declare'))
     .description('make a provisional result final, as a registrar')
-    .examples('psephos election declare UUID --lot Ben Ada --key ./town/registrar-1.key --home ./town/node-1')
+    .examples(
+      'psephos election declare UUID --key ./town/registrar-1.key --home ./town/node-1',
+      'psephos election declare UUID --lot Ben Ada --key ./town/registrar-1.key --home ./town/node-1',
+    )
 }
 
 /** Adds the options, the help and the work of a command that declares results. */

@@ -42,7 +42,12 @@ export function runWithdraw(
     }
     const names = records.map((record) => `Election ${electionName(record)}`)
     const lines = [...names, `A withdrawn draft never opens. It stays public, with the reason: ${reason}`]
-    const approved = await requireAgreement(plan, lines, context, 'Withdraw it?')
+    const approved = await requireAgreement(
+      plan,
+      lines,
+      context,
+      records.length > 1 ? `Withdraw these ${records.length} drafts?` : 'Withdraw this draft?',
+    )
     const advice = adviseAfterWithdrawal(group, id, records[0]!, context)
     await signChange(approved, session)
     context.say('', ...names.map((name) => `${name} is withdrawn.`), ...advice)

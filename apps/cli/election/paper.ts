@@ -9,7 +9,7 @@ import {
   seatOf,
 } from '../../../core/ledger/index.ts'
 import { readBytesAs } from '../../office/files/read-write.ts'
-import { oneLine } from '../../office/format/text.ts'
+import { count, oneLine } from '../../office/format/text.ts'
 import { PAPER_COUNT_BYTES_MAX, PAPER_DIFFERENCES_MAX } from '../../office/limits.ts'
 import { nameOf } from '../../office/network/party-names.ts'
 import { countLines, figureText, valueText } from '../../office/output/text/paper-lines.ts'
@@ -34,10 +34,10 @@ export async function runPaper(
   await withOffice('registrar', options, context, async (session) => {
     const { client, genesis, key } = session
     let { record, time } = await client.election(uuid)
-    const count = await readBytesAs(file, PAPER_COUNT_BYTES_MAX, (bytes) =>
+    const stated = await readBytesAs(file, PAPER_COUNT_BYTES_MAX, (bytes) =>
       readPaperCount(bytes, (line) => context.warn(`${file}: ${oneLine(line)}`), sheetOf(record).weightScale),
     )
-    const { totals, account } = await totalsFrom(file, count, record, context)
+    const { totals, account } = await totalsFrom(file, stated, record, context)
     const all = currentRecords(await readGroupForActs(client, uuid))
     const plan = planTotals(record, key.publicKey, totals, timeAfter(time), all)
     if (!plan.isStated) {
@@ -69,10 +69,10 @@ export async function runPaper(
 function planLines({ genesis }: SigningSession, record: ElectionRecord, plan: TotalsPlan): readonly string[] {
   const { totals } = plan.content
   const sheet = sheetOf(record)
-  const other = (start: string, count: PaperTotals | undefined): readonly string[] =>
-    count === undefined ? [] : [`${start} of ${count.ballots} ballots:`, ...countLines(sheet, count)]
+  const other = (start: string, rival: PaperTotals | undefined): readonly string[] =>
+    rival === undefined ? [] : [`${start} of ${rival.ballots} ballots:`, ...countLines(sheet, rival)]
   return [
-    `${totals.ballots} paper ballots of the election "${oneLine(record.draft.name)}":`,
+    `${count(totals.ballots, 'paper ballot')} of the election "${oneLine(record.draft.name)}":`,
     ...countLines(sheet, totals),
     ...other('This replaces your earlier count', plan.replaced),
     ...other('The registrars have agreed on another count,', plan.agreed),

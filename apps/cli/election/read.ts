@@ -14,6 +14,7 @@ import {
   type GroupResult,
   pollsAmong,
   recordFigures,
+  seriesAmong,
 } from '../../../client/index.ts'
 import { groupTable } from '../../../client/records/index.ts'
 import { decide } from '../../../client/verdict/index.ts'
@@ -49,6 +50,7 @@ import { papersJson, requirePapers } from '../../office/reading/chain/papers.ts'
 import { statusText } from '../../office/reading/chain/request-status.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
+import { atTerminal } from '../layout/layout.ts'
 import { type Wording, wordingOf } from '../wording.ts'
 import { declareAdvice } from './declare-advice.ts'
 
@@ -93,6 +95,12 @@ export async function runList(
       '\nPolls over several electorates (psephos election show POLL has the details):\n',
       table([['poll', 'electorates'], ...polls.map(({ poll, elections }) => [poll, elections.length])]),
     )
+  const names = new Map(elections.map(({ uuid, name }) => [uuid, name]))
+  const series = seriesAmong({ elections }).map(({ id, members }) => [id, names.get(members[0]!)!])
+  if (series.length > 0)
+    context.say(
+      atTerminal('\nSeries of ballot papers, and meetings:\n', table([['id', 'first part'], ...series])),
+    )
   context.say(
     omitted === 0
       ? `\nThis list is complete, as certified at height ${height}.`
@@ -119,7 +127,7 @@ export async function runShow(
     const genesis = await client.genesis()
     if (group.kind === 'poll') {
       const poll = await countGroup(group)
-      context.say(pollText(poll, genesis))
+      context.say(pollText(poll, genesis, wordingOf(context)))
       return context.end({ ok: true, ...pollJson(poll, genesis) })
     }
 
@@ -206,7 +214,7 @@ function showElectionResult(
   const lines = [
     `${oneLine(record.draft.name)}\n`,
     resultText(decision, wording),
-    ...(wording.isForPerson && isPlainCount(record) ? [] : [`\n${ballotsText(record)}`]),
+    ...ballotLines(record, wording),
     ...(beside === undefined ? [] : [beside]),
     ...changedLines(record, time),
     `Certified at height ${height}. ${proofsText(record)}`,
@@ -225,15 +233,17 @@ function showElectionResult(
   return { lines, json, figures: [figures] }
 }
 
-/** Whether the turnout says all about the ballots. */
-function isPlainCount(record: ElectionRecord): boolean {
-  return ballotsText(record) === `Electronic ballots: ${record.voted}.` && paperText(record) === undefined
+/** Says how many ballots count. A person gets no line if the turnout says all about them. */
+function ballotLines(record: ElectionRecord, wording: Wording): readonly string[] {
+  const text = ballotsText(record, wording)
+  const isPlain = text === `Electronic ballots: ${record.voted}.` && paperText(record) === undefined
+  return wording.isForPerson && isPlain ? [] : [`\n${text}`]
 }
 
-function showPollResult(poll: GroupResult, genesis: CertifiedGenesis): ShownResult {
+function showPollResult(poll: GroupResult, genesis: CertifiedGenesis, wording: Wording): ShownResult {
   return {
     figures: [talliedFigures(poll)],
-    lines: [pollResultText(poll, genesis)],
+    lines: [pollResultText(poll, genesis, wording)],
     json: pollResultJson(poll),
   }
 }
@@ -267,7 +277,7 @@ function showSeriesResult(group: GroupResult, _genesis: CertifiedGenesis, wordin
     const counted = recordFigures(record)
     const decision = decide(counted)
     figures.push(counted)
-    lines.push(resultText(decision, wording), `\n${ballotsText(record)}`, paperText(record) ?? '')
+    lines.push(resultText(decision, wording), ...ballotLines(record, wording), paperText(record) ?? '')
     views.push({ ...view, ...resultFields(decision), voted: record.voted })
   }
   for (const name of group.missing)

@@ -11,6 +11,7 @@ import {
   turnoutOf,
 } from '../../../client/index.ts'
 import { decide } from '../../../client/verdict/index.ts'
+import { shell } from '../../../core/base/index.ts'
 import {
   companionOf,
   hasResult,
@@ -42,6 +43,8 @@ import type { SigningSession } from '../../office/signing/session.ts'
 import { requireApproval, requireUnchanged } from '../confirm.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
+import { atTerminal } from '../layout/layout.ts'
+import { type Wording, wordingOf } from '../wording.ts'
 
 const STAGES: Readonly<Record<MotionStage, string>> = {
   unsigned: 'waits for registrars to sign it',
@@ -52,6 +55,15 @@ const STAGES: Readonly<Record<MotionStage, string>> = {
   decided: 'is counted',
   cancelled: 'was cancelled',
   lapsed: 'has lapsed without a result',
+}
+
+const NEXT_ACTS: Partial<Record<MotionStage, MotionAct>> = { unsigned: 'sign', ready: 'open', open: 'close' }
+
+const VERBS: Readonly<Record<MotionAct, string>> = {
+  sign: 'Sign',
+  open: 'Open the vote on',
+  close: 'Close the vote on',
+  cancel: 'Cancel',
 }
 
 export async function runMotion(
@@ -117,12 +129,12 @@ function commandOf(
         const roll = rolls && motionRoll(rolls, read.roster.record, motion.number)
         return planMotion(read, motionOnFloor(read, motion.number), act, reason, roll)
       }
-      const lines = [...wordingLines(motion.record), ...standingLines(motion), `You are about to ${act} it.`]
+      const lines = [...wordingLines(motion.record), ...standingLines(motion, wordingOf(context, 'stderr'))]
       const approved = await requireApproval(
         context,
         planIn(meeting),
         lines,
-        `Do you want to ${act} this motion?`,
+        `${VERBS[act]} motion ${motion.number}?`,
       )
       // The question may have stayed on the screen for a long time.
       const plan = planIn(await followMeeting(client, id, meeting))
@@ -160,9 +172,9 @@ function wordingLines(motion: WithCompanion): readonly string[] {
   return [oneLine(readDescription(description).text), ...lines, ...quorumPreview(uuid, rules)].filter(Boolean)
 }
 
-function standingLines({ record, time, number, stage }: MeetingMotion): readonly string[] {
+function standingLines({ record, time, number, stage }: MeetingMotion, wording: Wording): readonly string[] {
   const figures = recordFigures(record)
-  if (stage === 'decided') return [resultText(decide(figures))]
+  if (stage === 'decided') return [resultText(decide(figures), wording)]
   const { roll, voters } = turnoutOf(figures)
   const requests = openRequests(record, time).map((pending) => {
     const { change, reason } = pending.request
@@ -180,7 +192,22 @@ function report({ id, roster, motions }: MeetingProceedings, context: CommandCon
   const rows = motions.map(({ record, stage }) => [record.draft.uuid, record.draft.name, stage])
   context.say(oneLine(draft.name), ...(isOver ? ['The meeting is over.'] : []), '')
   if (current === undefined) context.say('No motion has been worded.')
-  else context.say(table([['uuid', 'motion', 'stage'], ...rows]), '', ...standingLines(current))
+  else
+    context.say(
+      table([['uuid', 'motion', 'stage'], ...rows]),
+      '',
+      ...standingLines(current, wordingOf(context)),
+    )
+  const act = current && !isOver && NEXT_ACTS[current.stage]
+  if (act) {
+    const args = [act, id, `${current.number}`, ...(act === 'close' ? [] : ['--motions', 'FILE'])]
+    context.say(
+      atTerminal(
+        'Next, for registrars:',
+        shell`  psephos meeting ${args} --key REGISTRAR.key ${context.given.network}`,
+      ),
+    )
+  }
   context.end({
     ok: true,
     meeting: id,

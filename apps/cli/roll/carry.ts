@@ -1,6 +1,6 @@
 /** Implements `psephos roll carry`. */
 
-import { oneLine } from '../../office/format/text.ts'
+import { count, oneLine } from '../../office/format/text.ts'
 import { electionName } from '../../office/plans/changes/requests.ts'
 import { noteCarried } from '../../office/plans/ending/carried-notes.ts'
 import { type CarriedStrikes, paperVotersOf } from '../../office/plans/voters/carried-strikes.ts'
@@ -55,7 +55,12 @@ export function runCarry(uuid: string, options: Options, context: CommandContext
       ...new Set(doubts),
       'Sign only if their paper ballots stay valid. They can then not vote again.',
     ]
-    const approved = await requireAgreement(plan, lines, context, 'Sign these strikes?')
+    const approved = await requireAgreement(
+      plan,
+      lines,
+      context,
+      `Strike off ${count(voters.length, 'voter')}?`,
+    )
     await noteCarried(session, uuid, voters)
     const struck = await signStrikes(approved, session)
     requireAllStruck(struck)

@@ -16,7 +16,7 @@ import { valueKey } from '../../office/reading/voters/values.ts'
 import { mapVoters } from '../../office/reading/voters/voter-list.ts'
 import type { CommandContext } from '../context.ts'
 
-type Asker = Pick<CommandContext, 'ask' | 'show'>
+type Asker = Pick<CommandContext, 'ask' | 'show' | 'confirms'>
 type Answer = Pick<MappingOptions, 'only' | 'allRows'>
 
 /** Returns the user's answers as options. Fails if the user stops, or if a column of marks stays open. */
@@ -41,8 +41,8 @@ export async function settleRows(
   }
   if (prompter.ask && layout.selection) {
     for (const column of open) prompter.show(oneLine(textOf(openColumnWarning(column, layout).message)))
-    const typed = await prompter.ask('Type all to take all the selected lines, or press Enter to stop: ')
-    if (isAll(typed)) return { only: layout.selection.only, allRows: true }
+    if (await prompter.confirms([], 'Are all the selected lines meant?'))
+      return { only: layout.selection.only, allRows: true }
     throw unclearRowsError({ path, layout }, open[0]!, 'nothing was signed')
   }
   requireNoOpenMarks({ path, layout })

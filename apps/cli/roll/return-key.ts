@@ -8,13 +8,14 @@ import { planReturnKeys, type ReturnKeyStatus, signReturnKeys } from '../../offi
 import { confirmWarnings } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
+import { wordingOf } from '../wording.ts'
 
 /** Says how the first registrar sends the return key. */
-export function returnKeyAdvice({ given }: CommandContext): readonly string[] {
+export function returnKeyAdvice(context: CommandContext): readonly string[] {
   return [
-    'WITHOUT ITS RETURN KEY, THE ELECTION DOES NOT OPEN. When the roll is accepted and the trustees have ' +
-      'made their key, the first registrar sends it from the directory of the codes:',
-    shell`  psephos roll return-key DIR --key REGISTRAR.key ${given.network}`,
+    `${wordingOf(context).stress('Without its return key, the election does not open')}. ` +
+      'When the roll is accepted and the trustees have made their key, the first registrar sends it from the directory of the codes:',
+    shell`  psephos roll return-key DIR --key REGISTRAR.key ${context.given.network}`,
   ]
 }
 

@@ -5,7 +5,7 @@ import { MIN_BATCH_TICKETS, undecidedStrikes } from '../../../core/ledger/index.
 import { OfficeError } from '../../office/error.ts'
 import { count, oneLine, table } from '../../office/format/text.ts'
 import { consequenceLines } from '../../office/output/text/changes.ts'
-import { rankingsText, votersAre } from '../../office/output/text/paper-text.ts'
+import { rankingsText, votersAre, withdrawnOnPaper } from '../../office/output/text/paper-text.ts'
 import { requireNameless } from '../../office/plans/requests/named-voter.ts'
 import {
   findListedVoters,
@@ -38,6 +38,7 @@ import { confirmPlan, yesAdvice } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { confirmVoters, type ListPrompter } from '../voters.ts'
+import { type Wording, wordingOf } from '../wording.ts'
 
 interface StrikeOptions extends OfficeKeyOptions, RegisterOptions, ListOptions {
   readonly retract?: boolean
@@ -66,10 +67,11 @@ export async function runStrike(
       ...plan.records.map(({ draft }, i) => {
         const { credentials, tickets } = plan.content[i]!
         const { size } = new Set([...credentials, ...tickets].map(({ voter }) => voter))
-        return `${size} voters in ${file} will be struck off the election "${oneLine(draft.name)}".`
+        const who = wordingOf(context).isForPerson ? count(size, 'voter') : `${size} voters`
+        return `${who} in ${file} will be struck off the election "${oneLine(draft.name)}".`
       }),
-      ...namesText(voters),
-      ...(await codesText(session, plan)),
+      ...namesText(voters, wordingOf(context)),
+      ...(await codesText(session, plan, wordingOf(context))),
       ...ticketsText(plan.content.flatMap(({ tickets }) => tickets).length),
       ...new Set([...doubts, ...plan.records.flatMap(rankingsText)]),
       `After that, no electronic ballot from them counts. ${undoing}`,
@@ -107,7 +109,7 @@ export async function runUnstrike(
     const plan = await planUnstrike(session, boxes, voters, session.key, options)
     const notes = [
       'These voters will no longer be struck off:',
-      ...namesText(voters),
+      ...namesText(voters, wordingOf(context)),
       ...doubts,
       ...consequenceLines(plan.requests, ''),
     ]
@@ -124,7 +126,7 @@ async function retract(
   const plan = await planStrikeRetraction(session, boxes, voters, context)
   const lines = [
     'You are about to take back your signature under the strikes of these voters:',
-    ...namesText(voters),
+    ...namesText(voters, wordingOf(context)),
     'A voter who is struck off already stays so.',
   ]
   const struck = await signStrikes(
@@ -168,20 +170,20 @@ export async function confirmPaperList(
   }
 }
 
-const UNCONFIRMED = '. NOT CHECKED: no list of your own (--voters) shows that this is the same person'
+const UNCONFIRMED = 'no list of your own (--voters) shows that this is the same person'
 
 /** Lists every name for the user to check, because a workbook can display one name but contain another. */
-function namesText(voters: readonly PaperVoter[]): readonly string[] {
+function namesText(voters: readonly PaperVoter[], { stress }: Wording): readonly string[] {
   const nameless = voters.filter(({ isNameless }) => isNameless).length
   return [
     ...voters.map(({ name, label = name, registered, isUnconfirmed }) => {
-      const warning = isUnconfirmed ? UNCONFIRMED : ''
+      const warning = isUnconfirmed ? `. ${stress('Not checked')}: ${UNCONFIRMED}` : ''
       return registered ? `  "${name}" is ${registered}${warning}` : `  ${label}`
     }),
     ...(nameless === 0
       ? []
       : [
-          `NOT CHECKED: whose ballots ${nameless} of them are. ` +
+          `${stress('Not checked')}: whose ballots ${nameless} of them are. ` +
             'The file has only their credentials or telephone codes, and no register names them.',
         ]),
   ]
@@ -201,6 +203,7 @@ function ticketsText(tickets: number): readonly string[] {
 async function codesText(
   { client }: SigningSession,
   { records, content }: StrikePlan,
+  { stress }: Wording,
 ): Promise<readonly string[]> {
   const [weights, invalid]: [string[], string[]] = [[], []]
   for (const [i, record] of records.entries())
@@ -210,7 +213,7 @@ async function codesText(
         weights.push(`  "${voter.name}" has weight ${votesText(standing.weight, statedScale(record))}`)
       if (record.course?.eligible && (await client.status(record.draft.uuid, key)).whyInvalid)
         invalid.push(
-          `NOT VALID: "${voter.name}" is revoked or an unused spare. Hand out no paper ballot for it.`,
+          `${stress('Not valid')}: "${voter.name}" is revoked or an unused spare. Hand out no paper ballot for it.`,
         )
     }
   if (weights.length > 0) weights.unshift('For each code, hand out a paper ballot of its weight only:')
@@ -239,9 +242,11 @@ export function reportElection({ lists, record }: StrikeOutcome, context: Comman
   const { named = 0, struck = 0, withdrawn = 0 } = record.paper ?? {}
   const { waiting = 0, absent = 0 } = record.tickets ?? {}
   const undecided = undecidedStrikes(record)
+  // The released figure of scripts also counts the ballots of revoked codes.
+  const hadCast = wordingOf(context).isForPerson ? withdrawnOnPaper(record) : withdrawn
   const outcome = lists === 0 ? 'You had already struck off all of them.' : 'Done, and final.'
   context.say(
-    `\n${outcome} In all, ${votersAre(struck)} struck off now; ${withdrawn} of them had cast a ballot.`,
+    `\n${outcome} In all, ${votersAre(struck)} struck off now; ${hadCast} of them had cast a ballot.`,
     ...(waiting === 0
       ? []
       : [

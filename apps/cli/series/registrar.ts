@@ -12,8 +12,10 @@ import { rollOfPeople } from '../../office/register/codes/roll.ts'
 import { generatePapers } from '../../office/register/rolls/series/codes.ts'
 import type { CommandContext } from '../context.ts'
 import { secretText } from '../credentials/printers-key.ts'
+import { inPipe } from '../layout/layout.ts'
 import { returnKeyAdvice } from '../roll/return-key.ts'
 import { confirmAllotment, votersForLetters } from '../voters.ts'
+import { wordingOf } from '../wording.ts'
 
 export async function runGeneratePapers(
   options: CredentialsOptions & { readonly draft?: string },
@@ -24,19 +26,21 @@ export async function runGeneratePapers(
   const plan = draft === undefined ? undefined : await loadPapers(draft)
   if (plan?.id !== id)
     throw usageError(
-      'give --draft FILE, and make that file yourself: ' +
+      'for a meeting, give the id of its list of members. ' +
+        'For ballot papers, give --draft FILE, and make that file yourself: ' +
         shell`psephos election show ${id} --json ${context.given.network} > FILE`,
     )
   const voters = await votersForLetters({ ...options, series: plan.series }, context)
   await confirmAllotment(plan.series, voters, context)
   const { key, network } = context.given
+  const wording = wordingOf(context)
   const made = await generatePapers(plan, voters, options, context)
   context.say(
     `${made.voters} credentials for the ${made.papers.length} ballot papers ${id}:`,
-    `  ${options.out}  PRIVATE: psephos credentials letters prints them, credentials forget removes them`,
-    `  ${made.roll}  CONFIDENTIAL: all rolls and registers, for the other registrars`,
+    `  ${options.out}  ${wording.stress('private')}: psephos credentials letters prints them, credentials forget removes them`,
+    `  ${made.roll}  ${wording.stress('confidential')}: all rolls and registers, for the other registrars`,
     shell`    psephos roll publish ${id} ${made.roll} --voters ${options.voters} ${key} ${network}`,
-    ...(await secretText(options.out)),
+    ...(await secretText(options.out, wording)),
   )
   context.end({ ok: true, election: id, ...made })
 }
@@ -66,10 +70,13 @@ export function reportPapers(id: string, { all, rolls: papers }: RollPlan, conte
       ? 'These rolls are accepted.'
       : `${registrarThreshold} registrars must sign: ` +
           shell`psephos roll sign ${id} FILE --voters LIST --key REGISTRAR.key ${context.given.network}`,
-    all.compared === 'people'
-      ? 'By the registers, each paper has exactly the people who get it by your list. This does not show ' +
-          'that they have their codes, or that the maker of the codes has deleted them.'
-      : 'NOT COMPARED: who gets which paper. Add --voters FILE.',
+    // A person has read this before the question.
+    inPipe(
+      all.compared === 'people'
+        ? 'By the registers, each paper has exactly the people who get it by your list. This does not show ' +
+            'that they have their codes, or that the maker of the codes has deleted them.'
+        : 'NOT COMPARED: who gets which paper. Add --voters FILE.',
+    ),
     ...(papers.some(({ record }) => awaitsReturnKey(record)) ? returnKeyAdvice(context) : []),
   )
   context.end({

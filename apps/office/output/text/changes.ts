@@ -13,6 +13,7 @@ import {
 import { ENGLISH_CHANGES } from '../../format/english.ts'
 import { localTime } from '../../format/local-time.ts'
 import { count, oneLine, toIntegers } from '../../format/text.ts'
+import type { Wording } from '../../format/wording.ts'
 import type { RequestStatus } from '../../library/api.ts'
 import { nameOf } from '../../network/party-names.ts'
 import { lapseLine } from '../../plans/changes/plan.ts'
@@ -117,7 +118,7 @@ function consequencesOf(signing: AnyRequested): readonly string[] {
 }
 
 /** Says whether an act is made, or whose signatures it lacks. */
-export function outcomeLines(outcome: AnyStatus, genesis: Names): readonly string[] {
+export function outcomeLines(outcome: AnyStatus, genesis: Names, { stress }: Wording): readonly string[] {
   const { record, request, state, missing } = outcome
   const signers = oneLine(signerNames(outcome, genesis).join(', '))
   const what = isPlanChange(request.change) ? 'change' : 'request'
@@ -125,7 +126,7 @@ export function outcomeLines(outcome: AnyStatus, genesis: Names): readonly strin
   if (state === 'lapsed') return [lapseLine(outcome)]
   const awaited = registrarNames(record, awaitedBy(outcome), genesis)
   const by = signers || 'registrars of its other elections'
-  const first = `NOT MADE YET. Request ${idOf(outcome)} is signed by ${by}, and expires on ${localTime(request.expiresAt)}.`
+  const first = `${stress('Not made yet')}. Request ${idOf(outcome)} is signed by ${by}, and expires on ${localTime(request.expiresAt)}.`
   if (missing === 0) return [first, 'It waits for the registrars of its other elections.']
   return [
     first,

@@ -78,7 +78,7 @@ import { requestsJson, requestsText } from './requests.ts'
 import { resultFields, verdictLines } from './result-text.ts'
 
 /** Says how many voters have voted, and how many electronic ballots count. */
-function turnout(record: ElectionRecord, decision: DecidedElection): string {
+function turnout(record: ElectionRecord, decision: DecidedElection, wording: Wording): string {
   if (exchangeIn(record.draft.questions) !== undefined) return ballotsText(record)
   const { eligible = 0, voters } = decision.turnout
   const { offRoll } = turnoutShare(decision, ENGLISH_VERDICTS.format)
@@ -87,11 +87,15 @@ function turnout(record: ElectionRecord, decision: DecidedElection): string {
   const [electronic, paper, sum] = [voters.electronic + sealed, voters.paper ?? 0n, voters.sum + sealed]
   const ways = paper > offRoll ? `: ${paper - offRoll} on paper, and ${electronic} electronically` : ''
   const further = offRoll > 0n ? [ENGLISH_VERDICTS.verdict.offRoll({ voters: String(offRoll) })] : []
-  return [`${sum - offRoll} of ${eligible} voters voted${ways}.`, ...further, ballotsText(record)].join(' ')
+  return [
+    `${sum - offRoll} of ${eligible} voters voted${ways}.`,
+    ...further,
+    ballotsText(record, wording),
+  ].join(' ')
 }
 
 /** Says how many electronic ballots were cast, and why some of them do not count. */
-export function ballotsText(record: ElectionRecord): string {
+export function ballotsText(record: ElectionRecord, { isForPerson }: Wording = FOR_SCRIPTS): string {
   const { ballots, voted, roll, draft } = record
   if (exchangeIn(draft.questions) !== undefined)
     return `${voted} of ${count(roll?.voters ?? 0, 'ticket')} were exchanged, with ${count(ballots, 'ballot')}.`
@@ -102,11 +106,12 @@ export function ballotsText(record: ElectionRecord): string {
   if (sealed)
     return `Electronic ballots: ${ballots} cast, none counting, ${sealed.ballots} sealed because they are too few.`
   if (ballots === voted) return `Electronic ballots: ${ballots}.`
-  if (madeChanges(record).some(({ hadBallot }) => hadBallot))
-    return `Electronic ballots: ${ballots} cast, ${voted} counting, ${ballots - voted} replaced or cast with a revoked code.`
   const { leftOut = 0 } = recordFigures(record).paper ?? {}
   const later = leftOut > 0 ? 'a later ballot or a vote on paper' : 'a later ballot'
-  return `Electronic ballots: ${ballots} cast, ${voted} counting, ${ballots - voted} replaced by ${later}.`
+  const why = madeChanges(record).some(({ hadBallot }) => hadBallot)
+    ? `${isForPerson ? `by ${later}, ` : ''}or cast with a revoked code`
+    : `by ${later}`
+  return `Electronic ballots: ${ballots} cast, ${voted} counting, ${ballots - voted} replaced ${why}.`
 }
 
 /** Returns the JSON of an election. `exchanges` are the exchanges that make its roll. */
@@ -188,7 +193,7 @@ export function electionText(
   read: CertifiedElection,
   genesis: CertifiedGenesis,
   exchanges: readonly CertifiedExchange[] = [],
-  { isForPerson }: Wording = FOR_SCRIPTS,
+  wording: Wording = FOR_SCRIPTS,
 ): string {
   const { record, height, time, ceremony } = read
   const { draft } = record
@@ -220,7 +225,7 @@ export function electionText(
           ? pendingRolls(record)
           : 'none was accepted',
     ],
-    ['ballots', turnout(record, decision)],
+    ['ballots', turnout(record, decision, wording)],
     ['paper', paperText(record, time)],
     ['result', finalityLines(decision, ENGLISH_VERDICTS).join(' ') || undefined],
     ['certified', `at height ${height}, ${localTime(time)}`],
@@ -244,7 +249,7 @@ export function electionText(
           ...(statusOf(record) === 'abandoned' && roll === undefined ? [LATE_EXCHANGE] : []),
         ]
   const changed = [...requestsText(read, genesis), ...changedLines(record, time)]
-  if (isForPerson) {
+  if (wording.isForPerson) {
     const timeZone = machineTimeZone()
     const isMoved = record.course?.awaitsOpening || openingOf(record) !== draft.opensAt
     const state = known.filter(([name]) => ROWS_OF_STATE.includes(name) || (name === 'opens' && isMoved))

@@ -3,6 +3,7 @@
 import { courseLines } from '../../../../client/changes/index.ts'
 import { loneRegistrarLines } from '../../../../client/custody/index.ts'
 import {
+  type CertifiedElection,
   type CertifiedGenesis,
   type CountedMember,
   custodyOf,
@@ -31,6 +32,7 @@ import { OfficeError } from '../../error.ts'
 import { ENGLISH_CHANGES } from '../../format/english.ts'
 import { clockTime, localTime, machineTimeZone } from '../../format/local-time.ts'
 import { count, oneLine, pairs, table, toIntegers } from '../../format/text.ts'
+import type { Wording } from '../../format/wording.ts'
 import { custodyText } from '../../plans/drafts/custody.ts'
 import { provisionsPreview } from '../../plans/drafts/preview.ts'
 import { requireAddable } from '../../reading/chain/other-questions.ts'
@@ -52,12 +54,18 @@ function descriptionWarnings(poll: GroupResult): readonly string[] {
   return descriptionMessages(poll).map((message) => textOf(message))
 }
 
-export function pollText(poll: GroupResult, genesis: CertifiedGenesis): string {
+export function pollText(poll: GroupResult, genesis: CertifiedGenesis, { isForPerson }: Wording): string {
   const first = poll.members[0]!.read.record
   const { uuid, opensAt } = first.draft
   const closings = new Set(poll.members.map(({ read }) => localTime(closingOf(read.record))))
+  const termsOf = ({ record }: CertifiedElection): readonly string[] =>
+    provisionsPreview(record, machineTimeZone())
+  // A corrected copy has times and terms of its own.
+  const openings = isForPerson
+    ? byElectorate(poll, ({ record }) => [localTime(record.draft.opensAt)])
+    : [localTime(opensAt)]
   const provisions = new Set(
-    poll.members.flatMap(({ read }) => provisionsPreview(read.record, machineTimeZone())),
+    isForPerson ? byElectorate(poll, termsOf) : poll.members.flatMap(({ read }) => termsOf(read)),
   )
   const rows = poll.members.map(({ name, read: { record } }) => {
     const { electronic, paper, voters } = summariseTurnout(record)
@@ -74,7 +82,7 @@ export function pollText(poll: GroupResult, genesis: CertifiedGenesis): string {
     pairs([
       ['poll', poll.id],
       ['name', poll.name],
-      ['opens', localTime(opensAt)],
+      ['opens', openings.join('; ')],
       ['closes', [...closings].join(', or ')],
     ]),
     table([['electorate', 'uuid', 'phase', 'voters', 'voted'], ...rows]),
@@ -116,9 +124,17 @@ function standingLines(record: ElectionRecord): readonly string[] {
   ]
 }
 
-/** Says who can decrypt a poll's ballots. A line that applies to only some electorates begins with their names. */
-function pollCustody({ members }: ElectionGroup, genesis: CertifiedGenesis): readonly string[] {
-  const all = members.map(({ name, read }) => ({ name, lines: custodyText(custodyOf(read, genesis)) }))
+/** Says who can decrypt a poll's ballots. */
+function pollCustody(poll: ElectionGroup, genesis: CertifiedGenesis): readonly string[] {
+  return byElectorate(poll, (read) => custodyText(custodyOf(read, genesis)))
+}
+
+/** Returns each line once. A line that applies to only some electorates begins with their names. */
+function byElectorate(
+  { members }: ElectionGroup,
+  linesOf: (read: CertifiedElection) => readonly string[],
+): readonly string[] {
+  const all = members.map(({ name, read }) => ({ name, lines: linesOf(read) }))
   return [...new Set(all.flatMap(({ lines }) => lines))].map((line) => {
     const names = all.flatMap(({ name, lines }) => (lines.includes(line) ? [name] : []))
     return names.length === all.length ? line : `${oneLine(names.join(', '))}: ${line}`
@@ -149,13 +165,15 @@ export function talliedFigures(poll: GroupResult): ElectionFigures {
  * Describes a poll's overall result, lists the results that are still missing from it, and shows the result
  * of each electorate. Fails if no electorate has a result.
  */
-export function pollResultText(poll: GroupResult, genesis: CertifiedGenesis): string {
+export function pollResultText(poll: GroupResult, genesis: CertifiedGenesis, wording: Wording): string {
   const { name, members: electorates } = poll
   const custodies = electorates.map(({ name, read }) => ({ name, custody: custodyOf(read, genesis) }))
   const warnings = [...descriptionWarnings(poll), ...loneRegistrarLines(custodies).map(oneLine)]
   return [
-    [oneLine(name), ...warnings, sumText(poll), resultText(decide(talliedFigures(poll)))].join('\n\n'),
-    ...electorates.map((one) => `${oneLine(one.name)}\n\n${electorateText(one)}`),
+    [oneLine(name), ...warnings, sumText(poll), resultText(decide(talliedFigures(poll)), wording)].join(
+      '\n\n',
+    ),
+    ...electorates.map((one) => `${oneLine(one.name)}\n\n${electorateText(one, wording)}`),
   ].join('\n\n\n')
 }
 
@@ -188,12 +206,12 @@ function sumJson(poll: GroupResult): object {
   return { ...resultJson(poll.sum, poll.paper), ...(figures && resultFields(decide(figures))) }
 }
 
-function electorateText({ read, result }: CountedMember): string {
+function electorateText({ read, result }: CountedMember, wording: Wording): string {
   if (result === undefined) return `${whyNoResult(read)}.`
   const { record } = read
   return [
-    resultText(decide(recordFigures(record))),
-    ballotsText(record),
+    resultText(decide(recordFigures(record)), wording),
+    ballotsText(record, wording),
     ...changedLines(record, read.time),
     paperText(record, read.time) ?? '',
   ]

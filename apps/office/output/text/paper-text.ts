@@ -62,7 +62,7 @@ function usesPaper(record: ElectionRecord, time: number): boolean {
 }
 
 /** Counts the voters on paper who had also cast an electronic ballot with their current code. */
-function withdrawnOnPaper(record: ElectionRecord): number {
+export function withdrawnOnPaper(record: ElectionRecord): number {
   return (record.paper?.withdrawn ?? 0) - madeChanges(record).filter(({ hadBallot }) => hadBallot).length
 }
 

@@ -6,6 +6,7 @@ import { groupBy } from '../../../../core/base/index.ts'
 import { type ElectionRecord, eligibleOf, isSameAct, votersOnPaper } from '../../../../core/ledger/index.ts'
 import { ENGLISH_CHANGES } from '../../format/english.ts'
 import { count, indent, oneLine, pairs } from '../../format/text.ts'
+import type { Wording } from '../../format/wording.ts'
 import { type AnyPlan, hastensCount } from '../../plans/changes/plan.ts'
 import { electionName, registrarIndex } from '../../plans/changes/requests.ts'
 import type { DeclaredContest } from '../../plans/ending/declaration.ts'
@@ -52,8 +53,8 @@ export function notesOf({ requests, contests = [] }: CosigningPlan, id: string):
 }
 
 /** Names the elections that a plan does not reach. */
-export function leftOutLines({ leftOut }: AnyPlan): readonly string[] {
-  return leftOut.map(({ record, why }) => `NOT CHANGED: ${electionName(record)}: ${why}.`)
+export function leftOutLines({ leftOut }: AnyPlan, { stress }: Wording): readonly string[] {
+  return leftOut.map(({ record, why }) => `${stress('Not changed')}: ${electionName(record)}: ${why}.`)
 }
 
 /** Writes lines below the name of their election. Elections with the same lines share them. */

@@ -163,8 +163,11 @@ describe('the release of ballot papers on which a revoked code has voted', () =>
       extend(chain, [])
       while (recordOf(chain, copy).phase === 'sorting') extend(chain, [])
 
-      for (const command of ['show', 'result']) {
-        const { stdout, stderr } = await scene.as('', 'election', command, copy)
+      for (const args of [copy, id].flatMap((asked) => [
+        ['show', asked],
+        ['result', asked],
+      ])) {
+        const { stdout, stderr } = await scene.as('', 'election', ...args)
         assert.match(
           plainText(stdout + stderr),
           /trustee 1.*; it has 2 of the 3 ballots.*psephos trustee allow/,

@@ -9,6 +9,7 @@ import {
   custodyOf,
   type ElectionFigures,
   type ElectionGroup,
+  type ElectionWithCeremony,
   type GroupResult,
   gapOf,
   pollFigures,
@@ -20,7 +21,6 @@ import { decide } from '../../../../client/verdict/index.ts'
 import { addCounts, type Counts } from '../../../../core/election/index.ts'
 import {
   closingOf,
-  type ElectionRecord,
   eligibleOf,
   isRoster,
   openingOf,
@@ -101,7 +101,7 @@ export function seriesText({ name, series, members }: ElectionGroup, genesis: Ce
     `${oneLine(name)}: ${isPapers ? `${members.length} ballot papers` : count(members.length - 1, 'motion')}\n`,
     ...members.flatMap(({ number, name, read }) => [
       isPapers ? `${oneLine(name)}, for ${audienceText(audienceOf(series, number))}` : oneLine(name),
-      ...standingLines(read.record).map((line) => `  ${line}`),
+      ...standingLines(read).map((line) => `  ${line}`),
     ]),
     '',
     ...custodyText(custodyOf(members[0]!.read, genesis)),
@@ -111,15 +111,18 @@ export function seriesText({ name, series, members }: ElectionGroup, genesis: Ce
   ].join('\n')
 }
 
-function standingLines(record: ElectionRecord): readonly string[] {
+function standingLines(read: ElectionWithCeremony): readonly string[] {
+  const { record } = read
   const { uuid } = record.draft
   if (isRoster(record)) return [`${uuid}, the list of members`]
   const voters = eligibleOf(record)?.voters
   const turnout =
     voters === undefined ? 'no accepted roll' : `${record.voted} of ${voters} have voted electronically`
+  const waiting = statusOf(record) === 'decrypting' ? waitingText(read) : undefined
   return [
     `${uuid}, from ${clockTime(openingOf(record))} to ${clockTime(closingOf(record))}`,
     ...(statusOf(record) !== 'cancelled' ? [`${statusText(record)}; ${turnout}`] : []),
+    ...(waiting === undefined ? [] : [waiting]),
     ...courseLines(record, ENGLISH_CHANGES),
   ]
 }

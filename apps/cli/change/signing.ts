@@ -64,7 +64,7 @@ export async function confirmAndSign(
     warnOfProblems(context, plan)
     context.say('Nothing is left to sign.')
   }
-  const lines = previewLines(plan, notes, session)
+  const lines = previewLines(plan, notes, session, wordingOf(context))
   const outcomes =
     settled ?? (await signChange(await requireAgreement(plan, lines, context, questionOf(plan)), session))
   const reported = report(outcomes, session.genesis, context)

@@ -80,10 +80,10 @@ interface Ward {
 async function tryOut({ clerk, colleague }: Office, town: JourneyTown): Promise<void> {
   clerk.computer.write('voters.csv', 'name\nAda\nBen\nCleo\n')
   await town.drafts()
-  const publish = clerk.terminal.advice('psephos roll publish').replace('REGISTRAR', 'registrar-1')
   clerk.uses({ './letters': '"May vote/letters"' })
-  await colleague.runs(clerk.terminal.advice('psephos credentials generate'))
-  await colleague.runs(publish)
+  const made = await colleague.runs(clerk.terminal.advice('psephos credentials generate'))
+  const [publish = ''] = /psephos roll publish .*/.exec(made) ?? []
+  await colleague.runs(publish.replace('REGISTRAR', 'registrar-1'))
 }
 
 async function draftPoll({ clerk, colleague }: Office): Promise<{ poll: string; north: Ward; south: Ward }> {

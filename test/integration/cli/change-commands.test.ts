@@ -102,7 +102,7 @@ describe('psephos change', () => {
       await says(change(1, 'closing', uuid, '--now', ...WHY), /needs 3 ballots/, 1)
       extend(chain, [aVote(chain, uuid, 2)])
       await says(change(1, 'closing', uuid, '--now', ...WHY, '--json'), /"expiresAt":"2025-01-01T00:32/)
-      await says(change(2, 'closing', uuid, '--now'), /: 3 of \d+ have voted\..*is made/s)
+      await says(change(2, 'closing', uuid, '--now'), /is made/)
       assert.ok(closingOf(recordOf(chain, uuid)) < atSecond(17))
     }))
 

@@ -6,7 +6,7 @@ import { groupBy } from '../../../../core/base/index.ts'
 import { type ElectionRecord, eligibleOf, isSameAct, votersOnPaper } from '../../../../core/ledger/index.ts'
 import { ENGLISH_CHANGES } from '../../format/english.ts'
 import { count, indent, oneLine, pairs } from '../../format/text.ts'
-import type { Wording } from '../../format/wording.ts'
+import { FOR_SCRIPTS, type Wording } from '../../format/wording.ts'
 import { type AnyPlan, hastensCount } from '../../plans/changes/plan.ts'
 import { electionName, registrarIndex } from '../../plans/changes/requests.ts'
 import type { DeclaredContest } from '../../plans/ending/declaration.ts'
@@ -23,6 +23,7 @@ export function previewLines(
   plan: AnyPlan,
   notes: readonly string[],
   { genesis, key }: SigningSession,
+  wording: Wording = FOR_SCRIPTS,
 ): readonly string[] {
   const preview = byElection(plan.requests, (one) => [
     ...requestLines(one, genesis),
@@ -32,7 +33,10 @@ export function previewLines(
     ...rivalLines(one),
   ])
   const hasReason = plan.requests.some(({ request }) => request.reason !== '')
-  return [preview, '', ...notes, ...(hasReason ? ['The reason stays public for ever.'] : [])]
+  const turnout = plan.requests.filter(hastensCount).map(({ record }) => turnoutLine(record))
+  // A person has read the elections that are left out among the warnings.
+  const facts = wording.isForPerson ? [...turnout, ...notes] : [...notes, ...leftOutLines(plan, wording)]
+  return [preview, '', ...facts, ...(hasReason ? ['The reason stays public for ever.'] : [])]
 }
 
 /** Returns the lines that a registrar reads before taking a signature back. */
@@ -42,11 +46,8 @@ export function retractionLines({ requests }: AnyPlan, { genesis }: SigningSessi
 
 /** Returns the figures that a signature confirms, and its consequences. `id` is the id that the user named. */
 export function notesOf({ requests, contests = [] }: CosigningPlan, id: string): readonly string[] {
-  const figures = requests.flatMap((one) => {
-    const { record } = one
-    const { change } = one.request
+  const figures = requests.flatMap(({ record, request: { change } }) => {
     if (change.kind === 'totals') return countLines(sheetOf(record), change.totals)
-    if (hastensCount(one)) return [turnoutLine(record)]
     return change.kind === 'release' ? reconciliationLines(record) : []
   })
   return [...figures, ...contestLines(contests), ...consequenceLines(requests, id)]

@@ -37,6 +37,7 @@ import { requireAddable } from '../../office/reading/chain/other-questions.ts'
 import { descriptionMessages } from '../../office/reading/chain/polls.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
+import { wordingOf } from '../wording.ts'
 import { type DeclarationOptions, runVerifyDeclaration } from './declaration.ts'
 
 /** The JSON of a verification, and the first problem that it found. */
@@ -116,7 +117,7 @@ async function verifyOne(uuid: string, options: VerifyOptions, context: CommandC
   const hasPaper = hasPaperBallots(recordFigures(record))
   const isEarly = problem === undefined && isUnderWay(record) && (record.paper?.withdrawn ?? 0) > 0
   const counted = isEarly ? record.voted : audit.report.counted
-  context.say(auditText(audit, isVoid(record) && !isVoided(record) ? 'void' : counted))
+  context.say(auditText(audit, isVoid(record) && !isVoided(record) ? 'void' : counted, wordingOf(context)))
   const hasRevoked = madeChanges(record).some(({ hadBallot }) => hadBallot)
   const whose = hasRevoked ? 'revoked codes and of any struck-off voters' : 'struck-off voters'
   if (hasPaper && audit.report.result !== undefined)

@@ -239,14 +239,13 @@ function reportPapers(outcomes: readonly StrikeOutcome[], context: CommandContex
 /** Prints the outcome for one election, and returns its JSON. */
 export function reportElection({ lists, record }: StrikeOutcome, context: CommandContext): object {
   const { registrarThreshold } = record.draft
-  const { named = 0, struck = 0, withdrawn = 0 } = record.paper ?? {}
+  const { named = 0, struck = 0 } = record.paper ?? {}
+  const withdrawn = withdrawnOnPaper(record)
   const { waiting = 0, absent = 0 } = record.tickets ?? {}
   const undecided = undecidedStrikes(record)
-  // The released figure of scripts also counts the ballots of revoked codes.
-  const hadCast = wordingOf(context).isForPerson ? withdrawnOnPaper(record) : withdrawn
   const outcome = lists === 0 ? 'You had already struck off all of them.' : 'Done, and final.'
   context.say(
-    `\n${outcome} In all, ${votersAre(struck)} struck off now; ${hadCast} of them had cast a ballot.`,
+    `\n${outcome} In all, ${votersAre(struck)} struck off now; ${withdrawn} of them had cast a ballot.`,
     ...(waiting === 0
       ? []
       : [

@@ -30,7 +30,8 @@ const VARYING: readonly (readonly [RegExp, string])[] = [
   [/(?<=#MyFirstTownVote\/)\S+/g, 'CODE'],
   [/"[^"]*\/town"/g, 'town'],
   [/[\w+/]{43,}/g, 'HASH'],
-  [/\w+day,?\s+\d+\s+\w+\s+\d{4},\s+\d\d:\d\d\s+\([^)]+\)/g, 'TIME'],
+  [/\w+day,?\s+\d+\s+\w+\s+\d{4},?\s+(?:at\s+)?\d\d:\d\d\s+(?:\([^)]+\)|[A-Z][\w+:-]*\w)/g, 'TIME'],
+  [/\d{4}-\d\d-\d\d\s+\d\d:\d\d\s+UTC\S*/g, 'TIME'],
   [/(?<=(?:height|block)\s+)\d+/g, 'N'],
 ]
 

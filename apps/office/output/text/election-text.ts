@@ -109,7 +109,7 @@ export function ballotsText(record: ElectionRecord, { isForPerson }: Wording = F
   const { leftOut = 0 } = recordFigures(record).paper ?? {}
   const later = leftOut > 0 ? 'a later ballot or a vote on paper' : 'a later ballot'
   const why = madeChanges(record).some(({ hadBallot }) => hadBallot)
-    ? `${isForPerson ? `by ${later}, ` : ''}or cast with a revoked code`
+    ? `${isForPerson || leftOut > 0 ? `by ${later}, ` : ''}or cast with a revoked code`
     : `by ${later}`
   return `Electronic ballots: ${ballots} cast, ${voted} counting, ${ballots - voted} replaced ${why}.`
 }

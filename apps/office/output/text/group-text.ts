@@ -56,14 +56,12 @@ function descriptionWarnings(poll: GroupResult): readonly string[] {
 
 export function pollText(poll: GroupResult, genesis: CertifiedGenesis, { isForPerson }: Wording): string {
   const first = poll.members[0]!.read.record
-  const { uuid, opensAt } = first.draft
+  const { uuid } = first.draft
   const closings = new Set(poll.members.map(({ read }) => localTime(closingOf(read.record))))
   const termsOf = ({ record }: CertifiedElection): readonly string[] =>
     provisionsPreview(record, machineTimeZone())
   // A corrected copy has times and terms of its own.
-  const openings = isForPerson
-    ? byElectorate(poll, ({ record }) => [localTime(record.draft.opensAt)])
-    : [localTime(opensAt)]
+  const openings = byElectorate(poll, ({ record }) => [localTime(record.draft.opensAt)])
   const provisions = new Set(
     isForPerson ? byElectorate(poll, termsOf) : poll.members.flatMap(({ read }) => termsOf(read)),
   )

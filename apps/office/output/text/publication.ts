@@ -16,8 +16,9 @@ import { audienceOf, audienceText } from '../../register/rolls/series/allot.ts'
 export function planLines(
   plan: PublicationPlan,
   timeZone: string,
-  { isForPerson, stress }: Wording = FOR_SCRIPTS,
+  wording: Wording = FOR_SCRIPTS,
 ): readonly string[] {
+  const { isForPerson, stress } = wording
   const { content, custodies, papers, poll, schedules, original } = plan
   const draft = content.drafts[0]!
   const [custody] = custodies
@@ -42,7 +43,7 @@ export function planLines(
     ...(schedules ? exchangePreview(schedules[0]!, draft, timeZone) : []),
     ...sizeLines(plan).map((line) => `   ${line}`),
     ...(hasCards ? [] : trust),
-    ...(original ? differenceLines(original, { ...draft, draft }, timeZone) : []),
+    ...(original ? differenceLines(original, { ...draft, draft }, timeZone, wording) : []),
   ]
 }
 

@@ -94,7 +94,10 @@ export async function readTerms(
   const lines = termsLines(record, (await fetchPublished(client, record)).booklet, custody)
   const original = (await readOriginals(client, record)).at(-1)
   if (original === undefined) return lines
-  return [...lines, ...differenceLines(original.record, record, machineTimeZone())]
+  return [
+    ...lines,
+    ...differenceLines(original.record, record, machineTimeZone(), hasCard ? FOR_PERSON : FOR_SCRIPTS),
+  ]
 }
 
 function translationLines(

@@ -47,7 +47,7 @@ export async function comparePapers<Roll extends PaperRoll>(
       const paper = await check(record.draft.uuid, own, inputOf(own, part)).catch(ofPaper(record))
       requireSameLines(lines, paper)
       requireSameSpares(all.lines, paper.lines, paper.record)
-      const head = `BALLOT PAPER ${number + 1} of ${members.length}, for ${audienceText(audienceOf(series, number))}`
+      const head = `${input.hasCards ? 'Ballot paper' : 'BALLOT PAPER'} ${number + 1} of ${members.length}, for ${audienceText(audienceOf(series, number))}`
       rolls.push({ ...paper, terms: [head, ...paper.terms] })
     }
     if (rolls.length > 0) return { all, rolls }

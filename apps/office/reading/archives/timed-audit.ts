@@ -1,4 +1,5 @@
 /** Runs an audit on all cores, times it, and formats the findings for people and for scripts. */
+
 import type { CheckedCompanion } from '../../../../client/index.ts'
 import {
   type AuditCheck,
@@ -12,6 +13,7 @@ import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { type Reporter, slowProgress } from '../../diagnostics/reporter.ts'
 import { OfficeError } from '../../error.ts'
 import { count, oneLine, table } from '../../format/text.ts'
+import { FOR_SCRIPTS, type Wording } from '../../format/wording.ts'
 import { type AuditThreads, startAuditThreads } from './audit-threads.ts'
 import { companionNote } from './companion.ts'
 import { type SharedArchive, sourceOfShared } from './file-source.ts'
@@ -102,15 +104,16 @@ const UNPROVEN = 'Not every decryption is fully proven: read the note on A16.'
 export function auditText(
   { report, summary, companion, resultText }: TimedAudit,
   counted: number | 'void' = report.counted,
+  wording: Wording = FOR_SCRIPTS,
 ): string {
   const { ok, result } = report
   const note = companionNote(companion.status)
-  const verdict = ok ? 'All checks passed' : 'NOT SOUND'
+  const verdict = ok ? 'All checks passed' : wording.stress('Not sound')
   const pending = result === undefined ? ', no result yet' : ''
   const outcome = counted === 'void' ? 'none counted' : `${counted} counted${pending}`
   return [
     `${oneLine(report.name)} (${report.election})`,
-    checksTable(report.checks),
+    checksTable(report.checks, wording),
     ...notesOf(report.checks),
     ...(resultText === undefined ? [] : [resultText]),
     ...(note === undefined ? [] : [note]),
@@ -131,11 +134,11 @@ function notesOf(checks: readonly AuditCheck[]): readonly string[] {
     : [notes.map(({ id, detail }) => oneLine(`Note on ${id}: ${detail}`)).join('\n')]
 }
 
-export function checksTable(checks: readonly AuditCheck[]): string {
+export function checksTable(checks: readonly AuditCheck[], { stress }: Wording = FOR_SCRIPTS): string {
   const rows = checks.map((check) => {
     const { id, name, ok, detail } = check
     const passed = isPending(check) ? 'not yet' : 'yes'
-    return [id, ok ? passed : 'NO', ok || detail === undefined ? name : `${name}: ${detail}`]
+    return [id, ok ? passed : stress('no'), ok || detail === undefined ? name : `${name}: ${detail}`]
   })
   return table([['check', 'ok', 'what'], ...rows])
 }

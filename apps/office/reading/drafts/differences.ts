@@ -18,6 +18,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { localTimeText } from '../../format/local-time.ts'
 import { oneLine } from '../../format/text.ts'
+import { FOR_SCRIPTS, type Wording } from '../../format/wording.ts'
 import { isFields } from './rules.ts'
 
 type Path = readonly (string | number)[]
@@ -72,12 +73,13 @@ export function differenceLines(
   original: ElectionRecord,
   copy: WithCompanion,
   timeZone: string,
+  { stress }: Wording = FOR_SCRIPTS,
 ): readonly string[] {
   const lines = differencesOf(original, copy).map((one) => {
     const values = differenceValues(one, (ms) => localTimeText(ms, timeZone))
     return `   ${oneLine(`${pathText(one.path)}: ${values.join(' -> ')}`)}`
   })
-  return ['', `DIFFERENCES from election ${original.draft.uuid}: ${lines.length}`, ...lines]
+  return ['', `${stress('Differences')} from election ${original.draft.uuid}: ${lines.length}`, ...lines]
 }
 
 function signedFields(election: WithCompanion): object {

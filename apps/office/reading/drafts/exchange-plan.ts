@@ -299,8 +299,7 @@ function timesOf(
     : refuse('draft-invalid', `"${field}": closesAt must be after opensAt`)
 }
 
-const isList = (weights: ExchangeFields['weights']): weights is (number | string)[] =>
-  Array.isArray(weights)
+const isList = (weights: ExchangeFields['weights']): weights is (number | string)[] => Array.isArray(weights)
 
 function sizesOf(
   { voters, weights }: ExchangeFields,

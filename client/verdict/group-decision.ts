@@ -38,10 +38,5 @@ export function groupDecision(group: GroupResult): DecisionField {
   const isDeclared =
     group.missing.length === 0 &&
     records.every((record) => statusOf(record) === 'declared' || (isVoid(record) && !canBeCopied(record)))
-  if (!isDeclared) return { decision: { ...whole, finality: 'provisional' } }
-  const declaredAt = members
-    .flatMap(({ decision }) => decision?.declaredAt ?? [])
-    .sort()
-    .at(-1)
-  return { decision: { ...whole, finality: 'declared', ...present({ declaredAt }) } }
+  return { decision: { ...whole, finality: isDeclared ? 'declared' : 'provisional' } }
 }

@@ -42,9 +42,9 @@ export interface ElectionDecision {
   /** Missing if no ballot is uncertain, and in a final result from before protocol version 6. */
   readonly uncertain?: Uncertainty
   /**
-   * Only for a series: each ballot paper or motion, with its own decision. Only these have `quorum`, `uncertain`
-   * and `remark`. `questions` then has the questions of the members that have a result, and `turnout` is that of
-   * the member with most voters.
+   * Only for a series: each ballot paper or motion, with its own decision. Only these have `quorum`, `uncertain`,
+   * `declaredAt` and `remark`. `questions` then has the questions of the members that have a result, and `turnout`
+   * is that of the member with most voters.
    */
   readonly members?: readonly MemberDecision[]
 }

@@ -149,7 +149,11 @@ describe('psephos count with several files and options', () => {
     assert.deepEqual([corrected.winners, corrected.ballots.all], [['Ann'], 9])
     assert.match(corrected.files[1].understood.join(), /it corrects .*1\.bel, which is not counted/)
 
-    const sized = { ...files, '1.poll': JSON.stringify({ poll: 'a'.repeat(28), electorates: 3 }) }
+    const poll = 'a'.repeat(28)
+    const place = JSON.stringify({ poll, electorates: 3, electorate: electorateUuid(poll, 1) })
+    const sized = { ...files, '1.poll': place }
+    const twiceCopied = await count({ ...files, 'plain.poll': place }, 'plain.bel')
+    assert.equal(twiceCopied.withheld, 'part-of-poll', 'only this file shows that a copy of a copy is a part')
     const { winners, withheld } = await count(sized, '0.bel 1.bel')
     assert.deepEqual([winners, withheld], [[], 'part-of-poll'], 'the last electorate is missing')
     assert.deepEqual((await count(sized, '0.bel 1.bel 2.bel')).winners, ['Ann'])

@@ -44,10 +44,12 @@ export async function comparePapers<Roll extends PaperRoll>(
       const own = files.get(record.draft.uuid)
       if (own === undefined || isVoid(record)) continue
       const part = list && { ...list, voters: indexes![number]!.map((index) => list.voters[index]!) }
-      const paper = await check(record.draft.uuid, own, inputOf(own, part)).catch(ofPaper(record))
+      const input = inputOf(own, part)
+      const paper = await check(record.draft.uuid, own, input).catch(ofPaper(record))
       requireSameLines(lines, paper)
       requireSameSpares(all.lines, paper.lines, paper.record)
-      const head = `${input.hasCards ? 'Ballot paper' : 'BALLOT PAPER'} ${number + 1} of ${members.length}, for ${audienceText(audienceOf(series, number))}`
+      const title = input.hasCards ? 'Ballot paper' : 'BALLOT PAPER'
+      const head = `${title} ${number + 1} of ${members.length}, for ${audienceText(audienceOf(series, number))}`
       rolls.push({ ...paper, terms: [head, ...paper.terms] })
     }
     if (rolls.length > 0) return { all, rolls }

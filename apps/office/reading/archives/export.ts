@@ -15,8 +15,8 @@ import {
 import { shell } from '../../../../core/base/index.ts'
 import { compareArchives, isNumbers } from '../../../../core/election/index.ts'
 import {
-  companionOf,
   type ElectionRecord,
+  isCopy,
   isRoster,
   leftOutCount,
   statusOf,
@@ -137,9 +137,14 @@ async function notePollSize(
   poll: ElectionGroup | undefined,
 ): Promise<string | undefined> {
   const { draft } = record
-  if (!draft.questions.some(isNumbers) || !archivedElectorate(draft, companionOf(record))) return undefined
+  const mayBePart = isCopy(record) || archivedElectorate(draft) !== undefined
+  if (!draft.questions.some(isNumbers) || !mayBePart) return undefined
+
   const { id, kind, members } = poll ?? (await client.wholeGroup(draft.uuid))
-  return kind === 'poll' ? writePollSize(archive, id, members.length) : undefined
+  const holders = members.map((member) => allRecords({ members: [member] }).map((one) => one.draft.uuid))
+  const [electorate] = holders.find((uuids) => uuids.includes(draft.uuid)) ?? []
+  if (kind !== 'poll' || electorate === undefined) return undefined
+  return writePollSize(archive, { poll: id, electorates: members.length, electorate })
 }
 
 /**

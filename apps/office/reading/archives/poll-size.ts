@@ -4,38 +4,50 @@
  */
 import { existsSync } from 'node:fs'
 import { fromUtf8, jsonOf, utf8 } from '../../../../core/base/index.ts'
-import { MAX_ELECTORATES } from '../../../../core/ledger/index.ts'
+import { MAX_ELECTORATES, pollIdIn } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
 import { readInput } from '../../files/read-write.ts'
 import { pathBeside, writeBeside } from './sidecar-files.ts'
 
-/** Maximum size of the file, which has only an id and a number. */
+/** Maximum size of the file, which has only two ids and a number. */
 const MAX_FILE_BYTES = 1024
+
+export interface PollPlace {
+  readonly poll: string
+  readonly electorates: number
+  /** The uuid with which the archive's electorate was first drafted. A copy of a copy does not show it. */
+  readonly electorate: string
+}
 
 /** Writes `NAME.poll` beside `NAME.bel`, and returns its path. */
 export function writePollSize(
   archive: string,
-  poll: string,
-  electorates: number,
+  { poll, electorates, electorate }: PollPlace,
 ): Promise<string | undefined> {
-  return writeBeside(pathBeside(archive, 'poll'), utf8(`${JSON.stringify({ poll, electorates })}\n`))
+  return writeBeside(
+    pathBeside(archive, 'poll'),
+    utf8(`${JSON.stringify({ poll, electorates, electorate })}\n`),
+  )
 }
 
-/** Loads the number of a poll's electorates from beside an archive; undefined if there is no such file. */
-export async function loadPollSize(archive: string, poll: string): Promise<number | undefined> {
+/** Loads the file beside an archive; undefined if there is none. `known` is the electorate that the archive names. */
+export async function loadPollSize(archive: string, known?: string): Promise<PollPlace | undefined> {
   const path = pathBeside(archive, 'poll')
   if (!existsSync(path)) return undefined
   const stated = Object(jsonOf(fromUtf8(await readInput(path, MAX_FILE_BYTES)) ?? ''))
-  const { electorates } = stated
+  const { poll, electorates, electorate } = stated
   if (
-    stated.poll === poll &&
+    typeof electorate === 'string' &&
+    electorate === (known ?? electorate) &&
+    typeof poll === 'string' &&
+    poll === pollIdIn(electorate) &&
     Number.isInteger(electorates) &&
     electorates > 1 &&
     electorates <= MAX_ELECTORATES
   )
-    return electorates
+    return { poll, electorates, electorate }
   throw new OfficeError(
     'rankings-invalid',
-    `${path} is damaged or belongs to another poll; export the poll again`,
+    `${path} is damaged or belongs to another archive; export the poll again`,
   )
 }

@@ -5,7 +5,6 @@ import { mistakesOf } from '../../../../client/counting/index.ts'
 import { checkCompanion } from '../../../../client/index.ts'
 import { shell } from '../../../../core/base/index.ts'
 import type { MistakeRule } from '../../../../core/election/counting/index.ts'
-import { pollIdIn } from '../../../../core/ledger/index.ts'
 import { OfficeError, ofFile, usageError } from '../../error.ts'
 import { readInput } from '../../files/read-write.ts'
 import { ARCHIVE_BYTES_MAX } from '../../limits.ts'
@@ -185,9 +184,8 @@ async function withRules(
     )
   const lacks = missingVotes(archived, companion).filter((votes) => votes !== 'paper' || !options.noPaper)
   // A copy of a copy does not name its poll.
-  const electorate = archivedElectorate(archived, companion) ?? replaces[0]?.electorate
-  const poll = electorate && pollIdIn(electorate)
-  const pollSize = poll && (await loadPollSize(file, poll))
+  const named = archivedElectorate(archived, companion) ?? replaces[0]?.electorate
+  const { electorate = named, electorates: pollSize } = (await loadPollSize(file, named)) ?? {}
   const part = {
     ...read,
     lacks,

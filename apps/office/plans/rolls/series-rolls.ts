@@ -20,7 +20,7 @@ type PaperRoll = RollComparison & { readonly record: ElectionRecord; readonly te
 export async function comparePapers<Roll extends PaperRoll>(
   group: PaperGroup,
   file: string,
-  { list, register, missing }: ListInput,
+  { list, register, missing, hasCards }: ListInput & { readonly hasCards?: boolean },
   check: (uuid: string, files: RollPaths, input: ListInput) => Promise<Roll>,
   collector: ProblemCollector,
 ): Promise<{ readonly all: RollComparison; readonly rolls: readonly Roll[] }> {
@@ -44,11 +44,10 @@ export async function comparePapers<Roll extends PaperRoll>(
       const own = files.get(record.draft.uuid)
       if (own === undefined || isVoid(record)) continue
       const part = list && { ...list, voters: indexes![number]!.map((index) => list.voters[index]!) }
-      const input = inputOf(own, part)
-      const paper = await check(record.draft.uuid, own, input).catch(ofPaper(record))
+      const paper = await check(record.draft.uuid, own, inputOf(own, part)).catch(ofPaper(record))
       requireSameLines(lines, paper)
       requireSameSpares(all.lines, paper.lines, paper.record)
-      const title = input.hasCards ? 'Ballot paper' : 'BALLOT PAPER'
+      const title = hasCards ? 'Ballot paper' : 'BALLOT PAPER'
       const head = `${title} ${number + 1} of ${members.length}, for ${audienceText(audienceOf(series, number))}`
       rolls.push({ ...paper, terms: [head, ...paper.terms] })
     }

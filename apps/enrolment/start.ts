@@ -40,7 +40,7 @@ export interface EnrolmentOptions {
    */
   readonly exchanges?: readonly string[]
   readonly voters: VoterList
-  /** Whether to refuse a log-in that fits a voter only by an alias. */
+  /** Whether to refuse a log-in that fits a voter only as release 0.5 read the list. */
   readonly refusesMisread?: boolean
   readonly key: EnrolmentSigner
   /** The secret that the identity provider shares with this enrolment server. */

@@ -26,7 +26,7 @@ export interface IdentifiedEntry {
   readonly entry: Entry
   readonly nonce: string
   readonly person: IndexedVoter
-  /** Set if the log-in fits the person only by an alias. */
+  /** Set if the log-in fits the person only as release 0.5 read the list. */
   readonly isMisread?: true
   /** When the person logged in, in seconds since 1970. */
   readonly at: number

@@ -4,8 +4,8 @@
  * that column, ignoring case and spacing. There is no fuzzy matching: if nobody matches, or several people
  * do, a human must decide.
  *
- * A log-in also matches a voter's alias, because the entries of a running election may have been accepted
- * by it. `isMisread` tells such log-ins apart.
+ * A log-in also matches the texts that release 0.5 read from a workbook, because the entries of a running
+ * election were accepted by these. `isMisread` tells such log-ins apart.
  *
  * `assignsAddresses` also applies to stored entries, once the server has restarted and exported them again.
  */
@@ -48,8 +48,8 @@ export class VoterIndex {
   readonly #cells: readonly Reader[]
   readonly #lines: readonly number[]
   readonly #found = new Map<string, IndexedVoter[]>()
-  /** The people by their aliases. An alias that several people share matches no log-in. */
-  readonly #aliases = new Map<string, IndexedVoter | undefined>()
+  /** The people by their earlier texts. Texts that several people shared matched no log-in. */
+  readonly #earlier = new Map<string, IndexedVoter | undefined>()
   readonly #empty: IndexedVoter[] = []
 
   /**
@@ -73,17 +73,17 @@ export class VoterIndex {
       alike.push(voter)
       if (key !== undefined) this.#found.set(key, alike)
     }
-    if (this.all.every(({ alias }) => alias === undefined)) return
+    if (this.all.every(({ earlier }) => earlier === undefined)) return
     for (const voter of this.all) {
-      const key = this.#keyOf(cells.map((cellOf) => cellOf(voter.alias ?? voter, voter.place)))
-      if (key !== undefined) this.#aliases.set(key, this.#aliases.has(key) ? undefined : voter)
+      const key = this.#keyOf(cells.map((cellOf) => cellOf(voter.earlier ?? voter, voter.place)))
+      if (key !== undefined) this.#earlier.set(key, this.#earlier.has(key) ? undefined : voter)
     }
-    for (const [key, voter] of this.#aliases) {
+    for (const [key, voter] of this.#earlier) {
       const shown = this.#found.get(key)
       if (voter === undefined || shown === undefined || shown.includes(voter)) continue
-      // The alias of this person is the text of another, so the log-in could mean either.
+      // The earlier text of this person is now that of another, so the log-in could mean either.
       shown.push(voter)
-      this.#aliases.delete(key)
+      this.#earlier.delete(key)
     }
   }
 
@@ -93,15 +93,15 @@ export class VoterIndex {
     const key = this.#keyOf(this.#claims.map((claim) => claimText(claims, claim)))
     if (key === undefined) return undefined
     const [person, another] = this.#found.get(key) ?? []
-    return this.#aliases.get(key) ?? (another === undefined ? person : 'several')
+    return this.#earlier.get(key) ?? (another === undefined ? person : 'several')
   }
 
   /**
-   * Whether `find` returned this person only by an alias that has other letters or digits than the list
+   * Whether `find` returned this person only because release 0.5 read other letters or digits than the list
    * shows. The account 00042 may not belong to M00042, but 1042 and 10-42 are one number.
    */
   isMisread(claims: IdentityClaims, person: IndexedVoter): boolean {
-    if (this.#aliases.size === 0) return false
+    if (this.#earlier.size === 0) return false
     const claimed = this.#keyOf(this.#claims.map((claim) => claimText(claims, claim)))
     const shown = this.#keyOf(this.#cells.map((cellOf) => cellOf(person, person.place)))
     const bare = (key = ''): string => key.replace(/[.,]00?$|[^\p{L}\p{N}\n]/gmu, '')

@@ -75,8 +75,8 @@ export async function readFacts(
 }
 
 /**
- * Whether the server with these saved facts refuses log-ins that fit a voter only by an alias. It does
- * unless release 0.5 has opened it.
+ * Whether the server with these saved facts refuses log-ins that fit a voter only as release 0.5 read the
+ * list. It does unless that release has opened it.
  */
 export function refusesMisread(kept: ElectionFacts | undefined): boolean {
   return kept === undefined || kept.refusesMisread === true

@@ -16,7 +16,7 @@ import { type RegisterEntry, readRegister } from '../../../office/register/codes
 import { type ElectionFolder, type StoredList, storedRegisterPath } from '../../store/election.ts'
 import type { PublishedElection } from '../members.ts'
 
-type KeptLine = Pick<ComparedVoter, 'name' | 'id' | 'email' | 'alias' | 'credential'>
+type KeptLine = Pick<ComparedVoter, 'name' | 'id' | 'email' | 'earlier' | 'credential'>
 
 /**
  * Stores the register of a roll. If one is already stored, it is overwritten only if `replaces` is set.

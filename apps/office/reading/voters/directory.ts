@@ -9,18 +9,20 @@ export interface ListedPerson {
   readonly name: string
   readonly id?: string
   readonly email?: string
-  /** The other texts by which files may name this person. Only the reader of a list gives an alias. */
-  readonly alias?: ListedPerson
+  /**
+   * The person as release 0.5 read them from a workbook, if that differs (`reading/tables/legacy-cells.ts`).
+   */
+  readonly earlier?: ListedPerson
 }
 
 export class PersonDirectory<T extends ListedPerson> {
   readonly #people = new Map<string, T | 'several'>()
-  readonly #aliases = new Map<string, T | 'several'>()
+  readonly #earlier = new Map<string, T | 'several'>()
 
   constructor(people: Iterable<T>) {
     for (const person of people) {
       enter(this.#people, person, person)
-      if (person.alias !== undefined) enter(this.#aliases, person.alias, person)
+      if (person.earlier !== undefined) enter(this.#earlier, person.earlier, person)
     }
   }
 
@@ -35,12 +37,12 @@ export class PersonDirectory<T extends ListedPerson> {
     )
   }
 
-  /** Returns `several` also if the key is the alias of one person, and the list shows it for another. */
+  /** Returns `several` also if the key meant one person in release 0.5, and means another now. */
   #ownerOf(key: string): T | 'several' | undefined {
     const shown = this.#people.get(key)
-    const alias = this.#aliases.get(key)
-    if (typeof shown !== 'object' || typeof alias !== 'object') return shown ?? alias
-    return shown === alias || shown.alias === undefined ? shown : 'several'
+    const earlier = this.#earlier.get(key)
+    if (typeof shown !== 'object' || typeof earlier !== 'object') return shown ?? earlier
+    return shown === earlier || shown.earlier === undefined ? shown : 'several'
   }
 }
 
@@ -53,9 +55,9 @@ function enter<T>(
     if (key !== '') index.set(key, index.has(key) ? 'several' : person)
 }
 
-/** Returns the forms in which files can name a person: as the list shows them, and by their alias. */
+/** Returns the forms in which files can name a person: as the list shows them, and as release 0.5 read it. */
 export function readingsOf(person: ListedPerson): readonly ListedPerson[] {
-  return person.alias === undefined ? [person] : [person, person.alias]
+  return person.earlier === undefined ? [person] : [person, person.earlier]
 }
 
 /** Indexes people by a key of each of their readings. If two people share a key, the shown reading wins. */
@@ -63,8 +65,8 @@ export function byReadings<T extends ListedPerson>(
   people: readonly T[],
   keyOf: (one: ListedPerson) => string,
 ): Map<string, T> {
-  const aliases = people.flatMap((one) => (one.alias ? [[keyOf(one.alias), one] as const] : []))
-  return new Map([...aliases, ...people.map((one) => [keyOf(one), one] as const)])
+  const earlier = people.flatMap((one) => (one.earlier ? [[keyOf(one.earlier), one] as const] : []))
+  return new Map([...earlier, ...people.map((one) => [keyOf(one), one] as const)])
 }
 
 /** Returns a key for comparing people by name, number and e-mail address, each normalised with `nameKey`. */

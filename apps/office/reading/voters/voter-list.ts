@@ -39,10 +39,8 @@ export interface ListedVoter {
   readonly others?: readonly string[]
   /**
    * The voter as release 0.5 read them from a workbook, if that differs (`reading/tables/legacy-cells.ts`).
-   * Registers and log-ins of running elections use these texts. Code outside the readers only knows that a
-   * voter has this second set of names.
    */
-  readonly alias?: Omit<ListedVoter, 'weight'>
+  readonly earlier?: Omit<ListedVoter, 'weight'>
 }
 
 export interface VoterOptions extends MappingOptions {
@@ -189,9 +187,9 @@ function votersOf(layout: VoterListLayout, options: VoterOptions): Result<VoterL
         `line ${row.number}: ${voter.error.detail}${skipAdvice([row.number])}${other}`,
       )
     }
-    const alias = row.earlier && voterOf(row.earlier, columns, votes)
-    const differs = alias?.ok && !isDeepStrictEqual(alias.value, voter.value)
-    voters.push(differs ? { ...voter.value, alias: alias.value } : voter.value)
+    const earlier = row.earlier && voterOf(row.earlier, columns, votes)
+    const differs = earlier?.ok && !isDeepStrictEqual(earlier.value, voter.value)
+    voters.push(differs ? { ...voter.value, earlier: earlier.value } : voter.value)
   }
   const fault = faultOfAll(voters, scale)
   if (fault !== undefined) return refuse('voters-invalid', fault)

@@ -155,10 +155,10 @@ export function cellsOf({
   id = '',
   email = '',
   others = [],
-  alias,
+  earlier,
 }: ListedPerson & Pick<ListedVoter, 'others'>): readonly string[] {
   const keys = [name, id, email, ...others].map(nameKey).filter((key) => key !== '')
-  return alias === undefined ? keys : [...keys, ...cellsOf(alias)]
+  return earlier === undefined ? keys : [...keys, ...cellsOf(earlier)]
 }
 
 /**

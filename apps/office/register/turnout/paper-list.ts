@@ -149,10 +149,10 @@ export function matchPaperList<T extends RegisteredPerson>(
       return { line: row.line, written, doubt: 'unknown', owner: row.voter }
     const cell = formattedCell(written, row.voter.listed)
     if (cell !== undefined) return { ...row, rival: { name: cell } }
-    if (shown.alias === undefined) return row
+    if (shown.earlier === undefined) return row
     if (personKey(written) !== personKey(shown)) return { ...row, rival: shown }
-    const other = meaningOf(shown.alias, index, options, mayLook)
-    return 'voter' in other && other.voter !== row.voter ? { ...row, rival: shown.alias } : row
+    const other = meaningOf(shown.earlier, index, options, mayLook)
+    return 'voter' in other && other.voter !== row.voter ? { ...row, rival: shown.earlier } : row
   })
   const found = new Set(rows.flatMap((row) => ('voter' in row ? [row.voter] : [])))
   const isLost = ({ voter }: Candidate<T>): boolean => voter !== undefined && !found.has(voter)
@@ -180,7 +180,7 @@ function namedRows<T>(
     ...row,
     name: row.id ?? row.name,
     others: [row.name, ...(row.others ?? [])],
-    ...(row.alias && { alias: numbered(row.alias) }),
+    ...(row.earlier && { earlier: numbered(row.earlier) }),
   })
   return { voters: voters.map(numbered), nameHeading: headings[id]! }
 }
@@ -257,28 +257,28 @@ export function readingWarnings<T>(rows: readonly PaperRow<T>[]): readonly Trans
 }
 
 /**
- * Returns a station's voters by their aliases, if the registers know the texts that differ only in
+ * Returns a station's voters as release 0.5 read them, if the registers know the texts that differ only in
  * that form. One known F42 shows that an unknown F43 does not mean the voter 43.
  */
 function fittingReading<T>(shown: readonly ListedVoter[], { byAny }: Index<T>): readonly ListedVoter[] {
-  if (shown.every(({ alias }) => alias === undefined)) return shown
-  const aliases = shown.map((voter) => ({ ...(voter.alias ?? voter), weight: voter.weight }))
+  if (shown.every(({ earlier }) => earlier === undefined)) return shown
+  const earlier = shown.map((voter) => ({ ...(voter.earlier ?? voter), weight: voter.weight }))
   const isKnown = (reading: readonly ListedVoter[]): boolean =>
     (['name', 'id', 'email'] as const).some((field) =>
       reading.some(
-        (voter, i) => shown[i]![field] !== aliases[i]![field] && byAny(voter[field] ?? '').length > 0,
+        (voter, i) => shown[i]![field] !== earlier[i]![field] && byAny(voter[field] ?? '').length > 0,
       ),
     )
-  return isKnown(aliases) && !isKnown(shown) ? aliases : shown
+  return isKnown(earlier) && !isKnown(shown) ? earlier : shown
 }
 
-/** Returns the voter's cell in another column, such as M00042, whose alias a row has. */
+/** Returns the voter's cell in another column, such as M00042, that a row has only as release 0.5 read it. */
 function formattedCell({ name, id }: ListedPerson, listed: ListedVoter | undefined): string | undefined {
-  if (listed?.alias?.others === undefined) return undefined
+  if (listed?.earlier?.others === undefined) return undefined
   const { others = [] } = listed
   const shown = keysOf([listed.name, listed.id, listed.email, ...others])
   const keys = keysOf([name, id]).filter((key) => !shown.includes(key))
-  return others[listed.alias.others.findIndex((text) => keys.includes(nameKey(text)))]
+  return others[listed.earlier.others.findIndex((text) => keys.includes(nameKey(text)))]
 }
 
 /** A person and their details from the register and the list of voters, normalised with `nameKey`. */
@@ -292,7 +292,7 @@ interface Candidate<T> {
   readonly ids: readonly string[]
   readonly emails: readonly string[]
   readonly cells: readonly string[]
-  readonly alias: ListedPerson | undefined
+  readonly earlier: ListedPerson | undefined
 }
 
 type Lookup<T> = (text: string) => readonly Candidate<T>[]
@@ -317,8 +317,8 @@ function indexOf<T extends RegisteredPerson>({ people, absent }: PaperElectorate
     unordered: [...new Set([person.name, listed?.name ?? person.name])].map(unorderedKey),
     ids: keysOf([person.id, listed?.id]),
     emails: keysOf([person.email, listed?.email]),
-    cells: keysOf([...(listed?.others ?? []), ...(listed?.alias?.others ?? [])]),
-    alias: listed?.alias,
+    cells: keysOf([...(listed?.others ?? []), ...(listed?.earlier?.others ?? [])]),
+    earlier: listed?.earlier,
   })
   const all = [
     ...people.map((voter) => candidateOf(voter, voter.listed, voter)),
@@ -344,9 +344,9 @@ function indexOf<T extends RegisteredPerson>({ people, absent }: PaperElectorate
     ),
     byNamePart: lookupBy(({ unordered }) => unordered.join(' ').match(/(?<!\S)\p{L}\S+/gu) ?? []),
     byCell: lookupBy(({ cells }) => cells),
-    byNumber: lookupBy(({ names, ids, alias }) => [
+    byNumber: lookupBy(({ names, ids, earlier }) => [
       ...[...names, ...ids].filter((key) => !/^\d+$|\p{L}/u.test(key)).map(numberKey),
-      ...(alias ? keysOf([alias.name, alias.id]) : []),
+      ...(earlier ? keysOf([earlier.name, earlier.id]) : []),
     ]),
   }
 }

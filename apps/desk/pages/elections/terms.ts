@@ -14,6 +14,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, userText } from '../../../office/format/html.ts'
+import { mayBeElectorate } from '../../../office/plans/drafts/preview.ts'
 import { isShortElection } from '../../../office/plans/drafts/terms.ts'
 import type { DeskAppearance } from '../appearance/shown.ts'
 import { type DraftLocale, questionsHtml, titleHtml } from '../draft/preview.ts'
@@ -129,7 +130,9 @@ export function termsWarningsHtml(texts: Texts, record: WithCompanion, isElector
   const { draft } = record
   const place = userText(`(results.html#${draft.uuid})`)
   return stack([
-    companionOf(record).rules && isElectorate && paragraph(texts.elections.rulesOfPoll),
+    companionOf(record).rules &&
+      (isElectorate || mayBeElectorate(draft.uuid)) &&
+      paragraph(texts.elections.rulesOfPoll),
     lacksCompanion(record) && paragraph(texts.decision.lacksRules),
     readDescription(draft.description).file && paragraph(html`${texts.elections.readTranslations} ${place}`),
     isShortElection(draft) && !isRoster(record) && paragraph(texts.draft.warnings.short),

@@ -101,9 +101,14 @@ export function provisionsPreview(election: WithCompanion, timeZone: string): re
   return lines.length === 0 ? [] : ['', ...lines.map(oneLine)]
 }
 
+/** Whether an election is part of a poll, or becomes one if its administrator drafts the other electorates. */
+export function mayBeElectorate(uuid: string): boolean {
+  return pollIdIn(uuid) !== undefined
+}
+
 /** Returns the lines about the rules of the whole election. */
 export function quorumPreview(uuid: string, rules: ElectionRules | undefined): readonly string[] {
-  const isOfPoll = rules !== undefined && pollIdIn(uuid) !== undefined
+  const isOfPoll = rules !== undefined && mayBeElectorate(uuid)
   return [
     ...quorumLines(rules, ENGLISH_RULES),
     ...(isOfPoll ? ['The rules apply to the sum of all electorates.'] : []),

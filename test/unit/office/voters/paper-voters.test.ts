@@ -206,7 +206,11 @@ describe('a marked list of a polling station', () => {
     ['Name,Voted', ...marks.map((mark, i) => `${NAMES[i]},${mark}`)].join('\n')
   const owners = async (list: string, options = {}, user = {}) =>
     (await read(list, {}, options, user)).map(ownerOf).join()
-  const typing = (...answers: string[]) => ({ ask: async () => answers.shift() ?? assert.fail() })
+  const typing = (...answers: string[]) => ({
+    ask: async () => answers.shift() ?? assert.fail(),
+    confirms: async (_facts: unknown, question: string) =>
+      !question.includes('selected lines') || answers.shift() === 'yes',
+  })
 
   it('stops a script, and offers each value', async () => {
     for (const marks of ['yes,no', 'x,', 'Ja,NEIN,?', '1,0', 'TRUE,FALSE', 'J,N', 'no,no', '○,×'])
@@ -249,8 +253,8 @@ describe('a marked list of a polling station', () => {
     const [list, only] = ['Name,Station,Voted\nAda,N,x\nBen,N,\nJina,S,x', { column: 'B', values: ['N'] }]
     await assert.rejects(owners(list, { only }), /Column C "Voted"/)
     assert.equal(await owners(list, { only, allRows: true }), 'Ada,Ben')
-    await assert.rejects(owners(list, {}, typing('N', '')), /Column C "Voted"/)
-    assert.equal(await owners(list, {}, typing('N', 'all')), 'Ada,Ben')
+    await assert.rejects(owners(list, {}, typing('N', 'no')), /Column C "Voted"/)
+    assert.equal(await owners(list, {}, typing('N', 'yes')), 'Ada,Ben')
   })
 
   it('sees a column of marks that is empty in all selected rows', async () => {
@@ -264,8 +268,8 @@ describe('a marked list of a polling station', () => {
 
   it('asks about the other columns after a selection, and lets a script go on', async () => {
     const list = 'Name,Station,Ballot\nAda,N,Returned\nBen,N,Not returned\nJina,S,Returned'
-    await assert.rejects(owners(list, {}, typing('N', '')), /Column C "Ballot"/)
-    assert.equal(await owners(list, {}, typing('Returned', 'all')), 'Ada,Jina')
+    await assert.rejects(owners(list, {}, typing('N', 'no')), /Column C "Ballot"/)
+    assert.equal(await owners(list, {}, typing('Returned', 'yes')), 'Ada,Jina')
     assert.equal(await owners(list, { only: { column: 'B', values: ['N'] } }), 'Ada,Ben')
     const phones = 'Name,Voted,Xa\nAda,yes,555 01\nBen,yes,\nJina,no,'
     assert.equal(await owners(phones, { only: { column: 'B', values: ['yes'] } }), 'Ada,Ben')

@@ -19,7 +19,7 @@ export function warnOfProblems(
   { problems, warnings = [] }: Pick<ActPlan, 'problems' | 'warnings'>,
 ): void {
   for (const problem of [...problems, ...warnings])
-    if (!isAboutCustody(problem)) prompter.warn(problemLine(problem))
+    if (!isAboutCustody(problem)) prompter.warn(problemLine(problem).replace('.; ', '; '))
 }
 
 /**

@@ -38,6 +38,7 @@ import { otherQuestionsMessage } from '../../office/reading/chain/other-question
 import { statusText } from '../../office/reading/chain/request-status.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
+import { atTerminal, inPipe } from '../layout/layout.ts'
 import { wordingOf } from '../wording.ts'
 
 const LACKS_CHANGES = 'An archive shows neither spare codes nor withdrawn candidates.'
@@ -64,6 +65,8 @@ export async function runExport(
       const hasPaper = hasPaperBallots(recordFigures(record))
       const { spares, withdrawals } = provisionsOf(record)
       const { network } = context.given
+      const caveat = (text: string, advice: string) => [atTerminal(text), inPipe(text + advice)]
+      const audit = shell`psephos audit ${archive} ${optionArgs('--hints', hints[i])}`
       context.say(
         `${archive}: ${bytes} bytes, ${ballots} ballots, phase ${statusText(record)}; ` +
           'its last event is certified by a quorum.',
@@ -79,12 +82,15 @@ export async function runExport(
           ? []
           : [`${pollSize}: the number of electorates. Keep it beside the archive.`]),
         ...(hasPaper
-          ? [LACKS_PAPER + shell` For the whole result: psephos election result ${id} ${network}`]
+          ? caveat(LACKS_PAPER, shell` For the whole result: psephos election result ${id} ${network}`)
           : []),
         ...(spares || withdrawals || record.course?.eligible
-          ? [LACKS_CHANGES + shell` To check them: psephos verify ${draft.uuid} ${network}`]
+          ? caveat(LACKS_CHANGES, shell` To check them: psephos verify ${draft.uuid} ${network}`)
           : []),
-        shell`Recount it: psephos audit ${archive} ${optionArgs('--hints', hints[i])}`,
+        inPipe(`Recount it: ${audit}`),
+        ...(i === archives.length - 1
+          ? [atTerminal(i === 0 ? 'Recount it:' : 'Recount each archive like this one:', `  ${audit}`)]
+          : []),
       )
       const events = (board?.height ?? -1) + 1
       const about = { election: draft.uuid, archive, bytes, phase, status: statusOf(record), events, ballots }
@@ -172,7 +178,8 @@ async function writeDeclaration(id: string, { file, network, context, language }
   await writeNewFile(file, await declarationPage(id, network, language, context), 0o644)
   context.say(
     `${file}: the declaration, with its proof. Open or print it in any browser.`,
-    shell`Its annex: psephos records ${id} --html report.html ${context.given.network}`,
+    inPipe(shell`Its annex: psephos records ${id} --html report.html ${context.given.network}`),
+    atTerminal('With --html FILE in place of --declaration, this command writes its annex.'),
     shell`To check it without a network: psephos verify ${file} ${context.given.genesis}`,
   )
   context.end({ ok: true, id, declaration: file })

@@ -19,7 +19,7 @@ import { hasField } from '../../office/output/letters/template.ts'
 import type { LetterRules } from '../../office/output/letters/texts.ts'
 import { requireKeysSent } from '../../office/plans/rolls/return-key.ts'
 import { testTrustees } from '../../office/plans/rolls/trustees-test.ts'
-import { mayNamePapers } from '../../office/reading/chain/papers.ts'
+import { mayNamePapers, mayNamePoll } from '../../office/reading/chain/papers.ts'
 import { scaleOf } from '../../office/reading/voters/scale.ts'
 import { requireNoCodes } from '../../office/register/codes/codes-folder.ts'
 import {
@@ -44,12 +44,16 @@ import { encryptingKey, type KeyOption, printersKey, secretText } from './printe
 
 type GenerateOptions = CredentialsOptions & KeyOption & { readonly draft?: string }
 
+const CODES_OF_POLLS = "Each electorate of a poll needs its own codes, made with the electorate's id"
+
 /** Makes a private credential for each voter, and the public roll. */
 export async function runGenerate(typed: GenerateOptions, context: CommandContext): Promise<void> {
   await requireNoCodes(typed.out)
   const given = { ...typed, encryptsWith: await encryptingKey(typed, context) }
   const { election, reserve } = given
   if (mayNamePapers(election)) return runGeneratePapers(given, context)
+  if (context.ask && mayNamePoll(election))
+    context.warn(`${election} looks like the id of a poll. ${CODES_OF_POLLS}`)
   const options = await withReturnCodes(given)
   const voters = await votersForLetters(options, context)
   const { files, isWeighted, ...made } = await generateCredentials(voters, options, context)
@@ -147,7 +151,8 @@ function filesText(
   files?: IssuedFiles,
 ): readonly string[] {
   const { credentials, letters, register, reserveRegister } = files ?? {}
-  const { stress } = wordingOf(context)
+  const { stress, isForPerson } = wordingOf(context)
+  const mayBePoll = isForPerson && mayNamePoll(election)
   const rows = [
     [
       credentials,
@@ -156,11 +161,14 @@ function filesText(
     [letters && `${letters}/`, `${stress('private')}: the same, one file per voter`],
     [register, `${stress('confidential')}: who has which entry of the roll; psephos roll strike needs it`],
     [reserveRegister, `${stress('confidential')}: the same for the exchange in reserve`],
-    [roll, 'public: publish it with'],
+    [roll, mayBePoll ? 'public: the roll, which a poll refuses' : 'public: publish it with'],
   ] as const
   return [
     indent(pairs(rows.flatMap(([path, text]) => (path === undefined ? [] : [[path, text] as const])))),
-    `    ${publishCommand(election, roll, context.given)}`,
+    mayBePoll
+      ? `${CODES_OF_POLLS}. To see whether this is a poll:\n` +
+        shell`  psephos election show ${election} ${context.given.network}`
+      : `    ${publishCommand(election, roll, context.given)}`,
   ]
 }
 
@@ -281,7 +289,7 @@ export async function runForget(
       )
     await withNetwork(options, context, ({ client }) => requireKeysSent(client, directory))
   }
-  const plan = await planForgetting(directory, options.keepRegister)
+  const plan = await planForgetting(directory, options.keepRegister, wordingOf(context))
   const files = plan.files.length
   const done = await context.agrees(plan.text, `Delete ${count(files, 'file')} for good?`)
   if (done) await forgetCredentials(plan)

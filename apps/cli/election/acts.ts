@@ -7,7 +7,7 @@ import { oneLine, table } from '../../office/format/text.ts'
 import { codesFolder } from '../../office/register/codes/codes-folder.ts'
 import { draftedTable, listedExchanges } from '../../office/register/rolls/exchange/view.ts'
 import type { CommandContext } from '../context.ts'
-import { atTerminal, inPipe, passagesFor } from '../layout/layout.ts'
+import { atTerminal, inPipe } from '../layout/layout.ts'
 import { printerAdvice } from '../roll/return-key.ts'
 import { reportDraftedPapers } from '../series/election.ts'
 import { type DraftOptions, publishFile } from './publish.ts'
@@ -70,8 +70,10 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
       'Each exchange needs its own roll before it opens, with the tickets of the voters who logged in. ' +
         'When all are decrypted, write the roll of the election:',
       shell`  psephos roll exchange ${draft.uuid} --out ./roll ${context.given.network}`,
-      'To see how far they are:',
-      shell`  psephos election show ${draft.uuid} ${context.given.network}`,
+      inPipe(
+        'To see how far they are:',
+        shell`  psephos election show ${draft.uuid} ${context.given.network}`,
+      ),
     )
     return context.end({
       ok: true,
@@ -88,6 +90,10 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
   const roll = `${folder}/roll.json`
   const shown = advice.length > 0 ? ['--draft', 'show.json'] : []
   const flags = ['--voters', voters, '--election', uuid, ...shown, '--out', folder]
+  const save =
+    advice.length > 0
+      ? [shell`  psephos election show ${uuid} --json ${context.given.network} > show.json`]
+      : []
   const generate = shell`  psephos credentials generate ${flags}`
   const publish = shell`  psephos roll publish ${uuid} ${roll} --key REGISTRAR.key ${context.given.network}`
   const canKeepCodes = companionOf(record).corrects !== undefined && !provisionsOf(record).returnCodes
@@ -109,22 +115,18 @@ export async function runDraft(file: string, options: DraftOptions, context: Com
     'To see their progress, and who has to act next:',
     shell`  psephos election show ${draft.uuid} ${context.given.network}`,
     `Its roll must also be published before it opens${canKeepCodes && !hasCodes ? '.' : ':'}`,
-    ...(advice.length > 0
-      ? [shell`  psephos election show ${draft.uuid} --json ${context.given.network} > show.json`]
-      : []),
+    ...save,
     ...(hasCodes ? [] : making),
     publish,
-    ...advice,
   )
   const first = canKeepCodes
     ? ['To keep the old letters valid, first copy their codes:', copy]
-    : ['First make the voting codes:', generate]
+    : ['First make the voting codes:', ...save, generate]
   const brief = atTerminal(
     `Election ${uuid} is drafted: "${oneLine(draft.name)}".`,
     `Its roll must be signed before ${briefTime(draft.opensAt, machineTimeZone())}, or it is abandoned.`,
     ...(hasCodes ? ['Publish the roll:', publish] : first),
   )
-  // Return codes need several steps in the right order.
-  context.say(...(advice.length === 0 ? [brief, full] : passagesFor('inPipe', [full])))
+  context.say(brief, full, ...advice)
   context.end({ ok: true, election: draft.uuid, height, ...times, ...(weights && { weights }) })
 }

@@ -25,6 +25,7 @@ import { copyOf, originalOf, pollCopyOf, whyUncorrectable } from '../../office/r
 import { requireAgreement } from '../change/signing.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
+import { atTerminal, inPipe } from '../layout/layout.ts'
 
 export function runWithdraw(
   id: string,
@@ -135,20 +136,40 @@ export async function runCopy(
     for (const warning of warningsOn(record, hasExchange, isElectorate)) context.warn(warning)
     if (poll !== undefined)
       context.warn('a poll needs another name, other questions or other times for a new id')
+    const check = isElectorate
+      ? 'Check the times in the file. Keep its texts, rules and registrars, so that it fits the poll.'
+      : 'Correct the file, and check its times. Keep its registrars.'
+    const trustees = 'From protocol version 6 on, you can name other trustees.'
+    const keepsCodes = poll === undefined && !hasExchange
+    const tell = 'Tell the voters. Those who have voted must vote again.'
     context.say(
       `${out} is a copy of ${id}. Nothing is published yet.`,
-      isElectorate
-        ? '1. Check the times in the file. Keep its texts, rules and registrars, so that it fits the poll.'
-        : '1. Correct the file, and check its times. Keep its registrars.',
-      '   From protocol version 6 on, you can name other trustees.',
-      '2. The same administrator drafts it: psephos election draft',
-      ...(poll === undefined && !hasExchange ? codesAdvice(record) : NEW_CODES),
-      '4. Tell the voters. Those who have voted must vote again.',
-      ...(poll === undefined && votersOnPaper(record) > 0
-        ? [
-            '5. If the paper ballots stay valid, the registrars strike their voters off again: psephos roll carry',
-          ]
-        : []),
+      atTerminal(
+        `${check} ${trustees}`,
+        ...(keepsCodes
+          ? codesNotes(record, "the copy's roll")
+          : ['The old codes and log-ins are not valid for the copy.']),
+        tell,
+        'The same administrator drafts the copy:',
+        shell`  psephos election draft ${out} --key ADMINISTRATOR.key ${context.given.network}`,
+      ),
+      inPipe(
+        `1. ${check}`,
+        `   ${trustees}`,
+        '2. The same administrator drafts it: psephos election draft',
+        ...(keepsCodes
+          ? [
+              '3. The registrars make and sign its roll (psephos credentials copy, psephos roll publish).',
+              ...codesNotes(record, 'that roll').map((note) => `   ${note}`),
+            ]
+          : ['3. The registrars make and sign new rolls. The old codes and log-ins are not valid there.']),
+        `4. ${tell}`,
+        ...(poll === undefined && votersOnPaper(record) > 0
+          ? [
+              '5. If the paper ballots stay valid, the registrars strike their voters off again: psephos roll carry',
+            ]
+          : []),
+      ),
     )
     context.end({
       ok: true,
@@ -165,21 +186,15 @@ const YAML_STYLE = {
   lineWidth: 0,
 } as const
 
-function codesAdvice(original: ElectionRecord): readonly string[] {
+function codesNotes(original: ElectionRecord, roll: string): readonly string[] {
+  const { returnCodes, maker } = provisionsOf(original)
   return [
-    '3. The registrars make and sign its roll (psephos credentials copy, psephos roll publish).',
-    provisionsOf(original).returnCodes
-      ? '   Because of the return codes, all voters get new codes and new letters.'
-      : '   Old letters stay valid only if that roll is made from the same codes.',
-    ...(provisionsOf(original).maker
-      ? ['   If the maker cannot do that, name another registrar under "maker".']
-      : []),
+    returnCodes
+      ? 'Because of the return codes, all voters get new codes and new letters.'
+      : `Old letters stay valid only if ${roll} is made from the same codes.`,
+    ...(maker ? ['If the maker cannot do that, name another registrar under "maker".'] : []),
   ]
 }
-
-const NEW_CODES = [
-  '3. The registrars make and sign new rolls. The old codes and log-ins are not valid there.',
-]
 
 /** Whether an election is an electorate whose copy takes its place. Fails for one of an older protocol version. */
 function isCopiedAlone(group: ElectionGroup, uuid: string): boolean {

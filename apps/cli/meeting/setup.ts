@@ -12,6 +12,7 @@ import { codesFolder } from '../../office/register/codes/codes-folder.ts'
 import { type OfficeKeyOptions, withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { publishFile } from '../election/publish.ts'
+import { atTerminal, inPipe } from '../layout/layout.ts'
 
 export async function runDraft(
   file: string,
@@ -31,7 +32,8 @@ export async function runDraft(
   context.say(
     `Meeting ${id} is drafted. Before it begins:`,
     shell`  psephos credentials generate --voters members.csv --election ${uuid} --out ${folder} ${more}`,
-    shell`  psephos roll publish ${uuid} ${roll} --key REGISTRAR.key ${context.given.network}`,
+    inPipe(shell`  psephos roll publish ${uuid} ${roll} --key REGISTRAR.key ${context.given.network}`),
+    atTerminal('Once the roll of these codes is accepted:'),
     shell`  psephos meeting prepare ${id} ${folder} ${context.given.network}`,
     `The screen for the hall is results.html#${id}/hall`,
   )

@@ -13,7 +13,7 @@ import {
 import { requireAgreement } from '../change/signing.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
-import { reportElection } from './strike.ts'
+import { doubtLines, reportElection } from './strike.ts'
 
 interface Options extends OfficeKeyOptions {
   readonly register: string
@@ -52,7 +52,7 @@ export function runCarry(uuid: string, options: Options, context: CommandContext
     const plan = await planStrikes(session, [{ read }], voters, context)
     const lines = [
       ...carriedLines(carried),
-      ...new Set(doubts),
+      ...new Set(doubtLines(doubts, context)),
       'Sign only if their paper ballots stay valid. They can then not vote again.',
     ]
     const approved = await requireAgreement(

@@ -9,6 +9,7 @@ import { sizesText, sizesView } from '../../office/register/rolls/exchange/crede
 import { type ExchangeRollOptions, writeExchangedRoll } from '../../office/register/rolls/exchange/roll.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
+import { inPipe } from '../layout/layout.ts'
 import { listInUse, type VoterListOption } from '../voters.ts'
 
 export async function runExchange(
@@ -42,7 +43,7 @@ export async function runExchange(
     `${file} is the roll of election ${uuid}, hash ${hash}. ` +
       'Every registrar and auditor gets the same one. Publish it, then let the other registrars sign it:',
     shell`  psephos roll publish ${uuid} ${file} --key REGISTRAR.key ${context.given.network}`,
-    shell`  psephos roll sign ${uuid} ${file} --key REGISTRAR.key ${context.given.network}`,
+    inPipe(shell`  psephos roll sign ${uuid} ${file} --key REGISTRAR.key ${context.given.network}`),
   )
   context.end({ ok: true, election: uuid, file, hash, ...sizesView(roll, eligible) })
 }

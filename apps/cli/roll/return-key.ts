@@ -8,6 +8,7 @@ import { planReturnKeys, type ReturnKeyStatus, signReturnKeys } from '../../offi
 import { confirmWarnings } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
+import { inPipe, type OutputPassage } from '../layout/layout.ts'
 import { wordingOf } from '../wording.ts'
 
 /** Says how the first registrar sends the return key. */
@@ -20,11 +21,12 @@ export function returnKeyAdvice(context: CommandContext): readonly string[] {
 }
 
 /** Says who makes the codes of a new draft with return codes; nothing for other drafts. */
-export function printerAdvice(draft: AccompaniedDraft, context: CommandContext): readonly string[] {
+export function printerAdvice(draft: AccompaniedDraft, context: CommandContext): readonly OutputPassage[] {
   if (!provisionsOf({ ...draft, draft }).returnCodes) return []
   return [
     "With return codes, only the draft's first registrar can make the codes.",
-    ...returnKeyAdvice(context),
+    // A person reads this after signing the roll.
+    inPipe(...returnKeyAdvice(context)),
   ]
 }
 

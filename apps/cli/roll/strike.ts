@@ -73,7 +73,7 @@ export async function runStrike(
       ...namesText(voters, wordingOf(context)),
       ...(await codesText(session, plan, wordingOf(context))),
       ...ticketsText(plan.content.flatMap(({ tickets }) => tickets).length),
-      ...new Set([...doubts, ...plan.records.flatMap(rankingsText)]),
+      ...new Set([...doubtLines(doubts, context), ...plan.records.flatMap(rankingsText)]),
       `After that, no electronic ballot from them counts. ${undoing}`,
     ]
     const approved = await confirmPlan(
@@ -110,7 +110,7 @@ export async function runUnstrike(
     const notes = [
       'These voters will no longer be struck off:',
       ...namesText(voters, wordingOf(context)),
-      ...doubts,
+      ...doubtLines(doubts, context),
       ...consequenceLines(plan.requests, ''),
     ]
     context.end({ ...(await confirmAndSign(session, plan, notes, context)), voters: voters.length })
@@ -236,6 +236,11 @@ function reportPapers(outcomes: readonly StrikeOutcome[], context: CommandContex
   return { papers }
 }
 
+/** Returns the doubts about registers for a preview. Scripts get their first words in capitals. */
+export function doubtLines(doubts: readonly string[], context: CommandContext): readonly string[] {
+  return doubts.map((doubt) => doubt.replace(/^Not checked/, wordingOf(context).stress))
+}
+
 /** Prints the outcome for one election, and returns its JSON. */
 export function reportElection({ lists, record }: StrikeOutcome, context: CommandContext): object {
   const { registrarThreshold } = record.draft
@@ -243,7 +248,8 @@ export function reportElection({ lists, record }: StrikeOutcome, context: Comman
   const withdrawn = withdrawnOnPaper(record)
   const { waiting = 0, absent = 0 } = record.tickets ?? {}
   const undecided = undecidedStrikes(record)
-  const outcome = lists === 0 ? 'You had already struck off all of them.' : 'Done, and final.'
+  const done = undecided > 0 && wordingOf(context).isForPerson ? 'You have signed.' : 'Done, and final.'
+  const outcome = lists === 0 ? 'You had already struck off all of them.' : done
   context.say(
     `\n${outcome} In all, ${votersAre(struck)} struck off now; ${withdrawn} of them had cast a ballot.`,
     ...(waiting === 0

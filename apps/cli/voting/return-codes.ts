@@ -4,6 +4,7 @@
  * encrypts it with a key from the voting code.
  */
 import { createCipheriv, createDecipheriv, createHmac, randomBytes } from 'node:crypto'
+import { setMaxListeners } from 'node:events'
 import {
   asResult,
   type BallotStore,
@@ -31,6 +32,8 @@ export interface StoredOpenings {
 
 /** Maximum number of openings that are read for one voter. Each attempt to vote adds one. */
 const OPENINGS_MAX = 100
+/** Maximum number of listeners on one signal before Node.js prints a warning. */
+const LISTENERS_MAX = 1000
 const IV_BYTES = 12
 const TAG_BYTES = 16
 
@@ -164,6 +167,8 @@ export async function printCheckNumbers(
   const opening = (await openings.all()).get(tracker)
   if (opening === undefined) return {}
   context.progress('asking the trustees for your check numbers')
+  // Requests to slow trustees overlap and share a signal. Node.js would warn the voter of a leak.
+  setMaxListeners(LISTENERS_MAX)
   try {
     const [digits, read] = await Promise.all([
       asResult(client.returnCodes({ election: uuid, opening, timeoutMs })),

@@ -10,9 +10,9 @@ describe('a meeting', () => {
     await chair.runs('psephos meeting draft meeting.yaml --key administrator.key --home DIR', AGREE)
     chair.uses({ ID: await chair.sees(DRAFTED), UUID: await chair.sees(/--election (\w+)/) })
     chair.uses({ 'REGISTRAR.key': 'registrar-1.key' })
-    const publish = chair.terminal.advice('psephos roll publish')
     const prepare = chair.terminal.advice('psephos meeting prepare')
-    await colleague.runs(chair.terminal.advice('psephos credentials generate'))
+    const made = await colleague.runs(chair.terminal.advice('psephos credentials generate'))
+    const [publish = ''] = /psephos roll publish .*/.exec(made) ?? []
     await colleague.runs(publish)
     await chair.runs(prepare)
     await town.reaches('frozen')

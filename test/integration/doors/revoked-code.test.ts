@@ -228,7 +228,7 @@ describe('the release of ballot papers on which a revoked code has voted', () =>
       writeFileSync(notes, readFileSync(notes, 'utf8').replace(/\w+$/gm, 'other'))
       assert.match(await warnings(), /is not the register that you compared.*\n.*may have voted/)
       rmSync(notes)
-      assert.match(await warnings(), /^Cy.*\n.*\nNOT CHECKED: whether this is the register.*$/)
+      assert.match(await warnings(), /^Cy.*\n.*\nNot checked: whether this is the register.*$/)
     }))
 
   it('can be signed if the revoked code is that of the last voter, who cannot be removed', () =>

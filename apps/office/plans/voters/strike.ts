@@ -223,7 +223,7 @@ export async function checkRegisters(
   const fixed = await fixedRegisters(key, isExchanged ? exchanges : [record])
   if (fixed.size === 0 || despiteRegister)
     return [
-      'NOT CHECKED: whether this is the register from the time when the roll was signed. ' +
+      'Not checked: whether this is the register from the time when the roll was signed. ' +
         'Use only a register that you made, or have kept since then. ' +
         'With a newer one, its maker chooses whose ballots are taken out.',
     ]

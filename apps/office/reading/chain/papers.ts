@@ -19,6 +19,7 @@ import {
   type ElectionRecord,
   eligibleOf,
   isCopy,
+  isPollId,
   isSeriesId,
   isVoid,
   madeChanges,
@@ -77,6 +78,11 @@ export async function fetchCodeGroup(client: Pick<Client, 'group'>, id: string):
 /** Whether an id may name ballot papers. Only for commands that have no network; the others read the group. */
 export function mayNamePapers(id: string): boolean {
   return isSeriesId(id)
+}
+
+/** Whether an id may name a poll. Only the network knows, because an election's id can have the same form. */
+export function mayNamePoll(id: string): boolean {
+  return isPollId(id)
 }
 
 /** Whether an election is a ballot paper as first drafted. It then has the codes of its series. */

@@ -10,6 +10,7 @@ import { isUuid } from '../../../../core/election/index.ts'
 import { exists } from '../../../../node/home/index.ts'
 import { OfficeError } from '../../error.ts'
 import { unreadable } from '../../files/read-write.ts'
+import { FOR_SCRIPTS, type Wording } from '../../format/wording.ts'
 import { MAPPING_FILE } from '../../reading/voters/mapping.ts'
 import { ADDED_FILE } from './changes/added.ts'
 import { RETURN_SECRET_FILE } from './credentials-file.ts'
@@ -79,7 +80,11 @@ interface Forgetting {
 }
 
 /** Finds the files to delete. Call `requireKeysSent` first. */
-export async function planForgetting(directory: string, keepRegister = false): Promise<Forgetting> {
+export async function planForgetting(
+  directory: string,
+  keepRegister = false,
+  { stress }: Wording = FOR_SCRIPTS,
+): Promise<Forgetting> {
   const folders = await codeDirectories(directory)
   const found = await Promise.all(folders.map((folder) => privateFilesOf(folder, keepRegister)))
   // Delete the per-voter files first and the lists last. If the deletion is interrupted, the next run finds
@@ -95,7 +100,7 @@ export async function planForgetting(directory: string, keepRegister = false): P
   ])
   if (files.some((path) => basename(path) === SPARE_CODES_FILE))
     names.push(
-      'PRINT THE SPARE LETTERS FIRST (credentials letters --spares). Giving them out needs the register.',
+      `${stress('Print the spare letters first')} (credentials letters --spares). Giving them out needs the register.`,
     )
   const loss = keepRegister ? LOSS.replace(LOST_REGISTER, '') : LOSS
   return { places: folders, files, text: `These files will be deleted:\n${names.join('\n')}\n\n${loss}` }

@@ -97,13 +97,13 @@ function withGroups(
 describe('one group for each person: a registrar who signs the rolls of exchanges', () => {
   it('refuses a person whom it has signed for in another group, but not in the reserve of the same group', () =>
     withGroups(async ({ sign, register, isAccepted }) => {
-      assert.match((await sign(0, register(0, 'Ada', 'Ben'))).stderr, /NOT COMPARED: .* 2 other exchanges/)
+      assert.match((await sign(0, register(0, 'Ada', 'Ben'))).stderr, /Not compared: .* 2 other exchanges/)
       for (const i of [1, 3]) {
         assert.match((await sign(i, register(i, 'Cy', 'Ben'))).stderr, /people-differ.*vote twice: "Ben"/s)
         assert.ok(!isAccepted(i))
       }
       await sign(2, register(2, 'Ada', 'Ben'))
-      assert.doesNotMatch((await sign(1, register(1, 'Cy', 'Dora'))).stderr, /NOT COMPARED/)
+      assert.doesNotMatch((await sign(1, register(1, 'Cy', 'Dora'))).stderr, /Not compared/)
       assert.ok(isAccepted(1) && isAccepted(2))
     }))
 
@@ -147,14 +147,14 @@ describe('one group for each person: a registrar who signs the rolls of exchange
       assert.ok(!isAccepted(0))
       const other = register(1, 'Cy', 'Dora')
       for (const i of [1, 3]) await sign(i, other)
-      assert.doesNotMatch((await sign(0, own, other)).stderr, /NOT COMPARED/)
+      assert.doesNotMatch((await sign(0, own, other)).stderr, /Not compared/)
       assert.ok(isAccepted(0))
     }))
 
   it('is warned of rolls that are not accepted, because their maker can still replace them', () =>
     withGroups(async ({ sign, register }) => {
       const { stderr } = await sign(0, register(0, 'Ada', 'Ben'), register(1, 'Cy', 'Dora'))
-      assert.match(stderr, /NOT COMPARED: .* 2 other exchanges.*can still be replaced/)
+      assert.match(stderr, /Not compared: .* 2 other exchanges.*can still be replaced/)
     }))
 
   it('refuses a register that has the name of another voter as an address', () =>
@@ -176,11 +176,11 @@ describe('one group for each person: a registrar who signs the rolls of exchange
       const second = path('registrar 2.key')
       rmSync(`${second}.people`, { recursive: true })
       const roll = await hold()
-      assert.match((await roll('publish', second)).stderr, /NOT COMPARED: .*vote twice.*psephos roll sign/)
+      assert.match((await roll('publish', second)).stderr, /Not compared: .*vote twice.*psephos roll sign/)
       assert.equal((await sign(0, ...registers)).exitCode, 0)
       const again = await roll('sign', second)
       assert.equal(again.exitCode, 0)
-      assert.doesNotMatch(again.stderr, /NOT COMPARED/)
+      assert.doesNotMatch(again.stderr, /Not compared/)
     }))
 
   it('keeps the first register of a roll, and is warned of needlessly small groups', () =>
@@ -254,7 +254,7 @@ describe('the register of an exchanged roll: a registrar of an election with exc
         const sign = ['roll', 'sign', exchanges[i]!.uuid, rolls[i]!, '--key', honest, '--voters', list]
         const { exitCode, stderr } = await run(...sign, '--register', ...registers)
         assert.equal(exitCode, 0, stderr)
-        assert.match(stderr, /NOT COMPARED/)
+        assert.match(stderr, /Not compared/)
       }
     })
   })

@@ -352,7 +352,7 @@ describe('what is not compared: a registrar who follows the documented commands'
   it('is told who is left out of a roll, and which addresses only the register has', () =>
     afterSigning(async (_roll, _folder, { stderr }) => {
       assert.match(stderr, /not on the roll: "Ada \(99\)"/)
-      assert.match(stderr, /NOT COMPARED.*Ben \(12\): ada@town\.example/)
+      assert.match(stderr, /Not compared.*Ben \(12\): ada@town\.example/)
     }))
 
   it("is told if only another registrar's files say which voter a line means", () =>
@@ -393,7 +393,7 @@ describe('what is not compared: a registrar who follows the documented commands'
       assert.match((await roll(...voted, swapped)).stderr, /register-differs/)
       const run = await roll(...voted, WITH_ADDRESS)
       assert.match(run.stdout, /0 of 2 voters/, run.stderr)
-      assert.doesNotMatch(run.stderr, /NOT CHECKED/)
+      assert.doesNotMatch(run.stderr, /Not checked/)
     }))
 })
 

@@ -35,7 +35,7 @@ import {
 import { aPrompter } from '../../../support/office/prompter.ts'
 
 const LIST = 'name,number,email\nAda,11,a@example.org\n=Ben(),12,\nCy  Müller,013,c@example.org\n'
-const UNPROVEN = /NOT CHECKED: who wrote/
+const UNPROVEN = /Not checked: who wrote/
 const draft = aDraft({ closesAt: Date.now() + 3_000_000 })
 const { uuid: election } = draft
 
@@ -175,7 +175,7 @@ describe('the seal of a register: a registrar without the codes', () => {
           return (await run('roll', 'check', roll, ...given)).stderr
         }
         const [old, more] = [await codes('old', 'Ada,1\nBen,2\n'), await codes('more', 'Cy,2\n')]
-        assert.doesNotMatch(await check(old.entries, 'Ada,1\nBen,2\n', old.register), /error|NOT CHECKED/)
+        assert.doesNotMatch(await check(old.entries, 'Ada,1\nBen,2\n', old.register), /error|Not checked/)
         const heavier = old.entries.map((one) => (one.weight === 2n ? { ...one, weight: 3n } : one))
         assert.match(await check(heavier, 'Ada,1\nBen,3\n', old.register), /error: .* is a changed copy/)
         const longer = [...old.entries, ...more.entries]

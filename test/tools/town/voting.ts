@@ -1,6 +1,6 @@
 /** Plays the days of voting: ballots online and on paper, stolen and lost letters, and a corrected paper. */
 import { strict as assert } from 'node:assert'
-import { closingOf } from '../../../core/ledger/index.ts'
+import { closingOf, madeChanges } from '../../../core/ledger/index.ts'
 import { MINUTE_MS } from './network.ts'
 import { CHOICES, type PersonChoice, paperVotes, type Townsperson } from './people.ts'
 import type { TownModel } from './types.ts'
@@ -56,7 +56,12 @@ async function departFromRoll(town: TownModel): Promise<void> {
   const person = ward.people.find((one) => one.online && !one.paper && !ward.struck.has(one))
   if (person === undefined || !dice.chance(0.15)) return
   town.events.add('a removed voter')
-  assert.ok(await town.clerks.revoke(ward, person, 'remove'), 'a voter cannot be removed before the count')
+  // If the cheat has asked for the same removal, the first clerk's signature makes it, and the second is refused.
+  await town.clerks.revoke(ward, person, 'remove')
+  const isRemoved = madeChanges(town.network.record(ward.uuid)).some(
+    ({ request }) => request.change.kind === 'remove',
+  )
+  assert.ok(isRemoved, 'a voter cannot be removed before the count')
   person.online = undefined
 }
 

@@ -193,7 +193,12 @@ describe('a demo on a busy machine', () => {
       { transport, random: seededRandom('demo'), ...aSleepClock() },
     )
     const stage = {
-      context: { progress: () => {}, warn: () => {}, signal: () => new AbortController().signal },
+      context: {
+        progress: () => {},
+        show: () => {},
+        warn: () => {},
+        signal: () => new AbortController().signal,
+      },
       connection: { client },
       voters: createVoters(2, beleniosOf(chain, VOTERS_UUID).questions, undefined, seededRandom('voters')),
     } as unknown as DemoStage

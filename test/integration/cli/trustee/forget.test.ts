@@ -190,7 +190,7 @@ describe('psephos trustee forget', () => {
       assert.match(said, /No key of this home fits.*new backup of its home.*THEN DESTROY/s)
     }))
 
-  it('forgets nothing without the word yes, a new backup, or a month that is over', () =>
+  it('forgets nothing without a yes, a new backup, or a month that is over', () =>
     withHomes(['A'], async (scene) => {
       const { on, at } = scene
       await refuses(scene, '2025-02', /^error: no-month-keys: .*trustee month-keys/)
@@ -208,7 +208,7 @@ describe('psephos trustee forget', () => {
         /Nothing was forgotten/,
       )
       const typed = ['trustee', 'forget', '--home', at('A'), ...wish, '--out', at('new')]
-      assert.match(succeeds(await runCommand(typed, '', aPerson('y'))), /Nothing was forgotten/)
+      assert.match(succeeds(await runCommand(typed, '', aPerson('', 'n'))), /Nothing was forgotten/)
       const backup = readFileSync(at('A.backup'))
       for (const out of ['A.backup', 'nowhere/new'])
         assert.equal((await scene.run('forget', 'A', ...wish, '--out', at(out), '--yes')).exitCode, 1)

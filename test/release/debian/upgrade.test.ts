@@ -26,7 +26,7 @@ describe('the Debian package after that of the newest release', () => {
     withMachines(media(), ['sentry', 'city'], async (copy, city) => {
       let root = await logIn(city)
       await install(root, 'old')
-      await root.runs(`${ALONE} --tls sentry --backup /mnt/backups`, AGREE)
+      await root.runs(`${ALONE} --tls sentry --backup /mnt/backups`, ['Type yes to do it:', 'yes'])
       await install(root, 'new')
       await usesPackagedUnits(root)
       await root.runs('psephos setup')

@@ -45,7 +45,7 @@ export interface ApiResponses {
    * The votes and the verdict of a tallied election. The id of a poll or a series gives those of the whole
    * group, as soon as one of its elections is tallied.
    */
-  readonly 'elections/{uuid}/result.json': ApiElectionResult | PollResult | SeriesResult
+  readonly 'elections/{uuid}/result.json': ApiElectionResult | CountedPoll | SeriesResult
   /**
    * The result as a table, as `psephos election result --save` writes it. For a series, a first column
    * `election` has the uuid of the ballot paper or motion.
@@ -361,6 +361,12 @@ export interface PollResult extends Named {
   readonly end: ApiCertificate | undefined
 }
 
+/** A poll that has a sum. Like each answer of its route, it has `questions`. */
+export interface CountedPoll extends PollResult {
+  /** The sum of the electorates' votes. */
+  readonly questions: readonly QuestionVotes[]
+}
+
 interface Electorate extends ApiMember {
   /** The name of the electorate. */
   readonly electorate: string
@@ -375,6 +381,8 @@ export interface SeriesResult extends Named {
   readonly isComplete: boolean
   /** The names of the ballot papers that are not drafted. */
   readonly missing: readonly string[]
+  /** The votes of all members that are counted, in order. */
+  readonly questions: readonly QuestionVotes[]
   /** The verdicts of all members. */
   readonly decision?: DecisionField['decision']
   /** The members in order, each replaced by its corrected copy if it has one. */

@@ -41,6 +41,7 @@ import type {
   ApiMember,
   ApiTurnout,
   ApiVotes,
+  CountedPoll,
   ElectionDetails,
   ListCertificate,
   PollResult,
@@ -152,12 +153,15 @@ export function electionView(read: ProvenValue<CertifiedElection>): ElectionDeta
 }
 
 /** Describes the result of an election, a poll or a series. */
-export function resultView(read: ProvenValue<GroupResult>): ApiElectionResult | PollResult | SeriesResult {
+export function resultView(read: ProvenValue<GroupResult>): ApiElectionResult | CountedPoll | SeriesResult {
   const group = read.value
   const { id, name, kind, isComplete, missing } = group
-  if (kind === 'poll') return pollView(read)
+  if (kind === 'poll') return { questions: [], ...pollView(read) }
   const members = group.members.map((member) => ({ name: member.name, ...memberView(read, member) }))
-  if (kind !== 'election') return { id, name, kind, isComplete, missing, ...groupDecision(group), members }
+  if (kind !== 'election') {
+    const questions = members.flatMap((member) => member.questions ?? [])
+    return { id, name, kind, isComplete, missing, questions, ...groupDecision(group), members }
+  }
 
   const [election] = members
   assert(election?.questions !== undefined, 'the election has a result')

@@ -14,7 +14,7 @@ export interface PromptTerminal {
 
 export interface Prompter extends Reporter {
   show: CommandOutput['show']
-  /** Marks the preview of an act. Under `--yes` nobody decides any more, so a terminal shows only its `warnings`. */
+  /** Marks the preview of an act. `--yes` skips the question, so a terminal then shows only `warnings`. */
   preview(text: string, warnings?: readonly string[]): OutputPassage
   /**
    * Shows the facts of an act that cannot be undone, and asks a question that names the act. If no person can be

@@ -44,7 +44,8 @@ export async function runPagesCheck(
   if (differences.length > 0) context.say('', ...differences)
   for (const { address } of servers.filter((one) => one.isUnlikeBrowser))
     context.warn(
-      `${wordingOf(context, 'stderr').stress('not checked')}: what ${address} sends to browsers. It compresses that with Zstandard, so the command ` +
+      `${wordingOf(context, 'stderr').stress('not checked')}: what ${address} sends to browsers. ` +
+        'It compresses that with Zstandard, so the command ' +
         'compared another answer. Repeat the check with Node.js 22.15 or newer',
     )
   if (ok) context.say('', WHAT_IT_SHOWS)

@@ -1,4 +1,4 @@
-/** Tells a voter which election this is, what is special about it, and whom it makes the voter trust. */
+/** Shows a voter the election's name, its special terms, and the parties that the voter must trust. */
 import { courseLines, originLines, withdrawalLines } from '../../../client/changes/index.ts'
 import {
   asResult,

@@ -53,7 +53,7 @@ export function answerInText(text: string): Answer {
   return { claims: matching(CLAIMS, plain), lacks: matching(LACKS, plain) }
 }
 
-/** Collects all decisions, wherever they stand in the JSON. Their sentences must agree with their fields. */
+/** Collects the decisions at every depth of the JSON. Their sentences must agree with their fields. */
 export function answerInJson(json: unknown): Answer {
   const { claims: said } = answerInText(JSON.stringify(json))
   const words = decisionsIn(json).flatMap(({ status, reason, winners }) =>

@@ -112,7 +112,7 @@ ${unlike && proseHtml(all[i]!.description)}${partSection(content, all[i]!, local
       sum && overviewHtml([{ decision: decide(sum) }], locale),
       sum === undefined
         ? html`<section><h2>${locale.results.questions}</h2>${resultSections(first, locale).questions}</section>`
-        : html`<section><h2>${heading}</h2>${lacking && html`<p><strong>${lacking}</strong></p>`}${figuresHtml(sum, contents, locale)}</section>`,
+        : html`<section><h2>${heading}</h2>${lacking && strongHtml(lacking)}${figuresHtml(sum, contents, locale)}</section>`,
       ...electorates,
     ],
   }
@@ -207,4 +207,8 @@ function partSection(
     <table class="pairs hashes"><tbody>${pair(locale.texts.rules.identifier, html`<code>${figures.uuid}</code>`)}
     ${hash && pair(locale.texts.evidence.record, html`<code>${hash}</code>`)}</tbody></table>
     ${chain && changesHtml(chain.records, locale, statements)}`
+}
+
+function strongHtml(text: string | Html): Html {
+  return html`<p><strong>${text}</strong></p>`
 }

@@ -1,4 +1,4 @@
-/** Draws the card by which a person at a terminal knows an election: its ballot, its times, and whom it trusts. */
+/** Draws an election's card for a terminal: its ballot, its times, its trustees and its registrars. */
 import { custodyLines, ENGLISH_CUSTODY, holderText } from '../../../../client/custody/index.ts'
 import type { Custody } from '../../../../client/index.ts'
 import type { Booklet } from '../../../../core/election/files/index.ts'

@@ -1,4 +1,4 @@
-/** Plans the change of a voter whom a registrar names in a command, with the registers that it gives as files. */
+/** Plans a change for one voter. The command gives the voter's name and the files of the registers. */
 
 import type { Client, ElectionGroup } from '../../../../client/index.ts'
 import { optionArgs, shell } from '../../../../core/base/index.ts'

@@ -97,7 +97,7 @@ export interface RollInput extends ListInput, ListedExchangeOptions {
   readonly isRepeatable?: boolean
   /** Whether to note where the register of ballot papers is, so that a release finds it. */
   readonly notesPath?: boolean
-  /** Whether the terms are cards for a person at a terminal, which also say whom an election trusts. */
+  /** Whether the terms are cards for a terminal. A card also names the trustees and registrars. */
   readonly hasCards?: boolean
   /** What to do with the roll of a reserve exchange that is not needed so far. By default, it is a problem. */
   readonly earlyReserve?: 'refuse' | 'sign'

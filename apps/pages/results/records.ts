@@ -13,6 +13,7 @@ import {
 } from '../../../client/index.ts'
 import { element, userText } from '../parts/element.ts'
 import type { PageScreen } from '../parts/frame.ts'
+import { blockLink } from './keepers/link.ts'
 import { type ObserverLocale, section, table, ways } from './parts.ts'
 
 /** Draws the history of an election. */
@@ -33,7 +34,13 @@ export function recordsScreen(
     return element('li', {}, isNew && element('span', { class: 'quiet' }, time), sentence(locale, act))
   })
   const proofs = blocks.map(({ height, blockId, signers }) => [
-    element('span', {}, format.number(height), ' ', element('code', {}, blockId.slice(0, 16))),
+    element(
+      'span',
+      {},
+      blockLink(height, format.number(height)),
+      ' ',
+      element('code', {}, blockId.slice(0, 16)),
+    ),
     userText(format.all(signers)),
   ])
   // Warn about trustees from outside the network. The history shows each trustee under the name given in the

@@ -90,6 +90,7 @@ export {
   requireResult,
 } from './queries/results.ts'
 export * from './queries/same-questions.ts'
+export * from './queries/short-members.ts'
 export { canChange, invalidText } from './queries/status.ts'
 export { splitTelephone, withoutTelephone, withTelephone } from './queries/telephone.ts'
 export * from './queries/translations.ts'

@@ -2,6 +2,7 @@
  * Writes why the count of a closed election waits, and the figures that registrars check before it begins.
  */
 import { awaitsCount, type ElectionRecord } from '../../core/ledger/index.ts'
+import type { BallotShortage } from '../queries/short-members.ts'
 import { type ReconciliationFigures, reconciliationOf } from '../records/reconciliation.ts'
 import { type ChangeLocale, changeTime } from './texts.ts'
 
@@ -65,6 +66,15 @@ function warningsOf(
     doubts.push(t.differs({ ballots: format.number(paperBallots), voters: format.number(struckOff) }))
   if (toBeSealed !== undefined) doubts.push(t.staysSealed({ ballots: format.number(toBeSealed) }))
   return doubts
+}
+
+/** Says how many ballots a ballot paper has and needs: "Library has 2 ballots and needs 3." */
+export function shortageText(
+  name: string,
+  { ballots, minimum }: BallotShortage,
+  locale: ChangeLocale,
+): string {
+  return locale.changes.shortage({ name: locale.name(name), ballots, minimum: locale.format.number(minimum) })
 }
 
 /** Says why the count of a closed election waits, and what happens at its deadline. */

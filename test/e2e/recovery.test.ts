@@ -5,6 +5,7 @@
 import { strict as assert } from 'node:assert'
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { DECRYPTED_PATH } from '../../node/home/trustee-decryptions.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
 import { decide } from '../support/processes/decide.ts'
@@ -52,6 +53,11 @@ async function during<T>(line: string, use: (node: NodeProcess) => Promise<T>): 
 
 async function untilHeight(home: string, height: number): Promise<void> {
   await until(`${home} has block ${height}`, async () => (await statusOf(home)).height >= height || undefined)
+}
+
+async function untilRestoreIsDated(home: string): Promise<void> {
+  const isDated = (): boolean => !readFileSync(join(home, DECRYPTED_PATH), 'utf8').includes('isUndated')
+  await until(`${home} has dated its restore`, async () => isDated() || undefined)
 }
 
 async function printedConsent(home: string): Promise<string | undefined> {
@@ -247,6 +253,8 @@ describe('an operator who has lost a machine', () => {
         await vote(town, election, 1)
 
         for (const line of [save, report]) await psephosJson(wordsOf(line))
+        // A trustee dates its restore some seconds after the consent, and would not count after an earlier closing.
+        for (const place of [2, 3]) await untilRestoreIsDated(town.homes[place]!)
         // Each block and the result need both restored homes.
         const { result } = await skipToResult(town, election.uuid, skipTo)
         assert.deepEqual(result, [[2n, 0n]])

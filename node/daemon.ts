@@ -27,7 +27,7 @@ import {
 } from '../storage/index.ts'
 import { CheckpointUpdater } from './chain/checkpoint-updater.ts'
 import { startCacheFile } from './chain/start-cache-file.ts'
-import { movedValidators, validatorsForGossip } from './gossip/validator-peers.ts'
+import { findMovedValidators, validatorsForGossip } from './gossip/validator-peers.ts'
 import type { Diagnostics } from './health/diagnostics.ts'
 import { loadHomeFacts } from './health/home-facts.ts'
 import { watchIncidents } from './health/incidents.ts'
@@ -199,7 +199,7 @@ export async function startDaemon(options: {
   chain.onCommit(({ state }) => {
     const before = genesis
     followValidators(state)
-    for (const moved of movedValidators(before, genesis)) logger.info('a validator has moved', { moved })
+    for (const moved of findMovedValidators(before, genesis)) logger.info('a validator has moved', { moved })
   })
   chain.onCommit(({ state }) => fitHeapTo(state))
   chain.onCommit(() => web?.afterCommit())

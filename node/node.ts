@@ -29,9 +29,9 @@ import { StoredBlocks } from './chain/stored-blocks.ts'
 import { ConsensusReactor } from './consensus/reactor.ts'
 import { ValidatorSets } from './consensus/validator-sets.ts'
 import { NodeError } from './error.ts'
-import { announceBlock, receiveGossip } from './gossip/handlers.ts'
+import { announceBlock, subscribeToGossip } from './gossip/handlers.ts'
 import { OwnTransactions } from './gossip/own-transactions.ts'
-import { publisherOn } from './gossip/publish.ts'
+import { createPublisher } from './gossip/publish.ts'
 import { watchReadiness } from './health/checks.ts'
 import { ClockCheck } from './health/clock-check.ts'
 import { type Diagnostics, diagnose } from './health/diagnostics.ts'
@@ -242,7 +242,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     { chain, verifier, clock: guarded ? { ...guarded, now } : clock, meter, transport },
   )
   const common = { clock, chain, mempool, transport, logger, onFailure }
-  const publish = publisherOn(transport, logger)
+  const publish = createPublisher(transport, logger)
   const ownTransactions = new OwnTransactions({ clock, mempool, publish })
   const sync = new BlockSync(network, { ...common, blocks })
   const rest = new RestScheduler(network, { ...common, wal, publish, sync })
@@ -278,7 +278,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     consensus,
     random,
     onMayAct: clockCheck === undefined ? onMayAct : (mayAct) => clockCheck.allow(mayAct),
-    onUnlocked: () => rest.call(),
+    onUnlocked: () => rest.callForBlocks(),
     onCopied: () => trustee?.look(),
   })
   const recheck = new BallotRecheck({ ...common, store, blocks, verifier, onDone: () => trustee?.look() })
@@ -391,7 +391,7 @@ async function start(parts: Parts): Promise<void> {
   const needsAnswers = (): boolean => recovery.needsAnswers || clockCheck?.doubt !== undefined
   chain.onCommit((committed) => afterCommit(parts, committed))
   logElections(chain, parts.logger)
-  receiveGossip(parts, parts)
+  subscribeToGossip(parts, parts)
   ownTransactions.start()
   await clockCheck?.start()
   await recovery.start()

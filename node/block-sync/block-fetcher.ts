@@ -50,7 +50,7 @@ export interface BlockFetcherDependencies extends Omit<CommonDependencies, 'onFa
   readonly onChange: () => void
 }
 
-interface UnderWay extends FetchRange {
+interface RangeRequest extends FetchRange {
   from: number
   readonly sinceMs: number
   /** Aborted when all blocks of the range have arrived, or the node stops. */
@@ -60,7 +60,7 @@ interface UnderWay extends FetchRange {
 export class BlockFetcher {
   readonly #options: BlockImportOptions
   readonly #dependencies: BlockFetcherDependencies
-  readonly #underWay = new Map<PeerName, UnderWay>()
+  readonly #requests = new Map<PeerName, RangeRequest>()
   readonly #arrived = new Map<number, ProvenBlock>()
   #heldBytes = 0
   #highestProven = 0
@@ -77,7 +77,7 @@ export class BlockFetcher {
    */
   #unknownFrom = Number.POSITIVE_INFINITY
   /** Aborted to wake the loop in `run`. */
-  #news = new AbortController()
+  #wakeUp = new AbortController()
   #failure: { readonly error: unknown } | undefined
 
   constructor(options: BlockImportOptions, dependencies: BlockFetcherDependencies) {
@@ -92,7 +92,7 @@ export class BlockFetcher {
   /** Makes `run` plan its requests again. Call when the chain has grown or a peer claims a higher block. */
   wake(): void {
     // Each call of `abort` creates an error with a stack trace, even if the signal is aborted already.
-    if (!this.#news.signal.aborted) this.#news.abort()
+    if (!this.#wakeUp.signal.aborted) this.#wakeUp.abort()
   }
 
   /**
@@ -125,32 +125,36 @@ export class BlockFetcher {
    */
   async run(signal: AbortSignal): Promise<void> {
     const { clock, onChange } = this.#dependencies
-    const progress = this.#createProgress()
+    const logProgress = this.#createProgressLog()
     const tasks = new Set<Promise<void>>()
+
     try {
       while (!signal.aborted) {
-        this.#news = new AbortController()
+        this.#wakeUp = new AbortController()
         if (this.#failure !== undefined) throw this.#failure.error
-        await this.#dropOld()
-        for (const range of this.#plan()) {
-          const task = this.#begin(range)
+
+        await this.#dropImportedBlocks()
+        for (const range of this.#planRanges()) {
+          const task = this.#fetchRange(range)
           tasks.add(task)
           void task.then(() => tasks.delete(task))
         }
-        const next = this.#nextBlocks()
-        if (next[0] !== undefined) {
-          await commitFetched(next, this.#dependencies)
-          this.#noteProgress(next[0].height)
+
+        const blocks = this.#importableBlocks()
+        if (blocks[0] !== undefined) {
+          await commitFetched(blocks, this.#dependencies)
+          this.#noteProgress(blocks[0].height)
           onChange()
-          progress()
+          logProgress()
           await clock.pause()
           continue
         }
-        if (this.#underWay.size === 0) break
-        await sleep(clock, SYNC_GRACE_MS, this.#news.signal, signal)
+
+        if (this.#requests.size === 0) break
+        await sleep(clock, SYNC_GRACE_MS, this.#wakeUp.signal, signal)
       }
     } finally {
-      for (const { done } of this.#underWay.values()) done.abort()
+      for (const { done } of this.#requests.values()) done.abort()
       await Promise.all(tasks)
       this.#arrived.clear()
       // Reset `#highestProven`, because the buffered blocks are discarded. The node must not wait for those
@@ -162,11 +166,14 @@ export class BlockFetcher {
   }
 
   /** Returns the arrived blocks that follow the chain's last block without a gap, but at most one batch. */
-  #nextBlocks(): readonly ProvenBlock[] {
+  #importableBlocks(): readonly ProvenBlock[] {
     const first = this.#dependencies.chain.height() + 1
     const blocks: ProvenBlock[] = []
-    for (let height = first; height < first + SYNC_BATCH_BLOCKS && this.#arrived.has(height); height++)
-      blocks.push(this.#arrived.get(height)!)
+    for (let height = first; height < first + SYNC_BATCH_BLOCKS; height++) {
+      const block = this.#arrived.get(height)
+      if (block === undefined) break
+      blocks.push(block)
+    }
     return blocks
   }
 
@@ -188,6 +195,7 @@ export class BlockFetcher {
     const { clock } = this.#dependencies
     const isBehind = this.#highestProven > imported + 1
     if (isBehind) this.#isBehind = true
+
     if (!isBehind && !this.#isHeadOld()) return
     this.#behindAt = clock.monotonic()
     this.#hasLagged = true
@@ -197,66 +205,76 @@ export class BlockFetcher {
    * Fetches a peer's block at the height of our last block. Rejects with `fork` if the peer's block differs
    * from ours and a quorum has signed it.
    */
-  async compare(peer: PeerName, signal: AbortSignal): Promise<void> {
+  async checkForFork(peer: PeerName, signal: AbortSignal): Promise<void> {
     const { chain, clock } = this.#dependencies
     const from = chain.height()
     const range = { peer, from, to: from + 1, sinceMs: clock.monotonic(), done: new AbortController() }
+
     const found: ProvenBlock[] = []
-    await this.#receive(range, (block) => found.push(block), signal)
+    await this.#receiveBlocks(range, (block) => found.push(block), signal)
     for (const block of found) await commitProven(block, 'certificate', this.#dependencies)
   }
 
-  #plan(): readonly FetchRange[] {
+  #planRanges(): readonly FetchRange[] {
     const { chain, clock, peerHeights, transport } = this.#dependencies
     const head = chain.height()
     if (this.#options.validatorSets.isCertain(this.#unknownFrom)) this.#unknownFrom = Number.POSITIVE_INFINITY
-    const free = peerHeights.above(head).filter(({ peer }) => !this.#underWay.has(peer))
+
+    const free = peerHeights.listPeersAbove(head).filter(({ peer }) => !this.#requests.has(peer))
     const isPersistent = ({ peer }: { readonly peer: PeerName }): boolean =>
       transport.isPersistent?.(peer) === true
     // If a validator or configured peer has the next block, ask that peer for the block even if other peers
     // have already been asked.
-    const counts = (range: UnderWay): boolean =>
+    const isReliedOn = (range: RangeRequest): boolean =>
       range.from > head + 1 || isPersistent(range) || !free.some(isPersistent)
+
     return planFetches({
       head,
       end: this.#unknownFrom,
       nowMs: clock.monotonic(),
       free,
-      underWay: [...this.#underWay.values()].filter(counts),
+      underWay: [...this.#requests.values()].filter(isReliedOn),
       hasArrived: (height) => this.#arrived.has(height),
       heldBytes: this.#heldBytes,
     })
   }
 
-  async #begin(range: FetchRange): Promise<void> {
+  async #fetchRange(range: FetchRange): Promise<void> {
     const { clock, peerHeights } = this.#dependencies
-    const underWay: UnderWay = { ...range, sinceMs: clock.monotonic(), done: new AbortController() }
-    this.#underWay.set(range.peer, underWay)
-    peerHeights.asked(range.peer)
+    const request: RangeRequest = { ...range, sinceMs: clock.monotonic(), done: new AbortController() }
+    this.#requests.set(range.peer, request)
+    peerHeights.noteAsked(range.peer)
+
     try {
-      await this.#receive(underWay, (block) => this.#keep(block))
+      await this.#receiveBlocks(request, (block) => this.#bufferBlock(block))
     } catch (error) {
       this.#failure ??= { error }
     } finally {
-      this.#underWay.delete(range.peer)
-      this.#news.abort()
+      this.#requests.delete(range.peer)
+      this.#wakeUp.abort()
     }
   }
 
-  async #receive(range: UnderWay, keep: (block: ProvenBlock) => void, signal?: AbortSignal): Promise<void> {
+  async #receiveBlocks(
+    range: RangeRequest,
+    onBlock: (block: ProvenBlock) => void,
+    signal?: AbortSignal,
+  ): Promise<void> {
     const { clock, transport, peerHeights, logger } = this.#dependencies
     const { peer, to, done } = range
-    const ends = linkAbort(done.signal, signal)
-    const startTimer = (): Timer => clock.setTimer(BLOCKS_TIMEOUT_MS, ends.abort)
+    const requestEnd = linkAbort(done.signal, signal)
+    const startTimer = (): Timer => clock.setTimer(BLOCKS_TIMEOUT_MS, requestEnd.abort)
     let timer = startTimer()
     const first = range.from
     let bytes = 0
+
     try {
       const request = encodeBlocksRequest({ from: first, count: to - first })
-      for await (const chunk of transport.request(peer, 'blocks', request, ends.signal)) {
+      for await (const chunk of transport.request(peer, 'blocks', request, requestEnd.signal)) {
         timer.cancel()
         timer = startTimer()
-        const proven = this.#prove(chunk, range.from)
+
+        const proven = this.#proveChunk(chunk, range.from)
         // The error `unknown-set` is not the peer's fault if this node does not yet know the validator set at
         // the requested height. Otherwise the error means that the peer has sent a block from a different
         // height.
@@ -265,15 +283,17 @@ export class BlockFetcher {
           this.#unknownFrom = Math.min(range.from, this.#unknownFrom)
           return
         }
+
         if (!proven.ok) {
           const { code, detail } = proven.error
           logger.warn('a peer sent a wrong block', { peer, height: range.from, code, detail })
           transport.penalise(peer, PENALTY_BAD_BLOCK, `a wrong block: ${code}`)
           return peerHeights.avoid(peer, SYNC_AVOID_MS)
         }
+
         range.from++
         bytes += chunk.length
-        keep(proven.value)
+        onBlock(proven.value)
         if (range.from === to || bytes >= SYNC_RANGE_BYTES || done.signal.aborted) break
         if (clock.monotonic() - range.sinceMs >= BLOCKS_TIMEOUT_MS) return
       }
@@ -282,17 +302,18 @@ export class BlockFetcher {
       logger.debug('a peer sent no blocks', { peer, code: error.code })
     } finally {
       timer.cancel()
-      ends.letGo()
+      requestEnd.letGo()
     }
-    if (range.from === to && clock.monotonic() - range.sinceMs < SYNC_HEDGE_MS) peerHeights.served(peer)
+
+    if (range.from === to && clock.monotonic() - range.sinceMs < SYNC_HEDGE_MS) peerHeights.noteServed(peer)
     if (range.from === to || done.signal.aborted || signal?.aborted === true) return
     if (range.from === first) peerHeights.avoid(peer, SYNC_PATIENCE_MS)
     // Lower the peer's assumed height only if its response is well below the size limit. A longer answer may
     // have ended because of that limit, and not because the peer has no more blocks.
-    if (bytes <= SYNC_RANGE_BYTES - MAX_BLOCK_BYTES) peerHeights.showed(peer, range.from - 1)
+    if (bytes <= SYNC_RANGE_BYTES - MAX_BLOCK_BYTES) peerHeights.lowerHeight(peer, range.from - 1)
   }
 
-  #prove(chunk: Uint8Array, height: number): Result<ProvenBlock, CodedError<string>> {
+  #proveChunk(chunk: Uint8Array, height: number): Result<ProvenBlock, CodedError<string>> {
     const certified = decodeCertifiedBlock(chunk)
     if (!certified.ok) return certified
     const proven = proveBlock(certified.value, this.#options)
@@ -300,22 +321,23 @@ export class BlockFetcher {
     return refuse('wrong-range', `height ${proven.value.height} instead of ${height}`)
   }
 
-  #keep(block: ProvenBlock): void {
+  #bufferBlock(block: ProvenBlock): void {
     const { chain } = this.#dependencies
     const { height } = block
     this.#highestProven = Math.max(height, this.#highestProven)
     if (height < chain.height() || this.#arrived.has(height)) return
+
     this.#arrived.set(height, block)
     this.#heldBytes += block.bytes.length
-    this.#endOvertaken()
-    if (height <= chain.height() + 1) this.#news.abort()
+    this.#cancelOvertakenRequests()
+    if (height <= chain.height() + 1) this.#wakeUp.abort()
   }
 
   /**
    * Removes buffered blocks at heights that the chain has already reached. Stops the node if it finds a fork:
    * a buffered block that differs from the chain's last block but has the same height.
    */
-  async #dropOld(): Promise<void> {
+  async #dropImportedBlocks(): Promise<void> {
     const { chain } = this.#dependencies
     for (const [height, block] of this.#arrived) {
       if (height > chain.height()) continue
@@ -323,16 +345,16 @@ export class BlockFetcher {
       this.#heldBytes -= block.bytes.length
       await commitProven(block, 'certificate', this.#dependencies)
     }
-    this.#endOvertaken()
+    this.#cancelOvertakenRequests()
   }
 
   /**
    * Cancels requests whose blocks have all arrived from other peers. If a cancelled request was overdue, its
    * peer is not asked for a while.
    */
-  #endOvertaken(): void {
+  #cancelOvertakenRequests(): void {
     const { chain, clock, peerHeights } = this.#dependencies
-    for (const { peer, from, to, sinceMs, done } of this.#underWay.values()) {
+    for (const { peer, from, to, sinceMs, done } of this.#requests.values()) {
       let missing = Math.max(from, chain.height() + 1)
       while (missing < to && this.#arrived.has(missing)) missing++
       if (missing < to || from === to || done.signal.aborted) continue
@@ -341,17 +363,18 @@ export class BlockFetcher {
     }
   }
 
-  #createProgress(): () => void {
+  #createProgressLog(): () => void {
     const { chain, clock, peerHeights, logger } = this.#dependencies
     let last = { at: clock.monotonic(), height: chain.height() }
     return () => {
       const height = chain.height()
       const at = clock.monotonic()
       if (at - last.at < SYNC_PROGRESS_MS) return
-      const claimed = peerHeights.above(height).map((peer) => peer.height)
-      const remaining = Math.max(0, this.#highestProven - height, ...claimed.map((one) => one - height))
+
+      const claimed = peerHeights.listPeersAbove(height).map((peer) => peer.height)
+      const remaining = Math.max(0, this.#highestProven - height, ...claimed.map((claim) => claim - height))
       const blocksPerSecond = Math.round((1000 * (height - last.height)) / (at - last.at))
-      logger.info('fetching blocks', { height, remaining, blocksPerSecond, peers: this.#underWay.size })
+      logger.info('fetching blocks', { height, remaining, blocksPerSecond, peers: this.#requests.size })
       last = { at, height }
     }
   }

@@ -34,34 +34,34 @@ export async function keepMending(
   const { blocks, clock } = dependencies
   while (!signal.aborted) {
     const changed = blocks.nextChange()
-    if (blocks.damaged().length === 0) await untilAborted(changed, signal)
+    if (blocks.damaged().length === 0) await waitForAbort(changed, signal)
     else {
-      await mendAll(options, dependencies, signal)
+      await mendDamagedBlocks(options, dependencies, signal)
       await sleep(clock, MEND_RETRY_MS, changed, signal)
     }
   }
 }
 
 /** Asks for each damaged block once. A silent peer is not asked for the further ones. */
-async function mendAll(
+async function mendDamagedBlocks(
   options: BlockImportOptions,
   dependencies: Dependencies,
   signal: AbortSignal,
 ): Promise<void> {
   const { blocks, peerHeights } = dependencies
-  const silent = new Set<PeerName>()
+  const silentPeers = new Set<PeerName>()
   for (const height of blocks.damaged().toReversed()) {
-    const peers = peerHeights.above(height - 1).filter(({ peer }) => !silent.has(peer))
+    const peers = peerHeights.listPeersAbove(height - 1).filter(({ peer }) => !silentPeers.has(peer))
     if (peers.length === 0 || signal.aborted) continue
     const id = await blocks.readId(height)
     if (id === undefined) continue
 
     for (const { peer } of peers.slice(0, MAX_MEND_PEERS)) {
-      const sent = await fetchBlock(peer, height, dependencies, signal)
-      if (sent === 'silent') silent.add(peer)
-      if (typeof sent === 'string') continue
+      const response = await fetchBlock(peer, height, dependencies, signal)
+      if (response === 'silent') silentPeers.add(peer)
+      if (typeof response === 'string') continue
       // A wrong block gets no penalty, because an older release sends its own damaged blocks unchecked.
-      const proven = proveBlock(sent, options)
+      const proven = proveBlock(response, options)
       if (!proven.ok || proven.value.id !== id) continue
       await blocks.replace(proven.value)
       break
@@ -75,11 +75,12 @@ async function fetchBlock(
   { clock, transport, logger }: Dependencies,
   signal: AbortSignal,
 ): Promise<CertifiedBlock | 'lacking' | 'silent'> {
-  const ends = linkAbort(signal)
-  const timer = clock.setTimer(BLOCKS_TIMEOUT_MS, ends.abort)
+  const requestEnd = linkAbort(signal)
+  const timer = clock.setTimer(BLOCKS_TIMEOUT_MS, requestEnd.abort)
+
   try {
     const request = encodeBlocksRequest({ from: height, count: 1 })
-    for await (const chunk of transport.request(peer, 'blocks', request, ends.signal)) {
+    for await (const chunk of transport.request(peer, 'blocks', request, requestEnd.signal)) {
       const certified = decodeCertifiedBlock(chunk)
       return certified.ok ? certified.value : 'lacking'
     }
@@ -90,14 +91,14 @@ async function fetchBlock(
     return error.code === 'refused' ? 'lacking' : 'silent'
   } finally {
     timer.cancel()
-    ends.letGo()
+    requestEnd.letGo()
   }
 }
 
-function untilAborted(...signals: readonly AbortSignal[]): Promise<void> {
-  const ends = linkAbort(...signals)
+function waitForAbort(...signals: readonly AbortSignal[]): Promise<void> {
+  const linked = linkAbort(...signals)
   return new Promise<void>((resolve) => {
-    if (ends.signal.aborted) resolve()
-    else ends.signal.addEventListener('abort', () => resolve())
-  }).finally(ends.letGo)
+    if (linked.signal.aborted) resolve()
+    else linked.signal.addEventListener('abort', () => resolve())
+  }).finally(linked.letGo)
 }

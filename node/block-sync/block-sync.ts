@@ -81,12 +81,12 @@ export class BlockSync {
   readonly #options: ConsensusOptions
   readonly #dependencies: BlockSyncDependencies
   readonly #peerHeights: PeerHeights
-  readonly #fetching: BlockFetcher
+  readonly #fetcher: BlockFetcher
   readonly #stopping = new AbortController()
   #listener: BlockSyncListener | undefined
   #startedAt = 0
-  /** Number of status polls so far. If there are many peers, each poll asks different peers. */
-  #turns = 0
+  /** If there are many peers, each poll asks different ones. */
+  #pollCount = 0
   #isStarting = true
   /**
    * Whether enough peers have answered a status poll, or a poll has finished after `START_WAIT_MS` ran out.
@@ -97,7 +97,7 @@ export class BlockSync {
   /** Requests in progress for the last block of a peer that has our height but reports a different block. */
   readonly #comparisons = new Map<PeerName, Promise<void>>()
   /** Status requests in progress that `expectBlock` has sent. */
-  readonly #overdueAsks = new Map<PeerName, Promise<void>>()
+  readonly #overdueRequests = new Map<PeerName, Promise<void>>()
   #overdueTimer: Timer | undefined
   #waking = new AbortController()
   #graceTimer: Timer | undefined
@@ -107,7 +107,7 @@ export class BlockSync {
     this.#options = options
     this.#dependencies = dependencies
     this.#peerHeights = new PeerHeights(dependencies)
-    this.#fetching = new BlockFetcher(options, {
+    this.#fetcher = new BlockFetcher(options, {
       ...dependencies,
       peerHeights: this.#peerHeights,
       onChange: () => this.#updateCaughtUp(),
@@ -119,14 +119,18 @@ export class BlockSync {
     // Lift the limit on abort listeners, because each request in progress adds one. The number of requests is
     // bounded by the number of peers.
     setMaxListeners(Number.POSITIVE_INFINITY, this.#stopping.signal)
+
     this.#startedAt = this.#dependencies.clock.monotonic()
-    this.#fetching.start()
+    this.#fetcher.start()
+
     const dependencies = { ...this.#dependencies, peerHeights: this.#peerHeights }
     const mending = keepMending(this.#options, dependencies, this.#stopping.signal)
-    this.#loops = [this.#keepAsking(), this.#keepFetching(), mending].map((loop) => this.#guarded(loop))
+    this.#loops = [this.#keepPolling(), this.#keepFetching(), mending].map((loop) =>
+      this.#stopOnFailure(loop),
+    )
   }
 
-  #guarded(work: Promise<void>): Promise<void> {
+  #stopOnFailure(work: Promise<void>): Promise<void> {
     return work.catch((error: unknown) => {
       if (this.#stopping.signal.aborted) return
       this.#stopping.abort()
@@ -137,7 +141,7 @@ export class BlockSync {
   afterCommit(): void {
     this.#overdueTimer?.cancel()
     this.#overdueTimer = undefined
-    this.#fetching.wake()
+    this.#fetcher.wake()
     this.#updateCaughtUp()
   }
 
@@ -145,7 +149,7 @@ export class BlockSync {
     this.#stopping.abort()
     this.#graceTimer?.cancel()
     this.#overdueTimer?.cancel()
-    await Promise.all([...this.#loops, ...this.#overdueAsks.values()])
+    await Promise.all([...this.#loops, ...this.#overdueRequests.values()])
     await Promise.all(this.#comparisons.values())
   }
 
@@ -159,8 +163,8 @@ export class BlockSync {
    */
   get isProvenBehind(): boolean {
     const { chain } = this.#dependencies
-    if (this.#fetching.isBehind || chain.isBelowPin()) return true
-    return this.#fetching.wasJustBehind && this.#peerHeights.above(chain.height() + 1).length > 0
+    if (this.#fetcher.isBehind || chain.isBelowPin()) return true
+    return this.#fetcher.wasJustBehind && this.#peerHeights.listPeersAbove(chain.height() + 1).length > 0
   }
 
   /** Whether a peer is a node rather than a client. Only nodes answer status requests. */
@@ -195,18 +199,19 @@ export class BlockSync {
    */
   noteHeight(peer: PeerName, height: number): void {
     const { chain, clock } = this.#dependencies
-    if (!this.#peerHeights.claims(peer, height) || height <= chain.height()) return
-    if (height > chain.height() + 1) this.#wake()
+    if (!this.#peerHeights.noteClaim(peer, height) || height <= chain.height()) return
+    if (height > chain.height() + 1) this.#wakeFetcher()
+
     this.#graceTimer ??= clock.setTimer(SYNC_GRACE_MS, () => {
       this.#graceTimer = undefined
-      if (this.#isHigherKnown()) this.#wake()
+      if (this.#isAnyPeerAhead()) this.#wakeFetcher()
     })
   }
 
   /** Requests a missing final block at once. */
   wantBlock(height: number): void {
-    this.#peerHeights.claimForAll(height)
-    this.#wake()
+    this.#peerHeights.noteClaimOfAll(height)
+    this.#wakeFetcher()
   }
 
   /**
@@ -216,30 +221,35 @@ export class BlockSync {
    * cannot be final before then.
    */
   expectBlock(height: number): void {
-    if (height > this.#dependencies.chain.height() && this.#overdueTimer === undefined) this.#pollSoon(0)
+    if (height > this.#dependencies.chain.height() && this.#overdueTimer === undefined)
+      this.#scheduleOverduePoll(0)
   }
 
-  #pollSoon(turn: number): void {
+  #scheduleOverduePoll(turn: number): void {
     const { clock, transport } = this.#dependencies
     if (this.#stopping.signal.aborted) return
     this.#overdueTimer = clock.setTimer(OVERDUE_STATUS_INTERVAL_MS, () => {
       const nodes = this.nodes()
-      const kept = nodes.filter((peer) => transport.isPersistent?.(peer) === true)
-      const others = nodes.filter((peer) => !kept.includes(peer))
-      for (const peer of [kept, others].flatMap((group) => pick(group, OVERDUE_STATUS_PEERS, turn)))
-        this.#onceAtATime(this.#overdueAsks, peer, () => this.#askOne(peer))
-      this.#pollSoon(turn + 1)
+      const persistent = nodes.filter((peer) => transport.isPersistent?.(peer) === true)
+      const others = nodes.filter((peer) => !persistent.includes(peer))
+      for (const peer of [persistent, others].flatMap((group) =>
+        pickInTurn(group, OVERDUE_STATUS_PEERS, turn),
+      ))
+        this.#runOncePerPeer(this.#overdueRequests, peer, () => this.#fetchStatus(peer))
+      this.#scheduleOverduePoll(turn + 1)
     })
   }
 
-  async #keepAsking(): Promise<void> {
+  async #keepPolling(): Promise<void> {
     const { signal } = this.#stopping
     while (!signal.aborted) {
       this.#listener?.onPoll()
-      await this.#askStatus()
+      await this.#pollPeers()
+
       this.#hasAskedEnough ||= this.#hasEnoughAnswers()
       this.#updateCaughtUp()
-      if (this.#isHigherKnown()) this.#wake()
+      if (this.#isAnyPeerAhead()) this.#wakeFetcher()
+
       const waitMs = this.#isStarting ? START_STATUS_INTERVAL_MS : STATUS_INTERVAL_MS
       await sleep(this.#dependencies.clock, waitMs, signal)
     }
@@ -249,17 +259,17 @@ export class BlockSync {
     const { signal } = this.#stopping
     while (!signal.aborted) {
       this.#waking = new AbortController()
-      if (this.#isHigherKnown()) await this.#fetching.run(signal)
+      if (this.#isAnyPeerAhead()) await this.#fetcher.run(signal)
       await sleep(this.#dependencies.clock, STATUS_INTERVAL_MS, this.#waking.signal, signal)
     }
   }
 
-  #isHigherKnown(): boolean {
-    return this.#peerHeights.above(this.#dependencies.chain.height()).length > 0
+  #isAnyPeerAhead(): boolean {
+    return this.#peerHeights.listPeersAbove(this.#dependencies.chain.height()).length > 0
   }
 
-  #wake(): void {
-    this.#fetching.wake()
+  #wakeFetcher(): void {
+    this.#fetcher.wake()
     this.#waking.abort()
   }
 
@@ -277,15 +287,18 @@ export class BlockSync {
   #updateCaughtUp(): void {
     if (this.#stopping.signal.aborted) return
     if (this.#isStarting && this.#hasAskedEnough)
-      this.#isStarting = this.#fetching.mayBeBehind && this.#isHigherKnown()
-    const isBehind = this.#fetching.isBehind || this.#dependencies.chain.isBelowPin()
+      this.#isStarting = this.#fetcher.mayBeBehind && this.#isAnyPeerAhead()
+
+    const isBehind = this.#fetcher.isBehind || this.#dependencies.chain.isBelowPin()
     const isCaughtUp = !this.#isStarting && !isBehind
     const hasWaited = this.#dependencies.clock.monotonic() - this.#startedAt >= BLOCKS_TIMEOUT_MS
     const mayVote = isCaughtUp || (hasWaited && this.#hasAskedEnough && !isBehind)
+
     if (mayVote !== this.#mayVote) {
       this.#mayVote = mayVote
       this.#listener?.onMayVote(mayVote)
     }
+
     if (isCaughtUp === this.#isCaughtUp) return
     this.#isCaughtUp = isCaughtUp
     const height = this.#dependencies.chain.height()
@@ -294,7 +307,7 @@ export class BlockSync {
     this.#dependencies.logger[level](isCaughtUp ? 'caught up' : 'catching up', { height })
   }
 
-  async #askStatus(): Promise<void> {
+  async #pollPeers(): Promise<void> {
     const { transport, chain } = this.#dependencies
     const isResting = this.#listener?.isResting()
     const isFlowing = this.#isCaughtUp && this.#listener?.isFlowing()
@@ -302,49 +315,54 @@ export class BlockSync {
       if (isResting) return RESTING_STATUS_INTERVAL_MS
       return isFlowing && Math.abs(height - chain.height()) <= 1 ? FLOWING_STATUS_INTERVAL_MS : 0
     }
+
     const nodes = this.#isStarting
       ? transport.peers().map(({ id }) => id)
-      : this.#peerHeights.worthAsking(pauseMs)
+      : this.#peerHeights.selectPeersToPoll(pauseMs)
+
     // Pick validators and configured peers separately from other peers, so that unknown peers cannot crowd
     // them out.
     const isPersistent = (peer: PeerName): boolean => transport.isPersistent?.(peer) === true
     const groups = [nodes.filter(isPersistent), nodes.filter((peer) => !isPersistent(peer))]
-    const turn = this.#turns++
-    const asked = groups.flatMap((group) => pick(group, MAX_STATUS_PEERS, turn))
-    await Promise.all(asked.map((peer) => this.#askOne(peer)))
+    const turn = this.#pollCount++
+    const asked = groups.flatMap((group) => pickInTurn(group, MAX_STATUS_PEERS, turn))
+    await Promise.all(asked.map((peer) => this.#fetchStatus(peer)))
   }
 
-  #compare(peer: PeerName): void {
-    this.#onceAtATime(this.#comparisons, peer, () => this.#fetching.compare(peer, this.#stopping.signal))
+  #compareHeads(peer: PeerName): void {
+    this.#runOncePerPeer(this.#comparisons, peer, () =>
+      this.#fetcher.checkForFork(peer, this.#stopping.signal),
+    )
   }
 
-  #onceAtATime(underWay: Map<PeerName, Promise<void>>, peer: PeerName, work: () => Promise<void>): void {
+  #runOncePerPeer(underWay: Map<PeerName, Promise<void>>, peer: PeerName, work: () => Promise<void>): void {
     if (underWay.has(peer)) return
-    const working = this.#guarded(work())
+    const working = this.#stopOnFailure(work())
     underWay.set(peer, working)
     void working.then(() => underWay.delete(peer))
   }
 
-  async #askOne(peer: PeerName): Promise<void> {
+  async #fetchStatus(peer: PeerName): Promise<void> {
     const { transport, chain, logger, clock } = this.#dependencies
-    const ends = linkAbort(this.#stopping.signal)
-    const timer = clock.setTimer(STATUS_TIMEOUT_MS, ends.abort)
+    const requestEnd = linkAbort(this.#stopping.signal)
+    const timer = clock.setTimer(STATUS_TIMEOUT_MS, requestEnd.abort)
     const askedAt = clock.now()
-    const { signal } = ends
+    const { signal } = requestEnd
     try {
       for await (const chunk of transport.request(peer, 'status', new Uint8Array(0), signal)) {
         const status = decodeStatus(chunk)
         if (!status.ok || !equalBytes(status.value.networkId, this.#options.networkId)) {
           return transport.penalise(peer, PENALTY_BAD_BLOCK, 'a status of another network')
         }
+
         const { height, blockId: id } = status.value
-        this.#peerHeights.answered(peer, status.value, askedAt)
+        this.#peerHeights.noteStatus(peer, status.value, askedAt)
         await this.#listener?.onNode(peer, status.value, signal)
-        if (height > chain.height()) this.#wake()
+        if (height > chain.height()) this.#wakeFetcher()
         // The peer claims a different block at our height: either it lies or the chain has forked. Fetch its
         // block to find out.
         if (height > 0 && height === chain.height() && !equalBytes(id, chain.state().head.id))
-          this.#compare(peer)
+          this.#compareHeads(peer)
       }
     } catch (error) {
       if (error instanceof NodeError || !(error instanceof NetworkError)) throw error
@@ -352,17 +370,17 @@ export class BlockSync {
       // (T38).
       if (this.#peerHeights.hasAnswered(peer))
         logger.debug('a peer sent no status', { peer, code: error.code })
-      this.#peerHeights.silent(peer)
+      this.#peerHeights.noteSilence(peer)
     } finally {
       timer.cancel()
-      ends.letGo()
+      requestEnd.letGo()
     }
   }
 }
 
 /** Picks at most `count` items. Successive turns rotate through the list. */
-function pick<T>(all: readonly T[], count: number, turn: number): readonly T[] {
-  if (all.length <= count) return all
-  const first = (turn * count) % all.length
-  return [...all.slice(first), ...all.slice(0, first)].slice(0, count)
+function pickInTurn<T>(items: readonly T[], count: number, turn: number): readonly T[] {
+  if (items.length <= count) return items
+  const first = (turn * count) % items.length
+  return [...items.slice(first), ...items.slice(0, first)].slice(0, count)
 }

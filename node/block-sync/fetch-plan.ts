@@ -49,7 +49,8 @@ export function planFetches(view: FetchView): readonly FetchRange[] {
   const { head, underWay, heldBytes } = view
   const free = [...view.free]
   const ranges: FetchRange[] = []
-  const give = (from: number, to: number): number | undefined => {
+
+  const assignToPeer = (from: number, to: number): number | undefined => {
     const index = free.findIndex(({ height }) => height >= from)
     const [chosen] = index < 0 ? [] : free.splice(index, 1)
     if (chosen === undefined) return undefined
@@ -57,8 +58,9 @@ export function planFetches(view: FetchView): readonly FetchRange[] {
     ranges.push({ peer: chosen.peer, from, to: end })
     return end
   }
-  const late = lateRange(view)
-  if (late !== undefined) give(head + 1, late.to)
+
+  const overdue = findOverdueRange(view)
+  if (overdue !== undefined) assignToPeer(head + 1, overdue.to)
 
   const isWanted = (height: number): boolean =>
     !view.hasArrived(height) && !underWay.some(({ from, to }) => from <= height && height < to)
@@ -69,12 +71,14 @@ export function planFetches(view: FetchView): readonly FetchRange[] {
       from++
       continue
     }
+
     const count = underWay.length + ranges.length
     const reserved = heldBytes + (count + 1) * SYNC_RANGE_BYTES
     if (from !== head + 1 && (count >= SYNC_RANGES || reserved > SYNC_BUFFER_BYTES)) break
+
     let to = from + 1
     while (to < from + SYNC_BATCH_BLOCKS && to <= last && isWanted(to)) to++
-    const end = give(from, to)
+    const end = assignToPeer(from, to)
     // Stop if no idle peer has this height, because then no idle peer has a higher one either.
     if (end === undefined) break
     from = end
@@ -86,13 +90,15 @@ export function planFetches(view: FetchView): readonly FetchRange[] {
  * Returns the requested range that contains the next block to import, if that request is overdue and no
  * second peer has been asked yet.
  */
-function lateRange({ head, nowMs, free, underWay, hasArrived }: FetchView): FetchRange | undefined {
+function findOverdueRange({ head, nowMs, free, underWay, hasArrived }: FetchView): FetchRange | undefined {
   if (hasArrived(head + 1)) return undefined
   const awaited = underWay.filter(({ from, to }) => from <= head + 1 && head + 1 < to)
-  const [only] = awaited
+  const [request] = awaited
   // The node counts as nearly caught up if at least one idle peer claims a height just above ours. If the
   // highest claim were used instead, a faulty peer could lengthen the wait.
   const isNear = free.some(({ height }) => head < height && height <= head + SYNC_NEAR_BLOCKS)
   const waitMs = isNear ? SYNC_GRACE_MS : SYNC_HEDGE_MS
-  return awaited.length === 1 && only !== undefined && nowMs - only.sinceMs >= waitMs ? only : undefined
+  return awaited.length === 1 && request !== undefined && nowMs - request.sinceMs >= waitMs
+    ? request
+    : undefined
 }

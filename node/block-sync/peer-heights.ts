@@ -60,12 +60,12 @@ export class PeerHeights {
 
   /** Whether a peer has ever answered a status request. Nodes answer such requests, and clients do not. */
   hasAnswered(peer: PeerName): boolean {
-    return this.#of(peer).clockLeadMs !== undefined
+    return this.#recordOf(peer).clockLeadMs !== undefined
   }
 
   /** Returns how far the peer's clock is ahead of ours, if it has sent a status. */
   clockLeadMs(peer: PeerName): number | undefined {
-    return this.#of(peer).clockLeadMs
+    return this.#recordOf(peer).clockLeadMs
   }
 
   /**
@@ -73,73 +73,82 @@ export class PeerHeights {
    * last one.
    */
   answersSince(peer: PeerName): number | undefined {
-    return this.#of(peer).answers?.since
+    return this.#recordOf(peer).answers?.since
   }
 
   /** Lists the peers to ask for their status. Skips those that answered within the pause for their height. */
-  worthAsking(pauseMs: (height: number) => number): readonly PeerName[] {
+  selectPeersToPoll(pauseMs: (height: number) => number): readonly PeerName[] {
     const now = this.#clock.monotonic()
-    return this.#connected().filter((peer) => {
-      const { silentUntil, answers, height } = this.#of(peer)
+    return this.#connectedPeers().filter((peer) => {
+      const { silentUntil, answers, height } = this.#recordOf(peer)
       const isSkipped = answers !== undefined && now < answers.last + pauseMs(height)
-      if (isSkipped) this.#change(peer, { skippedAt: now })
+      if (isSkipped) this.#updateRecord(peer, { skippedAt: now })
       return silentUntil <= now && !isSkipped
     })
   }
 
   /** Records a peer's status. `askedAt` is when the request was sent, according to our wall clock. */
-  answered(
+  noteStatus(
     peer: PeerName,
     { height, time }: { readonly height: number; readonly time: number },
     askedAt: number,
   ): void {
     const now = this.#clock.now()
     const clockLeadMs = time > now ? time - now : Math.min(0, time - askedAt)
+
     const last = this.#clock.monotonic()
-    const before = this.#of(peer).answers
+    const before = this.#recordOf(peer).answers
     // Reset `since` after a long gap between answers. The peer was probably disconnected during the gap. It
     // did not miss any request, but only because none was sent.
-    const isAgain =
-      before !== undefined && last - Math.max(before.last, this.#of(peer).skippedAt ?? 0) <= STATUS_SILENCE_MS
-    this.#change(peer, { height, clockLeadMs, answers: { since: isAgain ? before.since : last, last } })
+    const isUnbroken =
+      before !== undefined &&
+      last - Math.max(before.last, this.#recordOf(peer).skippedAt ?? 0) <= STATUS_SILENCE_MS
+    this.#updateRecord(peer, {
+      height,
+      clockLeadMs,
+      answers: { since: isUnbroken ? before.since : last, last },
+    })
   }
 
-  silent(peer: PeerName): void {
+  noteSilence(peer: PeerName): void {
     const silentUntil = this.#clock.monotonic() + STATUS_SILENCE_MS
-    this.#change(peer, this.hasAnswered(peer) ? { answers: undefined } : { silentUntil })
+    this.#updateRecord(peer, this.hasAnswered(peer) ? { answers: undefined } : { silentUntil })
   }
 
   /**
    * Records a peer's claim that a height is final. Returns false if the peer has already claimed that height
    * or a higher one.
    */
-  claims(peer: PeerName, height: number): boolean {
-    if (height <= this.#of(peer).height) return false
-    this.#change(peer, { height })
+  noteClaim(peer: PeerName, height: number): boolean {
+    if (height <= this.#recordOf(peer).height) return false
+    this.#updateRecord(peer, { height })
     return true
   }
 
   /** Assumes that every connected peer has reached this height, which a quorum has finalised. */
-  claimForAll(height: number): void {
-    for (const peer of this.#connected()) this.claims(peer, height)
+  noteClaimOfAll(height: number): void {
+    for (const peer of this.#connectedPeers()) this.noteClaim(peer, height)
   }
 
   /** Lowers a peer's recorded height to the height of the last block that it has delivered. */
-  showed(peer: PeerName, height: number): void {
-    this.#change(peer, { height: Math.min(height, this.#of(peer).height) })
+  lowerHeight(peer: PeerName, height: number): void {
+    this.#updateRecord(peer, { height: Math.min(height, this.#recordOf(peer).height) })
   }
 
-  asked(peer: PeerName): void {
-    this.#change(peer, { askedAt: this.#clock.monotonic(), hasServed: false })
+  noteAsked(peer: PeerName): void {
+    this.#updateRecord(peer, { askedAt: this.#clock.monotonic(), hasServed: false })
   }
 
-  served(peer: PeerName): void {
-    this.#change(peer, { hasServed: true })
+  noteServed(peer: PeerName): void {
+    this.#updateRecord(peer, { hasServed: true })
   }
 
   avoid(peer: PeerName, forMs: number): void {
     const until = this.#clock.monotonic() + forMs
-    this.#change(peer, { avoidedUntil: Math.max(until, this.#of(peer).avoidedUntil), hasServed: false })
+    this.#updateRecord(peer, {
+      avoidedUntil: Math.max(until, this.#recordOf(peer).avoidedUntil),
+      hasServed: false,
+    })
   }
 
   /**
@@ -147,15 +156,15 @@ export class PeerHeights {
    * configured peers come first, because an attacker can claim a height under any number of peer ids. Next
    * come the peers that answered their last request in full, then the peers that were least recently asked.
    */
-  above(height: number): readonly { readonly peer: PeerName; readonly height: number }[] {
+  listPeersAbove(height: number): readonly { readonly peer: PeerName; readonly height: number }[] {
     const now = this.#clock.monotonic()
-    return this.#connected()
+    return this.#connectedPeers()
       .map((peer) => ({
         peer,
         isPersistent: this.#transport.isPersistent?.(peer) === true,
-        ...this.#of(peer),
+        ...this.#recordOf(peer),
       }))
-      .filter((one) => one.height > height && one.avoidedUntil <= now)
+      .filter((record) => record.height > height && record.avoidedUntil <= now)
       .sort(
         (a, b) =>
           Number(b.isPersistent) - Number(a.isPersistent) ||
@@ -164,15 +173,15 @@ export class PeerHeights {
       )
   }
 
-  #connected(): readonly PeerName[] {
+  #connectedPeers(): readonly PeerName[] {
     return this.#transport.peers().map(({ id }) => id)
   }
 
-  #of(peer: PeerName): PeerRecord {
+  #recordOf(peer: PeerName): PeerRecord {
     return this.#peers.get(peer) ?? UNKNOWN
   }
 
-  #change(peer: PeerName, change: Partial<PeerRecord>): void {
+  #updateRecord(peer: PeerName, change: Partial<PeerRecord>): void {
     // Treat a new peer as if it had just been asked, so that known peers are asked for blocks first.
     const before = this.#peers.get(peer) ?? { ...UNKNOWN, askedAt: this.#clock.monotonic() }
     this.#peers.set(peer, { ...before, ...change })

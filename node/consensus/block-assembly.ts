@@ -18,7 +18,7 @@
  * - A fetch that a stranger started never sends requests to persistent peers.
  */
 import { setMaxListeners } from 'node:events'
-import { fromHex, LruMap } from '../../core/base/index.ts'
+import { assert, fromHex, LruMap } from '../../core/base/index.ts'
 import type { Decoded, FindBelenios, ReferringBlock, WholeBlock } from '../../core/ledger/index.ts'
 import { decodeSparingWithId, MAX_BLOCK_BYTES, missingFrom, resolve } from '../../core/ledger/index.ts'
 import { NetworkError, type PeerName } from '../../network/index.ts'
@@ -54,17 +54,17 @@ export class BlockAssembly {
    * The most recently completed blocks, by id. They are cached because several peers send the same block, and
    * repeat it until its height is final.
    */
-  readonly #whole = new LruMap<WholeBlock>(MAX_WHOLE_BLOCKS)
+  readonly #completedBlocks = new LruMap<WholeBlock>(MAX_WHOLE_BLOCKS)
   readonly #fetches = new Set<Fetch>()
-  readonly #partly = new PartialBlocks()
-  readonly #shared = new SharedStreams()
+  readonly #partialBlocks = new PartialBlocks()
+  readonly #sharedStreams = new SharedStreams()
   /**
    * For each peer, a moving average of the milliseconds until a request is answered or fails. Each new
    * measurement is averaged with the previous value.
    */
-  readonly #answerMs = new LruMap<number>(MAX_PEER_RATE_LIMITERS)
+  readonly #responseMs = new LruMap<number>(MAX_PEER_RATE_LIMITERS)
   /** For each peer, how many of its messages are waiting for a fetch. */
-  readonly #ofPeer = new Map<PeerName, number>()
+  readonly #waitingByPeer = new Map<PeerName, number>()
 
   constructor(dependencies: BlockAssemblyDependencies) {
     this.#dependencies = dependencies
@@ -80,37 +80,43 @@ export class BlockAssembly {
    */
   async complete(block: ReferringBlock, from: PeerName): Promise<WholeBlock | false | undefined> {
     const { find } = this.#dependencies
-    const known = this.#whole.get(block.id)
-    if (known !== undefined) return haveSameItems(known.transactions, block.items) && known
+    const completed = this.#completedBlocks.get(block.id)
+    if (completed !== undefined) return haveSameItems(completed.transactions, block.items) && completed
+
     const missing = missingFrom(block, find)
-    if (missing.size === 0) return this.#resolve(block, find) ?? false
+    if (missing.size === 0) return this.#assemble(block, find) ?? false
+
     const isPersistent = this.#isPersistent(from)
-    const joined = [...this.#fetches].find(
-      (one) =>
-        one.block.id === block.id &&
-        one.isPersistent === isPersistent &&
-        haveSameItems(one.block.items, block.items),
+    const runningFetch = [...this.#fetches].find(
+      (fetch) =>
+        fetch.block.id === block.id &&
+        fetch.isPersistent === isPersistent &&
+        haveSameItems(fetch.block.items, block.items),
     )
-    joined?.senders.add(from)
-    if ((this.#ofPeer.get(from) ?? 0) >= MAX_ASSEMBLIES_PER_PEER) return undefined
-    if (!isPersistent && this.#waitingOfStrangers() >= MAX_ASSEMBLIES) return undefined
-    this.#count(from, 1)
+    runningFetch?.senders.add(from)
+
+    if ((this.#waitingByPeer.get(from) ?? 0) >= MAX_ASSEMBLIES_PER_PEER) return undefined
+    if (!isPersistent && this.#countWaitingOfStrangers() >= MAX_ASSEMBLIES) return undefined
+
+    this.#addWaiting(from, 1)
     try {
-      return await (joined ?? this.#begin(block, missing, from)).whole
+      return await (runningFetch ?? this.#startFetch(block, missing, from)).whole
     } finally {
-      this.#count(from, -1)
+      this.#addWaiting(from, -1)
     }
   }
 
-  #begin(block: ReferringBlock, missing: ReadonlySet<string>, from: PeerName): Fetch {
+  #startFetch(block: ReferringBlock, missing: ReadonlySet<string>, from: PeerName): Fetch {
     const senders = new Set([from])
-    const whole = this.#complete(block, missing, from, senders).finally(() => this.#fetches.delete(begun))
-    const begun: Fetch = { block, isPersistent: this.#isPersistent(from), senders, whole }
-    this.#fetches.add(begun)
-    return begun
+    const whole = this.#fetchAndAssemble(block, missing, from, senders).finally(() =>
+      this.#fetches.delete(fetch),
+    )
+    const fetch: Fetch = { block, isPersistent: this.#isPersistent(from), senders, whole }
+    this.#fetches.add(fetch)
+    return fetch
   }
 
-  async #complete(
+  async #fetchAndAssemble(
     block: ReferringBlock,
     missing: ReadonlySet<string>,
     from: PeerName,
@@ -118,103 +124,114 @@ export class BlockAssembly {
   ): Promise<WholeBlock | undefined> {
     const { find, logger } = this.#dependencies
     const isPersistent = this.#isPersistent(from)
-    const fetched = this.#partly.resume(block.id, missing)
-    await this.#fetch(missing, fetched, from, senders)
-    const all = (id: string): Decoded | undefined => fetched.find(id) ?? find(id)
-    const isWhole = missingFrom(block, all).size === 0
+    const fetched = this.#partialBlocks.resume(block.id, missing)
+    await this.#fetchMissing(missing, fetched, from, senders)
+
+    const findAnywhere = (id: string): Decoded | undefined => fetched.find(id) ?? find(id)
+    const isWhole = missingFrom(block, findAnywhere).size === 0
     const counts = { height: block.header.height, missing: missing.size, fetched: fetched.count }
     logger.debug('the transactions of a block are fetched', counts)
-    if (!isWhole) this.#partly.keep(block.id, fetched, senders, isPersistent)
-    return isWhole ? this.#resolve(block, all) : undefined
+    if (!isWhole) this.#partialBlocks.keep(block.id, fetched, senders, isPersistent)
+    return isWhole ? this.#assemble(block, findAnywhere) : undefined
   }
 
   /** Completes and remembers a block. Returns undefined if the transactions do not match its header. */
-  #resolve(block: ReferringBlock, find: BlockAssemblyDependencies['find']): WholeBlock | undefined {
+  #assemble(block: ReferringBlock, find: BlockAssemblyDependencies['find']): WholeBlock | undefined {
     const whole = resolve(block, find)
     if (!whole.ok) return undefined
-    this.#whole.set(block.id, whole.value)
-    this.#partly.forget(block.id)
+    this.#completedBlocks.set(block.id, whole.value)
+    this.#partialBlocks.forget(block.id)
     return whole.value
   }
 
   queues(): readonly QueueFill[] {
-    return [{ queue: 'blocks by reference', length: this.#waitingOfStrangers(), limit: MAX_ASSEMBLIES }]
+    return [{ queue: 'blocks by reference', length: this.#countWaitingOfStrangers(), limit: MAX_ASSEMBLIES }]
   }
 
   stop(): void {
     this.#stopping.abort()
   }
 
-  #noteAnswer(peer: PeerName, tookMs: number): void {
-    this.#answerMs.set(peer, ((this.#answerMs.get(peer) ?? tookMs) + tookMs) / 2)
+  #noteResponseTime(peer: PeerName, tookMs: number): void {
+    this.#responseMs.set(peer, ((this.#responseMs.get(peer) ?? tookMs) + tookMs) / 2)
   }
 
   #isPersistent(peer: PeerName): boolean {
     return this.#dependencies.transport.isPersistent?.(peer) === true
   }
 
-  #waitingOfStrangers(): number {
-    return [...this.#ofPeer].reduce((sum, [peer, count]) => sum + (this.#isPersistent(peer) ? 0 : count), 0)
+  #countWaitingOfStrangers(): number {
+    return [...this.#waitingByPeer].reduce(
+      (sum, [peer, count]) => sum + (this.#isPersistent(peer) ? 0 : count),
+      0,
+    )
   }
 
-  #count(from: PeerName, change: 1 | -1): void {
-    const ofPeer = (this.#ofPeer.get(from) ?? 0) + change
-    if (ofPeer === 0) this.#ofPeer.delete(from)
-    else this.#ofPeer.set(from, ofPeer)
+  #addWaiting(from: PeerName, change: 1 | -1): void {
+    const waiting = (this.#waitingByPeer.get(from) ?? 0) + change
+    if (waiting === 0) this.#waitingByPeer.delete(from)
+    else this.#waitingByPeer.set(from, waiting)
   }
 
   /** Fetches the missing transactions into `fetched`. Peers may be added to `senders` during the fetch. */
-  async #fetch(
+  async #fetchMissing(
     missing: ReadonlySet<string>,
     fetched: FetchedTransactions,
     from: PeerName,
     senders: ReadonlySet<PeerName>,
   ): Promise<void> {
     const { clock, nodes } = this.#dependencies
-    const over = linkAbort(this.#stopping.signal)
+    const fetchEnd = linkAbort(this.#stopping.signal)
     // Lift the listener limit, because each request adds a listener. The fetch's timeout bounds the number of
     // requests.
-    setMaxListeners(Number.POSITIVE_INFINITY, over.signal)
-    const timer = clock.setTimer(ASSEMBLY_TIMEOUT_MS, over.abort)
+    setMaxListeners(Number.POSITIVE_INFINITY, fetchEnd.signal)
+    const timer = clock.setTimer(ASSEMBLY_TIMEOUT_MS, fetchEnd.abort)
+
     const asked = new Set<PeerName>()
-    const isNew = (peer: PeerName): boolean => !asked.has(peer)
+    const isUnasked = (peer: PeerName): boolean => !asked.has(peer)
     const ask = async (peer: PeerName): Promise<void> => {
       asked.add(peer)
-      await this.#ask(peer, missing, fetched, over.signal)
-      if (fetched.count === missing.size || fetched.isTooLarge) over.abort()
+      await this.#askPeer(peer, missing, fetched, fetchEnd.signal)
+      if (fetched.count === missing.size || fetched.isTooLarge) fetchEnd.abort()
     }
+
     // Requests to a peer that has not sent the block go through `SharedStreams`, which may queue them. If
     // that peer sends the block in the meantime, the loop below asks the peer directly, and the queued
     // request is skipped.
     const hedge = (peer: PeerName): Promise<void> =>
       senders.has(peer)
         ? ask(peer)
-        : this.#shared.use(peer, from, over.signal, async () => (isNew(peer) ? ask(peer) : undefined))
+        : this.#sharedStreams.runInTurn(peer, from, fetchEnd.signal, async () =>
+            isUnasked(peer) ? ask(peer) : undefined,
+          )
+
     try {
-      const first = ask(from)
+      const firstRequest = ask(from)
       // Give the sender at most half of the fetch's timeout before asking other peers, because the sender may
       // be slow on purpose.
-      const usualMs = Math.max(ASSEMBLY_HEDGE_MS, 2 * (this.#answerMs.get(from) ?? 0))
+      const usualMs = Math.max(ASSEMBLY_HEDGE_MS, 2 * (this.#responseMs.get(from) ?? 0))
       const patienceMs = Math.min(usualMs, ASSEMBLY_TIMEOUT_MS / 2)
-      await Promise.race([first, sleep(clock, patienceMs, over.signal)])
-      if (over.signal.aborted) return
-      const all = [...new Set([...senders, ...nodes()])].filter(isNew)
-      const kept = this.#isPersistent(from) ? all.filter((peer) => this.#isPersistent(peer)) : []
-      const others = [...kept, ...all.filter((peer) => !this.#isPersistent(peer))]
-      const asking = [first, ...others.slice(0, ASSEMBLY_HEDGE_PEERS).map(hedge)]
+      await Promise.race([firstRequest, sleep(clock, patienceMs, fetchEnd.signal)])
+      if (fetchEnd.signal.aborted) return
+
+      const unasked = [...new Set([...senders, ...nodes()])].filter(isUnasked)
+      const persistent = this.#isPersistent(from) ? unasked.filter((peer) => this.#isPersistent(peer)) : []
+      const others = [...persistent, ...unasked.filter((peer) => !this.#isPersistent(peer))]
+      const requests = [firstRequest, ...others.slice(0, ASSEMBLY_HEDGE_PEERS).map(hedge)]
+
       // Peers that send the block later are asked one at a time, because each answer may be as large as a
       // block.
-      while (!over.signal.aborted) {
-        const pause = sleep(clock, ASSEMBLY_HEDGE_MS, over.signal)
-        const haveEnded = await Promise.race([Promise.all(asking).then(() => true), pause])
-        const next = [...senders].find(isNew)
-        if (over.signal.aborted || (haveEnded === true && next === undefined)) break
-        if (next !== undefined) asking.push(ask(next))
+      while (!fetchEnd.signal.aborted) {
+        const pause = sleep(clock, ASSEMBLY_HEDGE_MS, fetchEnd.signal)
+        const haveEnded = await Promise.race([Promise.all(requests).then(() => true), pause])
+        const nextSender = [...senders].find(isUnasked)
+        if (fetchEnd.signal.aborted || (haveEnded === true && nextSender === undefined)) break
+        if (nextSender !== undefined) requests.push(ask(nextSender))
       }
     } finally {
       timer.cancel()
-      over.abort()
-      over.letGo()
+      fetchEnd.abort()
+      fetchEnd.letGo()
     }
   }
 
@@ -222,33 +239,37 @@ export class BlockAssembly {
    * Asks one peer for the transactions that are still missing. A network error does not make the promise
    * reject.
    */
-  async #ask(
+  async #askPeer(
     peer: PeerName,
     missing: ReadonlySet<string>,
     fetched: FetchedTransactions,
     signal: AbortSignal,
   ): Promise<void> {
-    const wanted = [...missing].filter((id) => !fetched.find(id)).map((id) => fromHex(id, 32)!)
+    const wanted = [...missing].filter((id) => !fetched.find(id)).map(decodeId)
     if (wanted.length === 0 || fetched.isTooLarge) return
+
     const { clock, electionBy } = this.#dependencies
     const askedAt = clock.monotonic()
     let bytes = 0
     try {
-      for await (const offered of this.#transactions.ask(peer, wanted, signal)) {
-        if (bytes === 0) this.#noteAnswer(peer, clock.monotonic() - askedAt)
+      for await (const offered of this.#transactions.fetch(peer, wanted, signal)) {
+        if (bytes === 0) this.#noteResponseTime(peer, clock.monotonic() - askedAt)
         bytes += offered.bytes.length
+
         // Copy the bytes, because a view would keep the peer's whole message in memory.
         const decoded = decodeSparingWithId(new Uint8Array(offered.bytes), electionBy)
         // Stop reading if the peer sends a malformed or unrequested transaction, or more bytes than fit in a
         // block.
         if (!decoded.ok || !missing.has(decoded.value.id) || bytes > MAX_BLOCK_BYTES) return
-        const beside = fitting(decoded.value.transaction, offered.accelerator)
-        fetched.add(beside ? { ...decoded.value, accelerator: new Uint8Array(beside) } : decoded.value)
+        const accelerator = fitting(decoded.value.transaction, offered.accelerator)
+        fetched.add(
+          accelerator ? { ...decoded.value, accelerator: new Uint8Array(accelerator) } : decoded.value,
+        )
       }
     } catch (error) {
       if (!(error instanceof NetworkError)) this.#dependencies.onFailure(error)
     }
-    if (bytes === 0) this.#noteAnswer(peer, clock.monotonic() - askedAt)
+    if (bytes === 0) this.#noteResponseTime(peer, clock.monotonic() - askedAt)
   }
 }
 
@@ -259,6 +280,12 @@ interface Fetch {
   /** The peers that have sent this block with the same list of transactions. */
   readonly senders: Set<PeerName>
   readonly whole: Promise<WholeBlock | undefined>
+}
+
+function decodeId(id: string): Uint8Array {
+  const bytes = fromHex(id, 32)
+  assert(bytes !== undefined, 'a transaction id is 32 bytes in hexadecimal')
+  return bytes
 }
 
 /**

@@ -44,31 +44,33 @@ export interface BlockPacerDependencies {
   readonly workDueAt: () => number
   /**
    * Returns the time from the last block to an empty one, or undefined while the node rests. The caller must
-   * call `reconsider` when that changes.
+   * call `scheduleHeight` when that changes.
    */
   readonly idleMs: () => number | undefined
   readonly onWork: (height: number) => void
 }
 
 /** Returns the next time at which an election opens or closes, or 0 if an election needs a block at once. */
-const dueIn = memoize((state: State): number => (hasOutdatedWait(state) ? 0 : dueAt(liveElections(state))))
+const electionsDueAt = memoize((state: State): number =>
+  hasOutdatedWait(state) ? 0 : earliestTurnOf(liveElections(state)),
+)
 
 export class BlockPacer {
   readonly #parameters: () => Pick<Parameters, 'blockIntervalMs' | 'heartbeatMs'>
   readonly #dependencies: BlockPacerDependencies
-  #height = 0
+  #awaitedHeight = 0
   #workDueAt = 0
   #timer: Timer | undefined
   #intervalMs: number
   /** The number of ballots in each recent block, and when it became final by the monotonic clock. */
-  #recent: readonly { readonly at: number; readonly ballots: number }[] = []
+  #recentBlocks: readonly { readonly at: number; readonly ballots: number }[] = []
   /**
    * When the last height began on this node, on the monotonic clock. Undefined if the node did not take part
    * in that height.
    */
   #lastBegunAt: number | undefined
   /** When the present height began, on the monotonic clock; 0 if it has not begun. */
-  #workedAt = 0
+  #begunAt = 0
 
   /** `parameters` returns the parameters of the next block. */
   constructor(
@@ -86,21 +88,26 @@ export class BlockPacer {
    */
   afterCommit({ block }: Pick<CommittedBlock, 'block'>, begunAt?: number): void {
     this.#lastBegunAt = begunAt
-    this.#workedAt = 0
+    this.#begunAt = 0
+
     // After a full block, use the shortest interval, because waiting could not make the next block any
     // larger.
     const isFull = block.bytes.length >= FULL_BLOCK_SHARE * MAX_BLOCK_BYTES
     const transactions = isFull ? [] : block.transactions
     const ballots = transactions.filter(({ transaction }) => transaction.kind === 'ballot').length
+
     const now = this.#dependencies.clock.monotonic()
-    this.#recent = [...this.#recent.filter(({ at }) => at > now - RECENT_BALLOTS_MS), { at: now, ballots }]
-    const recent = isFull ? 0 : this.#recent.reduce((sum, one) => sum + one.ballots, 0)
-    this.#intervalMs = intervalAfter(transactions.length, this.#parameters(), recent)
+    this.#recentBlocks = [
+      ...this.#recentBlocks.filter(({ at }) => at > now - RECENT_BALLOTS_MS),
+      { at: now, ballots },
+    ]
+    const recentBallots = isFull ? 0 : this.#recentBlocks.reduce((sum, recent) => sum + recent.ballots, 0)
+    this.#intervalMs = intervalAfter(transactions.length, this.#parameters(), recentBallots)
   }
 
-  begin(height: number): void {
-    this.#height = height
-    this.reconsider()
+  awaitHeight(height: number): void {
+    this.#awaitedHeight = height
+    this.scheduleHeight()
   }
 
   /** Only work that is due before this block time can make the height begin sooner. */
@@ -108,32 +115,37 @@ export class BlockPacer {
     return this.#workDueAt
   }
 
-  /** Checks again whether the height may begin. Called when new work arrives or a timer fires. */
-  reconsider(): void {
+  /** Begins the awaited height if it is due, or else sets a timer. Call it again when new work arrives. */
+  scheduleHeight(): void {
     const { clock, chain, workDueAt, onWork } = this.#dependencies
     const heartbeatMs = this.#dependencies.idleMs()
     this.#timer?.cancel()
     this.#timer = undefined
     this.#workDueAt = 0
-    if (this.#height !== chain.height() + 1 || heartbeatMs === undefined) return
+
+    if (this.#awaitedHeight !== chain.height() + 1 || heartbeatMs === undefined) return
     this.#workDueAt = workDueAt()
-    const passedMs = clock.monotonic() - chain.committedAt()
+
+    const sinceCommitMs = clock.monotonic() - chain.committedAt()
     // Compare the elections' opening and closing times with the timestamp that the next block would get, not
     // with our clock. The chain's time may be ahead of our clock.
     const blockTime = Math.max(clock.now(), chain.state().head.time + 1)
-    const dueMs = Math.min(dueIn(chain.state()), this.#workDueAt) - blockTime
-    const idleMs = Math.min(heartbeatMs - passedMs, dueMs)
+    const dueMs = Math.min(electionsDueAt(chain.state()), this.#workDueAt) - blockTime
+    const idleMs = Math.min(heartbeatMs - sinceCommitMs, dueMs)
+
     // Always pause briefly after a commit, so that a slow validator can import the blocks that it has missed.
-    const leastMs = Math.min(COMMIT_PAUSE_MS, this.#intervalMs) - passedMs
-    const earliest = (this.#lastBegunAt ?? chain.committedAt()) + this.#intervalAt(blockTime)
-    const waitMs = Math.max(leastMs, earliest - clock.monotonic(), idleMs)
+    const pauseMs = Math.min(COMMIT_PAUSE_MS, this.#intervalMs) - sinceCommitMs
+    const earliestAt = (this.#lastBegunAt ?? chain.committedAt()) + this.#intervalAt(blockTime)
+    const waitMs = Math.max(pauseMs, earliestAt - clock.monotonic(), idleMs)
+
     if (waitMs > 0) {
-      this.#timer = clock.setTimer(waitMs, () => this.reconsider())
+      this.#timer = clock.setTimer(waitMs, () => this.scheduleHeight())
       return
     }
-    const height = this.#height
-    this.#height = 0
-    this.#workedAt = clock.monotonic()
+
+    const height = this.#awaitedHeight
+    this.#awaitedHeight = 0
+    this.#begunAt = clock.monotonic()
     onWork(height)
   }
 
@@ -144,23 +156,24 @@ export class BlockPacer {
   slackMs(): number {
     const { clock, chain } = this.#dependencies
     const blockTime = Math.max(clock.now(), chain.state().head.time)
-    const isNear = dueIn(chain.state()) - blockTime <= CLOSING_HURRY_MS + this.#intervalMs
+    const isTurnNear = electionsDueAt(chain.state()) - blockTime <= CLOSING_HURRY_MS + this.#intervalMs
     const isStretched = this.#intervalMs > this.#parameters().blockIntervalMs + BATCH_LEAD_MS
-    if (isNear || !isStretched || this.#lastBegunAt === undefined) return 0
+    if (isTurnNear || !isStretched || this.#lastBegunAt === undefined) return 0
+
     // Once a height has begun, its block is built, and the ballot can only reach the one after it.
-    const begunAt = Math.max(this.#lastBegunAt, this.#workedAt)
+    const begunAt = Math.max(this.#lastBegunAt, this.#begunAt)
     return Math.max(0, begunAt + this.#intervalMs - BATCH_LEAD_MS - clock.monotonic())
   }
 
   #intervalAt(blockTime: number): number {
-    const leftMs = dueIn(this.#dependencies.chain.state()) - blockTime
-    const isNear = leftMs > 0 && leftMs <= CLOSING_HURRY_MS
-    const longest = Math.max(BLOCK_INTERVAL_CLOSING_MS, this.#parameters().blockIntervalMs)
-    return isNear ? Math.min(this.#intervalMs, longest) : this.#intervalMs
+    const leftMs = electionsDueAt(this.#dependencies.chain.state()) - blockTime
+    const isTurnNear = leftMs > 0 && leftMs <= CLOSING_HURRY_MS
+    const longestMs = Math.max(BLOCK_INTERVAL_CLOSING_MS, this.#parameters().blockIntervalMs)
+    return isTurnNear ? Math.min(this.#intervalMs, longestMs) : this.#intervalMs
   }
 
   stop(): void {
-    this.#height = 0
+    this.#awaitedHeight = 0
     this.#timer?.cancel()
   }
 }
@@ -174,12 +187,12 @@ export function intervalAfter(
   { blockIntervalMs, heartbeatMs }: Pick<Parameters, 'blockIntervalMs' | 'heartbeatMs'>,
   ballots = 0,
 ): number {
-  const longest = Math.max(blockIntervalMs, Math.min(BLOCK_INTERVAL_MAX_MS, heartbeatMs))
+  const longestMs = Math.max(blockIntervalMs, Math.min(BLOCK_INTERVAL_MAX_MS, heartbeatMs))
   const crowdMs = Math.min(
     Math.max(0, ballots - CALM_BALLOTS) * BLOCK_INTERVAL_BALLOT_MS,
     BLOCK_INTERVAL_CROWD_MS,
   )
-  return Math.min(longest, blockIntervalMs + transactions * BLOCK_INTERVAL_TRANSACTION_MS + crowdMs)
+  return Math.min(longestMs, blockIntervalMs + transactions * BLOCK_INTERVAL_TRANSACTION_MS + crowdMs)
 }
 
 /**
@@ -187,7 +200,7 @@ export function intervalAfter(
  * phase, in which the ledger removes the electronic ballots of people who voted on paper. That phase needs
  * more blocks immediately.
  */
-export function dueAt(records: readonly ElectionRecord[]): number {
+export function earliestTurnOf(records: readonly ElectionRecord[]): number {
   let due = Number.POSITIVE_INFINITY
   for (const record of records) due = Math.min(due, statusOf(record) === 'sorting' ? 0 : nextTurnOf(record))
   return due

@@ -32,7 +32,7 @@ import {
   MAX_CLOCK_LEAD_MS,
 } from './limits.ts'
 
-type Dated = Pick<WholeBlock, 'id' | 'header' | 'transactions'>
+type DatedBlock = Pick<WholeBlock, 'id' | 'header' | 'transactions'>
 
 export class BlockTimes {
   readonly #clock: Clock
@@ -62,7 +62,7 @@ export class BlockTimes {
    * Waits until the time of a proposed next block is at most `MAX_CLOCK_LEAD_MS` ahead of our clock [T1].
    * Stops waiting when `isExempt` returns true or the signal is aborted.
    */
-  async untilNear({ header }: Dated, isExempt: () => boolean, signal: AbortSignal): Promise<void> {
+  async waitUntilTimely({ header }: DatedBlock, isExempt: () => boolean, signal: AbortSignal): Promise<void> {
     if (header.time <= this.#chain.state().head.time + 1) return
     while (!signal.aborted && !isExempt()) {
       const leadMs = header.time - MAX_CLOCK_LEAD_MS - this.#clock.now()
@@ -77,19 +77,23 @@ export class BlockTimes {
    * - Its old timestamp would postpone an election's opening, its closing, or a deadline of its key ceremony.
    *   Or it would date transactions back into a rest, whose remainder would then count as a standstill.
    */
-  isLate(block: Dated, round: number): boolean {
+  isLate(block: DatedBlock, round: number): boolean {
     const ageMs = this.#clock.now() - block.header.time
     if (this.#ages.get(block.id) === undefined) this.#ages.set(block.id, ageMs)
+
     const excessMs = ageMs - maxDelayMs(round) - this.#usualAgeMs
-    if (excessMs > 0 && block.transactions.length > 0 && restsUntil(this.#chain.state()) !== undefined)
-      return true
-    return excessMs > 0 && isDueWithin(this.#chain.state(), block.header.time, block.header.time + excessMs)
+    if (excessMs <= 0) return false
+
+    const state = this.#chain.state()
+    const isDatedIntoRest = block.transactions.length > 0 && restsUntil(state) !== undefined
+    return isDatedIntoRest || isDueWithin(state, block.header.time, block.header.time + excessMs)
   }
 
   /** Records that a block became final. `n` is the number of validators at its height. */
-  finalised(id: BlockId, n: number): void {
+  noteFinalised(id: BlockId, n: number): void {
     const ageMs = this.#ages.get(id)
     if (ageMs === undefined) return
+
     const needed = maxFaulty(n) + 1
     this.#finalAges = [ageMs, ...this.#finalAges].slice(0, needed)
     this.#usualAgeMs = this.#finalAges.length < needed ? 0 : Math.max(0, Math.min(...this.#finalAges))
@@ -114,6 +118,7 @@ export function isDueWithin(state: State, from: number, to: number): boolean {
     const { draft } = record
     if (isWithin(nextTurnOf(record))) return true
     if (!isDraft(record)) return false
+
     const deadline = electionCeremony(state, draft.uuid)?.deadline
     return isWithin(draft.opensAt) || (deadline !== undefined && isWithin(deadline))
   })

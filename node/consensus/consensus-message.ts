@@ -37,8 +37,7 @@ export function statementKey(signed: Signed): string {
   return `${slotKey(signed)}/${statement.prepared?.round}/${statement.prepared?.blockId}`
 }
 
-/** Whether the state of the consensus core contains this statement. */
-export function isHeld(signed: Signed, state: State): boolean {
+export function hasStatement(state: State, signed: Signed): boolean {
   const { validator, statement } = signed
   const votes = state.rounds.get(statement.round)
   const held = [
@@ -49,7 +48,7 @@ export function isHeld(signed: Signed, state: State): boolean {
     state.farRoundChanges.get(validator),
   ]
   const key = statementKey(signed)
-  return held.some((one) => one !== undefined && statementKey(one) === key)
+  return held.some((vote) => vote !== undefined && statementKey(vote) === key)
 }
 
 /**
@@ -62,15 +61,17 @@ export function attachedBlockId({ signed: { statement } }: Message): BlockId | u
 }
 
 /** Encodes a message for peers. The block lists only the ids of its transactions. */
-export function envelopeOf(message: Message, block: WholeBlock | undefined, repeat?: number): Uint8Array {
+export function encodeWithBlock(
+  message: Message,
+  block: WholeBlock | undefined,
+  repeat?: number,
+): Uint8Array {
   return encodeEnvelope(
     present({ message: encodeMessage(message), block: block && encodeReferring(block), repeat }),
   )
 }
 
-/**
- * Returns the id of the block that an input of the consensus core refers to, or undefined if there is none.
- */
+/** Returns the id of the block that an input of the consensus core refers to, if there is one. */
 export function blockIdOf(input: Input): BlockId | undefined {
   if (input.type === 'message') return attachedBlockId(input.message)
   return input.type === 'blockBuilt' || input.type === 'blockChecked' ? input.blockId : undefined

@@ -7,7 +7,7 @@
  */
 
 import { type Evidence, type Signed, statementBytes, type ValidatorSet } from '../../consensus/index.ts'
-import { compareBytes, equalBytes, toHex } from '../../core/base/index.ts'
+import { assert, compareBytes, equalBytes, toHex } from '../../core/base/index.ts'
 import type { Conviction, SignedContent, TransactionOf } from '../../core/ledger/index.ts'
 import {
   convictions,
@@ -38,8 +38,9 @@ export class EvidenceSubmitter {
   }
 
   afterCommit({ height, state }: CommittedBlock): void {
-    for (const conviction of convictions(state)) if (conviction.height === height) this.#log(conviction)
-    for (const name of [...this.#waiting.keys()]) this.#offer(name)
+    for (const conviction of convictions(state))
+      if (conviction.height === height) this.#logConviction(conviction)
+    for (const publicKey of [...this.#waiting.keys()]) this.#addToMempool(publicKey)
   }
 
   /** Submits evidence whose signatures were verified. A validator ignores evidence against itself. */
@@ -47,30 +48,33 @@ export class EvidenceSubmitter {
     const { networkId, validatorSets } = this.#options
     const { validator, statement } = evidence.first
     const { height } = statement
-    const name = validatorSets.nameOf(evidence.first)
-    if (name === undefined || validatorSets.selfAt(height)?.index === validator || this.#waiting.has(name))
-      return
+    const publicKey = validatorSets.signerKeyOf(evidence.first)
+    const isAgainstUs = validatorSets.selfAt(height)?.index === validator
+    if (publicKey === undefined || isAgainstUs || this.#waiting.has(publicKey)) return
+
     const bytes = encodeTransaction(evidenceTransaction(evidence, validatorSets.at(height), networkId))
-    this.#waiting.set(name, { height, bytes })
-    this.#offer(name)
+    this.#waiting.set(publicKey, { height, bytes })
+    this.#addToMempool(publicKey)
   }
 
-  #log({ validator: key, slot, height: since, evidence }: Conviction): void {
+  #logConviction({ validator: key, slot, height: since, evidence }: Conviction): void {
     const { validators } = genesisAt(this.#dependencies.chain.state(), slot.height)
     const validator = validators.find(({ publicKey }) => equalBytes(publicKey, key))?.name
     const fields = { validator, publicKey: toHex(key), ...slot, since, evidence: toHex(evidence) }
     this.#dependencies.logger.error('a validator is convicted on the chain', fields)
   }
 
-  #offer(publicKey: string): void {
+  #addToMempool(publicKey: string): void {
     const { chain, mempool, logger, onFailure } = this.#dependencies
     const waiting = this.#waiting.get(publicKey)
     if (waiting === undefined) return
+
     const { height, bytes } = waiting
     if (convictions(chain.state()).some(({ validator }) => toHex(validator) === publicKey)) {
       this.#waiting.delete(publicKey)
       return
     }
+
     mempool.add(bytes, undefined, true).then(({ code, detail }) => {
       if (code === 'accepted') logger.info('evidence waits in the pool', { height, publicKey })
       else if (code !== 'known')
@@ -85,17 +89,20 @@ export function evidenceTransaction(
   networkId: Uint8Array,
 ): TransactionOf<'evidence'> {
   const { kind, height, round } = first.statement
-  const content = ({ statement, signature }: Signed): SignedContent => ({
+  const validator = validators.keys[first.validator]
+  assert(validator !== undefined, 'verified evidence names a validator of its height')
+
+  const contentOf = ({ statement, signature }: Signed): SignedContent => ({
     content: statementBytes(networkId, statement).slice(-STATEMENT_CONTENT_BYTES),
     signature,
   })
-  const [one, other] = [content(first), content(second)]
-  const ascends = compareBytes(one.content, other.content) < 0
+  const [earlier, later] = [contentOf(first), contentOf(second)]
+  const isAscending = compareBytes(earlier.content, later.content) < 0
   return {
     kind: 'evidence',
-    validator: validators.keys[first.validator]!,
+    validator,
     slot: { kind, height, round },
-    first: ascends ? one : other,
-    second: ascends ? other : one,
+    first: isAscending ? earlier : later,
+    second: isAscending ? later : earlier,
   }
 }

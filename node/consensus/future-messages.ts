@@ -7,17 +7,17 @@ import type { WholeBlock } from '../../core/ledger/index.ts'
 import { statementKey } from './consensus-message.ts'
 import { MAX_HEIGHTS_AHEAD, MAX_INBOX_BYTES_PER_VALIDATOR, MAX_INBOX_PER_VALIDATOR } from './limits.ts'
 
-interface Kept {
+interface FutureMessage {
   readonly message: AuthenticMessage
   readonly block: WholeBlock | undefined
 }
 
 export class FutureMessages {
-  readonly #kept = new Map<number, Kept[]>()
+  readonly #byValidator = new Map<number, FutureMessage[]>()
 
   /** The largest number of messages that this buffer holds from any one validator. */
-  get fullest(): number {
-    return Math.max(0, ...[...this.#kept.values()].map(({ length }) => length))
+  get longestQueue(): number {
+    return Math.max(0, ...[...this.#byValidator.values()].map(({ length }) => length))
   }
 
   /**
@@ -27,27 +27,33 @@ export class FutureMessages {
   put(message: AuthenticMessage, block: WholeBlock | undefined, height: number): void {
     const { statement, validator } = message.signed
     if (statement.height < height || statement.height > height + MAX_HEIGHTS_AHEAD) return
-    const kept = this.#kept.get(validator) ?? []
+
+    const kept = this.#byValidator.get(validator) ?? []
     // Keep each statement only once. Otherwise any peer could fill a validator's space with copies.
     const key = statementKey(message.signed)
-    if (kept.some((one) => statementKey(one.message.signed) === key)) return
-    const bytes = kept.reduce((sum, one) => sum + (one.block?.bytes.length ?? 0), block?.bytes.length ?? 0)
+    if (kept.some((earlier) => statementKey(earlier.message.signed) === key)) return
+
+    const bytes = kept.reduce(
+      (sum, earlier) => sum + (earlier.block?.bytes.length ?? 0),
+      block?.bytes.length ?? 0,
+    )
     if (kept.length >= MAX_INBOX_PER_VALIDATOR || bytes > MAX_INBOX_BYTES_PER_VALIDATOR) return
+
     kept.push({ message, block })
-    this.#kept.set(validator, kept)
+    this.#byValidator.set(validator, kept)
   }
 
   /**
    * Removes and returns the messages for a height. They are grouped by validator, and in order of arrival
    * within each group. Drops the messages for lower heights.
    */
-  take(height: number): readonly Kept[] {
-    const taken: Kept[] = []
-    for (const [validator, all] of [...this.#kept]) {
-      const later = all.filter(({ message }) => message.signed.statement.height > height)
-      taken.push(...all.filter(({ message }) => message.signed.statement.height === height))
-      if (later.length === 0) this.#kept.delete(validator)
-      else this.#kept.set(validator, later)
+  take(height: number): readonly FutureMessage[] {
+    const taken: FutureMessage[] = []
+    for (const [validator, messages] of [...this.#byValidator]) {
+      const later = messages.filter(({ message }) => message.signed.statement.height > height)
+      taken.push(...messages.filter(({ message }) => message.signed.statement.height === height))
+      if (later.length === 0) this.#byValidator.delete(validator)
+      else this.#byValidator.set(validator, later)
     }
     return taken
   }

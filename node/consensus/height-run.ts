@@ -47,7 +47,7 @@ import { blockIdOf } from './consensus-message.ts'
 import { MAX_BLOCKS_PER_HEIGHT } from './limits.ts'
 import { type PendingEffect, PendingEffects } from './pending-effects.ts'
 import type { Proposer } from './proposer.ts'
-import { completedInput, shortInput } from './short-round-change.ts'
+import { completeInput, shortenInput } from './short-round-change.ts'
 import type { OwnSeat } from './validator-sets.ts'
 import { VoteSigner, type VoteSignerDependencies, type VoteSignerOptions } from './vote-signer.ts'
 import { decodeRecord, encodeRecord, isSilent } from './wal-record.ts'
@@ -66,7 +66,7 @@ export interface HeightRunDependencies extends VoteSignerDependencies {
   readonly times: BlockTimes
   readonly proposer: Proposer
   /** Queues work behind all earlier inputs of the consensus core. If the work fails, the node stops. */
-  readonly post: (work: () => Promise<void>) => void
+  readonly enqueue: (work: () => Promise<void>) => void
   /** Called when a validator has signed two conflicting statements. */
   readonly onEvidence: (evidence: Evidence) => void
 }
@@ -76,11 +76,11 @@ export class HeightRun {
   /** When this height began on this node, by the monotonic clock. Undefined until it has begun. */
   begunAt: number | undefined
   readonly #dependencies: HeightRunDependencies
-  readonly #requests: PendingEffects
+  readonly #pendingEffects: PendingEffects
   readonly #blocks = new LruMap<WholeBlock>(MAX_BLOCKS_PER_HEIGHT)
-  readonly #journalledBlocks = new Set<BlockId>()
+  readonly #blocksInWal = new Set<BlockId>()
   readonly #signer: VoteSigner | undefined
-  readonly #ending = new AbortController()
+  readonly #ended = new AbortController()
   readonly #hasShortForms: boolean
   #state: State
   #roundTimer: Timer | undefined
@@ -92,10 +92,11 @@ export class HeightRun {
     this.height = options.height
     this.#hasShortForms = options.hasShortForms
     this.#dependencies = dependencies
+
     const { height, validators, timing, self } = options
-    this.#requests = new PendingEffects(self?.index)
+    this.#pendingEffects = new PendingEffects(self?.index)
     this.#signer = self && new VoteSigner({ ...options, self }, dependencies, (id) => this.#blocks.get(id))
-    this.#state = createState({ height, validators, timing, ...(self && { self: self.index }) })
+    this.#state = createState(present({ height, validators, timing, self: self?.index }))
   }
 
   report(): HeightReport {
@@ -118,19 +119,18 @@ export class HeightRun {
     return this.#isOver
   }
 
-  /**
-   * Rebuilds the consensus state from the WAL's records. Signs and sends nothing, and starts no timer.
-   */
+  /** Rebuilds the consensus state from the WAL's records. Signs and sends nothing, and starts no timer. */
   replay(records: readonly Uint8Array[]): void {
-    this.#trace('replay', ['R21'])
+    this.#logStep('replay', ['R21'])
     for (const [index, bytes] of records.entries()) {
       if (index === 0 && isSilent(records)) continue
       const record = decodeRecord(bytes)
       if (!record.ok) {
         throw new NodeError('storage-damaged', `journal record ${index}: ${record.error.detail}`)
       }
+
       const { block } = record.value
-      const input = completedInput(record.value.input, this.#state)
+      const input = completeInput(record.value.input, this.#state)
       if (block !== undefined) this.#restoreBlock(input, block, index)
       if (input.type === 'message') this.#signer?.remember(input.message)
       this.#step(input)
@@ -138,8 +138,8 @@ export class HeightRun {
   }
 
   /** Commits this height's block if the replayed WAL shows that it is already final. Signs nothing. */
-  async recover(): Promise<void> {
-    await this.#carryOutRequests([])
+  async commitIfFinal(): Promise<void> {
+    await this.#carryOutEffects([])
   }
 
   /** Starts to take part in this height: carries out the consensus core's pending and future requests. */
@@ -148,7 +148,7 @@ export class HeightRun {
     this.#isActive = true
     this.#signer?.start()
     this.#dependencies.meter.consensus(phaseOf(this.#state))
-    await this.#carryOutRequests([])
+    await this.#carryOutEffects([])
   }
 
   /** Stops signing until the next call of `takePart`. */
@@ -163,15 +163,15 @@ export class HeightRun {
     this.#isActive = false
     this.#signer?.stop()
     this.#roundTimer?.cancel()
-    this.#ending.abort()
+    this.#ended.abort()
   }
 
-  block(id: BlockId): WholeBlock | undefined {
+  findBlock(id: BlockId): WholeBlock | undefined {
     return this.#blocks.get(id)
   }
 
   /** Finds a transaction in the blocks of this height, by id. */
-  transaction(id: string): Decoded | undefined {
+  findTransaction(id: string): Decoded | undefined {
     for (const [, block] of this.#blocks.entries()) {
       const found = transactionIn(block, id)
       if (found !== undefined) return found
@@ -185,11 +185,11 @@ export class HeightRun {
    */
   async feed(input: Input, block?: WholeBlock): Promise<CodedError<MessageRefusalCode> | undefined> {
     if (this.#isOver) return undefined
-    const effects = await this.#stepAndLog(
-      this.#isLate(input, block) ? { ...input, isLate: true } : input,
-      block,
-    )
-    await this.#carryOutRequests(effects)
+
+    const timedInput: Input = this.#isLate(input, block) ? { ...input, isLate: true } : input
+    const effects = await this.#stepAndAppend(timedInput, block)
+    await this.#carryOutEffects(effects)
+
     const refused = effects.find((effect) => effect.type === 'refuse')
     return refused?.reason
   }
@@ -199,28 +199,38 @@ export class HeightRun {
     const { chain, times } = this.#dependencies
     if (input.type !== 'message' || input.message.kind !== 'proposal' || block === undefined) return false
     const { signed, prepares } = input.message
+
     if (prepares.length > 0 || chain.height() >= this.height) return false
     return times.isLate(block, signed.statement.round)
   }
 
-  async #stepAndLog(input: Input, brought?: WholeBlock): Promise<readonly Effect[]> {
+  /** Steps the consensus core, keeps the input's block, and appends both to the WAL if a replay needs them. */
+  async #stepAndAppend(input: Input, attached?: WholeBlock): Promise<readonly Effect[]> {
     const isCommit = input.type === 'message' && input.message.kind === 'commit'
     if (isCommit && this.#signer !== undefined) this.#dependencies.sync.expectBlock(this.height)
+
     const before = this.#state
     const effects = this.#step(input)
-    const isIdle = this.#state === before && effects.every(({ type }) => type === 'refuse')
+    const changedNothing = this.#state === before && effects.every(({ type }) => type === 'refuse')
+
     const id = blockIdOf(input)
-    if (id !== undefined && brought !== undefined && (!isIdle || this.#requests.isAbout(id))) {
-      this.#blocks.set(id, brought)
+    if (
+      id !== undefined &&
+      attached !== undefined &&
+      (!changedNothing || this.#pendingEffects.needsBlock(id))
+    ) {
+      this.#blocks.set(id, attached)
     }
-    if (isIdle) {
-      if (id !== undefined && brought !== undefined) await this.#finaliseWith(id)
+
+    if (changedNothing) {
+      if (id !== undefined && attached !== undefined) await this.#finaliseIfCertified(id)
       return effects
     }
-    const block = id === undefined || this.#journalledBlocks.has(id) ? undefined : this.#blocks.get(id)
-    const written = this.#hasShortForms ? shortInput(input, before) : input
-    await this.#dependencies.wal.append(encodeRecord(present({ input: written, block: block?.bytes })))
-    if (id !== undefined && block !== undefined) this.#journalledBlocks.add(id)
+
+    const block = id === undefined || this.#blocksInWal.has(id) ? undefined : this.#blocks.get(id)
+    const storedInput = this.#hasShortForms ? shortenInput(input, before) : input
+    await this.#dependencies.wal.append(encodeRecord(present({ input: storedInput, block: block?.bytes })))
+    if (id !== undefined && block !== undefined) this.#blocksInWal.add(id)
     return effects
   }
 
@@ -228,45 +238,51 @@ export class HeightRun {
    * Whether a request from the consensus core can be carried out now. `checkBlock` must wait until this node
    * has the block's bytes. The bytes may be missing when a block from an earlier round is proposed again.
    */
-  #mayBegin(request: PendingEffect): boolean {
+  #mayStart(request: PendingEffect): boolean {
     if (request.type === 'finalise') return true
     return this.#isActive && (request.type !== 'checkBlock' || this.#blocks.has(request.blockId))
   }
 
   #step(input: Input): readonly Effect[] {
     const next = step(this.#state, input)
-    if (next.fired.size > 0) this.#trace(input.type, [...next.fired])
-    if (next.fired.has('R23') && input.type === 'message') this.#logLate(input.message)
+    if (next.fired.size > 0) this.#logStep(input.type, [...next.fired])
+    if (next.fired.has('R23') && input.type === 'message') this.#logLateProposal(input.message)
+
     this.#state = next.state
     if (this.#isActive) this.#dependencies.meter.consensus(phaseOf(next.state))
     if (phaseOf(next.state) !== 'waiting-for-work') this.begunAt ??= this.#dependencies.clock.monotonic()
-    this.#requests.answered(input)
-    for (const effect of next.effects) this.#requests.add(effect)
+
+    this.#pendingEffects.removeAnswered(input)
+    for (const effect of next.effects) this.#pendingEffects.add(effect)
     return next.effects
   }
 
   /** Carries out every pending request that can start now, and repeats until no new requests appear. */
-  async #carryOutRequests(effects: readonly Effect[]): Promise<void> {
-    this.#repeatAndReport(effects)
+  async #carryOutEffects(effects: readonly Effect[]): Promise<void> {
+    this.#resendAndReport(effects)
     for (;;) {
       if (this.#isOver) return
-      const requests = this.#requests.begin((request) => this.#mayBegin(request))
+      const requests = this.#pendingEffects.takeStartable((request) => this.#mayStart(request))
       if (requests.length === 0) return
+
       if (requests.some(({ type }) => type === 'sign' || type === 'finalise')) {
         await this.#dependencies.wal.sync()
       }
-      const own: AuthenticMessage[] = []
+
+      const ownMessages: AuthenticMessage[] = []
       for (const request of requests) {
         if (this.#isOver) return
         const message = await this.#carryOut(request)
-        if (message !== undefined) own.push(message)
+        if (message !== undefined) ownMessages.push(message)
       }
-      for (const message of own) this.#repeatAndReport(await this.#stepAndLog({ type: 'message', message }))
+
+      for (const message of ownMessages)
+        this.#resendAndReport(await this.#stepAndAppend({ type: 'message', message }))
     }
   }
 
   async #carryOut(request: PendingEffect): Promise<AuthenticMessage | undefined> {
-    const { post } = this.#dependencies
+    const { enqueue } = this.#dependencies
     switch (request.type) {
       case 'sign': {
         assert(this.#signer !== undefined, 'only a validator is asked to sign')
@@ -274,7 +290,7 @@ export class HeightRun {
         // current input was being processed, and this `HeightRun` cannot end until that input is done.
         const isFinal = this.#dependencies.chain.height() >= this.height
         const message = isFinal ? undefined : await this.#signer.sign(request.draft)
-        if (message === undefined) this.#requests.drop(request)
+        if (message === undefined) this.#pendingEffects.drop(request)
         return message
       }
       case 'finalise':
@@ -283,26 +299,26 @@ export class HeightRun {
       case 'setTimer':
         this.#roundTimer?.cancel()
         this.#roundTimer = this.#dependencies.clock.setTimer(request.afterMs, () =>
-          post(async () => void (await this.feed({ type: 'timeout', round: request.round }))),
+          enqueue(async () => void (await this.feed({ type: 'timeout', round: request.round }))),
         )
         return undefined
       case 'checkBlock':
-        this.#inBackground(() => this.#check(request.blockId))
+        this.#runInBackground(() => this.#checkBlock(request.blockId))
         return undefined
       case 'buildBlock':
-        this.#inBackground(() => this.#build(request.round))
+        this.#runInBackground(() => this.#buildBlock(request.round))
         return undefined
     }
   }
 
-  #inBackground(work: () => Promise<void>): void {
+  #runInBackground(work: () => Promise<void>): void {
     // Rethrow a failure inside the queue of inputs, because a failure there stops the node.
-    work().catch((error: unknown) => this.#dependencies.post(() => Promise.reject(error)))
+    work().catch((error: unknown) => this.#dependencies.enqueue(() => Promise.reject(error)))
   }
 
-  async #build(round: number): Promise<void> {
+  async #buildBlock(round: number): Promise<void> {
     const block = await this.#dependencies.proposer.propose()
-    this.#dependencies.post(async () => {
+    this.#dependencies.enqueue(async () => {
       await this.feed({ type: 'blockBuilt', round, blockId: block.id }, block)
     })
   }
@@ -312,21 +328,24 @@ export class HeightRun {
    * timestamp is too far ahead of our clock, this method first waits until our clock has caught up or a
    * quorum has prepared the block.
    */
-  async #check(id: BlockId): Promise<void> {
+  async #checkBlock(id: BlockId): Promise<void> {
     const block = this.#blocks.get(id)
     // The block is missing if newer proposals have evicted it from memory. Its round is then long over.
     if (block === undefined) return
-    const { chain, logger, post, times } = this.#dependencies
+
+    const { chain, logger, enqueue, times } = this.#dependencies
     const isExempt = (): boolean => chain.height() >= this.height || wasPrepared(this.#state, id)
-    await times.untilNear(block, isExempt, this.#ending.signal)
+    await times.waitUntilTimely(block, isExempt, this.#ended.signal)
     if (this.#isOver || chain.height() >= this.height) return
+
     const executed = await chain.execute(block)
     if (this.#isOver || chain.height() >= this.height) return
     if (!executed.ok) {
       const { code, detail } = executed.error
       logger.warn('a proposed block is refused', { height: this.height, blockId: id, code, detail })
     }
-    post(async () => void (await this.feed({ type: 'blockChecked', blockId: id, isValid: executed.ok })))
+
+    enqueue(async () => void (await this.feed({ type: 'blockChecked', blockId: id, isValid: executed.ok })))
   }
 
   async #finalise(certificate: Certificate): Promise<void> {
@@ -342,13 +361,14 @@ export class HeightRun {
       }
       executed = outcome.value
     }
+
     await chain.commit(executed, certificate)
-    times.finalised(certificate.blockId, this.#state.n)
+    times.noteFinalised(certificate.blockId, this.#state.n)
   }
 
   /** Finalises a block whose bytes have just arrived, if its commit certificate arrived earlier. */
-  async #finaliseWith(id: BlockId): Promise<void> {
-    for (const request of this.#requests.all()) {
+  async #finaliseIfCertified(id: BlockId): Promise<void> {
+    for (const request of this.#pendingEffects.list()) {
       if (request.type !== 'finalise' || request.certificate.blockId !== id || this.#isOver) continue
       await this.#finalise(request.certificate)
     }
@@ -360,15 +380,16 @@ export class HeightRun {
     if (id === undefined || !block.ok || block.value.id !== id) {
       throw new NodeError('storage-damaged', `journal record ${index} has a block which its input lacks`)
     }
+
     this.#blocks.set(id, block.value)
-    this.#journalledBlocks.add(id)
+    this.#blocksInWal.add(id)
   }
 
-  #trace(input: Input['type'] | 'replay', rules: readonly Rule[]): void {
+  #logStep(input: Input['type'] | 'replay', rules: readonly Rule[]): void {
     this.#dependencies.logger.debug('step', { height: this.height, input, rules })
   }
 
-  #logLate({ signed: { validator, statement } }: AuthenticMessage): void {
+  #logLateProposal({ signed: { validator, statement } }: AuthenticMessage): void {
     const { height, round } = statement
     const fields = { height, round, validator }
     this.#dependencies.logger.warn('a proposal is not supported: its time is too far in the past', fields)
@@ -378,18 +399,25 @@ export class HeightRun {
    * Handles the effects for which the consensus core expects no answer: resends messages and reports
    * evidence. Not called during a replay.
    */
-  #repeatAndReport(effects: readonly Effect[]): void {
+  #resendAndReport(effects: readonly Effect[]): void {
     for (const effect of effects) {
       if (effect.type === 'resend' && this.#isActive) this.#signer?.repeat(effect.message)
-      if (effect.type !== 'evidence') continue
-      const { validator, statement } = effect.evidence.first
-      const { kind, height, round } = statement
-      const first = toHex(effect.evidence.first.signature)
-      const second = toHex(effect.evidence.second.signature)
-      const evidence = toHex(encodeEvidence(effect.evidence))
-      const fields = { validator, kind, height, round, first, second, evidence }
-      this.#dependencies.logger.error('a validator contradicted itself', fields)
-      this.#dependencies.onEvidence(effect.evidence)
+      if (effect.type === 'evidence') this.#reportEvidence(effect.evidence)
     }
+  }
+
+  #reportEvidence(evidence: Evidence): void {
+    const { validator, statement } = evidence.first
+    const { kind, height, round } = statement
+    this.#dependencies.logger.error('a validator contradicted itself', {
+      validator,
+      kind,
+      height,
+      round,
+      first: toHex(evidence.first.signature),
+      second: toHex(evidence.second.signature),
+      evidence: toHex(encodeEvidence(evidence)),
+    })
+    this.#dependencies.onEvidence(evidence)
   }
 }

@@ -11,28 +11,28 @@ import { slotKey } from './consensus-message.ts'
 import { MAX_KNOWN_STATEMENTS } from './limits.ts'
 
 export class KnownStatements {
-  readonly #first = new LruMap<Signed>(MAX_KNOWN_STATEMENTS)
+  readonly #firstBySlot = new LruMap<Signed>(MAX_KNOWN_STATEMENTS)
 
   /** Records the statements of a message. The validator set of its height must be certain. */
   note(message: AuthenticMessage): void {
     for (const signed of signaturesOf(message)) {
       const key = slotKey(signed)
       // Copy the signature, because a view would keep the whole message in memory.
-      if (!this.#first.has(key))
-        this.#first.set(key, { ...signed, signature: new Uint8Array(signed.signature) })
+      if (!this.#firstBySlot.has(key))
+        this.#firstBySlot.set(key, { ...signed, signature: new Uint8Array(signed.signature) })
     }
   }
 
   /** Whether this statement was recorded with exactly this signature. */
   readonly has = (signed: Signed): boolean => {
-    const first = this.#first.get(slotKey(signed))
+    const first = this.#firstBySlot.get(slotKey(signed))
     if (first === undefined) return false
     return isSameStatement(first.statement, signed.statement) && equalBytes(first.signature, signed.signature)
   }
 
   /** Returns the recorded statement that this one contradicts, if there is one. */
-  contradictedBy(signed: Signed): Signed | undefined {
-    const first = this.#first.get(slotKey(signed))
+  findContradicted(signed: Signed): Signed | undefined {
+    const first = this.#firstBySlot.get(slotKey(signed))
     return first === undefined || isSameStatement(first.statement, signed.statement) ? undefined : first
   }
 }

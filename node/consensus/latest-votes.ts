@@ -46,7 +46,7 @@ export class LatestVotes {
     this.#onVote = onVote
   }
 
-  of(publicKey: Uint8Array): Signed | undefined {
+  highestOf(publicKey: Uint8Array): Signed | undefined {
     return this.#highest.get(toHex(publicKey))
   }
 
@@ -54,17 +54,17 @@ export class LatestVotes {
    * Returns the last message received from each validator, keyed by the validator's public key in
    * hexadecimal.
    */
-  heard(): ReadonlyMap<string, LastHeard> {
+  lastHeardByValidator(): ReadonlyMap<string, LastHeard> {
     return this.#heard
   }
 
   /** Records a statement whose signature was verified. */
   note(signed: Signed): void {
-    const name = this.#validatorSets.nameOf(signed)
-    const known = this.#highest.get(name ?? '')
+    const signerKey = this.#validatorSets.signerKeyOf(signed)
+    const known = this.#highest.get(signerKey ?? '')
     const isHigher =
       known === undefined || compareSlots(slotOf(signed.statement), slotOf(known.statement)) > 0
-    if (name !== undefined && isHigher) this.#highest.set(name, signed)
+    if (signerKey !== undefined && isHigher) this.#highest.set(signerKey, signed)
     this.#onVote(signed)
   }
 
@@ -77,7 +77,8 @@ export class LatestVotes {
     const certificate = decodeCertificate(encoded)
     if (!certificate.ok) return
     const { height, round, blockId, signatures } = certificate.value
-    for (const one of signatures) this.note({ statement: { kind: 'commit', height, round, blockId }, ...one })
+    for (const signature of signatures)
+      this.note({ statement: { kind: 'commit', height, round, blockId }, ...signature })
   }
 
   /**
@@ -85,11 +86,12 @@ export class LatestVotes {
    * Older statements are not needed, because a validator that restarts could only contradict its recent
    * votes.
    */
-  async recall(store: Pick<ChainStore, 'height' | 'block'>, wal: WriteAheadLog): Promise<void> {
+  async loadRecentVotes(store: Pick<ChainStore, 'height' | 'block'>, wal: WriteAheadLog): Promise<void> {
     for (const record of wal.records()) {
       const decoded = decodeRecord(record)
       if (decoded.ok && decoded.value.input.type === 'message') this.noteMessage(decoded.value.input.message)
     }
+
     const head = store.height()
     for (let height = Math.max(1, head - RECALLED_CERTIFICATES + 1); height <= head; height++) {
       const stored = await store.block(height)
@@ -97,20 +99,22 @@ export class LatestVotes {
     }
   }
 
-  hear(signed: Signed): void {
+  noteHeard(signed: Signed): void {
     const { kind, height, round } = signed.statement
-    const name = this.#validatorSets.nameOf(signed)
-    if (name !== undefined) this.#heard.set(name, { height, round, kind, at: this.#clock.monotonic() })
+    const signerKey = this.#validatorSets.signerKeyOf(signed)
+    if (signerKey !== undefined)
+      this.#heard.set(signerKey, { height, round, kind, at: this.#clock.monotonic() })
   }
 
   /**
    * Whether a statement for a height that is already final is still worth verifying. It is if it could show
    * that a recently silent validator is alive. `head` is the height of our last block.
    */
-  isNews(signed: Signed, head: number): boolean {
+  isSignOfLife(signed: Signed, head: number): boolean {
     const { height, round } = signed.statement
     if (height + MAX_HEIGHTS_AHEAD <= head) return false
-    const heard = this.#heard.get(this.#validatorSets.nameOf(signed) ?? '')
+
+    const heard = this.#heard.get(this.#validatorSets.signerKeyOf(signed) ?? '')
     if (heard === undefined) return true
     const isNewer = height > heard.height || (height === heard.height && round > heard.round)
     return isNewer && this.#clock.monotonic() - heard.at >= LATE_VOTE_INTERVAL_MS

@@ -22,17 +22,17 @@ export class FetchedTransactions {
     return this.#byId.get(id)
   }
 
-  add(one: Decoded): void {
-    if (this.isTooLarge || this.#byId.has(one.id)) return
-    this.#byId.set(one.id, one)
-    this.#bytes += one.bytes.length
+  add(decoded: Decoded): void {
+    if (this.isTooLarge || this.#byId.has(decoded.id)) return
+    this.#byId.set(decoded.id, decoded)
+    this.#bytes += decoded.bytes.length
   }
 }
 
 /**
  * Keeps the transactions from fetches that did not finish. When another peer sends the same block, the node
  * then asks only for the transactions that are still missing. Each sender has its own limit, so a peer can
- * evict only its own entries. The entries of validators and configured peers (`#ofKept`) are stored
+ * evict only its own entries. The entries of validators and configured peers (`#ofPersistent`) are stored
  * separately, so other peers (`#ofStrangers`) can never evict them.
  */
 export class PartialBlocks {
@@ -61,7 +61,7 @@ export class PartialBlocks {
    */
   resume(blockId: string, missing: ReadonlySet<string>): FetchedTransactions {
     const fetched = new FetchedTransactions()
-    for (const earlier of new Set(this.#all().flatMap((blocks) => blocks.get(blockId) ?? [])))
+    for (const earlier of new Set(this.#cachesOfAllSenders().flatMap((blocks) => blocks.get(blockId) ?? [])))
       for (const id of missing) {
         const found = earlier.find(id)
         if (found !== undefined) fetched.add(found)
@@ -70,10 +70,10 @@ export class PartialBlocks {
   }
 
   forget(blockId: string): void {
-    for (const blocks of this.#all()) blocks.delete(blockId)
+    for (const blocks of this.#cachesOfAllSenders()) blocks.delete(blockId)
   }
 
-  #all(): readonly LruMap<FetchedTransactions>[] {
+  #cachesOfAllSenders(): readonly LruMap<FetchedTransactions>[] {
     return [...this.#ofPersistent.entries(), ...this.#ofStrangers.entries()].map(([, blocks]) => blocks)
   }
 }

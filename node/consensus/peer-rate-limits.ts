@@ -19,31 +19,39 @@ const LIMITS = {
 }
 
 export class PeerRateLimits {
-  readonly #validatorSets: Pick<ValidatorSets, 'genesis' | 'nameOf'>
+  readonly #validatorSets: Pick<ValidatorSets, 'genesis' | 'signerKeyOf'>
   readonly #clock: Pick<Clock, 'monotonic'>
-  readonly #any = new RateLimiter(LIMITS)
-  readonly #own = new RateLimiter(LIMITS)
+  readonly #generalLimiter = new RateLimiter(LIMITS)
+  readonly #ownVoteLimiter = new RateLimiter(LIMITS)
 
-  constructor(validatorSets: Pick<ValidatorSets, 'genesis' | 'nameOf'>, clock: Pick<Clock, 'monotonic'>) {
+  constructor(
+    validatorSets: Pick<ValidatorSets, 'genesis' | 'signerKeyOf'>,
+    clock: Pick<Clock, 'monotonic'>,
+  ) {
     this.#validatorSets = validatorSets
     this.#clock = clock
   }
 
   /** Charges a peer's rate limit for a message. Returns false if the peer has sent too many messages. */
-  take(from: PeerName, payload: Uint8Array): boolean {
+  admit(from: PeerName, payload: Uint8Array): boolean {
     const now = this.#clock.monotonic()
-    return this.#any.consume(from, 1, now) || (this.#isOwn(from, payload) && this.#own.consume(from, 1, now))
+    return (
+      this.#generalLimiter.consume(from, 1, now) ||
+      (this.#isSendersOwnVote(from, payload) && this.#ownVoteLimiter.consume(from, 1, now))
+    )
   }
 
   /** Whether a message claims to be the sending validator's own vote. The signature is checked later. */
-  #isOwn(from: PeerName, payload: Uint8Array): boolean {
+  #isSendersOwnVote(from: PeerName, payload: Uint8Array): boolean {
     const { validators } = this.#validatorSets.genesis()
-    const named = validators.filter((validator) => isPeerOf(validator, from))
-    if (named.length === 0) return false
+    const validatorsAtPeer = validators.filter((validator) => isPeerOf(validator, from))
+    if (validatorsAtPeer.length === 0) return false
+
     const envelope = decodeEnvelope(payload)
     const message = envelope.ok ? decodeMessage(envelope.value.message) : envelope
     if (!message.ok) return false
-    const signer = this.#validatorSets.nameOf(message.value.signed)
-    return named.some(({ publicKey }) => toHex(publicKey) === signer)
+
+    const signer = this.#validatorSets.signerKeyOf(message.value.signed)
+    return validatorsAtPeer.some(({ publicKey }) => toHex(publicKey) === signer)
   }
 }

@@ -24,41 +24,38 @@ export class PendingEffects {
 
   add(effect: Effect): void {
     if (effect.type === 'resend' || effect.type === 'evidence' || effect.type === 'refuse') return
-    if (effect.type === 'setTimer') this.#drop(({ type }) => type === 'setTimer')
+    if (effect.type === 'setTimer') this.#removeWhere(({ type }) => type === 'setTimer')
     this.#requests.push({ request: effect, isStarted: false })
   }
 
-  answered(input: Input): void {
-    this.#drop((request) => isResponse(input, request, this.#self))
+  removeAnswered(input: Input): void {
+    this.#removeWhere((request) => isResponse(input, request, this.#self))
   }
 
   drop(dropped: PendingEffect): void {
-    this.#drop((request) => request === dropped)
+    this.#removeWhere((request) => request === dropped)
   }
 
-  /**
-   * Returns the requests that have not begun yet and that `mayBegin` allows, oldest first. Marks them as
-   * begun.
-   */
-  begin(mayBegin: (request: PendingEffect) => boolean): readonly PendingEffect[] {
-    const begun = this.#requests.filter(({ request, isStarted }) => !isStarted && mayBegin(request))
-    for (const item of begun) item.isStarted = true
-    return begun.map(({ request }) => request)
+  /** Returns the requests that have not started and that `mayStart` allows, oldest first, and marks them. */
+  takeStartable(mayStart: (request: PendingEffect) => boolean): readonly PendingEffect[] {
+    const startable = this.#requests.filter(({ request, isStarted }) => !isStarted && mayStart(request))
+    for (const pending of startable) pending.isStarted = true
+    return startable.map(({ request }) => request)
   }
 
   /** Whether a pending request needs the bytes of this block, to check or to finalise it. */
-  isAbout(id: BlockId): boolean {
-    return this.all().some((request) => {
+  needsBlock(id: BlockId): boolean {
+    return this.list().some((request) => {
       if (request.type === 'finalise') return request.certificate.blockId === id
       return request.type === 'checkBlock' && request.blockId === id
     })
   }
 
-  all(): readonly PendingEffect[] {
+  list(): readonly PendingEffect[] {
     return this.#requests.map(({ request }) => request)
   }
 
-  #drop(isDone: (request: PendingEffect) => boolean): void {
+  #removeWhere(isDone: (request: PendingEffect) => boolean): void {
     this.#requests = this.#requests.filter(({ request }) => !isDone(request))
   }
 }

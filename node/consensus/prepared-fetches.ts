@@ -38,6 +38,7 @@ export class PreparedFetches {
     const { clock, transport, logger, isMissing, receive } = this.#dependencies
     const { signal } = this.#stopping
     if (this.#waiting.has(from)) return
+
     this.#waiting.add(from)
     try {
       if (this.#waiting.size > 1) await sleep(clock, PREPARED_HEDGE_MS, signal)
@@ -45,7 +46,7 @@ export class PreparedFetches {
       const payloads = isMissing(signed)
         ? transport.request(from, 'prepared', encodeSigned(signed), signal)
         : [payload]
-      for await (const one of payloads) await receive(from, one)
+      for await (const roundChange of payloads) await receive(from, roundChange)
     } catch (error) {
       // As in gossip, a failure only drops the message.
       const reason = error instanceof NetworkError ? error.code : String(error)

@@ -30,7 +30,7 @@ export class Proposer {
   /**
    * An estimate of how many transactions a block can hold before the validators take too long to agree on it.
    */
-  #agreeable = Number.POSITIVE_INFINITY
+  #agreeableTransactions = Number.POSITIVE_INFINITY
 
   /** `parameters` returns the parameters of the next block. */
   constructor(parameters: () => RoundTimes, dependencies: ProposerDependencies) {
@@ -46,12 +46,15 @@ export class Proposer {
     const { chain, mempool, clock, ownTransactions } = this.#dependencies
     // Gossip this node's unsent transactions now, so that peers get them before the proposal that names them.
     ownTransactions.flush()
+
     const time = Math.max(clock.now(), chain.state().head.time + 1)
-    const candidates = mempool.candidates(this.#max(), MAX_BLOCK_BYTES)
+    const candidates = mempool.candidates(this.#maxTransactions(), MAX_BLOCK_BYTES)
+
     const startedAt = clock.monotonic()
     const { block, rejected } = await chain.build(candidates, time)
     if (candidates.length >= MIN_PROPOSED_TRANSACTIONS)
       this.#transactionMs = (this.#transactionMs + (clock.monotonic() - startedAt) / candidates.length) / 2
+
     mempool.drop(rejected)
     return block
   }
@@ -64,22 +67,24 @@ export class Proposer {
     const { length } = block.transactions
     const isSmall = length < MIN_PROPOSED_TRANSACTIONS
     if (begunAt === undefined || (isSmall && round > 0)) return
+
     const times = this.#parameters()
     let tookMs = this.#dependencies.clock.monotonic() - begunAt
     // Subtract the time of the rounds that timed out. That time says nothing about this block's size, because
     // the proposers of those rounds may have been offline.
     for (let lost = 0; lost < round; lost++) tookMs -= timeoutMs(times, lost)
+
     const agreeable = (length * times.roundTimeoutMs) / CONSENSUS_ROUND_FRACTION / Math.max(1, tookMs)
     // A small block must not lower the limit, because most of its time is fixed overhead. But it may raise
     // the limit. Otherwise the limit could stay at its minimum forever, because at the minimum a single
     // rejected transaction is enough to make a block count as small.
-    this.#agreeable = isSmall ? Math.max(agreeable, this.#agreeable) : agreeable
+    this.#agreeableTransactions = isSmall ? Math.max(agreeable, this.#agreeableTransactions) : agreeable
   }
 
-  #max(): number {
+  #maxTransactions(): number {
     const budgetMs = this.#parameters().roundTimeoutMs / BUILD_ROUND_FRACTION
-    const fitting = this.#transactionMs === 0 ? Number.POSITIVE_INFINITY : budgetMs / this.#transactionMs
-    const max = Math.floor(Math.min(fitting, this.#agreeable))
+    const buildable = this.#transactionMs === 0 ? Number.POSITIVE_INFINITY : budgetMs / this.#transactionMs
+    const max = Math.floor(Math.min(buildable, this.#agreeableTransactions))
     return Math.min(MAX_BLOCK_TRANSACTIONS, Math.max(MIN_PROPOSED_TRANSACTIONS, max))
   }
 }

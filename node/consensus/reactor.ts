@@ -29,7 +29,7 @@ import type { Mempool } from '../mempool/mempool.ts'
 import type { QueueFill } from '../metrics/meter.ts'
 import { hasOnlyIds, isAttached, isPadded } from './attached-block.ts'
 import { BlockAssembly } from './block-assembly.ts'
-import { envelopeOf } from './consensus-message.ts'
+import { encodeWithBlock } from './consensus-message.ts'
 import { EvidenceSubmitter } from './evidence.ts'
 import { KnownStatements } from './known-statements.ts'
 import { type LastHeard, LatestVotes } from './latest-votes.ts'
@@ -56,18 +56,18 @@ export interface ConsensusReactorDependencies
 export class ConsensusReactor {
   readonly #options: ConsensusOptions
   readonly #dependencies: ConsensusReactorDependencies
-  readonly #ownKey: TwinDetector
+  readonly #twinDetector: TwinDetector
   readonly #latestVotes: LatestVotes
   readonly #evidence: EvidenceSubmitter
   readonly #acceptance: SeatAcceptance | undefined
   readonly #assembly: BlockAssembly
-  readonly #fetches: PreparedFetches
+  readonly #preparedFetches: PreparedFetches
   readonly #runner: ConsensusRunner
   /** When each message was last forwarded, by the hash of the message without its envelope. */
-  readonly #passed = new LruMap<number>(MAX_SEEN_MESSAGES)
-  readonly #known = new KnownStatements()
-  readonly #rateLimits: PeerRateLimits
-  readonly #signers: SignerRateLimits
+  readonly #passedAt = new LruMap<number>(MAX_SEEN_MESSAGES)
+  readonly #knownStatements = new KnownStatements()
+  readonly #peerLimits: PeerRateLimits
+  readonly #signerLimits: SignerRateLimits
 
   /** `key` is the validator's private key. Without a key, the node follows the chain as an observer. */
   constructor(
@@ -77,23 +77,30 @@ export class ConsensusReactor {
   ) {
     this.#options = options
     this.#dependencies = dependencies
+
     const { networkId, validatorSets } = options
     const { clock, sync } = dependencies
-    this.#rateLimits = new PeerRateLimits(validatorSets, clock)
-    this.#signers = new SignerRateLimits(clock)
+    this.#peerLimits = new PeerRateLimits(validatorSets, clock)
+    this.#signerLimits = new SignerRateLimits(clock)
+
     const onFailure = (error: unknown): void => this.#runner.halt(error)
-    this.#ownKey = new TwinDetector(options, { ...dependencies, onFailure })
-    this.#latestVotes = new LatestVotes(validatorSets, clock, (signed) => this.#ownKey.hear(signed))
+    this.#twinDetector = new TwinDetector(options, { ...dependencies, onFailure })
+    this.#latestVotes = new LatestVotes(validatorSets, clock, (signed) =>
+      this.#twinDetector.checkStatement(signed),
+    )
+
     this.#evidence = new EvidenceSubmitter(options, dependencies)
     this.#acceptance = key && new SeatAcceptance(networkId, key, dependencies)
-    const find = (id: string): Decoded | undefined => this.transaction(id)
+
+    const find = (id: string): Decoded | undefined => this.findTransaction(id)
     const electionBy: FindBelenios = (uuid) => beleniosElection(dependencies.chain.state(), uuid)
     this.#assembly = new BlockAssembly({ ...dependencies, find, electionBy, nodes: () => sync.nodes() })
-    this.#fetches = new PreparedFetches({
+    this.#preparedFetches = new PreparedFetches({
       ...dependencies,
-      isMissing: (signed) => this.#runner.prepared(signed) === undefined,
+      isMissing: (signed) => this.#runner.findPrepared(signed) === undefined,
       receive: (from, payload) => this.receive(from, payload),
     })
+
     this.#runner = new ConsensusRunner(options, {
       ...dependencies,
       proposer: new Proposer(() => validatorSets.genesis().parameters, dependencies),
@@ -103,13 +110,13 @@ export class ConsensusReactor {
 
   /** Recovers the current height from the WAL. The node sends no vote until `allow(true)` is called. */
   async start(store: Pick<ChainStore, 'height' | 'block'>): Promise<void> {
-    await this.#latestVotes.recall(store, this.#dependencies.wal)
+    await this.#latestVotes.loadRecentVotes(store, this.#dependencies.wal)
     await this.#runner.start()
   }
 
   /** Turns this node's voting on or off. */
   allow(isAllowed: boolean): void {
-    this.#runner.allow(isAllowed)
+    this.#runner.allowVoting(isAllowed)
     if (isAllowed) this.#acceptance?.submit()
   }
 
@@ -122,71 +129,100 @@ export class ConsensusReactor {
 
   async stop(): Promise<void> {
     this.#assembly.stop()
-    this.#fetches.stop()
+    this.#preparedFetches.stop()
     await this.#runner.stop()
   }
 
   /** Checks a gossiped consensus message, with the cheap checks first, and gives it to the consensus core. */
   async receive(from: PeerName, payload: Uint8Array): Promise<ValidationResult> {
-    const { clock, chain, sync, meter } = this.#dependencies
-    if (!this.#rateLimits.take(from, payload)) return 'ignore'
+    const { clock, chain, sync } = this.#dependencies
+    if (!this.#peerLimits.admit(from, payload)) return 'ignore'
+
     const envelope = decodeEnvelope(payload)
     if (!envelope.ok) return 'reject'
     const hash = sha256Hex(envelope.value.message)
-    const passedAt = this.#passed.get(hash)
+    const passedAt = this.#passedAt.get(hash)
     if (passedAt !== undefined && clock.monotonic() - passedAt < REPEAT_INTERVAL_MS) return 'ignore'
+
     const decoded = decodeMessage(envelope.value.message)
     if (!decoded.ok) return 'reject'
     const { signed } = decoded.value
-    const { height, kind } = signed.statement
+    const { height } = signed.statement
     const next = chain.height() + 1
-    if (height < next) meter.lateVote(kind)
-    // A vote for a height that is already final is only worth checking if it may be evidence, if another
-    // process may be using our key, or if the vote may be the only sign that a slow validator is alive.
-    const contradicted = height < next ? this.#known.contradictedBy(signed) : undefined
-    const isUseful = (): boolean =>
-      contradicted !== undefined ||
-      this.#ownKey.isForeign(signed) ||
-      this.#latestVotes.isNews(signed, chain.height())
-    if (height < next && !isUseful()) return 'ignore'
+    if (height < next) return this.#receiveLate(decoded.value)
+
     const { validatorSets, networkId } = this.#options
-    const message = authenticate(decoded.value, validatorSets.at(height), networkId, this.#known.has)
+    const message = authenticate(
+      decoded.value,
+      validatorSets.at(height),
+      networkId,
+      this.#knownStatements.has,
+    )
     // If this node is far behind, it may not know the validators of the message's height yet.
     if (!message.ok) return validatorSets.isCertain(height) ? 'reject' : 'ignore'
     this.#latestVotes.noteMessage(message.value)
-    if (height < next) {
-      if (contradicted !== undefined) this.#onEvidence({ first: contradicted, second: signed })
-      this.#latestVotes.hear(signed)
-      return 'ignore'
-    }
     sync.noteHeight(from, height - 1)
+
     // Ignore the message if the validator set of its height can still change, because the signer may lose its
     // seat. Check this before any `await`: afterwards the set could be final, but differ from the set that
     // authenticated the message.
     if (height > next + MAX_HEIGHTS_AHEAD || !validatorSets.isCertain(height)) return 'ignore'
-    const bytes = envelope.value.block
-    if (bytes === undefined && isShort(message.value) && hasShortForms(chain.state(), height))
+
+    const blockBytes = envelope.value.block
+    if (blockBytes === undefined && isShort(message.value) && hasShortForms(chain.state(), height))
       return this.#receiveShort(from, payload, message.value, hash)
+
     // Check the message for errors here, because the consensus core does not check it if the core already
     // knows its statement. Without this check, this node could forward a flawed copy, which other nodes would
     // reject.
     if (isFlawed(message.value, validatorSets.at(height).keys.length)) return 'reject'
-    if (!isAttached(decoded.value, bytes)) return 'reject'
+    if (!isAttached(decoded.value, blockBytes)) return 'reject'
+
     const round = this.#runner.roundAt(height)
-    if (!this.#signers.admits(signed, round)) return 'ignore'
-    this.#known.note(message.value)
+    if (!this.#signerLimits.admit(signed, round)) return 'ignore'
+    this.#knownStatements.note(message.value)
+
     // Ignore a repeated message whose block has whole transactions instead of their ids. Validators send only
     // ids, and forwarding the larger copy would waste the bandwidth and time of honest peers.
-    if (bytes !== undefined && this.#signers.wasForwarded(signed) && !hasOnlyIds(bytes)) return 'ignore'
-    const block = bytes === undefined ? ok(undefined) : decodeReferring(bytes)
+    if (blockBytes !== undefined && this.#signerLimits.wasForwarded(signed) && !hasOnlyIds(blockBytes))
+      return 'ignore'
+    const block = blockBytes === undefined ? ok(undefined) : decodeReferring(blockBytes)
     if (!block.ok) return 'reject'
     if (block.value !== undefined && isPadded(decoded.value, block.value)) return 'ignore'
+
     // Mark the message as seen only after its block is complete. A peer may send a valid message with wrong
     // transaction ids, and that copy must not make the node ignore a correct copy.
-    const whole = block.value && (await this.#assembly.complete(block.value, from))
-    if (whole === false) return 'reject'
-    if (block.value !== undefined && whole === undefined) return 'ignore'
-    return this.#feed(message.value, whole, hash, round)
+    const wholeBlock = block.value && (await this.#assembly.complete(block.value, from))
+    if (wholeBlock === false) return 'reject'
+    if (block.value !== undefined && wholeBlock === undefined) return 'ignore'
+    return this.#feedRunner(message.value, wholeBlock, hash, round)
+  }
+
+  /**
+   * Handles a message for a height that is already final. It is only worth verifying if it may be evidence,
+   * if another process may be using our key, or if it may be the only sign that a slow validator is alive.
+   */
+  #receiveLate(unverified: Message): ValidationResult {
+    const { chain, meter } = this.#dependencies
+    const { validatorSets, networkId } = this.#options
+    const { signed } = unverified
+    const { height, kind } = signed.statement
+    meter.lateVote(kind)
+
+    const contradicted = this.#knownStatements.findContradicted(signed)
+    const isUseful =
+      contradicted !== undefined ||
+      this.#twinDetector.isForeign(signed) ||
+      this.#latestVotes.isSignOfLife(signed, chain.height())
+    if (!isUseful) return 'ignore'
+
+    const message = authenticate(unverified, validatorSets.at(height), networkId, this.#knownStatements.has)
+    if (!message.ok) return 'reject'
+
+    this.#latestVotes.noteMessage(message.value)
+    if (contradicted !== undefined) this.#onEvidence({ first: contradicted, second: signed })
+    this.#latestVotes.noteHeard(signed)
+    return 'ignore'
   }
 
   /** Completes the short form of a round change with our own prepares and block, or has them fetched. */
@@ -199,53 +235,59 @@ export class ConsensusReactor {
     const { signed } = short
     const { height } = signed.statement
     const round = this.#runner.roundAt(height)
-    if (!this.#signers.admits(signed, round)) return 'ignore'
-    this.#known.note(short)
-    const found = this.#runner.prepared(signed)
-    if (found === undefined) {
+    if (!this.#signerLimits.admit(signed, round)) return 'ignore'
+    this.#knownStatements.note(short)
+
+    const prepared = this.#runner.findPrepared(signed)
+    if (prepared === undefined) {
       // Do not wait for the answer, because a faulty sender could then block the validation of gossip.
-      if (height === this.#dependencies.chain.height() + 1) void this.#fetches.fetch(from, signed, payload)
+      if (height === this.#dependencies.chain.height() + 1)
+        void this.#preparedFetches.fetch(from, signed, payload)
       return 'ignore'
     }
-    const message = { ...short, prepares: found.prepares }
+
+    const message = { ...short, prepares: prepared.prepares }
     if (isFlawed(message, this.#options.validatorSets.at(height).keys.length)) return 'reject'
-    return this.#feed(message, found.block, hash, round)
+    return this.#feedRunner(message, prepared.block, hash, round)
   }
 
   /** Encodes a round change with its prepares and block, for a peer that got its short form. */
-  wholeRoundChange(signed: Signed): Uint8Array | undefined {
-    const found = this.#runner.prepared(signed)
-    return (
-      found && envelopeOf({ kind: 'roundChange', signed, prepares: found.prepares } as Message, found.block)
+  encodeWholeRoundChange(signed: Signed): Uint8Array | undefined {
+    const prepared = this.#runner.findPrepared(signed)
+    if (prepared === undefined) return undefined
+    return encodeWithBlock(
+      { kind: 'roundChange', signed, prepares: prepared.prepares } as Message,
+      prepared.block,
     )
   }
 
-  async #feed(
+  async #feedRunner(
     message: AuthenticMessage,
-    whole: WholeBlock | undefined,
+    block: WholeBlock | undefined,
     hash: string,
     round: number,
   ): Promise<ValidationResult> {
     const { signed } = message
-    this.#passed.set(hash, this.#dependencies.clock.monotonic())
-    this.#latestVotes.hear(signed)
-    const outcome = await this.#runner.receive(message, whole)
+    this.#passedAt.set(hash, this.#dependencies.clock.monotonic())
+    this.#latestVotes.noteHeard(signed)
+
+    const outcome = await this.#runner.receive(message, block)
     if (outcome === 'ignore') return outcome
-    return this.#signers.forwards(signed, outcome, round) ? 'accept' : 'ignore'
+    return this.#signerLimits.admitForwarding(signed, outcome, round) ? 'accept' : 'ignore'
   }
 
   #onEvidence(evidence: Evidence): void {
     this.#evidence.submit(evidence)
-    this.#ownKey.hearEvidence(evidence)
+    this.#twinDetector.checkEvidence(evidence)
   }
 
-  complete(block: ReferringBlock, from: PeerName): Promise<WholeBlock | false | undefined> {
+  completeBlock(block: ReferringBlock, from: PeerName): Promise<WholeBlock | false | undefined> {
     return this.#assembly.complete(block, from)
   }
 
   /** Finds a transaction that is not final yet, by id: in the mempool or in a proposed block. */
-  transaction(id: string): Decoded | undefined {
-    return this.#dependencies.mempool.find(id) ?? this.#runner.transaction(id)
+  findTransaction(id: string): Decoded | undefined {
+    return this.#dependencies.mempool.find(id) ?? this.#runner.findTransaction(id)
   }
 
   /**
@@ -253,51 +295,52 @@ export class ConsensusReactor {
    * answered before and `isAgain` is false. Returns whether the peer has answered.
    */
   askForOwnVote(peer: PeerName, signal: AbortSignal, isAgain: boolean): Promise<boolean> {
-    return this.#ownKey.ask(peer, signal, isAgain)
+    return this.#twinDetector.askPeer(peer, signal, isAgain)
   }
 
-  /** Takes note of an encoded statement that a relay has passed on, if this validator has signed it. */
-  hearOwnVote(bytes: Uint8Array): void {
-    this.#ownKey.hearEncoded(bytes)
+  /** Checks an encoded statement that a relay has passed on, if this validator has signed it. */
+  checkOwnVote(bytes: Uint8Array): void {
+    this.#twinDetector.checkEncodedStatement(bytes)
   }
 
   slackMs(): number {
     return this.#runner.slackMs()
   }
 
-  ownVote(): Statement | undefined {
-    return this.#ownKey.lastHeard
+  highestOwnVote(): Statement | undefined {
+    return this.#twinDetector.highestHeard
   }
 
   /** Leaves the current height because the guards are locked. Resolves when the WAL is no longer used. */
-  locked(): Promise<void> {
-    return this.#runner.leave()
+  leaveHeight(): Promise<void> {
+    return this.#runner.leaveHeight()
   }
 
   /**
    * Resumes consensus once the WAL and the last-signed record are unlocked. Both start out locked if the
    * node's home directory was restored from a backup.
    */
-  unlocked(): void {
+  resumeAfterUnlock(): void {
     const { signer } = this.#options.validatorSets
-    const own = signer && this.#latestVotes.of(signer.publicKey)
+    const ownVote = signer && this.#latestVotes.highestOf(signer.publicKey)
     // Check our latest known vote now. It could not be checked while the last-signed record was locked.
-    if (own !== undefined) this.#ownKey.hear(own)
+    if (ownVote !== undefined) this.#twinDetector.checkStatement(ownVote)
+
     // Start the runner now instead of after the next commit. The chain may already be past the heights at
     // which this validator must not vote, and the next block may need this validator's vote.
     void this.#runner.start()
   }
 
-  latestVote(publicKey: Uint8Array): Signed | undefined {
-    return this.#latestVotes.of(publicKey)
+  latestVoteOf(publicKey: Uint8Array): Signed | undefined {
+    return this.#latestVotes.highestOf(publicKey)
   }
 
-  heard(): ReadonlyMap<string, LastHeard> {
-    return this.#latestVotes.heard()
+  lastHeardByValidator(): ReadonlyMap<string, LastHeard> {
+    return this.#latestVotes.lastHeardByValidator()
   }
 
-  current(): ReturnType<ConsensusRunner['current']> {
-    return this.#runner.current()
+  reportHeight(): ReturnType<ConsensusRunner['reportHeight']> {
+    return this.#runner.reportHeight()
   }
 
   queues(): readonly QueueFill[] {

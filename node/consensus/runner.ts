@@ -15,7 +15,7 @@ import type { Mempool } from '../mempool/mempool.ts'
 import type { QueueFill } from '../metrics/meter.ts'
 import { BlockPacer } from './block-pacing.ts'
 import { BlockTimes } from './block-times.ts'
-import { isHeld } from './consensus-message.ts'
+import { hasStatement } from './consensus-message.ts'
 import { FutureMessages } from './future-messages.ts'
 import { HeightRun, type HeightRunDependencies } from './height-run.ts'
 import { MAX_INBOX_PER_VALIDATOR, MAX_MAILBOX } from './limits.ts'
@@ -23,7 +23,7 @@ import { hasShortForms } from './short-round-change.ts'
 import type { ConsensusOptions } from './validator-sets.ts'
 import { isSilent } from './wal-record.ts'
 
-export interface ConsensusRunnerDependencies extends Omit<HeightRunDependencies, 'times' | 'post'> {
+export interface ConsensusRunnerDependencies extends Omit<HeightRunDependencies, 'times' | 'enqueue'> {
   readonly mempool: Pick<Mempool, 'dueAt' | 'onAdded'>
   readonly rest: Pick<RestScheduler, 'isResting' | 'heartbeatMs' | 'onWake'>
   /** Called with a fatal error. The function must stop the node. */
@@ -39,44 +39,45 @@ export type MessageOutcome = 'new' | 'known' | 'ignore'
 export class ConsensusRunner {
   readonly #options: ConsensusOptions
   readonly #dependencies: ConsensusRunnerDependencies
-  readonly #pace: BlockPacer
-  readonly #times: BlockTimes
-  readonly #inbox = new FutureMessages()
+  readonly #pacer: BlockPacer
+  readonly #blockTimes: BlockTimes
+  readonly #futureMessages = new FutureMessages()
   readonly #mutex = new Mutex()
   #run: HeightRun | undefined
-  /** Number of queued consensus messages. */
-  #messages = 0
+  #queuedMessages = 0
   #isAllowed = false
   #isStopped = false
-  /** Whether the node has warned that the WAL is ahead of the chain. It warns once per catch-up. */
-  #isBehindWal = false
+  /** The node warns once per catch-up that the WAL is ahead of the chain. */
+  #hasWarnedOfWal = false
 
   constructor(options: ConsensusOptions, dependencies: ConsensusRunnerDependencies) {
     this.#options = options
     this.#dependencies = dependencies
-    this.#times = new BlockTimes(dependencies)
+    this.#blockTimes = new BlockTimes(dependencies)
+
     const { clock, chain, mempool, rest } = dependencies
-    this.#pace = new BlockPacer(() => options.validatorSets.genesis().parameters, {
+    this.#pacer = new BlockPacer(() => options.validatorSets.genesis().parameters, {
       clock,
       chain,
       workDueAt: () => mempool.dueAt(),
       idleMs: () => (rest.isResting ? undefined : rest.heartbeatMs),
-      onWork: (height) => this.#work(height),
+      onWork: (height) => this.#announceWork(height),
     })
-    rest.onWake(() => this.#pace.reconsider())
+
+    rest.onWake(() => this.#pacer.scheduleHeight())
     mempool.onAdded((entry) => {
-      const { workDueAt } = this.#pace
-      if (workDueAt > 0 && mempool.dueAt([entry]) < workDueAt) this.#pace.reconsider()
+      const { workDueAt } = this.#pacer
+      if (workDueAt > 0 && mempool.dueAt([entry]) < workDueAt) this.#pacer.scheduleHeight()
     })
   }
 
   start(): Promise<void> {
-    return this.#post(() => this.#follow())
+    return this.#enqueue(() => this.#enterNextHeight())
   }
 
   /** Forgets the current height, so that `start` can begin it again with another WAL. */
-  leave(): Promise<void> {
-    return this.#post(async () => {
+  leaveHeight(): Promise<void> {
+    return this.#enqueue(async () => {
       this.#run?.end()
       this.#run = undefined
     })
@@ -84,54 +85,59 @@ export class ConsensusRunner {
 
   afterCommit(committed: CommittedBlock): void {
     const run = this.#run?.height === committed.height ? this.#run : undefined
-    this.#pace.afterCommit(committed, run?.begunAt)
+    this.#pacer.afterCommit(committed, run?.begunAt)
     this.#dependencies.proposer.afterCommit(committed, run?.begunAt)
-    void this.#post(() => this.#follow())
+    void this.#enqueue(() => this.#enterNextHeight())
   }
 
-  allow(isAllowed: boolean): void {
+  allowVoting(isAllowed: boolean): void {
     if (this.#isAllowed === isAllowed) return
     this.#isAllowed = isAllowed
-    void this.#post(async () => {
-      if (this.#isAllowed) await this.#begin()
+    void this.#enqueue(async () => {
+      if (this.#isAllowed) await this.#joinHeight()
       else this.#run?.pause()
     })
   }
 
   slackMs(): number {
-    return this.#pace.slackMs()
+    return this.#pacer.slackMs()
   }
 
   get isAllowed(): boolean {
     return this.#isAllowed
   }
 
-  #work(height: number): void {
-    void this.#post(async () => {
+  #announceWork(height: number): void {
+    void this.#enqueue(async () => {
       if (this.#run?.height === height) await this.#run.feed({ type: 'work' })
     })
   }
 
-  transaction(id: string): Decoded | undefined {
-    return this.#run?.transaction(id)
+  findTransaction(id: string): Decoded | undefined {
+    return this.#run?.findTransaction(id)
   }
 
   /**
    * Returns a report on the current height, and the time at which that height began. Returns undefined while
    * the node is catching up.
    */
-  current(): { readonly report: HeightReport; readonly begunAt: number | undefined } | undefined {
+  reportHeight(): { readonly report: HeightReport; readonly begunAt: number | undefined } | undefined {
     const run = this.#isAllowed ? this.#run : undefined
     return run && { report: run.report(), begunAt: run.begunAt }
   }
 
   /** Finds the prepared block that a round change names, and a quorum of prepares for it. */
-  prepared(
+  findPrepared(
     signed: Signed,
   ): { readonly prepares: readonly Signed<'prepare'>[]; readonly block: WholeBlock } | undefined {
-    const prepares = this.#run && preparesFor(this.#run.state, signed)
-    const block = prepares && this.#run?.block(prepares[0]!.statement.blockId)
-    return prepares && block && { prepares, block }
+    const run = this.#run
+    const prepares = run && preparesFor(run.state, signed)
+    if (run === undefined || prepares === undefined) return undefined
+
+    const [first] = prepares
+    assert(first !== undefined, 'a quorum of prepares is not empty')
+    const block = run.findBlock(first.statement.blockId)
+    return block && { prepares, block }
   }
 
   /** Returns this node's round at a height, or 0 if that is not the current height. */
@@ -141,8 +147,12 @@ export class ConsensusRunner {
 
   queues(): readonly QueueFill[] {
     return [
-      { queue: 'mailbox', length: this.#messages, limit: MAX_MAILBOX },
-      { queue: 'inbox of a validator', length: this.#inbox.fullest, limit: MAX_INBOX_PER_VALIDATOR },
+      { queue: 'mailbox', length: this.#queuedMessages, limit: MAX_MAILBOX },
+      {
+        queue: 'inbox of a validator',
+        length: this.#futureMessages.longestQueue,
+        limit: MAX_INBOX_PER_VALIDATOR,
+      },
       ...(this.#run?.queues() ?? []),
     ]
   }
@@ -157,25 +167,28 @@ export class ConsensusRunner {
     const next = this.#dependencies.chain.height() + 1
     if (height < next || this.#isStopped) return 'ignore'
     if (height > next || this.#run?.height !== height || !this.#isAllowed) {
-      this.#inbox.put(message, block, next)
+      this.#futureMessages.put(message, block, next)
       return 'ignore'
     }
-    if (this.#messages >= MAX_MAILBOX) return 'ignore'
+    if (this.#queuedMessages >= MAX_MAILBOX) return 'ignore'
+
     let outcome: MessageOutcome = 'ignore'
-    this.#messages++
-    await this.#post(async () => {
+    this.#queuedMessages++
+    await this.#enqueue(async () => {
       const run = this.#run
       if (run?.height !== height || run.isOver) return
+
       const before = run.state
       const refusal = await run.feed({ type: 'message', message }, block)
+
       // Forward the message only if this node has stored its block, because peers will ask this node for the
       // block's transactions.
-      const canServe = block === undefined || run.block(block.id) !== undefined
+      const canServe = block === undefined || run.findBlock(block.id) !== undefined
       if (refusal !== undefined || !canServe) return
-      if (isHeld(message.signed, before)) outcome = 'known'
+      if (hasStatement(before, message.signed)) outcome = 'known'
       else if (run.state !== before) outcome = 'new'
     })
-    this.#messages--
+    this.#queuedMessages--
     return outcome
   }
 
@@ -187,17 +200,17 @@ export class ConsensusRunner {
   }
 
   async stop(): Promise<void> {
-    this.#pace.stop()
+    this.#pacer.stop()
     this.#isStopped = true
     this.#run?.end()
-    await this.#post(async () => {})
+    await this.#enqueue(async () => {})
   }
 
   /**
    * Queues work behind all earlier work. If the work fails, the node stops, because voting is unsafe if a
    * WAL write may have been lost.
    */
-  #post(work: () => Promise<void>): Promise<void> {
+  #enqueue(work: () => Promise<void>): Promise<void> {
     return this.#mutex.runExclusive(async () => {
       if (!this.#isStopped) await work().catch((error: unknown) => this.halt(error))
     })
@@ -207,43 +220,48 @@ export class ConsensusRunner {
    * Moves to the height after the last final block. Stops the node instead if this release does not know that
    * height's protocol version.
    */
-  async #follow(): Promise<void> {
+  async #enterNextHeight(): Promise<void> {
     const { chain, wal, logger } = this.#dependencies
     const height = chain.height() + 1
     if (this.#run !== undefined && this.#run.height >= height) return
+
     this.#run?.end()
     this.#run = undefined
     demandKnownVersion(chain.state())
+
     if (wal.height() > height) {
       // The WAL is ahead of the chain if the database was lost and its blocks are being fetched again. Do
       // not reset the WAL, because this validator must not contradict the statements in it.
-      if (!this.#isBehindWal && wal.height() < MAX_HEIGHT) {
+      if (!this.#hasWarnedOfWal && wal.height() < MAX_HEIGHT) {
         logger.warn('the journal is ahead of the chain', { height, journal: wal.height() })
       }
-      this.#isBehindWal = true
+      this.#hasWarnedOfWal = true
       return
     }
-    this.#isBehindWal = false
+    this.#hasWarnedOfWal = false
+
     const isRecovered = wal.height() === height
     if (!isRecovered) await wal.reset(height)
     if (this.#isStopped) return
+
     const run = this.#createRun(height, isRecovered && isSilent(wal.records()))
     this.#run = run
     if (isRecovered && wal.records().length > 0) {
       run.replay(wal.records())
       logger.info('height recovered from the journal', { height, records: wal.records().length })
-      await run.recover()
+      await run.commitIfFinal()
     }
-    if (this.#isAllowed) await this.#begin()
+    if (this.#isAllowed) await this.#joinHeight()
   }
 
   /** Starts to take part in the current height, and processes the messages that arrived for it earlier. */
-  async #begin(): Promise<void> {
+  async #joinHeight(): Promise<void> {
     const run = this.#run
     if (run === undefined || run.isOver) return
     await run.takePart()
-    this.#pace.begin(run.height)
-    for (const { message, block } of this.#inbox.take(run.height)) {
+
+    this.#pacer.awaitHeight(run.height)
+    for (const { message, block } of this.#futureMessages.take(run.height)) {
       await run.feed({ type: 'message', message }, block)
     }
   }
@@ -253,6 +271,7 @@ export class ConsensusRunner {
     assert(!this.#isStopped, 'a stopped runner begins nothing')
     if (isSilent)
       this.#dependencies.logger.warn('no vote at this height: the storage was repaired', { height })
+
     const { networkId, validatorSets } = this.#options
     const self = isSilent ? undefined : validatorSets.selfAt(height)
     const timing = validatorSets.genesis().parameters
@@ -265,7 +284,7 @@ export class ConsensusRunner {
         self,
         hasShortForms: hasShortForms(this.#dependencies.chain.state(), height),
       },
-      { ...this.#dependencies, times: this.#times, post: (work) => void this.#post(work) },
+      { ...this.#dependencies, times: this.#blockTimes, enqueue: (work) => void this.#enqueue(work) },
     )
   }
 }

@@ -15,7 +15,7 @@ export class SeatAcceptance {
   readonly #publicKey: Uint8Array
   readonly #dependencies: EvidenceSubmitterDependencies
   /** Height of the latest decision for which this node has submitted an acceptance. */
-  #answered = 0
+  #lastAcceptedDecision = 0
 
   constructor(networkId: Uint8Array, key: Uint8Array, dependencies: EvidenceSubmitterDependencies) {
     this.#networkId = networkId
@@ -34,14 +34,16 @@ export class SeatAcceptance {
     const validator = this.#publicKey
     const awaited = awaitedSeat(state, validator)
     if (awaited === undefined || awaited.measure.from <= state.head.height + SETTLED_AHEAD) return
+
     const { decided, measure } = awaited
     const acceptance = signTransaction(this.#networkId, { kind: 'acceptance', validator, decided }, this.#key)
-    const isNews = this.#answered !== decided
-    this.#answered = decided
+    const isFirstAttempt = this.#lastAcceptedDecision !== decided
+    this.#lastAcceptedDecision = decided
+
     mempool.add(encodeTransaction(acceptance), undefined, true).then(({ code, detail }) => {
       if (code !== 'accepted' && code !== 'known')
         logger.debug('the mempool refuses the acceptance of a seat for now', { code, detail })
-      else if (isNews)
+      else if (isFirstAttempt)
         logger.info('this validator accepts its seat', { from: measure.from, publicKey: toHex(validator) })
     }, onFailure)
   }

@@ -28,16 +28,24 @@ export class SharedStreams {
   readonly #running = new Set<Request>()
 
   /** Calls `ask` when a shared stream to `peer` is free for `sender`, unless the signal is aborted first. */
-  async use(peer: PeerName, sender: PeerName, signal: AbortSignal, ask: () => Promise<void>): Promise<void> {
+  async runInTurn(
+    peer: PeerName,
+    sender: PeerName,
+    signal: AbortSignal,
+    ask: () => Promise<void>,
+  ): Promise<void> {
     if (signal.aborted) return
+
     let begin = (): void => undefined
     const turn = new Promise<void>((resolve) => {
       begin = resolve
     })
     const request: Request = { peer, sender, begin }
+
     signal.addEventListener('abort', begin)
     this.#waiting.add(request)
-    this.#grant(peer)
+    this.#startWaiting(peer)
+
     try {
       await turn
       if (!signal.aborted) await ask()
@@ -45,20 +53,20 @@ export class SharedStreams {
       signal.removeEventListener('abort', begin)
       this.#waiting.delete(request)
       if (this.#running.delete(request)) this.#moveToEnd(peer, sender)
-      this.#grant(peer)
+      this.#startWaiting(peer)
     }
   }
 
   #moveToEnd(peer: PeerName, sender: PeerName): void {
-    for (const request of at(peer, this.#waiting).filter((one) => one.sender === sender)) {
+    for (const request of requestsTo(peer, this.#waiting).filter((waiting) => waiting.sender === sender)) {
       this.#waiting.delete(request)
       this.#waiting.add(request)
     }
   }
 
-  #grant(peer: PeerName): void {
-    const senders = new Set(at(peer, this.#running).map(({ sender }) => sender))
-    for (const request of at(peer, this.#waiting)) {
+  #startWaiting(peer: PeerName): void {
+    const senders = new Set(requestsTo(peer, this.#running).map(({ sender }) => sender))
+    for (const request of requestsTo(peer, this.#waiting)) {
       if (senders.size >= SHARED_STREAMS || senders.has(request.sender)) continue
       senders.add(request.sender)
       this.#waiting.delete(request)
@@ -68,6 +76,6 @@ export class SharedStreams {
   }
 }
 
-function at(peer: PeerName, requests: ReadonlySet<Request>): readonly Request[] {
+function requestsTo(peer: PeerName, requests: ReadonlySet<Request>): readonly Request[] {
   return [...requests].filter((request) => request.peer === peer)
 }

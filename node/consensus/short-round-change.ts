@@ -22,24 +22,24 @@ export function isShort(message: Message): boolean {
 }
 
 /** Returns the short form of a round change, and any other message unchanged. */
-export function shortened<M extends Message>(message: M): M {
+export function shortenMessage<M extends Message>(message: M): M {
   return message.kind === 'roundChange' ? { ...message, prepares: [] } : message
 }
 
 /** Adds the prepares to a short form, if the state has them. Returns any other message unchanged. */
-export function completed<M extends Message>(message: M, state: State): M {
+export function completeMessage<M extends Message>(message: M, state: State): M {
   return isShort(message) ? { ...message, prepares: preparesFor(state, message.signed) ?? [] } : message
 }
 
 /** Shortens an input for the WAL, if a replay gets the same input back from the state before it. */
-export function shortInput(input: Input, before: State): Input {
+export function shortenInput(input: Input, before: State): Input {
   if (input.type !== 'message' || input.message.kind !== 'roundChange') return input
   const { message } = input
   return message.prepares === preparesFor(before, message.signed)
-    ? { ...input, message: shortened(message) }
+    ? { ...input, message: shortenMessage(message) }
     : input
 }
 
-export function completedInput(input: Input, before: State): Input {
-  return input.type === 'message' ? { ...input, message: completed(input.message, before) } : input
+export function completeInput(input: Input, before: State): Input {
+  return input.type === 'message' ? { ...input, message: completeMessage(input.message, before) } : input
 }

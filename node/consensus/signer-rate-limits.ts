@@ -34,38 +34,41 @@ export class SignerRateLimits {
   /** The admitted statements, and when each was last forwarded. */
   readonly #forwardedAt = new LruMap<number>(MAX_SEEN_MESSAGES)
   /** The number of admitted statements for each validator, height, round and kind. */
-  readonly #inSlot = new LruMap<number>(MAX_SEEN_MESSAGES)
+  readonly #countBySlot = new LruMap<number>(MAX_SEEN_MESSAGES)
   /** The highest round of each validator at each height. */
-  readonly #highest = new LruMap<number>(MAX_SIGNER_RATE_LIMITERS)
-  readonly #unusual = rateLimiterOf(SIGNER_STATEMENTS_PER_SECOND, SIGNER_STATEMENTS_BURST)
-  readonly #far = rateLimiterOf(1000 / FAR_ROUND_INTERVAL_MS, FAR_ROUNDS_BURST)
-  readonly #forwards = rateLimiterOf(SIGNER_FORWARDS_PER_SECOND, SIGNER_FORWARDS_BURST)
+  readonly #highestRounds = new LruMap<number>(MAX_SIGNER_RATE_LIMITERS)
+  readonly #unusualLimiter = createRateLimiter(SIGNER_STATEMENTS_PER_SECOND, SIGNER_STATEMENTS_BURST)
+  readonly #farRoundLimiter = createRateLimiter(1000 / FAR_ROUND_INTERVAL_MS, FAR_ROUNDS_BURST)
+  readonly #forwardingLimiter = createRateLimiter(SIGNER_FORWARDS_PER_SECOND, SIGNER_FORWARDS_BURST)
 
   constructor(clock: Pick<Clock, 'monotonic'>) {
     this.#clock = clock
   }
 
   /**
-   * Whether an authentic statement may go to the consensus core. `ours` is this node's round at the
-   * statement's height.
+   * Charges an authentic statement to its signer's limits, and returns whether it may go to the consensus
+   * core. `ourRound` is this node's round at the statement's height.
    */
-  admits(signed: Signed, ours: number): boolean {
+  admit(signed: Signed, ourRound: number): boolean {
     const key = statementKey(signed)
     if (this.#forwardedAt.has(key)) return true
+
     const { kind, round } = signed.statement
     const now = this.#clock.monotonic()
     const signer = signerKey(signed)
-    const highest = Math.max(round, this.#highest.get(signer) ?? 0)
-    this.#highest.set(signer, highest)
-    const earlier = this.#inSlot.get(slotKey(signed)) ?? 0
-    if (kind === 'roundChange' && round > ours + MAX_ROUNDS_AHEAD) {
+    const highestRound = Math.max(round, this.#highestRounds.get(signer) ?? 0)
+    this.#highestRounds.set(signer, highestRound)
+
+    const countInSlot = this.#countBySlot.get(slotKey(signed)) ?? 0
+    if (kind === 'roundChange' && round > ourRound + MAX_ROUNDS_AHEAD) {
       // Drop a round change below the validator's highest round. Otherwise replayed old round changes could
       // use up the rate limit that the validator's latest round change needs.
-      if (round < highest || !this.#far.consume(signer, 1, now)) return false
-    } else if (earlier >= FREE_PER_SLOT || !isNear(signed, ours)) {
-      if (!this.#unusual.consume(signer, 1, now)) return false
+      if (round < highestRound || !this.#farRoundLimiter.consume(signer, 1, now)) return false
+    } else if (countInSlot >= FREE_PER_SLOT || !isNear(signed, ourRound)) {
+      if (!this.#unusualLimiter.consume(signer, 1, now)) return false
     }
-    this.#inSlot.set(slotKey(signed), earlier + 1)
+
+    this.#countBySlot.set(slotKey(signed), countInSlot + 1)
     this.#forwardedAt.set(key, Number.NEGATIVE_INFINITY)
     return true
   }
@@ -78,29 +81,31 @@ export class SignerRateLimits {
    * Whether to forward a statement that the consensus core has just accepted (`new`) or already had
    * (`known`).
    */
-  forwards(signed: Signed, outcome: 'new' | 'known', ours: number): boolean {
+  admitForwarding(signed: Signed, outcome: 'new' | 'known', ourRound: number): boolean {
     const key = statementKey(signed)
     const now = this.#clock.monotonic()
     if (now - (this.#forwardedAt.get(key) ?? Number.NEGATIVE_INFINITY) < REPEAT_INTERVAL_MS) return false
+
     // An honest validator repeats only the statements of its last two rounds.
-    const isOutdated = signed.statement.round < (this.#highest.get(signerKey(signed)) ?? 0) - 1
+    const isOutdated = signed.statement.round < (this.#highestRounds.get(signerKey(signed)) ?? 0) - 1
     if (outcome === 'known' && isOutdated) return false
-    const isFree = outcome === 'new' && isNear(signed, ours)
-    if (!isFree && !this.#forwards.consume(String(signed.validator), 1, now)) return false
+
+    const isFree = outcome === 'new' && isNear(signed, ourRound)
+    if (!isFree && !this.#forwardingLimiter.consume(String(signed.validator), 1, now)) return false
     this.#forwardedAt.set(key, now)
     return true
   }
 }
 
 /** Whether a statement is at most one round from this node's round, as is usual for a working validator. */
-function isNear({ statement }: Signed, ours: number): boolean {
-  return Math.abs(statement.round - ours) <= 1
+function isNear({ statement }: Signed, ourRound: number): boolean {
+  return Math.abs(statement.round - ourRound) <= 1
 }
 
 function signerKey({ statement, validator }: Signed): string {
   return `${statement.height}/${validator}`
 }
 
-function rateLimiterOf(perSecond: number, burst: number): RateLimiter {
+function createRateLimiter(perSecond: number, burst: number): RateLimiter {
   return new RateLimiter({ perSecond, burst, keys: MAX_SIGNER_RATE_LIMITERS })
 }

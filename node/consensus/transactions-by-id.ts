@@ -33,7 +33,7 @@ export class TransactionsById {
   /**
    * Yields the transactions that the peer sends, without checking them. Throws a `NetworkError` on failure.
    */
-  async *ask(
+  async *fetch(
     peer: PeerName,
     ids: readonly Uint8Array[],
     signal: AbortSignal,
@@ -55,6 +55,7 @@ export class TransactionsById {
           this.#olderUntil.set(peer, this.#clock.monotonic() + OLDER_PEER_MS)
       }
     }
+
     for await (const bytes of this.#transport.request(peer, 'transactions', request, signal)) yield { bytes }
   }
 }

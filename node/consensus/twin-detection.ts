@@ -43,8 +43,8 @@ export interface TwinDetectorDependencies {
 export class TwinDetector {
   readonly #options: ConsensusOptions
   readonly #dependencies: TwinDetectorDependencies
-  readonly #asked = new LruMap<true>(MAX_KNOWN_PEERS)
-  #lastHeard: Statement | undefined
+  readonly #answeredPeers = new LruMap<true>(MAX_KNOWN_PEERS)
+  #highestHeard: Statement | undefined
 
   constructor(options: ConsensusOptions, dependencies: TwinDetectorDependencies) {
     this.#options = options
@@ -71,23 +71,24 @@ export class TwinDetector {
     return !this.#dependencies.lastSigned.mayHaveSigned(slotOf(statement), bytes)
   }
 
-  get lastHeard(): Statement | undefined {
-    return this.#lastHeard
+  get highestHeard(): Statement | undefined {
+    return this.#highestHeard
   }
 
-  #judge(statement: Statement): void {
-    const last = this.#lastHeard
-    if (last === undefined || compareSlots(slotOf(statement), slotOf(last)) > 0) this.#lastHeard = statement
+  #checkOwnStatement(statement: Statement): void {
     const slot = slotOf(statement)
-    if (this.#isUnknown(statement) && !this.#dependencies.takeOver(slot)) this.#fail(slot)
+    const highest = this.#highestHeard
+    if (highest === undefined || compareSlots(slot, slotOf(highest)) > 0) this.#highestHeard = statement
+
+    if (this.#isUnknown(statement) && !this.#dependencies.takeOver(slot)) this.#stopNode(slot)
   }
 
   /**
    * Stops the node if a verified statement is signed with our key but did not come from this node's home
    * directory.
    */
-  hear(signed: Signed): void {
-    if (this.#isOurs(signed)) this.#judge(signed.statement)
+  checkStatement(signed: Signed): void {
+    if (this.#isOurs(signed)) this.#checkOwnStatement(signed.statement)
   }
 
   /**
@@ -95,29 +96,31 @@ export class TwinDetector {
    * already blocked signing at the evidence's height, because that means an operator has dealt with the
    * cause.
    */
-  hearEvidence({ first }: Evidence): void {
+  checkEvidence({ first }: Evidence): void {
     if (!this.#isOurs(first)) return
+
     const last = this.#dependencies.lastSigned.last()
     const slot = slotOf(first.statement)
     const isDealtWith = last?.round === MAX_ROUND && last.height >= slot.height
-    if (!isDealtWith) this.#fail(slot)
+    if (!isDealtWith) this.#stopNode(slot)
   }
 
   /**
    * Asks a peer for the last statement that it has received from this validator, unless the peer has answered
    * before and `isAgain` is false. Returns whether it has an answer. Gives up when the signal is aborted.
    */
-  async ask(peer: PeerName, signal: AbortSignal, isAgain = false): Promise<boolean> {
+  async askPeer(peer: PeerName, signal: AbortSignal, isAgain = false): Promise<boolean> {
     const { transport, logger } = this.#dependencies
     const { signer } = this.#options.validatorSets
-    if (signer === undefined || (this.#asked.has(peer) && !isAgain)) return true
+    if (signer === undefined || (this.#answeredPeers.has(peer) && !isAgain)) return true
+
     try {
       const request = encodeStatementRequest({ validator: signer.publicKey })
       for await (const chunk of transport.request(peer, 'statement', request, signal)) {
-        if (!this.hearEncoded(chunk))
+        if (!this.checkEncodedStatement(chunk))
           transport.penalise(peer, PENALTY_BAD_STATEMENT, 'a false statement of ours')
       }
-      this.#asked.set(peer, true)
+      this.#answeredPeers.set(peer, true)
       return true
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error
@@ -130,21 +133,24 @@ export class TwinDetector {
    * Judges a statement if our key signed it, and returns whether it did. Does not check the validator index,
    * because this node may not know the validator set of that height yet.
    */
-  hearEncoded(bytes: Uint8Array): boolean {
+  checkEncodedStatement(bytes: Uint8Array): boolean {
     const { networkId, validatorSets } = this.#options
-    const [signed, key] = [decodeSigned(bytes), validatorSets.signer?.publicKey]
+    const signed = decodeSigned(bytes)
+    const key = validatorSets.signer?.publicKey
     if (!signed.ok || key === undefined) return false
+
     const { statement, signature } = signed.value
     if (!verifySignature(statementBytes(networkId, statement), signature, key)) return false
-    this.#judge(statement)
+    this.#checkOwnStatement(statement)
     return true
   }
 
-  #fail(slot: SigningSlot): void {
+  #stopNode(slot: SigningSlot): void {
     const { logger, lastSigned, onFailure } = this.#dependencies
     const last = lastSigned.last()
     const fields = { height: slot.height, heard: describeSlot(slot), recorded: describeSlot(last) }
     logger.error('another process signs with the key of this validator', fields)
+
     const heard = `the key of this validator has signed ${describeSlot(slot)}`
     onFailure(keyInUse(`${heard}, and the last that this home signed is ${describeSlot(last)}`))
   }

@@ -57,7 +57,7 @@ export class ValidatorSets {
   }
 
   /** Returns the hexadecimal key of the validator that signed a statement. */
-  nameOf({ validator, statement }: Pick<Signed, 'validator' | 'statement'>): string | undefined {
+  signerKeyOf({ validator, statement }: Pick<Signed, 'validator' | 'statement'>): string | undefined {
     const key = this.at(statement.height).keys[validator]
     return key && toHex(key)
   }

@@ -19,8 +19,8 @@ import type { LastSigned } from '../../storage/index.ts'
 import type { Publish } from '../gossip/publish.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { Clock, Timer } from '../system/time/clock.ts'
-import { attachedBlockId, envelopeOf, slotOf } from './consensus-message.ts'
-import { isShort, shortened } from './short-round-change.ts'
+import { attachedBlockId, encodeWithBlock, slotOf } from './consensus-message.ts'
+import { isShort, shortenMessage } from './short-round-change.ts'
 import type { OwnSeat } from './validator-sets.ts'
 
 export interface VoteSignerOptions {
@@ -42,18 +42,18 @@ export interface VoteSignerDependencies {
 export class VoteSigner {
   readonly #options: VoteSignerOptions
   readonly #dependencies: VoteSignerDependencies
-  readonly #block: (id: BlockId) => WholeBlock | undefined
-  readonly #signed = new Map<string, Message>()
+  readonly #findBlock: (id: BlockId) => WholeBlock | undefined
+  readonly #ownMessages = new Map<string, Message>()
   #timer: Timer | undefined
 
   constructor(
     options: VoteSignerOptions,
     dependencies: VoteSignerDependencies,
-    block: (id: BlockId) => WholeBlock | undefined,
+    findBlock: (id: BlockId) => WholeBlock | undefined,
   ) {
     this.#options = options
     this.#dependencies = dependencies
-    this.#block = block
+    this.#findBlock = findBlock
   }
 
   /**
@@ -63,8 +63,9 @@ export class VoteSigner {
    */
   async sign(draft: Draft): Promise<AuthenticMessage | undefined> {
     const { self, networkId, validators, height } = this.#options
-    const { statement, ...rest } = draft
+    const { statement, ...attachments } = draft
     assert(statement.height === height, 'a height signs its own statements only')
+
     const slot = slotOf(statement)
     const signature = await this.#dependencies.lastSigned.sign(
       slot,
@@ -75,11 +76,13 @@ export class VoteSigner {
       this.#dependencies.logger.info('a statement is not signed', { ...slot, code: signature.error.code })
       return undefined
     }
+
     const signed = { statement, validator: self.index, signature: signature.value }
     // The cast is safe, because a draft has all other fields of its message. `authenticate` checks the
     // result.
-    const message = authenticate({ ...rest, signed } as Message, validators, networkId)
+    const message = authenticate({ ...attachments, signed } as Message, validators, networkId)
     assert(message.ok, 'our own messages are authentic')
+
     this.remember(message.value)
     this.#publish(message.value)
     return message.value
@@ -88,7 +91,7 @@ export class VoteSigner {
   remember(message: Message): void {
     if (message.signed.validator !== this.#options.self.index) return
     const { kind, round } = message.signed.statement
-    this.#signed.set(`${kind}/${round}`, message)
+    this.#ownMessages.set(`${kind}/${round}`, message)
   }
 
   repeat(message: Message): void {
@@ -99,12 +102,12 @@ export class VoteSigner {
   start(): void {
     this.#timer?.cancel()
     this.#timer = this.#dependencies.clock.setTimer(this.#options.timing.roundTimeoutMs / 2, () => {
-      const rounds = [...this.#signed.values()].map((message) => message.signed.statement.round)
-      const latest = Math.max(0, ...rounds)
-      for (const [key, message] of [...this.#signed]) {
+      const rounds = [...this.#ownMessages.values()].map((message) => message.signed.statement.round)
+      const latestRound = Math.max(0, ...rounds)
+      for (const [key, message] of [...this.#ownMessages]) {
         // Keep repeating the previous round's messages, because a commit may still complete that round's
         // quorum.
-        if (message.signed.statement.round < latest - 1) this.#signed.delete(key)
+        if (message.signed.statement.round < latestRound - 1) this.#ownMessages.delete(key)
         else this.repeat(message)
       }
       this.start()
@@ -118,13 +121,14 @@ export class VoteSigner {
 
   #publish(message: Message, repeat?: number): void {
     const id = attachedBlockId(message)
-    const block = id === undefined ? undefined : this.#block(id)
+    const block = id === undefined ? undefined : this.#findBlock(id)
     if (id !== undefined && block === undefined) {
       const { kind, height, round } = message.signed.statement
       this.#dependencies.logger.warn('a message is not sent: its block is missing', { kind, height, round })
       return
     }
-    const sent = this.#options.hasShortForms ? shortened(message) : message
-    this.#dependencies.publish('consensus', envelopeOf(sent, isShort(sent) ? undefined : block, repeat))
+
+    const sent = this.#options.hasShortForms ? shortenMessage(message) : message
+    this.#dependencies.publish('consensus', encodeWithBlock(sent, isShort(sent) ? undefined : block, repeat))
   }
 }

@@ -11,6 +11,7 @@ import {
   equalBytes,
   fromHex,
   ok,
+  present,
   type Result,
   refuse,
   toHex,
@@ -76,12 +77,12 @@ export function encodeRecord({ input, block }: WalRecord): Uint8Array {
 export function decodeRecord(bytes: Uint8Array): Result<WalRecord, CodedError<'malformed'>> {
   const decoded = RECORDS.decode(bytes)
   if (!decoded.ok) return decoded
+
   const { block } = decoded.value
   const input = inputOf(decoded.value)
-  const record = input && { input, ...(block && { block }) }
-  return record !== undefined && equalBytes(encodeRecord(record), bytes)
-    ? ok(record)
-    : refuse('malformed', 'not the encoding of a journal record')
+  const record = input && present({ input, block: block ?? undefined })
+  const isCanonical = record !== undefined && equalBytes(encodeRecord(record), bytes)
+  return isCanonical ? ok(record) : refuse('malformed', 'not the encoding of a journal record')
 }
 
 function inputOf(record: ValueOf<typeof RECORD>): Input | undefined {
@@ -92,6 +93,7 @@ function inputOf(record: ValueOf<typeof RECORD>): Input | undefined {
   if (type === 'timeout') return { type, round }
   if (type === 'blockBuilt') return blockId === undefined ? undefined : { type, round, blockId }
   if (type === 'blockChecked') return blockId === undefined ? undefined : { type, isValid, blockId }
+
   const message = decodeMessage(record.message)
   if (type === undefined || !message.ok) return undefined
   const input: Input = { type: 'message', message: message.value as AuthenticMessage }

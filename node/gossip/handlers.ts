@@ -28,13 +28,14 @@ export interface GossipDependencies extends Omit<CommonDependencies, 'clock'> {
   readonly rest: Pick<RestScheduler, 'receive'>
 }
 
-export function receiveGossip(options: ConsensusOptions, dependencies: GossipDependencies): void {
+export function subscribeToGossip(options: ConsensusOptions, dependencies: GossipDependencies): void {
   const { transport, consensus } = dependencies
   const subscribe = (topic: Topic, judge: GossipHandler): void =>
     transport.subscribe(topic, async (from, payload) => {
       const result = await judge(from, payload)
       return result === 'reject' && isValidator(from, options) ? 'ignore' : result
     })
+
   subscribe('transactions', (from, payload) => receiveTransactions(dependencies, from, payload))
   subscribe('consensus', (from, payload) => consensus.receive(from, payload))
   subscribe('pulses', async (from, payload) => dependencies.rest.receive(from, payload))
@@ -57,18 +58,21 @@ async function receiveTransactions(
 ): Promise<ValidationResult> {
   const batch = decodeTransactionBatch(payload)
   if (!batch.ok) return 'reject'
+
   // Wait until the verifier has space. Meanwhile further messages stay in the gossip queue, which has a limit
   // for each peer. So a node reads transactions no faster than it can verify them.
   await mempool.room()
   await transport.takeTurn?.(from, 'transactions')
   const outcomes = await mempool.addMany(batch.value, from, false)
-  const bad = outcomes.filter(
+
+  const invalid = outcomes.filter(
     ({ code, hasWrongAccelerator }) => isNeverValid(code) || hasWrongAccelerator === true,
   )
   // Blame the sender only if every transaction in the batch is invalid. An already known transaction counts
   // as valid. An honest node may forward a batch because one transaction is valid, without having verified
   // the rest. With a stricter rule, an attacker could make honest nodes penalise each other.
-  if (bad.length > 0) return bad.length === outcomes.length ? 'reject' : 'ignore'
+  if (invalid.length > 0) return invalid.length === outcomes.length ? 'reject' : 'ignore'
+
   // Do not forward a batch in which a ballot's accelerator (extra data that speeds up verification) is too
   // large. Do not blame the sender either, because older releases forward such batches.
   const isPadded = batch.value.some(
@@ -88,11 +92,12 @@ async function receiveBlock(
   const header = decodeHeaderOf(certified.value.block)
   if (!header.ok) return 'reject'
   const { height } = header.value
+
   // Tell `sync` about the height, so that it downloads the block if the import below fails.
   if (height > chain.height()) sync.noteHeight(from, height)
   try {
-    const complete = (block: ReferringBlock): ReturnType<ConsensusReactor['complete']> =>
-      consensus.complete(block, from)
+    const complete = (block: ReferringBlock): ReturnType<ConsensusReactor['completeBlock']> =>
+      consensus.completeBlock(block, from)
     const imported = await importAnnounced(header.value, certified.value, complete, options, {
       chain,
       logger,

@@ -2,6 +2,7 @@
  * Gossips the transactions that this node received from clients or created itself. Transactions are collected
  * for a short time, so that one message carries many of them. They are resent until they are final (T27).
  */
+import { assert } from '../../core/base/index.ts'
 import { encodeTransactionBatch, type OfferedTransaction } from '../../network/index.ts'
 import type { MempoolEntry } from '../mempool/entry.ts'
 import type { Mempool } from '../mempool/mempool.ts'
@@ -32,14 +33,14 @@ export interface OwnTransactionsDependencies {
 /**
  * When a transaction was first sent (`firstAt`) and last sent (`at`), and the pause until it is sent again.
  */
-interface Offered {
+interface SendingTimes {
   readonly firstAt: number
   readonly at: number
   readonly pauseMs: number
 }
 
 /**
- * A batch that is resent cycles through this many different encodings (see `withCopies`). By the time an
+ * A batch that is resent cycles through this many different encodings (see `padWithCopies`). By the time an
  * encoding is used again, the gossip layer has forgotten it.
  */
 const REPEAT_CYCLE = 4
@@ -50,32 +51,32 @@ export class OwnTransactions {
   #batchBytes = 0
   #batchTimer: Timer | undefined
   /** The earliest time at which the next batch may be sent, unless the batch is full. */
-  #nextAt = Number.NEGATIVE_INFINITY
-  /** Whether the batch has transactions that were sent before. `#repeats` counts the calls of `#repeat`. */
-  #isRepeated = false
-  #repeats = 0
-  #repeatTimer: Timer | undefined
+  #nextBatchAt = Number.NEGATIVE_INFINITY
+  /** Whether the batch has transactions that were sent before. */
+  #hasResent = false
+  #resendRounds = 0
+  #resendTimer: Timer | undefined
   #isStopped = false
   /** The sent transactions by id, the least recently sent first. */
-  readonly #offered = new Map<string, Offered>()
+  readonly #sent = new Map<string, SendingTimes>()
 
   constructor(dependencies: OwnTransactionsDependencies) {
     this.#dependencies = dependencies
     dependencies.mempool.onAdded((entry) => {
-      if (entry.isOurs && !this.#isStopped) this.#gather(entry, false)
+      if (entry.isOurs && !this.#isStopped) this.#addToBatch(entry, false)
     })
     // The mempool "adopts" a transaction if a client submits it after it has arrived by gossip. Treat it as
     // already sent, because another node has usually just gossiped it.
     dependencies.mempool.onAdopted(({ id }) => {
-      if (this.#offered.has(id)) return
+      if (this.#sent.has(id)) return
       const now = dependencies.clock.monotonic()
-      this.#offered.set(id, { firstAt: now, at: now, pauseMs: REPUBLISH_AFTER_MS })
+      this.#sent.set(id, { firstAt: now, at: now, pauseMs: REPUBLISH_AFTER_MS })
     })
   }
 
   start(): void {
-    this.#repeatTimer = this.#dependencies.clock.setTimer(REPUBLISH_AFTER_MS, () => {
-      this.#repeat()
+    this.#resendTimer = this.#dependencies.clock.setTimer(REPUBLISH_AFTER_MS, () => {
+      this.#resendOverdue()
       this.start()
     })
   }
@@ -83,44 +84,48 @@ export class OwnTransactions {
   stop(): void {
     this.#isStopped = true
     this.#batchTimer?.cancel()
-    this.#repeatTimer?.cancel()
+    this.#resendTimer?.cancel()
   }
 
   queue(): QueueFill {
     return { queue: 'gossip batch', length: this.#batch.length, limit: MAX_GOSSIP_BATCH_TRANSACTIONS }
   }
 
-  #gather({ id, bytes, accelerator }: MempoolEntry, isRepeated: boolean): void {
+  #addToBatch({ id, bytes, accelerator }: MempoolEntry, isRepeated: boolean): void {
     const { clock } = this.#dependencies
     const now = clock.monotonic()
-    const before = isRepeated ? this.#offered.get(id) : undefined
+    const before = isRepeated ? this.#sent.get(id) : undefined
     const pauseMs = before ? Math.min(2 * before.pauseMs, REPUBLISH_PAUSE_MAX_MS) : REPUBLISH_AFTER_MS
-    this.#offered.delete(id)
-    this.#offered.set(id, { firstAt: before?.firstAt ?? now, at: now, pauseMs })
+    this.#sent.delete(id)
+    this.#sent.set(id, { firstAt: before?.firstAt ?? now, at: now, pauseMs })
+
     const size = bytes.length + (accelerator?.length ?? 0)
     if (this.#batchBytes + size > MAX_GOSSIP_BATCH_BYTES) this.flush()
-    this.#isRepeated ||= isRepeated
+    this.#hasResent ||= isRepeated
     this.#batch.push({ bytes, accelerator })
     this.#batchBytes += size
+
     if (this.#batch.length >= MAX_GOSSIP_BATCH_TRANSACTIONS) {
       this.flush()
       return
     }
-    this.#batchTimer ??= clock.setTimer(Math.max(0, this.#nextAt - now), () => this.flush())
+    this.#batchTimer ??= clock.setTimer(Math.max(0, this.#nextBatchAt - now), () => this.flush())
   }
 
   flush(): void {
     this.#batchTimer?.cancel()
     this.#batchTimer = undefined
     if (this.#batch.length === 0) return
+
     const batch = this.#batch
     this.#batch = []
     this.#batchBytes = 0
-    const copies = this.#isRepeated ? 1 + (this.#repeats % REPEAT_CYCLE) : 0
-    this.#isRepeated = false
+    const copies = this.#hasResent ? 1 + (this.#resendRounds % REPEAT_CYCLE) : 0
+    this.#hasResent = false
+
     const pauseMs = Math.min(GOSSIP_BATCH_INTERVAL_MS, batch.length * GOSSIP_BATCH_TRANSACTION_MS)
-    this.#nextAt = this.#dependencies.clock.monotonic() + pauseMs
-    this.#dependencies.publish('transactions', encodeTransactionBatch(withCopies(batch, copies)))
+    this.#nextBatchAt = this.#dependencies.clock.monotonic() + pauseMs
+    this.#dependencies.publish('transactions', encodeTransactionBatch(padWithCopies(batch, copies)))
   }
 
   /**
@@ -131,26 +136,32 @@ export class OwnTransactions {
    * after it is already final. The number of resent transactions is limited, and the least recently sent go
    * first. Each resend doubles the pause before that transaction's next resend.
    */
-  #repeat(): void {
+  #resendOverdue(): void {
     const { clock, mempool } = this.#dependencies
     const now = clock.monotonic()
+
     let settled = 0
     let newestSettledAt = Number.NEGATIVE_INFINITY
-    for (const [id, { firstAt }] of this.#offered) {
+    for (const [id, { firstAt }] of this.#sent) {
       if (mempool.get(id) !== undefined) continue
-      this.#offered.delete(id)
+      this.#sent.delete(id)
       settled++
       newestSettledAt = Math.max(newestSettledAt, firstAt)
     }
+
     const max = Math.max(MIN_REPUBLISHED_TRANSACTIONS, Math.floor(settled / SETTLED_PER_REPUBLISHED))
     const due: MempoolEntry[] = []
-    for (const [id, { firstAt, at, pauseMs }] of this.#offered) {
+    for (const [id, { firstAt, at, pauseMs }] of this.#sent) {
       if (due.length >= Math.min(max, MAX_REPUBLISHED_TRANSACTIONS)) break
       const mayBeLost = settled === 0 || firstAt <= newestSettledAt
-      if (mayBeLost && at + pauseMs <= now) due.push(mempool.get(id)!)
+      if (!mayBeLost || at + pauseMs > now) continue
+      const entry = mempool.get(id)
+      assert(entry !== undefined, 'settled transactions were removed above')
+      due.push(entry)
     }
-    this.#repeats++
-    for (const entry of due) this.#gather(entry, true)
+
+    this.#resendRounds++
+    for (const entry of due) this.#addToBatch(entry, true)
   }
 }
 
@@ -158,8 +169,8 @@ export class OwnTransactions {
  * Pads a resent batch with copies of its smallest transaction, so that the batch's bytes differ from those
  * sent last time. Otherwise gossip would drop the batch as a message that it has already seen.
  */
-function withCopies(batch: readonly OfferedTransaction[], copies: number): readonly OfferedTransaction[] {
-  const smallest = batch.reduce((least, one) => (one.bytes.length < least.bytes.length ? one : least))
+function padWithCopies(batch: readonly OfferedTransaction[], copies: number): readonly OfferedTransaction[] {
+  const smallest = batch.reduce((least, next) => (next.bytes.length < least.bytes.length ? next : least))
   const { bytes } = smallest
   const room = Math.floor(MAX_GOSSIP_BATCH_BYTES / bytes.length)
   return [...batch, ...Array.from({ length: Math.min(copies, room) }, () => ({ bytes }))]

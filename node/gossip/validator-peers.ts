@@ -16,13 +16,13 @@ export function isPeerOf({ addresses }: Pick<GenesisValidator, 'addresses'>, pee
 }
 
 /** Returns the names and new addresses of the validators that have moved. */
-export function movedValidators(
+export function findMovedValidators(
   before: Genesis,
   after: Genesis,
 ): readonly Omit<GenesisValidator, 'publicKey'>[] {
   if (before.validators === after.validators) return []
   return after.validators.flatMap(({ name, publicKey, addresses }) => {
-    const old = before.validators.find((one) => equalBytes(one.publicKey, publicKey))
+    const old = before.validators.find((validator) => equalBytes(validator.publicKey, publicKey))
     return old === undefined || old.addresses.join() === addresses.join() ? [] : [{ name, addresses }]
   })
 }

@@ -215,7 +215,7 @@ const NO_STATUSES: Readonly<Record<ElectionStatus, number>> = {
 export function diagnose(sources: Sources): Diagnostics {
   const { genesis, self, clock, chain, mempool, consensus, sync, transport, heights, wal, recovery } = sources
   const state = chain.state()
-  const heightReport = consensus.current()?.report
+  const heightReport = consensus.reportHeight()?.report
   const waitingElections = waitingElectionsOf(state)
   const vitals = vitalsOf(sources)
   const slow = heights.slow()

@@ -42,7 +42,7 @@ export function watchHeights(
     const { parameters, validators } = present
     const n = validators.length
     present = validatorSets.genesis()
-    const { report, begunAt } = consensus.current() ?? {}
+    const { report, begunAt } = consensus.reportHeight() ?? {}
     if (begunAt === undefined || report?.height !== height) return
     const at = clock.monotonic()
     const late = lateIn(report, round, n).map((index) => validators[index]?.name ?? '')

@@ -90,7 +90,7 @@ export interface VitalsSources {
   /** When this node started, by the monotonic clock. */
   readonly startedAt: number
   readonly clock: Clock
-  readonly consensus: Pick<ConsensusReactor, 'heard'>
+  readonly consensus: Pick<ConsensusReactor, 'lastHeardByValidator'>
   readonly rest: Pick<RestScheduler, 'isResting' | 'restedSince' | 'heardAt'>
   readonly sync: Pick<BlockSync, 'isNode' | 'heightOf' | 'clockLeadMs' | 'answersSince'> & {
     readonly isCaughtUp: boolean
@@ -144,7 +144,7 @@ function presencesOf(sources: VitalsSources, nodes: readonly PeerName[]): readon
   const now = clock.monotonic()
   const limitMs = silenceLimitMs(genesis.parameters)
   return genesis.validators.map(({ name, publicKey, addresses }, index) => {
-    const heard = consensus.heard().get(toHex(publicKey))
+    const heard = consensus.lastHeardByValidator().get(toHex(publicKey))
     const isSelf = index === self
     const votedAt = heard?.at ?? startedAt
     const heardAt = Math.max(votedAt, rest.heardAt(toHex(publicKey)) ?? votedAt)

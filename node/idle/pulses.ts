@@ -43,7 +43,7 @@ export class Pulses {
   readonly #dependencies: PulsesDependencies
   readonly #rateLimiter = new RateLimiter(RATE_LIMIT)
   /** Each validator's last pulse and its arrival on the monotonic clock, by public key in hexadecimal. */
-  readonly #last = new Map<string, Pick<Pulse, 'height' | 'sequence'> & { readonly at: number }>()
+  readonly #lastPulses = new Map<string, Pick<Pulse, 'height' | 'sequence'> & { readonly at: number }>()
   #sequence = 0
 
   constructor(options: ConsensusOptions, dependencies: PulsesDependencies) {
@@ -70,19 +70,23 @@ export class Pulses {
     const { networkId, validatorSets } = this.#options
     const decoded = decodePulse(payload)
     if (!decoded.ok) return 'reject'
+
     const pulse = decoded.value
     const { height, sequence } = pulse
     this.#dependencies.sync.noteHeight(from, height)
     if (height !== chain.height()) return 'ignore'
+
     const key = validatorSets.at(height + 1).keys[pulse.validator]
     if (key === undefined) return 'reject'
     const author = toHex(key)
+
     const at = clock.monotonic()
-    const last = this.#last.get(author)
+    const last = this.#lastPulses.get(author)
     const isNews = last?.height !== height || (sequence > last.sequence && at - last.at >= MIN_PULSE_GAP_MS)
     if (!(isNews || isUrgent(pulse)) || !this.#rateLimiter.consume(from, 1, at)) return 'ignore'
+
     if (!verifySignature(pulseBytes(networkId, pulse), pulse.signature, key)) return 'reject'
-    this.#last.set(author, { height, sequence, at })
+    this.#lastPulses.set(author, { height, sequence, at })
     return { ...pulse, author }
   }
 }

@@ -38,15 +38,15 @@ export class RestScheduler {
   readonly #heard = new Map<string, number>()
   #onWake = (): void => {}
   /** The end of the rest that the ledger allows after the last block. */
-  #until: number | undefined
+  #restEndsAt: number | undefined
   /** How much longer than usual the ledger lets an empty block wait after the last block. */
   #slowdownMs = 0
-  /** The height at which the last look found a transaction that waited for a block. */
+  /** The height at which the last check found a transaction that waited for a block. */
   #waitingAt = -1
   /** The node neither rests nor slows down before it has the block of this height. */
   #awakeUntil = 0
   /** The last rest or slowdown, on the monotonic clock. A rest has no end while it lasts. */
-  #span: { readonly from: number; readonly to?: number } = { from: 0, to: 0 }
+  #idleSpan: { readonly from: number; readonly to?: number } = { from: 0, to: 0 }
   #pulseDueAt = 0
   #isAllowed = false
   #isStopped = false
@@ -62,7 +62,7 @@ export class RestScheduler {
   }
 
   get isResting(): boolean {
-    return this.#span.to === undefined
+    return this.#idleSpan.to === undefined
   }
 
   /** The milliseconds from the last block to the next empty one, unless the node rests. */
@@ -73,7 +73,7 @@ export class RestScheduler {
   /** Returns the milliseconds of the last rest or slowdown that lie after a time on the monotonic clock. */
   restedSince(time: number): number {
     const now = this.#dependencies.clock.monotonic()
-    const { from, to = now } = this.#span
+    const { from, to = now } = this.#idleSpan
     return Math.max(0, Math.min(to, now) - Math.max(from, time))
   }
 
@@ -87,7 +87,7 @@ export class RestScheduler {
   }
 
   start(): void {
-    this.#follow()
+    this.#planRest()
   }
 
   stop(): void {
@@ -98,26 +98,26 @@ export class RestScheduler {
   /** Turns this node's pulses on or off, together with its voting. */
   allow(isAllowed: boolean): void {
     this.#isAllowed = isAllowed
-    this.call()
+    this.callForBlocks()
   }
 
   afterCommit({ block, state }: CommittedBlock): void {
-    const wakes = block.transactions.some(
+    const keepsAwake = block.transactions.some(
       ({ transaction }) => transaction.kind !== 'ballot' || this.#slowdownMs === 0,
     )
-    if (wakes || isGoverning(state)) this.#awakeUntil = this.#quietHeight()
-    this.#follow()
+    if (keepsAwake || isGoverning(state)) this.#awakeUntil = this.#quietHeight()
+    this.#planRest()
   }
 
   /** Asks all nodes for blocks up to a height. Does nothing unless this node is a validator that may vote. */
-  call(height: number = this.#quietHeight()): void {
-    if (this.#self() === undefined) return
-    this.#wake(height)
-    this.#pulse()
+  callForBlocks(height: number = this.#quietHeight()): void {
+    if (this.#votingSeat() === undefined) return
+    this.#stayAwakeUntil(height)
+    this.#sendPulse()
   }
 
   #callForTransaction(): void {
-    this.call(
+    this.callForBlocks(
       this.#slowdownMs > 0 ? this.#dependencies.chain.height() + MIN_AWAKE_BLOCKS : this.#quietHeight(),
     )
   }
@@ -125,61 +125,67 @@ export class RestScheduler {
   receive(from: PeerName, payload: Uint8Array): ValidationResult {
     const { chain, clock } = this.#dependencies
     if (restTimesOf(chain.state()) === undefined) return 'ignore'
-    const granted = ({ awakeUntil }: Pulse): number => Math.min(awakeUntil, this.#quietHeight())
-    const isCall = (pulse: Pulse): boolean => granted(pulse) > Math.max(this.#awakeUntil, chain.height())
+
+    const grantedHeight = ({ awakeUntil }: Pulse): number => Math.min(awakeUntil, this.#quietHeight())
+    const isCall = (pulse: Pulse): boolean =>
+      grantedHeight(pulse) > Math.max(this.#awakeUntil, chain.height())
     const pulse = this.#pulses.check(from, payload, isCall)
     if (typeof pulse === 'string') return pulse
+
     if (this.isResting) this.#heard.set(pulse.author, clock.monotonic())
-    if (isCall(pulse)) this.#wake(granted(pulse))
+    if (isCall(pulse)) this.#stayAwakeUntil(grantedHeight(pulse))
     return 'accept'
   }
 
   /**
    * Begins a rest after the last block, if the ledger allows one and no validator has asked for more blocks.
    */
-  #follow(): void {
+  #planRest(): void {
     const { chain, clock, mempool, wal } = this.#dependencies
     const now = clock.monotonic()
-    this.#until = restsUntil(chain.state())
+    this.#restEndsAt = restsUntil(chain.state())
     this.#slowdownMs = heartbeatAfter(chain.state()) - this.#usualHeartbeatMs()
-    this.#span = { ...this.#span, to: Math.min(now, this.#span.to ?? now) }
-    if (this.#until !== undefined && chain.height() >= this.#awakeUntil) this.#span = { from: now }
-    else if (this.#isSlow()) this.#span = { from: now, to: now + this.#slowdownMs }
+
+    this.#idleSpan = { ...this.#idleSpan, to: Math.min(now, this.#idleSpan.to ?? now) }
+    if (this.#restEndsAt !== undefined && chain.height() >= this.#awakeUntil) this.#idleSpan = { from: now }
+    else if (this.#isSlow()) this.#idleSpan = { from: now, to: now + this.#slowdownMs }
     this.#pulseDueAt = now + REST_LOOK_MS + (this.isResting ? 0 : this.heartbeatMs)
-    if (this.isResting && Number.isFinite(mempool.dueAt())) this.call()
-    if ((this.isResting || this.#isSlow()) && isBarred(wal, chain.height())) this.call()
-    if (this.#timer === undefined && restTimesOf(chain.state()) !== undefined) this.#keepLooking()
+
+    if (this.isResting && Number.isFinite(mempool.dueAt())) this.callForBlocks()
+    if ((this.isResting || this.#isSlow()) && isBarred(wal, chain.height())) this.callForBlocks()
+    if (this.#timer === undefined && restTimesOf(chain.state()) !== undefined) this.#keepCheckingClocks()
   }
 
-  /** Looks at the clocks again and again, because one long timer would miss a step of the wall clock. */
-  #keepLooking(): void {
+  /** Checks the clocks again and again, because one long timer would miss a step of the wall clock. */
+  #keepCheckingClocks(): void {
     if (this.#isStopped) return
     const { chain, clock } = this.#dependencies
     const offset = clock.now() - clock.monotonic()
     this.#timer = clock.setTimer(REST_LOOK_MS, () => {
-      if (Math.abs(clock.now() - clock.monotonic() - offset) >= CLOCK_STEP_MS) this.call()
-      if (this.isResting && this.#isOver()) {
-        this.#wake(chain.height() + 1)
-        this.#pulse()
+      if (Math.abs(clock.now() - clock.monotonic() - offset) >= CLOCK_STEP_MS) this.callForBlocks()
+      if (this.isResting && this.#isRestOver()) {
+        this.#stayAwakeUntil(chain.height() + 1)
+        this.#sendPulse()
       }
+
       if (this.#isSlow()) this.#callIfWaiting()
-      if (clock.monotonic() >= this.#pulseDueAt) this.#pulse()
-      this.#keepLooking()
+      if (clock.monotonic() >= this.#pulseDueAt) this.#sendPulse()
+      this.#keepCheckingClocks()
     })
   }
 
   /** Asks both clocks, because the chain's time may be ahead of the wall clock. */
-  #isOver(): boolean {
+  #isRestOver(): boolean {
     const { chain, clock } = this.#dependencies
-    const until = this.#until ?? 0
-    return clock.now() >= until || clock.monotonic() - this.#span.from >= until - chain.state().head.time
+    const until = this.#restEndsAt ?? 0
+    return clock.now() >= until || clock.monotonic() - this.#idleSpan.from >= until - chain.state().head.time
   }
 
   #isSlow(): boolean {
     return this.#slowdownMs > 0 && !this.isResting && this.#dependencies.chain.height() >= this.#awakeUntil
   }
 
-  /** Calls if a transaction has waited from one look to the next, because the others may not have it. */
+  /** Calls if a transaction has waited from one check to the next, because the others may not have it. */
   #callIfWaiting(): void {
     const { mempool, chain, clock } = this.#dependencies
     if (clock.monotonic() - chain.committedAt() < REST_LOOK_MS || mempool.dueAt() > clock.now()) return
@@ -187,25 +193,27 @@ export class RestScheduler {
     this.#waitingAt = chain.height()
   }
 
-  #wake(height: number): void {
+  #stayAwakeUntil(height: number): void {
     const wasIdle = this.isResting || this.#isSlow()
     this.#awakeUntil = Math.max(this.#awakeUntil, height)
     if (!wasIdle) return
+
     const now = this.#dependencies.clock.monotonic()
-    this.#span = { ...this.#span, to: Math.min(now, this.#span.to ?? now) }
+    this.#idleSpan = { ...this.#idleSpan, to: Math.min(now, this.#idleSpan.to ?? now) }
     this.#pulseDueAt = now + REST_LOOK_MS
     this.#onWake()
   }
 
-  #pulse(): void {
-    const self = this.#self()
-    if (self === undefined || (this.#until === undefined && this.#slowdownMs === 0)) return
+  #sendPulse(): void {
+    const self = this.#votingSeat()
+    if (self === undefined || (this.#restEndsAt === undefined && this.#slowdownMs === 0)) return
+
     this.#pulses.send(self, this.#awakeUntil)
     const pauseMs = this.isResting ? PULSE_INTERVAL_MS : REST_LOOK_MS
     this.#pulseDueAt = this.#dependencies.clock.monotonic() + pauseMs
   }
 
-  #self(): OwnSeat | undefined {
+  #votingSeat(): OwnSeat | undefined {
     const { chain, wal } = this.#dependencies
     const isLocked = wal.height() >= MAX_HEIGHT
     if (!this.#isAllowed || this.#isStopped || isLocked) return undefined

@@ -57,7 +57,7 @@ interface Dependencies extends CommonDependencies {
   readonly findRunning: ((addresses: readonly string[]) => Promise<string | undefined>) | undefined
   readonly consensus: Pick<
     ConsensusReactor,
-    'askForOwnVote' | 'hearOwnVote' | 'ownVote' | 'locked' | 'unlocked'
+    'askForOwnVote' | 'checkOwnVote' | 'highestOwnVote' | 'leaveHeight' | 'resumeAfterUnlock'
   >
   readonly random: Random
   /** Called when the node may begin to sign and decrypt, or must pause. */
@@ -212,7 +212,7 @@ export class DoubleSignGate {
     // The trustee comes first, because a home with the other mark does not get here again.
     await this.#markTrustee(cause)
     await guards.markRestored()
-    await this.#dependencies.consensus.locked()
+    await this.#dependencies.consensus.leaveHeight()
     this.#isMarking = false
   }
 
@@ -273,7 +273,7 @@ export class DoubleSignGate {
   /** The last slots in which this key is known to have signed, by the peers and by the own record. */
   get #signed(): readonly SigningSlot[] {
     const { consensus, guards } = this.#dependencies
-    const heard = consensus.ownVote()
+    const heard = consensus.highestOwnVote()
     const recorded = guards?.isLocked ? guards.recordedSlot : guards?.lastSigned.last()
     return [heard && slotOf(heard), recorded].filter((slot) => slot !== undefined)
   }
@@ -398,7 +398,7 @@ export class DoubleSignGate {
   }
 
   #recover({ goesFirst }: HomeGuards): void {
-    const onOwnVote = (bytes: Uint8Array): void => this.#dependencies.consensus.hearOwnVote(bytes)
+    const onOwnVote = (bytes: Uint8Array): void => this.#dependencies.consensus.checkOwnVote(bytes)
     this.#recovery = new SigningRecovery(this.#options, { ...this.#dependencies, goesFirst, onOwnVote })
   }
 
@@ -410,7 +410,7 @@ export class DoubleSignGate {
     this.#silentHeight = start.isSilent ? guards.wal.height() : 0
     if (start.isSilent) this.#lowestHead = Number.POSITIVE_INFINITY
     this.#update()
-    consensus.unlocked()
+    consensus.resumeAfterUnlock()
     onUnlocked()
 
     const { height, round } = start.recorded.slot

@@ -112,13 +112,13 @@ function serveChain(dependencies: RpcDependencies): void {
   })
   transport.handle('transactions', async function* (_from, request, signal) {
     for (const id of wantedIds(request, signal)) {
-      const found = consensus.transaction(toHex(id))?.bytes ?? (await ballots.transaction(id))
+      const found = consensus.findTransaction(toHex(id))?.bytes ?? (await ballots.transaction(id))
       if (found !== undefined) yield found
     }
   })
   transport.handle('offered', async function* (_from, request, signal) {
     yield* offeredResponse(wantedIds(request, signal), async (id) => {
-      const waiting = consensus.transaction(toHex(id))
+      const waiting = consensus.findTransaction(toHex(id))
       if (waiting !== undefined) return waiting
       const bytes = await ballots.transaction(id)
       return bytes && { bytes }
@@ -174,11 +174,11 @@ function serveNode(dependencies: RpcDependencies): void {
     yield encodeStatus({ networkId, height: head.height, blockId: head.id, time: clock.now() })
   })
   transport.handle('statement', async function* (_from, request) {
-    const signed = consensus.latestVote(accepted(decodeStatementRequest(request)).validator)
+    const signed = consensus.latestVoteOf(accepted(decodeStatementRequest(request)).validator)
     if (signed !== undefined) yield encodeSigned(signed)
   })
   transport.handle('prepared', async function* (_from, request) {
-    const whole = consensus.wholeRoundChange(accepted(decodeSigned(request)))
+    const whole = consensus.encodeWholeRoundChange(accepted(decodeSigned(request)))
     if (whole !== undefined) yield whole
   })
   // A restored validator sends this request to learn our height (`repair/signing-recovery.ts`). Answer only

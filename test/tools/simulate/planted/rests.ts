@@ -14,10 +14,10 @@ export const RESTS: readonly PlantedBug[] = [
     edits: [
       {
         file: 'node/consensus/runner.ts',
-        find: '    this.#pace.begin(run.height)',
+        find: '    this.#pacer.awaitHeight(run.height)',
         replace: `    const { rest, proposer } = this.#dependencies
     if (rest.isResting) proposer.held = await proposer.propose()
-    this.#pace.begin(run.height)`,
+    this.#pacer.awaitHeight(run.height)`,
       },
       {
         file: 'node/consensus/proposer.ts',
@@ -40,7 +40,7 @@ export const RESTS: readonly PlantedBug[] = [
     name: 'rest-without-end',
     rule: 'a rest ends when the ledger says that a block is due',
     edits: [
-      { file: 'node/idle/rest-scheduler.ts', find: 'this.isResting && this.#isOver()', replace: 'false' },
+      { file: 'node/idle/rest-scheduler.ts', find: 'this.isResting && this.#isRestOver()', replace: 'false' },
     ],
     convictedBy: ['liveness'],
     profile: 'rests',

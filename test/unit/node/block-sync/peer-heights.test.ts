@@ -10,7 +10,7 @@ describe('since when a peer answers', () => {
   const scene = () => {
     const clock = createManualClock(0)
     const peerHeights = new PeerHeights({ clock, transport: createMemoryHub().transport('one') })
-    const answer = (): void => peerHeights.answered('peer', { height: 7, time: 0 }, 0)
+    const answer = (): void => peerHeights.noteStatus('peer', { height: 7, time: 0 }, 0)
     return { clock, peerHeights, answer }
   }
 
@@ -27,7 +27,7 @@ describe('since when a peer answers', () => {
   it('begins anew after a question without an answer, and after a long time without questions', async () => {
     const { clock, peerHeights, answer } = scene()
     answer()
-    peerHeights.silent('peer')
+    peerHeights.noteSilence('peer')
     assert.equal(peerHeights.answersSince('peer'), undefined)
     await clock.advance(2000)
     answer()
@@ -47,8 +47,8 @@ describe('T32 the peers that are asked for final blocks', () => {
     for (const name of ['a stranger', 'another stranger', 'faulty validator', 'honest validator'])
       await hub.transport(name).start()
     const peerHeights = new PeerHeights({ clock, transport: meteredTransport(transport, new Instruments()) })
-    peerHeights.claimForAll(1)
-    const first = peerHeights.above(0).slice(0, 2)
+    peerHeights.noteClaimOfAll(1)
+    const first = peerHeights.listPeersAbove(0).slice(0, 2)
     assert.deepEqual(
       first.map(({ peer }) => isPersistent(peer)),
       [true, true],

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { elections, MAX_BLOCK_BYTES } from '../../../../core/ledger/index.ts'
 import type { ExecutedBlock } from '../../../../node/chain/chain.ts'
-import { BlockPacer, dueAt, intervalAfter } from '../../../../node/consensus/block-pacing.ts'
+import { BlockPacer, earliestTurnOf, intervalAfter } from '../../../../node/consensus/block-pacing.ts'
 import {
   BATCH_LEAD_MS,
   BLOCK_INTERVAL_CLOSING_MS,
@@ -44,7 +44,7 @@ function aBlockOf(transactions: number, bytes: number): ExecutedBlock {
 describe('the pace of blocks', () => {
   it('is the heartbeat when there is nothing to do', async () => {
     const { on, pace, works } = await aPace()
-    pace.begin(1)
+    pace.awaitHeight(1)
     await on.clock.advance(999)
     assert.deepEqual(works, [])
     await on.clock.advance(1)
@@ -55,17 +55,17 @@ describe('the pace of blocks', () => {
 
   it('is the block interval when something waits, and at once when that is over', async () => {
     const { on, pace, works, waiting } = await aPace()
-    pace.begin(1)
+    pace.awaitHeight(1)
     await on.clock.advance(50)
     waiting.isThere = true
-    pace.reconsider()
+    pace.scheduleHeight()
     await on.clock.advance(49)
     assert.deepEqual(works, [])
     await on.clock.advance(1)
     assert.deepEqual(works, [[1, 100]])
     await on.extend([])
     await on.clock.advance(300)
-    pace.begin(2)
+    pace.awaitHeight(2)
     assert.deepEqual(works.at(-1), [2, 300])
   })
 
@@ -81,7 +81,7 @@ describe('the pace of blocks', () => {
       await on.clock.advance(tookMs)
       await on.extend([])
       pace.afterCommit({ block: aBlockOf(200, 100_000) }, begunAt)
-      pace.begin(2)
+      pace.awaitHeight(2)
       await on.clock.advance(waitMs - 1)
       assert.deepEqual(works, [])
       await on.clock.advance(1)
@@ -99,7 +99,7 @@ describe('the pace of blocks', () => {
       waiting.isThere = true
       await on.extend([])
       pace.afterCommit({ block: aBlockOf(2000, bytes) })
-      pace.begin(2)
+      pace.awaitHeight(2)
       await on.clock.advance(waitMs)
       assert.deepEqual(works, [[2, waitMs]])
     }
@@ -108,10 +108,10 @@ describe('the pace of blocks', () => {
   for (const jumpMs of [-600_000, 600_000])
     it(`does not change when the wall clock jumps by ${jumpMs / 60_000} minutes`, async () => {
       const { on, pace, works, waiting } = await aPace()
-      pace.begin(1)
+      pace.awaitHeight(1)
       on.clock.jump(jumpMs)
       waiting.isThere = true
-      pace.reconsider()
+      pace.scheduleHeight()
       await on.clock.advance(99)
       assert.deepEqual(works, [])
       await on.clock.advance(1)
@@ -123,17 +123,17 @@ describe('the pace of blocks', () => {
     const draft = aDraft({ opensAt: on.clock.now() + 3400, closesAt: on.clock.now() + 8000 })
     const { draft: first, keys, chunks, signatures } = aPreparation(on.networkId, draft, aRoll(1))
     await on.extend([first])
-    assert.equal(dueAt(elections(on.chain.state())), draft.opensAt)
+    assert.equal(earliestTurnOf(elections(on.chain.state())), draft.opensAt)
     await on.extend([...keys, ...chunks, ...signatures], draft.opensAt - 400)
-    pace.begin(on.chain.height() + 1)
+    pace.awaitHeight(on.chain.height() + 1)
     await on.clock.advance(400)
     assert.deepEqual(works.at(-1), [on.chain.height() + 1, 400])
     await on.extend([])
-    assert.equal(dueAt(elections(on.chain.state())), draft.closesAt)
+    assert.equal(earliestTurnOf(elections(on.chain.state())), draft.closesAt)
     await on.extend([], draft.closesAt)
     const [counting] = elections(on.chain.state())
-    assert.equal(dueAt([counting!]), counting?.ending?.count?.failsAt)
-    assert.equal(dueAt([{ ...counting!, phase: 'tallied' }]), Number.POSITIVE_INFINITY)
+    assert.equal(earliestTurnOf([counting!]), counting?.ending?.count?.failsAt)
+    assert.equal(earliestTurnOf([{ ...counting!, phase: 'tallied' }]), Number.POSITIVE_INFINITY)
   })
 
   it('hurries after a large block, and holds no ballot back, if an election is about to close', async () => {
@@ -150,7 +150,7 @@ describe('the pace of blocks', () => {
       waiting.isThere = true
       const transactions = Array(2000).fill({ transaction: { kind: 'ballot' } })
       pace.afterCommit({ block: { ...aBlockOf(0, 1), transactions } }, on.clock.monotonic())
-      pace.begin(4)
+      pace.awaitHeight(4)
       assert.equal(pace.slackMs(), leftMs > CLOSING_HURRY_MS ? waitMs - BATCH_LEAD_MS : 0)
       await on.clock.advance(waitMs)
       assert.deepEqual(works, [[4, waitMs]])
@@ -162,7 +162,7 @@ describe('the pace of blocks', () => {
     const { draft } = aPreparation(on.networkId, aDraft(), aRoll(1))
     await on.extend([draft])
     const [record] = elections(on.chain.state())
-    assert.equal(dueAt([{ ...record!, phase: 'sorting' }, record!]), 0)
+    assert.equal(earliestTurnOf([{ ...record!, phase: 'sorting' }, record!]), 0)
   })
 
   it('is slower after a block with more in it', async () => {
@@ -173,7 +173,7 @@ describe('the pace of blocks', () => {
     await on.extend([first])
     await on.extend([...keys, ...chunks])
     const interval = 100 + keys.length + chunks.length
-    pace.begin(3)
+    pace.awaitHeight(3)
     await on.clock.advance(interval - 1)
     assert.deepEqual(works, [])
     await on.clock.advance(1)
@@ -196,7 +196,7 @@ describe('the pace of blocks', () => {
       await on.extend([])
       pace.afterCommit({ block })
       const before = works.length
-      pace.begin(on.chain.height() + 1)
+      pace.awaitHeight(on.chain.height() + 1)
       while (works.length === before) await on.clock.advance(1)
       return works[before]![1]
     }
@@ -209,7 +209,7 @@ describe('the pace of blocks', () => {
 
   it('does not begin a height that is not the next one', async () => {
     const { on, pace, works } = await aPace()
-    pace.begin(2)
+    pace.awaitHeight(2)
     await on.clock.advance(5000)
     assert.deepEqual(works, [])
   })

@@ -50,7 +50,7 @@ async function waitOf(
   let endedAt: number | undefined
   const signal = new AbortController().signal
   void times
-    .untilNear(block, () => false, signal)
+    .waitUntilTimely(block, () => false, signal)
     .then(() => {
       endedAt = clock.monotonic()
     })
@@ -88,8 +88,8 @@ describe('[T1] a block that is dated ahead', () => {
   it('is waited for no longer when it became exempt, or when the height is over', async () => {
     const judge = aJudge()
     const far = dated(judge, CLOSES_AT + HOUR_MS)
-    await judge.times.untilNear(far, () => true, new AbortController().signal)
-    await judge.times.untilNear(far, () => false, AbortSignal.abort())
+    await judge.times.waitUntilTimely(far, () => true, new AbortController().signal)
+    await judge.times.waitUntilTimely(far, () => false, AbortSignal.abort())
   })
 })
 
@@ -146,7 +146,7 @@ describe('[T4] a validator whose clock is ahead', () => {
     for (const [index, ageMs] of ages.entries()) {
       const block = dated(judge, judge.clock.now() - ageMs, `${index}`)
       judge.times.isLate(block, 0)
-      judge.times.finalised(block.id, n)
+      judge.times.noteFinalised(block.id, n)
     }
     judge.clock.jump(60_000)
     return judge
@@ -169,7 +169,7 @@ describe('[T4] a validator whose clock is ahead', () => {
 
   it('learns nothing from blocks that it did not see arrive', () => {
     const judge = aJudge()
-    for (const id of ['b', 'c']) judge.times.finalised(id.repeat(64), 4)
+    for (const id of ['b', 'c']) judge.times.noteFinalised(id.repeat(64), 4)
     judge.clock.jump(60_000)
     assert.equal(isLate(judge), true)
   })

@@ -24,7 +24,7 @@ function pending(...effects: readonly Effect[]): PendingEffects {
   return requests
 }
 
-const types = (requests: PendingEffects): readonly string[] => requests.all().map(({ type }) => type)
+const types = (requests: PendingEffects): readonly string[] => requests.list().map(({ type }) => type)
 const ANY = (): boolean => true
 
 describe('what the core is owed', () => {
@@ -35,42 +35,42 @@ describe('what the core is owed', () => {
       { type: 'setTimer', round: 0, afterMs: 10 },
     )
     assert.deepEqual(
-      requests.begin(ANY).map(({ type }) => type),
+      requests.takeStartable(ANY).map(({ type }) => type),
       ['sign', 'checkBlock', 'setTimer'],
     )
-    assert.deepEqual(requests.begin(ANY), [])
-    assert.equal(requests.all().length, 3, 'begun is not answered')
+    assert.deepEqual(requests.takeStartable(ANY), [])
+    assert.equal(requests.list().length, 3, 'begun is not answered')
   })
 
   it('waits while it may not be begun', () => {
     const requests = pending({ type: 'sign', draft: prepare }, { type: 'finalise', certificate })
-    const silent = requests.begin(({ type }) => type === 'finalise')
+    const silent = requests.takeStartable(({ type }) => type === 'finalise')
     assert.deepEqual(
       silent.map(({ type }) => type),
       ['finalise'],
     )
     assert.deepEqual(
-      requests.begin(ANY).map(({ type }) => type),
+      requests.takeStartable(ANY).map(({ type }) => type),
       ['sign'],
     )
   })
 
   it('is a signature until our own message with that statement has come back', () => {
     const requests = pending({ type: 'sign', draft: prepare })
-    requests.answered({ type: 'message', message: prepareOf(2) })
-    requests.answered({ type: 'message', message: prepareOf(SELF, OTHER) })
+    requests.removeAnswered({ type: 'message', message: prepareOf(2) })
+    requests.removeAnswered({ type: 'message', message: prepareOf(SELF, OTHER) })
     assert.deepEqual(types(requests), ['sign'])
-    requests.answered({ type: 'message', message: prepareOf(SELF) })
+    requests.removeAnswered({ type: 'message', message: prepareOf(SELF) })
     assert.deepEqual(types(requests), [])
   })
 
   it('is a block until the answer for that round or id', () => {
     const requests = pending({ type: 'buildBlock', round: 1 }, { type: 'checkBlock', blockId: ID })
-    requests.answered({ type: 'blockBuilt', round: 0, blockId: ID })
-    requests.answered({ type: 'blockChecked', blockId: OTHER, isValid: true })
+    requests.removeAnswered({ type: 'blockBuilt', round: 0, blockId: ID })
+    requests.removeAnswered({ type: 'blockChecked', blockId: OTHER, isValid: true })
     assert.deepEqual(types(requests), ['buildBlock', 'checkBlock'])
-    requests.answered({ type: 'blockBuilt', round: 1, blockId: OTHER })
-    requests.answered({ type: 'blockChecked', blockId: ID, isValid: false })
+    requests.removeAnswered({ type: 'blockBuilt', round: 1, blockId: OTHER })
+    requests.removeAnswered({ type: 'blockChecked', blockId: ID, isValid: false })
     assert.deepEqual(types(requests), [])
   })
 
@@ -80,9 +80,9 @@ describe('what the core is owed', () => {
       { type: 'setTimer', round: 1, afterMs: 10 },
     )
     assert.deepEqual(types(requests), ['setTimer'])
-    requests.answered({ type: 'timeout', round: 0 })
+    requests.removeAnswered({ type: 'timeout', round: 0 })
     assert.deepEqual(types(requests), ['setTimer'])
-    requests.answered({ type: 'timeout', round: 1 })
+    requests.removeAnswered({ type: 'timeout', round: 1 })
     assert.deepEqual(types(requests), [])
   })
 
@@ -99,11 +99,11 @@ describe('what the core is owed', () => {
 
   it('says of which blocks the bytes are needed', () => {
     const requests = pending({ type: 'checkBlock', blockId: ID }, { type: 'sign', draft: prepare })
-    assert.equal(requests.isAbout(ID), true)
-    assert.equal(requests.isAbout(OTHER), false)
-    requests.answered({ type: 'blockChecked', blockId: ID, isValid: true })
-    assert.equal(requests.isAbout(ID), false)
+    assert.equal(requests.needsBlock(ID), true)
+    assert.equal(requests.needsBlock(OTHER), false)
+    requests.removeAnswered({ type: 'blockChecked', blockId: ID, isValid: true })
+    assert.equal(requests.needsBlock(ID), false)
     requests.add({ type: 'finalise', certificate })
-    assert.equal(requests.isAbout(ID), true)
+    assert.equal(requests.needsBlock(ID), true)
   })
 })

@@ -81,7 +81,7 @@ async function aWatch(record: LastSigned, role: 'validator' | 'observer' = 'vali
 
 /** Asks one after the other. */
 async function ask(ownKey: TwinDetector, peers: readonly string[]): Promise<void> {
-  for (const peer of peers) await ownKey.ask(peer, new AbortController().signal)
+  for (const peer of peers) await ownKey.askPeer(peer, new AbortController().signal)
 }
 
 describe('T31 the watch over our own key', () => {
@@ -94,7 +94,7 @@ describe('T31 the watch over our own key', () => {
   for (const [what, statement] of foreign) {
     it(`T31 stops for ${what}, with what was heard and what to do`, async () => {
       const { ownKey, failures } = await aWatch(await aRecord())
-      ownKey.hear(statement)
+      ownKey.checkStatement(statement)
       assert.equal(failures.length, 1)
       assert.equal(failures[0]?.code, 'key-in-use')
       assert.match(failures[0]?.message ?? '', /signed height \d, round \d, step \d/)
@@ -112,21 +112,21 @@ describe('T31 the watch over our own key', () => {
   for (const [what, statement] of own) {
     it(`goes on for ${what}`, async () => {
       const { ownKey, failures } = await aWatch(await aRecord())
-      ownKey.hear(statement)
+      ownKey.checkStatement(statement)
       assert.equal(failures.length, 0)
     })
   }
 
   it('T31 stops for anything of ours where nothing is recorded', async () => {
     const { ownKey, failures } = await aWatch(memoryLastSigned())
-    ownKey.hear(signed(prepare(1, 0)))
+    ownKey.checkStatement(signed(prepare(1, 0)))
     assert.equal(failures[0]?.code, 'key-in-use')
     assert.match(failures[0]?.message ?? '', /this home signed is nothing/)
   })
 
   it('an observer has no key to watch', async () => {
     const { ownKey, failures, peer } = await aWatch(memoryLastSigned(), 'observer')
-    for (const validator of [0, 1, 2]) ownKey.hear(signed(prepare(1, 0), validator))
+    for (const validator of [0, 1, 2]) ownKey.checkStatement(signed(prepare(1, 0), validator))
     await ask(ownKey, [await peer('a', () => answers(encodeSigned(signed(prepare(9, 0)))))])
     assert.equal(failures.length, 0)
   })
@@ -134,19 +134,19 @@ describe('T31 the watch over our own key', () => {
   it('T31 stops for evidence against itself, below the record too, unless a barrier covers it', async () => {
     const evidence = { first: signed(prepare(5, 0)), second: signed(prepare(5, 0, ANOTHER)) }
     const { ownKey, failures } = await aWatch(await aRecord())
-    ownKey.hearEvidence({
+    ownKey.checkEvidence({
       first: signed(prepare(5, 0), OTHER),
       second: signed(prepare(5, 0, ANOTHER), OTHER),
     })
     assert.equal(failures.length, 0)
-    ownKey.hearEvidence(evidence)
+    ownKey.checkEvidence(evidence)
     assert.equal(failures[0]?.code, 'key-in-use')
     const barrier = memoryLastSigned()
     await barrier.sign({ height: 5, round: MAX_ROUND, step: 3 }, new Uint8Array(1), (bytes) => bytes)
     const behind = await aWatch(barrier)
-    behind.ownKey.hearEvidence(evidence)
+    behind.ownKey.checkEvidence(evidence)
     assert.equal(behind.failures.length, 0)
-    behind.ownKey.hearEvidence({ first: signed(prepare(6, 0)), second: signed(prepare(6, 0, ANOTHER)) })
+    behind.ownKey.checkEvidence({ first: signed(prepare(6, 0)), second: signed(prepare(6, 0, ANOTHER)) })
     assert.equal(behind.failures.length, 1)
   })
 })
@@ -196,7 +196,7 @@ describe('T31 a validator that asks for its latest vote', () => {
       yield new Uint8Array(0)
     })
     const patience = new AbortController()
-    const asking = ownKey.ask(silent, patience.signal)
+    const asking = ownKey.askPeer(silent, patience.signal)
     patience.abort()
     await asking
     let asked = 0

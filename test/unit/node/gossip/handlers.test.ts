@@ -4,7 +4,7 @@ import { unwrap } from '../../../../core/base/index.ts'
 import { acceleratorBytes, createUuid } from '../../../../core/election/index.ts'
 import { encodeTransaction, identified, type Transaction } from '../../../../core/ledger/index.ts'
 import { decodeTransactionBatch, encodeTransactionBatch, peerNameOf } from '../../../../network/index.ts'
-import { receiveGossip } from '../../../../node/gossip/handlers.ts'
+import { subscribeToGossip } from '../../../../node/gossip/handlers.ts'
 import { type HeldTransaction, outcomesOf } from '../../../../node/mempool/held-transaction.ts'
 import { MAX_ACCELERATOR_RATIO } from '../../../../node/rpc/limits.ts'
 import { aBallot, anElection, aQuestion } from '../../../support/election/builders.ts'
@@ -30,7 +30,7 @@ function judgeOf({ mempool }: NodeChain): Hear {
     }),
   }
   const topics = new Map<string, Hear>()
-  receiveGossip(
+  subscribeToGossip(
     { validatorSets } as never,
     { mempool, transport: { subscribe: topics.set.bind(topics) } } as never,
   )

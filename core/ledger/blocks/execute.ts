@@ -19,22 +19,24 @@ import {
   asLoaded,
   type ElectionEntry,
   type FindElection,
-  sealed,
+  hasLists,
   type TallyChanges,
+  updateRoots,
 } from '../state/election-state.ts'
-import { ceremonyKey, changeLog, headCodec, headKey, recordKey } from '../state/image.ts'
+import { type ChangeLog, ceremonyKey, changeLog, headCodec, headKey, recordKey } from '../state/image.ts'
 import {
   findEntry,
   finderIn,
   nextRules,
   type State,
   stateRoot,
-  withElection,
+  withElections,
   withKeysAt,
 } from '../state/state.ts'
 import type { Decoded } from '../transactions/decoded.ts'
 import { type ApplyContext, isRecordKind } from '../transactions/kind.ts'
 import type { Checked, Transaction } from '../transactions/transaction.ts'
+import { hashLists } from '../trees/list-tree.ts'
 import { elementAt } from '../trees/vector.ts'
 import type { Block, BlockHeader, BlockRejection, Change, ExecutionInputs } from '../types.ts'
 import { blockId, checkHeader } from './block.ts'
@@ -137,18 +139,34 @@ function tallyOf({ inputs, counted }: BlockWorkspace, { index }: ElectionEntry):
  * state's head is still the parent block.
  */
 export function closeWorkspace(workspace: BlockWorkspace): State {
-  let { state } = workspace
-  for (const [index, election] of [...workspace.touched].sort(([a], [b]) => a - b)) {
-    const block = workspace.cast.get(index)
-    const voted = block === undefined ? election : applyBallots(asLoaded(election), block, workspace)
-    const done = sealed(withCounted(voted, workspace.counted.get(index) ?? []))
-    const before = elementAt(state.inside.elections, index).ceremony
-    state = withElection(state, done)
-    const { companion: _, ...stored } = done.record
-    workspace.log.put(recordKey(index), encodeRecord(stored))
-    if (done.ceremony !== before) workspace.log.put(ceremonyKey(index), encodeCeremony(done.ceremony))
-  }
-  return state
+  const { state, touched, cast, counted, log } = workspace
+  const changed = [...touched.values()]
+    .sort((a, b) => a.index - b.index)
+    .map((election) => {
+      const ballots = cast.get(election.index)
+      const voted = ballots === undefined ? election : applyBallots(asLoaded(election), ballots, workspace)
+      return withCounted(voted, counted.get(election.index) ?? [])
+    })
+
+  const loaded = changed.filter(hasLists)
+  hashLists(loaded.map(({ ballots }) => ballots))
+  hashLists(loaded.map(({ counting }) => counting))
+  hashLists(loaded.filter(({ record }) => record.mixing).map(({ numbersHashes }) => numbersHashes))
+  const updated = changed.map(updateRoots)
+
+  for (const election of updated)
+    saveElection(elementAt(state.inside.elections, election.index), election, log)
+  return withElections(state, updated)
+}
+
+function saveElection(
+  before: ElectionEntry,
+  { index, record, ceremony }: ElectionEntry,
+  log: ChangeLog,
+): void {
+  const { companion: _, ...stored } = record
+  log.put(recordKey(index), encodeRecord(stored))
+  if (ceremony !== before.ceremony) log.put(ceremonyKey(index), encodeCeremony(ceremony))
 }
 
 function withCounted(entry: ElectionEntry, ballots: readonly WeightedBallot[]): ElectionEntry {

@@ -16,7 +16,7 @@ import { electorateUuid, isPollId } from '../record/poll.ts'
 import { membershipOf, memberUuid, memberUuids } from '../record/series.ts'
 import { genesisAt } from '../state/amendments.ts'
 import type { FindElection } from '../state/election-state.ts'
-import { newElection, sealed, withRecord } from '../state/election-state.ts'
+import { newElection, updateRoots, withRecord } from '../state/election-state.ts'
 import { ceremonyKey, companionKey } from '../state/image.ts'
 import { isRegistered, type State, withElection } from '../state/state.ts'
 import type { ApplyContext, CheckContext, KindRules } from '../transactions/kind.ts'
@@ -122,7 +122,7 @@ function applyDraft(state: State, transaction: TransactionOf<'draft'>, block: Ap
     ? present({ struckWeight: 0n, hasNoDeadline: provisionsOf(transaction).reconcile })
     : undefined
   const fields = present({ safeguards, companion, pieces, course, ending, reconciliation })
-  const election = sealed(withRecord(drafted, fields))
+  const election = updateRoots(withRecord(drafted, fields))
   if (companion !== undefined) block.log.put(companionKey(index), utf8(companion))
   block.log.put(ceremonyKey(index), encodeCeremony(election.ceremony))
   for (const one of [election, ...completedPoll(election, block)]) block.touch(one)

@@ -8,14 +8,14 @@ import { strikeIn } from '../paper/paper.ts'
 import { strikersCount } from '../paper/waiting-strikes.ts'
 import { electionOf } from '../record/belenios-election.ts'
 import { currentCredential, madeChanges } from '../record/course.ts'
-import { recordRoot } from '../record/record.ts'
+import { hashRecord } from '../record/field-roots.ts'
 import { EMPTY_BIT_SET, withBits } from '../state/bit-set.ts'
 import {
   type ElectionEntry,
   type ElectionState,
   newElection,
   STRUCK_OFF,
-  sealed,
+  updateRoots,
 } from '../state/election-state.ts'
 import { NO_FURTHER_BALLOTS, withFurther } from '../state/further-ballots.ts'
 import { newPendingRoll, type PendingRoll, withChunk } from '../state/pending-roll.ts'
@@ -62,9 +62,9 @@ export function* rebuildLists(
     ...(tally && { tally: unwrapOrDamaged('the tally', decodeTally(draft.questions, tally)) }),
   })
   if (record.tickets === undefined && parts.tickets.size > 0) damaged('tickets are named by nobody')
-  // `sealed` recomputes the record's roots and counts from the loaded data, so this one comparison checks
+  // `updateRoots` recomputes the record's roots and counts from the loaded data, so this one comparison checks
   // them all.
-  if (!equalBytes(recordRoot(sealed(loaded).record), recordRoot(record)))
+  if (!equalBytes(hashRecord(record), hashRecord(updateRoots(loaded).record)))
     damaged('the record does not follow from the lists')
   return yield* withMixnet(loaded, parts)
 }

@@ -7,11 +7,12 @@
  */
 
 import { hashInto } from '@chainsafe/persistent-merkle-tree'
-import { assert, equalBytes, memoize, ok, refuse } from '../../base/index.ts'
+import { assert, concatAll, equalBytes, memoize, ok, refuse } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import { MAX_DRAFT_BYTES, MAX_RECORD_BYTES } from '../limits.ts'
 import { type AnnexedRecord, annexed } from '../record/annex.ts'
 import { withReason } from '../record/ending-ssz.ts'
+import { hashFields } from '../record/field-roots.ts'
 import { DRAFT_FIELDS, fieldCount, RECORD_FIELDS } from '../record/record.ts'
 import { findEntry, isRecordIn, RECORD_BRANCH_LENGTH, recordBranch, type State } from '../state/state.ts'
 import { isBranch, isZero, type ProofResult, ROOT_BYTES } from '../trees/merkle.ts'
@@ -77,9 +78,10 @@ assert(
   'no field of a draft has the name of a field of a record',
 )
 
-const annexedOf = memoize(annexed)
-const rootsOfRecord = rootsBy(OF_RECORD, fieldCount)
-const rootsOfDraft = rootsBy(OF_DRAFT, () => OF_DRAFT.size)
+/** Returns the roots of a draft's fields, one after the other. */
+const hashDraftFields = /* @__PURE__ */ memoize((draft: ElectionDraft) =>
+  concatAll([...OF_DRAFT].map(([name, codec]) => codec.root(draft[name]))),
+)
 /**
  * The minimum number of fields in a record, which it has when all its trailing optional fields are absent.
  */
@@ -101,12 +103,12 @@ export function proveOutline(
   const election = findEntry(state, uuid)
   if (election === undefined) return undefined
   const { index } = election
-  const record = annexedOf(election.record)
+  const record = annexed(election.record)
   const ofDraft = chosen(OF_DRAFT, fields)
-  const roots = rootsOfRecord(record)
+  const roots = splitRoots(hashFields(record))
   return {
     roots,
-    draftRoots: ofDraft.length === 0 ? [] : rootsOfDraft(record.draft),
+    draftRoots: ofDraft.length === 0 ? [] : splitRoots(hashDraftFields(record.draft)),
     values: [
       ...chosen(OF_RECORD, fields, roots.length).map((name) => OF_RECORD.get(name)!.encode(record[name])),
       ...ofDraft.map((name) => OF_DRAFT.get(name)!.encode(record.draft[name])),
@@ -184,17 +186,10 @@ function decoded<T>(
   return ok(found)
 }
 
-/**
- * Returns a caching function that computes the `hash_tree_root` of each of a value's first `countOf(value)`
- * fields.
- */
-function rootsBy<T extends object>(
-  codecs: FieldCodecs<T>,
-  countOf: (value: T) => number,
-): (value: T) => readonly Uint8Array[] {
-  return memoize((value) =>
-    [...codecs].slice(0, countOf(value)).map(([name, codec]) => codec.root(value[name])),
-  )
+function splitRoots(roots: Uint8Array): readonly Uint8Array[] {
+  const split: Uint8Array[] = []
+  for (let at = 0; at < roots.length; at += ROOT_BYTES) split.push(roots.slice(at, at + ROOT_BYTES))
+  return split
 }
 
 export function rootOfFields(roots: readonly Uint8Array[]): Uint8Array {

@@ -34,11 +34,18 @@ import {
 import type { VersionedBlock, VersionRules } from '../protocol-version.ts'
 import { type Release, rulesOf } from '../protocol-version.ts'
 import { electionOf } from '../record/belenios-election.ts'
+import { hashRecord } from '../record/field-roots.ts'
 import { type QuotaUsage, withQuotaUsed } from '../record/quota-usage.ts'
-import { recordRoot } from '../record/record.ts'
 import { hasEnded } from '../record/status.ts'
 import { EMPTY_TRIE, type IdTrie, positionOf, trieRoot, withId } from '../trees/id-trie.ts'
-import { appended, type ListTree, listBranch, listRoot, withValue, zeroList } from '../trees/list-tree.ts'
+import {
+  type ListTree,
+  listBranch,
+  listRoot,
+  withValues,
+  withValuesFrom,
+  zeroList,
+} from '../trees/list-tree.ts'
 import { hashPair, isUnder } from '../trees/merkle.ts'
 import { elementAt, elementsOf, emptyVector, type PersistentVector, withElement } from '../trees/vector.ts'
 import type { Ceremony, ElectionRecord, Genesis } from '../types.ts'
@@ -265,24 +272,34 @@ export function finderIn(state: State): FindElection {
   return (uuid) => findEntry(state, uuid)
 }
 
-/**
- * Stores the new version of an election, or appends a new election. Pass the election through `sealed` first.
- */
+/** Stores the new version of an election, or appends a new election. Its roots must be up to date. */
 export function withElection(
   state: State,
   election: ElectionEntry | ElectionState,
-  root: Uint8Array = recordRoot(election.record),
+  root: Uint8Array = hashRecord(election.record),
 ): State {
-  const { elections, places, records, live, usedPlaces } = state.inside
+  const records = withValuesFrom(state.inside.records, election.index, [root])
+  return copyWith(state, { inside: copyWith(putElection(state.inside, election), { records }) })
+}
+
+/** Like {@link withElection}, for existing elections in ascending order. It copies their roots' tree once. */
+export function withElections(state: State, changed: readonly ElectionEntry[]): State {
+  const roots = changed.map(({ index, record }) => [index, hashRecord(record)] as const)
+  const records = withValues(state.inside.records, roots)
+  return copyWith(state, { inside: copyWith(changed.reduce(putElection, state.inside), { records }) })
+}
+
+/** Stores an election, and updates all that is derived from it but its root. */
+function putElection(inside: StateInternals, election: ElectionEntry): StateInternals {
+  const { elections, places, live, usedPlaces } = inside
   const { index } = election
-  const isNew = index === elections.length
-  const brief = isNew ? briefOf(election) : undefined
+  const brief = index === elections.length ? briefOf(election) : undefined
   const isLive = !hasEnded(brief ?? election.record)
-  const wasLive = live.includes(index)
-  const inside = copyWith(state.inside, {
+  const wasLive = brief === undefined && !hasEnded(elementAt(elections, index).record)
+
+  return copyWith(inside, {
     elections: withElement(elections, index, election),
     places: brief ? withId(places, uuidKey(brief.uuid), index) : places,
-    records: isNew ? appended(records, root) : withValue(records, index, root),
     usedPlaces: brief ? withQuotaUsed(usedPlaces, brief) : usedPlaces,
     live:
       isLive === wasLive
@@ -291,7 +308,6 @@ export function withElection(
           ? [...live, index].sort((a, b) => a - b)
           : live.filter((other) => other !== index),
   })
-  return copyWith(state, { inside })
 }
 
 export function withConvicted(state: State, conviction: Conviction): State {

@@ -14,8 +14,8 @@ const ALL_SLOTS = -1
 const MAX_PACKED: number = PAGE_SLOTS / 2
 /** Buffer for hashing many nodes in one call, which lets the hash library use SIMD instructions. */
 export const HASHED: Uint8Array = new Uint8Array(1024 * ROOT_BYTES)
-const HASHED_WORDS: Int32Array = new Int32Array(HASHED.buffer)
-const ROOT_WORDS: number = ROOT_BYTES / 4
+export const HASHED_WORDS: Int32Array = new Int32Array(HASHED.buffer)
+export const ROOT_WORDS: number = ROOT_BYTES / 4
 /** Space in which a value's bytes become words. */
 const VALUE: Uint8Array = new Uint8Array(ROOT_BYTES)
 const VALUE_WORDS: Int32Array = new Int32Array(VALUE.buffer)

@@ -4,21 +4,38 @@
  * the rest. Pages and subtrees that contain only zeros take no memory. Each root is computed once, when it is
  * first needed.
  *
+ * The tree is only as high as the list's length needs. The levels above it, up to the list's depth, pair its
+ * root with zeros. They are hashed, but not kept.
+ *
  * A long list takes about 60 bytes per value (`npm run bench -- storage`). A tree with a node for each value
  * would take 190 bytes per value.
  */
 import { hashInto, zeroHash } from '@chainsafe/persistent-merkle-tree'
-import { assert } from '../../base/index.ts'
-import { HASHED, ListBranch, ListPage, type ListSubtree, PAGE_DEPTH } from './list-nodes.ts'
-import { hashPair, lengthChunk, ROOT_BYTES, ZERO_ROOT } from './merkle.ts'
+import { assert, groupBy } from '../../base/index.ts'
+import {
+  HASHED,
+  HASHED_WORDS,
+  ListBranch,
+  ListPage,
+  type ListSubtree,
+  PAGE_DEPTH,
+  ROOT_WORDS,
+} from './list-nodes.ts'
+import { lengthChunk, ROOT_BYTES, ZERO_ROOT } from './merkle.ts'
 
 /** Maximum depth of a list. The limit exists because the code uses 32-bit operations on indexes. */
 const MAX_DEPTH = 31
+/** More than any height, so that one number can hold a depth and a height. */
+const SHAPES = 32
+/** Maximum number of pairs of nodes that fit into `HASHED`. */
+const MAX_PAIRS: number = 512
 
 export interface ListTree {
   readonly depth: number
   readonly length: number
   readonly tree: ListSubtree
+  /** The list's root, once it is computed. */
+  root: Uint8Array | undefined
 }
 
 /** Pairs of an index and its new value, ascending by index. */
@@ -27,7 +44,12 @@ export type ListChanges = readonly (readonly [index: number, value: Uint8Array])
 /** Makes a list of `length` zeros with room for 2^depth values. */
 export function zeroList(depth: number, length = 0): ListTree {
   assert(depth <= MAX_DEPTH && length <= 2 ** depth, 'a list is not longer than its limit')
-  return { depth, length, tree: undefined }
+  return { depth, length, tree: undefined, root: undefined }
+}
+
+/** Returns the level of the top of a list's tree: the lowest that has room for a page and for all values. */
+function heightOf({ depth, length }: Pick<ListTree, 'depth' | 'length'>): number {
+  return Math.min(depth, Math.max(PAGE_DEPTH, 32 - Math.clz32(Math.max(0, length - 1))))
 }
 
 /**
@@ -54,7 +76,7 @@ export function listFrom(
     }
     return replaced(undefined, level, found, 0, found.length)
   }
-  return { depth, length, tree: built(depth, 0) }
+  return { depth, length, tree: built(heightOf({ depth, length }), 0), root: undefined }
 }
 
 export function listOf(depth: number, values: readonly Uint8Array[]): ListTree {
@@ -75,7 +97,8 @@ export function viewAt(list: ListTree, index: number): Uint8Array {
 
 function pageOf(list: ListTree, index: number): ListPage | undefined {
   assert(index >= 0 && index < list.length, 'an index lies inside its list')
-  let { tree, depth: level } = list
+  let { tree } = list
+  let level = heightOf(list)
   while (level > PAGE_DEPTH && tree !== undefined) tree = childOf(tree as ListBranch, index, --level)
   return tree as ListPage | undefined
 }
@@ -106,7 +129,7 @@ export function withValues(list: ListTree, changes: ListChanges): ListTree {
   if (first === undefined || last === undefined) return list
   assert(first[0] >= 0 && last[0] < list.length, 'an index lies inside its list')
   const { depth, length, tree } = list
-  return { depth, length, tree: replaced(tree, depth, changes, 0, changes.length) }
+  return { depth, length, tree: replaced(tree, heightOf(list), changes, 0, changes.length), root: undefined }
 }
 
 /** Returns the subtree with some changes applied: those from index `from` up to, but not including, `to`. */
@@ -144,8 +167,14 @@ export function appended(list: ListTree, value: Uint8Array): ListTree {
 export function withValuesFrom(list: ListTree, first: number, values: readonly Uint8Array[]): ListTree {
   const length = Math.max(list.length, first + values.length)
   assert(first <= list.length && length <= 2 ** list.depth, 'a list is not longer than its limit')
+
+  const { depth } = list
+  let { tree } = list
+  for (let level = heightOf(list); tree !== undefined && level < heightOf({ depth, length }); level++)
+    tree = new ListBranch(tree, undefined)
+
   return withValues(
-    { depth: list.depth, length, tree: list.tree },
+    { depth, length, tree, root: undefined },
     values.map((value, i) => [first + i, value]),
   )
 }
@@ -156,14 +185,63 @@ export function* valuesOf(list: ListTree): IterableIterator<Uint8Array> {
 
 /** Computes the SSZ `hash_tree_root` of the list. */
 export function listRoot(list: ListTree): Uint8Array {
-  return hashPair(rootOf(list.tree, list.depth), lengthChunk(list.length))
+  if (list.root === undefined) hashSameShape([list], heightOf(list), list.depth)
+  assert(list.root !== undefined, 'a hashed list has its root')
+  return list.root
 }
 
+/** Computes the missing roots of many lists side by side, because each call of the hasher has a fixed cost. */
+export function hashLists(lists: readonly ListTree[]): void {
+  const unhashed = lists.filter(({ root }) => root === undefined)
+  for (const [shape, group] of groupBy(unhashed, (list) => SHAPES * list.depth + heightOf(list)))
+    for (let first = 0; first < group.length; first += MAX_PAIRS)
+      hashSameShape(group.slice(first, first + MAX_PAIRS), shape % SHAPES, Math.floor(shape / SHAPES))
+}
+
+/** Computes the roots of lists whose trees have the same height and depth, with one call a level. */
+function hashSameShape(lists: readonly ListTree[], height: number, depth: number): void {
+  const tops = lists.map(({ tree }) => tree).filter((tree) => tree !== undefined)
+  addRoots(
+    tops.filter(({ hasRoot }) => !hasRoot),
+    height,
+  )
+
+  const pairs = HASHED.subarray(0, 2 * lists.length * ROOT_BYTES)
+  const parents = HASHED.subarray(0, lists.length * ROOT_BYTES)
+  for (const [slot, { tree }] of lists.entries()) writeRootOf(tree, height, slot)
+  for (let level = height; level < depth; level++) {
+    pairEachWith(lists.length, zeroHash(level))
+    hashInto(pairs, parents)
+  }
+
+  pairEachWith(lists.length, ZERO_ROOT)
+  const view = new DataView(HASHED.buffer)
+  for (const [slot, { length }] of lists.entries()) view.setUint32((2 * slot + 1) * ROOT_BYTES, length, true)
+  hashInto(pairs, parents)
+  for (const [slot, list] of lists.entries()) list.root = readHashed(slot)
+}
+
+/** Moves each of the first `count` nodes in `HASHED` to twice its slot, and puts `sibling` after it. */
+function pairEachWith(count: number, sibling: Uint8Array): void {
+  const last = (2 * count - 1) * ROOT_WORDS
+  HASHED.set(sibling, 4 * last)
+  for (let from = (count - 1) * ROOT_WORDS; from >= 0; from -= ROOT_WORDS)
+    for (let word = 0; word < ROOT_WORDS; word++) {
+      HASHED_WORDS[2 * from + ROOT_WORDS + word] = HASHED_WORDS[last + word] ?? 0
+      HASHED_WORDS[2 * from + word] = HASHED_WORDS[from + word] ?? 0
+    }
+}
+
+function readHashed(slot: number): Uint8Array {
+  return HASHED.slice(slot * ROOT_BYTES, (slot + 1) * ROOT_BYTES)
+}
+
+/** Returns a copy of a subtree's root. */
 function rootOf(tree: ListSubtree, level: number): Uint8Array {
-  if (tree === undefined) return zeroHash(level)
+  if (tree === undefined) return zeroHash(level).slice()
   if (!tree.hasRoot) addRoots([tree], level)
   tree.writeRoot(0)
-  return HASHED.slice(0, ROOT_BYTES)
+  return readHashed(0)
 }
 
 /**
@@ -216,11 +294,13 @@ function hashEach<N extends ListPage | ListBranch>(
 export function listBranch(list: ListTree, index: number): readonly Uint8Array[] {
   assert(index >= 0 && index < list.length, 'an index lies inside its list')
   const above: Uint8Array[] = []
-  let { tree, depth: level } = list
+  let { tree } = list
+  let level = list.depth
+  while (level > heightOf(list)) above.push(rootOf(undefined, --level))
   while (level > PAGE_DEPTH) {
     level -= 1
     const branch = tree as ListBranch | undefined
-    above.push(rootOf(isRight(index, level) ? branch?.left : branch?.right, level).slice())
+    above.push(rootOf(isRight(index, level) ? branch?.left : branch?.right, level))
     tree = branch && childOf(branch, index, level)
   }
   const page = tree as ListPage | undefined
@@ -231,13 +311,9 @@ function pageBranch(page: ListPage | undefined, slot: number, level: number): re
   const siblings: Uint8Array[] = []
   if (page === undefined) HASHED.fill(0, 0, ROOT_BYTES << level)
   else page.writeValues(0, 1 << level)
-  let nodes = HASHED.slice(0, ROOT_BYTES << level)
-  for (let index = slot; siblings.length < level; index >>= 1) {
-    const at = (index ^ 1) * ROOT_BYTES
-    siblings.push(nodes.slice(at, at + ROOT_BYTES))
-    const parents = new Uint8Array(nodes.length / 2)
-    hashInto(nodes, parents)
-    nodes = parents
+  for (let index = slot, bytes = ROOT_BYTES << level; siblings.length < level; index >>= 1, bytes /= 2) {
+    siblings.push(readHashed(index ^ 1))
+    if (siblings.length < level) hashInto(HASHED.subarray(0, bytes), HASHED.subarray(0, bytes / 2))
   }
   return siblings
 }

@@ -8,7 +8,7 @@ import { ballotId, nextEvent } from '../../../core/election/index.ts'
 import { continueSorting, sortedBallots } from '../../../core/ledger/count/sorting.ts'
 import { boardEntries, loadState, stateRoot } from '../../../core/ledger/index.ts'
 import { encodeRecord } from '../../../core/ledger/record/record.ts'
-import { type ElectionState, sealed, setupHead } from '../../../core/ledger/state/election-state.ts'
+import { type ElectionState, setupHead, updateRoots } from '../../../core/ledger/state/election-state.ts'
 import { headCodec, headKey, recordKey } from '../../../core/ledger/state/image.ts'
 import { sortingBegun } from '../../../core/ledger/state/lifecycle.ts'
 import { findElection, withElection } from '../../../core/ledger/state/state.ts'
@@ -77,7 +77,7 @@ describe('a board without the ballots of voters struck off', () => {
 
   it('can be read, and loaded from the durable image, while it is made', async () => {
     const { chain, uuid } = aMixedBoard()
-    const half: ElectionState = sealed(
+    const half: ElectionState = updateRoots(
       continueSorting(sortingBegun(findElection(chain.state, uuid)!, AT.time), 3, AT),
     )
     assert.equal(half.record.phase, 'sorting')

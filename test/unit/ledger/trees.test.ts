@@ -23,6 +23,7 @@ import {
 import { EMPTY_TRIE, positionOf, withId } from '../../../core/ledger/trees/id-trie.ts'
 import {
   appended,
+  hashLists,
   listBranch,
   listFrom,
   listOf,
@@ -59,6 +60,19 @@ describe('a list tree', () => {
       if (length < 2 ** DEPTH) list = appended(list, value(length))
     }
     assert.throws(() => appended(list, value(0)), /not longer than its limit/)
+  })
+
+  it('has its SSZ root when it is hashed beside many others, of any length and depth', () => {
+    const lengths = [0, 1, 32, 33, 64, ...Array.from({ length: 520 }, (_, i) => 2 + (i % 3))]
+    for (const depth of [DEPTH, 20]) {
+      const type = new ListCompositeType(BYTES32, 2 ** depth)
+      const lists = lengths.map((length) => listOf(depth, values(length)))
+      hashLists([zeroList(DEPTH + 1, 3), ...lists])
+      assert.deepEqual(
+        lists.map((list) => toHex(listRoot(list))),
+        lengths.map((length) => toHex(type.hashTreeRoot([...values(length)]))),
+      )
+    }
   })
 
   it('keeps the values of an earlier version when a later one replaces them', () => {

@@ -18,7 +18,7 @@ import {
   transactionId,
   withStep,
 } from '../../../../core/ledger/index.ts'
-import { sealed, withRecord } from '../../../../core/ledger/state/election-state.ts'
+import { updateRoots, withRecord } from '../../../../core/ledger/state/election-state.ts'
 import { findElection, withElection } from '../../../../core/ledger/state/state.ts'
 import { memoryDecryptions } from '../../../../node/home/trustee-decryptions.ts'
 import { trusteeSigningKey } from '../../../../node/keys/trustee-secrets.ts'
@@ -267,7 +267,7 @@ function shuffled(on: NodeChain, uuid: string, isTaken: boolean): TestChain {
   const trustees = draft.trustees.map((seat, i) =>
     isTaken && i < 2 ? { ...seat, publicKey: keyOf(`quorum ${i}`) } : seat,
   )
-  chain.state = withElection(chain.state, sealed(withRecord(real, { draft: { ...draft, trustees } })))
+  chain.state = withElection(chain.state, updateRoots(withRecord(real, { draft: { ...draft, trustees } })))
   for (const i of [0, 1]) {
     const key = isTaken ? privateKeyOf(`quorum ${i}`) : trusteeSigningKey(seedOf(NAMES[i]!))
     const shuffle = createShuffle(

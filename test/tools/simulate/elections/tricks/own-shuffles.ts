@@ -7,7 +7,7 @@ import {
   splitMixing,
   withStep,
 } from '../../../../../core/ledger/index.ts'
-import { sealed, withRecord } from '../../../../../core/ledger/state/election-state.ts'
+import { updateRoots, withRecord } from '../../../../../core/ledger/state/election-state.ts'
 import { findElection, withElection } from '../../../../../core/ledger/state/state.ts'
 import { archiveOf, type PeerView } from '../../../../support/client/certified-peers.ts'
 import {
@@ -64,7 +64,10 @@ function shuffledFor(world: ElectionWorld, victim: number): TestChain {
   )
   const faults = [{ owner: victim + 1, kind: 'silent', times: 1 }] as const
   const mixing = { ...real.record.mixing!, turn: victim === 0 ? 2 : 1, faults }
-  const state = withElection(world.state, sealed(withRecord(real, { draft: { ...draft, trustees }, mixing })))
+  const state = withElection(
+    world.state,
+    updateRoots(withRecord(real, { draft: { ...draft, trustees }, mixing })),
+  )
   const { networkId, genesis, final } = world.site
   const ballots = [...final.values()].flatMap(({ bytes }) => {
     const transaction = unwrap(decodeTransaction(bytes))

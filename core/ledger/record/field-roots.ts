@@ -1,0 +1,52 @@
+/**
+ * Hashes records field by field. A block changes few fields of a record, so the roots of the others are
+ * taken from the election's record that was hashed last. That is only a cache: any record gives its own root.
+ */
+import { hashInto } from '@chainsafe/persistent-merkle-tree'
+import { assert, isSameValue } from '../../base/index.ts'
+import type { SszSchema } from '../../base/ssz/index.ts'
+import { ROOT_BYTES } from '../trees/merkle.ts'
+import type { ElectionDraft, ElectionRecord } from '../types.ts'
+import { type AnnexedRecord, annexed } from './annex.ts'
+import { fieldCount, RECORD_FIELDS } from './record.ts'
+
+/** Number of leaves of every record's tree. */
+const LEAVES = 32
+
+interface HashedFields {
+  readonly values: unknown[]
+  readonly roots: Uint8Array
+}
+
+/** The draft is the key, because all versions of an election's record share the same draft object. */
+const lastHashed = /* @__PURE__ */ new WeakMap<ElectionDraft, HashedFields>()
+const FIELDS = /* @__PURE__ */ Object.entries(RECORD_FIELDS) as [keyof AnnexedRecord, SszSchema<unknown>][]
+const NODES: Uint8Array = /* @__PURE__ */ new Uint8Array(LEAVES * ROOT_BYTES)
+
+/** Returns the roots of a record's fields, one after the other. They are valid only until the next call. */
+export function hashFields(record: AnnexedRecord): Uint8Array {
+  const hashed = lastHashed.get(record.draft) ?? { values: [], roots: new Uint8Array(NODES.length) }
+  lastHashed.set(record.draft, hashed)
+
+  const { values, roots } = hashed
+  const count = fieldCount(record)
+  for (const [index, [name, { type, toSsz }]] of FIELDS.entries()) {
+    if (index === count) break
+    const value = record[name]
+    if (index >= values.length || !isSameValue(value, values[index]))
+      type.hashTreeRootInto(toSsz(value), roots, index * ROOT_BYTES)
+    values[index] = value
+  }
+  return roots.subarray(0, count * ROOT_BYTES)
+}
+
+/** Computes the same root as `recordRoot`, which hashes all fields. */
+export function hashRecord(record: ElectionRecord): Uint8Array {
+  const roots = hashFields(annexed(record))
+  assert(2 * roots.length > NODES.length, 'every form of a record fills more than half of the leaves')
+
+  NODES.fill(0, roots.length).set(roots)
+  for (let bytes = NODES.length; bytes > ROOT_BYTES; bytes /= 2)
+    hashInto(NODES.subarray(0, bytes), NODES.subarray(0, bytes / 2))
+  return NODES.slice(0, ROOT_BYTES)
+}

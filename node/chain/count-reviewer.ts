@@ -15,13 +15,13 @@
 import { equalBytes, present, reasonOf } from '../../core/base/index.ts'
 import { publicKeyOf } from '../../core/crypto/index.ts'
 import {
+  activeElections,
   checkTransaction,
   type ElectionRecord,
   electionRecord,
   encodeTransaction,
   type FlatRows,
   findingSubject,
-  liveElections,
   mixingPieces,
   outcomeRoot,
   type Reviewed,
@@ -98,9 +98,9 @@ export class CountReviewer {
   /** Sends the transactions that are due, and starts the next job. Call it after each block. */
   look(): void {
     const { chain, clock } = this.#dependencies
-    for (const { draft, review } of liveElections(chain.state()))
-      if (review !== undefined && !this.#counts.has(draft.uuid))
-        this.#counts.set(draft.uuid, { verified: 0, rows: [], latest: undefined })
+    for (const { record } of activeElections(chain.state()))
+      if (record.review !== undefined && !this.#counts.has(record.draft.uuid))
+        this.#counts.set(record.draft.uuid, { verified: 0, rows: [], latest: undefined })
     if (!this.#isAllowed || this.#abort.signal.aborted || this.#counts.size === 0) return
     const due = [...this.#counts].flatMap(([uuid, count]) => {
       const record = electionRecord(chain.state(), uuid)!

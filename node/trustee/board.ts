@@ -7,6 +7,7 @@ import type { ElectionWithCeremony, TallyCheck, TallyCheckOptions } from '../../
 import { ok, refuse } from '../../core/base/index.ts'
 import { exchangeUuid } from '../../core/election/internal.ts'
 import {
+  activeElections,
   decodeTransaction,
   type ElectionRecord,
   type ElectionStatus,
@@ -16,7 +17,6 @@ import {
   hasEnded,
   hasLeft,
   isLastCounting,
-  liveCeremonies,
   liveElections,
   rowsToShuffle,
   statusOf,
@@ -106,7 +106,9 @@ export function createChainBoard({
 }): TrusteeBoard {
   const areVerified = (): boolean => chain.proofsVerifiedTo() >= chain.state().head.height
   const withStatus = (statuses: readonly ElectionStatus[]): readonly ElectionWithCeremony[] =>
-    liveCeremonies(chain.state()).filter(({ record }) => statuses.includes(statusOf(record)))
+    activeElections(chain.state())
+      .filter(({ record }) => statuses.includes(statusOf(record)))
+      .map(({ record, ceremony }) => ({ record, ceremony }))
   return {
     isExecuted: true,
     elections: async () =>
@@ -118,7 +120,7 @@ export function createChainBoard({
     batches: async () => {
       const state = chain.state()
       if (!areVerified()) return []
-      return liveElections(state).flatMap((election) =>
+      return activeElections(state).flatMap(({ record: election }) =>
         (election.tickets?.open ?? []).flatMap((batch) => {
           const uuid = exchangeUuid(election.draft.uuid, batch.exchange)
           const [record, ceremony] = [electionRecord(state, uuid), electionCeremony(state, uuid)]

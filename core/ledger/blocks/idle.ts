@@ -16,11 +16,10 @@ import { applies, longestHeartbeatMs, NEWEST_VERSION, type RestTimes } from '../
 import { companionOf } from '../record/companion.ts'
 import { statusOf } from '../record/status.ts'
 import { genesisAt } from '../state/amendments.ts'
-import { asLive, type ElectionState, recordsIn } from '../state/election-state.ts'
+import { asLive, type ElectionEntry, type ElectionState, recordsIn } from '../state/election-state.ts'
 import { nextTurnOf } from '../state/lifecycle.ts'
 import type { State } from '../state/state.ts'
-import { finderIn, governance, nextBlock, nextRules } from '../state/state.ts'
-import { elementAt } from '../trees/vector.ts'
+import { activeElections, agendaOf, finderIn, governance, nextBlock, nextRules } from '../state/state.ts'
 import type { ElectionRecord } from '../types.ts'
 
 /** Returns the times of rests, or undefined if the next block's protocol version has no rests. */
@@ -32,12 +31,14 @@ export function restTimesOf(state: State): RestTimes | undefined {
 export function restsUntil(state: State): number | undefined {
   const times = restTimesOf(state)
   if (times === undefined || isGoverning(state) || hasOutdatedWait(state)) return undefined
-  const { head, inside } = state
-  let until = head.time + times.restMs
-  for (const index of inside.live) {
-    const election = asLive(elementAt(inside.elections, index))
+  const { head } = state
+  const quiet = agendaOf(state)
+  if (head.time < ballotsExpectedUntil(quiet.openedAt, quiet.ballotMinute, times)) return undefined
+
+  // Wake a whole rest early, so that the chain shows every standstill shortly before a deadline.
+  let until = Math.min(head.time + times.restMs, quiet.turnAt - times.restMs)
+  for (const election of activeElections(state).map(asLive)) {
     if (isBusy(election, head.time) || expectsBallots(election, head.time, times)) return undefined
-    // Wake a whole rest early, so that the chain shows every standstill shortly before a deadline.
     until = Math.min(until, nextDeadlineOf(election) - times.restMs)
   }
   return until > head.time + genesisAt(state, head.height + 1).parameters.heartbeatMs ? until : undefined
@@ -48,15 +49,16 @@ export function restsUntil(state: State): number | undefined {
  * is so much shorter than a standstill that it hides none.
  */
 export function heartbeatAfter(state: State): number {
-  const { head, inside } = state
+  const { head } = state
   const { parameters } = genesisAt(state, head.height + 1)
   const times = restTimesOf(state)
   if (times === undefined || !applies('slowHeartbeat', nextBlock(state))) return parameters.heartbeatMs
-  const isUrgent = (index: number): boolean => {
-    const election = asLive(elementAt(inside.elections, index))
-    return nextDeadlineOf(election) <= head.time + times.quietMs || isBusy(election, head.time)
-  }
-  const isQuick = isGoverning(state) || inside.live.some(isUrgent) || hasOutdatedWait(state)
+
+  const soon = head.time + times.quietMs
+  const isUrgent = (election: ElectionEntry): boolean =>
+    nextDeadlineOf(election) <= soon || isBusy(election, head.time)
+  const isAnyUrgent = agendaOf(state).turnAt <= soon || activeElections(state).some(isUrgent)
+  const isQuick = isGoverning(state) || isAnyUrgent || hasOutdatedWait(state)
   return isQuick ? parameters.heartbeatMs : longestHeartbeatMs(parameters, NEWEST_VERSION)
 }
 
@@ -80,13 +82,12 @@ export function isGoverning(state: State): boolean {
 /** Whether the last block has changed why a count waits, so that the next block must note that or count. */
 export function hasOutdatedWait(state: State): boolean {
   const waitOf = waitsIn(recordsIn(finderIn(state)), { time: state.head.time, stalledMs: 0 })
-  return state.inside.live.some((index) => {
-    const { record } = elementAt(state.inside.elections, index)
-    return statusOf(record) === 'closed' && waitOf(record).awaits !== record.ending?.awaits
-  })
+  return activeElections(state).some(
+    ({ record }) => statusOf(record) === 'closed' && waitOf(record).awaits !== record.ending?.awaits,
+  )
 }
 
-function isBusy({ record }: ElectionState, time: number): boolean {
+function isBusy({ record }: ElectionEntry, time: number): boolean {
   const { phase, mixing } = record
   if (phase === 'sorting') return true
   if (phase === 'decrypting') return mixing !== undefined
@@ -94,12 +95,16 @@ function isBusy({ record }: ElectionState, time: number): boolean {
   return openRequests(record, time).some(({ request }) => request.change.kind === 'close')
 }
 
-function expectsBallots({ record, recent }: ElectionState, time: number, { quietMs }: RestTimes): boolean {
+function expectsBallots({ record, recent }: ElectionState, time: number, times: RestTimes): boolean {
   const { phase, draft } = record
   // A meeting dates its motions by the newest block, and its hall screen warns if that block is old.
   if (phase !== 'decrypting' && companionOf(record).series?.kind === 'meeting') return true
+  return phase === 'open' && time < ballotsExpectedUntil(draft.opensAt, recent.minute, times)
+}
+
+function ballotsExpectedUntil(openedAt: number, ballotMinute: number, { quietMs }: RestTimes): number {
   // The state knows only the minute of the last ballot, so the minute after it must pass, too.
-  return phase === 'open' && time < Math.max(draft.opensAt + quietMs, recent.minute * 60_000 + 2 * quietMs)
+  return Math.max(openedAt + quietMs, ballotMinute * 60_000 + 2 * quietMs)
 }
 
 /** Returns the time at which a count stops waiting because of a standstill, if it does wait for that. */
@@ -109,7 +114,7 @@ function calmOf({ ending, course }: ElectionRecord): number {
     : Number.POSITIVE_INFINITY
 }
 
-function nextDeadlineOf({ record, ceremony }: ElectionState): number {
+function nextDeadlineOf({ record, ceremony }: ElectionEntry): number {
   const isKeying = record.phase === 'draft' && ceremony.step !== 'done'
   return isKeying
     ? Math.min(ceremony.deadline, record.draft.opensAt)

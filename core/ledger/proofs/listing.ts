@@ -13,7 +13,7 @@ import { RECORD_FIELDS } from '../record/record.ts'
 import type { State } from '../state/state.ts'
 import { lengthChunk, type ProofResult } from '../trees/merkle.ts'
 import { elementAt } from '../trees/vector.ts'
-import type { Ceremony, ElectionRecord } from '../types.ts'
+import type { ElectionRecord } from '../types.ts'
 import { proveNoElection, verifyNoElections } from './absence.ts'
 import { type ElectionSummary, proveOutline, SUMMARY_FIELDS, verifyOutline } from './outline.ts'
 import type { SummaryProof } from './queries.ts'
@@ -49,16 +49,6 @@ const ADMINISTRATOR_FIELD = Object.keys(RECORD_FIELDS).indexOf('administrator')
 /** Returns the elections that are live, meaning neither tallied nor abandoned. Reads no other elections. */
 export function liveElections({ inside: { elections, live } }: State): readonly ElectionRecord[] {
   return live.map((index) => elementAt(elections, index).record)
-}
-
-/** Like {@link liveElections}, but each record comes with its key ceremony. */
-export function liveCeremonies({
-  inside: { elections, live },
-}: State): readonly { readonly record: ElectionRecord; readonly ceremony: Ceremony }[] {
-  return live.map((index) => {
-    const { record, ceremony } = elementAt(elections, index)
-    return { record, ceremony }
-  })
 }
 
 /**

@@ -3,6 +3,7 @@
  */
 import { courseText } from '../record/status.ts'
 import { changedIndexes, elementAt } from '../trees/vector.ts'
+import type { ElectionRecord } from '../types.ts'
 import type { State } from './state.ts'
 
 export interface ChangedElection {
@@ -19,7 +20,15 @@ export function changedElections(before: State, after: State): readonly ChangedE
     const isNew = index >= old.length
     // An eviction changes the entry, but not the record.
     if (!isNew && elementAt(old, index).record === record) return []
-    const isCourseChanged = isNew || courseText(elementAt(old, index).record) !== courseText(record)
-    return { uuid: record.draft.uuid, isCourseChanged }
+    return {
+      uuid: record.draft.uuid,
+      isCourseChanged: isNew || isCourseChanged(elementAt(old, index).record, record),
+    }
   })
+}
+
+function isCourseChanged(before: ElectionRecord, after: ElectionRecord): boolean {
+  // Ballots keep all the fields from which the text is made.
+  const fields = ['phase', 'course', 'ending', 'roll'] as const
+  return fields.some((name) => before[name] !== after[name]) && courseText(before) !== courseText(after)
 }

@@ -19,7 +19,7 @@
  * - The root of `amendments` is all zeros as long as there are no amendments. With more than 512, the
  *   list's limit is 8,192.
  */
-import { assert, copyWith, equalBytes, memoize } from '../../base/index.ts'
+import { assert, copyWith, equalBytes, isSameValue, memoize } from '../../base/index.ts'
 import { BYTES32, codecOf, listOf, type SszCodec } from '../../base/ssz/index.ts'
 import { sha256 } from '../../crypto/index.ts'
 import type { AnyBallot, AnyElection } from '../../election/index.ts'
@@ -49,6 +49,7 @@ import {
 import { hashPair, isUnder } from '../trees/merkle.ts'
 import { elementAt, elementsOf, emptyVector, type PersistentVector, withElement } from '../trees/vector.ts'
 import type { Ceremony, ElectionRecord, Genesis } from '../types.ts'
+import { type Agenda, agendaOfElection, EMPTY_AGENDA, sumAgendas } from './agenda.ts'
 import { type Amendment, amendmentsRoot, genesisAt } from './amendments.ts'
 import { briefOf, type ElectionBrief } from './brief.ts'
 import {
@@ -88,6 +89,8 @@ export interface StateInternals {
    * only these elections.
    */
   readonly live: readonly number[]
+  /** The agenda of each election (agenda.ts). */
+  readonly agendas: PersistentVector<Agenda>
   /**
    * The total size of each administrator's elections (quota-usage.ts). Derived from the records, so it is
    * neither stored nor part of the state root.
@@ -146,6 +149,7 @@ export function firstState(genesis: Genesis, networkId: Uint8Array, release: Rel
       places: EMPTY_TRIE,
       records: zeroList(ELECTIONS_DEPTH),
       live: [],
+      agendas: emptyVector(),
       usedPlaces: new Map(),
       keyRoots: keyRootsOf(genesis),
       convictions: [],
@@ -291,13 +295,17 @@ export function withElections(state: State, changed: readonly ElectionEntry[]): 
 
 /** Stores an election, and updates all that is derived from it but its root. */
 function putElection(inside: StateInternals, election: ElectionEntry): StateInternals {
-  const { elections, places, live, usedPlaces } = inside
+  const { elections, places, live, agendas, usedPlaces } = inside
   const { index } = election
   const brief = index === elections.length ? briefOf(election) : undefined
   const isLive = !hasEnded(brief ?? election.record)
   const wasLive = brief === undefined && !hasEnded(elementAt(elections, index).record)
+  // The record of an ended election may not be decoded yet (brief.ts).
+  const agenda = isLive ? agendaOfElection(index, election.record) : EMPTY_AGENDA
+  const isSameAgenda = brief === undefined && isSameValue(agenda, elementAt(agendas, index))
 
   return copyWith(inside, {
+    agendas: isSameAgenda ? agendas : withElement(agendas, index, agenda),
     elections: withElement(elections, index, election),
     places: brief ? withId(places, uuidKey(brief.uuid), index) : places,
     usedPlaces: brief ? withQuotaUsed(usedPlaces, brief) : usedPlaces,
@@ -308,6 +316,16 @@ function putElection(inside: StateInternals, election: ElectionEntry): StateInte
           ? [...live, index].sort((a, b) => a - b)
           : live.filter((other) => other !== index),
   })
+}
+
+/** Returns the agenda of all live elections. */
+export function agendaOf({ inside }: State): Agenda {
+  return sumAgendas(inside.agendas)
+}
+
+/** Returns the live elections that are not quiet (agenda.ts), in order. Reads no other elections. */
+export function activeElections(state: State): readonly ElectionEntry[] {
+  return agendaOf(state).active.map((index) => elementAt(state.inside.elections, index))
 }
 
 export function withConvicted(state: State, conviction: Conviction): State {

@@ -53,6 +53,24 @@ export function* elementsOf<T>(vector: PersistentVector<T>): IterableIterator<T>
 }
 
 /**
+ * Returns a function that merges all elements of a vector into one, in order. It remembers the result for
+ * each branch, so a later version of the vector costs only its changed branches. `merge` must be associative.
+ */
+export function foldByBranch<T extends object>(
+  merge: (parts: readonly T[]) => T,
+): (vector: PersistentVector<T>) => T {
+  const known = new WeakMap<Branch<T>, T>()
+  const fold = (branch: Branch<T>, level: number): T => {
+    const merged =
+      known.get(branch) ??
+      merge(branch.map((child) => (level === 0 ? (child as T) : fold(child as Branch<T>, level - 1))))
+    known.set(branch, merged)
+    return merged
+  }
+  return ({ root, levels }) => fold(root, levels - 1)
+}
+
+/**
  * Returns the indexes at which `after` has another element than its earlier version `before`, or a new one.
  * Skips the branches that both share, so the cost does not depend on the vector's length.
  */

@@ -4,7 +4,7 @@
  */
 import type { Session } from 'node:inspector/promises'
 import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8'
-import { liveElections, type State } from '../../../core/ledger/index.ts'
+import { agendaOf, type State } from '../../../core/ledger/index.ts'
 
 /** How much a small heap may grow beyond its live objects before V8 collects it. */
 const GROWTH_PERCENT = 50
@@ -35,7 +35,7 @@ export function keepHeapSmall(isWanted = true): void {
  * other times, a small heap would only cost a tenth of the node's highest rate.
  */
 export function fitHeapTo(state: State): void {
-  keepHeapSmall(liveElections(state).some(({ mixing, roll }) => mixing && (roll?.voters ?? 0) >= LARGE))
+  keepHeapSmall(agendaOf(state).shuffledVoters >= LARGE)
   shrinkYoungGeneration()
 }
 

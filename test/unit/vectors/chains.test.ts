@@ -17,6 +17,7 @@ import {
   statusOf,
 } from '../../../core/ledger/index.ts'
 import { FIRST_VERSIONS } from '../../support/ledger/first-versions.ts'
+import { assertAgendaHidesNothing } from './chains/agenda.ts'
 import { assertAsRecorded, loadChains, movedElections, type ReplayedBlock } from './chains/recording.ts'
 import { assertRestarts } from './chains/restart.ts'
 
@@ -169,6 +170,7 @@ describe('recorded chains', () => {
     it(`of version ${version} execute as recorded, and hold every kind, move and stored reason`, async () => {
       const chains = loadChains(`version-${version}`).map(assertAsRecorded)
       for (const chain of chains) await assertRestarts(chain)
+      for (const block of chains.flat()) assertAgendaHidesNothing(block)
       const blocks = chains.flat().filter(({ header }) => (header.version ?? OLDEST_VERSION) === version)
       const kinds = blocks.flatMap(({ transactions }) => transactions.map(({ kind }) => kind))
       assertHolds(kinds, Object.entries(FIRST_VERSIONS), version)

@@ -1,0 +1,71 @@
+/**
+ * Defines the *agenda*, which sums up the live elections, so that a block need not read those that it does
+ * not touch. It follows from the records, so it is neither stored nor part of the state root.
+ *
+ * Most live elections are *quiet*: until their next turn (`nextTurnOf`), time changes nothing in them unless
+ * the network stalls, and no trustee or validator has work in them. All other live elections are *active*.
+ * A new rule that lets time change a frozen or open election must make that election active here.
+ */
+import { companionOf } from '../record/companion.ts'
+import { foldByBranch, type PersistentVector } from '../trees/vector.ts'
+import type { ElectionRecord } from '../types.ts'
+import { nextTurnOf } from './lifecycle.ts'
+
+export interface Agenda {
+  /** The indexes of the active elections, ascending. */
+  readonly active: readonly number[]
+  /** The earliest time at which a quiet election opens, closes or is abandoned. */
+  readonly turnAt: number
+  /** The latest `opensAt` among the quiet elections that are open. */
+  readonly openedAt: number
+  /** The minute of the latest ballot in the quiet elections that are open, counted from 1970. */
+  readonly ballotMinute: number
+  /** The number of voters on the largest roll of a live election whose ballots are shuffled. */
+  readonly shuffledVoters: number
+}
+
+/** The agenda without elections, and that of an ended election. */
+export const EMPTY_AGENDA: Agenda = {
+  active: [],
+  turnAt: Infinity,
+  openedAt: -Infinity,
+  ballotMinute: -Infinity,
+  shuffledVoters: 0,
+}
+
+/** Returns the agenda of one live election. Its ballots change it at most once a minute. */
+export function agendaOfElection(index: number, record: ElectionRecord): Agenda {
+  const { phase, draft, safeguards, mixing, roll } = record
+  const isActive = !isQuiet(record)
+  const isOpen = !isActive && phase === 'open'
+  return {
+    active: isActive ? [index] : EMPTY_AGENDA.active,
+    turnAt: isActive ? EMPTY_AGENDA.turnAt : nextTurnOf(record),
+    openedAt: isOpen ? draft.opensAt : EMPTY_AGENDA.openedAt,
+    ballotMinute: isOpen ? (safeguards?.minute ?? 0) : EMPTY_AGENDA.ballotMinute,
+    shuffledVoters: mixing === undefined ? 0 : (roll?.voters ?? 0),
+  }
+}
+
+function isQuiet(record: ElectionRecord): boolean {
+  const { phase, safeguards, course, ending, requests, changes, tickets } = record
+  if (phase !== 'open' && phase !== 'frozen') return false
+  // The first block of protocol version 4 gives an older election its safeguards.
+  if (safeguards === undefined) return false
+  if (course?.heldUntil !== undefined || ending?.awaits !== undefined) return false
+
+  const expiring = [requests?.waiting, requests?.spent, requests?.strikes, changes?.pending]
+  if (expiring.some((list) => list !== undefined && list.length > 0)) return false
+  return tickets === undefined && companionOf(record).series?.kind !== 'meeting'
+}
+
+/** Sums up the agendas of all elections. It reads only the branches that have changed since an earlier call. */
+export const sumAgendas: (agendas: PersistentVector<Agenda>) => Agenda = /* @__PURE__ */ foldByBranch(
+  (parts) => ({
+    active: parts.flatMap(({ active }) => active),
+    turnAt: Math.min(EMPTY_AGENDA.turnAt, ...parts.map(({ turnAt }) => turnAt)),
+    openedAt: Math.max(EMPTY_AGENDA.openedAt, ...parts.map(({ openedAt }) => openedAt)),
+    ballotMinute: Math.max(EMPTY_AGENDA.ballotMinute, ...parts.map(({ ballotMinute }) => ballotMinute)),
+    shuffledVoters: Math.max(0, ...parts.map(({ shuffledVoters }) => shuffledVoters)),
+  }),
+)

@@ -3,7 +3,7 @@
  * randomness and logger. The daemon passes in the real implementations. Tests and simulators run the same
  * code with a manual clock and in-memory implementations.
  */
-import { toHex } from '../core/base/index.ts'
+import { reasonOf, toHex } from '../core/base/index.ts'
 import { arithmetic, createSigner, type Random } from '../core/crypto/index.ts'
 import type { Genesis, Release } from '../core/ledger/index.ts'
 import type { SentLightBlock, Transport } from '../network/index.ts'
@@ -22,7 +22,7 @@ import { CountReviewer } from './chain/count-reviewer.ts'
 import { unlessDamaged } from './chain/damaged-block.ts'
 import { logElections } from './chain/election-log.ts'
 import type { ListDamage } from './chain/list-loader.ts'
-import { openStoredChain } from './chain/migration.ts'
+import { mergeStoredTurnouts, openStoredChain } from './chain/migration.ts'
 import { UpgradeWatch } from './chain/protocol-upgrade.ts'
 import type { StartCacheFile } from './chain/start-cache-file.ts'
 import { StoredBlocks } from './chain/stored-blocks.ts'
@@ -446,6 +446,11 @@ async function stop(parts: Parts): Promise<void> {
   await parts.homeGuards?.saveStop(parts.copies.cleanStop())
   await parts.lastSigned.close()
   await parts.wal.close()
+  await mergeStoredTurnouts(parts.store).catch((error: unknown) =>
+    parts.logger.warn('release 0.7 cannot open this database until psephos db compact has run', {
+      reason: reasonOf(error),
+    }),
+  )
   await parts.store.close()
   parts.machine?.stop()
   parts.logger.info('stopped', { height: parts.chain.height() })

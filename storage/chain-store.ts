@@ -156,6 +156,11 @@ class DatabaseChainStore implements ChainStore {
     await this.#database.write(blockOperations(uint64(height), stored))
   }
 
+  async rewriteState(changes: FinalisedHeight['changes']): Promise<void> {
+    assert(!this.#isAppending, 'the state is rewritten between blocks')
+    await this.#database.write(changes.map(stateOperation))
+  }
+
   async locations(id: Uint8Array): Promise<readonly TransactionLocation[]> {
     return id.length === ID_BYTES ? this.#locationsIn(locationsOf(id), id) : []
   }
@@ -243,13 +248,13 @@ function operationsOf(finalised: FinalisedHeight): BatchOperation[] {
     assert(subject.length === ID_BYTES, 'a subject has 32 bytes')
     operations.push({ type: 'put', key: keyIn(BUCKET.subject, subject, height), value: NO_VALUE })
   }
-  for (const { key, value } of finalised.changes) {
-    const stored = keyIn(BUCKET.state, key)
-    operations.push(
-      value === undefined ? { type: 'remove', key: stored } : { type: 'put', key: stored, value },
-    )
-  }
+  for (const change of finalised.changes) operations.push(stateOperation(change))
   return operations
+}
+
+function stateOperation({ key, value }: FinalisedHeight['changes'][number]): BatchOperation {
+  const stored = keyIn(BUCKET.state, key)
+  return value === undefined ? { type: 'remove', key: stored } : { type: 'put', key: stored, value }
 }
 
 /**

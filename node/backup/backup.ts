@@ -13,6 +13,7 @@ import { readdir, rm } from 'node:fs/promises'
 import { basename, dirname, join, resolve } from 'node:path'
 import { shell, toHex } from '../../core/base/index.ts'
 import { copyLevelDatabase, StorageError, systemFiles } from '../../storage/index.ts'
+import { mergeStoredTurnouts } from '../chain/migration.ts'
 import { startCacheFile } from '../chain/start-cache-file.ts'
 import { NodeError, type NodeErrorCode } from '../error.ts'
 import { BACKUP_MANIFEST, dataPaths, exists, readAnyHome, refuseBackup } from '../home/home.ts'
@@ -145,7 +146,9 @@ async function copyHome(options: BackupOptions): Promise<Omit<Backup, 'deleted'>
       since,
       original: home.directory,
     })
-    await checked.chain.close()
+    // Release 0.7 can restore only a copy without turnouts.
+    const { store, count, close } = checked.chain
+    await (store && count === 0 ? mergeStoredTurnouts(store).finally(close) : close())
     const inHome = (what: string): string => what.replaceAll(draft, home.directory)
     const [damage] = damageOfCopy(checked)
     if (damage !== undefined) throw damagedCopy(inHome(damage), options)

@@ -17,7 +17,7 @@ import {
   sizeOfHeights,
   sizesByKind,
 } from '../../storage/index.ts'
-import { openStoredChain } from '../chain/migration.ts'
+import { mergeStoredTurnouts, openStoredChain } from '../chain/migration.ts'
 import { NodeError } from '../error.ts'
 import { dataPaths, exists, type PublicHome } from '../home/home.ts'
 import { nodeError } from '../system/process/lifetime.ts'
@@ -68,7 +68,10 @@ export async function compactDatabase(
   home: PublicHome,
 ): Promise<{ readonly before: number; readonly after: number }> {
   const before = await sizeOnDisk(home)
-  await withDatabase(home, (database) => database.compact())
+  await withDatabase(home, async (database) => {
+    await mergeStoredTurnouts(await openStoredChain(database, home.networkId))
+    await database.compact()
+  })
   return { before, after: await sizeOnDisk(home) }
 }
 

@@ -1,12 +1,12 @@
 /**
  * Opens the stored chain. If an older release wrote the database, first converts it to the current layout,
- * and logs the progress.
+ * and logs the progress. Also converts it back, so that release 0.7 can open a stopped home or a backup.
  */
-import { subjectsOfBlock } from '../../core/ledger/index.ts'
+import { type Change, mergeTurnouts, subjectsOfBlock } from '../../core/ledger/index.ts'
 import { type ChainStore, type Database, openChainStore } from '../../storage/index.ts'
 import { type Logger, SILENT } from '../system/log/logger.ts'
 import type { Clock } from '../system/time/clock.ts'
-import { PROGRESS_INTERVAL_MS } from './limits.ts'
+import { MAX_MERGED_CHANGES, PROGRESS_INTERVAL_MS } from './limits.ts'
 
 export function openStoredChain(
   database: Database,
@@ -26,4 +26,17 @@ export function openStoredChain(
       logger.info('the database is brought to the layout of this release', { version, done, total })
     },
   })
+}
+
+/**
+ * Merges the stored turnouts into their records. It reads both from the store, because the state in memory
+ * can be older after a failed write. The store stays valid if this fails or is killed at any point.
+ */
+export async function mergeStoredTurnouts(store: ChainStore): Promise<void> {
+  const batch: Change[] = []
+  for await (const changes of mergeTurnouts((range) => store.stateEntries(range))) {
+    batch.push(...changes)
+    if (batch.length >= MAX_MERGED_CHANGES) await store.rewriteState(batch.splice(0))
+  }
+  if (batch.length > 0) await store.rewriteState(batch)
 }

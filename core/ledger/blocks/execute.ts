@@ -4,7 +4,16 @@
  * for itself that everything on the chain is valid (T09).
  */
 
-import { assert, copyWith, equalBytes, ok, type Result, refuse, toHex } from '../../base/index.ts'
+import {
+  assert,
+  copyWith,
+  equalBytes,
+  isSameValue,
+  ok,
+  type Result,
+  refuse,
+  toHex,
+} from '../../base/index.ts'
 import { addBallots, ballotId, type WeightedBallot } from '../../election/index.ts'
 import { applyBallots } from '../ballots/ballot.ts'
 import { upgradeSafeguards } from '../drafts/safeguards.ts'
@@ -14,6 +23,7 @@ import { dependsOnState, kindOf, uuidOf } from '../kinds/kinds.ts'
 import { encodeCeremony } from '../record/ceremony-ssz.ts'
 import { encodeRecord } from '../record/record.ts'
 import { hasEnded } from '../record/status.ts'
+import { turnoutCodec, turnoutOf, withTurnout } from '../record/turnout.ts'
 import {
   asLive,
   asLoaded,
@@ -23,7 +33,15 @@ import {
   type TallyChanges,
   updateRoots,
 } from '../state/election-state.ts'
-import { type ChangeLog, ceremonyKey, changeLog, headCodec, headKey, recordKey } from '../state/image.ts'
+import {
+  type ChangeLog,
+  ceremonyKey,
+  changeLog,
+  headCodec,
+  headKey,
+  recordKey,
+  turnoutKey,
+} from '../state/image.ts'
 import {
   findEntry,
   finderIn,
@@ -159,14 +177,24 @@ export function closeWorkspace(workspace: BlockWorkspace): State {
   return withElections(state, updated)
 }
 
+/** Stores the new version of an election. If only its turnout has changed, it stores only that. */
 function saveElection(
   before: ElectionEntry,
   { index, record, ceremony }: ElectionEntry,
   log: ChangeLog,
 ): void {
+  if (ceremony !== before.ceremony) log.put(ceremonyKey(index), encodeCeremony(ceremony))
+
+  const wasOpen = before.record.phase === 'open'
+  const turnout = wasOpen && record.ballots > before.record.ballots ? turnoutOf(record) : undefined
+  if (turnout !== undefined && isSameValue(withTurnout(before.record, turnout), record)) {
+    log.put(turnoutKey(index), turnoutCodec.encode(turnout))
+    return
+  }
+
   const { companion: _, ...stored } = record
   log.put(recordKey(index), encodeRecord(stored))
-  if (ceremony !== before.ceremony) log.put(ceremonyKey(index), encodeCeremony(ceremony))
+  if (wasOpen && before.record.ballots > 0) log.remove(turnoutKey(index))
 }
 
 function withCounted(entry: ElectionEntry, ballots: readonly WeightedBallot[]): ElectionEntry {

@@ -8,6 +8,7 @@ import { MAX_COMPANION_BYTES } from '../../election/rules/index.ts'
 import { STRIKERS_BYTES, WAITING_STRIKE_BYTES } from '../paper/paper.ts'
 import { decodeCeremony } from '../record/ceremony-ssz.ts'
 import { decodeRecord } from '../record/record.ts'
+import { turnoutCodec, withTurnout } from '../record/turnout.ts'
 import { BOARD_ENTRY_BYTES, headCodec, type StoredHead } from '../state/image.ts'
 import type { Ceremony, ElectionRecord } from '../types.ts'
 
@@ -27,12 +28,17 @@ export function unwrapOrDamaged<T>(what: string, decoded: Result<T, CodedError>)
 /** The stored entries of an election besides its lists. */
 export interface EntryParts {
   record?: Uint8Array | undefined
+  turnout?: Uint8Array | undefined
   companion?: string | undefined
   ceremony?: Uint8Array | undefined
 }
 
-export function storedRecord({ record, companion }: EntryParts): ElectionRecord {
-  const stored = unwrapOrDamaged('record', decodeRecord(record ?? damaged('no record')))
+export function storedRecord({ record, turnout, companion }: EntryParts): ElectionRecord {
+  const whole = unwrapOrDamaged('record', decodeRecord(record ?? damaged('no record')))
+  if (turnout !== undefined && whole.phase !== 'open') damaged('an election that is not open has a turnout')
+  const stored = turnout
+    ? withTurnout(whole, unwrapOrDamaged('turnout', turnoutCodec.decode(turnout)))
+    : whole
   // The companion is not checked again, because the state root covers it.
   return companion === undefined ? stored : { ...stored, companion }
 }
@@ -121,6 +127,7 @@ export class ImageParts {
     else if (kind === 'a' && key.length === 1) this.amendments = value
     else if (kind === 'v' && key.length === 5) this.convicted.set(index, value)
     else if (kind === 'r' && key.length === 5) this.election(index).record = value
+    else if (kind === 'u' && key.length === 5) this.election(index).turnout = value
     else if (kind === 'o' && key.length === 5 && value.length <= MAX_COMPANION_BYTES)
       this.election(index).companion = fromUtf8(value) ?? damaged('a companion is not UTF-8')
     else if (kind === 'k' && key.length === 5) this.election(index).ceremony = value

@@ -92,10 +92,10 @@ export function startCacheOf({ inside: { elections, records } }: State): readonl
 /** Returns the election, not yet decoded, if the item was made from these stored entries. */
 export function cachedEntry(
   item: StartCacheItem,
-  { record, ceremony, companion }: EntryParts,
+  { record, turnout, ceremony, companion }: EntryParts,
 ): ElectionEntry | undefined {
   const parts = { record, ceremony, companion }
-  if (!equalBytes(digestOf(parts), item.digest)) return undefined
+  if (turnout !== undefined || !equalBytes(digestOf(parts), item.digest)) return undefined
   const entry = lazyEntry(item.index, item, {
     record: () => storedRecord(parts),
     ceremony: () => storedCeremony(parts),

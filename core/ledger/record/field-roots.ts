@@ -9,6 +9,7 @@ import { ROOT_BYTES } from '../trees/merkle.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 import { type AnnexedRecord, annexed } from './annex.ts'
 import { fieldCount, RECORD_FIELDS } from './record.ts'
+import { hasEnded } from './status.ts'
 
 /** Number of leaves of every record's tree. */
 const LEAVES = 32
@@ -44,6 +45,8 @@ export function hashFields(record: AnnexedRecord): Uint8Array {
 export function hashRecord(record: ElectionRecord): Uint8Array {
   const roots = hashFields(annexed(record))
   assert(2 * roots.length > NODES.length, 'every form of a record fills more than half of the leaves')
+  // A node keeps its ended elections for ever, and seldom hashes them again.
+  if (hasEnded(record)) lastHashed.delete(record.draft)
 
   NODES.fill(0, roots.length).set(roots)
   for (let bytes = NODES.length; bytes > ROOT_BYTES; bytes /= 2)

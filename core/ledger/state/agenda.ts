@@ -7,6 +7,7 @@
  * A new rule that lets time change a frozen or open election must make that election active here.
  */
 import { companionOf } from '../record/companion.ts'
+import { statusOf } from '../record/status.ts'
 import { foldByBranch, type PersistentVector } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
 import { nextTurnOf } from './lifecycle.ts'
@@ -48,11 +49,11 @@ export function agendaOfElection(index: number, record: ElectionRecord): Agenda 
 }
 
 function isQuiet(record: ElectionRecord): boolean {
-  const { phase, safeguards, course, ending, requests, changes, tickets } = record
-  if (phase !== 'open' && phase !== 'frozen') return false
+  const { safeguards, ending, requests, changes, tickets } = record
+  const status = statusOf(record)
+  if ((status !== 'open' && status !== 'frozen') || ending?.awaits !== undefined) return false
   // The first block of protocol version 4 gives an older election its safeguards.
   if (safeguards === undefined) return false
-  if (course?.heldUntil !== undefined || ending?.awaits !== undefined) return false
 
   const expiring = [requests?.waiting, requests?.spent, requests?.strikes, changes?.pending]
   if (expiring.some((list) => list !== undefined && list.length > 0)) return false

@@ -10,6 +10,9 @@
  *   h                                           the last block's height, id, time and state root, and the
  *                                               number of elections
  *   r <election: 4>                             the election's record without its companion, SSZ
+ *   u <election: 4>                             the turnout of an open election (record/turnout.ts), SSZ, if
+ *                                               ballots have come since `r` was written. It replaces those
+ *                                               fields of `r`
  *   o <election: 4>                             the election's companion, if it has one; written once
  *   k <election: 4>                             the election's key ceremony, SSZ
  *   c <election: 4> <registrar: 32> <chunk: 4>  the packed entries of a roll chunk; stored when the chunk is
@@ -30,7 +33,6 @@
  *   v <number: 4>                               a validator's conviction, SSZ, numbered from 0
  *   g                                           governance, SSZ; absent until the first motion
  */
-import { concat, toBigEndian, toHex, utf8 } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
 import type { Change } from '../types.ts'
 
@@ -58,8 +60,11 @@ export const headCodec: ssz.SszCodec<StoredHead> = ssz.codecOf(
  * big-endian bytes, or a registrar's key.
  */
 function keyOf(kind: string, ...parts: readonly (number | Uint8Array)[]): Uint8Array {
-  const bytes = parts.map((part) => (typeof part === 'number' ? toBigEndian(BigInt(part), 4) : part))
-  return concat(utf8(kind), ...bytes)
+  const bytes = [kind.charCodeAt(0)]
+  for (const part of parts)
+    if (typeof part === 'number') bytes.push(part >>> 24, part >>> 16, part >>> 8, part)
+    else bytes.push(...part)
+  return new Uint8Array(bytes)
 }
 
 export const headKey = (): Uint8Array => keyOf('h')
@@ -69,6 +74,7 @@ export const governanceKey = (): Uint8Array => keyOf('g')
  */
 export const amendmentsKey = (): Uint8Array => keyOf('a')
 export const recordKey = (election: number): Uint8Array => keyOf('r', election)
+export const turnoutKey = (election: number): Uint8Array => keyOf('u', election)
 export const companionKey = (election: number): Uint8Array => keyOf('o', election)
 export const ceremonyKey = (election: number): Uint8Array => keyOf('k', election)
 export const chunkKey = (election: number, registrar: Uint8Array, chunk: number): Uint8Array =>
@@ -92,6 +98,7 @@ export interface KeyRange {
 const LIST_KINDS = ['b', 'c', 'm', 'n', 'p', 's', 't']
 
 export const headRange = (): KeyRange => ({ from: headKey(), to: keyOf('i') })
+export const turnoutRange = (): KeyRange => ({ from: keyOf('u'), to: keyOf('v') })
 
 /** Returns the ranges with the lists of the elections from `first` up to, but not including, `end`. */
 export function listRanges(
@@ -117,10 +124,11 @@ export const BOARD_ENTRY_BYTES: number = 32 + 4
 
 export function boardEntries(ids: readonly Uint8Array[], rollIndexes: readonly number[]): Uint8Array {
   const bytes = new Uint8Array(ids.length * BOARD_ENTRY_BYTES)
-  const view = new DataView(bytes.buffer)
   for (const [i, id] of ids.entries()) {
     bytes.set(id, i * BOARD_ENTRY_BYTES)
-    view.setUint32((i + 1) * BOARD_ENTRY_BYTES - 4, rollIndexes[i]!)
+    // A `DataView` would make V8 move a short array off its heap, which is slow.
+    for (let at = 1; at <= 4; at++)
+      bytes[(i + 1) * BOARD_ENTRY_BYTES - at] = (rollIndexes[i] ?? 0) >>> (8 * at - 8)
   }
   return bytes
 }
@@ -134,8 +142,8 @@ export interface ChangeLog {
 export function changeLog(): ChangeLog {
   const changes = new Map<string, Change>()
   return {
-    put: (key, value) => void changes.set(toHex(key), { key, value }),
-    remove: (key) => void changes.set(toHex(key), { key, value: undefined }),
+    put: (key, value) => void changes.set(String.fromCharCode(...key), { key, value }),
+    remove: (key) => void changes.set(String.fromCharCode(...key), { key, value: undefined }),
     all: () => [...changes.values()],
   }
 }

@@ -69,8 +69,10 @@ import {
   type Transaction,
   type TransactionOf,
 } from '../../../core/ledger/index.ts'
+import { agendaOf } from '../../../core/ledger/state/state.ts'
 import { IS_DEEP } from '../basics/depth.ts'
 import { keyOf, privateKeyOf, seededRandom, signed } from '../basics/parties.ts'
+import { assertAgendaHidesNothing } from './agenda.ts'
 import { aCeremonyRun, shareOf } from './ceremony-builders.ts'
 import { pieceBodies } from './pieces.ts'
 import { named, secretOf } from './replacements.ts'
@@ -291,12 +293,14 @@ export function commit(
   chain.blocks.push(block)
   keepChanges(chain.image, execution.changes)
   chain.state = execution.state
+  assertAgendaHidesNothing(chain.state)
 }
 
 /** Replaces the state by the one that a node loads from its disk, which must have the same root. */
 export function restart(chain: TestChain): void {
   const loaded = unwrap(loadState(chain.genesis, chain.networkId, chain.image.values()))
   assert.equal(toHex(stateRoot(loaded)), toHex(stateRoot(chain.state)))
+  assert.deepEqual(agendaOf(loaded), agendaOf(chain.state))
   chain.state = loaded
 }
 

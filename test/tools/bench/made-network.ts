@@ -33,6 +33,7 @@ import {
 import { type OfferedTransaction, peerNameOf } from '../../../network/index.ts'
 import { createBallotArchive } from '../../../node/chain/ballot-archive.ts'
 import { Chain } from '../../../node/chain/chain.ts'
+import { mergeStoredTurnouts } from '../../../node/chain/migration.ts'
 import { dataPaths } from '../../../node/home/home.ts'
 import type { NodeSettings } from '../../../node/home/settings.ts'
 import { createHome, systemClock, systemRandom, trusteePublicKey } from '../../../node/index.ts'
@@ -246,6 +247,7 @@ async function makeChain(
       toldAt = performance.now()
       progress(`${at + count} of ${ballots} ballots on the chain`)
     }
+    await mergeStoredTurnouts(store)
     const offered = Array.from({ length: spare }, (_, i) => offer(election, make(ballots + i)))
     const { height, id } = chain.state().head
     return {

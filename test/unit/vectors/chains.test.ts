@@ -16,8 +16,8 @@ import {
   type Phase,
   statusOf,
 } from '../../../core/ledger/index.ts'
+import { assertAgendaHidesNothing } from '../../support/ledger/agenda.ts'
 import { FIRST_VERSIONS } from '../../support/ledger/first-versions.ts'
-import { assertAgendaHidesNothing } from './chains/agenda.ts'
 import { assertAsRecorded, loadChains, movedElections, type ReplayedBlock } from './chains/recording.ts'
 import { assertRestarts } from './chains/restart.ts'
 
@@ -170,7 +170,7 @@ describe('recorded chains', () => {
     it(`of version ${version} execute as recorded, and hold every kind, move and stored reason`, async () => {
       const chains = loadChains(`version-${version}`).map(assertAsRecorded)
       for (const chain of chains) await assertRestarts(chain)
-      for (const block of chains.flat()) assertAgendaHidesNothing(block)
+      for (const { after } of chains.flat()) assertAgendaHidesNothing(after)
       const blocks = chains.flat().filter(({ header }) => (header.version ?? OLDEST_VERSION) === version)
       const kinds = blocks.flatMap(({ transactions }) => transactions.map(({ kind }) => kind))
       assertHolds(kinds, Object.entries(FIRST_VERSIONS), version)

@@ -9,6 +9,8 @@ import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import type { AnyBallot } from '../../../../core/election/index.ts'
 import * as ledger from '../../../../core/ledger/index.ts'
+import { recordKey, turnoutKey } from '../../../../core/ledger/state/image.ts'
+import { elementAt } from '../../../../core/ledger/trees/vector.ts'
 import { pointsOf } from '../../../support/ledger/points.ts'
 
 /** What a block did. Each key names a fact in words. */
@@ -99,7 +101,7 @@ export function* replay(chain: RecordedChain, keepsLists = false): Generator<Rep
       const stored = ending?.cause?.code ?? reason
       facts[`phase of ${draft.uuid}`] = stored === undefined ? phase : `${phase} (${stored})`
     }
-    for (const { key, value } of changes)
+    for (const { key, value } of changes.flatMap((change) => asReleased(change, after)))
       facts[`hash of the stored value ${toHex(key)}`] = value ? toHex(sha256(value)).slice(0, 12) : 'deleted'
     const newest = new Map(parent.newest)
     for (const [i, one] of transactions.entries()) {
@@ -117,6 +119,14 @@ export function* replay(chain: RecordedChain, keepsLists = false): Generator<Rep
     heads.set(toHex(after.head.id), { state: after, newest })
     yield { recorded, header, transactions, before, after, changes, facts }
   }
+}
+
+/** The recordings are from releases that stored the whole record in place of its turnout. */
+function asReleased(change: ledger.Change, { inside }: ledger.State): readonly ledger.Change[] {
+  const index = ledger.electionOfListKey(change.key)
+  if (toHex(change.key) !== toHex(turnoutKey(index))) return [change]
+  const { companion: _, ...stored } = elementAt(inside.elections, index).record
+  return change.value === undefined ? [] : [{ key: recordKey(index), value: ledger.encodeRecord(stored) }]
 }
 
 /** Returns the records of the elections that are new, or in another phase than before. */

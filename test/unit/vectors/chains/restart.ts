@@ -14,10 +14,14 @@ import {
   type StartCacheItem,
   startCacheOf,
 } from '../../../../core/ledger/index.ts'
+import { turnoutKey } from '../../../../core/ledger/state/image.ts'
 import { keepChanges, type TestChain } from '../../../support/ledger/ledger-builders.ts'
 import type { ReplayedBlock } from './recording.ts'
 
-/** Checks a restart after each block that changes an ended election, on the branch of the last block. */
+/**
+ * Checks a restart after each block that changes an ended election or a turnout, on the branch of the last
+ * block. Loading compares the state root.
+ */
 export async function assertRestarts(blocks: readonly ReplayedBlock[]): Promise<void> {
   const branch: ReplayedBlock[] = []
   for (const one of blocks.toReversed())
@@ -33,7 +37,8 @@ export async function assertRestarts(blocks: readonly ReplayedBlock[]): Promise<
   for (const { before, after, changes } of branch) {
     keepChanges(image, changes)
     const changed = changedElections(before, after).map(({ uuid }) => uuid)
-    if (!changed.some((uuid) => hasEnded(electionRecord(after, uuid)))) continue
+    const hasTurnout = changes.some(({ key }) => key[0] === turnoutKey(0)[0])
+    if (!hasTurnout && !changed.some((uuid) => hasEnded(electionRecord(after, uuid)))) continue
     const state = unwrap(await loadLiveState(after.genesis, after.networkId, read, after.release, cache))
     assert.deepEqual(startCacheOf(state), startCacheOf(after))
     cache = unwrap(decodeStartCache(encodeStartCache(startCacheOf(after))))

@@ -1,0 +1,77 @@
+/**
+ * Defines an election's *turnout*: the fields of its record that ballots change. A block that changes nothing
+ * else stores only these, and not the whole record with its draft (state/image.ts).
+ */
+import { assert, copyWith } from '../../base/index.ts'
+import * as ssz from '../../base/ssz/index.ts'
+import { MAX_RECORD_BYTES } from '../limits.ts'
+import { ZERO_ROOT } from '../trees/merkle.ts'
+import type { ElectionRecord } from '../types.ts'
+import { RECORD_FIELDS } from './record.ts'
+
+type OwnField =
+  | 'board'
+  | 'ballotsRoot'
+  | 'ballots'
+  | 'idsRoot'
+  | 'countingRoot'
+  | 'voted'
+  | 'votedWeight'
+  | 'tally'
+
+export interface Turnout extends Pick<ElectionRecord, OwnField> {
+  /** These are from the record's `safeguards` and `mixing`. They are zero if the record lacks that field. */
+  readonly minute: number
+  readonly minuteFrom: number
+  readonly numbersRoot: Uint8Array
+}
+
+export const turnoutCodec: ssz.SszCodec<Turnout> = /* @__PURE__ */ createCodec()
+
+function createCodec(): ssz.SszCodec<Turnout> {
+  const { board, ballotsRoot, ballots, idsRoot, countingRoot, voted, votedWeight, tally } = RECORD_FIELDS
+  const own = { board, ballotsRoot, ballots, idsRoot, countingRoot, voted, votedWeight, tally }
+  const inner = { minute: ssz.UINT64, minuteFrom: ssz.UINT32, numbersRoot: ssz.BYTES32 }
+  return ssz.codecOf(ssz.container<Turnout>({ ...own, ...inner }), MAX_RECORD_BYTES)
+}
+
+/** Returns the turnout of an election that has opened. */
+export function turnoutOf(record: ElectionRecord): Turnout {
+  const {
+    board,
+    ballotsRoot,
+    ballots,
+    idsRoot,
+    countingRoot,
+    voted,
+    votedWeight,
+    tally,
+    safeguards,
+    mixing,
+  } = record
+  assert(board !== undefined && tally !== undefined, 'an open election has a board and a tally')
+  return {
+    board,
+    ballotsRoot,
+    ballots,
+    idsRoot,
+    countingRoot,
+    voted,
+    votedWeight,
+    tally,
+    minute: safeguards?.minute ?? 0,
+    minuteFrom: safeguards?.minuteFrom ?? 0,
+    numbersRoot: mixing?.numbersRoot ?? ZERO_ROOT,
+  }
+}
+
+export function withTurnout(
+  record: ElectionRecord,
+  { minute, minuteFrom, numbersRoot, ...own }: Turnout,
+): ElectionRecord {
+  const { safeguards, mixing } = record
+  const next: { -readonly [K in keyof ElectionRecord]: ElectionRecord[K] } = copyWith(record, own)
+  if (safeguards) next.safeguards = copyWith(safeguards, { minute, minuteFrom })
+  if (mixing) next.mixing = copyWith(mixing, { numbersRoot })
+  return next
+}

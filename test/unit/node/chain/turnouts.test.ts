@@ -1,0 +1,57 @@
+import { strict as assert } from 'node:assert'
+import { toHex, unwrap } from '../../../../core/base/index.ts'
+import { electionRecord, encodeRecord, loadLiveState, stateRoot } from '../../../../core/ledger/index.ts'
+import { recordKey, turnoutKey } from '../../../../core/ledger/state/image.ts'
+import { mergeStoredTurnouts } from '../../../../node/chain/migration.ts'
+import { aNodeChain, ballotOn, type NodeChain, openElectionsOn } from '../../../support/node/node-chain.ts'
+
+describe('the stored state of elections that get ballots', () => {
+  it("changes by each ballot's turnout and board entry, and not by its record", async () => {
+    const { on, before } = await afterBallots()
+    const changed = [...(await entriesOf(on))].filter(([key, value]) => before.get(key) !== value)
+    const kinds = changed.map(([key]) => String.fromCharCode(Number.parseInt(key.slice(0, 2), 16)))
+    assert.deepEqual(kinds, ['b', 'b', 'h', 'u', 'u'])
+    await assertLoads(on)
+  })
+
+  it('has whole records after a merge, as release 0.7 stores them, and takes further ballots', async () => {
+    const { on, uuids } = await afterBallots()
+    await mergeStoredTurnouts(on.store)
+
+    const entries = await entriesOf(on)
+    for (const [index, uuid] of uuids.entries()) {
+      const record = electionRecord(on.chain.state(), uuid) ?? assert.fail()
+      assert.equal(entries.get(toHex(recordKey(index))), toHex(encodeRecord(record)))
+      assert.equal(entries.has(toHex(turnoutKey(index))), false)
+    }
+    await on.extend(uuids.map((uuid) => ballotOn(on, uuid, 1).transaction))
+    await assertLoads(on)
+  })
+
+  it('keeps a damaged turnout through a merge, so that loading reports it', async () => {
+    const { on } = await afterBallots()
+    await on.store.rewriteState([{ key: turnoutKey(0), value: Uint8Array.of(1) }])
+    await mergeStoredTurnouts(on.store)
+    await assert.rejects(assertLoads(on), /election 0: turnout/)
+  })
+})
+
+/** Opens three elections, and adds a block with a ballot for each of the first two. */
+async function afterBallots() {
+  const on = await aNodeChain()
+  const uuids = (await openElectionsOn(on, [2, 2, 2])).slice(0, 2).map(({ uuid }) => uuid)
+  const before = await entriesOf(on)
+  await on.extend(uuids.map((uuid) => ballotOn(on, uuid, 0).transaction))
+  return { on, uuids, before }
+}
+
+async function entriesOf({ store }: NodeChain): Promise<ReadonlyMap<string, string>> {
+  const entries = new Map<string, string>()
+  for await (const [key, value] of store.stateEntries()) entries.set(toHex(key), toHex(value))
+  return entries
+}
+
+async function assertLoads({ genesis, networkId, store, chain }: NodeChain): Promise<void> {
+  const state = unwrap(await loadLiveState(genesis, networkId, (range) => store.stateEntries(range)))
+  assert.equal(toHex(stateRoot(state)), toHex(stateRoot(chain.state())))
+}

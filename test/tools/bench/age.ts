@@ -3,6 +3,7 @@
  *
  * - Start: the processor time until one daemon is ready, and its memory then; the medians of three starts. The
  *   start before them has no start cache yet, as after a restore. The daemon serves no pages here.
+ *   At the end, this build and the release start in turn.
  * - Pages: the bytes that two nodes send until Chromium shows "Start" at the plain address, and until a new desk
  *   shows its list of elections.
  * - Receipts: how soon a ballot a second is final on four daemons, while one client checks a receipt of each
@@ -21,6 +22,7 @@ import { assert } from '../../../core/base/index.ts'
 import { dataPaths } from '../../../node/home/home.ts'
 import { startChromium } from '../../support/browser/chromium.ts'
 import { type AgedNetwork, withAgedNetwork } from './aged-network.ts'
+import { alternate, type Build, createComparer, programOf } from './builds.ts'
 import { type BenchDaemons, cast, cpuMsOf, residentMemory, withDaemons, withProcesses } from './daemons.ts'
 import { makeFolder, measurePage } from './desk-process.ts'
 import { measured } from './measured.ts'
@@ -50,6 +52,10 @@ export async function run(
     if (hasBackups) report('age/first-backup', (await backUp()).cpuMs, 'ms of processor')
     for (const [name, [value, unit]] of Object.entries(await measure(network, seconds)))
       report(`age/${name}`, value, unit, young[name] && { against: ['a new network', young[name][0]] })
+    const starts = await alternate(STARTS, (build) => startOnce(network, build))
+    const compare = createComparer(report, 'age', starts)
+    compare.figure('start', 'ms of processor', ({ cpuMs }) => cpuMs)
+    compare.figure('memory', 'MB', ({ own }) => own)
     if (!hasBackups) return
     const { cpuMs, peak } = await backUp()
     const against = ['copying and hashing', await copyAndHashMs(network)] as const
@@ -84,13 +90,20 @@ async function measure(network: AgedNetwork, seconds: number): Promise<Figures> 
   })
 }
 
-async function measureStart({ nodes }: AgedNetwork): Promise<Figures> {
-  const starts: Record<'cpuMs' | 'own' | 'peak', number>[] = []
-  while (starts.length <= STARTS)
-    await withProcesses(nodes.slice(0, 1), async ([pid = 0]) =>
-      starts.push({ cpuMs: await cpuMsOf(pid), ...(await residentMemory(pid)) }),
-    )
-  const first = starts.shift()!
+type Start = Readonly<Record<'cpuMs' | 'own' | 'peak', number>>
+
+function startOnce({ nodes }: AgedNetwork, build: Build): Promise<Start> {
+  const read = async ([pid = 0]: readonly number[]) => ({
+    cpuMs: await cpuMsOf(pid),
+    ...(await residentMemory(pid)),
+  })
+  return withProcesses(nodes.slice(0, 1), read, programOf(build))
+}
+
+async function measureStart(network: AgedNetwork): Promise<Figures> {
+  const first = await startOnce(network, 'own')
+  const starts: Start[] = []
+  while (starts.length < STARTS) starts.push(await startOnce(network, 'own'))
   return {
     'start-without-cache': [first.cpuMs, 'ms of processor'],
     'memory-without-cache': [first.own, 'MB'],

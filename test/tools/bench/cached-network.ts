@@ -1,16 +1,16 @@
 /**
  * A made network that stays in `~/.cache/psephos-bench` with its spare ballots, because ballots with
  * randomness of their own take minutes to make. Each run gets a copy of the homes, with the ports that were
- * free when they were made.
+ * free when they were made. Each build has its own network, so that both can run at once.
  */
-import { cp, mkdir, readFile, rm, writeFile } from 'node:fs/promises'
+import { mkdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { homedir } from 'node:os'
-import { basename, join } from 'node:path'
+import { join } from 'node:path'
 import { type BallotList, decodeBallotFile, encodeBallotFile } from '../../../apps/cli/load/ballot-file.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { NEWEST_VERSION, networkIdOf, parseGenesis } from '../../../core/ledger/index.ts'
-import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
-import { type MadeNetwork, withNetwork } from './made-network.ts'
+import type { Build } from './builds.ts'
+import { inCopyOf, type MadeNetwork, withNetwork } from './made-network.ts'
 import { progress } from './report.ts'
 
 /** A network is made anew after this time, well before its election closes. */
@@ -27,27 +27,22 @@ type About = Pick<MadeNetwork, 'nodes' | 'head' | 'code'> & {
 export async function withCachedNetwork<T>(
   ballots: number,
   use: (network: MadeNetwork, ballots: BallotList) => Promise<T>,
-  protocolVersion: number = NEWEST_VERSION,
+  build: Build = 'own',
 ): Promise<T> {
-  const kept = join(homedir(), '.cache', 'psephos-bench', `network-${protocolVersion}`)
-  const { nodes, head, code } =
-    (await loadAbout(kept, ballots)) ?? (await make(kept, ballots, protocolVersion))
+  const kept = join(homedir(), '.cache', 'psephos-bench', `network-${NEWEST_VERSION}-${build}`)
+  const { nodes, head, code } = (await loadAbout(kept, ballots)) ?? (await make(kept, ballots))
   const {
     uuid,
     electionHash,
     ballots: spare,
   } = unwrap(decodeBallotFile(new Uint8Array(await readFile(join(kept, 'ballots')))))
-  return inTemporaryDirectory(async (directory) => {
-    await cp(join(kept, 'homes'), directory, { recursive: true })
-    const genesisPath = join(directory, 'genesis.json')
-    const file = new Uint8Array(await readFile(genesisPath))
-    const trust = { genesis: unwrap(parseGenesis(file)), networkId: networkIdOf(file) }
-    const moved = nodes.map((node) => ({ ...node, home: join(directory, basename(node.home)) }))
-    return use(
-      { directory, trust, genesisPath, nodes: moved, head, uuid, electionHash, code, spare: [] },
-      spare,
-    )
-  })
+
+  const directory = join(kept, 'homes')
+  const genesisPath = join(directory, 'genesis.json')
+  const file = new Uint8Array(await readFile(genesisPath))
+  const trust = { genesis: unwrap(parseGenesis(file)), networkId: networkIdOf(file) }
+  const network = { directory, trust, genesisPath, nodes, head, uuid, electionHash, code, spare: [] }
+  return inCopyOf(network, (copy) => use(copy, spare))
 }
 
 async function loadAbout(kept: string, ballots: number): Promise<About | undefined> {
@@ -58,23 +53,20 @@ async function loadAbout(kept: string, ballots: number): Promise<About | undefin
     : undefined
 }
 
-async function make(kept: string, count: number, protocolVersion: number): Promise<About> {
+async function make(kept: string, count: number): Promise<About> {
   progress(`making ${count} ballots, which takes some minutes; they stay in ${kept}`)
   await rm(kept, { recursive: true, force: true })
   await mkdir(kept, { recursive: true })
   const plan = { validators: 4, spare: count, areDistinct: true, directory: join(kept, 'homes') }
-  return withNetwork(
-    { ...plan, protocolVersion },
-    async ({ trust, uuid, electionHash, spare, nodes, head, code }) => {
-      const batches = Array.from({ length: Math.ceil(count / BALLOTS_AT_ONCE) }, (_, i) =>
-        spare.slice(i * BALLOTS_AT_ONCE, (i + 1) * BALLOTS_AT_ONCE),
-      )
-      const purpose = { networkId: trust.networkId, uuid, electionHash }
-      await writeFile(join(kept, 'ballots'), encodeBallotFile(purpose, count, batches))
-      const named = nodes.map(({ name, home, address }) => ({ name, home, address }))
-      const about: About = { nodes: named, head, code, ballots: count, madeAt: Date.now() }
-      await writeFile(join(kept, 'about.json'), JSON.stringify(about))
-      return about
-    },
-  )
+  return withNetwork(plan, async ({ trust, uuid, electionHash, spare, nodes, head, code }) => {
+    const batches = Array.from({ length: Math.ceil(count / BALLOTS_AT_ONCE) }, (_, i) =>
+      spare.slice(i * BALLOTS_AT_ONCE, (i + 1) * BALLOTS_AT_ONCE),
+    )
+    const purpose = { networkId: trust.networkId, uuid, electionHash }
+    await writeFile(join(kept, 'ballots'), encodeBallotFile(purpose, count, batches))
+    const named = nodes.map(({ name, home, address }) => ({ name, home, address }))
+    const about: About = { nodes: named, head, code, ballots: count, madeAt: Date.now() }
+    await writeFile(join(kept, 'about.json'), JSON.stringify(about))
+    return about
+  })
 }

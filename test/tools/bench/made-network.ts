@@ -1,6 +1,6 @@
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { cp, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { purposeOf } from '../../../apps/cli/load/prepare.ts'
 import { freePorts } from '../../../apps/cli/ports.ts'
 import { type Certificate, statementBytes } from '../../../consensus/index.ts'
@@ -39,6 +39,7 @@ import type { NodeSettings } from '../../../node/home/settings.ts'
 import { createHome, systemClock, systemRandom, trusteePublicKey } from '../../../node/index.ts'
 import { openChainStore, openLevelDatabase } from '../../../storage/index.ts'
 import { keyOf, privateKeyOf } from '../../support/basics/parties.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { quickBallots } from '../../support/election/quick-ballots.ts'
 import { aDraft, aGenesis, aPreparation, aTrustee } from '../../support/ledger/ledger-builders.ts'
 import { createInlineVerifier } from '../../support/node/inline-verifier.ts'
@@ -126,6 +127,15 @@ export async function withNetwork<T>(
   } finally {
     if (plan.directory === undefined) await rm(directory, { recursive: true, force: true })
   }
+}
+
+/** Runs `use` with a temporary copy of a network's homes, which have the same ports. */
+export function inCopyOf<T>(network: MadeNetwork, use: (copy: MadeNetwork) => Promise<T>): Promise<T> {
+  return inTemporaryDirectory(async (directory) => {
+    await cp(network.directory, directory, { recursive: true })
+    const nodes = network.nodes.map((node) => ({ ...node, home: join(directory, basename(node.home)) }))
+    return use({ ...network, directory, genesisPath: join(directory, 'genesis.json'), nodes })
+  })
 }
 
 const NO_CHAIN = {

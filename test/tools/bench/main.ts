@@ -14,19 +14,14 @@ interface Measurement {
 
 const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
   visit: {
-    what: 'whole visits with TLS, files and time to read, beside release 0.6 and a bare server',
-    options: { rate: 150, seconds: 60, reading: 15, idle: 10 },
+    what: 'whole visits with TLS, files and time to read, beside the release and a bare server',
+    options: { rate: 75, seconds: 60, reading: 15, idle: 10, rounds: 1 },
     load: () => import('./visit.ts'),
   },
   'visit-own': {
-    what: 'the same without release 0.6',
-    options: { rate: 150, seconds: 60, reading: 15, idle: 10 },
+    what: 'the same without the release',
+    options: { rate: 75, seconds: 60, reading: 15, idle: 10 },
     load: async () => ({ run: (await import('./visit.ts')).runOwn }),
-  },
-  'visit-released': {
-    what: 'only release 0.6',
-    options: { rate: 25, seconds: 20, reading: 6, idle: 10 },
-    load: async () => ({ run: (await import('./visit.ts')).runReleased }),
   },
   'visit-open': {
     what: 'the memory of daemons while many voters have the page open',
@@ -34,19 +29,24 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     load: async () => ({ run: (await import('./visit.ts')).runOpen }),
   },
   crowd: {
-    what: "the page's questions without TLS and files, beside release 0.6 and a bare server",
-    options: { rate: 460, seconds: 60 },
+    what: "the page's questions without TLS and files, beside the release and a bare server",
+    options: { rate: 150, seconds: 30, rounds: 3 },
     load: () => import('./crowd.ts'),
   },
   'crowd-trickle': {
-    what: 'the cost of a few voters a second, and the wait of a lone one, beside release 0.6',
-    options: { rate: 5, seconds: 20 },
+    what: 'the cost of a few voters a second, and the wait of a lone one, beside the release',
+    options: { rate: 5, seconds: 20, rounds: 3 },
     load: async () => ({ run: (await import('./crowd.ts')).runTrickle }),
   },
   'crowd-overload': {
-    what: 'three times as many voters as in crowd, beside the rate without overload',
+    what: 'three times --rate voters a second, beside that rate without overload',
     options: { rate: 460, seconds: 60 },
     load: async () => ({ run: (await import('./crowd.ts')).runOverload }),
+  },
+  elections: {
+    what: 'ballots with receipts in 1,700 open elections, beside the release and one election',
+    options: { rate: 150, seconds: 20, scale: 100, rounds: 1 },
+    load: () => import('./elections.ts'),
   },
   hall: {
     what: 'telephones that wait for a vote to open, and then cast together',
@@ -54,8 +54,8 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     load: () => import('./hall.ts'),
   },
   'network-vs-etcd': {
-    what: 'ballots that four daemons finalise a second, beside writes that etcd commits',
-    options: { rate: 3100, seconds: 60 },
+    what: 'ballots that four daemons finalise a second, beside the release and the writes of etcd',
+    options: { rate: 1000, seconds: 30, rounds: 3 },
     load: () => import('./network-vs-etcd.ts'),
   },
   age: {
@@ -79,7 +79,7 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     load: () => import('./catch-up.ts'),
   },
   telephone: {
-    what: "how soon the voters' page is there on a slow telephone, beside release 0.6",
+    what: "how soon the voters' page is there on a slow telephone, beside the release",
     load: () => import('./telephone.ts'),
   },
   start: { what: 'how soon short commands are done, beside Node.js alone', load: () => import('./start.ts') },
@@ -108,7 +108,17 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
   },
 }
 
-const OPTIONS = ['ballots', 'validators', 'voters', 'rate', 'seconds', 'reading', 'idle', 'scale'] as const
+const OPTIONS = [
+  'ballots',
+  'validators',
+  'voters',
+  'rate',
+  'seconds',
+  'reading',
+  'idle',
+  'scale',
+  'rounds',
+] as const
 const OPTION_MAX = 1_000_000
 
 function help(): string {
@@ -173,6 +183,7 @@ const none: BenchOptions = {
   reading: 0,
   idle: 0,
   scale: 0,
+  rounds: 0,
 }
 for (const name of wanted.names) {
   const { options, load } = MEASUREMENTS[name]!

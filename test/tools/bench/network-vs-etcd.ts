@@ -4,6 +4,7 @@
  * given; the daemons also verify each ballot, and need no trust in each other.
  *
  * First, ballots are due at a fixed rate (`--rate`) for `--seconds`, after a warm-up at a lower rate.
+ * This build and the release take turns, on new daemons in each of `--rounds`.
  * Then etcd's own measurement finds its limit (`etcdctl check perf --load=l`: 60 s, at most 8,000
  * writes a second). Last, new daemons are offered more than etcd has committed, to find theirs. Each ballot
  * has randomness of its own (`cached-network.ts`). Needs Debian's packages etcd-server and etcd-client.
@@ -18,9 +19,10 @@ import type { BallotList } from '../../../apps/cli/load/ballot-file.ts'
 import { spareProcessors } from '../../../apps/cli/load/load.ts'
 import { ballotsNeeded } from '../../../apps/cli/load/run.ts'
 import { freePorts } from '../../../apps/cli/ports.ts'
+import { alternate, type Build, createComparer, programOf } from './builds.ts'
 import { withCachedNetwork } from './cached-network.ts'
 import { type BenchDaemons, type CostedOutcome, cast, castWithCosts, withDaemons } from './daemons.ts'
-import { type BenchOptions, type BenchReporter, progress } from './report.ts'
+import { type BenchOptions, type BenchReporter, median, progress } from './report.ts'
 
 const execute = promisify(execFile)
 const MEMBERS = 3
@@ -37,32 +39,40 @@ const BEYOND_ETCD = 1.15
 type Due = Pick<BenchOptions, 'rate' | 'seconds'>
 
 /** Prints `network-vs-etcd.*`. */
-export async function run(report: BenchReporter, { rate, seconds }: BenchOptions): Promise<void> {
+export async function run(report: BenchReporter, { rate, seconds, rounds }: BenchOptions): Promise<void> {
   await execute('etcdctl', ['version'], ENVIRONMENT).catch(() => Promise.reject(new Error(MISSING)))
   await spareProcessors()
   const warming = { rate: Math.ceil(WARM_UP_RATE * rate), seconds: WARM_UP_S }
   const measured = ballotsNeeded({ rate, seconds, warmUp: LEAD_S })
-  const steady = await castOnNewDaemons(warming, { rate, seconds })
-  const { finalisedPerSecond, fromDue } = steady.window
-  report('network-vs-etcd.rate', finalisedPerSecond, 'a second', { against: ['those that were due', rate] })
-  report('network-vs-etcd.p95', fromDue.p95 ?? Number.NaN, 'ms', {
-    note: 'from when a ballot was due until a certified block with it was read',
-  })
-  report('network-vs-etcd.cpu', steady.daemonMs, 'ms', {
-    note: `of a core, a ballot and daemon; the client took ${steady.clientMs.toFixed(3)} ms a ballot`,
-  })
+  const steady = await alternate(rounds, (build) => castOnNewDaemons(build, warming, { rate, seconds }))
+  const compare = createComparer(report, 'network-vs-etcd', steady)
+  compare.rate(rate, ({ window }) => window.finalisedPerSecond)
+  compare.figure(
+    'p95',
+    'ms',
+    ({ window }) => window.fromDue.p95,
+    'from when a ballot was due until a certified block with it was read',
+  )
+  const clientMs = median(steady.own.map((figures) => figures.clientMs)).toFixed(3)
+  compare.figure(
+    'cpu',
+    'ms',
+    ({ daemonMs }) => daemonMs,
+    `of a core, a ballot and daemon; the client took ${clientMs} ms a ballot`,
+  )
+
   const writes = await withEtcd(writesPerSecond)
   const faster = Math.max(rate, Math.ceil(BEYOND_ETCD * writes))
   // The same ballots are due in less time.
   const due = { rate: faster, seconds: Math.max(1, Math.floor(measured / faster) - LEAD_S) }
-  const most = await castOnNewDaemons(warming, due)
+  const most = await castOnNewDaemons('own', warming, due)
   report('network-vs-etcd.most', most.window.finalisedPerSecond, 'a second', {
     against: ["etcd's writes", writes],
     note: `of ${due.rate} that were due for ${due.seconds} s; p95 ${most.window.fromDue.p95?.toFixed(0)} ms`,
   })
-  report('network-vs-etcd.lost', steady.missing + most.missing, 'ballots', {
-    note: `of ${steady.offered + most.offered}`,
-  })
+  const total = (count: 'missing' | 'offered'): number =>
+    [...steady.own, most].reduce((sum, figures) => sum + figures[count], 0)
+  report('network-vs-etcd.lost', total('missing'), 'ballots', { note: `of ${total('offered')}` })
 }
 
 /** The figures of one load. The counts include the warm-up. */
@@ -71,7 +81,7 @@ interface Figures extends Pick<CostedOutcome, 'window' | 'daemonMs' | 'clientMs'
   readonly missing: number
 }
 
-function castOnNewDaemons(warming: Due, { rate, seconds }: Due): Promise<Figures> {
+function castOnNewDaemons(build: Build, warming: Due, { rate, seconds }: Due): Promise<Figures> {
   const due = { rate, seconds, warmUp: LEAD_S }
   const first = ballotsNeeded({ ...warming, warmUp: 0 })
   const measure = async (daemons: BenchDaemons, ballots: BallotList): Promise<Figures> => {
@@ -88,7 +98,7 @@ function castOnNewDaemons(warming: Due, { rate, seconds }: Due): Promise<Figures
     return { window, daemonMs, clientMs, offered, missing }
   }
   return withCachedNetwork(first + ballotsNeeded(due), (network, ballots) =>
-    withDaemons(network, (daemons) => measure(daemons, ballots)),
+    withDaemons(network, (daemons) => measure(daemons, ballots), programOf(build)),
   )
 }
 

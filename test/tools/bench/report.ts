@@ -18,6 +18,8 @@ export interface BenchOptions {
   readonly idle: number
   /** The size in percent of the full one. */
   readonly scale: number
+  /** How often each build is measured. The figures are medians. */
+  readonly rounds: number
 }
 
 /**

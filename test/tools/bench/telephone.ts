@@ -2,7 +2,7 @@
  * How soon the voters' page is there on a slow telephone: Chromium with a processor slowed down four times,
  * 1.6 Mbit/s, and 150 ms until an answer begins. A new browser follows the link of a letter to one of four
  * daemons, which run on this machine. A script in the page presses each button as soon as it is there, so the
- * times are those of the page and not of a voter. It alternates between this build and release 0.6.
+ * times are those of the page and not of a voter. It alternates between this build and the release.
  */
 import { appendFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -11,7 +11,7 @@ import { freePorts } from '../../../apps/cli/ports.ts'
 import { letterLink } from '../../../client/index.ts'
 import { startChromium } from '../../support/browser/chromium.ts'
 import { aCouncil, aCouncilDraft } from '../../support/ledger/appearance.ts'
-import { programOf, RELEASE } from './crowd/served.ts'
+import { alternate, type Build, createComparer, programOf } from './builds.ts'
 import { withDaemons } from './daemons.ts'
 import { type MadeNetworkPlan, withNetwork } from './made-network.ts'
 import { type BenchReporter, median } from './report.ts'
@@ -51,43 +51,30 @@ async function measure(
   parts: readonly (keyof Times)[],
   plan: MadeNetworkPlan,
 ): Promise<void> {
-  const [own, old]: [Times[], Times[]] = [[], []]
-  await withLink(plan, 'own', (link) =>
-    withLink(plan, 'released', async (releasedLink) => {
+  const times = await withLink(plan, 'own', (own) =>
+    withLink(plan, 'released', async (released) => {
       const browser = await startChromium()
-      try {
-        while (own.length < ROUNDS) {
-          own.push(await onTelephone(browser, link, pressOn))
-          old.push(await onTelephone(browser, releasedLink, pressOn))
-        }
-      } finally {
-        await browser.close()
-      }
+      const open = (build: Build) => onTelephone<Times>(browser, { own, released }[build], pressOn)
+      return alternate(ROUNDS, open).finally(() => browser.close())
     }),
   )
+
+  const compare = createComparer(report, bench, times)
   for (const part of parts) {
-    const middle = (key: keyof Moment, times = own): number => median(times.map((one) => one[part][key]))
+    const middle = (key: keyof Moment): number => median(times.own.map((visit) => visit[part][key]))
     const loaded = `${Math.round(middle('bytes') / 1000)} kB in ${middle('requests')} requests`
-    report(`${bench}.${part}`, middle('ms'), 'ms', {
-      against: [RELEASE, middle('ms', old)],
-      note: `after ${loaded}; median of ${ROUNDS}`,
-    })
+    compare.figure(part, 'ms', (visit) => visit[part].ms, `after ${loaded}; median of ${ROUNDS}`)
   }
 }
 
 /** Runs the daemons of a build, and gives `use` the link in a voter's letter. */
-function withLink(
-  plan: MadeNetworkPlan,
-  build: 'own' | 'released',
-  use: (link: string) => Promise<void>,
-): Promise<void> {
-  const { program, protocolVersion } = programOf(build)
-  return withNetwork({ ...plan, protocolVersion }, async (network) => {
+function withLink<T>(plan: MadeNetworkPlan, build: Build, use: (link: string) => Promise<T>): Promise<T> {
+  return withNetwork(plan, async (network) => {
     const [port] = await freePorts(1)
     const pages = { listen: `127.0.0.1:${port}`, hosts: [] }
     await appendFile(join(network.nodes[0]!.home, 'node.yaml'), `\npages: ${JSON.stringify(pages)}\n`)
     const link = letterLink(`http://${pages.listen}/`, network.uuid, network.code)
-    await withDaemons(network, () => use(link), program)
+    return withDaemons(network, () => use(link), programOf(build))
   })
 }
 

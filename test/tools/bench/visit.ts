@@ -5,18 +5,17 @@
  * protocol, and share this machine with the imitated voters. They get no warm-up, and have been idle for
  * `--idle` seconds. The measured `--seconds` begin when the first voter leaves.
  *
- * `visit` measures, in this order:
- * 1. this build, and a bare HTTP/2 server that gives the same answers. `visit-own` measures only these.
- * 2. release 0.6 with its own page, at a quarter of the rate, which keeps it busy. So only the
- *    processor times are compared. `visit-released` measures only this.
+ * `visit` measures this build and the release, each with its own page and on new daemons in each round. Then it
+ * measures a bare HTTP/2 server that gives this build's answers. `visit-own` leaves out the release.
  *
  * `visit-open` measures the daemons' memory while `--voters` have the page open.
  */
 import { availableParallelism } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { alternate, type Build, createComparer } from './builds.ts'
 import { recordResponses } from './crowd/bare.ts'
 import { requestsOfVote, startTrustingChromium } from './crowd/browser.ts'
-import { onNewDaemons, RELEASE, type Servers } from './crowd/served.ts'
+import { onNewDaemons, type Servers } from './crowd/served.ts'
 import {
   ballotsOf,
   type MeasuredVisits,
@@ -27,46 +26,51 @@ import {
 import { filesIn, type PageFiles, wholeVisit } from './crowd/whole-visit.ts'
 import { type BenchOptions, type BenchReporter, progress } from './report.ts'
 
-/** The release closes a connection after 10 idle seconds, so a longer reading would change only the duration. */
-const RELEASED_READING_S = 6
-const RELEASED_S = 20
 /** The bare server is measured after 17 seconds under load, when V8 has compiled its code. */
 const BARE = { reading: 3, seconds: 10 } as const
 
 /** Prints `visit.*`. */
 export async function run(report: BenchReporter, options: BenchOptions): Promise<void> {
-  const own = await runOwn(report, options)
-  const { rate, seconds } = options
-  const old = await runReleased(report, {
-    ...options,
-    rate: Math.ceil(rate / 4),
-    seconds: Math.min(seconds, RELEASED_S),
-  })
-  report('visit.cpu', own.serversMs, 'ms', { against: [RELEASE, old.serversMs] })
+  const results = await alternate(options.rounds, (build) => measureBuild(build, options))
+  const compare = createComparer(report, 'visit', results)
+  compare.rate(options.rate, ({ visits }) => visits.rate)
+  compare.figure('cpu', 'ms', ({ visits }) => visits.serversMs)
+
+  const byCost = results.own.toSorted((a, b) => a.visits.serversMs - b.visits.serversMs)
+  for (const middle of byCost.splice(Math.floor(byCost.length / 2), 1))
+    await reportOwn(report, middle, options)
 }
 
-export async function runOwn(report: BenchReporter, options: BenchOptions): Promise<MeasuredVisits> {
-  const [own, files, withBare] = await withPage(ballotsOf(options), 'own', async (servers, files) => {
+export async function runOwn(report: BenchReporter, options: BenchOptions): Promise<void> {
+  await reportOwn(report, await measureBuild('own', options), options)
+}
+
+interface MeasuredBuild {
+  readonly visits: MeasuredVisits
+  /** Measures a bare server that gives the same answers. */
+  readonly measureBare: () => Promise<MeasuredVisits>
+}
+
+function measureBuild(build: Build, options: BenchOptions): Promise<MeasuredBuild> {
+  return withPage(ballotsOf(options), build, async (servers, files) => {
     const withBare = await recordResponses(servers, (...voter) =>
       wholeVisit(...voter, { files, readingMs: 0 }),
     )
     await sleep(1000 * options.idle)
-    return [await measureVisits(servers, files, options), files, withBare] as const
+    return {
+      visits: await measureVisits(servers, files, options),
+      measureBare: () => withBare((bare) => measureVisits(bare, files, { ...options, ...BARE })),
+    }
   })
-  reportVisits(report, 'visit', own, options)
-  const bare = await withBare((servers) => measureVisits(servers, files, { ...options, ...BARE }))
-  report('visit.cpu', own.serversMs, 'ms', { against: ['a bare server', bare.serversMs] })
-  return own
 }
 
-export async function runReleased(report: BenchReporter, options: BenchOptions): Promise<MeasuredVisits> {
-  const load = { ...options, reading: Math.min(options.reading, RELEASED_READING_S) }
-  const old = await withPage(ballotsOf(load), 'released', async (servers, files) => {
-    await sleep(1000 * options.idle)
-    return measureVisits(servers, files, load)
-  })
-  reportVisits(report, 'visit.released', old, load)
-  return old
+async function reportOwn(
+  report: BenchReporter,
+  { visits, measureBare }: MeasuredBuild,
+  options: BenchOptions,
+): Promise<void> {
+  reportVisits(report, 'visit', visits, options)
+  report('visit.cpu', visits.serversMs, 'ms', { against: ['a bare server', (await measureBare()).serversMs] })
 }
 
 export async function runOpen(report: BenchReporter, { rate, voters }: BenchOptions): Promise<void> {
@@ -77,7 +81,7 @@ export async function runOpen(report: BenchReporter, { rate, voters }: BenchOpti
 /** Starts daemons with TLS, and votes once in Chromium to learn the files of their page. */
 function withPage<T>(
   ballots: number,
-  build: 'own' | 'released',
+  build: Build,
   use: (servers: Servers, files: PageFiles) => Promise<T>,
 ): Promise<T> {
   return onNewDaemons(ballots + 1, { build, hasTls: true }, async (servers, { network }) => {

@@ -11,18 +11,14 @@ import {
 import type { LoadSite, ReadyBallot } from '../../../../apps/cli/load/page-session.ts'
 import { ballotsNeeded } from '../../../../apps/cli/load/run.ts'
 import { freePorts } from '../../../../apps/cli/ports.ts'
-import { electionOf, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
-import { wholeRelease } from '../../../support/releases/released.ts'
+import { electionOf } from '../../../../core/ledger/index.ts'
+import { type Build, programOf } from '../builds.ts'
 import { withCachedNetwork } from '../cached-network.ts'
 import { type BenchDaemons, costsOf, PSEPHOS, withDaemons } from '../daemons.ts'
 import type { MadeNetwork } from '../made-network.ts'
-import { progress } from '../report.ts'
+import { type BenchReporter, progress } from '../report.ts'
 import { deviceOf, TLS_FILES } from './devices.ts'
 
-/** The release that the benchmarks compare with, and the newest protocol version that it knows. */
-const COMPARED = '0.6'
-export const RELEASE: string = `release ${COMPARED}`
-const RELEASED_VERSION = 5
 /** How long voters may wait after the last one has come: as long as the page does. */
 const SETTLE_S = 600
 
@@ -64,31 +60,14 @@ export async function withServedPages<T>(
   return withDaemons(network, withElection, program)
 }
 
-/** Returns the command of this build or of release 0.6, and the newest protocol version that it knows. */
-export function programOf(build: 'own' | 'released'): {
-  readonly program: readonly string[]
-  readonly protocolVersion: number
-} {
-  return build === 'own'
-    ? { program: PSEPHOS, protocolVersion: NEWEST_VERSION }
-    : { program: [process.execPath, wholeRelease(COMPARED)], protocolVersion: RELEASED_VERSION }
-}
-
-/** Runs `use` with four new daemons of this build or of release 0.6, and with this many ballots. */
+/** Runs `use` with four new daemons of a build, and with this many ballots. Both builds can run at once. */
 export function onNewDaemons<T>(
   ballots: number,
-  { build, hasTls = false }: { readonly build: 'own' | 'released'; readonly hasTls?: boolean },
+  { build, hasTls = false }: { readonly build: Build; readonly hasTls?: boolean },
   use: (servers: Servers, daemons: BenchDaemons) => Promise<T>,
 ): Promise<T> {
-  const { program, protocolVersion } = programOf(build)
-  return withCachedNetwork(
-    ballots,
-    (network, all) =>
-      withServedPages(network, all, { hasTls, program }, (servers, daemons) =>
-        use({ ...servers, olderNodes: build === 'own' ? [] : servers.nodes.map(String) }, daemons),
-      ),
-    protocolVersion,
-  )
+  const serving = { hasTls, program: programOf(build) }
+  return withCachedNetwork(ballots, (network, all) => withServedPages(network, all, serving, use), build)
 }
 
 /** The outcome of a crowd, and the processor time for one voter: of all servers together, and of this process. */
@@ -113,4 +92,14 @@ export async function costedCrowd(
   })
   const [ownMs = 0, ...others] = cpuMs.map((ms) => ms / outcome!.voters)
   return { ...outcome!, ownMs, serversMs: others.reduce((sum, ms) => sum + ms) }
+}
+
+/** Prints how many voters of these crowds got no receipt, and why. */
+export function reportFailed(report: BenchReporter, bench: string, crowds: readonly CrowdOutcome[]): void {
+  const voters = crowds.reduce((sum, crowd) => sum + crowd.voters, 0)
+  const receipts = crowds.reduce((sum, crowd) => sum + crowd.receipts, 0)
+  const codes = crowds.flatMap(({ failed }) =>
+    Object.entries(failed).map(([code, count]) => `; ${count} ${code}`),
+  )
+  report(`${bench}.failed`, voters - receipts, 'voters', { note: `of ${voters}${codes.join('')}` })
 }

@@ -32,7 +32,9 @@ export function openStoredChain(
  * Merges the stored turnouts into their records. It reads both from the store, because the state in memory
  * can be older after a failed write. The store stays valid if this fails or is killed at any point.
  */
-export async function mergeStoredTurnouts(store: ChainStore): Promise<void> {
+export async function mergeStoredTurnouts(
+  store: Pick<ChainStore, 'stateEntries' | 'rewriteState'>,
+): Promise<void> {
   const batch: Change[] = []
   for await (const changes of mergeTurnouts((range) => store.stateEntries(range))) {
     batch.push(...changes)

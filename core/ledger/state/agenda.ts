@@ -6,6 +6,7 @@
  * the network stalls, and no trustee or validator has work in them. All other live elections are *active*.
  * A new rule that lets time change a frozen or open election must make that election active here.
  */
+import { applies } from '../protocol-version.ts'
 import { companionOf } from '../record/companion.ts'
 import { statusOf } from '../record/status.ts'
 import { foldByBranch, type PersistentVector } from '../trees/vector.ts'
@@ -49,11 +50,11 @@ export function agendaOfElection(index: number, record: ElectionRecord): Agenda 
 }
 
 function isQuiet(record: ElectionRecord): boolean {
-  const { safeguards, ending, requests, changes, tickets } = record
+  const { ending, requests, changes, tickets } = record
   const status = statusOf(record)
   if ((status !== 'open' && status !== 'frozen') || ending?.awaits !== undefined) return false
   // The first block of protocol version 4 gives an older election its safeguards.
-  if (safeguards === undefined) return false
+  if (!applies('safeguards', record)) return false
 
   const expiring = [requests?.waiting, requests?.spent, requests?.strikes, changes?.pending]
   if (expiring.some((list) => list !== undefined && list.length > 0)) return false

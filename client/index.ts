@@ -3,6 +3,7 @@
  * transactions and obtains receipts, all through peers that may lie. Client code must not import `node:`
  * modules.
  */
+export { proposerOf } from '../consensus/index.ts'
 export type {
   CastBallot,
   CastOptions,

@@ -70,8 +70,9 @@ export interface ListedVote {
 /** Draws the list of elections. `more` is the address of a longer list, if this one leaves some out. */
 export function listScreen(locale: ObserverLocale, listed: Listed, more?: string): PageScreen {
   const { texts } = locale
+  const keepersLink = element('p', {}, element('a', { href: '#keepers' }, texts.keepers))
   if (listed.elections.length === 0)
-    return { title: texts.elections, body: [element('p', {}, texts.noElection)] }
+    return { title: texts.elections, body: [element('p', {}, texts.noElection), keepersLink] }
   const entries = entriesOf(listed)
   const headings = { ...texts.groups, ...locale.plans.changes.states }
   const lists = SHOWN.flatMap((group) => {
@@ -90,7 +91,7 @@ export function listScreen(locale: ObserverLocale, listed: Listed, more?: string
   const search = entries.length >= SEARCHED_FROM && searchField(locale, lists)
   return {
     title: texts.elections,
-    body: [element('p', {}, texts.about), search, ...lists, earlier, recountLink],
+    body: [element('p', {}, texts.about), search, ...lists, earlier, recountLink, keepersLink],
   }
 }
 

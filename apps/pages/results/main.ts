@@ -6,6 +6,7 @@
  * - `ID/records`: an election's history.
  * - `ID/recount`: an election's recount.
  * - `ID/hall`: the screen for the hall of a meeting.
+ * - `keepers`: who keeps this record. `/N` adds the block at height N.
  * - `recount`: the recount of an archive file. This screen works without the network.
  */
 
@@ -105,6 +106,17 @@ async function show(): Promise<void> {
     body: [element('p', { class: 'waiting' }, words().texts.asking)],
   }))
   try {
+    if (id === 'keepers') {
+      const [{ showKeepers }, opened] = await Promise.all([part(import('./keepers/page.ts')), network()])
+      return await showKeepers({
+        words,
+        translation,
+        frame,
+        network: opened,
+        place,
+        isShown: () => own === visit,
+      })
+    }
     if (place === 'recount') return await showRecount(own, id)
     if (place === 'hall') {
       const { showHall } = await part(import('./hall/page.ts'))

@@ -15,3 +15,6 @@
   - paragraph:
     - link "Recount a file":
       - /url: "#recount"
+  - paragraph:
+    - link "Who keeps this record":
+      - /url: "#keepers"

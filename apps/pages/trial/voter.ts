@@ -34,7 +34,7 @@ export function createTrialVoter(file: () => TrialFile, own: OwnBallots): Voters
   const election = async (uuid: string): Promise<Election> => {
     const draft = file().elections.find((one) => one.uuid === uuid)
     if (draft === undefined) throw new PageError('unknown-election', 'this desk has no such draft')
-    const counts = { voters: 1, voted: 0, ballots: 0, struckOff: 0 }
+    const counts = { voters: 0, voted: 0, ballots: 0, struckOff: 0 }
     return { ...draft, ...counts, ...HEAD, time: Date.now(), ...OPEN }
   }
   const find: VotersClient['find'] = async (ballot) => standingOf(own, ballot)

@@ -10,6 +10,7 @@ import { writeTime } from '../parts/times.ts'
 import { commonTexts, openTranslation } from '../parts/translation.ts'
 import { hasExchange, isFromLogIn, needsEnrolment } from './enrolment/needed.ts'
 import { createSession } from './flow.ts'
+import { warnBeforeLeaving } from './leaving.ts'
 import { namedElection } from './named-election.ts'
 import { openOwnBallots } from './receipts.ts'
 import type { VoterSession, VotersClient } from './session.ts'
@@ -146,6 +147,8 @@ if (style?.sheet === null) style.after(element('link', { rel: 'stylesheet', href
 
 // This module must not await at its top level (`scripts/build/few-files.ts`).
 void openVisit().then((session) => {
+  warnBeforeLeaving(session)
+
   // The voter may scan a letter's QR code while the page is already open in the same window.
   addEventListener('hashchange', () => {
     if (location.hash !== '') void follow(session, takeLink())

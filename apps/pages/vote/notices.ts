@@ -45,12 +45,11 @@ export async function loadNotices(session: VoterSession, methodOf: MethodOf): Pr
       ]),
     waiting: (election) => {
       const { heldUntil, closesAt, awaitsOpening } = election
-      const { ended, endedAt, notOpenYet, keepCode } = session.texts()
+      const { endedAt, notOpenYet, keepCode } = session.texts()
       const isHeld = election.status === 'on-hold'
       if (isHeld || (election.status === 'closed' && canReopen(election)))
         return [
-          lead(ended),
-          paragraph(endedAt({ time: session.time(closesAt) })),
+          lead(endedAt({ time: session.time(closesAt) })),
           (!isHeld && session.count?.(election)) ||
             (heldUntil !== undefined && paragraph(texts().held({ time: session.time(heldUntil) }))),
           paragraph(texts().mayReopen),

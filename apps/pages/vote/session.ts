@@ -171,6 +171,8 @@ export interface ShownCheckNumbers {
   claim(status: VoterStatus, owner: string | undefined): ArrivedBallot | undefined
   /** Returns the screen for those of these elections in which the voter has a ballot to check. */
   screen(elections: readonly Election[]): PageScreen | undefined
+  /** Whether the last `screen` waited for check numbers or showed them. They are lost if the tab closes. */
+  isChecking(): boolean
   /** Removes this owner's openings and numbers from the tab; without an owner, all of the election. */
   remove(election: string, owner: string | undefined): void
   /** Tells the voter to call, if the numbers of one of these elections are unconfirmed. */
@@ -181,6 +183,15 @@ export interface ShownCheckNumbers {
 export interface SeriesGuide {
   /** The id of the series. */
   readonly id: string
+  readonly name: string
+  /** The ballot paper that speaks for all on the start screen, or the roster of the meeting. */
+  readonly leading: Election
+  /** Draws the state of a meeting for the start screen; undefined for ballot papers. */
+  drawMeeting(): readonly ElementChild[] | undefined
+  /** Draws the start screen's notice that ballots were cast on this device. */
+  drawPanels(): readonly ElementChild[]
+  /** Returns the ballot papers that the voter is filling in or casting. */
+  forms(): readonly Pick<SessionMemory, 'choices' | 'casting'>[]
   /** Looks up a voting code and goes on, unless the voter has left. Returns the reason for a refusal. */
   admit(code: string, isGone: () => boolean): Promise<TextPicker | undefined>
   /**

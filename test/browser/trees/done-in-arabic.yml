@@ -8,7 +8,9 @@
   - term: وقت الوصول
   - definition: TIME
   - term: رقم التتبّع
-  - definition: TRACKER
+  - definition:
+    - text: TRACKER
+    - button "انسخ الرقم"
   - button "احفظ الإيصال"
   - button "اطبع"
   - group: ماذا بعد ذلك

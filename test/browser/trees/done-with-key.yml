@@ -8,7 +8,9 @@
   - term: Arrived
   - definition: TIME
   - term: Tracking number
-  - definition: TRACKER
+  - definition:
+    - text: TRACKER
+    - button "Copy the number"
   - button "Save the receipt"
   - button "Print"
   - group: What happens next

@@ -4,6 +4,7 @@
     - strong: You have not voted yet.
   - paragraph: Reloading this page cleared any choices that you had not cast.
   - paragraph: You can vote until TIME.
+  - paragraph: TURNOUT
   - button "Start"
   - paragraph: You need the letter with your voting code.
   - paragraph: Three questions to all voters of the town.

@@ -1,8 +1,8 @@
 - main:
   - heading "Later vote" [level=1]
   - paragraph: This vote has not begun yet.
-  - paragraph: You can vote from TIME.
-  - paragraph: Keep your voting code until then.
+  - paragraph: You can vote from TIME. Keep your voting code until then.
+  - paragraph: TURNOUT
   - group: Rules and security of this vote
   - list:
     - listitem:

@@ -1,8 +1,9 @@
 - main:
   - heading "Short vote" [level=1]
-  - paragraph: This vote has ended.
-  - paragraph: It ended on TIME, and no more ballots can be cast.
-  - paragraph: Provisional result
+  - paragraph: Voting ended on TIME.
+  - paragraph: TURNOUT
+  - paragraph:
+    - strong: Provisional result
   - link "See the result":
     - /url: results.html#ELECTION
   - paragraph:

@@ -4,6 +4,7 @@
   - paragraph:
     - 'button "That was me: show my receipt"'
   - paragraph: You can vote until TIME.
+  - paragraph: TURNOUT
   - button "Start"
   - paragraph: You need the letter with your voting code.
   - paragraph: Three questions to all voters of the town.

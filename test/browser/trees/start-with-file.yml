@@ -1,6 +1,7 @@
 - main:
   - heading "The bridge" [level=1]
   - paragraph: You can vote until TIME.
+  - paragraph: TURNOUT
   - paragraph: You need your voting code. It is in your letter. If you logged in or exchanged your letter, it is in your key file or on the printout of your key.
   - button "Start"
   - group:

@@ -1,6 +1,7 @@
 - main:
   - heading "The bridge" [level=1]
   - paragraph: You can vote until TIME.
+  - paragraph: TURNOUT
   - paragraph: Your key is on this device. You need nothing else.
   - button "Start"
   - button "Vote with another voting code"

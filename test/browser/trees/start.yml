@@ -1,6 +1,7 @@
 - main:
   - heading "Town vote 2027" [level=1]
   - paragraph: You can vote until TIME.
+  - paragraph: TURNOUT
   - button "Start"
   - paragraph: You need the letter with your voting code.
   - paragraph: Three questions to all voters of the town.

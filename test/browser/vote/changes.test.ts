@@ -21,7 +21,7 @@ import { atSecond, RANGE } from '../../support/ledger/changes.ts'
 import { RULED_QUESTIONS } from '../../support/ledger/companions.ts'
 import { releaseAndCount } from '../../support/ledger/endings.ts'
 import { aChainOfVersion, closeElection, extend } from '../../support/ledger/ledger-builders.ts'
-import { chooseYes, onTestChains, press, sees, start, textOf } from './on-chain.ts'
+import { chooseYes, onTestChains, press, sees, start, textOf, warnsOfLeaving } from './on-chain.ts'
 
 const REASON = 'The reason: The board has decided so'
 const RULES = 'Rules and security of this vote'
@@ -29,6 +29,27 @@ const RULES = 'Rules and security of this vote'
 async function castYes(page: Page): Promise<void> {
   await chooseYes(page)
   await press(page, 'Cast my ballot')
+}
+
+/** Copies the tracker with the clipboard's interface, then without it, and then without the older command. */
+async function assertCopiesTracker(page: Page): Promise<void> {
+  const tracker = await page.locator('.tracker').innerText()
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+  const clipboard = await page.evaluateHandle(() => navigator.clipboard)
+
+  for (const _ of ['with TLS', 'without TLS']) {
+    await clipboard.evaluate((one) => one.writeText('something else'))
+    await page.evaluate(() => document.getElementById('copied')?.remove())
+    await press(page, 'Copy the number')
+    await sees(page, 'The number is copied')
+    assert.equal(await clipboard.evaluate((one) => one.readText()), tracker)
+    await page.evaluate(() => Reflect.deleteProperty(Navigator.prototype, 'clipboard'))
+  }
+
+  await page.evaluate('document.execCommand = () => false; getSelection().empty()')
+  await press(page, 'Copy the number')
+  await sees(page, 'you can copy it yourself')
+  assert.equal(await page.evaluate(() => String(getSelection())), tracker)
 }
 
 describe("the voters' page when plans change", () => {
@@ -39,8 +60,16 @@ describe("the voters' page when plans change", () => {
       const uuid = openWithCodes(chain, { timeZone: 'UTC' })
       await open(`${uuid}/${ADA}`)
       await start(page)
-      await castYes(page)
+      await page.getByLabel('Yes').waitFor()
+      assert.ok(!(await warnsOfLeaving(page)))
+      await chooseYes(page)
+      const asked = page.waitForEvent('dialog')
+      await page.evaluate(() => void setTimeout(() => location.reload()))
+      await (await asked).dismiss()
+      await press(page, 'Cast my ballot')
       await atHeading(page, 'You have voted')
+      assert.ok(!(await warnsOfLeaving(page)))
+      await assertCopiesTracker(page)
       change(chain, uuid, { kind: 'cancel' })
       await page.reload()
       await sees(page, 'This vote was cancelled', REASON)
@@ -123,6 +152,7 @@ describe("the voters' page when plans change", () => {
         await press(page, 'Cast my ballot')
         await sees(page, 'Your ballot was not cast', 'The count waits', 'can reopen the vote')
         await assertVotersScreen(page, 'held')
+        assert.ok(!(await warnsOfLeaving(page)))
         change(chain, uuid, { kind: 'move', from: atSecond(20), to: atSecond(200) })
         await press(page, 'Go to the first page')
         await page.getByText(RULES).click()
@@ -194,6 +224,7 @@ describe("the voters' page when plans change", () => {
     visiting(async (chain, page, open) => {
       const meeting = aMeetingWithCodes(chain, { appearance: { organiser: { name: 'Rowers' } } })
       await open(`${meeting.id}/${ADA}`)
+      await sees(page, 'The meeting is set for')
       await start(page)
       await sees(page, 'Keep this page open')
       const election = meeting.word(1)

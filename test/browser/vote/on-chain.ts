@@ -28,6 +28,11 @@ export async function chooseYes(page: Page): Promise<void> {
   await press(page, 'Continue')
 }
 
+/** Whether the page would make the browser ask before the tab closes. */
+export function warnsOfLeaving(page: Page): Promise<boolean> {
+  return page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })))
+}
+
 type Use = (chain: TestChain, page: Page, open: (link?: string) => Promise<void>) => Promise<void>
 
 /** For a `describe`: starts a browser. Returns a function that gives a test its own chain and page. */

@@ -15,8 +15,8 @@ import {
   change,
   correct,
 } from '../../support/client/voters-with-codes.ts'
-import { recordOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
-import { chooseYes, onTestChains, press, sees, start, textOf } from './on-chain.ts'
+import { closeElection, recordOf, type TestChain } from '../../support/ledger/ledger-builders.ts'
+import { chooseYes, onTestChains, press, sees, start, textOf, warnsOfLeaving } from './on-chain.ts'
 import { savedWith } from './stage.ts'
 
 const PARTLY = 'Only some of your ballots have arrived'
@@ -58,14 +58,17 @@ describe('a voter with three ballot papers', () => {
       const id = aVotingDay(chain)
       await open(`${id}/${ADA}`)
       const before = await page.evaluate(() => history.length)
+      await sees(page, 'You can vote until', 'Mayor · On the list of voters: 2')
       await toReview(page)
       await assertVotersScreen(page, 'review-of-papers')
+      assert.ok(await warnsOfLeaving(page))
       assert.equal(await page.getByText('You have not voted yet').count(), 1)
       await press(page, 'Cast my ballots')
       await atHeading(page, 'You have voted')
       assert.equal(1 + (await page.evaluate(() => history.length)) - before, 7)
       assert.deepEqual(ballotsIn(chain, id), [1, 1, 1])
       await assertVotersScreen(page, 'all-papers')
+      assert.ok(!(await warnsOfLeaving(page)))
       const stored = await page.evaluate(() => JSON.stringify([localStorage, sessionStorage, history.state]))
       assert.ok(!stored.includes(ADA))
       const file = await savedWith(page, 'Save the receipt')
@@ -82,6 +85,11 @@ describe('a voter with three ballot papers', () => {
         await textOf(page),
         /Mayor\s+Your ballot counts\s+North\s+This vote was cancelled.*Referendum/s,
       )
+
+      closeElection(chain, memberUuid(id, 0))
+      await open(id)
+      await sees(page, 'Voting ended on', 'Mayor · Voted online: 1 of 2')
+      assert.equal(await page.locator('#start').count(), 0)
     }))
 
   it('changes and tests one paper, skips one for later, and votes again', () =>
@@ -159,6 +167,7 @@ describe('a voter with three ballot papers', () => {
           await atHeading(page, PARTLY)
           await says(page, memberUuid(id, 0), 'not confirmed')
           await assertVotersScreen(page, 'partly')
+          assert.ok(await warnsOfLeaving(page))
         }
         assert.deepEqual(ballotsIn(chain, id), [0, 1, 1])
         await page.route(/\/(?:cast|submit)\//, (route) => route.continue())

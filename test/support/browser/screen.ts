@@ -54,6 +54,8 @@ const CHANGING: readonly (readonly [pattern: RegExp, name: string])[] = [
   [/#\w{14}$/gm, '#ELECTION'],
   [/"#\w{14,30}/g, '"#ELECTION'],
   [/\?lang=en/g, ''],
+  // The tests of a file share an election, and vote in it one after the other.
+  [/"(?:Voted online|On the list of voters): [^"]+"/g, 'TURNOUT'],
   // An act has a time if it is in another minute than the one before.
   [/listitem: TIME /g, 'listitem: '],
   [/block \d+/g, 'block HEIGHT'],

@@ -26,6 +26,7 @@ export async function loadDigits(session: VoterSession): Promise<ShownCheckNumbe
   const tab = openTabBallots()
   /** The requests that are under way or have failed, by tracker. */
   const requests = new Map<string, DigitsState>()
+  let isChecking = false
 
   const ask = async (own: OwnBallot, tracker: string, opening: string): Promise<void> => {
     requests.set(tracker, { kind: 'asking' })
@@ -77,6 +78,7 @@ export async function loadDigits(session: VoterSession): Promise<ShownCheckNumbe
         const { tracker, isEarlier = false } = own.arrived!
         return { election, own, tracker, isEarlier, outcome: outcomeOf(own, tracker) }
       })
+      isChecking = due.some(({ outcome }) => outcome.kind !== 'lost')
       const kind = SCREEN_ORDER.find((one) => due.some(({ outcome }) => outcome.kind === one))
       const ballots = due.filter(({ outcome }) => outcome.kind === kind)
       if (ballots.length === 0) return undefined
@@ -95,6 +97,7 @@ export async function loadDigits(session: VoterSession): Promise<ShownCheckNumbe
       }
       return digitsScreen(session, texts, { ballots, outcome: ballots[0]!.outcome, again, leave })
     },
+    isChecking: () => isChecking,
     remove: (election, owner) =>
       owner === undefined ? tab.removeAll(`${election}/`) : tab.remove(voterOf({ election, owner })),
     reminder: (elections = [electionOf(session)]) =>

@@ -4,6 +4,7 @@
  */
 import type { CustodyLines } from '../../../../client/custody/index.ts'
 import { joinSentences } from '../../../../client/format/index.ts'
+import type { Election } from '../../../../client/pages.ts'
 import { takesBallots } from '../../../../core/ledger/record/status.ts'
 import { type ElementChild, element } from '../../parts/element.ts'
 import { arrangeNotices, notice } from '../../parts/notices.ts'
@@ -64,9 +65,11 @@ export function rulesAndSecurity(
 }
 
 /** Draws an election's changes of plans, its quorum, and whether voters can vote again. */
-export function rulesOf(session: VoterSession): readonly ElementChild[] {
+export function rulesOf(
+  session: VoterSession,
+  election: Election = electionOf(session),
+): readonly ElementChild[] {
   const { againUntilEnd, secret } = session.texts()
-  const election = electionOf(session)
   return [
     ...(session.notices?.changes(election) ?? []),
     session.rules?.quorum(),

@@ -5,7 +5,7 @@
  * not compared the check numbers.
  */
 import { isUnderWay, takesBallots } from '../../../../core/ledger/record/status.ts'
-import { button, element, userText } from '../../parts/element.ts'
+import { button, type ElementChild, element, userText } from '../../parts/element.ts'
 import { errorText } from '../../parts/errors.ts'
 import { fileName, saveFile } from '../../parts/files.ts'
 import type { PageScreen } from '../../parts/frame.ts'
@@ -13,6 +13,7 @@ import type { ArrivedBallot } from '../receipts.ts'
 import { electionOf, isOneBallot, removeReceipt, type VoterSession, type VoteStep } from '../session.ts'
 import { actions, folded, paragraph, reasonLine } from './parts.ts'
 import { type ReceiptState, receiptStateOf } from './receipt.ts'
+import { drawTracker } from './tracker.ts'
 
 /** The network's answer about the ballot. Neither field is set until the answer arrives. */
 interface Finding {
@@ -60,7 +61,7 @@ export function doneScreen(session: VoterSession, arrival: ArrivedBallot): PageS
       facts([
         [texts.election, userText(name)],
         [texts.arrived, session.time(arrival.time)],
-        [texts.tracker, element('span', { class: 'exact', dir: 'ltr', translate: 'no' }, arrival.tracker)],
+        [texts.tracker, ...drawTracker(session, arrival.tracker)],
       ]),
       element('p', { class: 'printed' }, texts.check, ': ', element('span', { dir: 'ltr' }, pageAddress())),
       actions(save, print),
@@ -127,10 +128,12 @@ function remove(session: VoterSession): void {
 }
 
 /** Draws a list of names and values. */
-function facts(rows: readonly (readonly [name: string, value: string | HTMLElement])[]): HTMLElement {
+function facts(rows: readonly (readonly [name: string, ...value: ElementChild[]])[]): HTMLElement {
   return element(
     'dl',
     { class: 'facts' },
-    ...rows.map(([name, value]) => element('div', {}, element('dt', {}, name), element('dd', {}, value))),
+    ...rows.map(([name, ...value]) =>
+      element('div', {}, element('dt', {}, name), element('dd', {}, ...value)),
+    ),
   )
 }

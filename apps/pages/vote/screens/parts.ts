@@ -1,4 +1,6 @@
 /** Small elements that several screens use. */
+import { createFormat } from '../../../../client/format/index.ts'
+import type { Election } from '../../../../client/pages.ts'
 import { button, type ElementChild, element, userText } from '../../parts/element.ts'
 import { ERROR_SUMMARY_ID, errorSummary, type FieldError } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
@@ -24,6 +26,33 @@ export function reasonLine({ texts }: VoterSession, reason: string | undefined):
 /** Returns the address of the observers' page, for one election if its id is given. */
 export function resultsOf(uuid?: string): string {
   return uuid === undefined ? `results.html${location.search}` : `results.html${location.search}#${uuid}`
+}
+
+/** Draws the button that leads to the result of an election or a series. */
+export function resultButton({ texts }: VoterSession, id: string): HTMLElement {
+  return actions(element('a', { class: 'button', href: resultsOf(id) }, texts().toResult))
+}
+
+/**
+ * Says how many voters have an online ballot that counts, or only the size of the roll if none has. `paper`
+ * names the ballot paper, because each paper has its own roll.
+ */
+export function turnoutLine(
+  session: VoterSession,
+  { voted, voters }: Election,
+  paper?: string,
+): ElementChild {
+  if (!voters) return undefined
+
+  const { turnout, listed } = session.texts()
+  const { number, share } = createFormat(session.language())
+  const all = number(voters)
+  return element(
+    'p',
+    { class: 'quiet' },
+    ...(paper === undefined ? [] : [userText(paper), ' · ']),
+    voted > 0 ? turnout({ voted: number(voted), all, share: share(voted, voters) }) : listed({ all }),
+  )
 }
 
 /** Draws the buttons of a form: one submits it, and one leads back. */

@@ -1,10 +1,11 @@
 /**
- * The first screens: the list of elections, and an election's start screen, which says when and how to vote.
+ * The first screens: the list of elections, and the start screen of an election, of several ballot papers or of
+ * a meeting. It says the state with its date, then the turnout, then the next step.
  */
 
 import { joinSentences } from '../../../../client/format/index.ts'
 import type { Election, ListedElection } from '../../../../client/pages.ts'
-import { statusOf, takesBallots } from '../../../../core/ledger/record/status.ts'
+import { hasEnded, isBeforeClosing, statusOf, takesBallots } from '../../../../core/ledger/record/status.ts'
 import { button, type ElementChild, element, userText } from '../../parts/element.ts'
 import { errorDetails, errorText } from '../../parts/errors.ts'
 import type { PageScreen } from '../../parts/frame.ts'
@@ -21,8 +22,17 @@ import {
 } from '../session.ts'
 import { plainCode } from '../typing.ts'
 import { admit } from './code.ts'
-import { rulesAndSecurity } from './custody.ts'
-import { actions, lead, paragraph, reasonLine, resultsOf, strong } from './parts.ts'
+import { rulesAndSecurity, rulesOf } from './custody.ts'
+import {
+  actions,
+  lead,
+  paragraph,
+  reasonLine,
+  resultButton,
+  resultsOf,
+  strong,
+  turnoutLine,
+} from './parts.ts'
 
 /**
  * Returns the screen that is shown while the client loads. It already asks for the letter, unless the site
@@ -81,72 +91,73 @@ export function listScreen(session: VoterSession): PageScreen {
       }
 }
 
-/** Shows the start screen of one election, in any status. */
+/** Shows the start screen, in any status. One election of a series speaks for all of them. */
 export function startScreen(session: VoterSession): PageScreen {
-  const election = electionOf(session)
-  const { name, description } = election
-  const about = description !== '' && prose(description)
-  const heading = element('h1', {}, userText(name))
-  const { enrolment, notices } = session
-  const isEnrolling = !hasOtherLink(session)
-  const state =
-    (isEnrolling ? enrolment?.start() : undefined) ?? notices?.waiting(election) ?? stateOf(session, election)
-  const again = ownBallot(session)?.arrived === undefined && notices?.voteAgain(election)
+  const { enrolment, notices, guide } = session
+  const election = guide?.leading ?? electionOf(session)
+  const { name } = guide ?? election
+  const { description } = election
+
+  const ownState = guide?.drawMeeting() ?? (hasOtherLink(session) ? undefined : enrolment?.start())
+  // A correction concerns only the voters of its ballot paper, so the overview of a series reports it.
+  const again = !guide && ownBallot(session)?.arrived === undefined && notices?.voteAgain(election)
+  const isCounting = !ownState && !isBeforeClosing(election) && !hasEnded(election)
+
   return {
     title: name,
     // The description can have any length, so it follows the main button.
     body: [
-      heading,
+      element('h1', {}, userText(name)),
       again && notice('act', again),
-      ...state,
-      about,
+      ...(ownState ?? drawState(session, election)),
+      isCounting && actions(checkButton(session)),
+      description !== '' && prose(description),
       enrolment?.end(),
-      rulesAndSecurity(session),
-      otherLinks(session),
+      rulesAndSecurity(session, [session], rulesOf(session, election)),
+      otherLinks(session, !isCounting),
     ],
   }
 }
 
-function stateOf(session: VoterSession, election: Election): readonly ElementChild[] {
+function drawState(session: VoterSession, election: Election): readonly ElementChild[] {
   const texts = session.texts()
-  const { uuid, opensAt, closesAt, cancelled } = election
-  const more = (text: string): HTMLElement =>
-    actions(element('a', { class: 'button', href: resultsOf(uuid) }, text))
+  const { uuid, name, opensAt, closesAt, cancelled } = election
+  const turnout = turnoutLine(session, election, session.guide && name)
+
+  const [waiting, ...reasons] = session.notices?.waiting(election) ?? []
+  if (waiting) return [waiting, turnout, ...reasons]
+
+  const ended = lead(texts.endedAt({ time: session.time(closesAt) }))
   switch (statusOf(election)) {
     case 'draft':
     case 'frozen':
       return [
         lead(texts.notOpenYet),
-        paragraph(texts.opensAt({ time: session.time(opensAt) })),
-        paragraph(texts.keepCode),
+        paragraph(joinSentences([texts.opensAt({ time: session.time(opensAt) }), texts.keepCode])),
+        turnout,
       ]
     case 'open':
-      return openState(session, session.time(closesAt))
+      return openState(session, election, turnout)
     case 'abandoned':
       return [lead(texts.abandoned), paragraph(texts.abandonedHelp), session.count?.(election)]
     case 'cancelled':
       return [lead(texts.cancelled), paragraph(texts.cancelledHelp), reasonLine(session, cancelled?.reason)]
     case 'failed':
-      return [lead(texts.ended), session.count?.(election), paragraph(texts.cancelledHelp)]
+      return [ended, session.count?.(election), paragraph(texts.cancelledHelp)]
     case 'tallied':
     case 'declared':
       return [
-        lead(texts.ended),
-        paragraph(texts.endedAt({ time: session.time(closesAt) })),
+        ended,
+        turnout,
         session.count?.(election),
-        more(texts.toResult),
+        resultButton(session, session.guide?.id ?? uuid),
         otherVote(session),
       ]
     case 'on-hold':
     case 'closed':
     case 'sorting':
     case 'decrypting':
-      return [
-        lead(texts.ended),
-        paragraph(texts.endedAt({ time: session.time(closesAt) })),
-        session.count?.(election) ?? paragraph(texts.resultLater),
-        more(texts.toTurnout),
-      ]
+      return [ended, turnout, session.count?.(election) ?? paragraph(texts.resultLater)]
   }
 }
 
@@ -161,25 +172,34 @@ function otherVote(session: VoterSession): HTMLElement {
   return paragraph(button(session.texts().otherVote, leave, { class: 'plain' }))
 }
 
-function openState(session: VoterSession, until: string): readonly ElementChild[] {
+function openState(
+  session: VoterSession,
+  election: Election,
+  turnout: ElementChild,
+): readonly ElementChild[] {
   const texts = session.texts()
+  const { guide, memory } = session
   const { need, code, more } = (hasOtherLink(session) ? undefined : session.enrolment?.voting()) ?? {}
   // Show stored ballots as the voter's own only if the link from a letter identifies the voter. Otherwise
   // they may belong to someone who used the device earlier.
-  const own = session.memory.isFromLink ? ownBallot(session) : undefined
+  const stored = guide ? undefined : ownBallot(session)
+  const own = memory.isFromLink ? stored : undefined
   const hasVoted = own?.arrived !== undefined
   const begin = (): unknown => (code === undefined ? session.go({ name: 'code' }) : admit(session, code))
+  const until = texts.until({ time: session.time(election.closesAt) })
+
   return [
     hasOtherLink(session) && keyInstead(session),
-    ...(own === undefined ? unclaimedPanels(session) : ownPanels(session, own)),
-    session.memory.isInterrupted === true &&
-      ownBallot(session)?.sent === undefined &&
+    ...(guide?.drawPanels() ?? (own === undefined ? unclaimedPanels(session) : ownPanels(session, own))),
+    memory.isInterrupted === true &&
+      stored?.sent === undefined &&
       notice(
         'act',
-        ownBallot(session)?.arrived === undefined && strong(texts.notYet),
+        !guide && stored?.arrived === undefined && strong(texts.notYet),
         paragraph(texts.interrupted),
       ),
-    paragraph(joinSentences([texts.until({ time: until }), session.notices?.deadline(electionOf(session))])),
+    lead(joinSentences([until, session.notices?.deadline(election)])),
+    turnout,
     need && paragraph(need),
     code !== undefined &&
       element('p', { id: 'progress', class: 'waiting', hidden: true }, texts.checkingCode),
@@ -246,16 +266,15 @@ function unclaimedPanels(session: VoterSession): readonly ElementChild[] {
   ]
 }
 
-export function otherLinks(session: VoterSession): HTMLElement {
-  const { texts } = session
+function checkButton(session: VoterSession, style?: 'plain'): HTMLElement {
+  return button(session.texts().check, () => session.go({ name: 'receipt' }), { class: style })
+}
+
+function otherLinks(session: VoterSession, hasCheck = true): HTMLElement {
   return element(
     'ul',
     { class: 'links' },
-    element(
-      'li',
-      {},
-      button(texts().check, () => session.go({ name: 'receipt' }), { class: 'plain' }),
-    ),
-    element('li', {}, element('a', { href: resultsOf() }, texts().results)),
+    hasCheck && element('li', {}, checkButton(session, 'plain')),
+    element('li', {}, element('a', { href: resultsOf() }, session.texts().results)),
   )
 }

@@ -11,7 +11,7 @@ import { firstUnfinished } from '../choices.ts'
 import { loadScripts } from '../reading.ts'
 import { fetchCustody } from '../screens/custody.ts'
 import { paragraph } from '../screens/parts.ts'
-import { emptyMemory, type VoterSession, type VoteStep } from '../session.ts'
+import { emptyMemory, type SeriesGuide, type VoterSession, type VoteStep } from '../session.ts'
 import { PLAIN, translateAs } from './parts.ts'
 import type { PaperForm, SeriesContext, VoterProgress } from './state.ts'
 
@@ -82,6 +82,13 @@ export function remainingForms({ forms }: VoterProgress): readonly PaperForm[] {
   return forms.filter(({ outcome }) => outcome?.kind !== 'arrived')
 }
 
+/** See `SeriesGuide.forms`. */
+export function listForms({ progress }: SeriesContext): ReturnType<SeriesGuide['forms']> {
+  return (progress?.forms ?? []).flatMap(({ view, isSkipped, outcome }) =>
+    isSkipped || outcome?.kind === 'arrived' ? [] : { choices: view.memory.choices, casting: outcome },
+  )
+}
+
 export function formOf(progress: VoterProgress, uuid: string | undefined): PaperForm | undefined {
   return remainingForms(progress).find(({ election }) => election.uuid === uuid)
 }
@@ -109,7 +116,7 @@ export function possibleStep({ session, progress }: SeriesContext, step: VoteSte
 
 /** Draws an ordinary screen for a ballot paper. Adds the paper's name, and a way to skip it. */
 export function onPaper(
-  { session, texts }: SeriesContext,
+  { session, texts, leading }: SeriesContext,
   progress: VoterProgress,
   form: PaperForm,
   draw: DrawScreen,
@@ -121,7 +128,10 @@ export function onPaper(
   translateAs([election])
   const screen = draw()
   const isFirst = step.name === 'question' && step.place === 0
-  const isNew = forms.find((one) => one.election.description === description) === form
+  // The start screen has shown the description of the leading paper.
+  const isNew =
+    description !== leading.description &&
+    forms.find((one) => one.election.description === description) === form
   const again = isFirst && view.memory.standing === undefined && view.notices?.voteAgain(election)
   const number = forms.length > 1 && texts().paper({ place: forms.indexOf(form) + 1, all: forms.length })
   const skip = (): void => {

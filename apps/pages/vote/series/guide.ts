@@ -4,12 +4,13 @@
  * for a series.
  */
 import type { Election, OwnPaper } from '../../../../client/pages.ts'
-import { isDraft } from '../../../../core/ledger/record/status.ts'
+import { isBeforeClosing, isDraft } from '../../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-series.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { castNow } from '../casting.ts'
 import { addCount, addDigits } from '../reading.ts'
 import { questionScreen } from '../screens/question.ts'
+import { startScreen } from '../screens/start.ts'
 import {
   emptyMemory,
   type SeriesGuide,
@@ -17,13 +18,14 @@ import {
   type VoterSession,
   type VoteStep,
 } from '../session.ts'
-import { fillIn, formOf, onPaper, possibleStep } from './forms.ts'
+import { fillIn, formOf, listForms, onPaper, possibleStep } from './forms.ts'
+import { fetchLeading } from './leading.ts'
 import { follow, steer } from './meeting.ts'
 import { overviewScreen } from './overview.ts'
 import { translateAs } from './parts.ts'
 import { resume, sendStored } from './resume.ts'
 import { reviewScreen } from './review.ts'
-import { onMotion, seriesStart } from './screens.ts'
+import { drawMeeting, drawPanels, onMotion } from './screens.ts'
 import { castRest, sendingScreen } from './sending.ts'
 import {
   canVote,
@@ -43,11 +45,23 @@ export const IDLE_MS: number = 5 * 60_000
 /** Starts the way through the series `id`, whose first member is `first`. */
 export async function startGuide(session: VoterSession, id: string, first: Election): Promise<SeriesGuide> {
   const voter = (await session.voter()) as SeriesClient
-  const texts = await session.addTexts(TEXTS, loadTexts)
+  const [texts, member] = await Promise.all([
+    session.addTexts(TEXTS, loadTexts),
+    fetchLeading(voter, id, first),
+  ])
   const { name, kind } = first.series!
-  const context: SeriesContext = { session, voter, texts, id, name, first, isMeeting: kind === 'meeting' }
+  const isMeeting = kind === 'meeting'
+  const leading = isMeeting ? first : member
+  await addCount(session, [leading])
+
+  const context: SeriesContext = { session, voter, texts, id, name, first, leading, isMeeting }
   return {
     id,
+    name,
+    leading,
+    drawMeeting: () => (isMeeting ? drawMeeting(context, !isBeforeClosing(member)) : undefined),
+    drawPanels: () => drawPanels(context),
+    forms: () => listForms(context),
     admit: (code, isGone) => admit(context, code, isGone),
     resume: (step) => resume(context, step),
     possible: (step) => (context.isMeeting ? undefined : possibleStep(context, step)),
@@ -86,9 +100,10 @@ export async function startGuide(session: VoterSession, id: string, first: Elect
 function draw(context: SeriesContext, step: VoteStep, ordinary: () => PageScreen): PageScreen {
   const { session, progress } = context
   const elections = progress?.papers?.map(({ election }) => election) ?? []
-  if (!context.isMeeting && progress !== undefined) translateAs([...elections, context.first])
+  if (!context.isMeeting && progress !== undefined)
+    translateAs([...elections, context.leading, context.first])
   if (step.name === 'code' || step.name === 'receipt') return ordinary()
-  if (step.name === 'start' || progress === undefined) return seriesStart(context)
+  if (step.name === 'start' || progress === undefined) return startScreen(session)
   if (step.name === 'done') return session.digits?.screen(elections) ?? overviewScreen(context, progress)
   if (context.isMeeting) return onMotion(context, progress, ordinary())
   if (step.name === 'casting') return sendingScreen(context, progress)

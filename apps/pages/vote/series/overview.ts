@@ -8,6 +8,7 @@ import { fileName, saveFile } from '../../parts/files.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
 import { actions, folded, lead, paragraph, reasonLine, resultsOf, strong } from '../screens/parts.ts'
+import { drawTracker } from '../screens/tracker.ts'
 import { removeReceipt } from '../session.ts'
 import { fillIn } from './forms.ts'
 import { ofPaper, PLAIN, paperSection, sharedFirst, splitShared } from './parts.ts'
@@ -180,10 +181,10 @@ function resultLink({ session }: SeriesContext, id: string): HTMLElement {
 
 function trackerLine(context: SeriesContext, { election }: OwnPaper): ElementChild {
   const tracker = storedBallot(context, election)?.arrived?.tracker
-  const number = element('span', { class: 'exact', dir: 'ltr', translate: 'no' }, tracker)
-  return (
-    tracker && paragraph(element('span', { class: 'place' }, context.session.texts().tracker), ' ', number)
-  )
+  if (tracker === undefined) return undefined
+
+  const label = element('span', { class: 'place' }, context.session.texts().tracker)
+  return paragraph(label, ...drawTracker(context.session, tracker, ofPaper('copy', election)))
 }
 
 function statusLines(

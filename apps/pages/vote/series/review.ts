@@ -48,7 +48,14 @@ export function reviewScreen(context: SeriesContext, progress: VoterProgress): P
       ...effects.shared,
       actions(button(cast, () => castForms(context, progress, filled), { id: 'cast' })),
       deviceTest(session, views),
-      rulesAndSecurity(session, views, sharedFirst(elections, views.map(rulesOf))),
+      rulesAndSecurity(
+        session,
+        views,
+        sharedFirst(
+          elections,
+          views.map((view) => rulesOf(view)),
+        ),
+      ),
     ],
   }
 }

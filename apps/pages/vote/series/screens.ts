@@ -1,34 +1,40 @@
-/** The start of a series, and the frame of a motion. */
-import { joinSentences } from '../../../../client/format/index.ts'
-import { isVoid } from '../../../../core/ledger/record/status.ts'
-import { button, element, userText } from '../../parts/element.ts'
+/** What a series adds to the start screen, and the frame of a motion. */
+import { button, type ElementChild, element, userText } from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
 import { notice } from '../../parts/notices.ts'
 import { prose } from '../../parts/prose.ts'
-import { actions, lead, paragraph, reasonLine } from '../screens/parts.ts'
-import { otherLinks } from '../screens/start.ts'
+import { actions, lead, paragraph, reasonLine, resultButton, turnoutLine } from '../screens/parts.ts'
 import { electionOf } from '../session.ts'
 import { PLAIN } from './parts.ts'
 import type { SeriesContext, VoterProgress } from './state.ts'
 import { leave } from './steps.ts'
 
-export function seriesStart({ session, texts, name, isMeeting, first, progress }: SeriesContext): PageScreen {
+/** Draws the state of a meeting. Its voters start at any time, because the page then waits for the motions. */
+export function drawMeeting(
+  { session, texts, id, first, progress }: SeriesContext,
+  isOver: boolean,
+): readonly ElementChild[] {
+  if (isOver)
+    return [
+      lead(texts().meetingOver),
+      reasonLine(session, first.cancelled?.reason),
+      resultButton(session, id),
+    ]
+
   const { needLetter, start, interrupted } = session.texts()
-  const isOver = isMeeting && isVoid(first)
-  const how = isMeeting ? texts().meetingStart : texts().papersStart
-  const begin = (): void => session.go({ name: isMeeting && progress?.code !== undefined ? 'done' : 'code' })
-  return {
-    title: name,
-    body: [
-      element('h1', {}, userText(name)),
-      session.memory.isInterrupted === true && notice('know', interrupted),
-      lead(isOver ? texts().meetingOver : how),
-      isOver && reasonLine(session, first.cancelled?.reason),
-      actions(button(start, begin, { id: 'start' })),
-      paragraph(joinSentences([needLetter, texts().resume])),
-      otherLinks(session),
-    ],
-  }
+  const begin = (): void => session.go({ name: progress?.code === undefined ? 'code' : 'done' })
+  return [
+    session.memory.isInterrupted === true && notice('know', interrupted),
+    lead(texts().meetingAt({ time: session.time(first.opensAt) })),
+    turnoutLine(session, first),
+    actions(button(start, begin, { id: 'start' })),
+    paragraph(needLetter),
+  ]
+}
+
+/** Tells a voter who comes back to this device how to reach the remaining papers and the receipts. */
+export function drawPanels({ session, texts, id }: SeriesContext): readonly ElementChild[] {
+  return [session.ownBallots.of(id, session.owner) && notice('know', texts().resume)]
 }
 
 /** Adds the name of the meeting to a screen of a motion, and a way out. */

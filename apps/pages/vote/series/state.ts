@@ -11,7 +11,7 @@ export type VerdictOf = (election: Election) => Promise<() => readonly ElementCh
 
 /** The methods of the client that a series needs. */
 export type SeriesClient = VotersClient &
-  Pick<Voter, 'papers' | 'followMeeting'> & {
+  Pick<Voter, 'papers' | 'followMeeting' | 'elections'> & {
     verdicts(session: VoterSession): Promise<VerdictOf>
     joinReceipts(receipts: readonly string[]): string
   }
@@ -24,6 +24,8 @@ export interface SeriesContext {
   readonly name: string
   /** The first ballot paper, or the roster of the meeting. */
   readonly first: Election
+  /** See `SeriesGuide.leading`. */
+  readonly leading: Election
   readonly isMeeting: boolean
   /** Set once a voting code is accepted. */
   progress?: VoterProgress | undefined

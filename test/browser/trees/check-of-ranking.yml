@@ -1,5 +1,7 @@
 - main:
   - heading "Check your choices, then cast your ballot" [level=1]
+  - paragraph:
+    - strong: You have not voted yet.
   - term: Which colour shall the boathouse have?
   - definition:
     - list:
@@ -27,8 +29,6 @@
   - definition:
     - button "Change Who shall lead the club?": Change
   - paragraph: This device encrypts your choices before it sends them. After the vote, the rankings, grades and points of each ballot are published, without names.
-  - paragraph:
-    - strong: You have not voted yet.
   - button "Cast my ballot"
   - group: Test this device
   - group: Rules and security of this vote

@@ -1,5 +1,7 @@
 - main:
   - heading "Check your choices, then cast your ballot" [level=1]
+  - paragraph:
+    - strong: You have not voted yet.
   - term: Shall the bridge be built?
   - definition:
     - list:
@@ -19,8 +21,6 @@
   - definition:
     - button "Change Who shall lead the council?": Change
   - text: "One trustee has the whole key, and alone could read every ballot: node-1."
-  - paragraph:
-    - strong: You have not voted yet.
   - button "Cast my ballot"
   - group: Test this device
   - group: Rules and security of this vote

@@ -23,6 +23,7 @@ export function checkScreen(session: VoterSession): PageScreen {
   return {
     title: texts.checkChoices,
     body: [
+      notVotedLine(session),
       endsSoon(session),
       ...reviewedChoices(session),
       ...secrecyLines(session),
@@ -33,6 +34,11 @@ export function checkScreen(session: VoterSession): PageScreen {
       rulesAndSecurity(session),
     ],
   }
+}
+
+/** Says above the choices that they are not cast, because phones do not ask before a tab closes. */
+export function notVotedLine({ memory, texts }: VoterSession): ElementChild {
+  return memory.standing !== 'voted' && strong(texts().notYet)
 }
 
 /** Draws the choices with buttons that change them. `prefix` keeps the ids of several papers apart. */
@@ -58,7 +64,7 @@ export function effectLines(session: VoterSession): readonly ElementChild[] {
   const texts = session.texts()
   return [
     isOneBallot(session) && paragraph(texts.againUntilEnd),
-    strong(session.memory.standing === 'voted' ? texts.replaces : texts.notYet),
+    session.memory.standing === 'voted' && strong(texts.replaces),
   ]
 }
 

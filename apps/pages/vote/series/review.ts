@@ -1,7 +1,7 @@
 /** The one review of all ballot papers, with the button that casts them. */
 import { button, type ElementChild, element } from '../../parts/element.ts'
 import type { PageScreen } from '../../parts/frame.ts'
-import { deviceTest, effectLines, reviewedChoices, secrecyLines } from '../screens/check.ts'
+import { deviceTest, effectLines, notVotedLine, reviewedChoices, secrecyLines } from '../screens/check.ts'
 import { custodyWarning, rulesAndSecurity, rulesOf } from '../screens/custody.ts'
 import { endsSoon } from '../screens/ending.ts'
 import { actions, paragraph } from '../screens/parts.ts'
@@ -11,13 +11,14 @@ import { castForms } from './sending.ts'
 import { type PaperForm, type SeriesContext, storedBallot, type VoterProgress } from './state.ts'
 import { leave } from './steps.ts'
 
-/** Shows the choices on all papers. A sentence that is true of all of them stands once, above the button. */
+/** Shows the choices on all papers. A sentence that is true of all of them stands once. */
 export function reviewScreen(context: SeriesContext, progress: VoterProgress): PageScreen {
   const { session } = context
   const texts = context.texts()
   const forms = remainingForms(progress)
   const filled = forms.filter(({ isSkipped }) => !isSkipped)
   const views = filled.map(({ view }) => view)
+  const notVoted = splitShared(views.map((view) => [notVotedLine(view)]))
   const notes = splitShared(views.map((view) => [endsSoon(view), ...secrecyLines(view)]))
   const effects = splitShared(views.map(effectLines))
   const sections = forms.map((form) => {
@@ -28,7 +29,12 @@ export function reviewScreen(context: SeriesContext, progress: VoterProgress): P
     const own = [...notes.own[index]!, ...effects.own[index]!]
     // The frame moves ranked notices, but these must stay under the name of their paper.
     for (const line of own) if (line instanceof HTMLElement) line.removeAttribute('data-rank')
-    return paperSection(election, ...reviewedChoices(view, `${election.uuid}-`), ...own)
+    return paperSection(
+      election,
+      ...(notVoted.own[index] ?? []),
+      ...reviewedChoices(view, `${election.uuid}-`),
+      ...own,
+    )
   })
   const list = element('div', { class: 'papers' }, ...sections)
   if (filled.length === 0)
@@ -42,6 +48,7 @@ export function reviewScreen(context: SeriesContext, progress: VoterProgress): P
   return {
     title: checkChoices,
     body: [
+      ...notVoted.shared,
       list,
       custodyWarning(views),
       ...notes.shared,

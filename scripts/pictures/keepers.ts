@@ -16,6 +16,9 @@ await runScene(async (studio) => {
   studio.defer(() => site.close())
 
   const page = await studio.openPage('about:blank', WINDOW)
+  // The chain begins at midnight UTC, and "00:00" would look like a missing time.
+  const session = await page.context().newCDPSession(page)
+  await session.send('Emulation.setTimezoneOverride', { timezoneId: 'Australia/Adelaide' })
   await page.addInitScript(`Date.now = () => ${chain.state.head.time}`)
   await page.goto(`${site.origin}/results.html#keepers`)
   await readKeepers(page)

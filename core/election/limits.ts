@@ -44,6 +44,8 @@ export const MAX_ELECTION_JSON: number = 1024 * 1024
  */
 export const MIN_UUID_LENGTH = 14
 export const MAX_UUID_LENGTH = 64
+/** Maximum number of templates for batch plans that a thread keeps. The largest takes a few megabytes. */
+export const MAX_PLAN_TEMPLATES = 8
 /**
  * Maximum length of a ballot's JSON. MAX_CHOICES ciphertexts with all their proofs take 470,000 characters.
  */

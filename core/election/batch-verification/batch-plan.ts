@@ -10,8 +10,21 @@
  * An administrator chooses the uuid, and could make it equal to a mark. So the election's uuid, hash and
  * fingerprint are inserted only after the search for marks. The searched bytes hold nothing but marks and the
  * format's fixed words.
+ *
+ * The result of the search is a *template*. It depends only on the form of the questions and the uuid's length,
+ * so elections share it, and with it most of their plans' memory.
  */
-import { assert, bigEndian, concatAll, toBase64, toBigEndian, toHex, utf8 } from '../../base/index.ts'
+import {
+  assert,
+  bigEndian,
+  concatAll,
+  LruMap,
+  memoize,
+  toBase64,
+  toBigEndian,
+  toHex,
+  utf8,
+} from '../../base/index.ts'
 import {
   type BatchEquation,
   type BatchMessage,
@@ -26,12 +39,37 @@ import { ballotCommitment, ballotJson, signatureText, unsignedBallotJson } from 
 import { encodeBallot } from '../formats/ballot-ssz.ts'
 import { textShape } from '../formats/json.ts'
 import { answerOf, ballotText, firstCounted, proofsOfAnswer, statementTexts } from '../homomorphic/proofs.ts'
-import { MAX_UUID_LENGTH } from '../limits.ts'
+import { MAX_PLAN_TEMPLATES, MAX_UUID_LENGTH } from '../limits.ts'
 import { choiceCount } from '../setup/questions.ts'
 import type { Ballot, Election, EncryptedAnswer, Proof } from '../types.ts'
 import { type AnswerLayout, acceleratorLayout, CREDENTIAL_INDEX, SIGNATURE_INDEX } from './accelerator.ts'
 
 const SCALAR_BYTES = 32
+
+/** A text in a ballot's messages that differs between elections. */
+interface ElectionText {
+  readonly name: 'uuid' | 'hash' | 'fingerprint'
+}
+
+/** A part of a message, or the pieces of a literal part that has texts of the election. */
+type TemplatePart = MessagePart | { readonly pieces: readonly (string | ElectionText)[] }
+
+interface TemplateMessage extends Pick<BatchMessage, 'challenges'> {
+  readonly parts: readonly TemplatePart[]
+}
+
+interface PlanTemplate {
+  readonly ballot: Ballot
+  /** The offsets of all points and scalars in a record. */
+  readonly offsets: readonly number[]
+  readonly shared: Omit<BallotPlan, 'fixed' | 'messages' | 'text'>
+  readonly messages: readonly TemplateMessage[]
+  readonly text: readonly TemplatePart[]
+}
+
+/** An election without the texts that it has chosen. Its uuid is a filler of the same length. */
+type ElectionForm = Pick<Election, 'uuid' | 'questions'>
+type EncodeRecord = (ballot: Ballot) => Uint8Array
 
 interface MarkedBallot {
   readonly ballot: Ballot
@@ -39,7 +77,7 @@ interface MarkedBallot {
    * Maps the text of each mark that is not a point or a scalar to its real value. These marks stand for the
    * uuid, the election hash, the fingerprint and the hash that the voter signs.
    */
-  readonly others: ReadonlyMap<string, string | MessagePart>
+  readonly others: ReadonlyMap<string, ElectionText | MessagePart>
   /**
    * Maps each point's mark, in hexadecimal, to the point's place (its index among the ballot's points).
    * Includes points that are hashed but not written in the ballot.
@@ -68,28 +106,77 @@ export interface BallotPlan extends BatchPlan {
  * Builds the batch plan for an election's ballots. `encode` turns a ballot into bytes (a *record*), which
  * must contain each of the ballot's values exactly once.
  */
-export function planBallots(election: Election, encode: (ballot: Ballot) => Uint8Array): BallotPlan {
-  const { answers, points } = acceleratorLayout(election.questions)
+export function planBallots(election: Election, encode: EncodeRecord): BallotPlan {
+  const form = formOf(election)
+  const [templates, key] = [templatesOf(encode), JSON.stringify(form)]
+  const template = templates.get(key) ?? createTemplate(form, encode)
+  templates.set(key, template)
+
+  const bytes = encode({ ...template.ballot, uuid: election.uuid, electionHash: election.hash })
+  assert(
+    bytes.length === template.shared.recordBytes,
+    'only the length of the uuid moves the values of a record',
+  )
+  const texts = {
+    uuid: textShape(MAX_UUID_LENGTH).write(election.uuid).slice(1, -1),
+    hash: toBase64(election.hash),
+    fingerprint: election.fingerprint,
+  }
+  const fill = (part: TemplatePart): MessagePart =>
+    'pieces' in part
+      ? {
+          bytes: utf8(
+            part.pieces.map((piece) => (typeof piece === 'string' ? piece : texts[piece.name])).join(''),
+          ),
+        }
+      : part
+  return {
+    ...template.shared,
+    fixed: fixedParts(bytes, template.offsets),
+    messages: template.messages.map(({ parts, challenges }) => ({ parts: parts.map(fill), challenges })),
+    text: template.text.map(fill),
+  }
+}
+
+const templatesOf = /* @__PURE__ */ memoize((_: EncodeRecord) => new LruMap<PlanTemplate>(MAX_PLAN_TEMPLATES))
+
+function formOf({ uuid, questions }: Election): ElectionForm {
+  return {
+    uuid: '-'.repeat(utf8(uuid).length),
+    questions: questions.map(({ answers, blank, min, max }) => ({
+      question: '',
+      answers: answers.map(() => ''),
+      blank,
+      min,
+      max,
+    })),
+  }
+}
+
+function createTemplate(form: ElectionForm, encode: EncodeRecord): PlanTemplate {
+  const { answers, points } = acceleratorLayout(form.questions)
   const hashed = answers.filter(({ isSumHashed }) => isSumHashed)
-  const marked = markBallot(election, answers, points + 2 * hashed.length)
-  const bytes = encode({ ...marked.ballot, uuid: election.uuid, electionHash: election.hash })
-  const neutral = encode({ ...marked.ballot, uuid: '-'.repeat(utf8(election.uuid).length) })
-  assert(neutral.length === bytes.length, 'only the length of the uuid moves the values of a record')
+  const marked = markBallot(toHex(mark('uuid', 0)), answers, points + 2 * hashed.length)
+  const neutral = encode({ ...marked.ballot, uuid: form.uuid })
   const offsets = offsetsOf(neutral, marked)
   const written = [...marked.points].flatMap(([mark, place]) => {
     const at = offsets.get(mark)
     return at === undefined ? [] : [{ place, at }]
   })
+
   return {
-    recordBytes: bytes.length,
-    points,
-    sums: hashed.map(countedOf),
-    fixed: fixedParts(bytes, [...offsets.values()]),
-    written,
-    choices: written.filter(({ place }) => place !== CREDENTIAL_INDEX && place % 2 === 0),
+    ballot: marked.ballot,
+    offsets: [...offsets.values()],
+    shared: {
+      recordBytes: neutral.length,
+      points,
+      sums: hashed.map(countedOf),
+      written,
+      choices: written.filter(({ place }) => place !== CREDENTIAL_INDEX && place % 2 === 0),
+      signature: proofAt(marked.ballot.signature, offsets),
+      equations: equationsOf(marked.ballot, answers, offsets),
+    },
     messages: messagesOf(answers, marked, points, offsets),
-    signature: proofAt(marked.ballot.signature, offsets),
-    equations: equationsOf(marked.ballot, answers, offsets),
     text: cutAtMarks(ballotJson(marked.ballot), marked, offsets),
   }
 }
@@ -135,14 +222,14 @@ function mark(kind: string, index: number): Uint8Array {
 
 const FINGERPRINT_MARK = 'fingerprint'.repeat(4)
 
-function markBallot(election: Election, answers: readonly AnswerLayout[], places: number): MarkedBallot {
+function markBallot(uuid: string, answers: readonly AnswerLayout[], places: number): MarkedBallot {
   const markAt = (place: number): Uint8Array => mark('point', place)
   let scalars = 0
   const aScalar = (): bigint => modOrder(bigEndian(mark('scalar', scalars++)))
   const proofs = (count: number): readonly Proof[] =>
     Array.from({ length: count }, () => ({ challenge: aScalar(), response: aScalar() }))
   const ballot = {
-    uuid: toHex(mark('uuid', 0)),
+    uuid,
     electionHash: mark('election', 0),
     credential: markAt(CREDENTIAL_INDEX),
     signature: proofs(1)[0]!,
@@ -157,10 +244,10 @@ function markBallot(election: Election, answers: readonly AnswerLayout[], places
     }),
   }
   const points = new Map(Array.from({ length: places }, (_, place) => [toHex(markAt(place)), place]))
-  const others = new Map<string, string | MessagePart>([
-    [ballot.uuid, textShape(MAX_UUID_LENGTH).write(election.uuid).slice(1, -1)],
-    [toBase64(ballot.electionHash), toBase64(election.hash)],
-    [FINGERPRINT_MARK, election.fingerprint],
+  const others = new Map<string, ElectionText | MessagePart>([
+    [ballot.uuid, { name: 'uuid' }],
+    [toBase64(ballot.electionHash), { name: 'hash' }],
+    [FINGERPRINT_MARK, { name: 'fingerprint' }],
     // The signature covers the hash of the plan's first message, which is the JSON of the unsigned ballot.
     [toBase64(ballotCommitment(ballot)), { hash: 0 }],
   ])
@@ -220,14 +307,14 @@ function messagesOf(
   marked: MarkedBallot,
   sumsFrom: number,
   offsets: Offsets,
-): readonly BatchMessage[] {
+): readonly TemplateMessage[] {
   const { ballot, markAt } = marked
-  const cut = (text: string): readonly MessagePart[] => cutAtMarks(text, marked, offsets)
+  const cut = (text: string): readonly TemplatePart[] => cutAtMarks(text, marked, offsets)
   const textOf = (place: number, count: number): string =>
     Array.from({ length: count }, (_, index) => toHex(markAt(place + index))).join(',')
   const challengesOf = (proofs: readonly Proof[]): readonly number[] =>
     proofs.map(({ challenge }) => offsets.get(challenge.toString())!)
-  const messages: BatchMessage[] = [
+  const messages: TemplateMessage[] = [
     { parts: cut(unsignedBallotJson(ballot)), challenges: [] },
     {
       parts: cut(signatureText(ballot) + textOf(SIGNATURE_INDEX, 1)),
@@ -258,24 +345,32 @@ function messagesOf(
  */
 const MARK = /([0-9A-Za-z+/]{43,})/
 
-function cutAtMarks(text: string, marked: MarkedBallot, offsets: Offsets): readonly MessagePart[] {
-  const parts: MessagePart[] = []
-  let literal = ''
+function cutAtMarks(text: string, marked: MarkedBallot, offsets: Offsets): readonly TemplatePart[] {
+  const parts: TemplatePart[] = []
+  const literal: (string | ElectionText)[] = []
+  const endLiteral = (): void => {
+    const pieces = literal.splice(0).filter((piece) => piece !== '')
+    if (pieces.some((piece) => typeof piece !== 'string')) parts.push({ pieces })
+    else if (pieces.length > 0) parts.push({ bytes: utf8(pieces.join('')) })
+  }
+
   for (const [index, piece] of text.split(MARK).entries()) {
     const part = index % 2 === 0 ? piece : meaningOf(piece, marked, offsets)
-    if (typeof part === 'string') {
-      literal += part
-      continue
+    if (typeof part === 'string' || 'name' in part) literal.push(part)
+    else {
+      endLiteral()
+      parts.push(part)
     }
-    if (literal !== '') parts.push({ bytes: utf8(literal) })
-    literal = ''
-    parts.push(part)
   }
-  if (literal !== '') parts.push({ bytes: utf8(literal) })
+  endLiteral()
   return parts
 }
 
-function meaningOf(text: string, { others, points }: MarkedBallot, offsets: Offsets): string | MessagePart {
+function meaningOf(
+  text: string,
+  { others, points }: MarkedBallot,
+  offsets: Offsets,
+): ElectionText | MessagePart {
   const point = points.get(text)
   if (point !== undefined) return { point }
   const scalar = offsets.get(text)

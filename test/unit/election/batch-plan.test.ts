@@ -46,6 +46,20 @@ describe('the plan of a batch', () => {
     assert.deepEqual(ballotPlan(one), ballotPlan(twin))
   })
 
+  it('shares its equations with elections of the same form, and still refuses their ballots', () => {
+    const [election, other] = [yesOrNo(), yesOrNo({ description: 'Another one.' })]
+    assert.equal(ballotPlan(election).equations, ballotPlan(other).equations)
+    assert.notDeepEqual(ballotPlan(election).messages, ballotPlan(other).messages)
+    assert.deepEqual(
+      outcomes(
+        [election, other].map((one) => anAcceleratedBallot(one)),
+        KERNEL,
+      ),
+      ['valid right', 'valid right'],
+    )
+    assert.ok(!isRecord(ballotPlan(other), encodeBallot(anAcceleratedBallot(election).ballot)))
+  })
+
   it('is right for identifiers that look like points, and for texts of any kind', () => {
     for (const uuid of ['abcdef123456789'.repeat(5).slice(0, MAX_UUID_LENGTH), '1'.repeat(MAX_UUID_LENGTH)]) {
       const election = yesOrNo({ uuid, name: 'sig|prove|"a",\u007f\u{1f5f3}' })

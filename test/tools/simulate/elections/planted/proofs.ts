@@ -82,8 +82,13 @@ export const PROOFS: readonly PlantedBug[] = [
     edits: [
       {
         file: 'core/election/batch-verification/batch-plan.ts',
-        find: "uuid: toHex(mark('uuid', 0)),",
-        replace: 'uuid: election.uuid,',
+        find: "markBallot(toHex(mark('uuid', 0)),",
+        replace: 'markBallot(form.uuid,',
+      },
+      {
+        file: 'core/election/batch-verification/batch-plan.ts',
+        find: "uuid: '-'.repeat(utf8(uuid).length),",
+        replace: 'uuid,',
       },
     ],
     // The node computes another id for a ballot than its voter does.

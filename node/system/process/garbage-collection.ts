@@ -3,7 +3,7 @@
  * its live objects. The C library then keeps the memory of that garbage's buffers, too.
  */
 import type { Session } from 'node:inspector/promises'
-import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8'
+import { setFlagsFromString } from 'node:v8'
 import { agendaOf, type State } from '../../../core/ledger/index.ts'
 
 /** How much a small heap may grow beyond its live objects before V8 collects it. */
@@ -13,14 +13,6 @@ const LARGE = 32_768
 /** Maximum resident memory with which a process makes no collection of its own. */
 const ROOMY_BYTES = 350_000_000
 
-/** Maximum size of the young generation in a large process. Node.js 20 never exceeds it. */
-const YOUNG_BYTES = 40_000_000
-/** Maximum size of an old generation whose collection takes too little time to delay a block. */
-const QUICK_OLD_BYTES = 64_000_000
-/** Minimum time between two collections that shrink the young generation. */
-const SHRINK_PAUSE_MS = 20_000
-
-let shrunkAt = 0
 let isHeapSmall = false
 let session: Promise<Session> | undefined
 
@@ -36,23 +28,6 @@ export function keepHeapSmall(isWanted = true): void {
  */
 export function fitHeapTo(state: State): void {
   keepHeapSmall(agendaOf(state).shuffledVoters >= LARGE)
-  shrinkYoungGeneration()
-}
-
-/**
- * Gives back the memory of a grown young generation, if the process is large for another reason than its
- * heap, such as visitors' connections. Under steady load, Node.js 24 would keep 128 MB for it.
- */
-function shrinkYoungGeneration(): void {
-  if (performance.now() - shrunkAt < SHRINK_PAUSE_MS || process.memoryUsage.rss() <= ROOMY_BYTES) return
-  const sizes = new Map(getHeapSpaceStatistics().map((one) => [one.space_name, one.space_size]))
-  if (!isWorthShrinking(sizes.get('new_space') ?? 0, sizes.get('old_space') ?? 0)) return
-  shrunkAt = performance.now()
-  void collectGarbage()
-}
-
-export function isWorthShrinking(youngBytes: number, oldBytes: number): boolean {
-  return youngBytes > YOUNG_BYTES && oldBytes <= QUICK_OLD_BYTES
 }
 
 /**

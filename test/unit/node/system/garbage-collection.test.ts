@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { Session } from 'node:inspector/promises'
 import { mock } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
-import { collectGarbageBefore, isWorthShrinking } from '../../../../node/system/process/garbage-collection.ts'
+import { collectGarbageBefore } from '../../../../node/system/process/garbage-collection.ts'
 
 const LARGE = 32_768
 const ROOMY_BYTES = 350_000_000
@@ -39,19 +39,5 @@ describe('the collection before a step of a count', () => {
     pretendResident(ROOMY_BYTES + 1)
     await collectGarbageBefore(LARGE)
     assert.equal(post.mock.callCount(), 1)
-  })
-})
-
-describe('the young generation', () => {
-  it('is shrunk only if it has grown, and if the collection is quick', () => {
-    const megabytes = [
-      [34, 30],
-      [67, 30],
-      [67, 100],
-    ] as const
-    assert.deepEqual(
-      megabytes.map(([young, old]) => isWorthShrinking(young * 1e6, old * 1e6)),
-      [false, true, false],
-    )
   })
 })

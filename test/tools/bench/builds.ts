@@ -1,5 +1,9 @@
 /** Compares this build with the newest release. The two alternate, because a machine's speed changes. */
-import { NEWEST_RELEASE, wholeRelease } from '../../support/releases/released.ts'
+import { execFileSync } from 'node:child_process'
+import { cpSync, existsSync } from 'node:fs'
+import { join } from 'node:path'
+import { makeOnce } from '../../support/releases/make-once.ts'
+import { NEWEST_RELEASE, releasedDirectory, wholeRelease } from '../../support/releases/released.ts'
 import { PSEPHOS } from './daemons.ts'
 import { type BenchReporter, median, progress } from './report.ts'
 
@@ -12,7 +16,18 @@ const KEPT_UP = 0.9
 
 /** Returns a build's command. The release is built first if necessary. */
 export function programOf(build: Build): readonly string[] {
-  return build === 'own' ? PSEPHOS : [process.execPath, wholeRelease(NEWEST_RELEASE)]
+  if (build === 'own') return PSEPHOS
+
+  // The tests' build of a release lacks the wide kernel, which would make the comparison unfair.
+  const directory = `${releasedDirectory(NEWEST_RELEASE)}-bench`
+  if (!existsSync(directory)) {
+    wholeRelease(NEWEST_RELEASE)
+    makeOnce(directory, (cwd) => {
+      cpSync(releasedDirectory(NEWEST_RELEASE), cwd, { recursive: true })
+      execFileSync('npm', ['run', 'build'], { cwd })
+    })
+  }
+  return [process.execPath, join(directory, 'dist', 'program', 'main.js')]
 }
 
 /** Measures both builds in each round. They take turns to go first. */

@@ -53,8 +53,8 @@ function isQuiet(record: ElectionRecord): boolean {
   const { ending, requests, changes, tickets } = record
   const status = statusOf(record)
   if ((status !== 'open' && status !== 'frozen') || ending?.awaits !== undefined) return false
-  // The first block of protocol version 4 gives an older election its safeguards.
-  if (!applies('safeguards', record)) return false
+  // The first block of protocol version 4 gives an older election its safeguards, which hold the steps.
+  if (!applies('steps', record)) return false
 
   const expiring = [requests?.waiting, requests?.spent, requests?.strikes, changes?.pending]
   if (expiring.some((list) => list !== undefined && list.length > 0)) return false

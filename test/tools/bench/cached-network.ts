@@ -27,10 +27,14 @@ type About = Pick<MadeNetwork, 'nodes' | 'head' | 'code'> & {
 export async function withCachedNetwork<T>(
   ballots: number,
   use: (network: MadeNetwork, ballots: BallotList) => Promise<T>,
-  build: Build = 'own',
+  {
+    build = 'own',
+    protocolVersion = NEWEST_VERSION,
+  }: { readonly build?: Build; readonly protocolVersion?: number } = {},
 ): Promise<T> {
-  const kept = join(homedir(), '.cache', 'psephos-bench', `network-${NEWEST_VERSION}-${build}`)
-  const { nodes, head, code } = (await loadAbout(kept, ballots)) ?? (await make(kept, ballots))
+  const kept = join(homedir(), '.cache', 'psephos-bench', `network-${protocolVersion}-${build}`)
+  const { nodes, head, code } =
+    (await loadAbout(kept, ballots)) ?? (await make(kept, ballots, protocolVersion))
   const {
     uuid,
     electionHash,
@@ -53,20 +57,23 @@ async function loadAbout(kept: string, ballots: number): Promise<About | undefin
     : undefined
 }
 
-async function make(kept: string, count: number): Promise<About> {
+async function make(kept: string, count: number, protocolVersion: number): Promise<About> {
   progress(`making ${count} ballots, which takes some minutes; they stay in ${kept}`)
   await rm(kept, { recursive: true, force: true })
   await mkdir(kept, { recursive: true })
   const plan = { validators: 4, spare: count, areDistinct: true, directory: join(kept, 'homes') }
-  return withNetwork(plan, async ({ trust, uuid, electionHash, spare, nodes, head, code }) => {
-    const batches = Array.from({ length: Math.ceil(count / BALLOTS_AT_ONCE) }, (_, i) =>
-      spare.slice(i * BALLOTS_AT_ONCE, (i + 1) * BALLOTS_AT_ONCE),
-    )
-    const purpose = { networkId: trust.networkId, uuid, electionHash }
-    await writeFile(join(kept, 'ballots'), encodeBallotFile(purpose, count, batches))
-    const named = nodes.map(({ name, home, address }) => ({ name, home, address }))
-    const about: About = { nodes: named, head, code, ballots: count, madeAt: Date.now() }
-    await writeFile(join(kept, 'about.json'), JSON.stringify(about))
-    return about
-  })
+  return withNetwork(
+    { ...plan, protocolVersion },
+    async ({ trust, uuid, electionHash, spare, nodes, head, code }) => {
+      const batches = Array.from({ length: Math.ceil(count / BALLOTS_AT_ONCE) }, (_, i) =>
+        spare.slice(i * BALLOTS_AT_ONCE, (i + 1) * BALLOTS_AT_ONCE),
+      )
+      const purpose = { networkId: trust.networkId, uuid, electionHash }
+      await writeFile(join(kept, 'ballots'), encodeBallotFile(purpose, count, batches))
+      const named = nodes.map(({ name, home, address }) => ({ name, home, address }))
+      const about: About = { nodes: named, head, code, ballots: count, madeAt: Date.now() }
+      await writeFile(join(kept, 'about.json'), JSON.stringify(about))
+      return about
+    },
+  )
 }

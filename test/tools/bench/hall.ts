@@ -95,7 +95,7 @@ export async function run(report: BenchReporter, { voters }: BenchOptions): Prom
         )
         await inHall(servers, daemons)
       }),
-    VERSION,
+    { protocolVersion: VERSION },
   )
 }
 

@@ -67,7 +67,7 @@ export function onNewDaemons<T>(
   use: (servers: Servers, daemons: BenchDaemons) => Promise<T>,
 ): Promise<T> {
   const serving = { hasTls, program: programOf(build) }
-  return withCachedNetwork(ballots, (network, all) => withServedPages(network, all, serving, use), build)
+  return withCachedNetwork(ballots, (network, all) => withServedPages(network, all, serving, use), { build })
 }
 
 /** The outcome of a crowd, and the processor time for one voter: of all servers together, and of this process. */

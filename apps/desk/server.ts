@@ -36,6 +36,7 @@ import { networkNotices } from './pages/invitation/notices.ts'
 import type { DeskPage, DeskPageRequest, DeskScreen, PageResponse } from './pages/page.ts'
 import { PRACTICE_PAGES, practiceTexts } from './pages/practice/pages.ts'
 import { cookieOf, createSession, type DeskSession, isAllowed, isForHost, isSecret } from './session.ts'
+import { keyKindOf } from './store/files.ts'
 import { DeskFolder } from './store/folder.ts'
 import { heldOffices } from './store/keys.ts'
 
@@ -130,7 +131,11 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
   }
   const address = server.server.address()
   host = `127.0.0.1:${typeof address === 'object' ? address?.port : port}`
-  const release = encryptBelow(join(folder.path, 'elections'), (kind) => keyring.fileKey(kind))
+  const release = encryptBelow(
+    join(folder.path, 'elections'),
+    (kind) => keyring.fileKey(kind),
+    ([_uuid, ...segments]) => keyKindOf(segments),
+  )
   const own = `http://${host}/?key=${session.secret}`
   const url = await takeLock(folder.path, own, await textsOf(folder)).catch(async (error: unknown) => {
     release()

@@ -1,9 +1,35 @@
-/** Declares each file of an election's folder, with the group in which the clerk deletes it. */
+/**
+ * Declares each file of an election's folder with its group. The group decides when the clerk deletes the file, and
+ * whether the desk encrypts it. A file that is not declared here is encrypted like the voting codes.
+ */
 import { join } from 'node:path'
+import type { SecretKind } from '../../office/files/encryption.ts'
+import { REGISTER_FILES } from '../../office/register/codes/forget.ts'
 
 export type FileGroupId = 'codes' | 'register' | 'lists' | 'mails' | 'paper' | 'attendance'
 
-/** A name that ends with `*` stands for all names that begin like it. `kept` files hold no voter's data. */
+/** The key of each group. The desk needs the plain groups while the clerk's key is locked. */
+const GROUP_KEYS: Readonly<Record<FileGroupId | 'kept', SecretKind | 'plain'>> = {
+  codes: 'codes',
+  register: 'register',
+  lists: 'plain',
+  mails: 'plain',
+  paper: 'plain',
+  attendance: 'plain',
+  kept: 'plain',
+}
+
+/** The files that lie among codes and registers, but do not say who has which code. */
+const PLAIN_COMPANIONS: readonly string[] = [
+  '*roll.json',
+  'mapping.json',
+  'register-added.json',
+  'register-motions*.json',
+  // It has its own encryption.
+  'return-secret.json',
+]
+
+/** A `*` in a name stands for any text. `kept` files hold no voter's data. */
 const ELECTION_FILES = {
   /** The draft, in the format of `psephos election draft`, and its logo, pictures and documents. */
   'draft.json': 'kept',
@@ -60,7 +86,23 @@ export function fileIn(folder: string, name: Matching<keyof typeof ELECTION_FILE
 
 /** Returns the group of a file in an election's folder; undefined if the file is not declared. */
 export function groupOfFile(name: string): FileGroupId | 'kept' | 'mixed' | undefined {
-  const fits = (pattern: string): boolean =>
-    pattern.endsWith('*') ? name.startsWith(pattern.slice(0, -1)) : name === pattern
-  return Object.entries(ELECTION_FILES).find(([pattern]) => fits(pattern))?.[1]
+  return Object.entries(ELECTION_FILES).find(([pattern]) => matches(name, pattern))?.[1]
+}
+
+/** Returns the key that encrypts a file. `segments` are those of its path in the election's folder. */
+export function keyKindOf(segments: readonly string[]): SecretKind | 'plain' {
+  const [top = '', name = top] = [segments[0], segments.at(-1)]
+  const group = groupOfFile(top)
+  if (group === undefined) return 'codes'
+  if (PLAIN_COMPANIONS.some((pattern) => matches(name, pattern))) return 'plain'
+
+  // Each set of codes has its registers.
+  if (group === 'mixed' || group === 'codes')
+    return GROUP_KEYS[REGISTER_FILES.includes(name) ? 'register' : 'codes']
+  return GROUP_KEYS[group]
+}
+
+function matches(name: string, pattern: string): boolean {
+  const [start = '', end] = pattern.split('*')
+  return end === undefined ? name === start : name.startsWith(start) && name.endsWith(end)
 }

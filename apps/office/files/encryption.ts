@@ -5,12 +5,13 @@
  *     psephos/encrypted/1 KIND LF     a random nonce     the content under AES-256-GCM     the tag
  *
  * Each kind has its own key, derived from the registrar's signing key. So a desk can keep the registers open
- * while the codes are locked, and can find and delete files without a key. Plain files are read as they are.
+ * while the codes are locked, and can find and delete files without a key. The desk says which kind each file is.
+ * Reading goes by a file's first line alone, so plain files of earlier releases are read as they are.
  */
 import { createCipheriv, createDecipheriv } from 'node:crypto'
 import { open } from 'node:fs/promises'
 import { relative, resolve, sep } from 'node:path'
-import { equalBytes, utf8 } from '../../../core/base/index.ts'
+import { assert, equalBytes, utf8 } from '../../../core/base/index.ts'
 import { deriveBytes } from '../../../core/crypto/index.ts'
 import { systemRandom } from '../../../node/system/index.ts'
 import { OfficeError } from '../error.ts'
@@ -21,12 +22,11 @@ export type SecretKind = (typeof KINDS)[number]
 /** Returns the key of a kind of file; undefined while it is locked. */
 export type FileKeys = (kind: SecretKind) => Uint8Array | undefined
 
+/** Returns the kind of a file from the segments of its path below the directory. */
+export type FileKinds = (segments: readonly string[]) => SecretKind | 'plain'
+
 export type FileChunks = AsyncIterable<Uint8Array | string> | Iterable<Uint8Array | string>
 
-const NAMES: Readonly<Record<SecretKind, RegExp>> = {
-  codes: /(?:credentials|spare-codes)\.csv$/,
-  register: /register.*\.(?:csv|zip)$/,
-}
 const NONCE_BYTES = 12
 const TAG_BYTES = 16
 
@@ -46,22 +46,23 @@ export function ifLocked<T>(fallback: T): (error: unknown) => T {
 interface Mount {
   readonly directory: string
   readonly keys: FileKeys
+  readonly kindOf: FileKinds
 }
 
 /** The path decides and not the caller, so that no caller can forget to encrypt. */
 const mounts = new Set<Mount>()
 
-/** Encrypts the codes and registers below a directory, until the returned function is called. */
-export function encryptBelow(directory: string, keys: FileKeys): () => void {
-  const mount = { directory: resolve(directory) + sep, keys }
+/** Encrypts the files below a directory by their kinds, until the returned function is called. */
+export function encryptBelow(directory: string, keys: FileKeys, kindOf: FileKinds): () => void {
+  const mount = { directory: resolve(directory) + sep, keys, kindOf }
   mounts.add(mount)
   return () => void mounts.delete(mount)
 }
 
-/** Like {@link encryptBelow}, for a temporary directory that gets the content of `source`. */
+/** Encrypts each file of a temporary directory like `source`, whose content it gets. */
 export function encryptLike(source: string, directory: string): () => void {
-  const mount = mountOf(source)
-  return mount ? encryptBelow(directory, mount.keys) : () => {}
+  const [mount, kind] = [mountOf(source), kindAt(source)]
+  return mount ? encryptBelow(directory, mount.keys, () => kind) : () => {}
 }
 
 export function deriveFileKey(privateKey: Uint8Array, kind: SecretKind): Uint8Array {
@@ -70,13 +71,13 @@ export function deriveFileKey(privateKey: Uint8Array, kind: SecretKind): Uint8Ar
 
 /** Returns the chunks to write to `path`. Throws before the first one if the key is locked. */
 export function storedChunks(path: string, chunks: FileChunks): FileChunks {
-  const mount = mountOf(path)
-  if (mount === undefined) return chunks
-  const names = relative(mount.directory, path).split(sep)
-  // These registers follow from the plain evidence beside them.
-  if (names.includes('enrolment')) return chunks
-  const kind = KINDS.find((one) => NAMES[one].test(names.at(-1)!))
-  return kind ? encrypt(kind, keyFor(path, kind), chunks) : chunks
+  const kind = kindAt(path)
+  return kind === 'plain' ? chunks : encrypt(kind, keyFor(path, kind), chunks)
+}
+
+/** Guards a writer that cannot encrypt. */
+export function assertPlain(path: string): void {
+  assert(kindAt(path) === 'plain', `${path} must be encrypted, so it is written with storedChunks`)
 }
 
 async function* encrypt(kind: SecretKind, key: Uint8Array, chunks: FileChunks): AsyncGenerator<Uint8Array> {
@@ -129,6 +130,11 @@ function keyFor(path: string, kind: SecretKind): Uint8Array {
 
 function mountOf(path: string): Mount | undefined {
   return [...mounts].findLast(({ directory }) => resolve(path).startsWith(directory))
+}
+
+function kindAt(path: string): ReturnType<FileKinds> {
+  const mount = mountOf(path)
+  return mount?.kindOf(relative(mount.directory, path).split(sep)) ?? 'plain'
 }
 
 function kindIn(stored: Uint8Array): SecretKind | undefined {

@@ -10,7 +10,7 @@ import { asCaller } from '../../../node/home/index.ts'
 import { type PendingFile, writeAtomically, writeDirectly } from '../../../node/system/index.ts'
 import { readTextBytes } from '../encodings/decode-text.ts'
 import { isFailure, OfficeError, ofFile } from '../error.ts'
-import { type FileChunks, plainBytes, storedChunks } from './encryption.ts'
+import { assertPlain, type FileChunks, plainBytes, storedChunks } from './encryption.ts'
 
 /**
  * Reads a file, and fails if it is larger than `bytesMax` bytes. If the file's size is known in advance,
@@ -115,7 +115,7 @@ export function fileName(name: string): string {
 
 /** Writes a whole file atomically and durably. Replaces any existing file. */
 export async function replaceFile(path: string, content: Uint8Array | string, mode = 0o644): Promise<void> {
-  await replaceFileBy(path, fillWith(storedChunks(path, [content])), mode)
+  await writeAtomically(path, { mode, failed: unwritable(path) }, fillWith(storedChunks(path, [content])))
 }
 
 function fillWith(chunks: FileChunks): (draft: PendingFile) => Promise<void> {
@@ -126,13 +126,14 @@ function fillWith(chunks: FileChunks): (draft: PendingFile) => Promise<void> {
 
 /**
  * Lets `write` fill a temporary file in chunks. The temporary file replaces `path` only if `write`
- * succeeds. The file is never encrypted.
+ * succeeds. It cannot encrypt, so in a desk's folder it takes only plain files.
  */
 export async function replaceFileBy<T>(
   path: string,
   write: (draft: PendingFile) => Promise<T>,
   mode = 0o644,
 ): Promise<T> {
+  assertPlain(path)
   return writeAtomically(path, { mode, failed: unwritable(path) }, write)
 }
 

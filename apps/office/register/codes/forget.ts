@@ -33,7 +33,7 @@ const REGISTERS: readonly string[] = [
   ADDED_FILE,
 ]
 /** The registers, and the file that is deleted with them. */
-const REGISTER_FILES: readonly string[] = [...REGISTERS, MAPPING_FILE]
+export const REGISTER_FILES: readonly string[] = [...REGISTERS, MAPPING_FILE]
 const LOST_REGISTER =
   '  Voters who vote on paper cannot be struck off, ' +
   'because nobody knows which entry of the roll is theirs (--keep-register keeps register.csv).\n'

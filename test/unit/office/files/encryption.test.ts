@@ -3,6 +3,7 @@ import { strict as assert } from 'node:assert'
 import { createDecipheriv, hkdfSync } from 'node:crypto'
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { keyKindOf } from '../../../../apps/desk/store/files.ts'
 import { changeFile } from '../../../../apps/office/files/change-file.ts'
 import {
   deriveFileKey,
@@ -14,7 +15,12 @@ import {
   requireUnlocked,
   type SecretKind,
 } from '../../../../apps/office/files/encryption.ts'
-import { readText, replaceFile, writeNewFileOf } from '../../../../apps/office/files/read-write.ts'
+import {
+  readText,
+  replaceFile,
+  replaceFileBy,
+  writeNewFileOf,
+} from '../../../../apps/office/files/read-write.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
@@ -36,7 +42,7 @@ function atDesk(use: (desk: Desk) => Promise<void>): Promise<void> {
     const keys = new Map(
       (['codes', 'register'] as const).map((kind) => [kind, deriveFileKey(PRIVATE_KEY, kind)]),
     )
-    const release = encryptBelow(join(root, 'desk'), (kind) => keys.get(kind))
+    const release = encryptBelow(join(root, 'desk'), (kind) => keys.get(kind), keyKindOf)
     const path = (name: string): string => {
       mkdirSync(dirname(join(root, 'desk', name)), { recursive: true })
       return join(root, 'desk', name)
@@ -116,34 +122,64 @@ describe('an encrypted file', () => {
 
   it('cannot be read outside its desk', () =>
     atDesk(async ({ path, release }) => {
-      await stored(path('register.csv'))
+      await stored(path('register-1.csv'))
       release()
-      await assert.rejects(read(path('register.csv')), { code: 'file-unreadable' })
-      await requireUnlocked(path('register.csv'))
+      await assert.rejects(read(path('register-1.csv')), { code: 'file-unreadable' })
+      await requireUnlocked(path('register-1.csv'))
     }))
 })
 
 describe('the folder of a desk', () => {
-  it('encrypts codes and registers by their names, and nothing else', () =>
+  it('encrypts each file with the key of its group', () =>
     atDesk(async ({ path }) => {
+      const registers = ['register.csv', 'register-for-mails.csv', 'reserve-register.csv', 'registers.zip']
       const kinds = {
-        codes: ['credentials.csv', 'a/b/credentials.csv', 'spare-codes.csv'],
-        register: ['register.csv', 'register-for-mails.csv', 'reserve-register.csv', 'registers.zip'],
+        codes: ['credentials/credentials.csv', 'credentials.roll-1/spare-codes.csv'],
+        register: [
+          ...registers.map((name) => `credentials/${name}`),
+          'credentials.new-1/paper/register.csv',
+          'register-received-1-registers.zip',
+        ],
       }
       for (const [kind, names] of Object.entries(kinds))
         for (const name of names)
           assert.equal(firstLineOf(await stored(path(name))), `psephos/encrypted/1 ${kind}`, name)
 
-      const plain = ['roll.json', 'register-added.json', 'register/list.csv', 'enrolment/lists/register.csv']
-      for (const name of [...plain, '../desk-2/credentials.csv'])
+      const companions = ['credentials/roll.json', 'register-offered-roll.json', 'register-added.json']
+      for (const name of [
+        ...companions,
+        'voters-1.csv',
+        'enrolment/lists/register.csv',
+        '../desk-2/credentials.csv',
+      ])
         assert.equal((await stored(path(name))).toString(), TEXT, name)
+    }))
+
+  it('encrypts a file that no group names, or refuses it', () =>
+    atDesk(async ({ path, keys }) => {
+      for (const name of [
+        'proxies.csv',
+        'proxies/roll.json',
+        'credentials/credentials.xlsx',
+        'credentials/voters/1-Ada.txt',
+      ]) {
+        assert.equal(`${firstLineOf(await stored(path(name)))}\n`, CODES_LINE, name)
+        assert.equal(await read(path(name)), TEXT)
+      }
+
+      await assert.rejects(
+        replaceFileBy(path('new.csv'), (file) => file.write(TEXT)),
+        /must be encrypted/,
+      )
+      keys.delete('codes')
+      await assert.rejects(stored(path('new.csv')), LockedError)
     }))
 
   it('neither reads nor writes locked codes, while its registers and older plain files stay open', () =>
     atDesk(async ({ path, keys }) => {
       const [codes, register, older] = [
         path('credentials.csv'),
-        path('register.csv'),
+        path('register-1.csv'),
         path('spare-codes.csv'),
       ]
       const before = await stored(codes)
@@ -171,9 +207,9 @@ describe('the folder of a desk', () => {
 
   it('lends its keys to a temporary directory, but only for content from the desk', () =>
     atDesk(async ({ root, path }) => {
-      const file = join(root, 'register.csv')
+      const file = join(root, 'unpacked')
       for (const [source, firstLine] of [
-        [path('registers.zip'), 'psephos/encrypted/1 register'],
+        [path('credentials/registers.zip'), 'psephos/encrypted/1 register'],
         [join(root, 'registers.zip'), 'name,credential'],
       ] as const) {
         const release = encryptLike(source, root)
@@ -183,7 +219,7 @@ describe('the folder of a desk', () => {
 
   it('uses the keys of a practice below it for the practice', () =>
     atDesk(async ({ path }) => {
-      const release = encryptBelow(path('practice'), () => undefined)
+      const release = encryptBelow(path('practice'), () => undefined, keyKindOf)
       await assert.rejects(stored(path('practice/credentials.csv')).finally(release), LockedError)
     }))
 })

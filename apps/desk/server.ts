@@ -33,6 +33,7 @@ import { PLAN_FIELD } from './pages/frame/signing.ts'
 import { workNotice } from './pages/frame/working.ts'
 import { PAGES } from './pages/index.ts'
 import { networkNotices } from './pages/invitation/notices.ts'
+import { findKeyNotices } from './pages/keys/replace.ts'
 import type { DeskPage, DeskPageRequest, DeskScreen, PageResponse } from './pages/page.ts'
 import { PRACTICE_PAGES, practiceTexts } from './pages/practice/pages.ts'
 import { cookieOf, createSession, type DeskSession, isAllowed, isForHost, isSecret } from './session.ts'
@@ -339,7 +340,11 @@ function handlerOf(service: Service): (http: FastifyRequest, reply: FastifyReply
     const here = http.method === 'POST' ? (answer.back?.[0] ?? 'elections') : http.url.slice(base.length)
     const around = {
       ...(await layoutOf(request, path, here)),
-      notices: [workNotice(request, here), ...(isReal ? await networkNotices(request, path) : [])],
+      notices: [
+        workNotice(request, here),
+        ...(isReal ? await findKeyNotices(request, path, answer.errors) : []),
+        ...(isReal ? await networkNotices(request, path) : []),
+      ],
     }
     void reply.code(status).type('text/html; charset=utf-8').send(documentOf(answer, around))
   }

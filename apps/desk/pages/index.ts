@@ -31,6 +31,7 @@ import { invitationPage } from './invitation/page.ts'
 import { replyFilePage, replyPage } from './invitation/reply.ts'
 import { backupPage, keyFilePage } from './keys/backup.ts'
 import { cardPage, keyPage, keysPage } from './keys/page.ts'
+import { replaceKeyPage } from './keys/replace.ts'
 import { lettersFilePage, lettersPage } from './letters/page.ts'
 import { letterTextPage } from './letters/text.ts'
 import { mailingPage } from './mail/mailing.ts'
@@ -157,6 +158,7 @@ export const PAGES: readonly DeskPage[] = [
   replyFilePage,
   keysPage,
   keyPage,
+  replaceKeyPage,
   cardPage,
   backupPage,
   keyFilePage,

@@ -52,10 +52,14 @@ const LEFT_MS = 3_600_000
 
 /** Returns a function that finds the declared files of a group, after those that `findMore` finds. */
 function finder(id: FileGroupId, findMore?: FileGroup['find']): FileGroup['find'] {
-  return async (folder) => [
+  const findIn: FileGroup['find'] = async (folder) => [
     ...((await findMore?.(folder)) ?? []),
     ...(await pathsIn(folder, (name) => groupOfFile(name) === id)),
   ]
+  return async (folder) => {
+    const aside = await pathsIn(folder, (name) => groupOfFile(name) === 'aside')
+    return (await Promise.all([...aside, folder].map(findIn))).flat()
+  }
 }
 
 async function pathsIn(folder: string, fits: (name: string) => boolean): Promise<readonly string[]> {

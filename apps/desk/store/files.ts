@@ -2,11 +2,16 @@
  * Declares each file of an election's folder with its group. The group decides when the clerk deletes the file, and
  * whether the desk encrypts it. A file that is not declared here is encrypted like the voting codes.
  */
+import { existsSync } from 'node:fs'
+import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { SecretKind } from '../../office/files/encryption.ts'
 import { REGISTER_FILES } from '../../office/register/codes/forget.ts'
 
 export type FileGroupId = 'codes' | 'register' | 'lists' | 'mails' | 'paper' | 'attendance'
+
+/** `kept` files hold no voter's data. The directories that are `mixed` or `aside` have files of several groups. */
+type FileClass = FileGroupId | 'kept' | 'mixed' | 'aside'
 
 /** The key of each group. The desk needs the plain groups while the clerk's key is locked. */
 const GROUP_KEYS: Readonly<Record<FileGroupId | 'kept', SecretKind | 'plain'>> = {
@@ -29,7 +34,7 @@ const PLAIN_COMPANIONS: readonly string[] = [
   'return-secret.json',
 ]
 
-/** A `*` in a name stands for any text. `kept` files hold no voter's data. */
+/** A `*` in a name stands for any text. */
 const ELECTION_FILES = {
   /** The draft, in the format of `psephos election draft`, and its logo, pictures and documents. */
   'draft.json': 'kept',
@@ -54,6 +59,8 @@ const ELECTION_FILES = {
   'credentials.roll-*': 'codes',
   /** The registers of other registrars' rolls, of exchanges and of motions. */
   'register-*': 'register',
+  /** The codes and registers that are still encrypted with a replaced key (`old-files.ts`). */
+  'old-key-*': 'aside',
   /** Rolls are public. */
   'rolls.json': 'kept',
   'roll-of-others.json': 'kept',
@@ -75,7 +82,7 @@ const ELECTION_FILES = {
   /** The former versions of these three files, if they miscounted the quorum. */
   'superseded-*': 'kept',
   'afterwards.json': 'kept',
-} as const satisfies Record<string, FileGroupId | 'kept' | 'mixed'>
+} as const satisfies Record<string, FileClass>
 
 type Matching<Pattern> = Pattern extends `${infer Start}*` ? `${Start}${string}` : Pattern
 
@@ -85,7 +92,7 @@ export function fileIn(folder: string, name: Matching<keyof typeof ELECTION_FILE
 }
 
 /** Returns the group of a file in an election's folder; undefined if the file is not declared. */
-export function groupOfFile(name: string): FileGroupId | 'kept' | 'mixed' | undefined {
+export function groupOfFile(name: string): FileClass | undefined {
   return Object.entries(ELECTION_FILES).find(([pattern]) => matches(name, pattern))?.[1]
 }
 
@@ -94,12 +101,24 @@ export function keyKindOf(segments: readonly string[]): SecretKind | 'plain' {
   const [top = '', name = top] = [segments[0], segments.at(-1)]
   const group = groupOfFile(top)
   if (group === undefined) return 'codes'
-  if (PLAIN_COMPANIONS.some((pattern) => matches(name, pattern))) return 'plain'
+  if (group === 'aside' || PLAIN_COMPANIONS.some((pattern) => matches(name, pattern))) return 'plain'
 
   // Each set of codes has its registers.
   if (group === 'mixed' || group === 'codes')
     return GROUP_KEYS[REGISTER_FILES.includes(name) ? 'register' : 'codes']
   return GROUP_KEYS[group]
+}
+
+/** Lists the files below a directory, with `/` between the parts of their paths. */
+export async function filesBelow(directory: string): Promise<readonly string[]> {
+  const files: string[] = []
+  for (const entry of existsSync(directory) ? await readdir(directory, { withFileTypes: true }) : []) {
+    const { name } = entry
+    if (entry.isDirectory())
+      files.push(...(await filesBelow(join(directory, name))).map((one) => `${name}/${one}`))
+    else if (!name.startsWith('.')) files.push(name)
+  }
+  return files
 }
 
 function matches(name: string, pattern: string): boolean {

@@ -8,6 +8,7 @@
  *     organiser.json, files/      the name, logo and colour for new drafts
  *     columns.json                what the columns of imported lists meant
  *     keys/OFFICE/OFFICE.key      an encrypted key of an administrator or registrar, with its card
+ *     keys/old/                   the keys that the clerk has replaced
  *     elections/UUID/             an election's files (see `election.ts`)
  */
 import { readdir, rm } from 'node:fs/promises'

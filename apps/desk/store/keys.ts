@@ -34,6 +34,11 @@ export interface HeldOffice {
   readonly isBackedUp: boolean
 }
 
+/** A key file, with what its card says. */
+export interface StoredKey extends Omit<HeldOffice, 'isBackedUp'> {
+  readonly path: string
+}
+
 export function keyPath({ path }: DeskFolder, office: DeskOffice): string {
   return join(path, 'keys', office, `${office}.key`)
 }
@@ -47,13 +52,17 @@ export async function heldOffices(folder: DeskFolder): Promise<readonly HeldOffi
   const { backups } = await folder.settings.read()
   const held = OFFICES.map(async (office): Promise<readonly HeldOffice[]> => {
     const path = keyPath(folder, office)
-    const cardPath = cardFileOf(path)
     if (!existsSync(path)) return []
-    const { name, publicKey } = ofFile(cardPath, decodeCard(await readDeskFile(cardPath, MAX_CARD_BYTES)))
     const isBackedUp = backups[office] === toHex(sha256(await readDeskFile(path, MAX_KEY_FILE_BYTES)))
-    return [{ office, name, publicKey: fromHex(publicKey)!, isBackedUp }]
+    return [{ ...(await loadHolder(path, office)), isBackedUp }]
   })
   return (await Promise.all(held)).flat()
+}
+
+export async function loadHolder(path: string, office: DeskOffice): Promise<StoredKey> {
+  const cardPath = cardFileOf(path)
+  const { name, publicKey } = ofFile(cardPath, decodeCard(await readDeskFile(cardPath, MAX_CARD_BYTES)))
+  return { office, name, publicKey: fromHex(publicKey)!, path }
 }
 
 /** Creates the key of an office. Fails if there is one already. */
@@ -91,13 +100,21 @@ async function inNewDirectory(
 }
 
 /** Decrypts the key of an office. Returns undefined if the passphrase is wrong. */
-export async function openKey(
+export function openKey(
   folder: DeskFolder,
   office: DeskOffice,
   passphrase: string,
 ): Promise<Uint8Array | undefined> {
+  return unlockKey({ office, path: keyPath(folder, office) }, passphrase)
+}
+
+/** Like {@link openKey}, for any key file. */
+export async function unlockKey(
+  { office, path }: Pick<StoredKey, 'office' | 'path'>,
+  passphrase: string,
+): Promise<Uint8Array | undefined> {
   try {
-    return await loadKey(keyPath(folder, office), office, async () => normalisePassphrase(passphrase))
+    return await loadKey(path, office, async () => normalisePassphrase(passphrase))
   } catch (error) {
     if (error instanceof Error && 'code' in error && error.code === 'passphrase-wrong') return undefined
     throw error

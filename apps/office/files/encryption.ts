@@ -92,7 +92,23 @@ async function* encrypt(kind: SecretKind, key: Uint8Array, chunks: FileChunks): 
 export function plainBytes(path: string, stored: Uint8Array): Uint8Array {
   const kind = kindIn(stored)
   if (kind === undefined) return stored
-  const key = keyFor(path, kind)
+  const plain = decrypt(kind, keyFor(path, kind), stored)
+  if (plain !== undefined) return plain
+  throw new OfficeError('desk-damaged', `${path} is damaged, or is another registrar's file`)
+}
+
+/** Returns a file's bytes under another registrar's private key; undefined unless the `old` one opens them. */
+export function reencrypt(
+  stored: Uint8Array,
+  old: Uint8Array,
+  present: Uint8Array,
+): AsyncIterable<Uint8Array> | undefined {
+  const kind = kindIn(stored)
+  const plain = kind && decrypt(kind, deriveFileKey(old, kind), stored)
+  return kind && plain && encrypt(kind, deriveFileKey(present, kind), [plain])
+}
+
+function decrypt(kind: SecretKind, key: Uint8Array, stored: Uint8Array): Uint8Array | undefined {
   const body = stored.subarray(firstLineOf(kind).length)
   try {
     const nonce = body.subarray(0, NONCE_BYTES)
@@ -100,19 +116,27 @@ export function plainBytes(path: string, stored: Uint8Array): Uint8Array {
     const plain = cipher.setAuthTag(body.subarray(-TAG_BYTES)).update(body.subarray(NONCE_BYTES, -TAG_BYTES))
     cipher.final()
     return new Uint8Array(plain.buffer, plain.byteOffset, plain.length)
-  } catch (error) {
-    throw new OfficeError('desk-damaged', `${path} is damaged, or is another registrar's file`, error)
+  } catch {
+    return undefined
   }
 }
 
 /** Throws a {@link LockedError} if reading the file would. */
 export async function requireUnlocked(path: string): Promise<void> {
-  const file = mountOf(path) && (await open(path, 'r').catch(() => undefined))
-  if (file === undefined) return
+  const kind = mountOf(path) && (await loadKind(path))
+  if (kind !== undefined) keyFor(path, kind)
+}
+
+export async function isEncryptedFile(path: string): Promise<boolean> {
+  return (await loadKind(path)) !== undefined
+}
+
+async function loadKind(path: string): Promise<SecretKind | undefined> {
+  const file = await open(path, 'r').catch(() => undefined)
+  if (file === undefined) return undefined
   const head = new Uint8Array(firstLineOf('register').length)
   await file.read(head, 0, head.length, 0).finally(() => file.close())
-  const kind = kindIn(head)
-  if (kind !== undefined) keyFor(path, kind)
+  return kindIn(head)
 }
 
 function keyFor(path: string, kind: SecretKind): Uint8Array {

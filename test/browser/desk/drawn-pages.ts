@@ -134,7 +134,7 @@ function drawDrafts(album: Album): Promise<void> {
 
     // Mistakes in forms.
     await album.post(browser, 'new-meeting', formFields((await browser.open('new-meeting')).text))
-    for (const path of ['key', 'invitation', 'restore', 'unlock'])
+    for (const path of ['key', 'replace-key', 'invitation', 'restore', 'unlock'])
       await album.post(browser, path, { office: 'registrar' })
   })
 }

@@ -1,10 +1,10 @@
 /**
  * Saves a vote's folders as one hand-over file from the registrar to itself, and restores them. Its parts are
- * named `UUID/PATH`. Only this file has the codes, because nobody could delete them from a file that was sent.
+ * named `UUID/PATH`, beside the network and the clerk's old keys.
+ * Only this file has the codes, because nobody could delete them from a file that was sent.
  */
 
-import { existsSync } from 'node:fs'
-import { readdir } from 'node:fs/promises'
+import { readFile } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { toHex } from '../../../../core/base/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
@@ -20,7 +20,8 @@ import { isRollOf } from '../../../office/register/codes/roll-forms.ts'
 import { type HandoverFiles, sealHandover } from '../../../office/signing/handover.ts'
 import type { SigningKey } from '../../../office/signing/session.ts'
 import { ElectionFolder } from '../../store/election.ts'
-import { groupOfFile } from '../../store/files.ts'
+import { filesBelow, groupOfFile } from '../../store/files.ts'
+import { packOldKeys, restoreOldKeys } from '../../store/old-keys.ts'
 import { inCodesTurn, inLongTurn } from '../../store/turns.ts'
 import type { Desk } from '../desk.ts'
 import { type PublishedElection, recordsOf, resolveElection } from '../members.ts'
@@ -50,11 +51,11 @@ export async function makeBackup(
     if (acceptedRoll) await settleCodes(new ElectionFolder(desk.folder, folder.uuid), acceptedRoll)
   const editions = await editionsOf(desk, election)
   const ids = editions.flatMap(({ voteId, lineage }) => [voteId, ...lineage.map(({ draft }) => draft.uuid)])
-  const parts = { ...(await networkParts(desk)) }
+  const parts = { ...(await networkParts(desk)), ...(await packOldKeys(desk.folder)) }
   for (const id of new Set(ids)) {
     const { path } = new ElectionFolder(desk.folder, id)
     for (const name of (await filesBelow(path)).filter(isBackedUp))
-      parts[`${id}/${name}`] = await readInput(join(path, name), HANDOVER_BYTES_MAX)
+      parts[`${id}/${name}`] = await loadPart(path, name)
   }
   const { networkId } = desk.network!.trust
   const file = sealHandover(
@@ -66,21 +67,15 @@ export async function makeBackup(
   return file
 }
 
+/** The files of an old key stay encrypted, because the desk cannot open them. */
+function loadPart(folder: string, name: string): Promise<Uint8Array> {
+  const path = join(folder, name)
+  return groupOfFile(name) === 'aside' ? readFile(path) : readInput(path, HANDOVER_BYTES_MAX)
+}
+
 async function noteSaved(edition: PublishedElection): Promise<void> {
   const savedCodes = await codesVersion(edition)
   if (savedCodes) await edition.folder.progress.change((progress) => ({ ...progress, savedCodes }))
-}
-
-/** Lists the files below a directory, with `/` between the parts of their paths. */
-export async function filesBelow(directory: string): Promise<readonly string[]> {
-  const files: string[] = []
-  for (const entry of existsSync(directory) ? await readdir(directory, { withFileTypes: true }) : []) {
-    const { name } = entry
-    if (entry.isDirectory())
-      files.push(...(await filesBelow(join(directory, name))).map((one) => `${name}/${one}`))
-    else if (!name.startsWith('.')) files.push(name)
-  }
-  return files
 }
 
 function isBackedUp(name: string): boolean {
@@ -96,6 +91,7 @@ export async function restoreBackup(
   election: PublishedElection,
   parts: HandoverFiles,
 ): Promise<void> {
+  await restoreOldKeys(desk.folder, parts)
   const takesCodes = needsCodes(await editionsOf(desk, election))
   for (const id of new Set(
     Object.keys(parts)

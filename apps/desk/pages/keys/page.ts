@@ -18,12 +18,25 @@ import {
   type HeldOffice,
   heldKey,
   heldOffices,
+  isRemoved,
+  keyPath,
   nameInNetwork,
   OFFICES,
   storeKey,
+  unlockKey,
 } from '../../store/keys.ts'
 import type { SubmittedForm } from '../forms.ts'
-import { actions, heading, linkButton, paragraph, remark, section, stack } from '../frame/components.ts'
+import {
+  actions,
+  heading,
+  link,
+  linkButton,
+  paragraph,
+  remark,
+  section,
+  stack,
+  withLink,
+} from '../frame/components.ts'
 import { savedFile } from '../frame/downloads.ts'
 import { codeOf } from '../frame/errors.ts'
 import { button, field, fileForm, hidden, postForm } from '../frame/fields.ts'
@@ -36,6 +49,7 @@ import {
   linkTo,
   type PageResponse,
 } from '../page.ts'
+import { findOldKeys } from './replace.ts'
 
 export const keysPage: DeskPage = { path: 'keys', show: showKeys }
 export const keyPage: DeskPage = {
@@ -73,7 +87,16 @@ async function showKeys(request: DeskPageRequest): Promise<DeskScreen> {
         : await standingOf(request, one),
     ])
   })
-  return { title: texts.keys.title, body: [paragraph(texts.keys.story), await Promise.all(parts)] }
+  const t = texts.replaceKey
+  const links = [
+    held.length > 0 && paragraph(withLink(t.forgotten, 'replace-key', t.title)),
+    (await findOldKeys(request)).length > 0 && paragraph(link(linkTo('replace-key', { found: 1 }), t.found)),
+  ]
+  const isPractice = request.network?.trust.genesis.practice === true
+  return {
+    title: texts.keys.title,
+    body: [paragraph(texts.keys.story), await Promise.all(parts), !isPractice && links],
+  }
 }
 
 async function standingOf(
@@ -85,6 +108,11 @@ async function standingOf(
   if (reading.value === undefined) return paragraph(t.unknownOffice({ name }))
   const known = nameInNetwork(reading.value, office, publicKey)
   if (known !== undefined) return paragraph(t.inOffice({ name: known }))
+  if (isRemoved(reading.value, office, publicKey))
+    return stack([
+      paragraph(texts.successor.removed),
+      paragraph(linkButton(linkTo('replace-key', { office }), texts.replaceKey.title)),
+    ])
   return stack([
     paragraph(linkButton('reply', texts.invitation.reply)),
     paragraph(t.notInOffice({ name })),
@@ -153,7 +181,14 @@ function getting(
 
 async function submit(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
   const office = officeOf(form.text('office'))
-  if (await heldKey(request.folder, office)) return { goTo: 'keys' }
+  if (await heldKey(request.folder, office)) {
+    // A double click sends the form again, with the passphrase of the key that it has just stored.
+    const typed = form.exact('passphrase') || form.exact('file-passphrase')
+    const isRepeated =
+      (await unlockKey({ office, path: keyPath(request.folder, office) }, typed)) !== undefined
+    return { goTo: isRepeated ? 'backup' : linkTo('replace-key', { office }) }
+  }
+
   const errors = await (form.text('does') === 'take' ? takeFile : takeNew)(request, office, form)
   return Object.keys(errors).length > 0 ? getting(request, office, errors, form) : { goTo: 'backup' }
 }

@@ -26,7 +26,7 @@ import { isKeyOf, type ReturnKey } from '../../../../core/election/return-codes/
 import { exists } from '../../../../node/home/index.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
 import { OfficeError } from '../../error.ts'
-import { readAs, readText, writeNewFile } from '../../files/read-write.ts'
+import { readAs, readText, replaceFile, writeNewFile } from '../../files/read-write.ts'
 import { RETURN_SECRET_BYTES_MAX, ROLL_BYTES_MAX } from '../../limits.ts'
 import type { SigningKey } from '../../signing/session.ts'
 import { RETURN_SECRET_FILE } from './credentials-file.ts'
@@ -78,6 +78,20 @@ export async function writeReturnSecret(
   const drawn = randomScalar(systemRandom)
   const secret = key === undefined ? `${drawn}` : encrypted(drawn, election, key)
   await writeNewFile(join(directory, RETURN_SECRET_FILE), `${JSON.stringify({ election, secret })}\n`, 0o600)
+}
+
+/** Encrypts the secrets of an `old` key in a directory of codes with its successor's key. */
+export async function reencryptSecrets(
+  directory: string,
+  old: SigningKey,
+  successor: SigningKey,
+): Promise<void> {
+  for (const own of await returnSecretsIn(directory)) {
+    const { election, stored, file } = own
+    if (typeof stored === 'bigint' || stored.registrar !== toHex(old.publicKey)) continue
+    const secret = encrypted(secretOf(own, old), election, successor)
+    await replaceFile(file, `${JSON.stringify({ election, secret })}\n`, 0o600)
+  }
 }
 
 function encrypted(secret: bigint, election: string, key: SigningKey): Encrypted {

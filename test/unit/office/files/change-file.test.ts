@@ -9,8 +9,8 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { basename, join } from 'node:path'
-import { filesBelow } from '../../../../apps/desk/model/safekeeping/backup.ts'
 import { FILE_GROUPS } from '../../../../apps/desk/store/file-groups.ts'
+import { filesBelow } from '../../../../apps/desk/store/files.ts'
 import { changeFile } from '../../../../apps/office/files/change-file.ts'
 import { TEMPORARY_NAME } from '../../../../node/system/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'

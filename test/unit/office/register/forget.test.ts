@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { filesBelow } from '../../../../apps/desk/model/safekeeping/backup.ts'
+import { filesBelow } from '../../../../apps/desk/store/files.ts'
 import {
   codesIn,
   forgetCredentials,

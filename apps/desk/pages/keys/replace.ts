@@ -1,0 +1,201 @@
+/**
+ * The page for a forgotten passphrase or a removed key. It puts the old key aside, so that the clerk can get a new
+ * one, and takes the old key or its files back if the passphrase turns up.
+ */
+import { equalBytes, toHex } from '../../../../core/base/index.ts'
+import { inTurn } from '../../../office/files/change-file.ts'
+import { html } from '../../../office/format/html.ts'
+import type { SigningKey } from '../../../office/signing/session.ts'
+import {
+  heldKey,
+  heldOffices,
+  isRemoved,
+  keyPath,
+  nameInNetwork,
+  OFFICES,
+  type StoredKey,
+  unlockKey,
+} from '../../store/keys.ts'
+import { bringFilesBack, hasFilesAside } from '../../store/old-files.ts'
+import { listOldKeys, putKeyAside, useKeyAgain } from '../../store/old-keys.ts'
+import type { SubmittedForm } from '../forms.ts'
+import {
+  actions,
+  details,
+  heading,
+  linkButton,
+  list,
+  type PageContent,
+  paragraph,
+  withLink,
+} from '../frame/components.ts'
+import { button, checkbox, field, fieldGroup, hidden, postForm } from '../frame/fields.ts'
+import { unlocked, unlockField } from '../frame/unlock.ts'
+import {
+  type DeskPage,
+  type DeskPageRequest,
+  type DeskScreen,
+  type FieldErrors,
+  linkTo,
+  type PageResponse,
+  type ScreenNotice,
+} from '../page.ts'
+
+const PATH = 'replace-key'
+
+export const replaceKeyPage: DeskPage = {
+  path: PATH,
+  show: async (request) => (isPractice(request) ? { goTo: 'keys' } : drawScreen(request)),
+  submit: async (request, form) => {
+    if (isPractice(request)) return { goTo: 'keys' }
+    if (request.work.isRunning) return drawScreen(request, { '': request.texts.replaceKey.busy })
+    return inTurn(request.folder.path, () =>
+      (form.text('does') === 'reopen' ? reopen : putAside)(request, form),
+    )
+  },
+}
+
+function isPractice({ network }: DeskPageRequest): boolean {
+  return network?.trust.genesis.practice === true
+}
+
+/** Leads here from any page that has refused a passphrase, and from all pages while a key is removed. */
+export async function findKeyNotices(
+  { texts, folder, network }: DeskPageRequest,
+  path: string,
+  errors: FieldErrors = {},
+): Promise<readonly ScreenNotice[]> {
+  const t = texts.replaceKey
+  const notice = (sentence: string, query = {}): readonly ScreenNotice[] => [
+    { rank: 'act', deadline: 0, content: paragraph(withLink(sentence, linkTo(PATH, query), t.title)) },
+  ]
+  if (network === undefined || path === PATH) return []
+  if (errors.passphrase === texts.errors['passphrase-wrong']) return notice(t.forgotten)
+  if (path === 'keys') return []
+
+  for (const { office, publicKey } of await heldOffices(folder).catch(() => [])) {
+    // A desk whose keys are among the last known members never waits for the network here.
+    if (nameInNetwork({ next: network.members }, office, publicKey) !== undefined) continue
+    const offices = (await network.offices()).value
+    if (offices && isRemoved(offices, office, publicKey)) return notice(t.removed[office], { office })
+  }
+  return []
+}
+
+async function drawScreen(request: DeskPageRequest, errors: FieldErrors = {}): Promise<DeskScreen> {
+  const { texts, folder, query } = request
+  const t = texts.replaceKey
+  const frame = { title: t.title, back: ['keys', texts.keys.title] as const, errors }
+  if (query.done !== undefined)
+    return { ...frame, body: [paragraph(t.reopened), paragraph(linkButton('elections', texts.continue))] }
+
+  const held = await heldOffices(folder)
+  const isRegistrar = held.some(({ office }) => office === 'registrar')
+  const ticks = held.map(({ office, publicKey }) => [
+    hidden(`${office}-key`, toHex(publicKey)),
+    checkbox(office, texts.keys.offices[office], query.office === office),
+  ])
+  const replacing = [
+    paragraph(t.story),
+    heading(t.lostTitle),
+    list([t.lostRights, isRegistrar && t.lostCodes, isRegistrar && t.lostRegisters]),
+    heading(t.stepsTitle),
+    list([t.stepKey, t.stepCard, t.stepSuccessor, isRegistrar && t.stepRegister], 'numbers'),
+    postForm(PATH, [fieldGroup(html`${t.which}`, ticks), actions(button(t.putAside, 'aside'))]),
+  ]
+  const old = await findOldKeys(request)
+  const isOpen =
+    query.found !== undefined || held.length === 0 || (errors.old ?? errors.passphrase) !== undefined
+  return {
+    ...frame,
+    body: [
+      old.length > 0 && details(t.found, await drawReopening(request, errors), isOpen),
+      held.length > 0 ? replacing : paragraph(linkButton('keys', texts.keys.title, 'secondary')),
+    ],
+  }
+}
+
+async function drawReopening(request: DeskPageRequest, errors: FieldErrors): Promise<PageContent> {
+  const { texts, folder, network } = request
+  const t = texts.replaceKey
+  const [own, offices] = [await heldKey(folder, 'registrar'), (await network?.offices())?.value]
+  // While the old key holds its office, it comes back itself, and its files stay as they are.
+  const isLeft = ({ office, publicKey }: StoredKey): boolean =>
+    office === 'registrar' && !(offices && nameInNetwork(offices, office, publicKey))
+  const needsNewKey =
+    errors.passphrase !== undefined || (own !== undefined && (await listOldKeys(folder)).some(isLeft))
+  return postForm(PATH, [
+    paragraph(t.foundStory),
+    field(
+      { name: 'old', label: t.oldPassphrase, type: 'password', more: { autocomplete: 'new-password' } },
+      errors,
+    ),
+    needsNewKey &&
+      (await unlockField(
+        { ...request, texts: { ...texts, passphrase: t.newPassphrase } },
+        'registrar',
+        errors,
+      )),
+    actions(button(t.reopen, 'reopen', 'secondary')),
+  ])
+}
+
+/** The desk's own key can have files aside, too: after an interruption, or if the clerk has imported it again. */
+export async function findOldKeys({
+  folder,
+}: Pick<DeskPageRequest, 'folder'>): Promise<readonly StoredKey[]> {
+  const own = (await heldOffices(folder)).find(({ office }) => office === 'registrar')
+  return [
+    ...(await listOldKeys(folder)),
+    ...(own && (await hasFilesAside(folder, own.publicKey))
+      ? [{ ...own, path: keyPath(folder, own.office) }]
+      : []),
+  ]
+}
+
+async function putAside(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
+  const { texts, folder, keyring } = request
+  if (!OFFICES.some((office) => form.text(office) === 'yes'))
+    return drawScreen(request, { '': texts.replaceKey.noneChosen })
+
+  keyring.lock()
+  // The form names its keys, so that a second click or an old window leaves a new key alone.
+  for (const { office, publicKey } of await heldOffices(folder))
+    if (form.text(office) === 'yes' && form.text(`${office}-key`) === toHex(publicKey))
+      await putKeyAside(folder, office)
+  return { goTo: 'keys' }
+}
+
+async function reopen(request: DeskPageRequest, form: SubmittedForm): Promise<PageResponse> {
+  const { texts, folder, keyring, network } = request
+  const t = texts.replaceKey
+  const opened: (StoredKey & SigningKey)[] = []
+  for (const key of await findOldKeys(request)) {
+    const privateKey = await unlockKey(key, form.exact('old'))
+    if (privateKey !== undefined) opened.push({ ...key, privateKey })
+  }
+  if (opened.length === 0) return drawScreen(request, { old: texts.errors['passphrase-wrong'] })
+
+  const offices = (await network?.offices())?.value
+  if (offices === undefined) return drawScreen(request, { '': texts.errors['no-peer'] })
+  for (const key of opened) {
+    const own = await heldKey(folder, key.office)
+    if (
+      !nameInNetwork(offices, key.office, key.publicKey) ||
+      (own && nameInNetwork(offices, key.office, own))
+    )
+      continue
+    keyring.lock()
+    await useKeyAgain(folder, key)
+  }
+
+  for (const key of opened) {
+    if (!(await hasFilesAside(folder, key.publicKey))) continue
+    const own = await heldKey(folder, 'registrar')
+    if (own === undefined) return drawScreen(request, { '': t.needsKey })
+    const present = equalBytes(own, key.publicKey) ? { key } : await unlocked(request, 'registrar', form)
+    if ('errors' in present) return drawScreen(request, present.errors)
+    await bringFilesBack(folder, key, present.key)
+  }
+  return { goTo: linkTo(PATH, { done: 1 }) }
+}

@@ -1,0 +1,108 @@
+/**
+ * Puts the codes and registers of a replaced registrar's key aside, and brings them back. Meanwhile, the desk lacks
+ * them as a lost desk does, and takes a colleague's register. They lie in `old-key-KEY-NUMBER/`, which has the layout
+ * of the election's folder. Each step moves or replaces one file or directory, so interrupted work can be repeated.
+ */
+import { existsSync } from 'node:fs'
+import { readdir, readFile, rmdir, stat } from 'node:fs/promises'
+import { dirname, join } from 'node:path'
+import { buffer } from 'node:stream/consumers'
+import { equalBytes, toHex } from '../../../core/base/index.ts'
+import { moveDurably } from '../../../node/system/index.ts'
+import { isEncryptedFile, reencrypt } from '../../office/files/encryption.ts'
+import { makePrivateDirectory, replaceFile } from '../../office/files/read-write.ts'
+import { ADDED_FILE, mergeNotes } from '../../office/register/codes/changes/added.ts'
+import { reencryptSecrets } from '../../office/register/codes/return-secret.ts'
+import type { SigningKey } from '../../office/signing/session.ts'
+import { ElectionFolder, electionsIn } from './election.ts'
+import { fileIn, filesBelow, keyKindOf } from './files.ts'
+import type { DeskFolder } from './folder.ts'
+import { inCodesTurn } from './turns.ts'
+
+/** The key is shortened, because Windows limits the length of paths. */
+function prefixOf(publicKey: Uint8Array): `old-key-${string}` {
+  return `old-key-${toHex(publicKey).slice(0, 8)}-`
+}
+
+/** Returns the numbers of a key's directories, the newest first. */
+async function findNumbers({ path }: ElectionFolder, publicKey: Uint8Array): Promise<readonly number[]> {
+  const prefix = prefixOf(publicKey)
+  const names = (await readdir(path)).filter((name) => name.startsWith(prefix))
+  return names.map((name) => Number(name.slice(prefix.length))).sort((a, b) => b - a)
+}
+
+async function listFolders(desk: DeskFolder): Promise<readonly ElectionFolder[]> {
+  return (await electionsIn(desk)).map((uuid) => new ElectionFolder(desk, uuid))
+}
+
+export async function hasFilesAside(desk: DeskFolder, publicKey: Uint8Array): Promise<boolean> {
+  for (const folder of await listFolders(desk))
+    if ((await findNumbers(folder, publicKey)).length > 0) return true
+  return false
+}
+
+/** Moves the encrypted files of all elections. It needs no private key. */
+export async function putFilesAside(desk: DeskFolder, publicKey: Uint8Array): Promise<void> {
+  for (const folder of await listFolders(desk))
+    await inCodesTurn(folder, async () => {
+      const [last = 0] = await findNumbers(folder, publicKey)
+      const aside = fileIn(folder.path, `${prefixOf(publicKey)}${last + 1}`)
+      for (const name of await findEncrypted(folder.path)) {
+        await makePrivateDirectory(dirname(join(aside, name)))
+        await moveDurably(join(folder.path, name), join(aside, name))
+      }
+    })
+}
+
+/** Finds the encrypted files. A set of codes counts as one, with its roll, unless a release has left it plain. */
+async function findEncrypted(folder: string): Promise<readonly string[]> {
+  const files = (await filesBelow(folder)).filter((name) => keyKindOf(name.split('/')) !== 'plain')
+  const encrypted = new Set<string>()
+  for (const name of files) if (await isEncryptedFile(join(folder, name))) encrypted.add(name)
+
+  const topOf = (name: string): string => name.split('/')[0] ?? ''
+  const partlyPlain = new Set(files.filter((name) => !encrypted.has(name)).map(topOf))
+  return [...new Set([...encrypted].map((name) => (partlyPlain.has(topOf(name)) ? name : topOf(name))))]
+}
+
+/** Encrypts the files of an `old` key with the `present` one, and moves them back. Newer files stay. */
+export async function bringFilesBack(desk: DeskFolder, old: SigningKey, present: SigningKey): Promise<void> {
+  for (const folder of await listFolders(desk))
+    for (const number of await findNumbers(folder, old.publicKey))
+      await inCodesTurn(folder, async () => {
+        const aside = fileIn(folder.path, `${prefixOf(old.publicKey)}${number}`)
+        await moveBack(aside, folder.path, async (path) => {
+          if (!equalBytes(old.publicKey, present.publicKey)) await reencryptAll(path, old, present)
+        })
+
+        // Voters who were added meanwhile are noted beside the colleague's register.
+        const added = fileIn(folder.path, ADDED_FILE)
+        if (existsSync(added) && (await folder.roll()))
+          await mergeNotes(folder.credentials, await readFile(added))
+      })
+}
+
+async function moveBack(from: string, to: string, prepare: (path: string) => Promise<void>): Promise<void> {
+  for (const entry of await readdir(from, { withFileTypes: true })) {
+    const [source, target] = [join(from, entry.name), join(to, entry.name)]
+    if (!existsSync(target)) {
+      await prepare(source)
+      await moveDurably(source, target)
+    } else if (entry.isDirectory() && !existsSync(join(source, 'roll.json'))) {
+      // Only a part of this set of codes was moved. Two different sets must never mix.
+      await moveBack(source, target, prepare)
+    }
+  }
+
+  if ((await readdir(from)).length === 0) await rmdir(from)
+}
+
+async function reencryptAll(path: string, old: SigningKey, present: SigningKey): Promise<void> {
+  const isDirectory = (await stat(path)).isDirectory()
+  for (const file of isDirectory ? (await filesBelow(path)).map((name) => join(path, name)) : [path]) {
+    const chunks = reencrypt(await readFile(file), old.privateKey, present.privateKey)
+    if (chunks !== undefined) await replaceFile(file, await buffer(chunks), 0o600)
+  }
+
+  if (isDirectory) await reencryptSecrets(path, old, present)
+}

@@ -1,0 +1,151 @@
+/** A clerk replaces a key whose passphrase is forgotten, or that the network has removed. */
+import { strict as assert } from 'node:assert'
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { FILE_GROUPS } from '../../../apps/desk/store/file-groups.ts'
+import { filesBelow } from '../../../apps/desk/store/files.ts'
+import { saveOfficeKey } from '../../../apps/office/signing/keys.ts'
+import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
+import { succeeded } from '../../support/desk/ballot-papers.ts'
+import { type DeskBrowser, type DeskReply, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
+import { allFields } from '../../support/desk/draft-editor.ts'
+import { duePages, replaceRegistrar } from '../../support/desk/ending.ts'
+import { filesWithSecrets, plainCodes } from '../../support/desk/plain-codes.ts'
+import { bringList } from '../../support/desk/registrar.ts'
+import { codesIn, LIST, type SparesScene, withSpares } from '../../support/desk/spares.ts'
+import { agreeOn, succeeding } from '../../support/ledger/endings.ts'
+import { privateKeyOf } from '../../support/ledger/ledger-builders.ts'
+
+const NEW_PASSPHRASE = 'six red pears'
+const BOTH = { administrator: 'yes', registrar: 'yes' }
+const SETTINGS = {
+  language: 'en',
+  page: 'https://vote.example/',
+  contact: 'Town hall, 21 0555 0100',
+  date: '2027-04-19',
+}
+
+/** The desk makes the codes and the letters, and the second registrar signs. Returns the first code. */
+async function makeLetters(scene: SparesScene): Promise<string> {
+  const { browser, uuid: election, folder, save } = scene
+  await bringList(browser, election, LIST)
+  await browser.send('codes', { election, passphrase })
+  await save('register.csv', readFileSync(plainCodes(folder, election, 'register.csv')))
+  succeeded(
+    await scene.cosign(await save('roll.json', readFileSync(plainCodes(folder, election, 'roll.json')))),
+  )
+  await (await scene.restart()).send('letters', { election, ...SETTINGS })
+  return codesIn(plainCodes(folder, election, 'credentials.csv'))[0] ?? ''
+}
+
+async function putAside(browser: DeskBrowser, page = 'replace-key'): Promise<DeskReply> {
+  const ticks = page === 'replace-key' ? BOTH : {}
+  return browser.post('replace-key', {
+    ...allFields((await browser.open(page)).text),
+    ...ticks,
+    does: 'aside',
+  })
+}
+
+async function giveKey({ folder }: SparesScene, name: string): Promise<void> {
+  const path = join(folder, 'keys/registrar/registrar.key')
+  mkdirSync(dirname(path))
+  const protection = { passphrase: NEW_PASSPHRASE, scryptN: MIN_SCRYPT_N }
+  await saveOfficeKey(path, privateKeyOf(name), { office: 'registrar', name }, protection)
+}
+
+async function loadContents(folder: string): Promise<readonly string[]> {
+  return (await filesBelow(folder)).map((name) => readFileSync(join(folder, name), 'hex')).sort()
+}
+
+describe('the page "Replace my key"', () => {
+  it('follows a wrong passphrase, deletes nothing, and takes the keys back when the passphrase turns up', () =>
+    withSpares(async (scene) => {
+      const { uuid: election, folder } = scene
+      const code = await makeLetters(scene)
+      const browser = await scene.restart({ unlocks: false })
+      assert.match(
+        (await browser.post('unlock', { passphrase: 'x' })).text,
+        /href="replace-key">Replace my key/,
+      )
+      const { text } = await browser.post('key', { office: 'registrar', passphrase: NEW_PASSPHRASE })
+      assert.match(text, /Replace my key.*What you lose.*voting codes.*registers.*What to do next/s)
+      assert.equal((await browser.post('replace-key', { does: 'aside' })).status, 422)
+
+      const before = await loadContents(folder)
+      assert.equal((await putAside(browser)).text.match(/You have no key for this role/g)?.length, 2)
+      assert.deepEqual(await loadContents(folder), before)
+      for (const group of [FILE_GROUPS.codes, FILE_GROUPS.register])
+        assert.match((await group.find(join(folder, 'elections', election))).join(), /old-key-/)
+
+      // An old window does not replace the new key.
+      await giveKey(scene, 'registrar 3')
+      assert.match(
+        (await browser.post('replace-key', { ...allFields(text), ...BOTH, does: 'aside' })).text,
+        /registrar 3/,
+      )
+
+      assert.equal((await browser.post('replace-key', { does: 'reopen', old: 'x' })).status, 422)
+      assert.match(
+        (await browser.post('replace-key', { does: 'reopen', old: passphrase })).text,
+        /taken back/,
+      )
+      assert.match((await browser.open('keys')).text, /administrator 1.*registrar 1/s)
+      assert.ok(
+        (await (await scene.restart()).open(`letters-file?election=${election}&batch=1`)).text.includes(code),
+      )
+      assert.equal(readdirSync(join(folder, 'keys/old')).length, 1)
+    }))
+
+  it("follows a removed key, lets the successor go on, and opens the old key's files from a backup", () =>
+    withSpares(
+      async (scene) => {
+        const { uuid: election, folder, chain, path } = scene
+        const code = await makeLetters(scene)
+        const batch = `letters-file?election=${election}&batch=1`
+        const letters = (await (await scene.restart()).open(batch)).text
+        replaceRegistrar(chain, 'registrar 1', 'registrar 3')
+        let browser = await scene.restart({ unlocks: false })
+        for (const page of [`election?election=${election}`, 'keys'])
+          assert.match((await browser.open(page)).text, /href="replace-key\?office=registrar"/, page)
+        assert.match((await putAside(browser, 'replace-key?office=registrar')).text, /administrator 1/)
+        assert.match(
+          (await browser.post('replace-key', { does: 'reopen', old: passphrase })).text,
+          /First get a new key/,
+        )
+
+        await giveKey(scene, 'registrar 3')
+        agreeOn(chain, election, succeeding('registrar', 'registrar 1', 'registrar 3'), ['registrar 2'])
+        browser = await scene.restart({ unlocks: false })
+        assert.ok((await duePages(browser, election)).includes('restore'))
+        const own = { election, passphrase: NEW_PASSPHRASE }
+        const files = { roll: readFileSync(path('roll.json')), register: readFileSync(path('register.csv')) }
+        await browser.post('restore', { ...own, ...files, trust: 'yes' })
+        assert.match((await browser.open(`register?election=${election}&plain=registers`)).text, /Dora/)
+
+        const file = (await browser.post('save-codes', own)).bytes
+        for (const lost of ['elections', 'keys/old']) rmSync(join(folder, lost), { recursive: true })
+        await browser.post('restore', { ...own, file })
+        await browser.post('lock', {})
+        const reopen = { does: 'reopen', old: passphrase }
+        assert.match((await browser.post('replace-key', reopen)).text, /Passphrase of your new key/)
+        await browser.post('replace-key', { ...reopen, passphrase: NEW_PASSPHRASE })
+        assert.ok(letters.includes(code) && letters.includes('Check numbers'))
+        assert.equal((await browser.open(batch)).text, letters)
+        assert.deepEqual(filesWithSecrets(folder), [])
+      },
+      { returnCodes: true, paper: true },
+      { trustees: 3 },
+    ))
+
+  it('leaves the plain codes of an earlier release where they are', () =>
+    withSpares(async (scene) => {
+      const { uuid: election, folder } = scene
+      const code = await makeLetters(scene)
+      const credentials = join(folder, 'elections', election, 'credentials')
+      cpSync(plainCodes(folder, election), credentials, { recursive: true })
+
+      await putAside(await scene.restart())
+      assert.ok(readFileSync(join(credentials, 'credentials.csv'), 'utf8').includes(code))
+    }))
+})

@@ -58,6 +58,9 @@ export const CONTACT_LENGTH_MAX = 300
 export const SENDER_LENGTH_MAX = 120
 /** Maximum length of a letter's text at the desk: more than twice what fits on a page. */
 export const LETTER_TEXT_LENGTH_MAX = 12_000
+
+/** Maximum width of the description in a letter, in Latin letters. The letter should stay on one page. */
+export const LETTER_DESCRIPTION_WIDTH_MAX = 300
 /** Maximum number of addresses that a letter gives for the voters' page. More would confuse people. */
 export const PAGES_MAX = 2
 /**

@@ -10,6 +10,7 @@ import type { DraftContent } from '../store/draft.ts'
 import { ElectionFolder } from '../store/election.ts'
 import type { DeskFolder } from '../store/folder.ts'
 import { groupsFile } from '../store/groups.ts'
+import { copyLetters } from '../store/letters.ts'
 import { readOutline } from './listing.ts'
 import type { NetworkCache } from './network-cache.ts'
 
@@ -61,6 +62,7 @@ export async function createGroupFolders(
     await group.progress.change((progress) => ({ ...progress, publisher }))
     await group.draft.change(() => ({ ...common, uuid, name }))
     await saveProofreader(group, proofreader)
+    await copyLetters([folder], group)
   }
   await groupsFile(folder).change((groups) => ({ ...groups, poll: poll.id, elections: [...elections] }))
 }

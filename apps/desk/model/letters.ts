@@ -3,9 +3,12 @@
  * seconds to read. The letters contain all the voting codes, so the cache is cleared soon after its last use.
  */
 import { join } from 'node:path'
+import { statusOf } from '../../../core/ledger/index.ts'
 import { createReadCache } from '../../office/files/read-cache.ts'
 import { type LettersOptions, type ReadyLetters, readLetters } from '../../office/output/letters/letters.ts'
+import { readVotersPapers, type VotersPapers } from '../../office/output/letters/voters-papers.ts'
 import { credentialsIn } from '../../office/register/codes/credentials-file.ts'
+import { type PublishedElection, recordsOf } from './members.ts'
 
 /** How long the letters stay in memory after their last use. This is enough time to print one batch. */
 const KEPT_MS = 60_000
@@ -22,4 +25,11 @@ export async function cachedLetters(
   clearTimeout(leaving)
   leaving = setTimeout(last.forget, KEPT_MS).unref()
   return last.read(files, () => readLetters(directory, options), options)
+}
+
+/** Reads each voter's ballot papers. A plain election has none. */
+export function loadVotersPapers(election: PublishedElection): Promise<VotersPapers> {
+  const records = election.papers ? recordsOf(election) : []
+  const papers = records.map((record) => ({ name: record.draft.name, status: statusOf(record) }))
+  return readVotersPapers(election.folder.credentials, election.folder.uuid, papers)
 }

@@ -19,6 +19,7 @@ import { accessOf, paperSetting } from '../store/draft.ts'
 import { ElectionFolder, type ElectionProgress } from '../store/election.ts'
 import { countedIn, exchangesWithVoters } from '../store/enrolment.ts'
 import { heldOffices, isRemoved } from '../store/keys.ts'
+import { findPaperPlace } from '../store/letters.ts'
 import { mailsSent } from '../store/mail.ts'
 import { rollHash } from '../store/roll-hash.ts'
 import { afterCorrections } from './changes/after-correction.ts'
@@ -93,7 +94,7 @@ export async function loadElection(
     paper: await paperStatus(desk, uuid, recordsOf(published), slowest?.time),
     allowsPaper:
       (slowest && provisionsOf(slowest.record).paper) ??
-      (progress.votingOnPaper || Boolean(progress.letters?.paperPlace) || paperSetting(draft)),
+      (progress.votingOnPaper || Boolean(findPaperPlace(folder, progress, draft)) || paperSetting(draft)),
     printedDeclaration: printedAt(await afterwardsFile(folder).read(), together),
     codeSets: Object.keys(progress.codeSets ?? {}),
     ...(await readFollowUps(desk, published)),

@@ -99,6 +99,7 @@ const PROGRESS = z.looseObject({
       page: z.string(),
       contact: z.string(),
       sender: z.string().optional(),
+      /** Only at a desk without the draft. See `letters.ts`. */
       paperPlace: z.string().optional(),
       /** The date of the letters, such as `2027-04-19`; empty for the day of printing. */
       date: z.string().optional(),

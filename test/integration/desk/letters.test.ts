@@ -1,11 +1,14 @@
 /** Letters with the town's letterhead and its own text, at the desk and by the command. */
 import { strict as assert } from 'node:assert'
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { LETTER_TEXT_LENGTH_MAX, SENDER_LENGTH_MAX } from '../../../apps/office/limits.ts'
-import { succeeded } from '../../support/desk/ballot-papers.ts'
-import { formFields } from '../../support/desk/desk-drafts.ts'
+import { succeeded, withPapers } from '../../support/desk/ballot-papers.ts'
+import { atADesk, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
+import { formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
+import { aCopyOf, anEditor, type DraftEditor, editorOf } from '../../support/desk/draft-editor.ts'
 import { plainCodes } from '../../support/desk/plain-codes.ts'
+import { bringList } from '../../support/desk/registrar.ts'
 import { codesIn } from '../../support/desk/spares.ts'
 import { withTownLetters } from '../../support/desk/town-letters.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
@@ -81,10 +84,10 @@ describe('the letters of a town', () => {
       }
     }))
 
-  it('tell a field from a column of the same name, and give no date to a copy', () =>
+  it('tell a field from a column of the same name', () =>
     withTownLetters(
       'Name,Contact,Greeting\nAda,555,Ms\nBen,556,Mr\n',
-      async ({ browser, uuid: election, folder }) => {
+      async ({ browser, uuid: election }) => {
         await browser.send('letters', { election, ...SETTINGS })
         const text = '{greeting}\n{credential} {page}\nOurs: {contact}\nYours: {Contact}'
         const next = await browser.send('letter-text', { election, text, does: 'continue' })
@@ -92,15 +95,83 @@ describe('the letters of a town', () => {
         const printed = async (): Promise<string> =>
           (await browser.open(`letters-file?election=${election}&batch=1`)).text
         assert.match(await printed(), /Dear <bdi>Ada.*Ours: <bdi>Town hall.*Yours: <bdi>555/)
-        const copy = formFields((await browser.open(`new?from=${election}`)).text)
-        await browser.send('new', { ...copy, voters: 'yes' })
-        const { letters } = JSON.parse(
-          readFileSync(join(folder, 'elections', copy.election!, 'journal.json'), 'utf8'),
-        )
-        assert.deepEqual([letters.sender, letters.date], [SETTINGS.sender, ''])
         await browser.send('letters', { election, ...SETTINGS, contact: '' })
         assert.doesNotMatch(await printed(), /Ours/)
       },
+    ))
+
+  it("give their wording and sender to next year's copy, with or without voters, but no date or place", () =>
+    atADesk(
+      async (scene) => {
+        const { browser } = scene
+        const hold = async ({ election, press, publish }: DraftEditor, name: string, paperPlace: string) => {
+          await press('save', { ...WRITTEN, name, paper: 'yes', paperPlace })
+          assert.ok((await browser.open(`publish?election=${election}`)).text.includes(paperPlace))
+          await publish()
+          await bringList(browser, election, LIST)
+          await browser.send('codes', { election, passphrase })
+          return formFields((await browser.open(`letters?election=${election}`)).text)
+        }
+        const first = await anEditor(scene)
+        const from = first.election
+        await browser.send('letters', { ...(await hold(first, 'Club', 'Hall, until 3 May')), ...SETTINGS })
+        await browser.send('letter-text', { election: from, text: 'Ahoy {voter}\n{credential} {page}' })
+
+        const bare = await aCopyOf(scene, from)
+        assert.match((await browser.open(`trial-letter?election=${bare.election}`)).text, /Market 1.*Ahoy/s)
+        const fields = formFields((await browser.open(`new?from=${from}`)).text)
+        await browser.send('new', { ...fields, voters: 'yes' })
+        const copy = editorOf(scene, fields.election ?? '')
+        const next = await browser.send('letters', await hold(copy, 'Next year', 'Library, until 9 June'))
+        assert.match(next.text, /comes from an earlier election.*Ahoy/s)
+
+        const { text } = await browser.open(`letters-file?election=${copy.election}&batch=1`)
+        assert.match(text, /Market 1.*Ahoy.*Library, until 9 June/s)
+        assert.doesNotMatch(text, /Hall, until/)
+        assert.equal(formFields((await browser.open(`letters?election=${copy.election}`)).text).date, '')
+        const files = ['draft.json', 'journal.json', 'election.json']
+        const withPlace = files.filter((name) =>
+          readFileSync(join(copy.path, name), 'utf8').includes('Library'),
+        )
+        assert.deepEqual(withPlace, ['draft.json'])
+      },
+      { registrars: 1 },
+    ))
+
+  it("name each voter's ballot papers, and say what voters should know, as the e-mails do", () =>
+    withPapers(
+      async ({ browser, id: election, folder, save, as }) => {
+        await bringList(
+          browser,
+          election,
+          'Name,Email,Ward\nAda,ada@athens.example,2\nBen,ben@athens.example,1\n',
+        )
+        await browser.send('codes', { election, passphrase })
+        await browser.send('letters', { election, ...SETTINGS })
+        const letters = (await browser.open(`letters-file?election=${election}&batch=1`)).text
+        assert.deepEqual(
+          letters.replace(/<\/?(?:bdi|strong)>/g, '').match(/(?<=Your ballot papers: )[^<]*/g),
+          ['Mayor and South', 'Mayor and &lt;North&gt;'],
+        )
+        assert.match(letters, /Bring &lt;b&gt; \{code\}\. It rains\. (?:Yes\. )+…</)
+
+        const draft = await save('show.json', succeeded(await as('', 'election', 'show', election, '--json')))
+        const out = `${draft}.html`
+        const options = Object.entries({ ...SETTINGS, draft, out }).flatMap(([name, value]) => [
+          `--${name}`,
+          value,
+        ])
+        succeeded(await runCommand(['credentials', 'letters', plainCodes(folder, election), ...options]))
+        assert.equal(lettersIn(readFileSync(out, 'utf8')), lettersIn(letters))
+
+        // The example needs tested settings, but no server.
+        writeFileSync(join(folder, 'mail-server.json'), JSON.stringify({ version: 1, isTested: true }))
+        const form = formFields((await browser.open(`mailing?election=${election}&mailing=notice`)).text)
+        const example = await browser.send('mailing', { ...form, does: 'text' })
+        assert.match(example.text, /Your ballot papers:\nMayor\nSouth\n\nBring .* \(code\)\. It rains/)
+      },
+      { timeZone: 'Europe/Athens', description: `Bring <b> {code}.\n\nIt rains. ${'Yes. '.repeat(100)}` },
+      { registrars: 1 },
     ))
 
   it('let the clerk delete the codes, and only the codes, as soon as all are printed', () =>

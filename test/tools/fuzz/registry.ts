@@ -164,6 +164,7 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/office/library/registrar.ts openRegistrar': 'openOfficer',
   'apps/office/network/site.ts readSite': 'parsePageAddress, parseSite',
   'apps/office/output/letters/letters.ts readLetters': 'readCredentials, parseRoll',
+  'apps/office/output/letters/voters-papers.ts readVotersPapers': 'readHolders',
   'apps/office/output/mail/recipients.ts readRecipients': 'readHolders',
   'apps/office/register/codes/voters-page.ts readPages': 'parsePageAddress',
   'apps/cli/credential.ts readCredential': 'readSecret, parseLetterLink',

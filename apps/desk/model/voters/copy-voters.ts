@@ -11,38 +11,39 @@ import { readVoterList, type VoterOptions } from '../../../office/reading/voters
 import { tableOf } from '../../../office/register/codes/credentials.ts'
 import { allot } from '../../../office/register/rolls/series/allot.ts'
 import type { ElectionFolder, ElectionProgress, StoredList } from '../../store/election.ts'
+import { copyLetters } from '../../store/letters.ts'
 import { inCodesTurn } from '../../store/turns.ts'
 import { differencesOf, storeList } from './list.ts'
 
 type PaperPlace = Pick<Membership, 'series' | 'number'>
 
-/** Returns an earlier election's list and its settings of the letters. A ballot paper's list is a part of its series' list. */
+/** Returns an earlier election's list. A ballot paper's list is a part of its series' list. */
 export async function inheritedVoters(
   earlier: ElectionFolder,
-  { voters: stored, letters }: ElectionProgress,
+  { voters: stored }: ElectionProgress,
   paper?: PaperPlace,
-): Promise<(Pick<ElectionProgress, 'letters'> & { readonly voters: ListFile }) | undefined> {
+): Promise<{ readonly voters: ListFile } | undefined> {
   // The clerk may have deleted the list.
   if (stored === undefined || !existsSync(join(earlier.path, stored.file))) return undefined
   const whole = { ...stored, bytes: await readInput(join(earlier.path, stored.file), VOTERS_BYTES_MAX) }
   const voters = paper === undefined ? whole : partOf(whole, paper)
-  return voters && { voters, letters: letters?.date ? { ...letters, date: '' } : letters }
+  return voters && { voters }
 }
 
-/** Copies the list of voters and the settings of the letters, unless the election has a list already. */
+/** Copies the list of voters and the wording of the letters, unless the election has its own. */
 export function copyVoters(
   earlier: ElectionFolder,
   election: ElectionFolder,
   paper?: PaperPlace,
 ): Promise<void> {
   return inCodesTurn(election, async () => {
+    await copyLetters([earlier], election)
     if ((await election.progress.read()).voters !== undefined) return
     const inherited = await inheritedVoters(earlier, await earlier.progress.read(), paper)
     if (inherited === undefined) return
     const { bytes, ...voters } = inherited.voters
     const file = await storeList(election, voters.file, bytes)
     await election.progress.change((progress) => ({
-      letters: inherited.letters,
       ...progress,
       voters: { ...voters, file },
     }))

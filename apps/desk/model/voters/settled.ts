@@ -7,6 +7,7 @@ import { equalBytes, toHex } from '../../../../core/base/index.ts'
 import { isDraft, registrarsOf } from '../../../../core/ledger/index.ts'
 import { isFirstPaper, memberOf } from '../../../office/reading/chain/papers.ts'
 import { ElectionFolder, type ElectionProgress } from '../../store/election.ts'
+import { lettersForCopy } from '../../store/letters.ts'
 import type { Desk } from '../desk.ts'
 import { originalsIn, ownRecord, type PublishedElection } from '../members.ts'
 import { codesHomeOf } from '../spares.ts'
@@ -48,7 +49,11 @@ export async function settledFiles(
   const inherited = progress.voters
     ? undefined
     : await inheritedVoters(earlier.folder, earlier.progress, paper)
-  return { ...own, originalMaker, progress: { ...inherited, ...progress } }
+  return {
+    ...own,
+    originalMaker,
+    progress: { ...lettersForCopy(earlier.progress), ...inherited, ...progress },
+  }
 }
 
 async function forRoll(folder: ElectionFolder, hash: string | undefined, writes: boolean): Promise<Settled> {

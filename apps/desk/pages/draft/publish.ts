@@ -134,6 +134,7 @@ export async function planHtml(
     termsHtml(texts, first, [
       poll !== undefined && [texts.publish.groups, listed(poll.names)],
       makers.length > 0 && [texts.publish.maker, listed([...new Set(makers)])],
+      content.paperPlace !== undefined && [texts.publish.paperPlace, userText(content.paperPlace)],
     ]),
   ]
   const hasProfiles = content.questions.flatMap(profilesOf).some((one) => one.statement || one.picture)

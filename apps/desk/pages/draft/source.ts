@@ -1,6 +1,7 @@
 /** Finds the content from which an election is copied: this desk's draft, or else the certified record. */
 
 import { currentRecords, type ElectionGroup } from '../../../../client/index.ts'
+import { present } from '../../../../core/base/index.ts'
 import { type ElectionRecord, isRoster } from '../../../../core/ledger/index.ts'
 import { fieldTime } from '../../../office/format/local-time.ts'
 import { isPaperGroup, type PaperGroup } from '../../../office/reading/chain/papers.ts'
@@ -12,6 +13,7 @@ import type { NetworkCache } from '../../model/network-cache.ts'
 import { type DraftContent, draftContent, NO_HEAD } from '../../store/draft.ts'
 import { carryFiles, FILES } from '../../store/draft-files.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
+import { copyLetters, findPaperPlace } from '../../store/letters.ts'
 import { zoneOf } from '../changes/parts.ts'
 import type { DeskPageRequest } from '../page.ts'
 
@@ -19,7 +21,7 @@ export interface CopySource {
   readonly name: string
   /** Whether this desk has the draft. */
   readonly isOwn: boolean
-  /** Copies the files into a new draft's folder, and returns the content for that draft. */
+  /** Copies the files and the letters' wording into a new draft's folder, and returns the content for that draft. */
   readonly copyInto: (folder: ElectionFolder) => Promise<DraftContent>
 }
 
@@ -29,11 +31,29 @@ const TIMES = ['opensAt', 'closesAt', 'earliestClosing', 'latestClosing']
 export async function sourceOf(request: DeskPageRequest, id: string): Promise<CopySource | undefined> {
   // The folders of groups and of a series have a draft, but their files stay with the original draft.
   const origin = new ElectionFolder(request.folder, (await pollDraftOf(request, id)) ?? id)
-  const { value: group } = await request.network!.group(id)
+  const own = new ElectionFolder(request.folder, id)
+  const source = await findContent(request, own, origin)
+  if (source === undefined) return undefined
+
+  const copyInto = async (copy: ElectionFolder): Promise<DraftContent> => {
+    const groups = (await sentGroups(origin)).map((uuid) => new ElectionFolder(request.folder, uuid))
+    await copyLetters([own, ...groups, origin], copy)
+    // A correction stays at its polling place.
+    const paperPlace = findPaperPlace(own, await own.progress.read(), await own.draft.read())
+    return { ...(await source.copyInto(copy)), ...present({ paperPlace }) }
+  }
+  return { ...source, copyInto }
+}
+
+async function findContent(
+  request: DeskPageRequest,
+  own: ElectionFolder,
+  origin: ElectionFolder,
+): Promise<CopySource | undefined> {
+  const { value: group } = await request.network!.group(own.uuid)
   // The draft of a series still has the mistakes of its corrected papers.
   const isOutdated = group?.kind === 'papers' && group.members.some(({ corrected }) => corrected.length > 0)
   if (isOutdated || !(await origin.hasDraft())) return group && publishedSource(request.network!, group)
-  const own = new ElectionFolder(request.folder, id)
   const draft = await ((await own.hasDraft()) ? own : origin).draft.read()
   return {
     name: draft.name,

@@ -4,7 +4,6 @@
  */
 
 import { join } from 'node:path'
-import { splitTelephone } from '../../../../client/index.ts'
 import { exists } from '../../../../node/home/index.ts'
 import { textOf as messageText } from '../../../office/diagnostics/message.ts'
 import { isFailure } from '../../../office/error.ts'
@@ -14,15 +13,12 @@ import { LETTERS_IN_FILE_MAX } from '../../../office/limits.ts'
 import { lettersOf } from '../../../office/output/letters/letters.ts'
 import { OWN_COLUMNS } from '../../../office/reading/voters/addresses/address-warnings.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
-import { presentSettings } from '../../model/desk.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { holdsCodes } from '../../model/safekeeping/editions.ts'
 import { areSeriesCodes, changedRegisterOf } from '../../model/spares.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { hasDigits, withoutReturnKey } from '../../model/tasks/return-codes.ts'
-import type { LetterSettings } from '../../store/election.ts'
 import { FILE_GROUPS } from '../../store/file-groups.ts'
-import { contactOf } from '../../store/profile.ts'
 import { electionPage, type FormOutcome, unknownElection } from '../elections/election-page.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
@@ -51,8 +47,8 @@ import {
 } from '../page.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { foundHtml, searchFields } from '../voters/search.ts'
-import { ELECTION_FILE, lettersIfAny, lettersIn } from './ready.ts'
-import { settingsForm, takeSettings } from './settings.ts'
+import { ELECTION_FILE, lettersIfAny, lettersIn, textKey } from './ready.ts'
+import { loadSettings, proposeSettings, settingsForm, takeSettings } from './settings.ts'
 import { sampleOf } from './text.ts'
 
 export const lettersPage: DeskPage = electionPage({
@@ -101,7 +97,7 @@ async function screenOf(
   errors: FieldErrors = {},
   more: { readonly sent?: SubmittedForm; readonly found?: Html } = {},
 ): Promise<DeskScreen> {
-  const { texts, folder: desk } = request
+  const { texts } = request
   const { uuid, progress, snapshot, folder } = election
   const t = texts.letters
   const task = findTask(snapshot, 'letters')
@@ -115,17 +111,10 @@ async function screenOf(
     return { ...common, body: paragraph(link(linkTo('letters', { election: progress.codesFrom }), t.again)) }
   if ((await FILE_GROUPS.codes.find(folder.path)).length === 0)
     return { ...common, body: paragraph(t.deleted) }
-  const settings = await presentSettings(request)
-  const draft = await folder.draft.read()
-  const published = splitTelephone(election.slowest?.record.draft.description ?? '')
-  const preset: LetterSettings = progress.letters ?? {
-    language: texts.tag,
-    page: settings.page[0] ?? '',
-    contact: await contactOf(desk, { ...draft, ...published }),
-    paperPlace: draft.paperPlace,
-  }
+  const stored = await loadSettings(election)
   const isReady = progress.letters !== undefined && (await exists(join(folder.path, ELECTION_FILE)))
-  const editing = settingsForm(request, election, { stored: progress.letters, preset }, errors, more.sent)
+  const preset = isReady && stored ? stored : await proposeSettings(request, election)
+  const editing = settingsForm(request, election, { stored, preset }, errors, more.sent)
   const outdated = outdatedListHtml(texts, election)
   if (!isReady) return { ...common, body: [outdated, paragraph(t.settings), editing] }
   const ready = await lettersIfAny(request, election)
@@ -210,8 +199,15 @@ async function saveSettings(
   election: DeskElection,
   form: SubmittedForm,
 ): FormOutcome {
+  const { uuid, folder } = election
+  const isFirst = !(await exists(join(folder.path, ELECTION_FILE)))
   const errors = await takeSettings(request, election, form)
-  return errors && screenOf(request, election, errors, { sent: form })
+  if (errors) return screenOf(request, election, errors, { sent: form })
+
+  // A wording that exists before the first letters is that of an earlier election, and can name its dates.
+  const { letters, letterTexts } = await folder.progress.read()
+  const isCopied = isFirst && letters !== undefined && letterTexts?.[textKey(letters)] !== undefined
+  return isCopied ? { goTo: linkTo('letter-text', { election: uuid, copied: 1 }) } : undefined
 }
 
 /** Finds voters' letters by searching for part of a name. */

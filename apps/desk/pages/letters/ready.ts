@@ -10,6 +10,7 @@ import { cachedLetters } from '../../model/letters.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
 import type { LetterSettings } from '../../store/election.ts'
+import { findPaperPlace } from '../../store/letters.ts'
 import type { DeskPageRequest } from '../page.ts'
 
 /** The file with the election's data for the letters, as `psephos election show --json` prints it. */
@@ -33,6 +34,7 @@ export async function lettersIn(
     language,
     timeZone,
     closesAt: record && provisionsOf(record).closing && closingOf(record),
+    paperPlace: findPaperPlace(folder, progress, await folder.draft.read()),
     spares,
     isMappingSeen: progress.voters?.options.mapping !== undefined,
     text: progress.letterTexts?.[textKey(letters)],

@@ -1,6 +1,6 @@
 /** The form for the details that all letters share. */
 
-import { parsePageAddress } from '../../../../client/index.ts'
+import { parsePageAddress, splitTelephone } from '../../../../client/index.ts'
 import { LANGUAGES } from '../../../locales/index.ts'
 import { type Html, html } from '../../../office/format/html.ts'
 import { CONTACT_LENGTH_MAX, SENDER_LENGTH_MAX } from '../../../office/limits.ts'
@@ -9,18 +9,52 @@ import { isDay } from '../../../office/output/letters/language.ts'
 import { organiserField } from '../../../office/output/letters/organiser.ts'
 import { sheetsField } from '../../../office/output/letters/sheets.ts'
 import { electionJson } from '../../../office/output/text/election-text.ts'
-import { oneBallotField } from '../../../office/reading/chain/papers.ts'
+import { papersJson } from '../../../office/reading/chain/papers.ts'
+import { presentSettings } from '../../model/desk.ts'
 import type { DeskElection } from '../../model/load-election.ts'
-import { recordsOf } from '../../model/members.ts'
+import { originalsIn, recordsOf } from '../../model/members.ts'
 import { hasNoPaper } from '../../model/paper/strike.ts'
+import { codesHomeOf } from '../../model/spares.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
-import type { LetterSettings } from '../../store/election.ts'
+import { ElectionFolder, type LetterSettings } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
+import { findPaperPlace, saveLetterSettings } from '../../store/letters.ts'
+import { contactOf } from '../../store/profile.ts'
 import { paperLocationField } from '../draft/provision-fields.ts'
 import { isOutdated, type SubmittedForm } from '../forms.ts'
 import { actions } from '../frame/components.ts'
 import { button, checkbox, choices, electionForm, type FormField, field, hidden } from '../frame/fields.ts'
 import type { DeskPageRequest, FieldErrors } from '../page.ts'
+
+/** Returns the stored settings, with the polling place. */
+export async function loadSettings({
+  folder,
+  progress,
+}: Pick<DeskElection, 'folder' | 'progress'>): Promise<LetterSettings | undefined> {
+  const paperPlace = findPaperPlace(folder, progress, await folder.draft.read())
+  return progress.letters && { ...progress.letters, paperPlace }
+}
+
+/** Fills in the form for the first letters. A corrected copy is held at the places of its original. */
+export async function proposeSettings(
+  request: DeskPageRequest,
+  election: DeskElection,
+): Promise<LetterSettings> {
+  const { folder, progress, slowest } = election
+  const draft = await folder.draft.read()
+  const [corrected] = slowest ? originalsIn(election, slowest.record) : []
+  const home = corrected && new ElectionFolder(request.folder, codesHomeOf(election, corrected))
+  const original = home && (await loadSettings({ folder: home, progress: await home.progress.read() }))
+
+  const published = splitTelephone(slowest?.record.draft.description ?? '')
+  return {
+    language: request.texts.tag,
+    contact: await contactOf(request.folder, { ...draft, ...published }),
+    ...progress.letters,
+    page: progress.letters?.page || (original?.page ?? (await presentSettings(request)).page[0] ?? ''),
+    paperPlace: draft.paperPlace ?? original?.paperPlace,
+  }
+}
 
 export function settingsForm(
   { texts }: DeskPageRequest,
@@ -69,16 +103,16 @@ export async function takeSettings(
   form: SubmittedForm,
 ): Promise<FieldErrors | undefined> {
   const { texts, network } = request
-  const { uuid, name, folder, members, slowest, acceptedRoll, progress, papers } = election
+  const { uuid, name, folder, members, slowest, acceptedRoll, papers } = election
   const t = texts.letters
   const letters = {
     language: Object.hasOwn(LANGUAGES, form.text('language')) ? form.text('language') : 'en',
     page: form.text('page'),
     contact: form.text('contact'),
     sender: form.text('sender'),
-    paperPlace: form.text('paperPlace') || undefined,
     date: form.text('date'),
     isPreprinted: form.text('preprinted') === 'yes',
+    paperPlace: form.text('paperPlace') || undefined,
   }
   const { page, sender, date } = letters
   if (page === '') return { page: t.noPage }
@@ -88,27 +122,26 @@ export async function takeSettings(
     return { contact: texts.digits.letters.telephone }
   if (sender.length > SENDER_LENGTH_MAX) return { sender: t.tooLong({ most: SENDER_LENGTH_MAX }) }
   if (date !== '' && !isDay(date)) return { date: t.noDate }
-  if (isOutdated(form, progress.letters ?? null, letters)) return { '': texts.changedElsewhere }
+  if (isOutdated(form, (await loadSettings(election)) ?? null, letters)) return { '': texts.changedElsewhere }
   const genesis = (await network!.offices()).value
   if (slowest === undefined || genesis === undefined) return { '': texts.errors['no-peer'] }
   const { client } = await network!.connection()
   const warnings: unknown[] = []
   const organiser = await organiserField(client, members[0]!.record, { warn: (text) => warnings.push(text) })
   if (warnings.length > 0 && !letters.isPreprinted) return { '': t.noLogo }
+  await saveLetterSettings(folder, letters)
   await folder.keepShown({
+    ...(papers && papersJson(papers)),
     ...electionJson(slowest, genesis),
     // One letter serves all ballot papers, and its code is on the roll of all voters.
     ...(papers && {
       election: uuid,
       name,
       roll: acceptedRoll && { hash: acceptedRoll },
-      ...oneBallotField(papers),
     }),
     ...sheetsField(network!.trust.networkId, recordsOf(election)),
     ...organiser,
     votingOnPaper: election.snapshot.files.allowsPaper,
-    paperPlace: letters.paperPlace,
   })
-  await folder.progress.change((now) => ({ ...now, letters }))
   return undefined
 }

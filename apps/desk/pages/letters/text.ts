@@ -21,6 +21,7 @@ import {
   linkButton,
   NEW_TAB,
   panelOf,
+  paragraph,
   remark,
 } from '../frame/components.ts'
 import { printable } from '../frame/downloads.ts'
@@ -28,6 +29,7 @@ import { button, electionForm, field, hidden } from '../frame/fields.ts'
 import {
   type DeskPage,
   type DeskPageRequest,
+  type DeskScreen,
   type DownloadResponse,
   type FieldErrors,
   linkTo,
@@ -58,7 +60,14 @@ async function answerOf(
   const usual = templateIn(language, letterKind(progress.letters)).trim()
   const key = textKey(progress.letters)
   const stored = progress.letterTexts?.[key] ?? usual
-  if (form === undefined) return screenOf(texts, uuid, ready, { stored, text: stored })
+  if (form === undefined) {
+    const notice = {
+      rank: 'act',
+      when: request.query.copied !== undefined,
+      content: paragraph(texts.letters.text.copied),
+    } as const
+    return { ...screenOf(texts, uuid, ready, { stored, text: stored }), notices: [notice] }
+  }
   // The usual text is only shown, so that the clerk's own text stays until they save.
   if (form.text('does') === 'reset') return screenOf(texts, uuid, ready, { stored, text: usual })
   const text = form.text('text')
@@ -96,11 +105,15 @@ function placeField({ content }: ReadyLetters): LetterField {
 }
 
 /** Returns the first voter's letter with an invented code. */
-export function sampleOf({ letters: t }: Texts, { content, voters }: ReadyLetters): DownloadResponse {
+export function sampleOf(
+  { letters: t }: Texts,
+  { content, voters, votersPapers }: ReadyLetters,
+): DownloadResponse {
   const notice = { ...content.notice!, heading: t.text.sample, text: t.falseCode }
   const voter = { ...voters[0]!, credential: TRIAL_CODE }
+  const [papers = []] = votersPapers.values()
   return printable(
-    [lettersHead({ ...content, notice }, 1), letter(content, voter), LETTERS_END].join(''),
+    [lettersHead({ ...content, notice }, 1), letter({ ...content, papers }, voter), LETTERS_END].join(''),
     'self',
   )
 }
@@ -111,7 +124,7 @@ function screenOf(
   ready: ReadyLetters,
   { stored, text }: { readonly stored: string; readonly text: string },
   errors: FieldErrors = {},
-): PageResponse {
+): DeskScreen {
   const t = texts.letters.text
   const sample = linkTo('letters-file', { election: uuid, sample: 1 })
   const back = linkTo('letters', { election: uuid })
@@ -121,6 +134,7 @@ function screenOf(
     voter: texts.voting.name,
     election: texts.draft.name,
     uuid: texts.elections.id,
+    description: texts.draft.description,
     opens: texts.draft.opens,
     closes: texts.draft.closes,
     [placeField(ready)]: texts.letters.page,

@@ -10,8 +10,15 @@ import { withCountedBallots } from '../../../office/output/mail/cast.ts'
 import { BUSY_FIRST_WAIT_MS, BUSY_WAIT_MS } from '../../../office/output/mail/limits.ts'
 import { type MailRecipient, RecipientCodes } from '../../../office/output/mail/recipients.ts'
 import { type StopSignals, sendMailing } from '../../../office/output/mail/send.ts'
-import { type Mailing, type MailText, quotedName, writeMail } from '../../../office/output/mail/text.ts'
+import {
+  type MailFields,
+  type Mailing,
+  type MailText,
+  quotedName,
+  writeMail,
+} from '../../../office/output/mail/text.ts'
 import type { BackgroundWork } from '../../model/background-work.ts'
+import { loadVotersPapers } from '../../model/letters.ts'
 import { loadElection } from '../../model/load-election.ts'
 import { type ElectionMail, isReady, loadMail } from '../../model/mail.ts'
 import { participationIn } from '../../model/paper/boxes.ts'
@@ -166,15 +173,20 @@ export async function writerOf(
   falseCode?: string,
 ): Promise<(recipient: MailRecipient) => Promise<MailText>> {
   const { election, page } = mails
-  if (mailing !== 'codes')
-    return async ({ name, papers = [] }) =>
-      writeMail(text, { voter: name, papers: papers.map(quotedName).join('\n') })
+  const ofVoters =
+    mailing === 'cast' || !text.text.includes('{papers}') ? undefined : await loadVotersPapers(election)
+  const fieldsOf = ({ name, voter, papers = [] }: MailRecipient): MailFields => ({
+    voter: name,
+    papers: (ofVoters ? (ofVoters.get(voter) ?? [election.name]) : papers).map(quotedName).join('\n'),
+  })
+  if (mailing !== 'codes') return async (recipient) => writeMail(text, fieldsOf(recipient))
+
   const codes = await RecipientCodes.open(election.uuid, election.folder.credentials)
   const mark = RIGHT_TO_LEFT.test(text.text) ? LEFT_TO_RIGHT_MARK : ''
   return async (recipient) => {
     const code = falseCode ?? (await codes.of(recipient))
     const link = isWebPage(mails) ? letterLink(page, election.uuid, code) : page
-    return writeMail(text, { voter: recipient.name, code: mark + code, link })
+    return writeMail(text, { ...fieldsOf(recipient), code: mark + code, link })
   }
 }
 

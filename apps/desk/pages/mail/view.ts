@@ -2,6 +2,7 @@
 import { parsePageAddress } from '../../../../client/index.ts'
 import { closingOf, openingOf, provisionsOf } from '../../../../core/ledger/index.ts'
 import { announcedEnd } from '../../../office/format/local-time.ts'
+import { shortenDescription } from '../../../office/output/letters/description.ts'
 import { timeWriter } from '../../../office/output/letters/language.ts'
 import { phrasesIn } from '../../../office/output/letters/texts.ts'
 import { COMPLAINT_DAYS } from '../../../office/output/mail/limits.ts'
@@ -59,7 +60,16 @@ export async function textOf(
     hasContact: safeContact !== '',
   }
   const { subject, text } = texts.mail.ready[mailing === 'absent' ? 'reminder' : mailing]
-  return { subject: subject(facts), text: texts.mail.frame({ ...facts, body: text(facts) }) }
+  const isInvitation = mailing === 'notice' || mailing === 'codes'
+  const about = [
+    election.papers ? texts.mail.papers : '',
+    // Braces would be taken for fields.
+    shortenDescription(record?.draft.description ?? '')
+      .replaceAll('{', '(')
+      .replaceAll('}', ')'),
+  ]
+  const body = [text(facts), ...(isInvitation ? about : [])].filter((part) => part !== '').join('\n\n')
+  return { subject: subject(facts), text: texts.mail.frame({ ...facts, body }) }
 }
 
 /**

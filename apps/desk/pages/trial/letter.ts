@@ -6,6 +6,7 @@
 import type { Question } from '../../../../core/election/index.ts'
 import { orFail } from '../../../office/error.ts'
 import { announcedEnd } from '../../../office/format/local-time.ts'
+import { shortenDescription } from '../../../office/output/letters/description.ts'
 import { letterDate, readLanguage, timeWriter } from '../../../office/output/letters/language.ts'
 import { templateIn } from '../../../office/output/letters/letters.ts'
 import { loadOrganiser, ORGANISER } from '../../../office/output/letters/organiser.ts'
@@ -37,22 +38,31 @@ export const trialLetterPage: DeskPage = electionPage({
     )
     const voter = { name: texts.trial.voter, credential: TRIAL_CODE }
     const organiser = await loadOrganiser(ORGANISER.safeParse(draft.organiser).data, folder.path)
-    const headed = { ...content, head: { ...organiser, date: letterDate(content.language, draft.timeZone) } }
+    const headed = {
+      ...content,
+      head: {
+        ...organiser,
+        sender: progress.letters?.sender || undefined,
+        date: letterDate(content.language, draft.timeZone),
+      },
+    }
     return printable([lettersHead(headed, 1), letter(headed, voter), LETTERS_END].join(''), 'self')
   },
 })
 
 async function contentOf(
   { texts, folder, address }: DeskPageRequest,
-  { letters }: ElectionProgress,
+  { letters, letterTexts }: ElectionProgress,
   { uuid, name, questions, opensAt, closesAt, provisions }: ReturnType<typeof trialElection>,
   draft: DraftContent,
 ): Promise<LetterContent> {
   const { timeZone } = draft
   const language = readLanguage(texts.tag, provisions)
   const contact = letters?.contact || (await contactOf(folder, draft))
+  // The made-up voter has no columns, so a text that prints one gives way to the usual text.
+  const own = readTemplate(letterTexts?.[`${texts.tag} page`] ?? '')
   const template = withPaper(
-    orFail(readTemplate(templateIn(language, 'page'))),
+    own.ok ? own.value : orFail(readTemplate(templateIn(language, 'page'))),
     texts.tag,
     paperLocationOf(draft),
   )
@@ -61,6 +71,8 @@ async function contentOf(
     language,
     uuid,
     election: name,
+    description: shortenDescription(draft.description),
+    papers: draft.paperHeads?.flatMap((head) => head.name || []) ?? [],
     where: '',
     template: contact === '' ? withoutLinesOf(template, 'contact') : template,
     opens: writeTime(opensAt),

@@ -9,14 +9,18 @@ import { readTime } from '../../reading/drafts/draft-file.ts'
 import { isYes, paperLocationOf } from '../../reading/drafts/provisions.ts'
 import { wholeIn } from '../../reading/drafts/shares.ts'
 import { loadShown } from '../../reading/tables/election-json.ts'
+import { shortenDescription } from './description.ts'
 import { ORGANISER, type WrittenOrganiser } from './organiser.ts'
 import { type ReturnCodeSheets, SHEETS } from './sheets.ts'
+import type { NamedPaper } from './voters-papers.ts'
 
 /** A draft has the uuid in `uuid`; the output of `election show --json` has it in `election`. */
 const ELECTION = z.looseObject({
   uuid: z.string().optional(),
   election: z.string().optional(),
   name: z.string().min(1).max(limits.ELECTION_NAME_LENGTH_MAX),
+  description: z.string().catch(''),
+  papers: z.array(z.object({ name: z.string(), status: z.string() })).catch([]),
   opensAt: z.string(),
   closesAt: z.string(),
   organiser: ORGANISER.optional(),
@@ -38,6 +42,8 @@ export async function loadElection(path: string): Promise<
   AcceptedRoll & {
     readonly uuid: string
     readonly election: string
+    readonly description: string
+    readonly papers: readonly NamedPaper[]
     readonly opensAt: number
     readonly closesAt: number
     readonly timeZone?: string
@@ -76,6 +82,8 @@ export async function loadElection(path: string): Promise<
   return {
     uuid,
     election: name,
+    description: shortenDescription(file.description),
+    papers: file.papers,
     organiser: file.organiser,
     opensAt: timeOf('opensAt'),
     closesAt: timeOf('closesAt'),

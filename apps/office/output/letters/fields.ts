@@ -11,6 +11,8 @@ export const FIELDS = {
   code: "the private credential as a QR code; with --page, the code also opens the voters' page",
   election: 'the name of the election',
   uuid: 'its uuid',
+  description: 'the first sentences of its description; without one, the line with this field is left out',
+  papers: "the voter's ballot papers; if the election has only one, the line with this field is left out",
   opens: 'when the voting begins',
   closes: 'when it ends',
   page: "the addresses of the voters' page, from --page",
@@ -22,6 +24,6 @@ export const FIELDS = {
  * Fields that were added in later releases. If the list of voters has a column with the same name as one of
  * these fields, the column takes precedence, so that older templates keep their meaning.
  */
-export const LATER_FIELDS = ['page', 'contact', 'greeting'] as const
+export const LATER_FIELDS = ['page', 'contact', 'greeting', 'description', 'papers'] as const
 
 export type LetterField = keyof typeof FIELDS

@@ -8,7 +8,7 @@
 
 import { dirname, join } from 'node:path'
 import { votesText } from '../../../../client/format/index.ts'
-import { refuse } from '../../../../core/base/index.ts'
+import { refuse, toHex } from '../../../../core/base/index.ts'
 import {
   credentialSecret,
   type FlatRoll,
@@ -38,7 +38,7 @@ import type { SigningKey } from '../../signing/session.ts'
 import { addressOfCodes } from './address-file.ts'
 import { hasTelephone } from './back.ts'
 import { type AcceptedRoll, loadElection } from './election-file.ts'
-import { LATER_FIELDS, type LetterField } from './fields.ts'
+import type { LetterField } from './fields.ts'
 import { type LetterLanguage, letterDate, readLanguage, timeWriter } from './language.ts'
 import type { PrintedLetterhead } from './letterhead.ts'
 import { loadOrganiser, type WrittenOrganiser } from './organiser.ts'
@@ -50,10 +50,12 @@ import {
   hasField,
   readTemplate,
   type TemplateBlock,
+  withoutEmptyLines,
   withoutLinesOf,
   withPaper,
 } from './template.ts'
 import { phrasesIn } from './texts.ts'
+import { readVotersPapers, type VotersPapers } from './voters-papers.ts'
 
 export interface LettersOptions {
   /** The path of the draft file, or of the saved output of `election show --json`. */
@@ -78,6 +80,8 @@ export interface LettersOptions {
   readonly timeZone?: string
   /** The closing, if it can have moved since `draft` was saved. */
   readonly closesAt?: number | undefined
+  /** The polling place, if `draft` does not have it. */
+  readonly paperPlace?: string | undefined
   /** Whether to write the numbered letters of the spare codes instead of the voters' letters. */
   readonly spares?: boolean
   /** Whether the clerk has seen the meaning of every column of the list. */
@@ -89,6 +93,7 @@ export interface ReadyLetters {
   readonly content: LetterContent
   readonly voters: readonly PrivateCredential[]
   readonly roll: FlatRoll & LetterCounts
+  readonly votersPapers: VotersPapers
   /** The warnings about the addresses and the length of the text. */
   readonly doubts: readonly TranslatableMessage[]
   /** This machine's time zone, if the letters use it because no other is known. */
@@ -108,7 +113,7 @@ export async function readLetters(
   )
   const columns = Object.keys(voters[0]?.columns ?? {})
   const address = await addressOfCodes(directory, columns)
-  const { acceptedRoll, assumedZone, digitsFor, ...content } = await readContent(
+  const { acceptedRoll, assumedZone, digitsFor, votersPapers, ...content } = await readContent(
     directory,
     options,
     columns,
@@ -138,15 +143,20 @@ export async function readLetters(
         }),
       ),
       roll,
+      votersPapers,
       doubts: [],
       assumedZone,
       digitsFor,
     }
   }
   const doubts = [...addressWarnings(voters, address, columnsIn(content.template), options.isMappingSeen)]
-  if ((options.template ?? options.text) !== undefined && mayOverflow(content))
+  const isLonger = content.description !== '' || votersPapers.size > 0
+  if (
+    ((options.template ?? options.text) !== undefined || (isLonger && !content.back)) &&
+    mayOverflow(content)
+  )
     doubts.push((t) => t.longLetter)
-  return { content, voters, roll, doubts, assumedZone, digitsFor }
+  return { content, voters, roll, votersPapers, doubts, assumedZone, digitsFor }
 }
 
 /**
@@ -221,11 +231,13 @@ async function readContent(
   options: Omit<LettersOptions, 'out'>,
   columns: readonly string[],
   address: AddressColumns,
-): Promise<LetterContent & AcceptedRoll & Pick<ReadyLetters, 'assumedZone' | 'digitsFor'>> {
+): Promise<LetterContent & AcceptedRoll & Pick<ReadyLetters, 'assumedZone' | 'digitsFor' | 'votersPapers'>> {
   const pages = options.page && readPages(options.page)
   const { opensAt, closesAt, timeZone, isExchange, isOneBallot, canMove, organiser, ...more } =
     await loadElection(options.draft)
-  const { hasReturnCodes, sheets, paperPlace, spares: _, ...election } = more
+  const { hasReturnCodes, sheets, paperPlace, papers: series, spares: _, ...election } = more
+  const votersPapers = await readVotersPapers(directory, election.uuid, options.spares ? [] : series)
+  const papers = [...votersPapers.values()].reduce((most, own) => (own.length > most.length ? own : most), [])
   const back = await loadBack(directory, sheets, hasReturnCodes)
   const language = readLanguage(options.language, { oneBallot: isOneBallot, returnCodes: back !== undefined })
   const template = await templateFor(options, language, columns, isExchange)
@@ -241,10 +253,16 @@ async function readContent(
     )
   if (options.text === undefined) requireFields(options, template, back !== undefined)
   const time = writeTime(announcedEnd(options.closesAt ?? closesAt, zone))
+  const printed = withoutEmptyLines(template, { ...election, papers })
   return {
     language,
     // A template from a file is printed as it is.
-    template: options.template === undefined ? withPaper(template, language.tag, paperPlace) : template,
+    template:
+      options.template === undefined
+        ? withPaper(printed, language.tag, options.paperPlace ?? paperPlace)
+        : printed,
+    papers,
+    votersPapers,
     isOneBallot,
     ...election,
     ...back,
@@ -280,7 +298,7 @@ async function templateFor(
   isExchange: boolean,
 ): Promise<readonly TemplateBlock[]> {
   const kind = isExchange ? 'exchange' : options.page === undefined ? 'plain' : 'page'
-  const given = LATER_FIELDS.filter((field) => field !== 'greeting' && options[field] !== undefined)
+  const given = (['page', 'contact'] as const).filter((field) => options[field] !== undefined)
   const free = columns.filter((column) => !given.some((field) => field === headingKey(column)))
   const template =
     options.template === undefined
@@ -352,7 +370,7 @@ function warnOfAddress({ pages, template }: LetterContent, reporter: Reporter): 
  * the letters whose code `isVoid`. Throws if a credential is not on the roll.
  */
 export function* lettersOf(
-  { content, voters, roll, digitsFor }: ReadyLetters,
+  { content, voters, roll, votersPapers, digitsFor }: ReadyLetters,
   {
     from,
     upTo,
@@ -376,7 +394,8 @@ export function* lettersOf(
         'credential-not-on-roll',
         `the credential of voter ${i + 1} is not on the roll of election ${content.uuid}; check that --draft names the draft of the same election. No letters were written`,
       )
-    yield letter(content, voter, digitsFor?.(voter.credential, key))
+    const papers = votersPapers.get(toHex(credential)) ?? []
+    yield letter({ ...content, papers }, voter, digitsFor?.(voter.credential, key))
   }
   yield LETTERS_END
 }

@@ -19,7 +19,7 @@ import type { LetterField } from './fields.ts'
 import type { LetterLanguage } from './language.ts'
 import { letterheadHtml, letterheadStyle, logoSymbol, type PrintedLetterhead } from './letterhead.ts'
 import { heightsOf, paginate, surplusOf } from './pagination.ts'
-import type { TemplateBlock, TemplatePart } from './template.ts'
+import { type TemplateBlock, type TemplatePart, withoutEmptyLines } from './template.ts'
 import { backTextsIn, phrasesIn } from './texts.ts'
 
 /**
@@ -37,6 +37,9 @@ export interface LetterContent {
   readonly template: readonly TemplateBlock[]
   readonly election: string
   readonly uuid: string
+  readonly description?: string
+  /** The voter's ballot papers. Until a voter is chosen, the longest such list. */
+  readonly papers?: readonly string[]
   readonly isPractice?: true
   readonly isOneBallot?: boolean
   /** The opening and closing times, already formatted. */
@@ -112,13 +115,14 @@ export function letter(
   voter: PrivateCredential,
   digits?: LetterCheckNumbers,
 ): string {
+  const template = withoutEmptyLines(content.template, { description: '', papers: [], ...content })
   const partHtml = (part: TemplatePart): Html => {
     if ('text' in part) return trustedText(part.text)
     if ('column' in part) return userText(voter.columns?.[part.column] ?? '')
     return fieldHtml(part.field, content, voter)
   }
   const line = (parts: readonly TemplatePart[]): Html => html`${parts.map(partHtml)}`
-  const blocks = content.template.map(({ kind, lines }) =>
+  const blocks = template.map(({ kind, lines }) =>
     kind === 'heading' ? html`<h2>${lines.map(line)}</h2>\n` : html`<p>${withBreaks(lines.map(line))}</p>\n`,
   )
   const practice =
@@ -128,7 +132,7 @@ export function letter(
   if (back === undefined) return html`<section>\n${top}${blocks}</section>\n`.text
   return pagedLetter(
     { ...content, back },
-    { name: voter.name, front: frontPages(content, top, blocks) },
+    { name: voter.name, front: frontPages({ ...content, template }, top, blocks) },
     digits,
   ).text
 }
@@ -190,21 +194,39 @@ function fieldHtml(
       return pagesHtml(content)
     case 'where':
       return content.where === '' ? pagesHtml(content) : userText(content.where)
+    case 'papers':
+      return listHtml(
+        content,
+        'conjunction',
+        content.papers ?? [],
+        (name) => html`<strong>${userText(name)}</strong>`,
+      )
     case 'election':
+    case 'description':
     case 'contact':
       return userText(content[field] ?? '')
   }
 }
 
 /** Returns the addresses of the voters' page, joined by the language's word for "or". */
-function pagesHtml({ pages, language }: LetterContent): Html {
-  const list = new Intl.ListFormat(language.tag, { type: 'disjunction' })
-  const parts = list
-    .formatToParts(pages?.printed ?? [])
-    .map(({ type, value }) =>
-      type === 'element' ? html`<span class="page" dir="ltr">${value}</span>` : trustedText(value),
-    )
-  return html`${parts}`
+function pagesHtml(content: LetterContent): Html {
+  const printed = content.pages?.printed ?? []
+  return listHtml(
+    content,
+    'disjunction',
+    printed,
+    (page) => html`<span class="page" dir="ltr">${page}</span>`,
+  )
+}
+
+function listHtml(
+  { language }: LetterContent,
+  kind: Intl.ListFormatType,
+  items: readonly string[],
+  draw: (item: string) => Html,
+): Html {
+  const parts = new Intl.ListFormat(language.tag, { type: kind }).formatToParts(items)
+  return html`${parts.map(({ type, value }) => (type === 'element' ? draw(value) : trustedText(value)))}`
 }
 
 const DIRECTION_MARK = /([\u200e\u200f])/
@@ -256,7 +278,7 @@ code { font: 9.5pt "Liberation Mono", Consolas, monospace }
 @media print { main { max-width: none; padding: 0 } header { display: none } section { padding: 0; border: 0 }
   address { height: 67mm; padding: 35mm 0 0 3mm; margin: 0 }
   .head ~ p { font-size: 10pt; line-height: 1.35 }
-  address ~ p, .window ~ p { font-size: 9.5pt; line-height: 1.35 }
+  address ~ p, .window ~ p { font-size: 9.5pt; line-height: 1.27 }
   address ~ h2:not(address + h2) { margin: 1.1em 0 .3em } address ~ p svg { width: 32mm; height: 32mm }
   :lang(ja) address { height: 42mm; padding-top: 0 }
   [dir=rtl] address { width: 85mm; margin-inline-start: auto }

@@ -5,6 +5,7 @@
  */
 
 import type { Html } from '../../format/html.ts'
+import type { LetterField } from './fields.ts'
 import { widthOf } from './letterhead.ts'
 import type { TemplateBlock, TemplatePart } from './template.ts'
 
@@ -24,6 +25,8 @@ interface Front {
   readonly address?: object
   readonly head?: object | undefined
   readonly election: string
+  readonly description?: string
+  readonly papers?: readonly string[]
   readonly where: string
   readonly contact?: string
   readonly isPractice?: true
@@ -69,18 +72,21 @@ export function paginate(blocks: readonly UnbreakableBlock[]): readonly (readonl
 }
 
 /** Estimates the height of a letter's head, and of each block of its template. */
-export function heightsOf({ template, address, head, language }: Front): {
+export function heightsOf({ template, address, head, language, description = '', papers = [] }: Front): {
   readonly top: number
   readonly blocks: readonly number[]
 } {
   const [lineMm, perLine, codeMm] = address ? [4.5, 95, 32] : [head ? 4.8 : 5.4, 88, 38]
+  const widths: Partial<Record<LetterField, number>> = {
+    description: widthOf(description),
+    papers: widthOf(papers.join(', ')),
+  }
+  const partWidth = (part: TemplatePart): number =>
+    'text' in part ? widthOf(part.text) : ('field' in part && widths[part.field]) || FIELD_LENGTH
   const lineHeight = (parts: readonly TemplatePart[]): number => {
     // Text flows beside a QR code that stands alone.
     if (parts.some((part) => 'field' in part && part.field === 'code')) return parts.length > 1 ? codeMm : 0
-    return (
-      lineMm *
-      Math.ceil(sum(parts.map((part) => ('text' in part ? widthOf(part.text) : FIELD_LENGTH))) / perLine)
-    )
+    return lineMm * Math.ceil(sum(parts.map(partWidth)) / perLine)
   }
   const blocks = template.map(({ kind, lines }) =>
     kind === 'heading' ? HEADING_MM : GAP_MM + sum(lines.map(lineHeight)),

@@ -47,6 +47,11 @@ export function readTemplate(
   }
   if (!hasField(blocks, 'credential'))
     return refuse('template-invalid', 'the field {credential} is missing, and without it nobody can vote')
+  if (!hasField(withoutEmptyLines(blocks, { description: '', papers: [] }), 'credential'))
+    return refuse(
+      'template-invalid',
+      'the line with {credential} also has {description} or {papers}; divide the line',
+    )
   return ok(blocks)
 }
 
@@ -73,6 +78,15 @@ export function withPaper(
   const at = blocks.findIndex((block) => block.kind === 'paragraph' && hasField([block], 'closes'))
   if (at < 0) return [...blocks, { kind: 'paragraph', lines: [line] }]
   return blocks.with(at, { kind: 'paragraph', lines: [...blocks[at]!.lines, line] })
+}
+
+/** Removes the lines whose field has no value. */
+export function withoutEmptyLines(
+  blocks: readonly TemplateBlock[],
+  values: Readonly<Record<'description' | 'papers', { readonly length: number }>>,
+): readonly TemplateBlock[] {
+  const empty = (['description', 'papers'] as const).filter((field) => values[field].length === 0)
+  return empty.reduce(withoutLinesOf, blocks)
 }
 
 /** Removes every line that contains this field. */

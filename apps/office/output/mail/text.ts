@@ -22,8 +22,8 @@ export interface MailText {
 
 /**
  * The values for the fields in an e-mail's template. `code` is the voting code, and `link` opens the voters'
- * page with that code. Only the `codes` mailing has these two fields. Only `cast` has `papers`, the names
- * of the ballot papers.
+ * page with that code. Only the `codes` mailing has these two fields. `papers` has the names of the voter's
+ * ballot papers; in the mailing `cast`, of those on which a ballot counts.
  */
 export interface MailFields {
   readonly voter: string
@@ -78,7 +78,7 @@ function faultOfBody(mailing: Mailing, text: string, quoted: string): MailTextEr
   if (text.length > TEXT_LENGTH_MAX) return 'long'
   const fields = fieldsOf(text, quoted)
   const hasCode = fields.some((field) => field === 'code' || field === 'link')
-  const known = ['voter', 'code', 'link', ...(mailing === 'cast' ? ['papers'] : [])]
+  const known = ['voter', 'code', 'link', 'papers']
   if (fields.some((field) => !known.includes(field))) return 'unknown-field'
   // A link alone is not enough, because link scanners can break the part that holds the code.
   if (mailing === 'codes') return fields.includes('code') ? undefined : 'code-missing'

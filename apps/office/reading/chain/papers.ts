@@ -12,7 +12,12 @@ import {
 } from '../../../../client/index.ts'
 import { isoTime, present, toHex } from '../../../../core/base/index.ts'
 import { checkedJson } from '../../../../core/base/json/index.ts'
-import { MAX_SPARES, type PaperSeries, seriesIn } from '../../../../core/election/rules/index.ts'
+import {
+  MAX_SPARES,
+  type PaperSeries,
+  seriesIn,
+  splitDescription,
+} from '../../../../core/election/rules/index.ts'
 import {
   closingOf,
   companionOf,
@@ -162,7 +167,7 @@ function faultOfName(paper: ElectionRecord, papers: readonly ElectionRecord[]): 
 }
 
 /** Returns `oneBallot` for the letters if any paper has it. A corrected copy can differ from the others. */
-export function oneBallotField(group: ElectionGroup): { readonly oneBallot?: true } {
+function oneBallotField(group: ElectionGroup): { readonly oneBallot?: true } {
   const live = currentRecords(group).filter((one) => !isVoid(one))
   return live.some((record) => provisionsOf(record).oneBallot) ? { oneBallot: true } : {}
 }
@@ -176,6 +181,7 @@ export function papersJson(group: PaperGroup): object {
   return {
     election: id,
     name: series.name,
+    description: splitDescription(timed[0]!.draft.description).text,
     opensAt: isoTime(Math.max(...timed.map(openingOf))),
     closesAt: isoTime(Math.min(...timed.map(closingOf))),
     ...present({ timeZone: companionOf(records[0]!).timeZone }),

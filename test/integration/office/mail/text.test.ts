@@ -32,11 +32,11 @@ describe('the text of an e-mail', () => {
     })
   })
 
-  it('names ballot papers only if it says that a ballot counts', () => {
+  it('can name ballot papers in its text, but not in its subject', () => {
     const text = { subject: 'Vote', text: '{papers}' }
     assert.deepEqual(
-      [mailTextErrors('cast', text), mailTextErrors('notice', text)],
-      [{}, { text: 'unknown-field' }],
+      [mailTextErrors('cast', text), mailTextErrors('notice', { ...text, subject: '{papers}' })],
+      [{}, { subject: 'unknown-field' }],
     )
     assert.deepEqual(mailTextErrors('cast', { ...text, text: '{code}' }), { text: 'code-outside' })
   })

@@ -1,0 +1,47 @@
+/**
+ * Keeps what a clerk types for the letters. The polling place belongs to one election, so it is a field of the
+ * draft. Only a desk without the draft keeps it with the other settings, which each copy of the election gets.
+ */
+import { existsSync } from 'node:fs'
+import { parsePageAddress } from '../../../client/index.ts'
+import type { DraftContent } from './draft.ts'
+import type { ElectionFolder, ElectionProgress, LetterSettings } from './election.ts'
+import { fileIn } from './files.ts'
+
+type LetterWording = Pick<ElectionProgress, 'letters' | 'letterTexts'>
+
+/** Returns where and until when people vote on paper. */
+export function findPaperPlace(
+  { path }: ElectionFolder,
+  { letters }: ElectionProgress,
+  draft: DraftContent,
+): string | undefined {
+  // Earlier desks also stored a place beside a draft's. It is the original's until the letters have been made.
+  const isOwn = letters?.paperPlace !== undefined && existsSync(fileIn(path, 'election.json'))
+  return isOwn ? letters.paperPlace : draft.paperPlace
+}
+
+export async function saveLetterSettings(folder: ElectionFolder, settings: LetterSettings): Promise<void> {
+  const { paperPlace, ...others } = settings
+  const hasDraft = await folder.hasDraft()
+  if (hasDraft && (await folder.draft.read()).paperPlace !== paperPlace)
+    await folder.draft.change((draft) => ({ ...draft, paperPlace }))
+
+  await folder.progress.change((progress) => ({ ...progress, letters: hasDraft ? others : settings }))
+}
+
+/** Returns the wording and the settings for a copy, which has its own date and place. */
+export function lettersForCopy({ letters, letterTexts }: ElectionProgress): LetterWording {
+  // Unless it is a web address, "Where people vote" is a place, too.
+  const page = letters && parsePageAddress(letters.page).ok ? letters.page : ''
+  return { letters: letters && { ...letters, page, date: '', paperPlace: undefined }, letterTexts }
+}
+
+/** Gives a copy the wording and the settings of the first of `earlier` that has any, unless it has its own. */
+export async function copyLetters(earlier: readonly ElectionFolder[], copy: ElectionFolder): Promise<void> {
+  for (const folder of earlier) {
+    if ((await copy.progress.read()).letters !== undefined) return
+    const wording = lettersForCopy(await folder.progress.read())
+    if (wording.letters !== undefined) await copy.progress.change((progress) => ({ ...wording, ...progress }))
+  }
+}

@@ -1,0 +1,40 @@
+/** Finds the ballot papers of each voter, in the registers that were made with the codes of a series. */
+import { join } from 'node:path'
+import { toHex } from '../../../../core/base/index.ts'
+import { memberUuid } from '../../../../core/ledger/index.ts'
+import { exists } from '../../../../node/home/index.ts'
+import { personKey } from '../../reading/voters/directory.ts'
+import { registerIn } from '../../register/codes/credentials-file.ts'
+import { readRegister } from '../../register/codes/register.ts'
+
+/** A ballot paper as it is now, after any correction. */
+export interface NamedPaper {
+  readonly name: string
+  readonly status: string
+}
+
+/** The names of each voter's papers, by the public credential on the roll of all voters, in hexadecimal. */
+export type VotersPapers = ReadonlyMap<string, readonly string[]>
+
+const VOID: readonly string[] = ['cancelled', 'abandoned', 'failed']
+
+/** `papers` are in the order of the series. Returns no voter if a register is missing, rather than too few papers. */
+export async function readVotersPapers(
+  directory: string,
+  series: string,
+  papers: readonly NamedPaper[],
+): Promise<VotersPapers> {
+  const all = await registerIn(directory)
+  if (papers.length === 0 || !(await exists(all))) return new Map()
+
+  const people = await readRegister('', all)
+  const names = new Map(people.map((person): [string, string[]] => [personKey(person), []]))
+  for (const [number, { name, status }] of papers.entries()) {
+    if (VOID.includes(status)) continue
+    const register = await registerIn(join(directory, memberUuid(series, number)))
+    if (!(await exists(register))) return new Map()
+    for (const person of await readRegister('', register)) names.get(personKey(person))?.push(name)
+  }
+
+  return new Map(people.map((person) => [toHex(person.credentialOf()), names.get(personKey(person)) ?? []]))
+}

@@ -14,7 +14,7 @@ import { MAX_BLOCK_MIXED, MAX_SLOW_HEARTBEAT_MS, ROLL_ENTRIES_PER_POINT, SLOW_HE
 import type { TransactionKind } from './transactions/transaction.ts'
 import type { ElectionRecord } from './types.ts'
 
-/** The oldest protocol version that this release supports, and the default version of a new network. */
+/** The oldest protocol version that this release supports. */
 export const OLDEST_VERSION = 1
 
 export const NEWEST_VERSION = 6

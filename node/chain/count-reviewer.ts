@@ -48,7 +48,7 @@ interface Dependencies extends Omit<CommonDependencies, 'transport'> {
   readonly ballots: Pick<BoardArchive, 'piece'>
   readonly mixer: Mixer
   readonly scratch: ScratchSpace
-  /** Called when {@link Reviewer.rows} may have a new answer. */
+  /** Called when {@link CountReviewer.rows} may have a new answer. */
   readonly onChange: () => void
 }
 

@@ -1,6 +1,6 @@
 /**
  * Lays out text for a terminal or a pipe. Every string loses its control characters here. Colour comes only
- * from a {@link Marked} value, so no string of another party can cause it.
+ * from a {@link MarkedText}, so no string of another party can cause it.
  */
 import { oneLine, printable, table } from '../../office/format/text.ts'
 import { drawTable, tableAt } from './tables.ts'

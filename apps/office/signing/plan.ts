@@ -1,6 +1,6 @@
 /**
  * Every act of an officer has three steps. The office computes a plan; a command or the desk shows it; the
- * office signs it. A function that signs takes an {@link Approved} plan, and reads no input again.
+ * office signs it. A function that signs takes an {@link ApprovedPlan}, and reads no input again.
  */
 import { toHex } from '../../../core/base/index.ts'
 import { sha256Hex } from '../../../core/crypto/index.ts'

@@ -33,7 +33,7 @@ export function fileScratch(path: string): ScratchSpace {
   }
 }
 
-/** Restores the bytes of a {@link Scratch} on another thread, where a file arrives without its method. */
+/** Restores the bytes of a {@link ScratchSpace} on another thread, where a file arrives without its method. */
 export function restoreScratch(sent: StoredBytes): StoredBytes {
   return sent instanceof Uint8Array ? sent : new ScratchFile((sent as ScratchFile).descriptor, sent.length)
 }

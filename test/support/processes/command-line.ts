@@ -66,7 +66,7 @@ export interface ScriptedPerson extends PromptTerminal {
   readonly questions: string[]
 }
 
-/** A {@link Person}. */
+/** Returns a {@link ScriptedPerson}. */
 export function aPerson(...answers: readonly string[]): ScriptedPerson {
   const questions: string[] = []
   return {

@@ -97,7 +97,7 @@ export type RankingsRejection = CodedError<string>
 
 class FileFault extends Error {}
 
-/** Stops reading a file. The surrounding {@link refusing} returns `detail` as a refusal. */
+/** Stops reading a file. The surrounding {@link catchRejection} returns `detail` as a refusal. */
 export function rejectFile(detail: string): never {
   throw new FileFault(detail)
 }

@@ -284,8 +284,7 @@ export const PROVISIONS = {
   ),
   spares: optional(
     typed(z.int().min(0)),
-    'The number of spare codes, and of voters who can be removed: at most 2,000. It does not work with ' +
-      'exchanges or log-ins. Default: 0.',
+    'The number of spare codes: at most 2,000. It does not work with exchanges or log-ins. Default: 0.',
   ),
   ...SWITCHES,
   returnCodes: optional(

@@ -20,15 +20,8 @@ export interface LocaleFormat {
   fraction(fraction: ShareThreshold): string
   /** Writes `12 kB` or `7.1 MB`. */
   size(bytes: number): string
-  /** Writes `Sunday, 2 May 2027 at 08:00`, in this machine's time zone. */
-  time(ms: number): string
-  /**
-   * Writes just the time of day, such as `10:32`, if `ms` is within twelve hours of `now`. Otherwise writes
-   * the date too. Names `timeZone` if it is given.
-   */
+  /** Like `timeWithZone`, but leaves out the date if `ms` is within twelve hours of `now`. */
   recentTime(ms: number, now: number, timeZone?: string): string
-  /** Writes `Sunday, 2 May 2027 at 08:00 (Eastern European Time)`. */
-  timeInZone(ms: number, timeZone: string): string
   /**
    * Writes `Sunday, 2 May 2027 at 8:00 CEST`, in the locale's 12- or 24-hour format. `timeZone` defaults to
    * this device's zone.
@@ -49,7 +42,7 @@ export interface LocaleFormat {
 }
 
 const DATE = { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' } as const
-const CLOCK = { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' } as const
+const CLOCK = { hour: 'numeric', minute: '2-digit', timeZoneName: 'short' } as const
 const DIGITS = { numberingSystem: 'latn' } as const
 const HALF_DAY_MS = 43_200_000
 const COMMAS: Readonly<Record<string, string>> = { ar: '، ', ja: '、' }
@@ -86,10 +79,6 @@ export function createFormat(tag: string): LocaleFormat {
     // with a date would have two full stops.
     return language === 'ru' ? text.replace(/\sг\./, ' года') : text
   }
-  const time = (ms: number, options: Intl.DateTimeFormatOptions): string =>
-    date(ms, { ...options, ...CLOCK }) +
-    (language === 'de' ? ' Uhr' : '') +
-    (options.timeZone === undefined ? '' : ` (${zone(options.timeZone)})`)
   const zone = (timeZone: string): string => {
     // `Intl` has no generic name for UTC, which has no summer time, so use the long name.
     const parts = dates({
@@ -119,11 +108,9 @@ export function createFormat(tag: string): LocaleFormat {
       bytes < 1e6
         ? number(Math.ceil(bytes / 1e3), { style: 'unit', unit: 'kilobyte' })
         : number(bytes / 1e6, { style: 'unit', unit: 'megabyte', maximumFractionDigits: 1 }),
-    time: (ms) => time(ms, DATE),
-    recentTime: (ms, now, timeZone) => time(ms, { ...(Math.abs(now - ms) > HALF_DAY_MS && DATE), timeZone }),
-    timeInZone: (ms, timeZone) => time(ms, { ...DATE, timeZone }),
-    timeWithZone: (ms, timeZone) =>
-      date(ms, { ...DATE, hour: 'numeric', minute: '2-digit', timeZoneName: 'short', timeZone }),
+    recentTime: (ms, now, timeZone) =>
+      date(ms, { ...(Math.abs(now - ms) > HALF_DAY_MS && DATE), ...CLOCK, timeZone }),
+    timeWithZone: (ms, timeZone) => date(ms, { ...DATE, ...CLOCK, timeZone }),
     zone,
     day: (isoDay) => date(Date.parse(isoDay), { ...DATE, timeZone: 'UTC' }),
     days: (from, to) =>

@@ -3,8 +3,8 @@ import { ENGLISH_CHANGES as CHANGES, type ChangeLocale } from '../../../client/c
 import { ENGLISH_VERDICTS as VERDICTS, type VerdictLocale } from '../../../client/verdict/index.ts'
 import { previewFormat } from './local-time.ts'
 
-const { time, recentTime, timeInZone, timeWithZone } = previewFormat('en')
-const TIMES = { time, recentTime, timeInZone, timeWithZone }
+const { recentTime, timeWithZone } = previewFormat('en')
+const TIMES = { recentTime, timeWithZone }
 
 export const ENGLISH_CHANGES: ChangeLocale = { ...CHANGES, format: { ...CHANGES.format, ...TIMES } }
 export const ENGLISH_VERDICTS: VerdictLocale = { ...VERDICTS, format: { ...VERDICTS.format, ...TIMES } }

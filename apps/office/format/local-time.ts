@@ -117,18 +117,10 @@ const formats = new Map<string, LocaleFormat>()
 export function localFormat(tag: string): LocaleFormat {
   const format = formats.get(tag) ?? createFormat(tag)
   formats.set(tag, format)
-  const inZone = (ms: number, timeZone: string, write: (zone: string) => string): string => {
-    const zone = zoneForIntl(ms, timeZone)
-    return zone === timeZone ? write(zone) : write(zone).replace(`(${format.zone(zone)})`, `(${timeZone})`)
-  }
-  const timeInZone = (ms: number, timeZone = machineTimeZone()): string =>
-    inZone(ms, timeZone, (zone) => format.timeInZone(ms, zone))
   return {
     ...format,
-    time: (ms) => timeInZone(ms),
-    timeInZone,
     recentTime: (ms, now, timeZone = machineTimeZone()) =>
-      inZone(ms, timeZone, (zone) => format.recentTime(ms, now, zone)),
+      format.recentTime(ms, now, zoneForIntl(ms, timeZone)),
     timeWithZone: (ms, timeZone = machineTimeZone()) => format.timeWithZone(ms, zoneForIntl(ms, timeZone)),
   }
 }
@@ -138,8 +130,6 @@ export function previewFormat(tag: string): LocaleFormat {
   const format = localFormat(tag)
   return {
     ...format,
-    timeInZone: (ms, timeZone) =>
-      format.timeInZone(ms, timeZone) + (isUtc(timeZone) ? '' : `, ${offsetText(ms, timeZone)}`),
     timeWithZone: (ms, timeZone = machineTimeZone()) => {
       const text = format.timeWithZone(ms, timeZone)
       return /GMT|UTC/.test(text) ? text : `${text} (${offsetText(ms, timeZone)})`

@@ -13,7 +13,7 @@ import { agreeOn, declaring } from '../../support/ledger/endings.ts'
 import { aDecryption, closeElection, extend } from '../../support/ledger/ledger-builders.ts'
 
 const timeZone = 'Asia/Kathmandu'
-const at = (ms: number): string => createFormat('en').timeInZone(ms, timeZone)
+const at = (ms: number): string => createFormat('en').timeWithZone(ms, timeZone)
 
 /** Checks each page that shows something else with the election's id than without it. Returns these pages. */
 async function checkAll(browser: DeskBrowser, election: string): Promise<ReadonlyMap<string, string>> {
@@ -26,8 +26,7 @@ async function checkAll(browser: DeskBrowser, election: string): Promise<Readonl
     if (!text.includes('<main id="main">') || !page.includes(election)) continue
     if (titleOf(text) === titleOf((await browser.open(path)).text)) continue
     assert.match(text, /<title>[^<]*Club.*(?:<h1>Club<|class="subject"><bdi>Club<)/s, path)
-    for (const [time] of text.matchAll(/ at \d\d?:\d\d.{0,13}/g))
-      assert.match(time, /Nepal Time|GMT\+5:45/, path)
+    for (const [time] of text.matchAll(/ at \d\d?:\d\d.{0,13}/g)) assert.match(time, /GMT\+5:45/, path)
     pages.set(path, text)
   }
   assert.ok(pages.size > 15, `${[...pages.keys()]}`)

@@ -40,7 +40,12 @@ describe('the formatter', () => {
     const time = Date.UTC(2027, 4, 2, 8)
     const numbers = [format.number(1234), format.share(1, 2), format.size(7_100_000), format.duration(3e8)]
     for (const text of numbers) assert.doesNotMatch(text, /\p{Bidi_Control}/u)
-    for (const text of [...numbers, format.time(time), format.timeWithZone(time), format.days(0, time)]) {
+    for (const text of [
+      ...numbers,
+      format.recentTime(time, time),
+      format.timeWithZone(time),
+      format.days(0, time),
+    ]) {
       assert.match(text, /[0-9]/)
       assert.doesNotMatch(text, /[\u0660-\u0669]/)
     }
@@ -48,18 +53,19 @@ describe('the formatter', () => {
   })
 
   it('writes times as people of the language do', () => {
-    const time = new Date(2027, 4, 2, 8).getTime()
-    assert.equal(english.time(time), 'Sunday, 2 May 2027 at 08:00')
-    assert.equal(createFormat('de').time(time), 'Sonntag, 2. Mai 2027 um 08:00 Uhr')
-    assert.equal(createFormat('es').time(time), 'domingo, 2 de mayo de 2027, 08:00')
-    assert.equal(createFormat('ru').time(time), 'воскресенье, 2 мая 2027 года в 08:00')
+    const at = (tag: string): string =>
+      createFormat(tag).timeWithZone(Date.UTC(2027, 4, 2, 18), 'Europe/Berlin')
+    assert.equal(at('en'), 'Sunday, 2 May 2027 at 20:00 CEST')
+    assert.equal(at('de'), 'Sonntag, 2. Mai 2027 um 20:00 MESZ')
+    assert.equal(at('es'), 'domingo, 2 de mayo de 2027, 20:00 CEST')
+    assert.equal(at('ru'), 'воскресенье, 2 мая 2027 года в 20:00 GMT+2')
     assert.equal(createFormat('ru').day('2027-05-02'), 'воскресенье, 2 мая 2027 года')
   })
 
   it('leaves out the date of a time within twelve hours', () => {
-    const time = new Date(2027, 4, 2, 8).getTime()
-    assert.equal(english.recentTime(time, time + 43_200_000), '08:00')
-    assert.equal(english.recentTime(time, time + 43_200_001), english.time(time))
+    const time = Date.UTC(2027, 4, 2, 20)
+    assert.equal(english.recentTime(time, time + 43_200_000, 'UTC'), '20:00 UTC')
+    assert.equal(english.recentTime(time, time + 43_200_001), english.timeWithZone(time))
   })
 
   it('writes durations and sizes in the units that suit them', () => {

@@ -142,7 +142,7 @@ function fieldsOf(asking: Asking, errors: FieldErrors, form?: SubmittedForm): Pa
 
 function rangeText({ request: { texts, now }, act, records }: Asking): string {
   const { from, to } = closingRange(act, records, now)
-  const at = (time: number): string => formatOf(texts).timeInZone(time, zoneOf(records[0]!))
+  const at = (time: number): string => formatOf(texts).timeWithZone(time, zoneOf(records[0]!))
   return texts.plans.range({ from: at(from), to: at(to) })
 }
 

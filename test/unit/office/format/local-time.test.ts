@@ -29,7 +29,10 @@ describe('a closing that is typed as 20:00', () => {
       const texts = { tag: 'en', timeZone } as LocalTexts
       assert.equal(fieldTime(closesAt, timeZone), '2027-01-17 20:00')
       assert.ok(localTimeText(closesAt, timeZone).endsWith(`2027, 20:00 (${timeZone}, UTC${offset})`))
-      assert.ok(previewFormatOf(texts).time(closesAt).endsWith(`), UTC${offset}`))
+      assert.equal(
+        previewFormatOf(texts).time(closesAt),
+        ENGLISH_CHANGES.format.timeWithZone(closesAt, timeZone),
+      )
       assert.match(ENGLISH_CHANGES.format.timeWithZone(closesAt, timeZone), /20:00 .*(?:GMT|UTC)/)
       for (const text of [
         previewFormatOf(texts).time(closesAt),

@@ -241,7 +241,7 @@ describe('a draft with the time 9e15', () => {
     for (const time of Object.values(FAR)) {
       const texts = [isoTime(time), localTime(time), clockTime(time), formatOf(TEXTS).time(time)]
       for (const zone of ['Pacific/Kiritimati', 'Pacific/Pago_Pago'])
-        texts.push(formatOf(TEXTS).timeInZone(time, zone), timeWriter(readLanguage('en'), zone)(time))
+        texts.push(formatOf(TEXTS).timeWithZone(time, zone), timeWriter(readLanguage('en'), zone)(time))
       for (const text of texts) assert.match(text, /9999|10000/)
     }
   })

@@ -49,6 +49,10 @@ async function practise(url: string): Promise<void> {
     await vote(clerk)
     assert.deepEqual(clerk.effort, { clicks: 9, fields: 0 })
     await clerk.sees('People who have voted: 21')
+    await clerk.sees(/You have voted as \W?Alex Archer/)
+    assert.deepEqual(await clerk.page.locator('main :is(button, .button):not(.secondary)').allInnerTexts(), [
+      'Close it now',
+    ])
     const letter = await tabOf(clerk, 'See your letter')
     assert.match(await letter.locator('main').innerText(), /Town of Millbrook.*Alex Archer/s)
     await letter.close()

@@ -149,6 +149,7 @@ export async function settle(
   town: PagesTown,
   keys: Readonly<Record<string, string>>,
 ): Promise<void> {
+  await clerk.unfold('Without an invitation')
   await clerk.type('Address of the voting page', town.pages[0]!)
   await clerk.type('Network id or present id', idText(town.trust.networkId))
   await clerk.click('Connect')

@@ -1,9 +1,15 @@
 /** Casts random ballots for the voters of a practice election. The first voter's code is left to the clerk. */
 import { existsSync } from 'node:fs'
+import { asResult } from '../../../../client/index.ts'
 import { assert } from '../../../../core/base/index.ts'
 import { credentialSecret, publicCredential } from '../../../../core/election/index.ts'
 import { createAnyBallot } from '../../../../core/election/internal.ts'
-import { electionOf, type Transaction, takesBallots } from '../../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  electionOf,
+  type Transaction,
+  takesBallots,
+} from '../../../../core/ledger/index.ts'
 import { systemRandom } from '../../../../node/system/index.ts'
 import { readBytesAs } from '../../../office/files/read-write.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'
@@ -15,7 +21,7 @@ import {
   readCredentials,
 } from '../../../office/register/codes/credentials-file.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
-import type { ElectionFolder } from '../../store/election.ts'
+import { ElectionFolder } from '../../store/election.ts'
 import type { Desk } from '../desk.ts'
 import { NEIGHBOURS_MAX } from './limits.ts'
 
@@ -23,6 +29,19 @@ import { NEIGHBOURS_MAX } from './limits.ts'
 export async function codeHolders({ credentials }: ElectionFolder): Promise<readonly CredentialHolder[]> {
   const path = await credentialsIn(credentials)
   return existsSync(path) ? readBytesAs(path, CREDENTIALS_BYTES_MAX, readCredentials) : []
+}
+
+/** Whether an open election has a ballot of the first voter. */
+export async function hasClerkVoted({ network, folder }: Desk, record: ElectionRecord): Promise<boolean> {
+  const { uuid } = record.draft
+  const [own] = takesBallots(record) ? await codeHolders(new ElectionFolder(folder, uuid)) : []
+  if (own === undefined || network === undefined) return false
+
+  const { client } = await network.connection()
+  const standing = await asResult(
+    client.voter(uuid, publicCredential(credentialSecret(uuid, own.credential))),
+  )
+  return standing.ok && standing.value.isOnRoll && standing.value.tracker !== undefined
 }
 
 /** Resolves when the ballots are final. Skips the voters who have voted or may not vote. */

@@ -1,6 +1,6 @@
 /**
- * The desk's first screen. It offers the practice, an invitation, or a network by its web address or genesis
- * file. The desk then checks that the network's id matches the id that the clerk was given.
+ * The desk's first screen. It offers the practice and an invitation. A fold takes a network's web address or
+ * genesis file instead. The desk then checks that the network's id matches the id that the clerk was given.
  */
 
 import { floorOf, parsePageAddress } from '../../../../client/index.ts'
@@ -16,11 +16,11 @@ import {
   details,
   facts,
   heading,
+  link,
   linkButton,
   paragraph,
   remark,
   type TagAttributes,
-  withLink,
 } from '../frame/components.ts'
 import { codeOf } from '../frame/errors.ts'
 import { button, field, fileForm, VERBATIM } from '../frame/fields.ts'
@@ -47,6 +47,16 @@ async function choosing(
     const [value, more] = [form?.text(name) ?? '', { ...VERBATIM, ...own }]
     return field({ name, label: t[name], hint: t[`${name}Hint`], value, lines, more }, errors)
   }
+  const connecting = fileForm('network', [
+    typed('address', 1, { inputmode: 'url' }),
+    details(
+      t.orFile,
+      field({ name: 'genesis', label: t.orFile, hint: t.orFileHint, type: 'file' }, errors),
+      errors.genesis !== undefined,
+    ),
+    typed('id', 2, { class: 'id' }),
+    actions(button(t.find, undefined, 'secondary')),
+  ])
   return {
     title: t.title,
     errors,
@@ -54,22 +64,16 @@ async function choosing(
       heading(texts.practice.newHere),
       await entranceForm(request),
       heading(texts.practice.real),
-      paragraph(withLink(texts.practice.realStory, 'operator', texts.practice.operator.title)),
+      paragraph(texts.practice.realStory),
       actions(
         linkButton('invitation', texts.practice.invited, 'secondary'),
-        linkButton('recover', texts.safekeeping.recover.title, 'secondary'),
+        link('recover', texts.safekeeping.recover.title),
       ),
-      heading(texts.practice.uninvited),
-      fileForm('network', [
-        typed('address', 1, { inputmode: 'url' }),
-        details(
-          t.orFile,
-          field({ name: 'genesis', label: t.orFile, hint: t.orFileHint, type: 'file' }, errors),
-          errors.genesis !== undefined,
-        ),
-        typed('id', 2, { class: 'id' }),
-        actions(button(t.find, undefined, 'secondary')),
-      ]),
+      details(
+        texts.practice.uninvited,
+        [paragraph(link('operator', texts.practice.operator.title)), connecting],
+        form !== undefined,
+      ),
     ],
   }
 }

@@ -12,7 +12,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { type Html, userText } from '../../../office/format/html.ts'
 import { NEIGHBOURS_MAX } from '../../model/practice/limits.ts'
-import { codeHolders, neighboursVote } from '../../model/practice/neighbours.ts'
+import { codeHolders, hasClerkVoted, neighboursVote } from '../../model/practice/neighbours.ts'
 import { closeAndCount, holdSample } from '../../model/practice/sample.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import {
@@ -62,14 +62,15 @@ async function screenOf(request: DeskPageRequest): Promise<DeskScreen> {
     .flatMap(({ value }) => value?.record ?? [])
     .filter((one) => !isVoid(one))
     .sort((one, other) => other.draft.opensAt - one.draft.opensAt)
-  const version = records.map(statusOf).join()
+  const ownBallots = await Promise.all(records.map((record) => hasClerkVoted(request, record)))
+  const version = [...records.map(statusOf), ...ownBallots].join()
   return {
     title: t.title,
     body: [
       workReport(request, OVERVIEW),
       block(
         { id: 'elections', 'data-follows': OVERVIEW, 'data-version': version },
-        await Promise.all(records.map((record) => electionSection(request, record))),
+        await Promise.all(records.map((record, i) => electionSection(request, record, ownBallots[i]))),
       ),
       heading(t.real),
       paragraph(t.realStory),
@@ -87,26 +88,27 @@ async function screenOf(request: DeskPageRequest): Promise<DeskScreen> {
 }
 
 /** Draws one election: how many people have voted, and the clerk's next step. */
-export async function electionSection(request: DeskPageRequest, record: ElectionRecord): Promise<Html> {
+export async function electionSection(
+  request: DeskPageRequest,
+  record: ElectionRecord,
+  hasVoted = false,
+): Promise<Html> {
   const t = request.texts.practice
   const { draft } = record
   const { electronic, paper } = summariseTurnout(record)
   const election = draft.uuid
   const [page = ''] = (await request.folder.settings.read()).page
-  const last = record.ending && (record.ending.declaration ? 'declaration' : 'declare')
+  const steps = takesBallots(record)
+    ? [await votingStep(request, record, page, hasVoted), closingStep(request, record, hasVoted)]
+    : []
   return section({}, [
     heading(userText(draft.name)),
     // Only the motions of a meeting take ballots.
     !isRoster(record) &&
       paragraph(t.voted({ count: electronic + paper }), { id: `voted-${election}`, 'data-live': true }),
-    takesBallots(record) && (await votingStep(request, record, page)),
-    takesBallots(record) && closingStep(request, record),
+    hasVoted ? steps.toReversed() : steps,
     awaitsCount(record) && paragraph(linkButton(linkTo('election', { election }), request.texts.continue)),
-    hasResult(record) &&
-      actions(
-        linkButton(linkTo('result', { election }), t.result),
-        last && linkButton(linkTo(last, { election }), request.texts.elections.tasks[last], 'secondary'),
-      ),
+    hasResult(record) && resultStep(request, record),
     list([
       link(linkTo('election', { election }), t.tasks),
       link(`${page}results.html#${election}`, t.observe, NEW_TAB),
@@ -118,18 +120,21 @@ async function votingStep(
   { texts, folder: desk }: DeskPageRequest,
   { draft, voted }: ElectionRecord,
   page: string,
+  hasVoted: boolean,
 ): Promise<PageContent> {
   const t = texts.practice
   const { uuid } = draft
   const folder = new ElectionFolder(desk, uuid)
   const [own, ...neighbours] = await codeHolders(folder)
   if (own === undefined) return undefined
+  const [label, kind] = hasVoted ? [t.voteAgain, 'secondary' as const] : [t.vote, 'primary' as const]
   const { letters } = await folder.progress.read()
   return [
-    subheading(t.first),
-    paragraph(t.voteStory({ name: own.name })),
+    hasVoted
+      ? paragraph(t.hasVoted({ name: own.name }))
+      : [subheading(t.first), paragraph(t.voteStory({ name: own.name }))],
     actions(
-      linkButton(letterLink(page, uuid, own.credential), t.vote, 'primary', NEW_TAB),
+      linkButton(letterLink(page, uuid, own.credential), label, kind, NEW_TAB),
       letters &&
         linkButton(linkTo('letters-file', { election: uuid, letter: 0 }), t.letter, 'secondary', NEW_TAB),
       voted < Math.min(neighbours.length, NEIGHBOURS_MAX) &&
@@ -138,11 +143,26 @@ async function votingStep(
   ]
 }
 
-function closingStep({ texts: { practice: t }, now }: DeskPageRequest, record: ElectionRecord): PageContent {
+/** Leads to the result, and once that is declared, to its declaration. */
+function resultStep({ texts }: DeskPageRequest, { draft, ending }: ElectionRecord): Html {
+  const stepTo = (path: string, label: string, kind?: 'secondary'): Html =>
+    linkButton(linkTo(path, { election: draft.uuid }), label, kind)
+  const { result } = texts.practice
+  const { declare, declaration } = texts.elections.tasks
+  if (ending?.declaration)
+    return actions(stepTo('declaration', declaration), stepTo('result', result, 'secondary'))
+  return actions(stepTo('result', result), ending && stepTo('declare', declare, 'secondary'))
+}
+
+function closingStep(
+  { texts: { practice: t }, now }: DeskPageRequest,
+  record: ElectionRecord,
+  isNext: boolean,
+): PageContent {
   if (faultOfChange(record, { kind: 'close' }, now) !== undefined) return remark(t.cannotClose)
   return electionForm(OVERVIEW, record.draft.uuid, [
-    subheading(t.second),
+    subheading(isNext ? t.now : t.second),
     paragraph(t.closeStory),
-    actions(button(t.close, 'close', 'secondary')),
+    actions(button(t.close, 'close', isNext ? undefined : 'secondary')),
   ])
 }

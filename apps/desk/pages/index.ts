@@ -19,7 +19,7 @@ import { rulesPage } from './elections/rules.ts'
 import { tasksPage } from './elections/tasks-page.ts'
 import { declarationFilePage, declarationPage } from './ending/declaration.ts'
 import { declarePage } from './ending/declare.ts'
-import { releasePage } from './ending/release.ts'
+import { countOthersPage, releasePage } from './ending/release.ts'
 import { successorPage } from './ending/successor.ts'
 import { evidencePage } from './enrolment/agreement.ts'
 import { exchangedPage } from './enrolment/exchanged.ts'
@@ -116,6 +116,7 @@ export const PAGES: readonly DeskPage[] = [
   exchangedPage,
   withNextTask(totalsPage),
   releasePage,
+  countOthersPage,
   declarePage,
   declarationPage,
   declarationFilePage,

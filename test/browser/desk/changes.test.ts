@@ -120,7 +120,7 @@ async function count(scene: TownScene, uuid: string): Promise<void> {
   await bothSign(scene, 'Release the count')
   const record = await recordOnce(scene, uuid, hasResult)
   assert.deepEqual(record.result?.map(String), ['0,2,1,0'], 'blank first; the stolen ballot does not count')
-  await doTask(pat, 'Check the provisional result')
+  await doTask(pat, 'Check and announce the provisional result')
   // The added voter is eligible, and the unused spares are not.
   await pat.sees('3 of 6')
   assert.deepEqual(

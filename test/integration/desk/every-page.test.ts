@@ -43,7 +43,9 @@ describe('every page of the desk', () => {
         const shows = (text: string, ...paths: readonly string[]): void => {
           for (const path of paths) assert.ok(pages.get(path)?.includes(text), `${path}: ${text}`)
         }
-        shows(`Deadline: ${at(opensAt)}. Without a signed list`, 'election', 'voters', 'codes')
+        shows(`Deadline: ${at(opensAt)}. Without a signed list`, 'voters', 'codes')
+        shows('Without a signed list', 'election')
+        assert.equal(pages.get('election')?.split(at(opensAt)).length, 2)
         assert.ok((await browser.open('elections')).text.includes(at(opensAt)))
         const preview = await previewList(browser, { election, list: utf8(LIST) })
         await browser.send('voters', { election, does: 'take', seen: formFields(preview.text).seen! })
@@ -58,15 +60,15 @@ describe('every page of the desk', () => {
 
         scene.open()
         pages = await checkAll(await scene.restart(), election)
-        shows(`Deadline: ${at(closesAt)}.`, 'election', 'paper', 'mail')
+        shows(`Deadline: ${at(closesAt)}.`, 'paper', 'mail')
         shows('The letters should arrive before', 'election', 'letters')
-        shows(at(closesAt), 'voting', 'draft')
+        shows(at(closesAt), 'election', 'voting', 'draft')
 
         closeElection(chain, election)
         for (const { name } of scene.record().draft.trustees)
           extend(chain, [aDecryption(chain, election, name)])
         pages = await checkAll(await scene.restart(), election)
-        shows('Next: Check the provisional result', 'election')
+        shows('Next: Check and announce the provisional result', 'election')
         shows('is then final', 'declare')
         shows(at(closesAt), 'result')
         shows('cannot undo this step', 'destroy')

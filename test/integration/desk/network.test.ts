@@ -83,7 +83,7 @@ describe("the desk's network", () => {
       await silence()
       assert.match(
         (await browser.open('elections')).text,
-        /id="silence">The network has not answered since \d\d:\d\d \(/,
+        /id="silence">The network has not answered since \d\d?:\d\d [A-Z]/,
       )
       assert.match((await browser.open('backup')).text, /The network has not answered since/)
       const again = await restart()

@@ -297,7 +297,7 @@ describe('return codes at the desk', () => {
           words(await browser.send('codes', { election, passphrase })),
           /registrar 2 makes the voting codes/,
         )
-        assert.match(await tasks(), /a voting code Waiting for registrar 2 to act/)
+        assert.match(await tasks(), /a voting code Waiting for registrar 2\./)
         const shown = await save('show.json', succeeded(await as('', 'election', 'show', election, '--json')))
         const files = ['--voters', path('list.csv'), '--draft', shown, '--out', path('codes')]
         succeeded(await runCommand(['credentials', 'generate', '--election', election, ...files]))
@@ -306,7 +306,7 @@ describe('return codes at the desk', () => {
         assert.doesNotMatch(compare.text, /href="codes\?/)
         await cosign({ folder, peer }, election, 'registrar 1', path('codes'))
         runCeremony(chain, election)
-        assert.match(await tasks(), /check numbers Waiting for registrar 2 to act.*must be sent first/)
+        assert.match(await tasks(), /check numbers Waiting for registrar 2\..*must be sent first/)
         extend(chain, [], record().draft.opensAt)
         assert.match(await tasks(), /key for the check numbers was not sent in time/)
       },

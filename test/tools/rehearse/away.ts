@@ -119,7 +119,7 @@ async function openTasks(clerk: BrowserClerk): Promise<Page> {
   await toTasks(clerk, BRIDGE)
   const page = await clerk.page.context().newPage()
   await page.goto(clerk.page.url())
-  await page.getByText('People vote').first().waitFor()
+  await page.getByText('Help and inform the voters').first().waitFor()
   return page
 }
 

@@ -95,9 +95,9 @@ describe('the tasks of an election', () => {
       'letters: blocked no-codes',
       'mail: blocked no-codes',
       'voting: blocked not-ready',
+      'result: blocked not-closed',
       'declare: blocked no-result',
       'declaration: blocked not-declared',
-      'result: blocked not-closed',
       'put-away: blocked not-closed',
     ])
 
@@ -115,16 +115,15 @@ describe('the tasks of an election', () => {
     assert.equal(lineOf(aSituation(chain, made), 'letters'), 'letters: todo')
     assert.equal(lineOf(aSituation(chain, { ...made, isPrinted: true }), 'letters'), 'letters: done')
     extend(chain, [], DRAFT.opensAt)
-    assert.equal(lineOf(aSituation(chain, made), 'voting'), 'voting: running')
+    assert.equal(lineOf(aSituation(chain, made), 'voting'), 'voting: todo')
     closeElection(chain, DRAFT.uuid)
     assert.equal(lineOf(aSituation(chain, made), 'letters'), 'letters: passed')
     assert.equal(lineOf(aSituation(chain, made), 'result'), 'result: awaited 2 validator 1 validator 2')
     for (const name of ['validator 1', 'validator 2']) extend(chain, [aDecryption(chain, DRAFT.uuid, name)])
-    assert.deepEqual(linesOf(aSituation(chain, made)).slice(-5), [
+    assert.deepEqual(linesOf(aSituation(chain, made)).slice(-4), [
       'provisional: todo',
       'declare: todo',
       'declaration: blocked not-declared',
-      'result: blocked not-declared',
       'put-away: blocked not-declared',
     ])
     agreeOn(chain, DRAFT.uuid, declaring())

@@ -175,7 +175,7 @@ describe('voting codes at the desk', () => {
       assert.equal(chain.blocks.length, length)
       assert.equal(await readFile(plainCodes(folder, election, 'credentials.csv'), 'utf8'), codes)
       const tasks = await browser.open(`election?election=${election}`)
-      assert.match(tasks.text, /Waiting for registrar 2 to act by .*must sign the list of voters first/s)
+      assert.match(tasks.text, /Waiting for registrar 2\..*must sign the list of voters first/s)
 
       const [roll] = recordOf(chain, election).rolls
       const signature = {

@@ -98,6 +98,7 @@ export function subjectsOf(
     if (awaitsCount(record) !== (act === 'reopen' || act === 'count')) return false
     if (kind === 'close') return faultOfChange(record, { kind }, now) === undefined
     const { from, to } = closingRange(act, [record], now)
+    if (act === 'reopen' && faultOfChange(record, { kind, from: closingOf(record), to }, now)) return false
     return (
       provisionsOf(record).closing !== undefined && from < to && !live.some(({ ending }) => ending?.totals)
     )

@@ -18,11 +18,11 @@ import {
   statusOf,
   votersOnPaper,
 } from '../../../../core/ledger/index.ts'
-import { takesDeclaration } from '../../../office/plans/changes/older-acts.ts'
+import { isDeclarable } from '../../../office/plans/ending/declaration.ts'
 import { hasTooFewBallots } from '../../../office/plans/ending/release.ts'
 import { CONTEST_MS } from '../../limits.ts'
 import { recordsOf } from '../members.ts'
-import { declare, lacksDeclaration, print, provisional, release } from './ending.ts'
+import { declare, lacksDeclaration, print, release } from './ending.ts'
 import {
   blocked,
   type ClerkTask,
@@ -76,7 +76,8 @@ const result: TaskRule = (snapshot) => {
   const { record } = slowest
   if (isRoster(record)) return undefined
   if (hasResult(record)) {
-    if (takesDeclaration(record) && statusOf(record) !== 'declared') return blocked('result', 'not-declared')
+    if (isDeclarable(record) && statusOf(record) === 'tallied')
+      return files.isRecounted ? done('provisional') : todo('provisional')
     // An older result stays in reach while it lacks its paper totals.
     return files.isRecounted ? done('result') : { ...todo('result'), isOptional: lacksTotals(record) }
   }
@@ -84,6 +85,12 @@ const result: TaskRule = (snapshot) => {
   if (awaitsCount(record)) return blocked('result', 'held')
   if (!hasCountBegun(record)) return blocked('result', 'not-closed')
   return { id: 'result', state: 'awaited', awaited: awaitedForResult(slowest) }
+}
+
+/** A result is announced before its declaration. The declared one is announced again, with the final report. */
+function resultWhen(isDeclared: boolean): TaskRule {
+  return (snapshot) =>
+    (snapshot.slowest?.record.ending?.declaration !== undefined) === isDeclared ? result(snapshot) : undefined
 }
 
 /** Returns the trustees that a closed election or exchange is still waiting for. */
@@ -126,4 +133,11 @@ const attendance: TaskRule = ({ files, now }) => {
 }
 
 export const BEFORE_RESULT: readonly TaskRule[] = [totalsTask, release]
-export const AFTER: readonly TaskRule[] = [provisional, declare, print, result, putAway, attendance]
+export const AFTER: readonly TaskRule[] = [
+  resultWhen(false),
+  declare,
+  print,
+  resultWhen(true),
+  putAway,
+  attendance,
+]

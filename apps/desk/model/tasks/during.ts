@@ -12,7 +12,6 @@ import {
   isVoid,
   provisionsOf,
   statusOf,
-  takesBallots,
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
 import { reopenableAmong } from '../../../office/plans/changes/reopening.ts'
@@ -25,18 +24,19 @@ import { blocked, done, isRegistrar, jointRecords, requestsIn, type TaskRule, to
 const voting: TaskRule = (snapshot) => {
   const { slowest } = snapshot
   if (slowest === undefined) return blocked('voting', 'not-published')
-  if (hasCountBegun(slowest.record)) return done('voting')
+  if (hasCountBegun(slowest.record) || awaitsCount(slowest.record)) return done('voting')
   if (isDraft(slowest.record))
     return blocked('voting', isReturnKeyDue(snapshot) ? 'no-return-key' : 'not-ready')
-  if (statusOf(slowest.record) === 'closed') return done('voting')
-  if (statusOf(slowest.record) === 'on-hold') return { id: 'voting', state: 'awaited', obstacle: 'held' }
-  return { id: 'voting', state: takesBallots(slowest.record) ? 'running' : 'awaited' }
+  return { ...todo('voting'), isOptional: true }
 }
 
 /** The task of deciding on a reopening: after a standstill over the closing, or with too few ballots. */
 const hold: TaskRule = (snapshot) => {
   const closed = recordsOf(snapshot).filter(awaitsCount)
   if (!isRegistrar(snapshot)) return undefined
+  // A second proposal would split the signatures, so a colleague's request is the next step.
+  const kinds = requestsIn(snapshot, 'change').map(({ asked }) => asked?.change.kind)
+  if (kinds.includes('move') || kinds.includes('cancel')) return undefined
   if (closed.some(hasTooFewBallots) || reopenableAmong(jointRecords(snapshot), snapshot.now).length > 0)
     return todo('too-few')
   return closed.some((one) => snapshot.now < reopeningUntil(one)) ? todo('hold') : undefined

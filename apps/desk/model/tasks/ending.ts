@@ -16,6 +16,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { isDeclarable } from '../../../office/plans/ending/declaration.ts'
 import { awaitsTotals, hasTooFewBallots } from '../../../office/plans/ending/release.ts'
+import { findHeldUpPapers } from '../../../office/plans/ending/short-papers.ts'
 import { awaitsAdministrator, type VacantSeat } from '../../../office/plans/ending/succession.ts'
 import { declaredAt } from '../ending.ts'
 import { recordsOf } from '../members.ts'
@@ -45,6 +46,8 @@ export function lacksDeclaration(snapshot: ElectionSnapshot): boolean {
 
 /** The task exists from the start if the draft asks for a release, and otherwise only while the count waits. */
 export const release: TaskRule = (snapshot) => {
+  // The decision about too few ballots includes the release.
+  if (findHeldUpPapers(snapshot.joint)) return undefined
   const requests = requestsIn(snapshot, 'release')
   const isUnreleased = recordsOf(snapshot).some((one) => awaitsCount(one) && !one.ending?.release)
   const lacksPaper = isUnreleased && jointRecords(snapshot).some(awaitsTotals)
@@ -61,13 +64,6 @@ export const release: TaskRule = (snapshot) => {
   if (live.every(hasCountBegun)) return passed('release')
   if (live.some(hasTooFewBallots)) return blocked('release', 'too-few')
   return blocked('release', live.some(isBeforeClosing) ? 'not-closed' : 'others-vote')
-}
-
-/** The task of recounting a result before the registrars declare it. */
-export const provisional: TaskRule = (snapshot) => {
-  const record = snapshot.slowest?.record
-  if (record === undefined || !isDeclarable(record) || statusOf(record) !== 'tallied') return undefined
-  return snapshot.files.isRecounted ? done('provisional') : todo('provisional')
 }
 
 export const declare: TaskRule = (snapshot) => {

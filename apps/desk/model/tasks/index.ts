@@ -37,7 +37,15 @@ export {
 export type { ClerkTask, DeskFiles, ElectionSnapshot, TaskId, TaskObstacle } from './task.ts'
 
 /** The tasks that interrupt the course of an election. */
-const URGENT: readonly TaskId[] = ['successor', 'requests', 'finish-move', 'finish-change', 'hold', 'too-few']
+const URGENT: readonly TaskId[] = [
+  'successor',
+  'requests',
+  'finish-move',
+  'finish-change',
+  'hold',
+  'too-few',
+  'count-others',
+]
 /** The tasks that remain if an election has ended without a result, as the roster of each meeting does. */
 const AFTER_THE_END: readonly TaskId[] = [
   'successor',

@@ -1,9 +1,18 @@
 /**
- * The tasks of sending e-mails. All of them are optional except one: contacting the voters whose e-mail was
- * refused or has bounced.
+ * The tasks of sending e-mails. They are optional, except for contacting the voters whose e-mail was refused or has
+ * bounced, and for a reminder if there are too few ballots.
  */
 
-import { awaitsCount, isBeforeClosing, isVoid, takesBallots } from '../../../../core/ledger/index.ts'
+import { shortageOf } from '../../../../client/index.ts'
+import {
+  awaitsCount,
+  closingOf,
+  type ElectionRecord,
+  isBeforeClosing,
+  isVoid,
+  openingOf,
+  takesBallots,
+} from '../../../../core/ledger/index.ts'
 import { areBallotsFinal, isOtherThanMaker } from '../../../office/output/mail/cast.ts'
 import { recordsOf } from '../members.ts'
 import { letters } from './before.ts'
@@ -29,7 +38,13 @@ const mail: TaskRule = (snapshot) => {
 const remind: TaskRule = (snapshot) => {
   const { acceptedRoll, files } = snapshot
   if (!isOpen(snapshot) || acceptedRoll === undefined || acceptedRoll !== files.roll) return undefined
-  return { ...(files.mails?.isReminded === true ? done('remind') : todo('remind')), isOptional: true }
+  const isOptional = !recordsOf(snapshot).some((record) => lacksBallotsLate(record, snapshot.now))
+  return { ...(files.mails?.isReminded === true ? done('remind') : todo('remind')), isOptional }
+}
+
+/** Whether an election has too few ballots, although half its voting period is over. */
+export function lacksBallotsLate(record: ElectionRecord, now: number): boolean {
+  return shortageOf(record) !== undefined && now >= (openingOf(record) + closingOf(record)) / 2
 }
 
 /**

@@ -1,3 +1,4 @@
+import type { ElectionGroup } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import {
   type ElectionRecord,
@@ -5,8 +6,10 @@ import {
   type MadeChange,
   madeChanges,
 } from '../../../../core/ledger/index.ts'
+import { findHeldUpPapers } from '../../../office/plans/ending/short-papers.ts'
 import { requestId } from '../../../office/reading/chain/request-status.ts'
 import { type SignatureRequest, unfinishedMove } from '../../../office/reading/chain/requests.ts'
+import { beginsCorrection } from '../changes/reason.ts'
 import { recordsOf } from '../members.ts'
 import {
   done,
@@ -57,9 +60,20 @@ function firstAlike(
   return first && requestId(first.request)
 }
 
+/** Whether a waiting request cancels exactly the ballot papers that hold up the others, and announces no copy. */
+export function leavesOutPapers(
+  { record, asked, waiting }: SignatureRequest,
+  group: ElectionGroup | undefined,
+): boolean {
+  if (waiting === undefined || asked?.change.kind !== 'cancel' || beginsCorrection(asked)) return false
+  const short = findHeldUpPapers(group)?.short.map(({ draft }) => draft.uuid) ?? []
+  return short.includes(record.draft.uuid) && waiting.whole?.elections === short.length
+}
+
 function taskOf(request: SignatureRequest, snapshot: ElectionSnapshot): TaskStatus | undefined {
   const { kind, id, record, missing, follows } = request
   const { files } = snapshot
+  if (leavesOutPapers(request, snapshot.joint)) return signing('count-others', [request], snapshot)
   if (missing > 0)
     return kind === 'change' || kind === 'unstrike' ? signing('requests', [request], snapshot) : undefined
   if (follows === undefined || (!isRegistrar(snapshot) && !files.hasDraft)) return undefined

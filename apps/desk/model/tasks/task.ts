@@ -114,7 +114,7 @@ export interface ClerkTask {
   readonly id: TaskId
   readonly part: 'before' | 'during' | 'after'
   /** `passed`: this desk has not done the task, and no longer needs to. */
-  readonly state: 'todo' | 'done' | 'passed' | 'blocked' | 'awaited' | 'running'
+  readonly state: 'todo' | 'done' | 'passed' | 'blocked' | 'awaited'
   /** The act that this task signs or follows up. */
   readonly request?: SignatureRequest | undefined
   readonly obstacle?: TaskObstacle

@@ -13,7 +13,7 @@ import {
   type Withdrawal,
   withdrawalsOf,
 } from '../../../../core/ledger/index.ts'
-import type { Html } from '../../../office/format/html.ts'
+import { type Html, userText } from '../../../office/format/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
 import { offersOf } from '../../../office/plans/changes/older-acts.ts'
 import { isChangeable, isPollWithoutCopies } from '../../../office/plans/changes/subjects.ts'
@@ -154,16 +154,19 @@ export function correctButton(
   const { snapshot, kind } = election
   const label = texts.plans.acts.correct
   if (isRedrafted(election))
-    return paper === undefined && editForm(election.uuid, button(label, undefined, 'secondary'))
+    return paper === undefined && editForm(election.uuid, button(label, undefined, 'plain'))
   const record = paper ?? ownRecord(election)
   // The copy of an electorate must keep its ballot.
   if (!record || kind === 'meeting' || election.group?.kind === 'poll' || !isChangeable(record, now))
     return false
   const { uuid, name } = record.draft
   const named = { 'aria-label': paper && `${label}: ${name}` }
-  if (isAdministratorOf(record, snapshot))
-    return editForm(uuid, button(label, undefined, paper ? 'plain' : 'secondary', named))
-  return isRegistrar(snapshot) && link(linkTo('change', { election: uuid, act: 'correct' }), label, named)
+  const text = paper ? userText(name) : label
+  if (isAdministratorOf(record, snapshot)) return editForm(uuid, button(text, undefined, 'plain', named))
+  return (
+    isRegistrar(snapshot) &&
+    paragraph(link(linkTo('change', { election: uuid, act: 'correct' }), text, named))
+  )
 }
 
 /** Warns of the withdrawn candidates that a copy has again. */

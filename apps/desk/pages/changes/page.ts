@@ -3,13 +3,20 @@
 import { type ChangeLocale, madeText, standstillLines } from '../../../../client/changes/index.ts'
 import type { CertifiedGenesis } from '../../../../client/index.ts'
 import { groupBy, toHex } from '../../../../core/base/index.ts'
-import { type ElectionRecord, isVoid, madeChanges } from '../../../../core/ledger/index.ts'
+import {
+  awaitsCount,
+  countDeadlineOf,
+  type ElectionRecord,
+  isVoid,
+  lacksTotals,
+  madeChanges,
+} from '../../../../core/ledger/index.ts'
 import { textOf } from '../../../office/diagnostics/message.ts'
 import { type Html, userText } from '../../../office/format/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
 import { reopeningProblems } from '../../../office/plans/changes/reopening.ts'
 import { affectedBy, selectedRecords } from '../../../office/plans/changes/subjects.ts'
-import { awaitsTotals, hasTooFewBallots } from '../../../office/plans/ending/release.ts'
+import { awaitsTotals } from '../../../office/plans/ending/release.ts'
 import { takesVoterChanges } from '../../../office/plans/voters/code-change.ts'
 import { registrarNames } from '../../../office/reading/chain/request-status.ts'
 import { requestsOf } from '../../../office/reading/chain/requests.ts'
@@ -18,10 +25,11 @@ import { readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, whyNoRecord } from '../../model/load-election.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { electionPage } from '../elections/election-page.ts'
-import { papersHtml } from '../elections/papers.ts'
+import { correctionsHtml, papersHtml } from '../elections/papers.ts'
+import { shortageChoices, waitHtml } from '../elections/standing.ts'
 import { details, heading, link, list, paragraph, withDetailBelow } from '../frame/components.ts'
 import { type DeskPage, type DeskPageRequest, type DeskScreen, linkTo } from '../page.ts'
-import { copyHtml, correctButton } from './copy.ts'
+import { copyHtml } from './copy.ts'
 import { courseHtml, loadChangeLocale } from './parts.ts'
 import { requestHtml, requestsIn } from './request.ts'
 
@@ -51,10 +59,13 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
   )
   const needless = endingOf(group, snapshot) === 'draft' ? 'cancel' : 'draft'
   const offers = (Object.keys(ACTS) as ChangeAct[])
-    .filter((act) => act !== needless && act !== 'correct' && subjectsOf(act, group, snapshot).length > 0)
+    .filter(
+      (act) => ![needless, 'correct', 'reopen'].includes(act) && subjectsOf(act, group, snapshot).length > 0,
+    )
     .map((act) => link(linkTo('change', { election: uuid, act }), t.acts[act]))
   if (isRegistrar(snapshot) && selected.some(takesVoterChanges))
     offers.unshift(link(linkTo('spares', { election: uuid }), texts.spares.title))
+  offers.unshift(...shortageChoices(texts, election, group).map(([address, name]) => link(address, name)))
   if (isRegistrar(snapshot) && awaitsTotals(record))
     offers.push(link(linkTo('totals', { election: uuid }), texts.elections.tasks.totals))
   if (requestsOf(selected, now).some(({ kind }) => kind === 'release') && isRegistrar(snapshot))
@@ -69,16 +80,18 @@ async function show(request: DeskPageRequest, election: DeskElection): Promise<D
   const standstills = standstillLines(record, words)
   return {
     title: t.title,
+    statesDeadline: countDeadlineOf(record) !== undefined,
     body: [
-      await courseHtml(request, selected.find(hasTooFewBallots) ?? record, election.papers && selected),
-      reopeningProblems(all, now).map(({ message }) => paragraph(textOf(message, texts.tag))),
+      awaitsCount(record) ? await waitHtml(request, election, record) : await courseHtml(request, record),
+      all.some(lacksTotals) &&
+        reopeningProblems(all, now).map(({ message }) => paragraph(textOf(message, texts.tag))),
       requests.length > 0 && [heading(t.requests), requests],
       offers.length > 0 && [heading(t.offers), list(offers, 'tasks')],
       isVoid(record)
         ? await copyHtml(request, election, record)
         : offers.length === 0 && paragraph(t.nothing),
-      correctButton(request, election),
       await papersHtml(request, election),
+      correctionsHtml(request, election),
       history.length > 0 && details(words.changes.headings.history, history),
       standstills.length > 0 && details(words.changes.headings.standstills, list(standstills)),
     ],

@@ -28,11 +28,7 @@ export async function loadChangeLocale(texts: Texts, election: WithCompanion): P
 }
 
 /** Says whether an election is cancelled, has failed, has another closing, or why its count waits. */
-export async function courseHtml(
-  { texts }: DeskPageRequest,
-  record: ElectionRecord,
-  papers?: readonly ElectionRecord[],
-): Promise<Html> {
-  const lines = courseLines(record, await loadChangeLocale(texts, record), papers)
+export async function courseHtml({ texts }: DeskPageRequest, record: ElectionRecord): Promise<Html> {
+  const lines = courseLines(record, await loadChangeLocale(texts, record))
   return stack(lines.map((line) => paragraph(lineHtml(line))))
 }

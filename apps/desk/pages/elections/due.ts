@@ -32,12 +32,14 @@ import { button, checkbox, electionForm, hidden, readyText } from '../frame/fiel
 import { formatOf } from '../frame/format.ts'
 import type { DeskPageRequest } from '../page.ts'
 import { linkTo } from '../page.ts'
-import { addressOf, awaitedHtml, deadlineHtml } from './task-parts.ts'
+import { shortageChoices } from './standing.ts'
+import { addressOf, awaitedHtml, deadlineHtml, type NamedTimes } from './task-parts.ts'
 
 export async function dueHtml(
   request: DeskPageRequest,
   vote: CurrentElection,
   tasks: readonly VoteTask[],
+  named: NamedTimes = new Set(),
 ): Promise<Html> {
   const { texts } = request
   const t = texts.elections
@@ -47,10 +49,17 @@ export async function dueHtml(
     const [name, address] = [taskName(texts, vote, task), addressOf(election, task)]
     const subject = await subjectOf(request, election, task)
     const stage = correction && paragraph(texts.correction.stages[correctionStage(correction, request.now)])
-    const deadline = deadlineHtml(texts, election.snapshot, task)
+    const isOwn = task.state === 'todo' || task.request?.missing === 0
+    const deadline = isOwn && deadlineHtml(texts, election.snapshot, task, named)
     const title = lead(address ? link(address, subject ?? name) : (subject ?? name))
     if (task.request?.missing === 0)
       return [title, deadline, await followUpHtml(request, election, task.request, kind)]
+    const choices = task.id === 'too-few' && vote.papers ? shortageChoices(texts, vote, vote.papers) : []
+    if (choices.length > 0)
+      return [
+        actions(choices.map(([to, text], i) => linkButton(to, text, i === 0 ? kind : 'secondary'))),
+        deadline,
+      ]
     if (task.state === 'todo') {
       const label = task === next ? html`${t.next}: ${name}` : name
       const onward =
@@ -67,7 +76,7 @@ export async function dueHtml(
     return [
       hasFile ? lead(subject ?? name) : title,
       stage,
-      awaitedHtml(request, { ...election, name: vote.name }, task),
+      awaitedHtml(request, { ...election, name: vote.name }, task, named),
       send,
     ]
   }
@@ -133,7 +142,7 @@ export async function subjectOf(
   if (correction) return html`${texts.correction.title}: ${userText(correction.original.draft.name)}`
   if (id === 'paper')
     return files.paper?.atRisk ? texts.paper.atRisk({ count: files.paper.atRisk }) : undefined
-  if (request === undefined) return undefined
+  if (request === undefined || id === 'count-others') return undefined
   const { record, asked, kind } = request
   const { number, name, isProxy = false } = files.spareLetters?.get(request.id) ?? {}
   if (id === 'spare-letter')

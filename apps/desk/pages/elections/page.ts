@@ -44,7 +44,7 @@ import { inZone, zonesOf } from '../frame/subject.ts'
 import { type DeskPage, type DeskPageRequest, linkTo } from '../page.ts'
 import { subjectOf } from './due.ts'
 import { statusText } from './poll.ts'
-import { staleHtml } from './task-parts.ts'
+import { addressOf, staleHtml } from './task-parts.ts'
 
 export const electionsPage: DeskPage = {
   path: 'elections',
@@ -135,12 +135,15 @@ async function requestReminders(
         one.correction ||
         one.request ||
         ['successor', 'too-few', 'finish-change'].includes(one.id) ||
+        (one.id === 'voters' && snapshot.rolls.length > 0) ||
         (one.id === 'paper' && snapshot.files.paper?.step),
     )
     if (task === undefined) return []
     const subject = (await subjectOf(request, task.election, task)) ?? t.tasks[task.id]
     const label = html`${userText(name)} (${t.states[task.state]}):`
-    return withLink(label, linkTo('election', { election: vote.voteId }), subject)
+    // The task list explains the steps of a correction, and says who is awaited.
+    const address = task.state === 'todo' && !task.correction && addressOf(task.election, task)
+    return withLink(label, address || linkTo('election', { election: vote.voteId }), subject)
   })
   return (await Promise.all(lines)).flat()
 }

@@ -1,12 +1,20 @@
-/** Lists the current ballot papers of a vote. A row says only what sets its paper apart from the others. */
-import { type ElectionRecord, isCopy, isVoid } from '../../../../core/ledger/index.ts'
-import { html, userText } from '../../../office/format/html.ts'
+/** Draws the ballot papers of a vote that differ from the others, and the one way to correct any paper. */
+import { type ElectionRecord, hasCountBegun, isCopy, isVoid } from '../../../../core/ledger/index.ts'
+import { userText } from '../../../office/format/html.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { recordsOf } from '../../model/members.ts'
 import type { PendingCorrection } from '../../model/tasks/correction.ts'
 import { copyOffer, correctButton } from '../changes/copy.ts'
 import { courseHtml } from '../changes/parts.ts'
-import { block, heading, list, type PageContent, withDetailBelow } from '../frame/components.ts'
+import {
+  details,
+  heading,
+  list,
+  type PageContent,
+  paragraph,
+  subheading,
+  withDetail,
+} from '../frame/components.ts'
 import type { DeskPageRequest } from '../page.ts'
 import { statusText } from './poll.ts'
 
@@ -20,25 +28,43 @@ export async function papersHtml(
   const t = texts.correction
   const leading = election.slowest!.record
   const rowOf = async (record: ElectionRecord): Promise<PageContent> => {
-    const correction = corrections.find(({ original }) => original.draft.uuid === record.draft.uuid)
+    // A correction that is begun has its task.
+    if (correctionOf(record, corrections)) return false
     const status = statusText(texts, record)
-    const own = status === statusText(texts, leading) ? isCopy(record) && t.isDone : status
-    const note = correction ? t.isBegun : own
+    const note = status === statusText(texts, leading) ? isCopy(record) && t.isDone : status
     const name = userText(record.draft.name)
+    if (!isVoid(record)) return note && paragraph(withDetail(name, note))
+
+    const offer = await copyOffer(request, election, record)
     return [
-      block({ class: 'batch' }, [
-        html`<span>${note ? withDetailBelow(name, note) : name}</span>`,
-        correctButton(request, election, correction?.copy?.snapshot.slowest?.record ?? record),
-      ]),
-      isVoid(record) &&
-        !correction && [
-          !isVoid(leading) && (await courseHtml(request, record)),
-          await copyOffer(request, election, record),
-        ],
+      isVoid(leading)
+        ? paragraph(withDetail(name, note || ''))
+        : [subheading(name), await courseHtml(request, record)],
+      offer && hasCountBegun(leading) ? details(texts.ending.again, offer) : offer,
     ]
   }
-  return [
-    heading(texts.papers.title),
-    list(await Promise.all(recordsOf(election).map(rowOf)), 'rows', { id: 'papers' }),
-  ]
+  const rows = (await Promise.all(recordsOf(election).map(rowOf))).filter(Boolean)
+  return rows.length > 0 && [heading(texts.papers.title), list(rows, 'rows')]
+}
+
+/** Offers to correct a mistake. The buttons of several ballot papers are folded. */
+export function correctionsHtml(
+  request: DeskPageRequest,
+  election: DeskElection,
+  corrections: readonly PendingCorrection[] = [],
+): PageContent {
+  const papers = election.papers ? recordsOf(election) : []
+  const buttons = papers
+    .map((record) => correctionOf(record, corrections)?.copy?.snapshot.slowest?.record ?? record)
+    .map((record) => correctButton(request, election, record))
+    .filter(Boolean)
+  if (buttons.length === 0) return correctButton(request, election)
+  return details(request.texts.plans.acts.correct, list(buttons, 'rows', { id: 'papers' }))
+}
+
+function correctionOf(
+  { draft }: ElectionRecord,
+  corrections: readonly PendingCorrection[],
+): PendingCorrection | undefined {
+  return corrections.find(({ original }) => original.draft.uuid === draft.uuid)
 }

@@ -1,4 +1,5 @@
 /** Links tasks to their pages, and draws their deadlines there and in the list of tasks. */
+import { joinSentences } from '../../../../client/format/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/format/html.ts'
 import { actOf } from '../../model/changes/acts.ts'
@@ -55,16 +56,34 @@ export function addressOf(
   return page && linkTo(page, { election: uuid })
 }
 
-/** Says by when a task must be done; undefined if it has no deadline ahead. */
-export function deadlineHtml(texts: Texts, snapshot: ElectionSnapshot, task: ClerkTask): Html | undefined {
+/** The times that a page has named so far. It names each only once. */
+export type NamedTimes = Set<number | undefined>
+
+/** Notes that a page names a time, and returns whether it does so for the first time. */
+function noteTime(named: NamedTimes, time: number): boolean {
+  const isNew = !named.has(time)
+  named.add(time)
+  return isNew
+}
+
+/** Says by when a task must be done, and what is lost otherwise; undefined if there is nothing new to say. */
+export function deadlineHtml(
+  texts: Texts,
+  snapshot: ElectionSnapshot,
+  task: ClerkTask,
+  named: NamedTimes = new Set(),
+): Html | undefined {
   const deadline = deadlineOf(task, snapshot)
   if (deadline === undefined) return undefined
   const { kind, at } = deadline
+  const t = texts.deadlines
   const format = formatOf(texts)
   const time = kind === 'day' ? format.day(new Date(at).toISOString()) : format.time(at)
-  return paragraph(texts.deadlines[kind]({ time }), {
-    class: kind === 'vital' || kind === 'key' ? 'deadline' : 'deadline quiet',
-  })
+  const isNew = noteTime(named, at)
+  if (kind === 'vital' || kind === 'key')
+    return paragraph(joinSentences([isNew && t.plain({ time }), t[kind]]), { class: 'deadline' })
+  const text = isNew ? t[kind]({ time }) : kind === 'post' && t.postThen
+  return text ? paragraph(text, { class: 'deadline quiet' }) : undefined
 }
 
 /** Draws the deadline of the task that the clerk does on the page `path`. */
@@ -80,6 +99,7 @@ export function awaitedHtml(
   { texts }: DeskPageRequest,
   { voteId, name, snapshot }: DeskElection,
   { id, awaited, request, correction }: ClerkTask & Pick<VoteTask, 'correction'>,
+  named: NamedTimes = new Set(),
 ): Html | undefined {
   if (awaited === undefined) return undefined
   const t = texts.elections
@@ -99,7 +119,7 @@ export function awaitedHtml(
   const sentence = (some: readonly string[], count: number): Html | undefined => {
     if (some.length === 0) return undefined
     const who = { names: formatOf(texts).names(some), needed: count, isSome: count < some.length }
-    return paragraph(t.awaits({ ...who, until: time, hasUntil: time !== '' }))
+    return paragraph(t.awaits({ ...who, until: time, hasUntil: time !== '' && noteTime(named, until) }))
   }
   const apart = needed < names.length ? mandatory : 0
   return stack([

@@ -1,14 +1,17 @@
-/** The one list of a vote's tasks. What needs action comes first, and finished tasks are folded. */
+/** The one list of a vote's tasks: the state, the turnout and the next step. Later and finished tasks are folded. */
 
 import { storedCause, storedCauseText } from '../../../../client/causes/index.ts'
+import { shortageOf } from '../../../../client/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
 import {
   closingOf,
   type ElectionRecord,
+  isUpcoming,
   isVoid,
   isVoided,
   madeChanges,
   statusOf,
+  takesBallots,
 } from '../../../../core/ledger/index.ts'
 import { loadTexts as loadCauses } from '../../../locales/compiled/causes.ts'
 import { type Html, html } from '../../../office/format/html.ts'
@@ -22,13 +25,13 @@ import { type DeskElection, loadElection, takenId } from '../../model/load-elect
 import { recordsOf } from '../../model/members.ts'
 import { GIVEN_UP, isAdministratorOf } from '../../model/tasks/correction.ts'
 import { mayLogIn } from '../../model/tasks/enrolment.ts'
-import { dueTasks } from '../../model/tasks/index.ts'
+import { dueTasks, type TaskObstacle } from '../../model/tasks/index.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { type CurrentElection, type VoteTask, voteTasks } from '../../model/tasks/vote.ts'
 import { loadVote } from '../../model/vote.ts'
 import { followUpsFile } from '../../store/follow-ups.ts'
-import { copyHtml, correctButton } from '../changes/copy.ts'
+import { copyHtml } from '../changes/copy.ts'
 import { courseHtml } from '../changes/parts.ts'
 import { draftLinks } from '../draft/links.ts'
 import {
@@ -40,6 +43,7 @@ import {
   link,
   linkButton,
   list,
+  type PageContent,
   paragraph,
   remark,
   stack,
@@ -53,9 +57,14 @@ import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { tableLinks } from '../voters/table.ts'
 import { dueHtml, taskName } from './due.ts'
 import { unknownElection } from './election-page.ts'
-import { papersHtml } from './papers.ts'
-import { pollScreen, statusText } from './poll.ts'
-import { addressOf, awaitedHtml, deadlineHtml, staleHtml } from './task-parts.ts'
+import { correctionsHtml, papersHtml } from './papers.ts'
+import { pollScreen } from './poll.ts'
+import { standingHtml, standingTime } from './standing.ts'
+import { addressOf, awaitedHtml, deadlineHtml, type NamedTimes, staleHtml } from './task-parts.ts'
+
+/** The obstacles that the top of the page explains. */
+const SAID_ABOVE: readonly TaskObstacle[] = ['held', 'too-few']
+const PARTS = ['before', 'during', 'after'] as const
 
 export const tasksPage: DeskPage = {
   path: 'election',
@@ -111,7 +120,8 @@ async function screenOf(request: DeskPageRequest, election: CurrentElection): Pr
   const title = name || t.unnamed
   const back = ['elections', t.title] as const
   const { due, others } = voteTasks(election)
-  const first = await firstHtml(request, election, due)
+  const named: NamedTimes = new Set([record && standingTime(election, record)])
+  const first = await firstHtml(request, election, due, named)
   const papers = await papersHtml(request, election, corrections)
   if (record && isVoid(record)) {
     const end =
@@ -122,41 +132,30 @@ async function screenOf(request: DeskPageRequest, election: CurrentElection): Pr
             : abandoned(request, election, record))
     return { title, back, body: [first, end, papers] }
   }
-  // The result stays in sight, because clerks return to it.
-  const finished = others.filter(
-    ({ id, state }) => ['done', 'passed'].includes(state) && id !== 'result' && id !== 'provisional',
-  )
   const changes = linkTo('changes', { election: uuid })
   const evidence = link(linkTo('enrolment', { election: uuid }), texts.enrolment.bringTitle)
-  const rowOf = (task: VoteTask): Html =>
-    row(request, election, task, others.find(({ obstacle }) => obstacle === task.obstacle) === task)
-  const parts = (['before', 'during', 'after'] as const).map((part) => {
-    const own = others.filter((task) => task.part === part && !finished.includes(task))
-    return own.length > 0 && [heading(t.parts[part]), list(own.map(rowOf), 'tasks')]
-  })
+  const canChange = record !== undefined && (isChangeable(record, now) || madeChanges(record).length > 0)
   return {
     title,
     back,
     body: [
       staleHtml(request, reading),
-      record && statusOf(record) !== 'closed' && paragraph(statusText(texts, record)),
+      record && (await standingHtml(request, election, record)),
       first,
       outdatedListHtml(texts, election),
-      record && (await courseHtml(request, record, election.papers && recordsOf(election))),
       papers,
-      parts,
-      finished.length > 0 && details(t.finished, list(finished.map(rowOf), 'tasks')),
+      othersHtml(request, election, others, named),
       mayLogIn(snapshot) && details(texts.draft.more, paragraph(evidence)),
-      snapshot.files.voters !== undefined && tableLinks(texts, uuid),
-      record &&
-        (isChangeable(record, now) || madeChanges(record).length > 0) &&
-        actions(
-          correctButton(request, election),
+      canChange && correctionsHtml(request, election, corrections),
+      actions(
+        snapshot.files.voters !== undefined && tableLinks(texts, uuid),
+        canChange && [
           isRegistrar(snapshot) &&
             recordsOf(snapshot).some(takesVoterChanges) &&
             linkButton(linkTo('spares', { election: uuid }), texts.spares.title, 'secondary'),
           linkButton(changes, texts.plans.title, 'secondary'),
-        ),
+        ],
+      ),
       draftLinks(texts, uuid, record),
     ],
   }
@@ -167,12 +166,14 @@ async function firstHtml(
   request: DeskPageRequest,
   vote: CurrentElection,
   due: readonly VoteTask[],
+  named: NamedTimes,
 ): Promise<Html> {
   const { texts, now } = request
   const { slowest, snapshot } = vote
   const canCopy = (one: ElectionRecord): boolean =>
     isVoid(one) && now < closingOf(one) && isAdministratorOf(one, snapshot)
-  const isIdle = !isVoid(slowest?.record) && !recordsOf(snapshot).some(canCopy)
+  const isIdle =
+    !isVoid(slowest?.record) && !recordsOf(snapshot).some((one) => canCopy(one) || shortageOf(one))
   const turn = {
     id: 'turn',
     'data-version': due.map(({ id, state }) => `${id} ${state}`).join(),
@@ -183,11 +184,46 @@ async function firstHtml(
   }
   return block(
     turn,
-    due.length > 0 ? await dueHtml(request, vote, due) : isIdle && paragraph(texts.elections.nothing),
+    due.length > 0 ? await dueHtml(request, vote, due, named) : isIdle && paragraph(texts.elections.nothing),
   )
 }
 
-function row(request: DeskPageRequest, vote: CurrentElection, task: VoteTask, isObstacleNew: boolean): Html {
+/** Draws the tasks that are not due. Those of a later part of the vote are folded until the clerk can do them. */
+function othersHtml(
+  request: DeskPageRequest,
+  vote: CurrentElection,
+  tasks: readonly VoteTask[],
+  named: NamedTimes,
+): PageContent {
+  const t = request.texts.elections
+  const record = vote.slowest?.record
+  const now =
+    record === undefined || isUpcoming(record) ? 'before' : takesBallots(record) ? 'during' : 'after'
+  const laterParts = PARTS.slice(PARTS.indexOf(now) + 1)
+  const foldOf = ({ id, state, part }: VoteTask): string | undefined => {
+    // The result stays in sight, because clerks return to it.
+    if (state === 'done' || state === 'passed')
+      return id === 'result' || id === 'provisional' ? undefined : t.finished
+    return state !== 'todo' && id !== 'successor' && laterParts.includes(part) ? t.parts[part] : undefined
+  }
+
+  return [undefined, ...laterParts.map((part) => t.parts[part]), t.finished].map((fold) => {
+    const own = tasks.filter((task) => foldOf(task) === fold)
+    const rows = own.map((task) =>
+      row(request, vote, task, own.find(({ obstacle }) => obstacle === task.obstacle) === task, named),
+    )
+    if (rows.length === 0) return false
+    return fold === undefined ? [heading(t.others), list(rows, 'tasks')] : details(fold, list(rows, 'tasks'))
+  })
+}
+
+function row(
+  request: DeskPageRequest,
+  vote: CurrentElection,
+  task: VoteTask,
+  isObstacleNew: boolean,
+  named: NamedTimes,
+): Html {
   const { texts } = request
   const t = texts.elections
   const { state, obstacle, isOptional, election } = task
@@ -198,9 +234,9 @@ function row(request: DeskPageRequest, vote: CurrentElection, task: VoteTask, is
   const name = html`<span>${label}</span> <span class="state state-${look}">${text}</span>`
   return stack([
     address ? link(address, name) : paragraph(name),
-    obstacle && isObstacleNew && remark(t.obstacles[obstacle]),
-    state !== 'blocked' && deadlineHtml(texts, election.snapshot, task),
-    awaitedHtml(request, election, task),
+    obstacle && isObstacleNew && !SAID_ABOVE.includes(obstacle) && remark(t.obstacles[obstacle]),
+    state !== 'blocked' && deadlineHtml(texts, election.snapshot, task, named),
+    awaitedHtml(request, election, task, named),
   ])
 }
 

@@ -1,7 +1,8 @@
-/** The page on which registrars compare ballots and voters, and release the count. */
+/** The pages on which registrars compare ballots and voters, and release the count: of all ballot papers, or some. */
 
-import { waitLines } from '../../../../client/changes/index.ts'
-import { currentRecords } from '../../../../client/index.ts'
+import { shortageText, waitLines } from '../../../../client/changes/index.ts'
+import { joinSentences } from '../../../../client/format/index.ts'
+import { currentRecords, type ElectionGroup, findShortMembers } from '../../../../client/index.ts'
 import { groupBy } from '../../../../core/base/index.ts'
 import {
   awaitsCount,
@@ -14,18 +15,24 @@ import {
 import { textOf } from '../../../office/diagnostics/message.ts'
 import { mergeProblems } from '../../../office/diagnostics/problem.ts'
 import { html, userText } from '../../../office/format/html.ts'
+import { lineHtml } from '../../../office/output/report/custody.ts'
 import type { AnyPlan } from '../../../office/plans/changes/plan.ts'
+import { reasonError } from '../../../office/plans/changes/requests.ts'
+import { narrowGroup } from '../../../office/plans/changes/subjects.ts'
 import {
   awaitsTotals,
   loadReleaseFacts,
   planRelease,
+  type ReleaseFacts,
   type ReleasePlan,
 } from '../../../office/plans/ending/release.ts'
+import { findHeldUpPapers, planCountOfOthers } from '../../../office/plans/ending/short-papers.ts'
 import { planSignature } from '../../../office/plans/requests/cosign.ts'
 import { takesUnstrikes } from '../../../office/plans/voters/unstrike.ts'
 import { idOf } from '../../../office/reading/chain/request-status.ts'
 import { requestsOf } from '../../../office/reading/chain/requests.ts'
 import { hashOfPlan } from '../../../office/signing/plan.ts'
+import { announcingNothing } from '../../model/changes/reason.ts'
 import { readGroupAt } from '../../model/ending.ts'
 import { type DeskElection, loadElection, whyNoRecord } from '../../model/load-election.ts'
 import { registersOf } from '../../model/paper/carried.ts'
@@ -33,10 +40,12 @@ import { lapsedIn } from '../../model/paper/late.ts'
 import { needsOwnSignature } from '../../model/paper/status.ts'
 import { votersHomeOf } from '../../model/spares.ts'
 import { findTask } from '../../model/tasks/index.ts'
+import { leavesOutPapers } from '../../model/tasks/requests.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import type { KnownVoter } from '../../store/paper.ts'
 import { loadChangeLocale } from '../changes/parts.ts'
 import { electionPage } from '../elections/election-page.ts'
+import { namesOf } from '../elections/standing.ts'
 import type { SubmittedForm } from '../forms.ts'
 import {
   actions,
@@ -64,12 +73,19 @@ export const releasePage: DeskPage = electionPage({
   readsAnew: true,
 })
 
+export const countOthersPage: DeskPage = electionPage({
+  path: 'count-others',
+  show: answerForOthers,
+  submit: answerForOthers,
+  readsAnew: true,
+})
+
 async function answer(
   request: DeskPageRequest,
   election: DeskElection,
   form?: SubmittedForm,
 ): Promise<PageResponse> {
-  const { texts, network, now } = request
+  const { texts, now } = request
   const { slowest, snapshot } = election
   const title = texts.elections.tasks.release
   if (slowest === undefined) return { title, body: paragraph(whyNoRecord(request, election)) }
@@ -85,25 +101,79 @@ async function answer(
   const asked = pendingRequestsFor('release', all, election)
   const [open] = asked.open
   if (!open && asked.signed.length > 0) return { title, body: await signedHtml(request, election, asked) }
+
+  const known = await loadFacts(request, group)
+  if ('obstacle' in known) return { title, body: known.obstacle }
+  const plan = open
+    ? planSignature(group, idOf(open[0]!), { publicKey }, { ...known, now })
+    : planRelease(all, { publicKey }, { ...known, now })
+  if (plan.revocation) return revoking(request, election, 'release', plan, plan.revocation, form)
+  return signing(request, election, plan, all, [...known.uncarried.values()].flat(), form)
+}
+
+/** Cancels the ballot papers with too few ballots and releases the others, with one signature. */
+async function answerForOthers(
+  request: DeskPageRequest,
+  election: DeskElection,
+  form?: SubmittedForm,
+): Promise<PageResponse> {
+  const { texts, now } = request
+  const { uuid, slowest, snapshot } = election
+  const next = linkTo('election', { election: uuid })
+  const group = election.papers && (await readGroupAt(request, election))
+  const papers = findHeldUpPapers(group)
+  const { registrar: publicKey } = snapshot
+  if (!slowest || !group || !papers || !publicKey || !isRegistrar(snapshot)) return { goTo: next }
+
+  const title = texts.elections.tasks['count-others']
+  const known = await loadFacts(request, group)
+  if ('obstacle' in known) return { title, body: known.obstacle }
+  const words = { ...(await loadChangeLocale(texts, slowest.record)), name: String }
+  const shortages = findShortMembers(narrowGroup(group, papers.short))
+  const figures = joinSentences(shortages.map((short) => shortageText(short.member.name, short, words)))
+  const own = reasonError(figures) ? texts.elections.obstacles['too-few'] : announcingNothing(figures)
+  const reason =
+    requestsOf(papers.short, now).find((one) => leavesOutPapers(one, group))?.asked?.reason ?? own
+  const plan = planCountOfOthers(group, reason, { publicKey }, { ...known, now })
+  if (plan.revocation) return revoking(request, election, 'count-others', plan, plan.revocation, form)
+
+  const summary = [
+    reason !== figures && paragraph(userText(figures)),
+    paragraph(lineHtml(texts.shortage.cancels({ names: namesOf(texts, papers.short) }))),
+    await checksHtml(request, papers.others, papers.others),
+    paragraph(texts.shortage.again),
+    facts([[texts.correction.reason, userText(reason)]]),
+  ]
+  const button = lineHtml(texts.shortage.countOthers({ names: namesOf(texts, papers.short) }))
+  return signingPage(
+    request,
+    { ...signingAt('count-others', election, plan), next, title, summary, button },
+    form,
+  )
+}
+
+/** Loads what the checks of a release need, or else draws the work that must come first. */
+async function loadFacts(
+  request: DeskPageRequest,
+  group: ElectionGroup,
+): Promise<ReleaseFacts<KnownVoter> | { readonly obstacle: PageContent }> {
+  const all = currentRecords(group)
   const closed = all.filter(awaitsCount)
   const homes: DeskElection[] = []
   for (const id of new Set(await Promise.all(closed.map((one) => votersHomeOf(request, one))))) {
     const home = await loadElection(request, id)
     if (home === undefined || !isRegistrar(home.snapshot)) continue
     const obstacle = await strikesHtml(request, home)
-    if (obstacle) return { title, body: obstacle }
+    if (obstacle) return { obstacle }
     homes.push(home)
   }
 
-  const { client } = await network!.connection()
+  const { client } = await request.network!.connection()
   const known = await loadReleaseFacts(client, group, registersOf(request, homes))
-  if (uncounted.length > 0 && known.missed.length === 0)
-    return { title, body: totalsHtml(request, uncounted) }
-  const plan = open
-    ? planSignature(group, idOf(open[0]!), { publicKey }, { ...known, now })
-    : planRelease(all, { publicKey }, { ...known, now })
-  if (plan.revocation) return revoking(request, election, plan, plan.revocation, form)
-  return signing(request, election, plan, all, [...known.uncarried.values()].flat(), form)
+  const uncounted = all.filter(awaitsTotals)
+  return uncounted.length > 0 && known.missed.length === 0
+    ? { obstacle: totalsHtml(request, uncounted) }
+    : known
 }
 
 /** Whether this page has signed, and has nothing to report about that. */
@@ -211,6 +281,7 @@ function totalsHtml(
 async function revoking(
   request: DeskPageRequest,
   election: DeskElection,
+  path: string,
   plan: AnyPlan,
   { record, reason, isSigned }: NonNullable<ReleasePlan['revocation']>,
   form?: SubmittedForm,
@@ -228,7 +299,7 @@ async function revoking(
   ])
   return signingPage(
     request,
-    { ...signingAt('release', election, plan), title, summary, button: texts.plans.sign },
+    { ...signingAt(path, election, plan), title, summary, button: texts.plans.sign },
     form,
   )
 }

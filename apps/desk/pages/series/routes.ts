@@ -19,6 +19,7 @@ const OF_ALL: readonly string[] = [
   'unstrike',
   'totals',
   'release',
+  'count-others',
   'spares',
   'calls',
 ]

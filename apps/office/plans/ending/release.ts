@@ -8,6 +8,7 @@ import {
   type ElectionGroup,
   readOriginals,
   reconciliationOf,
+  shortageOf,
 } from '../../../../client/index.ts'
 import {
   awaitsCount,
@@ -20,7 +21,6 @@ import {
   lacksTotals,
   provisionsOf,
   releaseFigures,
-  sealsFewBallots,
   statusOf,
   uncertainBallots,
   undecidedStrikes,
@@ -232,7 +232,7 @@ export function checkRelease(plan: AnyPlan, options: ReleaseOptions): ReleasePla
 
 /** Whether the count cannot begin, because a result of so few ballots would reveal votes. */
 export function hasTooFewBallots(record: ElectionRecord): boolean {
-  return record.ending?.awaits === 'ballots' && !sealsFewBallots(record)
+  return record.ending?.awaits === 'ballots' && shortageOf(record)?.isFatal === true
 }
 
 /** Whether a closed election lacks its paper totals, and could take them now. */

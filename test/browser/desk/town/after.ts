@@ -42,7 +42,7 @@ export async function deleteCodes({ pat }: TownScene): Promise<void> {
 
 /** Pat recounts and records both lots. Both registrars declare. */
 export async function declare({ pat, sam }: TownScene): Promise<void> {
-  await pat.click('Check the provisional result')
+  await pat.click('Check and announce the provisional result')
   await pat.click(/^Recount all/)
   await pat.sees(/result of these ballots is right/)
   await pat.click('Record the lot')

@@ -52,8 +52,7 @@ export async function publish({ pat }: TownScene, list: string): Promise<string>
 export async function signRoll({ pat, sam }: TownScene, list: string): Promise<void> {
   await pat.sign(/publish the list$/)
   const file = await saveHandover(pat)
-  await resume(sam, NAME)
-  await sam.click('Import the list of voters')
+  await resume(sam, 'Import the list of voters')
   await importList(sam, list, VOTERS.length)
   await openHandover(sam, file, 'Open and compare')
   await sam.sign(/^Sign the list$/)
@@ -98,6 +97,7 @@ export async function sendMail({ pat }: TownScene): Promise<void> {
 /** Corrects a candidate's name, and returns the file that Pat sends to Sam. */
 export async function correctTypo({ pat, sam }: TownScene): Promise<string> {
   const task = 'Next: Finish the correction'
+  await pat.unfold('Correct a mistake')
   await pat.click('Correct a mistake: Mayor')
   await pat.type(/^Answer 1$/, VOSS)
   await pat.click('Continue')

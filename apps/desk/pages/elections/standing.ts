@@ -1,0 +1,146 @@
+/** Says how a published vote stands: its state, its turnout, and what keeps it from being counted. */
+import { hasTurnout, shortageText, stateText, waitLines } from '../../../../client/changes/index.ts'
+import { joinSentences } from '../../../../client/format/index.ts'
+import { type ElectionGroup, shortageOf, summariseTurnout } from '../../../../client/index.ts'
+import {
+  awaitsCount,
+  closingOf,
+  countDeadlineOf,
+  type ElectionRecord,
+  isRoster,
+  isUpcoming,
+  isVoid,
+  takesBallots,
+} from '../../../../core/ledger/index.ts'
+import { type Html, html, userText } from '../../../office/format/html.ts'
+import { lineHtml } from '../../../office/output/report/custody.ts'
+import { isolated } from '../../../office/output/report/locale.ts'
+import { hasTooFewBallots } from '../../../office/plans/ending/release.ts'
+import { findHeldUpPapers } from '../../../office/plans/ending/short-papers.ts'
+import { subjectsOf } from '../../model/changes/acts.ts'
+import type { DeskElection } from '../../model/load-election.ts'
+import { recordsOf } from '../../model/members.ts'
+import { lacksBallotsLate } from '../../model/tasks/mail.ts'
+import { isRegistrar } from '../../model/tasks/task.ts'
+import { loadChangeLocale } from '../changes/parts.ts'
+import {
+  block,
+  details,
+  facts,
+  type LabelledValue,
+  type PageContent,
+  paragraph,
+} from '../frame/components.ts'
+import { formatOf, type LocalTexts } from '../frame/format.ts'
+import { type DeskPageRequest, linkTo } from '../page.ts'
+import { turnoutText } from '../polling/turnout.ts'
+import { statusText } from './poll.ts'
+
+/** Maximum number of ballot papers whose turnout is not folded, so that the next step stays in sight. */
+const TURNOUTS_SHOWN_MAX = 4
+
+/** Draws the state, the turnout and the wait for the count. */
+export async function standingHtml(
+  request: DeskPageRequest,
+  election: DeskElection,
+  record: ElectionRecord,
+): Promise<PageContent> {
+  const { texts } = request
+  const state = stateText(record, await loadChangeLocale(texts, record))
+  const date = !awaitsCount(record) && statusText(texts, record)
+  return [
+    paragraph(html`<strong>${state}</strong> ${date || undefined}`, { id: 'state' }),
+    turnoutHtml(texts, election),
+    await waitHtml(request, election, record),
+  ]
+}
+
+/** Returns the time that {@link standingHtml} names. */
+export function standingTime(election: DeskElection, record: ElectionRecord): number | undefined {
+  if (awaitsCount(record)) return countDeadlineOf(waitingRecord(election, record))
+  if (record.course?.awaitsOpening) return undefined
+  return isUpcoming(record) ? record.draft.opensAt : closingOf(record)
+}
+
+/** Draws each paper's turnout, or its number of voters until voting begins. A sum would count people twice. */
+function turnoutHtml(texts: LocalTexts, election: DeskElection): PageContent {
+  const records = recordsOf(election).filter(
+    (one) => one.roll !== undefined && !isVoid(one) && !isRoster(one),
+  )
+  const rows = records.map((record): LabelledValue => {
+    const turnout = summariseTurnout(record)
+    const isBegun = hasTurnout(record)
+    const figure = isBegun ? turnoutText(texts, turnout) : texts.papers.voters({ count: turnout.voters })
+    if (election.papers) return [userText(record.draft.name), figure]
+    return [isBegun ? texts.voting.voted : texts.elections.mayVote, figure]
+  })
+  const further = rows.slice(TURNOUTS_SHOWN_MAX)
+  return (
+    rows.length > 0 &&
+    block({ id: 'turnout' }, [
+      facts(rows.slice(0, TURNOUTS_SHOWN_MAX)),
+      further.length > 0 && details(texts.elections.furtherPapers, facts(further)),
+    ])
+  )
+}
+
+function waitingRecord(election: DeskElection, record: ElectionRecord): ElectionRecord {
+  return recordsOf(election).find(hasTooFewBallots) ?? record
+}
+
+/** Names the papers with too few ballots. After the closing, also says why the count waits, and until when. */
+export async function waitHtml(
+  { texts, now }: DeskPageRequest,
+  election: DeskElection,
+  record: ElectionRecord,
+): Promise<PageContent> {
+  const t = texts.shortage
+  const words = { ...(await loadChangeLocale(texts, record)), format: formatOf(texts) }
+  const records = recordsOf(election).filter((one) => !isRoster(one))
+  const shortages = records.flatMap((one) => {
+    const shortage = shortageOf(one)
+    return shortage === undefined ? [] : shortageText(one.draft.name, shortage, words)
+  })
+
+  const waiting = waitingRecord(election, record)
+  const held = findHeldUpPapers(election.joint)
+  const deadline = countDeadlineOf(waiting)
+  const lines =
+    held && deadline
+      ? [t.why, t.othersLater({ names: namesOf(texts, held.short), time: words.format.time(deadline) })]
+      : waitLines(waiting, words, election.papers && records).filter(
+          (line) => line !== words.changes.course.closed,
+        )
+
+  if (shortages.length === 0) return lines.length > 0 && paragraph(lineHtml(joinSentences(lines)))
+  // Every vote begins with too few ballots, so that is no warning yet.
+  if (takesBallots(record) && !records.some((one) => lacksBallotsLate(one, now)))
+    return paragraph(lineHtml(joinSentences(shortages)))
+  const sentences = html`<strong>${lineHtml(joinSentences(shortages))}</strong>`
+  return paragraph(html`${sentences} ${lineHtml(joinSentences(takesBallots(record) ? [t.why] : lines))}`, {
+    id: 'shortage',
+  })
+}
+
+/** Returns the address and name of each way to a result that this clerk has with too few ballots. */
+export function shortageChoices(
+  texts: LocalTexts,
+  { uuid, snapshot }: DeskElection,
+  group: ElectionGroup,
+): readonly (readonly [address: string, name: Html])[] {
+  const held = isRegistrar(snapshot) && findHeldUpPapers(group)
+  const choices: (readonly [string, string])[] = []
+  if (subjectsOf('reopen', group, snapshot).length > 0)
+    choices.push([linkTo('change', { election: uuid, act: 'reopen' }), texts.plans.acts.reopen])
+  if (held)
+    choices.push([
+      linkTo('count-others', { election: uuid }),
+      texts.shortage.countOthers({ names: namesOf(texts, held.short) }),
+    ])
+  return choices.map(([address, name]) => [address, html`<span>${lineHtml(name)}</span>`])
+}
+
+/** Lists the names of ballot papers, for a sentence that `lineHtml` draws. */
+export function namesOf(texts: LocalTexts, records: readonly ElectionRecord[]): string {
+  return formatOf(texts).names(records.map(({ draft }) => isolated(draft.name)))
+}

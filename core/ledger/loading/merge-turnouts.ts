@@ -12,14 +12,22 @@ import type { ReadImage } from './load.ts'
 export async function* mergeTurnouts(read: ReadImage): AsyncIterable<readonly Change[]> {
   const turnouts = new Map<number, Uint8Array>()
   for await (const [key, value] of read(turnoutRange())) turnouts.set(electionOfListKey(key), value)
+  if (turnouts.size === 0) return
 
-  for (const [index, turnout] of turnouts)
-    for await (const [key, record] of read({ from: recordKey(index), to: recordKey(index + 1) })) {
-      const [older, newer] = [decodeRecord(record), turnoutCodec.decode(turnout)]
-      if (!older.ok || !newer.ok) continue
-      yield [
-        { key, value: encodeRecord(withTurnout(older.value, newer.value)) },
-        { key: turnoutKey(index), value: undefined },
-      ]
-    }
+  const range = {
+    from: recordKey(Math.min(...turnouts.keys())),
+    to: recordKey(Math.max(...turnouts.keys()) + 1),
+  }
+  for await (const [key, record] of read(range)) {
+    const index = electionOfListKey(key)
+    const turnout = turnouts.get(index)
+    if (turnout === undefined) continue
+
+    const [older, newer] = [decodeRecord(record), turnoutCodec.decode(turnout)]
+    if (!older.ok || !newer.ok) continue
+    yield [
+      { key, value: encodeRecord(withTurnout(older.value, newer.value)) },
+      { key: turnoutKey(index), value: undefined },
+    ]
+  }
 }

@@ -36,9 +36,9 @@ export type CreateDeadline = (
   ...parents: readonly (AbortSignal | undefined)[]
 ) => RestartableDeadline
 
-export const createDeadline: CreateDeadline = deadlinesBy()
+export const createDeadline: CreateDeadline = createDeadlineFactory()
 
-export function deadlinesBy(setTimer: DeadlineTimer = systemTimer): CreateDeadline {
+export function createDeadlineFactory(setTimer: DeadlineTimer = systemTimer): CreateDeadline {
   return (ms, what, ...parents) => startDeadline(setTimer, ms, what, parents)
 }
 
@@ -54,6 +54,7 @@ function startDeadline(
 ): RestartableDeadline {
   const controller = new AbortController()
   let timer: ReturnType<DeadlineTimer> | undefined
+
   const pause = (): void => timer?.cancel()
   const end = (error: NetworkError): void => {
     pause()
@@ -64,24 +65,25 @@ function startDeadline(
     if (controller.signal.aborted) return
     timer = setTimer(ms, () => end(new NetworkError('timeout', `${what}: nothing for ${ms} ms`)))
   }
-  const onParent = (): void => {
+  const onParentAbort = (): void => {
     const aborted = parents.find((parent) => parent?.aborted)
-    end(abortedBy(aborted, what))
+    end(abortErrorOf(aborted, what))
   }
   const stop = (): void => {
     pause()
-    for (const parent of parents) parent?.removeEventListener('abort', onParent)
+    for (const parent of parents) parent?.removeEventListener('abort', onParentAbort)
   }
+
   for (const parent of parents) {
-    if (parent?.aborted) onParent()
-    else parent?.addEventListener('abort', onParent, { once: true })
+    if (parent?.aborted) onParentAbort()
+    else parent?.addEventListener('abort', onParentAbort, { once: true })
   }
   restart()
   return { signal: controller.signal, restart, pause, end, stop }
 }
 
 /** Returns the error for an aborted signal: its reason if that is a NetworkError, otherwise `aborted`. */
-export function abortedBy(signal: AbortSignal | undefined, what: string): NetworkError {
+export function abortErrorOf(signal: AbortSignal | undefined, what: string): NetworkError {
   const reason: unknown = signal?.reason
   return reason instanceof NetworkError ? reason : new NetworkError('aborted', `${what}: given up`, reason)
 }

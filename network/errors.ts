@@ -2,6 +2,7 @@
  * Converts the errors that libp2p throws when it starts or dials into NetworkErrors with advice for the
  * operator.
  */
+import { assert } from '../core/base/index.ts'
 import { NetworkError, type NetworkErrorCode } from './types.ts'
 
 /**
@@ -28,17 +29,19 @@ const DIAL_FAULTS: ErrorList = [
   [/^/, 'unreachable', 'no connection'],
 ]
 
-function errorOf(faults: ErrorList, error: unknown, what: string): NetworkError {
-  const text = messagesOf(error)
-  const [, code, advice] = faults.find(([shown]) => shown.test(text))!
+function explainError(faults: ErrorList, error: unknown, what: string): NetworkError {
+  const text = joinMessages(error)
+  const fault = faults.find(([shown]) => shown.test(text))
+  assert(fault !== undefined, 'the last pattern matches any text')
+  const [, code, advice] = fault
   return new NetworkError(code, `${what}: ${advice}`, error)
 }
 
 /** Joins the messages of an error, of its causes and, for an AggregateError, of its parts. */
-function messagesOf(error: unknown): string {
+function joinMessages(error: unknown): string {
   if (!(error instanceof Error)) return String(error)
-  const parts = error instanceof AggregateError ? error.errors.map(messagesOf) : []
-  const cause = error.cause === undefined ? '' : messagesOf(error.cause)
+  const parts = error instanceof AggregateError ? error.errors.map(joinMessages) : []
+  const cause = error.cause === undefined ? '' : joinMessages(error.cause)
   return [error.name, error.message, ...parts, cause].join('\n')
 }
 
@@ -46,19 +49,21 @@ function messagesOf(error: unknown): string {
  * Converts an error from starting a host into a NetworkError. The cause is nearly always an address on which
  * the host cannot listen.
  */
-export function startError(error: unknown, listen: readonly string[]): NetworkError {
+export function explainStartError(error: unknown, listen: readonly string[]): NetworkError {
   const addresses = listen.join(', ')
   // libp2p puts each failed address on a separate line, before its error.
-  const line = messagesOf(error)
+  const line = joinMessages(error)
     .split('\n')
-    .find((one) => one.includes('EADDRINUSE'))
-  if (line === undefined) return errorOf(START_FAULTS, error, addresses)
+    .find((text) => text.includes('EADDRINUSE'))
+  if (line === undefined) return explainError(START_FAULTS, error, addresses)
+
   const port = /:(\d+)\b(?!.*:\d)/.exec(line)?.[1]
-  const address = listen.find((one) => port !== undefined && one.includes(`/tcp/${port}`)) ?? addresses
+  const address =
+    listen.find((listened) => port !== undefined && listened.includes(`/tcp/${port}`)) ?? addresses
   const advice = 'is in use by another program: stop it, or listen on another port'
   return new NetworkError('address-in-use', `${address} ${advice}`, error)
 }
 
-export function dialError(error: unknown, what: string): NetworkError {
-  return error instanceof NetworkError ? error : errorOf(DIAL_FAULTS, error, what)
+export function explainDialError(error: unknown, what: string): NetworkError {
+  return error instanceof NetworkError ? error : explainError(DIAL_FAULTS, error, what)
 }

@@ -15,8 +15,8 @@
  * A turn lasts until the microtask queue is empty. So a turn covers everything that the work does before it
  * waits for a socket, the disk or another thread. Costly work after such a wait must take another turn.
  */
-import { LruMap } from '../core/base/index.ts'
-import { abortedBy } from './deadline.ts'
+import { assert, LruMap } from '../core/base/index.ts'
+import { abortErrorOf } from './deadline.ts'
 import { MAX_CHARGE_MS, MAX_SCHEDULER_QUEUES, MAX_SLICE_MS, MIN_SLICE_MS } from './limits.ts'
 import { monotonic } from './tuning.ts'
 import type { FairScheduler, IsPersistentPeer } from './types.ts'
@@ -33,7 +33,7 @@ interface WorkQueue {
  * A group of work queues. One group is for persistent peers (see `IsPersistentPeer`), and one is for all
  * other peers.
  */
-class Group {
+class QueueGroup {
   /** The queues that have waiting or running work, in the order of their last turns. */
   readonly busy = new Map<string, WorkQueue>()
   readonly #usedByIdle = new LruMap<number>(MAX_SCHEDULER_QUEUES)
@@ -44,7 +44,7 @@ class Group {
   #level = 0
   #running: WorkQueue | undefined
 
-  add(key: string, begin: () => void): void {
+  addTurn(key: string, begin: () => void): void {
     const queue = this.busy.get(key) ?? {
       used: Math.max(this.#level, this.#usedByIdle.get(key) ?? 0),
       waiting: new Set(),
@@ -54,8 +54,8 @@ class Group {
   }
 
   /** Removes a turn that has not begun. The queue's used time is remembered. */
-  remove(key: string, begin: () => void): void {
-    const queue = this.busy.get(key)!
+  removeTurn(key: string, begin: () => void): void {
+    const queue = this.#busyQueueOf(key)
     queue.waiting.delete(begin)
     if (queue.waiting.size > 0 || queue === this.#running) return
     this.busy.delete(key)
@@ -63,28 +63,38 @@ class Group {
   }
 
   /** Begins the next turn, and returns the key of its queue. */
-  begin(): string {
+  beginNextTurn(): string {
     let next: readonly [string, WorkQueue] | undefined
     for (const entry of this.busy) if (next === undefined || entry[1].used < next[1].used) next = entry
-    const [key, queue] = next!
+    assert(next !== undefined, 'only a group with work begins a turn')
+    const [key, queue] = next
     this.#level = Math.max(this.#level, queue.used)
+
     const [begin] = queue.waiting
-    queue.waiting.delete(begin!)
+    assert(begin !== undefined, 'between turns, each busy queue has a waiting turn')
+    queue.waiting.delete(begin)
     this.#running = queue
-    begin!()
+    begin()
     return key
   }
 
-  end(key: string, tookMs: number): void {
-    const queue = this.busy.get(key)!
+  endTurn(key: string, tookMs: number): void {
+    const queue = this.#busyQueueOf(key)
     queue.used += tookMs
     // Raise the level. Otherwise each new peer id would start with less used time than a queue that has had a
     // turn, and a series of new ids could starve that queue.
     this.#level += tookMs / this.busy.size
+
     this.#running = undefined
     this.busy.delete(key)
     if (queue.waiting.size > 0) this.busy.set(key, queue)
     else this.#usedByIdle.set(key, queue.used)
+  }
+
+  #busyQueueOf(key: string): WorkQueue {
+    const queue = this.busy.get(key)
+    assert(queue !== undefined, 'a queue is busy until its last turn has ended')
+    return queue
   }
 }
 
@@ -96,30 +106,33 @@ export function createFairScheduler(
   isPersistent: IsPersistentPeer,
   now: () => number = monotonic,
 ): FairScheduler {
-  const kept = new Group()
-  const others = new Group()
+  const persistent = new QueueGroup()
+  const others = new QueueGroup()
   /**
-   * How much more thread time the `kept` group has used than the `others` group. Reset to 0 whenever one of
-   * the groups has no work.
+   * How much more thread time the `persistent` group has used than the `others` group. Reset to 0 whenever
+   * one of the groups has no work.
    */
   let leadMs = 0
   /** How much longer turns may run before the scheduler must yield to the event loop. */
   let sliceMs = MIN_SLICE_MS
   let isRunning = false
 
-  const run = async (): Promise<void> => {
+  const runTurns = async (): Promise<void> => {
     isRunning = true
-    await promisesSettled()
-    while (kept.busy.size + others.busy.size > 0) {
-      if (kept.busy.size === 0 || others.busy.size === 0) leadMs = 0
-      const group = kept.busy.size > 0 && leadMs <= 0 ? kept : others
+    await waitForMicrotasks()
+    while (persistent.busy.size + others.busy.size > 0) {
+      if (persistent.busy.size === 0 || others.busy.size === 0) leadMs = 0
+      const group = persistent.busy.size > 0 && leadMs <= 0 ? persistent : others
+
       const begunAt = now()
-      const key = group.begin()
-      await promisesSettled()
+      const key = group.beginNextTurn()
+      await waitForMicrotasks()
       const endedAt = now()
+
       const chargeMs = Math.min(endedAt - begunAt, MAX_CHARGE_MS)
-      group.end(key, chargeMs)
-      leadMs += group === kept ? chargeMs : -chargeMs
+      group.endTurn(key, chargeMs)
+      leadMs += group === persistent ? chargeMs : -chargeMs
+
       sliceMs -= endedAt - begunAt
       if (sliceMs > 0) continue
       await new Promise((resolve) => setImmediate(resolve))
@@ -132,27 +145,28 @@ export function createFairScheduler(
 
   return (peer, work, signal) =>
     new Promise((resolve, reject) => {
-      if (signal?.aborted) return reject(abortedBy(signal, work))
-      const group = isPersistent(peer) ? kept : others
+      if (signal?.aborted) return reject(abortErrorOf(signal, work))
+      const group = isPersistent(peer) ? persistent : others
       const key = `${work} ${peer}`
       const begin = (): void => {
         signal?.removeEventListener('abort', giveUp)
         resolve()
       }
       const giveUp = (): void => {
-        group.remove(key, begin)
-        reject(abortedBy(signal!, work))
+        group.removeTurn(key, begin)
+        reject(abortErrorOf(signal, work))
       }
+
       signal?.addEventListener('abort', giveUp, { once: true })
-      group.add(key, begin)
-      if (!isRunning) void run()
+      group.addTurn(key, begin)
+      if (!isRunning) void runTurns()
     })
 }
 
 /**
  * Resolves when the microtask queue is empty. Node.js runs a `nextTick` callback only after all microtasks.
  */
-function promisesSettled(): Promise<void> {
+function waitForMicrotasks(): Promise<void> {
   // Node.js' `queueMicrotask` would cost several times as much as this promise.
   return new Promise((resolve) => void Promise.resolve().then(() => process.nextTick(resolve)))
 }

@@ -12,15 +12,18 @@ export function networkTag(networkId: Uint8Array): string {
   assert(networkId.length === 32, 'a network id has 32 bytes')
   return toHex(networkId.subarray(0, 8))
 }
+
 export function protocolId(networkId: Uint8Array, protocol: Protocol): string {
   return `/${requestPath(networkTag(networkId), protocol)}`
 }
+
 /**
  * The version of the gossip topics. In version 2, blocks list only the ids of their transactions, and ballots
  * may come with data that speeds up verification. Peers with different versions do not receive each other's
  * gossip.
  */
 const TOPIC_VERSION = 2
+
 export function topicName(networkId: Uint8Array, topic: Topic | 'direct'): string {
   return `psephos/${networkTag(networkId)}/${topic}/${TOPIC_VERSION}`
 }

@@ -55,7 +55,11 @@ const MIB = 1024 * 1024
  * Returns the limits for a response of one chunk. The defaults suit a short response that is read from
  * memory.
  */
-function one(requestBytes: number, chunkBytes: number, more: Partial<ProtocolLimits> = {}): ProtocolLimits {
+function singleResponse(
+  requestBytes: number,
+  chunkBytes: number,
+  more: Partial<ProtocolLimits> = {},
+): ProtocolLimits {
   const defaults = { chunks: 1, isList: false, idleMs: 10_000, streams: 64, streamsPerPeer: 8 }
   return { requestBytes, chunkBytes, responseBytes: chunkBytes, ...defaults, ...more }
 }
@@ -64,7 +68,7 @@ function one(requestBytes: number, chunkBytes: number, more: Partial<ProtocolLim
  * Returns the limits for a response that is a list of large items read from disk. Only a few requests run at
  * once. An oversized answer is cut short, and the peer can then ask for the rest.
  */
-function list(
+function listResponse(
   requestBytes: number,
   chunkBytes: number,
   chunks: number,
@@ -76,74 +80,84 @@ function list(
 
 /** The limits of every protocol. The compiler reports a protocol that has no entry. */
 export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
-  status: one(0, blocks.STATUS.maxBytes),
-  statement: one(blocks.STATEMENT_REQUEST.maxBytes, limits.MAX_STATEMENT_BYTES),
+  status: singleResponse(0, blocks.STATUS.maxBytes),
+  statement: singleResponse(blocks.STATEMENT_REQUEST.maxBytes, limits.MAX_STATEMENT_BYTES),
   // Allow only a few requests at once, because each response costs a signature, and only validators that were
   // restored from a backup send this request.
-  reached: one(blocks.REACHED_REQUEST.maxBytes, blocks.REACHED.maxBytes, { streams: 8, streamsPerPeer: 2 }),
+  reached: singleResponse(blocks.REACHED_REQUEST.maxBytes, blocks.REACHED.maxBytes, {
+    streams: 8,
+    streamsPerPeer: 2,
+  }),
   // Each request makes the node ask its neighbours. A chunk has the responses of one of up to 256 validators.
-  around: list(blocks.AROUND_REQUEST.maxBytes, blocks.RELAYED.maxBytes, 256, {
+  around: listResponse(blocks.AROUND_REQUEST.maxBytes, blocks.RELAYED.maxBytes, 256, {
     responseBytes: 4 * MIB,
     idleMs: 10_000,
     streams: 4,
     streamsPerPeer: 2,
   }),
   // Enough for the prepares of 256 validators and the ids of a block's transactions.
-  prepared: one(limits.MAX_STATEMENT_BYTES, MIB, { streamsPerPeer: 2 }),
-  blocks: list(
+  prepared: singleResponse(limits.MAX_STATEMENT_BYTES, MIB, { streamsPerPeer: 2 }),
+  blocks: listResponse(
     blocks.BLOCKS_REQUEST.maxBytes,
     blocks.CERTIFIED_BLOCK.maxBytes,
     limits.MAX_BLOCKS_PER_REQUEST,
   ),
-  transactions: list(IDS.maxBytes, limits.MAX_TRANSACTION_BYTES, limits.MAX_BATCH_TRANSACTIONS),
+  transactions: listResponse(IDS.maxBytes, limits.MAX_TRANSACTION_BYTES, limits.MAX_BATCH_TRANSACTIONS),
   // Enough for one block's transactions (1 MiB), plus 3 MiB of data that speeds up their verification.
-  offered: list(IDS.maxBytes, limits.MAX_BATCH_BYTES, limits.MAX_BATCH_TRANSACTIONS, {
+  offered: listResponse(IDS.maxBytes, limits.MAX_BATCH_BYTES, limits.MAX_BATCH_TRANSACTIONS, {
     responseBytes: 8 * MIB,
   }),
   // The response comes only after the ballots' proofs are verified, so it may take a while.
-  submit: one(limits.MAX_BATCH_BYTES, OUTCOMES.maxBytes, { idleMs: 60_000 }),
+  submit: singleResponse(limits.MAX_BATCH_BYTES, OUTCOMES.maxBytes, { idleMs: 60_000 }),
   // Enough for the summaries of 1,000 live elections, with their proofs. To list more, a client sends further
   // requests.
-  elections: list(queries.ELECTIONS_REQUEST.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES, 4096, {
+  elections: listResponse(queries.ELECTIONS_REQUEST.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES, 4096, {
     responseBytes: 16 * MIB,
     idleMs: 10_000,
   }),
-  summary: one(queries.UUID.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES),
-  growth: one(queries.GROWTH_REQUEST.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES),
-  validators: one(0, queries.MAX_SMALL_RESPONSE_BYTES),
-  governance: one(0, queries.CERTIFIED_RESPONSE.maxBytes),
-  election: one(queries.UUID.maxBytes, queries.CERTIFIED_RESPONSE.maxBytes, { idleMs: 20_000 }),
-  ballot: one(queries.BALLOT_REQUEST.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES),
+  summary: singleResponse(queries.UUID.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES),
+  growth: singleResponse(queries.GROWTH_REQUEST.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES),
+  validators: singleResponse(0, queries.MAX_SMALL_RESPONSE_BYTES),
+  governance: singleResponse(0, queries.CERTIFIED_RESPONSE.maxBytes),
+  election: singleResponse(queries.UUID.maxBytes, queries.CERTIFIED_RESPONSE.maxBytes, { idleMs: 20_000 }),
+  ballot: singleResponse(queries.BALLOT_REQUEST.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES),
   // Each voter gets a copy of the election. A larger one is read by `election`, whose response voters share.
-  voter: one(VOTER_REQUEST.maxBytes, MIB / 4, { chunks: 3, responseBytes: MIB / 2, idleMs: 20_000 }),
+  voter: singleResponse(VOTER_REQUEST.maxBytes, MIB / 4, {
+    chunks: 3,
+    responseBytes: MIB / 2,
+    idleMs: 20_000,
+  }),
   // These two hold their responses back, so many of them are open at once.
-  cast: one(CAST_REQUEST.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES, {
+  cast: singleResponse(CAST_REQUEST.maxBytes, queries.MAX_SMALL_RESPONSE_BYTES, {
     chunks: 2,
     responseBytes: 2 * queries.MAX_SMALL_RESPONSE_BYTES,
     idleMs: 60_000,
     streams: 256,
   }),
-  watch: one(WATCH_REQUEST.maxBytes, limits.MAX_WATCHED_VOTER_BYTES, {
+  watch: singleResponse(WATCH_REQUEST.maxBytes, limits.MAX_WATCHED_VOTER_BYTES, {
     chunks: 4,
     responseBytes: CHANGES.maxBytes + limits.MAX_WATCHED_VOTER_BYTES,
     idleMs: limits.MAX_WATCH_MS + 10_000,
     streams: 256,
   }),
   // Enough for 64 lines of 128 bytes each. Requests wait for the trustee's thread in queues of their own.
-  envelopes: one(queries.ENVELOPES_REQUEST.maxBytes, 16_384, { streams: 256 }),
+  envelopes: singleResponse(queries.ENVELOPES_REQUEST.maxBytes, 16_384, { streams: 256 }),
   // Heights are read from an index on disk, a limited number at a time.
-  acts: one(queries.PAGE_REQUEST.maxBytes, queries.HEIGHTS.maxBytes, { streams: 16, streamsPerPeer: 4 }),
+  acts: singleResponse(queries.PAGE_REQUEST.maxBytes, queries.HEIGHTS.maxBytes, {
+    streams: 16,
+    streamsPerPeer: 4,
+  }),
   // An archive's size has no limit here: voters can make an archive grow, so a fixed limit would let them
   // prevent a recount. The client derives its own limits on size and time from the election's certified
   // record (client/archive/download-limits.ts).
-  archive: one(queries.UUID.maxBytes, queries.CERTIFIED_RESPONSE.maxBytes, {
+  archive: singleResponse(queries.UUID.maxBytes, queries.CERTIFIED_RESPONSE.maxBytes, {
     chunks: Number.MAX_SAFE_INTEGER,
     responseBytes: Number.MAX_SAFE_INTEGER,
     idleMs: 60_000,
     streams: 32,
     streamsPerPeer: 2,
   }),
-  'left-out': list(
+  'left-out': listResponse(
     queries.PAGE_REQUEST.maxBytes,
     queries.INDEXED_BALLOT.maxBytes,
     limits.MAX_BATCH_TRANSACTIONS,
@@ -153,13 +167,13 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
     },
   ),
   // Answers are kept short, because reading a header from disk means reading its whole block.
-  light: one(blocks.LIGHT_REQUEST.maxBytes, blocks.LIGHT_BLOCK.maxBytes, {
+  light: singleResponse(blocks.LIGHT_REQUEST.maxBytes, blocks.LIGHT_BLOCK.maxBytes, {
     chunks: limits.MAX_LIGHT_BLOCKS,
     responseBytes: limits.MAX_LIGHT_BLOCKS * blocks.LIGHT_BLOCK.maxBytes,
     streams: 32,
     streamsPerPeer: 4,
   }),
-  diagnostics: one(0, MIB, { streams: 4, streamsPerPeer: 2 }),
+  diagnostics: singleResponse(0, MIB, { streams: 4, streamsPerPeer: 2 }),
 }
 
 /**

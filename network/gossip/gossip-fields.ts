@@ -38,31 +38,34 @@ interface Scan {
 }
 
 /** Counts the fields at all depths. Returns undefined if the frame is malformed or over a limit. */
-export function fieldsOf(bytes: Uint8Array): number | undefined {
+export function countFields(bytes: Uint8Array): number | undefined {
   const scan = { bytes, at: 0, fields: 0, controls: 0 }
-  return fits(scan, FRAME, bytes.length) ? scan.fields : undefined
+  return scanMessage(scan, FRAME, bytes.length) ? scan.fields : undefined
 }
 
-function fits(scan: Scan, shape: Shape, end: number): boolean {
+/** Counts the fields up to `end`. Returns false if they are malformed or over a limit. */
+function scanMessage(scan: Scan, shape: Shape, end: number): boolean {
   while (scan.at < end) {
-    const tag = varint(scan, end)
-    const value = varint(scan, end)
+    const tag = scanVarint(scan, end)
+    const value = scanVarint(scan, end)
     if (tag < 0 || value < 0 || ++scan.fields > MAX_GOSSIP_FRAME_FIELDS) return false
+
     const wire = tag & 7
     const kind = shape[tag >>> 3] ?? (wire === WIRE_NUMBER ? 'number' : 'bytes')
     if (wire !== (kind === 'number' ? WIRE_NUMBER : WIRE_BYTES)) return false
     if (kind === 'number') continue
+
     const next = scan.at + value
     if (next > end || (kind === 'topic' && value > MAX_TOPIC_NAME_BYTES)) return false
     if (kind === CONTROL && ++scan.controls > 1) return false
-    if (typeof kind === 'object' && !fits(scan, kind, next)) return false
+    if (typeof kind === 'object' && !scanMessage(scan, kind, next)) return false
     scan.at = next
   }
   return true
 }
 
 /** Reads a varint. Returns -1 if it is cut off, padded, or has more than 32 bits. */
-function varint(scan: Scan, end: number): number {
+function scanVarint(scan: Scan, end: number): number {
   let value = 0
   for (let i = 0, weight = 1; i < MAX_VARINT_BYTES && scan.at < end; i++, weight *= 128) {
     const byte = scan.bytes[scan.at++]!

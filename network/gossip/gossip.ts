@@ -14,7 +14,7 @@ import {
   gossipsub,
   TopicValidatorResult,
 } from '@chainsafe/libp2p-gossipsub'
-import { fromHex, sha256HexOf, toHex, utf8 } from '../../core/base/index.ts'
+import { assert, fromHex, sha256HexOf, toHex, utf8 } from '../../core/base/index.ts'
 import { createDeadline } from '../deadline.ts'
 import { createFairScheduler } from '../fair-scheduler.ts'
 import * as limits from '../limits.ts'
@@ -22,7 +22,7 @@ import { gossipDirectly } from '../patches/direct-gossip.ts'
 import { validateDuplicates } from '../patches/duplicate-validation.ts'
 import { forgetOnClockStep } from '../patches/gossip-clock.ts'
 import { meterFrames } from '../patches/gossip-frames.ts'
-import { detachMessages, dropMessagesOf, reporterOf } from '../patches/gossip-messages.ts'
+import { createValidationReporter, detachMessages, dropMessagesOf } from '../patches/gossip-messages.ts'
 import { separateOpenings } from '../patches/gossip-openings.ts'
 import { limitTables } from '../patches/gossip-tables.ts'
 import { sendVotesFirst } from '../patches/votes-first.ts'
@@ -43,7 +43,9 @@ import { createValidationQueue } from './validation-queue.ts'
 /** Returns the id of a message: a hash of topic and content, so that no two messages share an id. */
 export function messageId(topic: string, payload: Uint8Array): Uint8Array {
   // The zero byte separates topic and payload unambiguously, because no topic name contains one.
-  return fromHex(sha256HexOf([utf8(`${topic}\0`), payload]))!
+  const id = fromHex(sha256HexOf([utf8(`${topic}\0`), payload]))
+  assert(id !== undefined, 'a hash is hexadecimal')
+  return id
 }
 
 const ID_BYTES = 32
@@ -52,7 +54,7 @@ const ID_BYTES = 32
  * Converts a message id to its key in gossipsub's tables. An id of the wrong length gets an empty key,
  * because a peer could send a huge id that would take seconds to encode.
  */
-function idText(id: Uint8Array): string {
+function messageKeyOf(id: Uint8Array): string {
   return id.length === ID_BYTES ? toHex(id) : ''
 }
 
@@ -87,7 +89,7 @@ const RESULTS: Readonly<Record<ValidationResult, TopicValidatorResult>> = {
  * count, because a whole network may be behind one address. P6 would not protect a mesh anyway. It would have
  * to allow more than a dozen honest peers per address, and a dozen peers are enough to fill a mesh.
  */
-function scoreParams(
+function createScoreParams(
   topics: readonly string[],
   pointsOf: (peer: PeerName) => number,
 ): Partial<GossipsubOpts['scoreParams']> {
@@ -114,7 +116,7 @@ function scoreParams(
   }
 }
 
-function gossipOptions(
+function createGossipOptions(
   networkId: Uint8Array,
   bootstrapPeers: number,
   pointsOf: (peer: PeerName) => number,
@@ -123,7 +125,7 @@ function gossipOptions(
   return {
     globalSignaturePolicy: 'StrictNoSign',
     msgIdFn: ({ topic, data }) => memoizedId(topic, data),
-    msgIdToStrFn: idText,
+    msgIdToStrFn: messageKeyOf,
     allowedTopics: [...topics, topicName(networkId, 'direct')],
     asyncValidation: true,
     fallbackToFloodsub: false,
@@ -162,7 +164,7 @@ function gossipOptions(
       maxControlMessages: 512,
       maxPeerInfos: 16,
     },
-    scoreParams: scoreParams(topics, pointsOf) as NonNullable<GossipsubOpts['scoreParams']>,
+    scoreParams: createScoreParams(topics, pointsOf) as NonNullable<GossipsubOpts['scoreParams']>,
   }
 }
 
@@ -183,17 +185,17 @@ export interface Gossip {
  * Creates the gossipsub service for `createGossip`. `pointsOf` returns a peer's penalty points
  * (peer-scoring.ts).
  */
-export function gossipService(
+export function createGossipService(
   networkId: Uint8Array,
   bootstrapPeers: number,
   pointsOf: (peer: PeerName) => number,
 ): ReturnType<typeof gossipsub> {
-  return gossipsub(gossipOptions(networkId, bootstrapPeers, pointsOf))
+  return gossipsub(createGossipOptions(networkId, bootstrapPeers, pointsOf))
 }
 
 /**
- * Patches a gossipsub service and runs the `transactions`, `consensus` and `blocks` topics over it.
- * `onVerdict` and `onOverflow` are called with the peer that delivered the message.
+ * Patches a gossipsub service and runs all topics over it. `onVerdict` and `onOverflow` are called with the
+ * peer that delivered the message.
  */
 export function createGossip(
   pubsub: GossipSub,
@@ -218,8 +220,8 @@ export function createGossip(
   sendVotesFirst(pubsub, topicName(networkId, 'transactions'))
   if (validators !== undefined) gossipDirectly(pubsub, networkId, validators)
   const clockWatch = forgetOnClockStep(pubsub)
-  const reportResult = reporterOf(pubsub)
-  const votes = topicName(networkId, 'consensus')
+  const reportResult = createValidationReporter(pubsub)
+  const votesTopic = topicName(networkId, 'consensus')
 
   const report = (id: string, from: PeerName, result: ValidationResult): void => {
     if (isStarted) reportResult(id, from, RESULTS[result])
@@ -240,9 +242,9 @@ export function createGossip(
   // Also validate duplicates from persistent peers (the peers that this host stays connected to, such as
   // validators). Report the validation result to gossipsub only if it is `accept`, because any other result
   // would stop gossipsub from forwarding the message's first copy.
-  const copies = validateDuplicates(pubsub, votes, isPersistent, async (id, from, payload) => {
-    const result = await queues.get('consensus')?.judge(from, payload)
-    if (result === 'accept' && copies.noteAccepted(id)) report(id, from, result)
+  const duplicates = validateDuplicates(pubsub, votesTopic, isPersistent, async (id, from, payload) => {
+    const result = await queues.get('consensus')?.validate(from, payload)
+    if (result === 'accept' && duplicates.noteAccepted(id)) report(id, from, result)
   })
 
   const onMessage = (event: CustomEvent<GossipsubMessage>): void => {
@@ -250,16 +252,18 @@ export function createGossip(
     const topic = topicOf.get(msg.topic)
     const queue = topic && queues.get(topic)
     if (topic === undefined || queue === undefined) return
+
     const from = propagationSource.toString()
-    queue.judge(from, msg.data).then((result) => {
+    queue.validate(from, msg.data).then((result) => {
       if (!isStarted) return
-      if (topic === 'consensus' && result === 'accept') copies.noteAccepted(msgId)
+      if (topic === 'consensus' && result === 'accept') duplicates.noteAccepted(msgId)
       const isBatch = topic === 'transactions' && msg.data.length >= limits.ANNOUNCED_BYTES
       if (isBatch && result === 'accept') forwardLater(msgId, from)
       else report(msgId, from, result)
       onVerdict(from, topic, result)
     })
   }
+
   return {
     takeTurn,
     start: () => {
@@ -287,7 +291,7 @@ export function createGossip(
       if (payload.length > limit) {
         throw new NetworkError('too-large', `a message of topic ${topic} has at most ${limit} bytes`)
       }
-      if (topic === 'consensus') copies.noteOwn(memoizedId(votes, payload))
+      if (topic === 'consensus') duplicates.noteOwn(memoizedId(votesTopic, payload))
       await pubsub.publish(topicName(networkId, topic), payload)
     },
     stop: () => {

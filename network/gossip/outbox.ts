@@ -30,8 +30,8 @@ export interface GossipOutboxDependencies {
   readonly setTimer: DeadlineTimer
 }
 
-interface Waiting {
-  readonly parcel: OutboxMessage
+interface QueuedBatch {
+  readonly batch: OutboxMessage
   readonly since: number
 }
 
@@ -46,8 +46,8 @@ const LENGTHENING_MS = 50
 
 export class GossipOutbox {
   readonly #dependencies: GossipOutboxDependencies
-  readonly #own: Waiting[] = []
-  readonly #forwarded: Waiting[] = []
+  readonly #published: QueuedBatch[] = []
+  readonly #forwarded: QueuedBatch[] = []
   #waitingBytes = 0
   #unconfirmedBytes = 0
   #windowBytes = limits.FIRST_WINDOW_BYTES
@@ -70,46 +70,47 @@ export class GossipOutbox {
    * Adds a batch that this node created. Such batches keep their order, and are sent before forwarded
    * batches.
    */
-  publish(parcel: OutboxMessage): void {
-    this.#add(this.#own, parcel)
+  publish(batch: OutboxMessage): void {
+    this.#enqueue(this.#published, batch)
   }
 
   /**
    * Adds a batch that another node created. The peer probably gets the batch directly from its author, so
    * forwarding waits a moment in case the peer reports that it has the batch.
    */
-  forward(parcel: OutboxMessage): void {
-    this.#add(this.#forwarded, parcel)
+  forward(batch: OutboxMessage): void {
+    this.#enqueue(this.#forwarded, batch)
   }
 
-  #add(queue: Waiting[], parcel: OutboxMessage): void {
-    if (this.#waitingBytes + parcel.bytes <= limits.MAX_GOSSIP_OUTBOUND_BYTES) {
-      queue.push({ parcel, since: this.#dependencies.now() })
-      this.#waitingBytes += parcel.bytes
+  #enqueue(queue: QueuedBatch[], batch: OutboxMessage): void {
+    if (this.#waitingBytes + batch.bytes <= limits.MAX_GOSSIP_OUTBOUND_BYTES) {
+      queue.push({ batch, since: this.#dependencies.now() })
+      this.#waitingBytes += batch.bytes
     }
-    this.#send()
+    this.#fillWindow()
   }
 
-  #send(): void {
+  #fillWindow(): void {
     const now = this.#dependencies.now()
-    this.#dropBefore(this.#own, now - limits.OWN_BATCH_LIFETIME_MS)
+    this.#dropBefore(this.#published, now - limits.OWN_BATCH_LIFETIME_MS)
     this.#dropBefore(this.#forwarded, now - limits.FORWARDED_BATCH_LIFETIME_MS)
+
     while (this.#unconfirmedBytes < this.#windowBytes) {
-      const parcel = this.#take(this.#own) ?? this.#takeForwarded(now)
-      if (parcel === undefined) break
-      if (parcel.send()) this.#unconfirmedBytes += parcel.bytes
+      const batch = this.#takeOldest(this.#published) ?? this.#takeForwarded(now)
+      if (batch === undefined) break
+      if (batch.send()) this.#unconfirmedBytes += batch.bytes
     }
     if (this.#unconfirmedBytes >= limits.MIN_WINDOW_BYTES && !this.#isPinging) this.#ping()
   }
 
-  #dropBefore(queue: Waiting[], time: number): void {
-    while (queue[0] !== undefined && queue[0].since < time) this.#take(queue)
+  #dropBefore(queue: QueuedBatch[], time: number): void {
+    while (queue[0] !== undefined && queue[0].since < time) this.#takeOldest(queue)
   }
 
-  #take(queue: Waiting[]): OutboxMessage | undefined {
-    const parcel = queue.shift()?.parcel
-    this.#waitingBytes -= parcel?.bytes ?? 0
-    return parcel
+  #takeOldest(queue: QueuedBatch[]): OutboxMessage | undefined {
+    const batch = queue.shift()?.batch
+    this.#waitingBytes -= batch?.bytes ?? 0
+    return batch
   }
 
   /**
@@ -119,6 +120,7 @@ export class GossipOutbox {
   #takeForwarded(now: number): OutboxMessage | undefined {
     const [first] = this.#forwarded
     if (first === undefined) return undefined
+
     // Cap the delay. After a stall, the average round trip stays too high until the next ping. That ping
     // comes only after a batch is sent, so without a cap forwarded batches could expire unsent.
     const delayMs = Math.min(
@@ -126,10 +128,11 @@ export class GossipOutbox {
       limits.FORWARDED_BATCH_LIFETIME_MS / 2,
     )
     const waitMs = first.since + delayMs - now
-    if (waitMs <= 0) return this.#take(this.#forwarded)
+    if (waitMs <= 0) return this.#takeOldest(this.#forwarded)
+
     this.#timer ??= this.#dependencies.setTimer(waitMs, () => {
       this.#timer = undefined
-      this.#send()
+      this.#fillWindow()
     })
     return undefined
   }
@@ -141,21 +144,24 @@ export class GossipOutbox {
     ping().then(
       () => {
         this.#isPinging = false
-        this.#confirm(bytes, now() - sentAt)
-        this.#send()
+        this.#resizeWindow(bytes, now() - sentAt)
+        this.#fillWindow()
       },
       // The connection has ended. Nothing needs to be reset, because the next connection gets a new outbox.
       () => undefined,
     )
   }
 
-  #confirm(bytes: number, tookMs: number): void {
+  /** Confirms the bytes that a ping has acknowledged, and adapts the window to that ping's round trip. */
+  #resizeWindow(bytes: number, tookMs: number): void {
     this.#unconfirmedBytes -= bytes
+
     // If pings are answered late even with the smallest window, the route may have become longer, so raise
     // the estimate of the shortest round trip.
     if (this.#windowBytes === limits.MIN_WINDOW_BYTES) this.#shortestMs += LENGTHENING_MS
     this.#shortestMs = Math.min(this.#shortestMs, tookMs)
     this.#usualMs = (this.#usualMs + tookMs) / 2
+
     const ratio = (2 * this.#shortestMs + limits.QUEUE_DELAY_MS) / Math.max(1, tookMs)
     const window =
       ratio >= 1

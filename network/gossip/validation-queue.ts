@@ -11,6 +11,7 @@
  * every second slot that becomes free, and some slots are reserved for them. Their messages can also evict
  * other peers' messages when the queue is full.
  */
+import { assert } from '../../core/base/index.ts'
 import { type CreateDeadline, createDeadline, orAborted } from '../deadline.ts'
 import { createFairScheduler } from '../fair-scheduler.ts'
 import { VALIDATION_TIMEOUT_MS } from '../limits.ts'
@@ -22,10 +23,10 @@ export interface ValidationQueue {
    * Passes a message to the subscriber for validation, and resolves to the validation result. The result is
    * `ignore` if the queue is full, or if the subscriber throws or takes too long. Never rejects.
    */
-  judge(from: PeerName, payload: Uint8Array): Promise<ValidationResult>
+  validate(from: PeerName, payload: Uint8Array): Promise<ValidationResult>
 }
 
-interface Waiting {
+interface QueuedMessage {
   readonly from: PeerName
   readonly payload: Uint8Array
   readonly resolve: (result: ValidationResult) => void
@@ -41,12 +42,12 @@ interface Load {
 interface PeerQueue extends Load {
   readonly from: PeerName
   readonly isPersistent: boolean
-  readonly waiting: Waiting[]
+  readonly waiting: QueuedMessage[]
   /**
    * Whether one of this peer's messages holds a validation slot and is waiting for its turn on the main
    * thread. Only one message per peer may do so, so that a slow peer cannot occupy all the slots.
    */
-  isAtThread: boolean
+  awaitsTurn: boolean
 }
 
 /**
@@ -58,32 +59,35 @@ export function createValidationQueue(
   handler: GossipHandler,
   limits: TopicLimits,
   onOverflow: (from: PeerName) => void,
-  deadlines: CreateDeadline = createDeadline,
+  startDeadline: CreateDeadline = createDeadline,
   isPersistent: IsPersistentPeer = () => false,
-  turnOf: (from: PeerName) => Promise<void> = ownTurns(isPersistent),
+  takeTurn: (from: PeerName) => Promise<void> = ownTurns(isPersistent),
 ): ValidationQueue {
-  const lines = new PeerQueues(limits, isPersistent, ({ from, resolve }) => {
+  const queues = new PeerQueues(limits, isPersistent, ({ from, resolve }) => {
     onOverflow(from)
     resolve('ignore')
   })
-  const run = async (message: Waiting): Promise<void> => {
-    await turnOf(message.from)
-    lines.leaveThread(message)
-    const judging = runValidation(handler, message, deadlines)
-    work()
-    const result = await judging
-    lines.end(message)
+
+  const validateInTurn = async (message: QueuedMessage): Promise<void> => {
+    await takeTurn(message.from)
+    queues.noteTurnBegun(message)
+    const validating = runValidation(handler, message, startDeadline)
+    fillSlots()
+
+    const result = await validating
+    queues.releaseSlot(message)
     message.resolve(result)
-    work()
+    fillSlots()
   }
-  const work = (): void => {
-    for (let next = lines.begin(); next !== undefined; next = lines.begin()) void run(next)
+  const fillSlots = (): void => {
+    for (let next = queues.takeNext(); next !== undefined; next = queues.takeNext()) void validateInTurn(next)
   }
+
   return {
-    judge: (from, payload) => {
+    validate: (from, payload) => {
       if (payload.length > limits.payloadBytes) return Promise.resolve('reject')
       return new Promise<ValidationResult>((resolve) => {
-        if (lines.add({ from, payload, resolve })) work()
+        if (queues.add({ from, payload, resolve })) fillSlots()
       })
     },
   }
@@ -97,22 +101,22 @@ function ownTurns(isPersistent: IsPersistentPeer): (from: PeerName) => Promise<v
 class PeerQueues {
   readonly #limits: TopicLimits
   readonly #isPersistent: IsPersistentPeer
-  readonly #drop: (message: Waiting) => void
+  readonly #drop: (message: QueuedMessage) => void
   /** The queue of each peer that has messages, in the order in which the peers are served. */
-  readonly #lines = new Map<PeerName, PeerQueue>()
-  readonly #all: Load = { messages: 0, bytes: 0, running: 0 }
-  #isTurnOfKept = true
+  readonly #byPeer = new Map<PeerName, PeerQueue>()
+  readonly #total: Load = { messages: 0, bytes: 0, running: 0 }
+  #isTurnOfPersistent = true
 
-  constructor(limits: TopicLimits, isPersistent: IsPersistentPeer, drop: (message: Waiting) => void) {
+  constructor(limits: TopicLimits, isPersistent: IsPersistentPeer, drop: (message: QueuedMessage) => void) {
     this.#limits = limits
     this.#isPersistent = isPersistent
     this.#drop = drop
   }
 
   /** Adds a message to its sender's queue. If the message does not fit, drops it and returns false. */
-  add(message: Waiting): boolean {
+  add(message: QueuedMessage): boolean {
     const { from, payload } = message
-    const queue = this.#lines.get(from) ?? this.#newLine(from)
+    const queue = this.#byPeer.get(from) ?? this.#createQueue(from)
     const { messages, queuedBytes } = this.#limits
     const isInShare = queue.messages < messages / 2 && queue.bytes + payload.length <= queuedBytes / 2
     const fits =
@@ -123,9 +127,10 @@ class PeerQueues {
       this.#drop(message)
       return false
     }
+
     queue.waiting.push(message)
-    this.#lines.set(from, queue)
-    this.#account(queue, message, 1)
+    this.#byPeer.set(from, queue)
+    this.#countLoad(queue, message, 1)
     return true
   }
 
@@ -133,75 +138,85 @@ class PeerQueues {
    * Takes the next message to validate. The last quarter of the validation slots is reserved for persistent
    * peers (such as validators) that do not hold a slot yet.
    */
-  begin(): Waiting | undefined {
-    const free = this.#limits.concurrency - this.#all.running
+  takeNext(): QueuedMessage | undefined {
+    const free = this.#limits.concurrency - this.#total.running
     if (free <= 0) return undefined
     const isReserve = free <= this.#limits.concurrency / 4
+
     let next: PeerQueue | undefined
-    for (const queue of this.#lines.values()) {
-      if (queue.waiting.length === 0 || queue.isAtThread) continue
+    for (const queue of this.#byPeer.values()) {
+      if (queue.waiting.length === 0 || queue.awaitsTurn) continue
       if (isReserve && (!queue.isPersistent || queue.running > 0)) continue
-      if (next === undefined || queue.isPersistent === this.#isTurnOfKept) next = queue
-      if (next.isPersistent === this.#isTurnOfKept) break
+      if (next === undefined || queue.isPersistent === this.#isTurnOfPersistent) next = queue
+      if (next.isPersistent === this.#isTurnOfPersistent) break
     }
     if (next === undefined) return undefined
-    this.#isTurnOfKept = !next.isPersistent
-    this.#lines.delete(next.from)
-    this.#lines.set(next.from, next)
-    for (const load of [next, this.#all]) load.running += 1
-    next.isAtThread = true
+
+    this.#isTurnOfPersistent = !next.isPersistent
+    this.#byPeer.delete(next.from)
+    this.#byPeer.set(next.from, next)
+    for (const load of [next, this.#total]) load.running += 1
+    next.awaitsTurn = true
     return next.waiting.shift()
   }
 
-  leaveThread({ from }: Waiting): void {
-    this.#lines.get(from)!.isAtThread = false
+  noteTurnBegun({ from }: QueuedMessage): void {
+    this.#queueOf(from).awaitsTurn = false
   }
 
-  end(message: Waiting): void {
-    const queue = this.#lines.get(message.from)!
-    for (const load of [queue, this.#all]) load.running -= 1
-    this.#account(queue, message, -1)
+  releaseSlot(message: QueuedMessage): void {
+    const queue = this.#queueOf(message.from)
+    for (const load of [queue, this.#total]) load.running -= 1
+    this.#countLoad(queue, message, -1)
   }
 
-  #newLine(from: PeerName): PeerQueue {
+  #queueOf(from: PeerName): PeerQueue {
+    const queue = this.#byPeer.get(from)
+    assert(queue !== undefined, 'a peer has a queue until its last message is validated')
+    return queue
+  }
+
+  #createQueue(from: PeerName): PeerQueue {
     const isPersistent = this.#isPersistent(from)
-    return { from, isPersistent, waiting: [], isAtThread: false, messages: 0, bytes: 0, running: 0 }
+    return { from, isPersistent, waiting: [], awaitsTurn: false, messages: 0, bytes: 0, running: 0 }
   }
 
   /**
    * Drops other peers' newest messages until `needed` more messages or bytes fit. Drops from the longest
    * queue first, and from the queues of persistent peers (such as validators) last.
    */
-  #makeSpace(own: PeerQueue, unit: 'messages' | 'bytes', needed: number, limit: number): boolean {
+  #makeSpace(senderQueue: PeerQueue, unit: 'messages' | 'bytes', needed: number, limit: number): boolean {
     const rank = (queue: PeerQueue): number => queue[unit] + (queue.isPersistent ? 0 : limit)
-    while (this.#all[unit] + needed > limit) {
-      let longest = own
-      for (const queue of this.#lines.values()) {
+    while (this.#total[unit] + needed > limit) {
+      let longest = senderQueue
+      for (const queue of this.#byPeer.values()) {
         if (queue.waiting.length > 0 && rank(queue) > rank(longest)) longest = queue
       }
-      if (rank(longest) <= rank(own) + needed) return false
-      const message = longest.waiting.pop()!
-      this.#account(longest, message, -1)
+      if (rank(longest) <= rank(senderQueue) + needed) return false
+
+      const message = longest.waiting.pop()
+      assert(message !== undefined, 'only a queue with waiting messages outranks that of the sender')
+      this.#countLoad(longest, message, -1)
       this.#drop(message)
     }
     return true
   }
 
-  #account(queue: PeerQueue, { payload }: Waiting, sign: 1 | -1): void {
-    for (const load of [queue, this.#all]) {
+  #countLoad(queue: PeerQueue, { payload }: QueuedMessage, sign: 1 | -1): void {
+    for (const load of [queue, this.#total]) {
       load.messages += sign
       load.bytes += sign * payload.length
     }
-    if (queue.messages === 0) this.#lines.delete(queue.from)
+    if (queue.messages === 0) this.#byPeer.delete(queue.from)
   }
 }
 
 async function runValidation(
   handler: GossipHandler,
-  { from, payload }: Waiting,
-  deadlines: CreateDeadline,
+  { from, payload }: QueuedMessage,
+  startDeadline: CreateDeadline,
 ): Promise<ValidationResult> {
-  const deadline = deadlines(VALIDATION_TIMEOUT_MS, 'gossip')
+  const deadline = startDeadline(VALIDATION_TIMEOUT_MS, 'gossip')
   try {
     return await orAborted(handler(from, payload), deadline.signal)
   } catch {

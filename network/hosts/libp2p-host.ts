@@ -1,13 +1,13 @@
 /**
- * Implements the `Transport` interface with libp2p. This covers gossip, requests, connections (membership.ts)
- * and peers' penalty points (peer-scoring.ts). A host can be started only once.
+ * Implements the `Transport` interface with libp2p. This covers gossip, requests, connections
+ * (connection-manager.ts) and peers' penalty points (peer-scoring.ts). A host can be started only once.
  */
 import { type Connection, type Stream, setMaxListeners } from '@libp2p/interface'
 import { randomBytes } from '@noble/hashes/utils.js'
 import { assert } from '../../core/base/index.ts'
 import { sleep } from '../deadline.ts'
-import type { startError } from '../errors.ts'
-import type { createGossip, Gossip, gossipService } from '../gossip/gossip.ts'
+import type { explainStartError } from '../errors.ts'
+import type { createGossip, createGossipService, Gossip } from '../gossip/gossip.ts'
 import { BROKEN_FRAME_POINTS, CONNECTION_CHECK_MS, REJECTED_MESSAGE_POINTS } from '../limits.ts'
 import { type AddressBook, createAddressBook } from '../peers/address-book.ts'
 import { parseAddress } from '../peers/addresses.ts'
@@ -44,18 +44,22 @@ export interface HostPlatform {
   /**
    * Converts the error that libp2p throws when it cannot listen. Absent if hosts on this platform only dial.
    */
-  readonly startError?: typeof startError
+  readonly explainStartError?: typeof explainStartError
   /** The functions that set up gossip. Absent if hosts on this platform take no part in gossip. */
-  readonly gossip?: { readonly service: typeof gossipService; readonly over: typeof createGossip }
+  readonly gossip?:
+    | { readonly createService: typeof createGossipService; readonly createGossip: typeof createGossip }
+    | undefined
 }
 
 export async function createHost(options: Libp2pOptions, platform: HostPlatform): Promise<Libp2pTransport> {
   const scores = createPeerScores(options.tuning?.now ?? monotonic, options.tuning?.scores)
   const book = createAddressBook()
-  const bootstrap = book.keep(options.bootstrap)
+  const bootstrap = book.setConfigured(options.bootstrap)
   for (const address of options.listen) parseAddress(address)
+
   const gossip = options.gossip ? platform.gossip : undefined
   assert(options.gossip === (gossip !== undefined), 'gossip is asked for where there is gossip')
+
   const node = await createLibp2pNode({
     networkId: options.networkId,
     privateKey: options.privateKey ?? randomBytes(32),
@@ -63,9 +67,9 @@ export async function createHost(options: Libp2pOptions, platform: HostPlatform)
     transports: platform.transports,
     resolvers: platform.resolvers,
     isDenied: scores.isDenied,
-    ...(options.metrics && { metrics: options.metrics }),
+    metrics: options.metrics,
     tuning: options.tuning,
-    ...(gossip && { gossip: gossip.service(options.networkId, bootstrap.size, scores.points) }),
+    gossip: gossip?.createService(options.networkId, bootstrap.size, scores.points),
   })
   return new Libp2pHost(options, node, scores, book, bootstrap, platform)
 }
@@ -81,19 +85,19 @@ class Libp2pHost implements Libp2pTransport {
    * The peers that this host stays connected to, each with a controller that stops the redialling of that
    * peer.
    */
-  readonly #kept = new Map<PeerName, AbortController>()
-  readonly isPersistent: IsPersistentPeer = (peer) => this.#kept.has(peer)
+  readonly #persistentPeers = new Map<PeerName, AbortController>()
+  readonly isPersistent: IsPersistentPeer = (peer) => this.#persistentPeers.has(peer)
   /**
    * Waits until it is a peer's turn to use the main thread. A host without gossip is a client, and never
    * waits.
    */
   readonly takeTurn: FairScheduler = (...turn) => this.#gossip?.takeTurn(...turn) ?? Promise.resolve()
-  readonly #members: ConnectionManager
+  readonly #connections: ConnectionManager
   readonly #gossip: Gossip | undefined
   readonly #stopping = new AbortController()
   readonly #tasks = new Set<Promise<void>>()
-  #check: Promise<void> | undefined
-  #endPings: () => void = () => undefined
+  #nextCheck: Promise<void> | undefined
+  #stopPings: () => void = () => undefined
   #state: 'new' | 'started' | 'stopped' = 'new'
 
   constructor(
@@ -110,28 +114,31 @@ class Libp2pHost implements Libp2pTransport {
     this.#node = node
     this.#scores = scores
     this.#book = book
-    for (const peer of bootstrap) if (peer !== this.self) this.#kept.set(peer, new AbortController())
+    for (const peer of bootstrap)
+      if (peer !== this.self) this.#persistentPeers.set(peer, new AbortController())
+
     const { signal } = this.#stopping
     // Lift the limit on listeners, because each running request adds one to this signal. The number of
     // requests is limited elsewhere: `admission.ts` limits incoming requests, and the callers limit outgoing
     // ones.
     setMaxListeners(Number.POSITIVE_INFINITY, signal)
-    this.#members = new ConnectionManager({
+    this.#connections = new ConnectionManager({
       node,
       scores,
       book,
-      isImportant: this.isPersistent,
+      isPersistent: this.isPersistent,
       stopping: signal,
       tuning: options.tuning,
       log: (message, fields, level) => this.#log(message, fields, level),
     })
+
     this.#gossip =
       node.pubsub &&
-      platform.gossip?.over(
+      platform.gossip?.createGossip(
         node.pubsub,
         options.networkId,
         (from, topic, result) => {
-          if (result === 'accept') this.#members.wasOfUse(from)
+          if (result === 'accept') this.#connections.noteUseful(from)
           if (result === 'reject')
             this.penalise(from, REJECTED_MESSAGE_POINTS, `rejected message on ${topic}`)
         },
@@ -152,93 +159,97 @@ class Libp2pHost implements Libp2pTransport {
   async start(): Promise<void> {
     if (this.#state !== 'new') throw new NetworkError('stopped', 'a host starts once')
     this.#state = 'started'
+
     try {
       await this.#node.libp2p.start()
     } catch (error) {
       await this.stop()
-      const explained = this.#platform.startError?.(error, this.#options.listen)
+      const explained = this.#platform.explainStartError?.(error, this.#options.listen)
       throw explained ?? new NetworkError('stopped', 'the host does not run', error)
     }
-    this.#endPings = watchPeers(this.#node.libp2p, (connection) => this.#members.endSilent(connection))
+
+    this.#stopPings = watchPeers(this.#node.libp2p, (connection) => this.#connections.closeSilent(connection))
     this.#gossip?.start()
-    for (const [peer, { signal }] of this.#kept) this.#run(this.#keepOne(peer, signal))
-    if (this.#gossip !== undefined) this.#run(this.#members.watchGossip())
+    for (const [peer, { signal }] of this.#persistentPeers)
+      this.#trackTask(this.#keepPeerConnected(peer, signal))
+    if (this.#gossip !== undefined) this.#trackTask(this.#connections.watchGossip())
   }
 
   keep(addresses: readonly string[]): void {
-    const peers = this.#book.keep(addresses)
-    for (const [peer, end] of this.#kept) {
+    const peers = this.#book.setConfigured(addresses)
+    for (const [peer, redialling] of this.#persistentPeers) {
       if (peers.has(peer)) continue
-      this.#kept.delete(peer)
-      end.abort()
-      this.#members.weigh(peer)
-      this.#members.drop(peer)
+      this.#persistentPeers.delete(peer)
+      redialling.abort()
+      this.#connections.updatePriority(peer)
+      this.#connections.disconnect(peer)
     }
+
     for (const peer of peers) {
-      if (this.#kept.has(peer) || peer === this.self) continue
-      const end = new AbortController()
-      this.#kept.set(peer, end)
-      this.#members.weigh(peer)
-      if (this.#state === 'started') this.#run(this.#keepOne(peer, end.signal))
+      if (this.#persistentPeers.has(peer) || peer === this.self) continue
+      const redialling = new AbortController()
+      this.#persistentPeers.set(peer, redialling)
+      this.#connections.updatePriority(peer)
+      if (this.#state === 'started') this.#trackTask(this.#keepPeerConnected(peer, redialling.signal))
     }
   }
 
-  #run(task: Promise<void>): void {
+  #trackTask(task: Promise<void>): void {
     this.#tasks.add(task)
     task.finally(() => this.#tasks.delete(task))
   }
 
-  #keepOne(peer: PeerName, letGo: AbortSignal): Promise<void> {
-    const kept = {
-      isConnected: () => this.#members.has(peer) || this.#scores.isDenied(peer),
-      dial: (cancel: AbortSignal): Promise<Connection> => this.#members.connect(peer, cancel),
+  #keepPeerConnected(peer: PeerName, removed: AbortSignal): Promise<void> {
+    const persistentPeer = {
+      isConnected: () => this.#connections.has(peer) || this.#scores.isDenied(peer),
+      dial: (cancel: AbortSignal): Promise<Connection> => this.#connections.connect(peer, cancel),
       sleep,
-      nextCheck: () => this.#nextCheck(),
+      nextCheck: () => this.#waitForNextCheck(),
       onFailure: (error: unknown) =>
         this.#log('peer unreachable, dialling on', { peer, reason: String(error) }, 'info'),
     }
-    return keepConnected(kept, AbortSignal.any([letGo, this.#stopping.signal]))
+    return keepConnected(persistentPeer, AbortSignal.any([removed, this.#stopping.signal]))
   }
 
   /** Waits for one timer that all persistent peers share, because each timer wakes a resting process. */
-  #nextCheck(): Promise<void> {
-    this.#check ??= sleep(CONNECTION_CHECK_MS, this.#stopping.signal).then(() => {
-      this.#check = undefined
+  #waitForNextCheck(): Promise<void> {
+    this.#nextCheck ??= sleep(CONNECTION_CHECK_MS, this.#stopping.signal).then(() => {
+      this.#nextCheck = undefined
     })
-    return this.#check
+    return this.#nextCheck
   }
 
   async stop(): Promise<void> {
     if (this.#state === 'stopped') return
     this.#state = 'stopped'
     this.#stopping.abort(new NetworkError('stopped', 'the host stops'))
-    this.#endPings()
+    this.#stopPings()
     await Promise.all(this.#tasks)
     this.#gossip?.stop()
     await this.#node.libp2p.stop()
-    this.#members.clear()
+    this.#connections.clear()
   }
 
   peers(): readonly Peer[] {
-    return this.#members.peers()
+    return this.#connections.peers()
   }
 
   async dial(address: string, signal?: AbortSignal): Promise<PeerName> {
     this.#assertStarted()
     // A host without gossip does not wait for the peer to identify itself, because `request` waits for that
     // anyway. The first request can then be sent while identification is still running.
-    const waits = this.#gossip !== undefined
-    const connection = await this.#members.open([parseAddress(address)], address, signal, waits)
+    const awaitsIdentity = this.#gossip !== undefined
+    const connection = await this.#connections.open([parseAddress(address)], address, signal, awaitsIdentity)
     return connection.remotePeer.toString()
   }
 
   subscribe(topic: Topic, handler: GossipHandler): void {
-    this.#gossiping().subscribe(topic, handler)
+    this.#requireGossip().subscribe(topic, handler)
   }
 
   async publish(topic: Topic, payload: Uint8Array): Promise<void> {
     this.#assertStarted()
-    await this.#gossiping().publish(topic, payload)
+    await this.#requireGossip().publish(topic, payload)
   }
 
   handle(protocol: Protocol, handler: RequestHandler): void {
@@ -246,6 +257,7 @@ class Libp2pHost implements Libp2pTransport {
     const admission = createAdmission(limits, this.isPersistent)
     const { signal } = this.#stopping
     const id = protocolId(this.#options.networkId, protocol)
+
     this.#node.libp2p
       .handle(
         id,
@@ -263,7 +275,8 @@ class Libp2pHost implements Libp2pTransport {
               () => this.takeTurn(from, 'requests', ended),
             )
           }
-          this.#members.wasOfUse(from)
+
+          this.#connections.noteUseful(from)
           try {
             await handleRequest(stream, {
               from,
@@ -294,27 +307,29 @@ class Libp2pHost implements Libp2pTransport {
     this.#assertStarted()
     const limits = protocolLimits(this.#options.tuning, protocol)
     const id = protocolId(this.#options.networkId, protocol)
-    let isMember: Promise<unknown> | undefined
+
+    let identifying: Promise<unknown> | undefined
     const open = async (ended: AbortSignal): Promise<Stream> => {
-      const connection = await this.#members.connect(peer, ended, false)
-      isMember = this.#members.identified(connection, peer, ended)
-      isMember.catch(() => undefined)
+      const connection = await this.#connections.connect(peer, ended, false)
+      identifying = this.#connections.waitForIdentity(connection, peer, ended)
+      identifying.catch(() => undefined)
       return connection.newStream(id, { ...EARLY, signal: ended })
     }
+
     const what = `${protocol} from ${peer}`
     try {
       const response = sendRequest(what, id, open, request, limits, signal, this.#stopping.signal)
       for await (const chunk of response) {
-        await isMember
+        await identifying
         await this.takeTurn(peer, 'answers')
         yield chunk
       }
-      await isMember
+      await identifying
       await this.takeTurn(peer, 'answers')
-      this.#members.wasOfUse(peer)
+      this.#connections.noteUseful(peer)
     } catch (failure) {
       // If the peer turns out not to belong to this network, report that error instead of the request's.
-      const error = await Promise.resolve(isMember).then(
+      const error = await Promise.resolve(identifying).then(
         () => failure,
         (stranger: unknown) => stranger,
       )
@@ -330,10 +345,10 @@ class Libp2pHost implements Libp2pTransport {
       { peer, points, reason },
       isRefused ? 'info' : 'debug',
     )
-    if (isRefused) this.#members.drop(peer)
+    if (isRefused) this.#connections.disconnect(peer)
   }
 
-  #gossiping(): Gossip {
+  #requireGossip(): Gossip {
     if (this.#gossip === undefined) throw new NetworkError('refused', 'this host takes no part in gossip')
     return this.#gossip
   }

@@ -11,15 +11,15 @@ import { ping } from '@libp2p/ping'
 import { encode } from 'it-length-prefixed'
 import { createLibp2p, type Libp2pOptions, type ServiceFactoryMap } from 'libp2p'
 import { Uint8ArrayList } from 'uint8arraylist'
-import { assert, concat } from '../../core/base/index.ts'
+import { assert, concat, present } from '../../core/base/index.ts'
 import { publicKeyOf } from '../../core/crypto/index.ts'
 import * as limits from '../limits.ts'
-import { paced } from '../patches/connection-pacing.ts'
-import { type DirectDialer, directDials } from '../patches/direct-dials.ts'
-import { strictNoise } from '../patches/handshake.ts'
+import { paceConnection } from '../patches/connection-pacing.ts'
+import { createDirectDialer, type DirectDialer } from '../patches/direct-dials.ts'
+import { createStrictNoise } from '../patches/handshake.ts'
 import { limitIdentities } from '../patches/identify-limits.ts'
 import { mergeChunksOfClass } from '../patches/merged-chunks.ts'
-import { muxer } from '../patches/muxer.ts'
+import { createMuxerFactory } from '../patches/muxer.ts'
 import { limitPeerStore } from '../patches/peer-store.ts'
 import { createPendingLimit } from '../peers/connection-pruning.ts'
 import { networkTag } from '../protocol-ids.ts'
@@ -37,9 +37,9 @@ export interface Libp2pNodeOptions {
   /** The resolvers for `/dnsaddr` addresses. Without them, such addresses cannot be dialled. */
   readonly resolvers?: DnsResolvers | undefined
   /** The gossipsub service. Without it, the node takes no part in gossip. */
-  readonly gossip?: ServiceFactoryMap[string]
+  readonly gossip?: ServiceFactoryMap[string] | undefined
   readonly isDenied: (peer: PeerName) => boolean
-  readonly metrics?: Libp2pOptions['metrics']
+  readonly metrics?: Libp2pOptions['metrics'] | undefined
   readonly tuning?: TransportTuning | undefined
 }
 
@@ -50,22 +50,22 @@ export interface Libp2pNode {
   readonly pubsub?: GossipSub
 }
 
-const prefixOf = (networkId: Uint8Array): string => `psephos/${networkTag(networkId)}`
-
 export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp2pNode> {
   mergeChunksOfClass(new Uint8ArrayList())
   mergeChunksOfClass(encode.single(new Uint8Array()))
-  const protocolPrefix = prefixOf(options.networkId)
+
+  const protocolPrefix = `psephos/${networkTag(options.networkId)}`
   const { tuning } = options
   const maxConnections = tuning?.maxConnections ?? socketLimit(tuning, limits.MAX_CONNECTIONS)
   const pendingLimit = createPendingLimit(socketLimit(tuning, limits.MAX_PENDING_CONNECTIONS_PER_HOST))
   const isDenied = (peer: PeerId): boolean => options.isDenied(peer.toString())
+
   const { gossip } = options
   const services: ServiceFactoryMap = {
     // The host runs identify itself, and closes connections to peers that do not identify as members of this
     // network.
     identify: identify({ protocolPrefix, timeout: limits.IDENTIFY_TIMEOUT_MS, runOnConnectionOpen: false }),
-    direct: directDials,
+    direct: createDirectDialer,
     // Older releases check their connections by this protocol.
     ping: ping({
       protocolPrefix,
@@ -75,18 +75,19 @@ export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp
     }),
   }
   if (gossip !== undefined) services.pubsub = gossip
+
   const libp2p = await createLibp2p({
     start: false,
-    privateKey: hostKey(options.privateKey),
+    privateKey: deriveHostKey(options.privateKey),
     nodeInfo: { name: 'psephos', version: '1', userAgent: 'psephos' },
     addresses: { listen: [...options.listen] },
     transports: [...options.transports],
-    // `paced` limits the work that a connection can cause. Apply it here, because no other hook sees every
-    // connection before its first byte is read.
-    connectionProtector: () => ({ protect: async (connection) => paced(connection) }),
-    connectionEncrypters: [strictNoise()],
+    // `paceConnection` limits the work that a connection can cause. Apply it here, because no other hook
+    // sees every connection before its first byte is read.
+    connectionProtector: () => ({ protect: async (connection) => paceConnection(connection) }),
+    connectionEncrypters: [createStrictNoise()],
     streamMuxers: [
-      muxer({
+      createMuxerFactory({
         keepAliveInterval: limits.MUXER_PING_INTERVAL_MS,
         maxInboundStreams: limits.MAX_STREAMS_PER_CONNECTION,
         maxOutboundStreams: limits.MAX_STREAMS_PER_CONNECTION,
@@ -97,8 +98,8 @@ export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp
       }),
     ],
     connectionManager: {
-      // Above this number libp2p refuses new connections. `membership.ts` closes existing connections before
-      // the number is reached.
+      // Above this number libp2p refuses new connections. `connection-manager.ts` closes existing
+      // connections before the number is reached.
       maxConnections: maxConnections + socketLimit(tuning, limits.MAX_LEAVING_CONNECTIONS),
       inboundConnectionThreshold: limits.MAX_CONNECTIONS_PER_HOST_AND_SECOND,
       maxIncomingPendingConnections: socketLimit(tuning, limits.MAX_PENDING_CONNECTIONS),
@@ -123,8 +124,9 @@ export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp
       denyOutboundEncryptedConnection: isDenied,
     },
     services,
-    ...(options.metrics && { metrics: options.metrics }),
+    ...present({ metrics: options.metrics }),
   })
+
   limitPeerStore(libp2p, 2 * maxConnections)
   const node = { libp2p, ...(libp2p.services as unknown as Omit<Libp2pNode, 'libp2p'>) }
   limitIdentities(node.identify)
@@ -135,7 +137,7 @@ export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp
  * Returns the private key for a 32-byte seed. In libp2p's raw format, a private key is the seed followed by
  * the public key.
  */
-function hostKey(seed: Uint8Array): PrivateKey {
+function deriveHostKey(seed: Uint8Array): PrivateKey {
   assert(seed.length === 32, 'the seed of a host key has 32 bytes')
   return privateKeyFromRaw(concat(seed, publicKeyOf(seed)))
 }

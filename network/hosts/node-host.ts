@@ -2,10 +2,10 @@
 // Must be the first import, because libp2p 3 calls Promise.withResolvers, which Node.js 20 lacks.
 import './polyfills.ts'
 import { tcp } from '@libp2p/tcp'
-import { startError } from '../errors.ts'
+import { explainStartError } from '../errors.ts'
 import { FAMILY_ATTEMPT_MS, MAX_WEBSOCKET_SOCKETS, UPGRADE_TIMEOUT_MS } from '../limits.ts'
-import { limitedWebSockets } from '../patches/web-sockets.ts'
-import { dnsaddrResolvers } from '../peers/dnsaddr.ts'
+import { createLimitedWebSockets } from '../patches/web-sockets.ts'
+import { createDnsaddrResolvers } from '../peers/dnsaddr.ts'
 import { socketLimit } from '../tuning.ts'
 import type { Libp2pOptions, Libp2pTransport } from './host.ts'
 import { createHost } from './libp2p-host.ts'
@@ -20,9 +20,9 @@ export async function createNodeHost(options: Libp2pOptions): Promise<Libp2pTran
   const dialOpts = { noDelay: true, autoSelectFamilyAttemptTimeout: FAMILY_ATTEMPT_MS }
   const maxSockets = socketLimit(options.tuning, MAX_WEBSOCKET_SOCKETS)
   return createHost(options, {
-    transports: [tcp({ dialOpts }), limitedWebSockets(UPGRADE_TIMEOUT_MS, maxSockets)],
-    resolvers: dnsaddrResolvers(),
-    startError,
-    ...(gossip && { gossip: { service: gossip.gossipService, over: gossip.createGossip } }),
+    transports: [tcp({ dialOpts }), createLimitedWebSockets(UPGRADE_TIMEOUT_MS, maxSockets)],
+    resolvers: createDnsaddrResolvers(),
+    explainStartError,
+    gossip: gossip && { createService: gossip.createGossipService, createGossip: gossip.createGossip },
   })
 }

@@ -25,6 +25,7 @@ export function encodeForm(request: Uint8Array): Uint8Array {
   const name = length % 2 === 0 ? 'qq' : 'q'
   const head = `--psephos\r\nContent-Disposition: form-data; name="q"; filename="${name}"\r\n\r\n`
   const tail = '\r\n--psephos--\r\n'
+
   const form = new Uint8Array(head.length + length + tail.length)
   form.set(new TextEncoder().encode(head))
   let offset = head.length
@@ -39,11 +40,12 @@ export function encodeForm(request: Uint8Array): Uint8Array {
 /** Returns the request in a form with any boundary, or undefined if the form is malformed. */
 export function decodeForm(form: Uint8Array): Uint8Array | undefined {
   const [head, boundary] =
-    /^(--[ -~]+)\r\n(?:[ -~]+\r\n)+\r\n/.exec(textOf(form, 0, MAX_WRAPPING_BYTES)) ?? []
+    /^(--[ -~]+)\r\n(?:[ -~]+\r\n)+\r\n/.exec(decodeLatin1(form, 0, MAX_WRAPPING_BYTES)) ?? []
   if (head === undefined) return undefined
   const tail = `\r\n${boundary}--${form.at(-1) === HYPHEN ? '' : '\r\n'}`
   const end = form.length - tail.length
-  if (end < head.length || textOf(form, end, form.length) !== tail) return undefined
+  if (end < head.length || decodeLatin1(form, end, form.length) !== tail) return undefined
+
   const request = new Uint8Array(end - head.length)
   let length = 0
   for (let offset = head.length; offset < end; offset++) {
@@ -63,6 +65,6 @@ export function maxFormBytes(requestBytes: number): number {
   return 2 * requestBytes + MAX_WRAPPING_BYTES
 }
 
-function textOf(bytes: Uint8Array, start: number, end: number): string {
+function decodeLatin1(bytes: Uint8Array, start: number, end: number): string {
   return Reflect.apply(String.fromCharCode, undefined, bytes.subarray(start, end))
 }

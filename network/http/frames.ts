@@ -10,44 +10,44 @@ import { NetworkError } from '../types.ts'
 export const PREFIX_BYTES = 4
 
 /** Returns the bytes that stand before a frame of this length. */
-export function prefixOf(length: number): Uint8Array {
+export function encodeLengthPrefix(length: number): Uint8Array {
   return Uint8Array.of(length >>> 24, length >>> 16, length >>> 8, length)
 }
 
-/** Puts the length before each frame. */
-export async function* withLengths(frames: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  for await (const frame of frames) yield concat(prefixOf(frame.length), frame)
+export async function* prefixLengths(frames: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  for await (const frame of frames) yield concat(encodeLengthPrefix(frame.length), frame)
 }
 
 /**
  * Splits a response body into frames. Throws a NetworkError if a frame is longer than allowed, or if the body
  * ends inside a frame.
  */
-export async function* framesIn(
+export async function* splitFrames(
   chunks: AsyncIterable<Uint8Array>,
   maxBytes: number,
 ): AsyncGenerator<Uint8Array> {
   let parts: Uint8Array[] = []
-  let held = 0
-  let wanted = PREFIX_BYTES
+  let heldBytes = 0
+  let wantedBytes = PREFIX_BYTES
   let isPrefix = true
   for await (const chunk of chunks) {
     parts.push(chunk)
-    held += chunk.length
-    while (held >= wanted) {
-      const all = parts.length === 1 ? parts[0]! : concatAll(parts)
-      const found = all.slice(0, wanted)
-      parts = [all.subarray(wanted)]
-      held -= wanted
+    heldBytes += chunk.length
+    while (heldBytes >= wantedBytes) {
+      const buffered = parts.length === 1 ? parts[0]! : concatAll(parts)
+      const taken = buffered.slice(0, wantedBytes)
+      parts = [buffered.subarray(wantedBytes)]
+      heldBytes -= wantedBytes
+
       if (isPrefix) {
-        wanted = new DataView(found.buffer).getUint32(0)
-        if (wanted > maxBytes) throw new NetworkError('too-large', 'a frame exceeds its limit')
+        wantedBytes = new DataView(taken.buffer).getUint32(0)
+        if (wantedBytes > maxBytes) throw new NetworkError('too-large', 'a frame exceeds its limit')
       } else {
-        yield found
-        wanted = PREFIX_BYTES
+        yield taken
+        wantedBytes = PREFIX_BYTES
       }
       isPrefix = !isPrefix
     }
   }
-  if (held > 0 || !isPrefix) throw new NetworkError('malformed', 'the answer broke off')
+  if (heldBytes > 0 || !isPrefix) throw new NetworkError('malformed', 'the answer broke off')
 }

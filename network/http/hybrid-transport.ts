@@ -18,12 +18,13 @@ export function createHybridTransport(
   const web = createHttpTransport(networkId, send)
   let loading: Promise<Transport> | undefined
   let loaded: Transport | undefined
-  const other = (): Promise<Transport> =>
+  const loadLibp2p = (): Promise<Transport> =>
     (loading ??= load().then(async (transport) => {
       await transport.start()
       loaded = transport
       return transport
     }))
+
   return {
     ...web,
     peers: () => [...web.peers(), ...(loaded?.peers() ?? [])],
@@ -33,7 +34,7 @@ export function createHybridTransport(
     },
     dial: async (address, signal) => {
       if (isWebAddress(address)) return web.dial(address, signal)
-      if (address.startsWith('/')) return (await other()).dial(address, signal)
+      if (address.startsWith('/')) return (await loadLibp2p()).dial(address, signal)
       const forms = 'https://vote.example.org/ or /ip4/192.0.2.1/tcp/7000/p2p/PEER'
       throw new NetworkError('malformed', `${address}: not an address such as ${forms}`)
     },

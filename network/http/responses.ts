@@ -5,9 +5,9 @@
 
 import { createDeadline } from '../deadline.ts'
 import { PROTOCOL_LIMITS } from '../protocol-limits.ts'
-import { responseFrames, type WholeResponse, wholeFrames } from '../rpc/response-frames.ts'
+import { encodeResponse, encodeWholeResponse, type WholeResponse } from '../rpc/response-frames.ts'
 import type { Protocol, RequestHandler, Transport } from '../types.ts'
-import { prefixOf, withLengths } from './frames.ts'
+import { encodeLengthPrefix, prefixLengths } from './frames.ts'
 
 /** The protocols that clients may use over HTTP. All other protocols are only for nodes. */
 export const WEB_PROTOCOLS: readonly Protocol[] = [
@@ -38,11 +38,13 @@ export function withHttpResponder<T extends Transport>(
     handlers.set(protocol, handler)
     handle(protocol, handler)
   }
+
   async function* answer(
     ...[protocol, from, request, signal]: Parameters<HttpResponder>
   ): AsyncGenerator<Uint8Array> {
     const handler = handlers.get(protocol)
     if (handler === undefined) throw new Error(`nothing answers ${protocol} yet`)
+
     // Give submissions their own work queue, so that a client's other requests do not wait behind hundreds of
     // its submissions.
     const work = protocol === 'submit' || protocol === 'cast' ? 'transactions' : 'requests'
@@ -68,7 +70,7 @@ export async function* responseBody(
   const limits = PROTOCOL_LIMITS[protocol]
   const deadline = createDeadline(limits.idleMs, protocol, signal)
   try {
-    yield* withLengths(responseFrames(chunks(deadline.signal), limits, deadline, onFailure))
+    yield* prefixLengths(encodeResponse(chunks(deadline.signal), limits, deadline, onFailure))
   } finally {
     deadline.stop()
   }
@@ -76,8 +78,8 @@ export async function* responseBody(
 
 /** Like {@link responseBody}, for a response in memory. Returns the parts that make up the body. */
 export function wholeBody(protocol: Protocol, response: WholeResponse): readonly Uint8Array[] {
-  return wholeFrames(response, PROTOCOL_LIMITS[protocol]).flatMap((parts) => [
-    prefixOf(parts.reduce((sum, { length }) => sum + length, 0)),
+  return encodeWholeResponse(response, PROTOCOL_LIMITS[protocol]).flatMap((parts) => [
+    encodeLengthPrefix(parts.reduce((sum, { length }) => sum + length, 0)),
     ...parts,
   ])
 }

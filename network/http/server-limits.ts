@@ -13,10 +13,10 @@ import {
 } from '../wire-limits.ts'
 
 /** The state of a connection's unanswered requests. */
-interface Held {
+interface ConnectionState {
   /** Number of pipelined requests that wait for an earlier request to be answered. */
   waiting: number
-  readonly allowsPiece: (bytes: number) => boolean
+  readonly admitChunk: (bytes: number) => boolean
 }
 
 /**
@@ -44,29 +44,31 @@ export function guardRequests(server: Server): void {
   // Stop Node.js from answering by itself when a request has no `Host` header or an unknown `Expect` header.
   // Those answers would be queued without any limit.
   Object.assign(server, { requireHostHeader: false })
-  server.on('checkExpectation', ({ socket }) => cut(socket))
+  server.on('checkExpectation', ({ socket }) => destroySocket(socket))
+
   const handlers = server.listeners('request')
-  const connections = new WeakMap<Socket, Held>()
+  const connections = new WeakMap<Socket, ConnectionState>()
   server.removeAllListeners('request').on('request', (request, response) => {
     const { socket } = request
     const isFirst = response.socket !== null
-    const held = (isFirst ? undefined : connections.get(socket)) ?? {
+    const connection = (isFirst ? undefined : connections.get(socket)) ?? {
       waiting: 0,
-      allowsPiece: createChunkLimit(),
+      admitChunk: createChunkLimit(),
     }
-    connections.set(socket, held)
-    limitChunks(request, held)
+    connections.set(socket, connection)
+    limitChunks(request, connection)
     // Read the rest of an unread body here. If Node.js discarded it, `limitChunks` would not see its chunks.
     response.prependOnceListener('finish', () => request.resume())
-    const begin = (): void => {
+
+    const callHandlers = (): void => {
       if (!socket.destroyed) for (const handler of handlers) handler.call(server, request, response)
     }
-    if (isFirst) return begin()
-    if (++held.waiting > MAX_PIPELINED_REQUESTS) return cut(socket)
+    if (isFirst) return callHandlers()
+    if (++connection.waiting > MAX_PIPELINED_REQUESTS) return destroySocket(socket)
     response.once('socket', () => {
-      held.waiting--
+      connection.waiting--
       // Defer the start, because Node.js is still assigning the socket to this response.
-      queueMicrotask(begin)
+      queueMicrotask(callHandlers)
     })
   })
 }
@@ -81,11 +83,11 @@ export function createChunkLimit(): (bytes: number) => boolean {
 }
 
 /** Ends the connection if a body keeps arriving in tiny chunks, whether they are chunks or packets. */
-function limitChunks(request: IncomingMessage, held: Held): void {
+function limitChunks(request: IncomingMessage, connection: ConnectionState): void {
   const { socket } = request
   const push = request.push.bind(request)
   request.push = (chunk: Uint8Array | null) => {
-    if (chunk !== null && !held.allowsPiece(chunk.length) && !socket.destroyed) cut(socket)
+    if (chunk !== null && !connection.admitChunk(chunk.length) && !socket.destroyed) destroySocket(socket)
     return !socket.destroyed && push(chunk)
   }
 }
@@ -93,7 +95,7 @@ function limitChunks(request: IncomingMessage, held: Held): void {
 /**
  * Closes a socket and stops its parser, which might otherwise keep parsing thousands of buffered requests.
  */
-function cut(socket: Socket & { readonly parser?: { onIncoming: () => number } | null }): void {
+function destroySocket(socket: Socket & { readonly parser?: { onIncoming: () => number } | null }): void {
   // Returning -1 makes llhttp, Node's HTTP parser, stop with an error.
   if (socket.parser) socket.parser.onIncoming = () => -1
   socket.destroy()

@@ -4,12 +4,12 @@
  * serves no requests and takes no part in gossip.
  */
 
-import { abortedBy, createDeadline, type RestartableDeadline } from '../deadline.ts'
+import { abortErrorOf, createDeadline, type RestartableDeadline } from '../deadline.ts'
 import { webPath } from '../protocol-ids.ts'
 import { PROTOCOL_LIMITS } from '../protocol-limits.ts'
 import { maxFrameBytes, readResponse } from '../rpc/response-frames.ts'
 import { NetworkError, type Protocol, type Transport } from '../types.ts'
-import { framesIn } from './frames.ts'
+import { splitFrames } from './frames.ts'
 import { type Fetch, post, webAddress } from './requests.ts'
 
 /** The HTTP status of an overloaded node. */
@@ -31,7 +31,7 @@ export function isBusyStatus(status: number): boolean {
 
 /** Creates a transport that reaches the peers at web addresses. */
 export function createHttpTransport(networkId: Uint8Array, send: Fetch = fetch): Transport {
-  const known = new Set<string>()
+  const dialledPeers = new Set<string>()
   const postTo = createPoster(send)
   /**
    * Holds an abort function for each running request. A shared AbortSignal would have so many listeners that
@@ -39,9 +39,10 @@ export function createHttpTransport(networkId: Uint8Array, send: Fetch = fetch):
    */
   const underWay = new Set<(error: NetworkError) => void>()
   let isStopped = false
-  const unused = async (): Promise<never> => {
+  const refuseGossip = async (): Promise<never> => {
     throw new NetworkError('refused', 'this host takes no part in gossip')
   }
+
   return {
     self: 'a web page',
     addresses: () => [],
@@ -50,24 +51,24 @@ export function createHttpTransport(networkId: Uint8Array, send: Fetch = fetch):
       isStopped = true
       for (const end of underWay) end(new NetworkError('stopped', 'the host stops'))
     },
-    peers: () => [...known].map((id) => ({ id, addresses: [id] })),
+    peers: () => [...dialledPeers].map((id) => ({ id, addresses: [id] })),
     // Dialling only records the address. The first request opens the connection.
     dial: async (address) => {
       const peer = webAddress(address)
       if (peer === undefined)
         throw new NetworkError('malformed', `${address}: not a web address such as https://vote.example.org/`)
-      known.add(peer)
+      dialledPeers.add(peer)
       return peer
     },
     subscribe: () => undefined,
-    publish: unused,
+    publish: refuseGossip,
     handle: () => undefined,
     request: async function* (peer, protocol, request, signal) {
       if (isStopped) throw new NetworkError('stopped', 'the host does not run')
       const deadline = createDeadline(PROTOCOL_LIMITS[protocol].idleMs, protocol, signal)
       underWay.add(deadline.end)
       try {
-        yield* chunksOf(
+        yield* receiveChunks(
           postTo(peer, webPath(networkId, protocol), request, deadline.signal),
           protocol,
           deadline,
@@ -91,29 +92,30 @@ export function createHttpTransport(networkId: Uint8Array, send: Fetch = fetch):
 function createPoster(
   send: Fetch,
 ): (peer: string, path: string, request: Uint8Array, signal: AbortSignal) => Promise<Response> {
-  const older = new Set<string>()
+  const peersWithoutForms = new Set<string>()
   // See `RESPONSE_TYPE`. Browsers hide most other headers of another site.
   const readsForms = ({ headers }: Response): boolean => /forms=/.test(headers.get('content-type') ?? '')
   return async (peer, path, request, signal) => {
-    if (!older.has(peer) && request.length > 0) {
+    if (!peersWithoutForms.has(peer) && request.length > 0) {
       const response = await send(peer + path, { ...post(request), signal })
       if (readsForms(response) || (!response.ok && response.status !== TOO_LONG)) return response
       response.body?.cancel().catch(() => undefined)
     }
     try {
       const response = await send(peer + path, { ...post(request, true), signal })
-      if (readsForms(response) || (!response.ok && response.status !== TOO_BUSY)) older.delete(peer)
-      else if (response.ok && request.length > 0) older.add(peer)
+      if (readsForms(response) || (!response.ok && response.status !== TOO_BUSY))
+        peersWithoutForms.delete(peer)
+      else if (response.ok && request.length > 0) peersWithoutForms.add(peer)
       return response
     } catch (error) {
-      if (!signal.aborted) older.delete(peer)
+      if (!signal.aborted) peersWithoutForms.delete(peer)
       throw error
     }
   }
 }
 
 /** Yields the chunks of a response. Throws only NetworkErrors. */
-async function* chunksOf(
+async function* receiveChunks(
   answer: Promise<Response>,
   protocol: Protocol,
   deadline: RestartableDeadline,
@@ -145,21 +147,22 @@ async function* chunksOf(
         AWAY.includes(response.status) ? 'away' : undefined,
       )
     }
+
     const reader = response.body.getReader()
-    yield* readResponse(framesIn(bodyChunksOf(reader), maxFrameBytes(limits)), limits, deadline)
+    yield* readResponse(splitFrames(receiveBody(reader), maxFrameBytes(limits)), limits, deadline)
     // Read the end of the body, which follows the last frame, so that the connection stays open for the next
     // request.
     deadline.restart()
     await reader.read()
   } catch (error) {
     if (error instanceof NetworkError) throw error
-    if (signal.aborted) throw abortedBy(signal, protocol)
+    if (signal.aborted) throw abortErrorOf(signal, protocol)
     throw new NetworkError('unreachable', `${protocol}: no connection to the server`, error)
   }
 }
 
 /** Yields the chunks of a body. It uses a reader because Safari's streams are not async iterable. */
-async function* bodyChunksOf(reader: ReadableStreamDefaultReader<Uint8Array>): AsyncGenerator<Uint8Array> {
+async function* receiveBody(reader: ReadableStreamDefaultReader<Uint8Array>): AsyncGenerator<Uint8Array> {
   for (;;) {
     const { done, value } = await reader.read()
     if (done) return

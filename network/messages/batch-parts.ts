@@ -24,30 +24,36 @@ const RECORD_HEAD_BYTES: number = 2 * OFFSET_BYTES
  * Returns the transactions of a batch as views into `message`, or undefined if the batch is empty or
  * malformed.
  */
-export function batchParts(message: Uint8Array): readonly OfferedTransaction[] | undefined {
+export function splitBatch(message: Uint8Array): readonly OfferedTransaction[] | undefined {
   const { buffer, byteOffset, length } = message
   if (length < OFFSET_BYTES || length > limits.MAX_BATCH_BYTES) return undefined
+
   const view = new DataView(buffer, byteOffset, length)
   let from = view.getUint32(0, true)
   const count = from / OFFSET_BYTES
   if (!Number.isInteger(count) || count === 0 || count > limits.MAX_BATCH_TRANSACTIONS || from > length)
     return undefined
-  const all: OfferedTransaction[] = []
+
+  const transactions: OfferedTransaction[] = []
   for (let next = 1; next <= count; next++) {
     const to = next === count ? length : view.getUint32(next * OFFSET_BYTES, true)
-    const first = from + RECORD_HEAD_BYTES
-    if (first > to || to > length || view.getUint32(from, true) !== RECORD_HEAD_BYTES) return undefined
-    const middle = from + view.getUint32(from + OFFSET_BYTES, true)
-    if (middle < first || middle > to) return undefined
-    if (middle - first > limits.MAX_TRANSACTION_BYTES || to - middle > limits.MAX_ACCELERATOR_BYTES)
+    const bytesFrom = from + RECORD_HEAD_BYTES
+    if (bytesFrom > to || to > length || view.getUint32(from, true) !== RECORD_HEAD_BYTES) return undefined
+    const acceleratorFrom = from + view.getUint32(from + OFFSET_BYTES, true)
+    if (acceleratorFrom < bytesFrom || acceleratorFrom > to) return undefined
+    if (
+      acceleratorFrom - bytesFrom > limits.MAX_TRANSACTION_BYTES ||
+      to - acceleratorFrom > limits.MAX_ACCELERATOR_BYTES
+    )
       return undefined
-    const bytes = new Uint8Array(buffer, byteOffset + first, middle - first)
-    all.push(
-      to === middle
+
+    const bytes = new Uint8Array(buffer, byteOffset + bytesFrom, acceleratorFrom - bytesFrom)
+    transactions.push(
+      to === acceleratorFrom
         ? { bytes }
-        : { bytes, accelerator: new Uint8Array(buffer, byteOffset + middle, to - middle) },
+        : { bytes, accelerator: new Uint8Array(buffer, byteOffset + acceleratorFrom, to - acceleratorFrom) },
     )
     from = to
   }
-  return all
+  return transactions
 }

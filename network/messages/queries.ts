@@ -135,6 +135,8 @@ export const PAGE_REQUEST: MessageCodec<ActsRequest> = message(
 )
 export const encodeActsRequest: ssz.SszEncode<ActsRequest> = PAGE_REQUEST.encode
 export const decodeActsRequest: ssz.SszDecode<ActsRequest> = PAGE_REQUEST.decode
+export const encodeLeftOutRequest: ssz.SszEncode<LeftOutRequest> = PAGE_REQUEST.encode
+export const decodeLeftOutRequest: ssz.SszDecode<LeftOutRequest> = PAGE_REQUEST.decode
 
 /**
  * Returns the text to put in place of the uuid in an `acts` request, to ask for transactions whose ids share
@@ -148,8 +150,6 @@ export function idSubject(id: Uint8Array): string {
 export function idInSubject(subject: string): Uint8Array | undefined {
   return subject.startsWith('id:') ? fromHex(subject.slice(3), 4) : undefined
 }
-export const encodeLeftOutRequest: ssz.SszEncode<LeftOutRequest> = PAGE_REQUEST.encode
-export const decodeLeftOutRequest: ssz.SszDecode<LeftOutRequest> = PAGE_REQUEST.decode
 
 /**
  * Chunk of `left-out`: a struck-off voter's ballot as an encoded transaction, and its position among all

@@ -5,7 +5,7 @@
 import { memoize, ok, utf8 } from '../../core/base/index.ts'
 import * as ssz from '../../core/base/ssz/index.ts'
 import * as limits from '../limits.ts'
-import { batchParts, type OfferedTransaction } from './batch-parts.ts'
+import { type OfferedTransaction, splitBatch } from './batch-parts.ts'
 import { type MessageCodec, message } from './codec.ts'
 
 export type { OfferedTransaction }
@@ -36,7 +36,7 @@ export const BATCH: MessageCodec<readonly OfferedTransaction[]> = message(
 )
 export const encodeTransactionBatch: ssz.SszEncode<readonly OfferedTransaction[]> = BATCH.encode
 export const decodeTransactionBatch: ssz.SszDecode<readonly OfferedTransaction[]> = (bytes) => {
-  const parts = batchParts(bytes)
+  const parts = splitBatch(bytes)
   return parts === undefined ? BATCH.decode(bytes) : ok(parts)
 }
 
@@ -64,7 +64,7 @@ export interface SubmitOutcome {
 
 const OUTCOME: ssz.SszSchema<SubmitOutcome> = ssz.container({
   code: ssz.textUpTo(limits.MAX_CODE_BYTES),
-  detail: ssz.converted(ssz.textUpTo(limits.MAX_DETAIL_BYTES), cutText, (detail) => detail),
+  detail: ssz.converted(ssz.textUpTo(limits.MAX_DETAIL_BYTES), truncateDetail, (detail) => detail),
 })
 
 /** Response of `submit`: one chunk with an outcome for each transaction, in order. */
@@ -77,7 +77,7 @@ export const encodeOutcomes: ssz.SszEncode<readonly SubmitOutcome[]> = OUTCOMES.
 export const decodeOutcomes: ssz.SszDecode<readonly SubmitOutcome[]> = OUTCOMES.decode
 
 /** Truncates a text to at most MAX_DETAIL_BYTES of UTF-8, without splitting a character. */
-export function cutText(text: string): string {
+export function truncateDetail(text: string): string {
   // A UTF-16 code unit takes at most three bytes in UTF-8, so a text this short always fits.
   if (3 * text.length <= limits.MAX_DETAIL_BYTES) return text
   const bytes = utf8(text)

@@ -18,7 +18,7 @@ import { CONNECTIONS_PER_SLICE, MAX_CONNECTION_REPLIES, SLICE_WORK } from '../wi
 import { internalsOf } from './internals.ts'
 import { mergeChunksOfClass } from './merged-chunks.ts'
 
-interface Inside {
+interface RawConnection {
   readonly remoteAddr: Multiaddr
   readonly readBuffer: object
   onData(data: Uint8Array): void
@@ -52,67 +52,71 @@ export interface ConnectionPacer {
   establish(onTurn: () => void): void
 }
 
-const wires = new WeakMap<object, ConnectionPacer>()
+const pacers = new WeakMap<object, ConnectionPacer>()
 /** The waiting connections of each host. The most recently served host is last in the map. */
-const lines = new Map<string, (() => void)[]>()
+const waitingByHost = new Map<string, (() => void)[]>()
 
-/** Returns the `ConnectionPacer` of a connection that {@link paced} has patched. */
+/** Returns the `ConnectionPacer` of a connection that {@link paceConnection} has patched. */
 export function pacerOf(connection: object): ConnectionPacer {
-  const wire = wires.get(connection)
-  assert(wire !== undefined, 'each connection is paced from its start')
-  return wire
+  const pacer = pacers.get(connection)
+  assert(pacer !== undefined, 'each connection is paced from its start')
+  return pacer
 }
 
 /**
  * Patches a raw transport connection so that it takes turns with the others, and returns it. Call this before
  * the handshake.
  */
-export function paced<C extends MessageStream>(connection: C): C {
-  const inside = internalsOf<Inside>(connection, 'connection', {
+export function paceConnection<C extends MessageStream>(connection: C): C {
+  const inside = internalsOf<RawConnection>(connection, 'connection', {
     remoteAddr: 'object',
     readBuffer: 'object',
     onData: 'function',
   })
-  const web = 'websocket' in connection ? webSocketInternals(connection) : undefined
+  const web = 'websocket' in connection ? webSocketInternalsOf(connection) : undefined
   const socket =
     web?.websocket ??
     internalsOf<{ socket: Socket }>(connection, 'TCP connection', { socket: 'object' }).socket
   mergeChunksOfClass(inside.readBuffer)
+
   const host = hostOf(inside.remoteAddr)
   let work = 0
   let isWaiting = false
   let onTurn: (() => void) | undefined
-  const goOn = (): void => {
+  const resumeReading = (): void => {
     work = 0
     isWaiting = false
     onTurn?.()
     if (!isWaiting) socket.resume?.()
   }
-  const spend = (more: number): void => {
-    work += more
+  const spend = (units: number): void => {
+    work += units
     if (work < SLICE_WORK || isWaiting || socket.pause === undefined) return
     isWaiting = true
     socket.pause()
-    if (lines.size === 0) setImmediate(nextTurn)
-    const queue = lines.get(host) ?? []
-    queue.push(goOn)
-    lines.set(host, queue)
+    if (waitingByHost.size === 0) setImmediate(resumeWaiting)
+    const queue = waitingByHost.get(host) ?? []
+    queue.push(resumeReading)
+    waitingByHost.set(host, queue)
   }
-  const take = inside.onData.bind(inside)
+
+  const onData = inside.onData.bind(inside)
   inside.onData = (data) => {
-    take(data)
+    onData(data)
     // During the handshake the multiplexer does not count frames yet. So assume the worst case, and count one
     // unit of work for every two bytes.
     spend(onTurn === undefined ? 1 + data.byteLength / 2 : 1)
   }
+
   if (web !== undefined) {
     for (const event of ['ping', 'pong'] as const) socket.on?.(event, () => spend(1))
     // Reset the socket ourselves. The library would use a close code that the WebSocket standard forbids, so
     // the socket would stay open.
     web.sendReset = () => (socket.terminate ?? socket.close)?.call(socket)
   } else cutAfterEnd(socket)
+
   limitReplies(connection, MAX_CONNECTION_REPLIES, () => onTurn !== undefined)
-  wires.set(connection, {
+  pacers.set(connection, {
     isWaiting: () => isWaiting,
     spend,
     unsentBytes: () => connection.writeBufferLength + (socket.bufferedAmount ?? 0),
@@ -123,7 +127,7 @@ export function paced<C extends MessageStream>(connection: C): C {
   return connection
 }
 
-function webSocketInternals(connection: object): WebSocketConnection {
+function webSocketInternalsOf(connection: object): WebSocketConnection {
   return internalsOf<WebSocketConnection>(connection, 'WebSocket connection', {
     websocket: 'object',
     sendReset: 'function',
@@ -142,17 +146,20 @@ function cutAfterEnd(socket: Socket): void {
   })
 }
 
-function nextTurn(): void {
+function resumeWaiting(): void {
   const turns: (() => void)[] = []
   // A host with more waiting connections is put back at the end of the map, where this loop visits it again.
-  for (const [host, queue] of lines) {
-    lines.delete(host)
-    turns.push(queue.shift()!)
-    if (queue.length > 0) lines.set(host, queue)
+  for (const [host, queue] of waitingByHost) {
+    waitingByHost.delete(host)
+    const resumeReading = queue.shift()
+    assert(resumeReading !== undefined, 'a host is listed only while it has waiting connections')
+    turns.push(resumeReading)
+    if (queue.length > 0) waitingByHost.set(host, queue)
     if (turns.length === CONNECTIONS_PER_SLICE) break
   }
-  if (lines.size > 0) setImmediate(nextTurn)
-  for (const goOn of turns) goOn()
+
+  if (waitingByHost.size > 0) setImmediate(resumeWaiting)
+  for (const resumeReading of turns) resumeReading()
 }
 
 /**

@@ -11,7 +11,7 @@ export interface DirectDialer {
   dial(target: Multiaddr, options: { signal: AbortSignal }): Promise<Connection>
 }
 
-export function directDials(components: object): DirectDialer {
+export function createDirectDialer(components: object): DirectDialer {
   const { transportManager } = internalsOf<{ transportManager: DirectDialer }>(components, 'components', {
     transportManager: { dial: 'function' },
   })

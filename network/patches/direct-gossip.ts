@@ -11,7 +11,7 @@
  * Messages from and to all other peers are forwarded at once. These peers are observers, validators with few
  * links, and older releases.
  */
-import { fromHex } from '../../core/base/index.ts'
+import { assert, fromHex } from '../../core/base/index.ts'
 import * as limits from '../limits.ts'
 import { topicName } from '../protocol-ids.ts'
 import type { GossipValidators, PeerName } from '../types.ts'
@@ -65,9 +65,9 @@ export function gossipDirectly(
     sendRpcInBatch: 'function',
   })
   const self = String(pubsub.components.peerId)
-  const mark = topicName(networkId, 'direct')
-  const votes = topicName(networkId, 'consensus')
-  const blocks = topicName(networkId, 'blocks')
+  const directTopic = topicName(networkId, 'direct')
+  const votesTopic = topicName(networkId, 'consensus')
+  const blocksTopic = topicName(networkId, 'blocks')
 
   /** Lists the validators that we can reach on a topic, or none if we are not a validator. */
   const validatorsOn = (topic: string): readonly PeerName[] => {
@@ -77,29 +77,29 @@ export function gossipDirectly(
   }
   /** Whether both this host and the peer are direct. */
   const isDirect = (peer: PeerName): boolean =>
-    pubsub.subscriptions.has(mark) &&
-    pubsub.topics.get(mark)?.has(peer) === true &&
+    pubsub.subscriptions.has(directTopic) &&
+    pubsub.topics.get(directTopic)?.has(peer) === true &&
     validators().peers.has(peer)
   /**
    * Whether a message is offered instead of forwarded. Proposals and blocks are few and urgent. Large batches
    * must go through the outboxes, which the response to an IWANT does not.
    */
   const isOffered = ({ topic, data }: Message): boolean =>
-    topic === votes ? !validators().isProposal(data) : topic !== blocks && isSmall(data)
+    topic === votesTopic ? !validators().isProposal(data) : topic !== blocksTopic && isSmall(data)
 
   pubsub.addEventListener('gossipsub:heartbeat', () => {
-    const others = validatorsOn(votes).length
-    setSubscription(pubsub, mark, others > 0 && others + 1 >= validators().quorum)
+    const others = validatorsOn(votesTopic).length
+    setSubscription(pubsub, directTopic, others > 0 && others + 1 >= validators().quorum)
   })
 
   const select = pubsub.selectPeersToPublish.bind(pubsub)
   pubsub.selectPeersToPublish = (topic) => {
     const selected = select(topic)
-    if (topic !== blocks) for (const peer of validatorsOn(topic)) selected.tosend.add(peer)
+    if (topic !== blocksTopic) for (const peer of validatorsOn(topic)) selected.tosend.add(peer)
     return selected
   }
 
-  const offer = offersTo(pubsub, () => validatorsOn(mark))
+  const offer = createOfferQueue(pubsub, () => validatorsOn(directTopic))
   const forward = pubsub.forwardMessage.bind(pubsub)
   pubsub.forwardMessage = (id, message, from, except = new Set()) => {
     if (!isDirect(from) || !isOffered(message)) return forward(id, message, from, except)
@@ -117,14 +117,14 @@ export function gossipDirectly(
     if (msg.data.length < limits.ANNOUNCED_BYTES) return
     const from = String(propagationSource)
     const areDirect = [from, ...(pubsub.mesh.get(msg.topic) ?? [])].every(isDirect)
-    if (!areDirect || !isSmall(msg.data)) decline(fromHex(msgId)!, msg.topic, from)
+    if (!areDirect || !isSmall(msg.data)) decline(decodeMessageId(msgId), msg.topic, from)
   })
 
   // Offering all ids to a quarter of the validators would cost the square of their number.
   const emit = pubsub.doEmitGossip.bind(pubsub)
   pubsub.doEmitGossip = (topic, candidates, ids) => {
     emit(topic, new Set([...candidates].filter((peer) => !isDirect(peer))), ids)
-    emit(topic, someOf([...candidates].filter(isDirect), limits.REPEATED_OFFER_PEERS), ids)
+    emit(topic, pickRandomPeers([...candidates].filter(isDirect), limits.REPEATED_OFFER_PEERS), ids)
   }
 
   // Do not penalise a validator that answers an IWANT late, because gossipsub would then drop its votes.
@@ -147,26 +147,37 @@ function setSubscription(pubsub: Routing, topic: string, isSubscribed: boolean):
 }
 
 /** Returns a function that collects ids for `OFFER_DELAY_MS`, and then offers them to some of the peers. */
-function offersTo(pubsub: Routing, peers: () => readonly PeerName[]): (topic: string, id: string) => void {
+function createOfferQueue(
+  pubsub: Routing,
+  peers: () => readonly PeerName[],
+): (topic: string, id: string) => void {
   const waiting = new Map<string, Uint8Array[]>()
   const send = (): void => {
     const ihave = [...waiting].map(([topicID, messageIDs]) => ({ topicID, messageIDs }))
     waiting.clear()
     const rpc = { subscriptions: [], messages: [], control: { ihave } }
-    pubsub.sendRpcInBatch(someOf(peers(), limits.OFFER_PEERS), rpc)
+    pubsub.sendRpcInBatch(pickRandomPeers(peers(), limits.OFFER_PEERS), rpc)
   }
   return (topic, id) => {
     if (waiting.size === 0) setTimeout(send, limits.OFFER_DELAY_MS).unref()
     const ids = waiting.get(topic) ?? []
-    if (ids.length < limits.MAX_OFFERED_IDS) ids.push(fromHex(id)!)
+    if (ids.length < limits.MAX_OFFERED_IDS) ids.push(decodeMessageId(id))
     waiting.set(topic, ids)
   }
 }
 
-/** Picks at most `count` peers at random. */
-function someOf(peers: readonly PeerName[], count: number): Set<PeerName> {
+function decodeMessageId(text: string): Uint8Array {
+  const id = fromHex(text)
+  assert(id !== undefined, 'gossipsub names a received message by its id in hexadecimal')
+  return id
+}
+
+function pickRandomPeers(peers: readonly PeerName[], count: number): Set<PeerName> {
   if (peers.length <= count) return new Set(peers)
   const picked = new Set<PeerName>()
-  while (picked.size < count) picked.add(peers[Math.floor(Math.random() * peers.length)]!)
+  while (picked.size < count) {
+    const peer = peers[Math.floor(Math.random() * peers.length)]
+    if (peer !== undefined) picked.add(peer)
+  }
   return picked
 }

@@ -54,8 +54,10 @@ export function validateDuplicates(
     seenCache: { entries: 'map' },
     publishedMessageIds: { has: 'function' },
   })
+
   const settled = new LruMap<'accepted' | 'own'>(MAX_STORED_MESSAGE_IDS)
   const heard = new LruMap<true>(MAX_STORED_MESSAGE_IDS)
+
   const validate = pubsub.validateReceivedMessage.bind(pubsub)
   pubsub.validateReceivedMessage = (peer, message) => {
     const validated = validate(peer, message)
@@ -69,6 +71,7 @@ export function validateDuplicates(
       return result
     })
   }
+
   return {
     noteAccepted: (id) => {
       if (settled.has(id)) return false

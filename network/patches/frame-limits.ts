@@ -14,7 +14,7 @@ import { NetworkError } from '../types.ts'
 import * as limits from '../wire-limits.ts'
 import { type ConnectionPacer, limitReplies, pacerOf } from './connection-pacing.ts'
 import { internalsOf } from './internals.ts'
-import { mergeChunksOfClass, unpinned } from './merged-chunks.ts'
+import { detachChunk, mergeChunksOfClass } from './merged-chunks.ts'
 
 interface Frame {
   readonly header: { readonly flag: number }
@@ -36,16 +36,17 @@ export function withFrameLimits(
   connection: MessageStream,
   create: (connection: MessageStream) => StreamMuxer,
 ): StreamMuxer {
-  const wire = pacerOf(internalsOf<{ stream: object }>(connection, 'noise', { stream: 'object' }).stream)
-  const readOn = (): void => void connection.dispatchEvent(new StreamMessageEvent(new Uint8Array()))
+  const pacer = pacerOf(internalsOf<{ stream: object }>(connection, 'noise', { stream: 'object' }).stream)
+  const resumeReading = (): void => void connection.dispatchEvent(new StreamMessageEvent(new Uint8Array()))
   let lastWork = 0
   // When the connection closes normally, read its buffered frames at once, up to `SLICE_WORK` units of work.
   // This listener must be added before the muxer adds its own.
   connection.addEventListener('close', ({ error }) => {
-    if (error !== undefined || !wire.isWaiting()) return
+    if (error !== undefined || !pacer.isWaiting()) return
     lastWork = limits.SLICE_WORK
-    readOn()
+    resumeReading()
   })
+
   const muxer = create(connection)
   const inside = internalsOf<Muxer>(muxer, 'yamux', {
     decoder: { buffer: 'object', readFrame: 'function' },
@@ -54,44 +55,49 @@ export function withFrameLimits(
   })
   const { decoder } = inside
   mergeChunksOfClass(decoder.buffer)
-  const isClogged = watchUnsent(inside, connection, wire)
+
+  const isClogged = watchUnsent(inside, connection, pacer)
   const read = decoder.readFrame.bind(decoder)
   // If `readFrame` throws, the muxer cuts the connection.
   decoder.readFrame = () => {
-    if (wire.isWaiting() && lastWork <= 0) return undefined
+    if (pacer.isWaiting() && lastWork <= 0) return undefined
     const frame = read()
     const work = frame !== undefined && frame.header.flag & SYN ? limits.STREAM_WORK : 1
-    wire.spend(work)
+    pacer.spend(work)
     lastWork -= work
     if (isClogged()) throw new NetworkError('too-large', 'the peer does not read our frames')
+
     // If a whole header is buffered but no frame was read, the frame is a data frame whose body is
     // incomplete.
     const isIncomplete = frame === undefined && decoder.buffer.byteLength >= HEADER_BYTES
     if (isIncomplete && decoder.buffer.getUint32(LENGTH_AT) > STREAM_WINDOW_BYTES)
       throw new NetworkError('too-large', 'a frame is larger than any window')
+
     if (frame?.data !== undefined) {
-      const chunks = Array.from(frame.data, unpinned)
+      const chunks = Array.from(frame.data, detachChunk)
       frame.data = new Uint8ArrayList()
       frame.data.appendAll(chunks)
     }
     return frame
   }
+
   const opened = inside.onRemoteStream.bind(inside)
-  inside.onRemoteStream = (stream) => opened(limited(stream))
+  inside.onRemoteStream = (stream) => opened(limitRemoteStream(stream))
   const open = muxer.createStream.bind(muxer)
   muxer.createStream = async (options) => {
     const stream = await open(options)
     return options?.protocol?.endsWith('/id/1.0.0') ? limitBytes(stream, limits.MAX_IDENTITY_BYTES) : stream
   }
-  wire.establish(() => {
-    if (connection.status === 'open') readOn()
+
+  pacer.establish(() => {
+    if (connection.status === 'open') resumeReading()
   })
   return muxer
 }
 
 /** Returns a function that tells whether too many frames or bytes are waiting to be sent. */
-function watchUnsent(muxer: Muxer, connection: MessageStream, wire: ConnectionPacer): () => boolean {
-  const unsent = (): number => connection.writeBufferLength + wire.unsentBytes()
+function watchUnsent(muxer: Muxer, connection: MessageStream, pacer: ConnectionPacer): () => boolean {
+  const unsent = (): number => connection.writeBufferLength + pacer.unsentBytes()
   const send = muxer.send.bind(muxer)
   let total = 0
   /**
@@ -115,7 +121,7 @@ function watchUnsent(muxer: Muxer, connection: MessageStream, wire: ConnectionPa
  * Limits the work that a peer can cause in libp2p's protocol negotiation and ping handler. Applies to streams
  * that the peer opens.
  */
-function limited(stream: Stream): Stream {
+function limitRemoteStream(stream: Stream): Stream {
   limitReplies(stream, limits.MAX_STREAM_REPLIES, () => stream.protocol !== '')
   // Limit ping streams, because libp2p's ping handler queues all bytes that it cannot send back yet.
   return limitBytes(stream, limits.MAX_PING_STREAM_BYTES, () => stream.protocol.endsWith('/ping/1.0.0'))
@@ -124,12 +130,12 @@ function limited(stream: Stream): Stream {
 /** Cuts the connection if a stream receives more than `max` bytes while `applies` returns true. */
 function limitBytes(stream: Stream, max: number, applies: () => boolean = () => true): Stream {
   const inside = internalsOf<{ onData(data: Uint8ArrayList): void }>(stream, 'stream', { onData: 'function' })
-  const take = inside.onData.bind(inside)
+  const onData = inside.onData.bind(inside)
   let received = 0
   inside.onData = (data) => {
     received += data.byteLength
     if (received > max && applies()) throw new NetworkError('too-large', 'a ping or an identity is too long')
-    take(data)
+    onData(data)
   }
   return stream
 }

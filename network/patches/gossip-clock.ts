@@ -34,9 +34,10 @@ export function forgetOnClockStep(service: object): { start(): void; stop(): voi
     backoff: 'map',
     score: { deliveryRecords: table },
   })
+
   const forget = (): void => {
     const { seenCache, publishedMessageIds, backoff, score } = pubsub
-    for (const one of [seenCache, publishedMessageIds, backoff, score.deliveryRecords]) one.clear()
+    for (const cache of [seenCache, publishedMessageIds, backoff, score.deliveryRecords]) cache.clear()
   }
   const offset = (): number => Date.now() - performance.now()
   let timer: ReturnType<typeof setInterval> | undefined

@@ -6,7 +6,7 @@
  * a valid frame, so any peer could stall a node by sending a great many of them.
  */
 import type { Stream } from '@libp2p/interface'
-import { fieldsOf } from '../gossip/gossip-fields.ts'
+import { countFields } from '../gossip/gossip-fields.ts'
 import * as limits from '../limits.ts'
 import { type FairScheduler, NetworkError, type PeerName } from '../types.ts'
 import { MAX_GOSSIP_UNREAD_CHUNKS } from '../wire-limits.ts'
@@ -48,11 +48,12 @@ export function meterFrames(
   /** For each peer, the streams that are waiting for a turn. */
   const waiting = new Map<PeerName, Set<Stream>>()
 
-  async function* metered(from: PeerName, stream: Stream, frames: Frames): Frames {
-    const cut = (reason: string, isFault: boolean): void => {
+  async function* meterStream(from: PeerName, stream: Stream, frames: Frames): Frames {
+    const abortStream = (reason: string, isFault: boolean): void => {
       stream.abort(new NetworkError('too-large', reason))
       if (isFault) onBroken(from, reason)
     }
+
     let unread = 0
     let isWaiting = false
     /**
@@ -65,29 +66,34 @@ export function meterFrames(
     stream.addEventListener('message', ({ data }) => {
       unread += data.byteLength
       if (isWaiting) chunks += 1
-      if (isFull()) cut('too much unread gossip', false)
+      if (isFull()) abortStream('too much unread gossip', false)
     })
+
     // Limit the frames that are read after a stream has closed. Otherwise each of many short-lived peers
     // could leave minutes of work queued.
     let framesLeft = Number.POSITIVE_INFINITY
     stream.addEventListener('close', () => {
       framesLeft = limits.MAX_FRAMES_AFTER_CLOSE
     })
+
     for await (const frame of frames) {
       const streams = waiting.get(from) ?? new Set()
-      if (streams.size >= MAX_WAITING_STREAMS) return cut('too many gossip streams wait', false)
+      if (streams.size >= MAX_WAITING_STREAMS) return abortStream('too many gossip streams wait', false)
       waiting.set(from, streams.add(stream))
       isWaiting = true
       await takeTurn(from, 'frames')
       isWaiting = false
       streams.delete(stream)
       if (streams.size === 0) waiting.delete(from)
+
       if (isFull() || --framesLeft < 0) return
       if (!pubsub.peers.has(from)) return stream.abort(new NetworkError('unreachable', 'the peer has left'))
+
       const bytes = frame.subarray()
       unread -= prefixBytes(bytes.length) + bytes.length
       if (unread === 0) chunks = 0
-      if (fieldsOf(bytes) === undefined) return cut('a gossip frame is malformed or over its limits', true)
+      if (countFields(bytes) === undefined)
+        return abortStream('a gossip frame is malformed or over its limits', true)
       yield bytes
     }
   }
@@ -101,7 +107,7 @@ export function meterFrames(
     pubsub.pipePeerReadStream = (_, inbound) => {
       const { source } = internalsOf<typeof inbound>(inbound, 'gossip stream', { source: 'object' })
       // Gossipsub compares this object with the peer's current stream, so it must stay the same one.
-      inbound.source = metered(from, stream, source)
+      inbound.source = meterStream(from, stream, source)
       return read(peer, inbound)
     }
     create(peer, stream)

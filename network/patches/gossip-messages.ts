@@ -25,7 +25,7 @@ export function dropMessagesOf(service: object, topic: string): void {
  * Returns gossipsub's function for reporting whether a message is valid. Gossipsub documents this function,
  * but omits it from its type declarations.
  */
-export function reporterOf(service: object): Report {
+export function createValidationReporter(service: object): Report {
   const pubsub = internalsOf<{ reportMessageValidationResult: Report }>(service, 'gossipsub', {
     reportMessageValidationResult: 'function',
   })
@@ -40,13 +40,13 @@ export function detachMessages(service: object): void {
   const pubsub = internalsOf<Receiving>(service, 'gossipsub', { validateReceivedMessage: 'function' })
   const validate = pubsub.validateReceivedMessage.bind(pubsub)
   pubsub.validateReceivedMessage = (peer, message) => {
-    if (message.data !== undefined) message.data = ownBytes(message.data)
+    if (message.data !== undefined) message.data = detachBytes(message.data)
     return validate(peer, message)
   }
 }
 
 /** Copies a message out of its underlying buffer, unless the message nearly fills that buffer. */
-function ownBytes(message: Uint8Array): Uint8Array {
+function detachBytes(message: Uint8Array): Uint8Array {
   const { buffer, byteOffset, length } = message
   return buffer.byteLength > 1.25 * length
     ? new Uint8Array(message)

@@ -25,6 +25,7 @@ export function separateOpenings(service: object): void {
   const pubsub = internalsOf<Opening>(service, 'gossipsub', { createOutboundStream: 'function' })
   const open = pubsub.createOutboundStream.bind(pubsub)
   const waiting = new Map<PeerName, Set<Opener>>()
+
   const openInTurn = async (peer: object, connections: Set<Opener>): Promise<void> => {
     // The loop also visits connections that are added meanwhile.
     for (const connection of connections) {
@@ -33,6 +34,7 @@ export function separateOpenings(service: object): void {
     }
     waiting.delete(String(peer))
   }
+
   pubsub.createOutboundStream = async (peer, connection) => {
     const others = waiting.get(String(peer))
     if (others !== undefined) {

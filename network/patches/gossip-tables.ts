@@ -59,22 +59,26 @@ function forgetLeavers(pubsub: GossipTables): void {
   pubsub.components.events.addEventListener('peer:disconnect', (event) =>
     pubsub.removePeer((event as CustomEvent<object>).detail),
   )
-  const take = pubsub.onIncomingStream.bind(pubsub)
+
+  const onIncomingStream = pubsub.onIncomingStream.bind(pubsub)
   pubsub.onIncomingStream = (stream, connection) => {
-    if (connection.status === 'open') take(stream, connection)
+    if (connection.status === 'open') onIncomingStream(stream, connection)
     else stream.abort(new NetworkError('unreachable', 'the connection has ended'))
   }
+
   // `gossip-frames.ts` also checks that the peer is known, but the peer can be removed before its frame gets
   // here.
   const handle = pubsub.handleReceivedRpc.bind(pubsub)
   pubsub.handleReceivedRpc = async (peer, rpc) => {
     if (peers.has(String(peer))) await handle(peer, rpc)
   }
+
   const remove = score.removePeer.bind(score)
   score.removePeer = (peer) => {
     remove(peer)
     score.scoreCache.delete(peer)
   }
+
   // Do not record IP addresses. They do not affect our peer scores, and gossipsub would keep the old address
   // of a peer that reconnects.
   score.addIP = () => undefined
@@ -89,6 +93,7 @@ function capMessageTables({ seenCache, score: { deliveryRecords } }: GossipTable
     if (records.size > MAX_DELIVERY_RECORDS) records.delete(queue.shift().msgId)
     return record
   }
+
   const { entries } = seenCache
   const put = seenCache.put.bind(seenCache)
   seenCache.put = (id) => {

@@ -32,17 +32,17 @@ export function isEd25519Key(bytes: Uint8Array): boolean {
 }
 
 /** Returns libp2p's Noise encrypter, patched to end a handshake whose payload fails `isPlainPayload`. */
-export function strictNoise(): ReturnType<typeof noise> {
+export function createStrictNoise(): ReturnType<typeof noise> {
   return (components) => {
     const encrypter = noise()(components)
     const { crypto } = internalsOf<{ crypto: Crypto }>(encrypter, 'noise', {
       crypto: { decrypt: 'function' },
     })
-    return Object.defineProperty(encrypter, 'crypto', { get: () => checkingPayload(crypto) })
+    return Object.defineProperty(encrypter, 'crypto', { get: () => withPayloadCheck(crypto) })
   }
 }
 
-function checkingPayload(crypto: Crypto): Crypto {
+function withPayloadCheck(crypto: Crypto): Crypto {
   let decryptions = 0
   const decrypt: Crypto['decrypt'] = (...values) => {
     const plain = crypto.decrypt(...values)
@@ -60,8 +60,10 @@ function checkingPayload(crypto: Crypto): Crypto {
 function isPlainPayload(payload: Uint8Array): boolean {
   const key = fieldAt(payload, 0, TAGS.key)
   if (key === undefined || !isEd25519Key(key)) return false
+
   const signatureAt = 2 + KEY_BYTES
   if (fieldAt(payload, signatureAt, TAGS.signature)?.length !== SIGNATURE_BYTES) return false
+
   const extensionsAt = signatureAt + 2 + SIGNATURE_BYTES
   if (payload.length === extensionsAt) return true
   return fieldAt(payload, extensionsAt, TAGS.extensions)?.length === payload.length - extensionsAt - 2

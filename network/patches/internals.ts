@@ -27,17 +27,17 @@ interface AnyMembers {
  * error.
  */
 export function internalsOf<T extends object>(object: unknown, what: string, members: ExpectedMembers<T>): T {
-  check(object, what, members as AnyMembers)
+  checkMembers(object, what, members as AnyMembers)
   return object as T
 }
 
-function check(object: unknown, path: string, members: AnyMembers): void {
-  if (kindOf(object) !== 'object') throw missing(path, 'object')
+function checkMembers(object: unknown, path: string, members: AnyMembers): void {
+  if (kindOf(object) !== 'object') throw missingMemberError(path, 'object')
   for (const [name, expected] of Object.entries(members)) {
     const value = (object as Record<string, unknown>)[name]
-    if (typeof expected === 'object') check(value, `${path}.${name}`, expected)
+    if (typeof expected === 'object') checkMembers(value, `${path}.${name}`, expected)
     else if (expected === 'declared' ? !(name in (object as object)) : kindOf(value) !== expected)
-      throw missing(`${path}.${name}`, expected)
+      throw missingMemberError(`${path}.${name}`, expected)
   }
 }
 
@@ -47,6 +47,6 @@ function kindOf(value: unknown): string {
   return value === null ? 'null' : typeof value
 }
 
-function missing(path: string, kind: Kind): AssertionFailure {
+function missingMemberError(path: string, kind: Kind): AssertionFailure {
   return new AssertionFailure(`libp2p has changed: a patch needs ${path} (${kind}); update network/patches`)
 }

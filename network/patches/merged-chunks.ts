@@ -15,7 +15,7 @@ interface List {
   appendAll(this: List, added: readonly unknown[]): void
 }
 
-const changed = new WeakSet<List>()
+const patchedPrototypes = new WeakSet<List>()
 
 /**
  * Patches the class of the list `sample`, so that all its instances merge small chunks. The class is found
@@ -23,9 +23,10 @@ const changed = new WeakSet<List>()
  */
 export function mergeChunksOfClass(sample: object): void {
   const prototype: List = Object.getPrototypeOf(sample)
-  if (changed.has(prototype)) return
+  if (patchedPrototypes.has(prototype)) return
   const { appendAll } = internalsOf<List>(sample, 'Uint8ArrayList', { bufs: 'array', appendAll: 'function' })
-  changed.add(prototype)
+  patchedPrototypes.add(prototype)
+
   prototype.appendAll = function (added) {
     const firstNew = Math.max(this.bufs.length, UNMERGED_CHUNKS)
     appendAll.call(this, added)
@@ -46,10 +47,10 @@ function pushMerged(chunks: Uint8Array[], chunk: Uint8Array): void {
     if (before > 2 * size || before + size > MERGED_CHUNK_BYTES) break
     size += before
   }
-  chunks.push(start === chunks.length ? unpinned(chunk) : concatAll([...chunks.splice(start), chunk]))
+  chunks.push(start === chunks.length ? detachChunk(chunk) : concatAll([...chunks.splice(start), chunk]))
 }
 
 /** Returns the chunk, or a copy if the chunk would keep a much larger buffer alive. */
-export function unpinned(chunk: Uint8Array): Uint8Array {
+export function detachChunk(chunk: Uint8Array): Uint8Array {
   return 2 * chunk.length < chunk.buffer.byteLength ? new Uint8Array(chunk) : chunk
 }

@@ -19,7 +19,7 @@ export function muxerOf(connection: object): Muxer {
   }).muxer
 }
 
-export function muxer(options: Parameters<typeof yamux>[0]): () => StreamMuxerFactory {
+export function createMuxerFactory(options: Parameters<typeof yamux>[0]): () => StreamMuxerFactory {
   return () => {
     const factory: StreamMuxerFactory = yamux(options)()
     const create = factory.createStreamMuxer.bind(factory)

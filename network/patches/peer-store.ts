@@ -4,6 +4,7 @@
  * `fair-scheduler.ts`.
  */
 import type { Libp2p, PeerId } from '@libp2p/interface'
+import { assert, present } from '../../core/base/index.ts'
 
 /**
  * Patches the peer store so that it holds only minimal data about each peer, and remembers at most `maxGone`
@@ -16,10 +17,11 @@ export function limitPeerStore(libp2p: Libp2p, maxGone: number): void {
   // they come from the address book.
   peerStore.patch = (peer, data, options) => {
     if (peer.equals(libp2p.peerId)) return patch(peer, data, options)
-    const { publicKey } = data
-    const protocols = data.protocols && libp2p.getProtocols().filter((one) => data.protocols!.includes(one))
-    return patch(peer, { ...(publicKey && { publicKey }), ...(protocols && { protocols }) }, options)
+    const { publicKey, protocols: spoken } = data
+    const protocols = spoken && libp2p.getProtocols().filter((protocol) => spoken.includes(protocol))
+    return patch(peer, present({ publicKey, protocols }), options)
   }
+
   // A disconnected peer is not deleted at once, because libp2p still reads the peer's protocols to tell
   // gossipsub that the peer has left.
   const gone = new Map<string, PeerId>()
@@ -27,8 +29,9 @@ export function limitPeerStore(libp2p: Libp2p, maxGone: number): void {
   libp2p.addEventListener('peer:disconnect', ({ detail }) => {
     gone.set(detail.toString(), detail)
     if (gone.size <= maxGone) return
-    const [name, oldest] = gone.entries().next().value!
-    gone.delete(name)
+    const [oldest] = gone.values()
+    assert(oldest !== undefined, 'a map above its limit is not empty')
+    gone.delete(oldest.toString())
     peerStore.delete(oldest).catch(() => undefined)
   })
 }

@@ -52,6 +52,7 @@ export function sendVotesFirst(service: object, topic: string): void {
   })
   const send = pubsub.sendRpc.bind(pubsub)
   const sendToAll = pubsub.sendRpcInBatch.bind(pubsub)
+
   const idOf = (message: Message): string => pubsub.msgIdToStrFn(pubsub.msgIdFn(message))
   const outboxOf = memoize((stream: object) => {
     const rawStream = rawStreamOf(stream)
@@ -61,9 +62,10 @@ export function sendVotesFirst(service: object, topic: string): void {
     const ping = async (): Promise<unknown> => muxer && pingAnew(muxer)
     return new GossipOutbox({ ping, now: monotonic, setTimer: backgroundTimer })
   })
+
   const batchIn = ({ messages, control }: Rpc): Message | undefined =>
-    control === undefined && messages.length === 1 && messages[0]!.topic === topic ? messages[0] : undefined
-  const parcelOf = (peer: PeerName, rpc: Rpc, batch: Message): OutboxMessage => ({
+    control === undefined && messages.length === 1 && messages[0]?.topic === topic ? messages[0] : undefined
+  const toOutboxMessage = (peer: PeerName, rpc: Rpc, batch: Message): OutboxMessage => ({
     bytes: batch.data.length,
     // Pass a copy of the frame, because gossipsub adds this peer's control messages to the frame that it
     // sends.
@@ -75,7 +77,7 @@ export function sendVotesFirst(service: object, topic: string): void {
     if (batch === undefined) return sendToAll(peers, rpc)
     for (const peer of peers) {
       const stream = pubsub.streamsOutbound.get(peer)
-      if (stream !== undefined) outboxOf(stream).publish(parcelOf(peer, rpc, batch))
+      if (stream !== undefined) outboxOf(stream).publish(toOutboxMessage(peer, rpc, batch))
     }
   }
   pubsub.sendRpc = (peer, rpc) => {
@@ -85,7 +87,7 @@ export function sendVotesFirst(service: object, topic: string): void {
     // for.
     if (batch === undefined || batch.data.length < ANNOUNCED_BYTES || stream === undefined)
       return send(peer, rpc)
-    outboxOf(stream).forward(parcelOf(peer, rpc, batch))
+    outboxOf(stream).forward(toOutboxMessage(peer, rpc, batch))
     return true
   }
 }

@@ -55,6 +55,7 @@ export function dialWithLimits(transport: object): void {
     dial: 'function',
     _connect: 'function',
   })
+
   inside._connect = async (address, options) => {
     options.signal.throwIfAborted()
     const socket = new WebSocket(multiaddrToUri(address), OPTIONS)
@@ -65,14 +66,15 @@ export function dialWithLimits(transport: object): void {
     await once(socket, 'open', { signal: options.signal })
     return socket
   }
+
   const dial = inside.dial.bind(inside)
   inside.dial = async (address, options) => {
-    const own: Dialling = { ...options }
+    const dialling: Dialling = { ...options }
     try {
-      return await dial(address, own)
+      return await dial(address, dialling)
     } catch (error) {
       // Close the socket, because libp2p's transport leaves it open after a failed handshake.
-      own.opened?.terminate()
+      dialling.opened?.terminate()
       throw error
     }
   }

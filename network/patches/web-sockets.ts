@@ -8,6 +8,7 @@ import type { Server as HttpServer, ServerResponse } from 'node:http'
 import type { Server, Socket } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { webSockets } from '@libp2p/websockets'
+import { assert } from '../../core/base/index.ts'
 import type { Libp2pTransports } from '../hosts/libp2p-node.ts'
 import { guardHttp } from '../http/server-limits.ts'
 import {
@@ -23,7 +24,7 @@ import { dialWithLimits } from './web-socket-dials.ts'
 type Transport = ReturnType<Libp2pTransports[number]>
 type Listener = ReturnType<Transport['createListener']>
 
-interface Inside {
+interface WebSocketListener {
   readonly server: Server
   /**
    * `listen` creates either `http` or `https`. That HTTP server parses the requests on the sockets that
@@ -34,28 +35,28 @@ interface Inside {
   httpRequestHandler(request: unknown, response: ServerResponse): void
   readonly wsServer: {
     readonly options: Record<'maxPayload' | 'maxFragments' | 'maxBufferedChunks' | 'closeTimeout', number>
-    handleUpgrade: (request: unknown, socket: Duplex, head: Uint8Array, take: Take) => void
+    handleUpgrade: (request: unknown, socket: Duplex, head: Uint8Array, onUpgraded: OnUpgraded) => void
   }
 }
-type Take = (socket: { on(event: 'error', listener: () => void): void }, request: unknown) => void
+type OnUpgraded = (socket: { on(event: 'error', listener: () => void): void }, request: unknown) => void
 
 /** Creates the WebSocket transport. `upgradeMs` is how long a socket may take to upgrade to a WebSocket. */
-export function limitedWebSockets(
+export function createLimitedWebSockets(
   upgradeMs: number = UPGRADE_TIMEOUT_MS,
   maxSockets: number = MAX_WEBSOCKET_SOCKETS,
 ): Libp2pTransports[number] {
   const create = webSockets()
   return (components) => {
     const transport = create(components)
-    const listenerOf = transport.createListener.bind(transport)
-    transport.createListener = (options) => limited(listenerOf(options), upgradeMs, maxSockets)
+    const createListener = transport.createListener.bind(transport)
+    transport.createListener = (options) => limitListener(createListener(options), upgradeMs, maxSockets)
     dialWithLimits(transport)
     return transport
   }
 }
 
-function limited(listener: Listener, upgradeMs: number, maxSockets: number): Listener {
-  const inside = internalsOf<Inside>(listener, 'WebSocket listener', {
+function limitListener(listener: Listener, upgradeMs: number, maxSockets: number): Listener {
+  const inside = internalsOf<WebSocketListener>(listener, 'WebSocket listener', {
     server: 'object',
     http: 'declared',
     https: 'declared',
@@ -70,6 +71,7 @@ function limited(listener: Listener, upgradeMs: number, maxSockets: number): Lis
       handleUpgrade: 'function',
     },
   })
+
   const { server, wsServer } = inside
   wsServer.options.maxPayload = MAX_WEBSOCKET_FRAME_BYTES
   wsServer.options.maxFragments = MAX_WEBSOCKET_FRAGMENTS
@@ -77,25 +79,31 @@ function limited(listener: Listener, upgradeMs: number, maxSockets: number): Lis
   // Limit how long closing may take. After a WebSocket is refused, its data is still read, without limits,
   // until it has closed.
   wsServer.options.closeTimeout = CLOSE_TIMEOUT_MS
+
   // Answer a request that is not an upgrade, such as a proxy's health check, and then close the connection.
   const refuse = inside.httpRequestHandler.bind(inside)
   inside.httpRequestHandler = (request, response) =>
     refuse(request, response.setHeader('connection', 'close'))
+
   const upgraded = new WeakSet<Duplex>()
   const upgrade = wsServer.handleUpgrade.bind(wsServer)
-  wsServer.handleUpgrade = (request, socket, head, take) =>
+  wsServer.handleUpgrade = (request, socket, head, onUpgraded) =>
     upgrade(request, socket, head, (webSocket, from) => {
       // After an error the socket closes itself. Without a listener, the error would end the process.
       webSocket.on('error', () => undefined)
       upgraded.add(socket)
-      take(webSocket, from)
+      onUpgraded(webSocket, from)
     })
+
   const listen = listener.listen.bind(listener)
   listener.listen = async (address) => {
     await listen(address)
-    guardHttp((inside.http ?? inside.https)!, maxSockets, server)
+    const httpServer = inside.http ?? inside.https
+    assert(httpServer !== undefined, 'a listener that listens has an HTTP server')
+    guardHttp(httpServer, maxSockets, server)
     inside.http?.on('connection', limitHead)
   }
+
   server.on('connection', (socket) => {
     const timer = setTimeout(() => {
       if (!upgraded.has(socket)) socket.destroy(new Error('the other side opens no WebSocket'))

@@ -32,6 +32,7 @@ const ESTABLISHED = 3
 export function withFewUpdates(muxer: StreamMuxer): StreamMuxer {
   const open = muxer.createStream.bind(muxer)
   muxer.createStream = async (options) => withHalfWindowUpdates(await open(options))
+
   const remote = internalsOf<Muxer>(muxer, 'yamux', { onRemoteStream: 'function' })
   const opened = remote.onRemoteStream.bind(remote)
   remote.onRemoteStream = (stream) => opened(withHalfWindowUpdates(stream))

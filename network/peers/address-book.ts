@@ -21,33 +21,34 @@ export interface AddressBook {
    * Replaces the configured addresses, and returns the peers that the new addresses belong to. Throws and
    * changes nothing if an address is malformed.
    */
-  keep(addresses: readonly string[]): ReadonlySet<PeerName>
+  setConfigured(addresses: readonly string[]): ReadonlySet<PeerName>
   /**
    * Returns a peer's addresses. Addresses that were dialled successfully come first, with the newest at the
    * front. The configured addresses follow in their given order.
    */
-  of(peer: PeerName): readonly string[]
+  addressesOf(peer: PeerName): readonly string[]
 }
 
 export function createAddressBook(maxPeers: number = MAX_KNOWN_PEERS): AddressBook {
-  const book = new Map<PeerName, readonly string[]>()
-  let kept = new Map<PeerName, readonly string[]>()
+  const dialled = new Map<PeerName, readonly string[]>()
+  let configured = new Map<PeerName, readonly string[]>()
   return {
-    keep: (addresses) => {
+    setConfigured: (addresses) => {
       const next = new Map<PeerName, readonly string[]>()
       for (const address of addresses) {
         const peer = peerAt(address)
         next.set(peer, [...(next.get(peer) ?? []), address])
       }
-      kept = next
+      configured = next
       return new Set(next.keys())
     },
     add: (peer, address) => {
-      const others = (book.get(peer) ?? []).filter((known) => known !== address)
-      book.delete(peer)
-      book.set(peer, [address, ...others].slice(0, MAX_ADDRESSES_PER_PEER))
-      if (book.size > maxPeers) book.delete(book.keys().next().value!)
+      const others = (dialled.get(peer) ?? []).filter((known) => known !== address)
+      dialled.delete(peer)
+      dialled.set(peer, [address, ...others].slice(0, MAX_ADDRESSES_PER_PEER))
+      const [oldest] = dialled.keys()
+      if (dialled.size > maxPeers && oldest !== undefined) dialled.delete(oldest)
     },
-    of: (peer) => [...new Set([...(book.get(peer) ?? []), ...(kept.get(peer) ?? [])])],
+    addressesOf: (peer) => [...new Set([...(dialled.get(peer) ?? []), ...(configured.get(peer) ?? [])])],
   }
 }

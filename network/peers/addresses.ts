@@ -58,7 +58,7 @@ export function usableAddresses(addresses: readonly string[]): readonly string[]
 }
 
 /** Appends a peer id to an address that has none. */
-export function withPeer(address: Multiaddr, peer: PeerName): string {
+export function appendPeerId(address: Multiaddr, peer: PeerName): string {
   return peerOf(address) === undefined ? `${address}/p2p/${peer}` : `${address}`
 }
 

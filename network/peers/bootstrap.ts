@@ -16,21 +16,21 @@ export interface PersistentPeer {
 }
 
 /** Keeps the peer connected until the signal is aborted. Never rejects. */
-export async function keepConnected(kept: PersistentPeer, signal: AbortSignal): Promise<void> {
-  let wait = REDIAL_FIRST_MS
+export async function keepConnected(peer: PersistentPeer, signal: AbortSignal): Promise<void> {
+  let waitMs = REDIAL_FIRST_MS
   let isReported = false
   while (!signal.aborted) {
     try {
-      if (!kept.isConnected()) await kept.dial(signal)
-      wait = REDIAL_FIRST_MS
+      if (!peer.isConnected()) await peer.dial(signal)
+      waitMs = REDIAL_FIRST_MS
       isReported = false
-      await kept.nextCheck()
+      await peer.nextCheck()
     } catch (error) {
       if (signal.aborted) return
-      if (!isReported) kept.onFailure(error)
+      if (!isReported) peer.onFailure(error)
       isReported = true
-      await kept.sleep(wait, signal).catch(() => undefined)
-      wait = Math.min(2 * wait, REDIAL_CAP_MS)
+      await peer.sleep(waitMs, signal).catch(() => undefined)
+      waitMs = Math.min(2 * waitMs, REDIAL_CAP_MS)
     }
   }
 }

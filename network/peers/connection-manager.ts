@@ -10,8 +10,8 @@
  */
 import type { Connection, IdentifyResult, PeerId, Stream } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
-import { abortedBy, createDeadline, orAborted, sleep } from '../deadline.ts'
-import { dialError } from '../errors.ts'
+import { abortErrorOf, createDeadline, orAborted, sleep } from '../deadline.ts'
+import { explainDialError } from '../errors.ts'
 import type { Libp2pOptions } from '../hosts/host.ts'
 import type { Libp2pNode } from '../hosts/libp2p-node.ts'
 import * as limits from '../limits.ts'
@@ -19,7 +19,7 @@ import { PROTOCOL_LIMITS } from '../protocol-limits.ts'
 import { monotonic, socketLimit, type TransportTuning } from '../tuning.ts'
 import { NetworkError, type Peer, type PeerName } from '../types.ts'
 import type { AddressBook } from './address-book.ts'
-import { parseAddress, peerAt, peerOf, toPeerId, usablePeerAt, withPeer } from './addresses.ts'
+import { appendPeerId, parseAddress, peerAt, peerOf, toPeerId, usablePeerAt } from './addresses.ts'
 import { connectionToPrune, hostOf, isOpen } from './connection-pruning.ts'
 import { createDial, type Dial } from './dials.ts'
 import { raceStaggered } from './happy-eyeballs.ts'
@@ -30,7 +30,7 @@ export interface ConnectionManagerOptions {
   readonly scores: PeerScores
   readonly book: AddressBook
   /** Whether a peer stays connected even if there are too many connections. */
-  readonly isImportant: (peer: PeerName) => boolean
+  readonly isPersistent: (peer: PeerName) => boolean
   readonly stopping: AbortSignal
   readonly tuning: TransportTuning | undefined
   readonly log: NonNullable<Libp2pOptions['log']>
@@ -55,7 +55,7 @@ export class ConnectionManager {
       if (detail.status === 'open') this.#usedAt.set(detail.remotePeer.toString(), monotonic())
       // Defer the check, because libp2p lists the new connection only after it has sent this event to all
       // listeners.
-      queueMicrotask(() => this.#makeRoom())
+      queueMicrotask(() => this.#pruneIfFull())
       this.#identify(detail).catch(() => undefined)
     })
     libp2p.addEventListener('peer:disconnect', ({ detail }) => this.#onDisconnect(detail))
@@ -74,16 +74,16 @@ export class ConnectionManager {
   }
 
   /** Records that a peer was useful just now: it sent a request, a response or new gossip. */
-  wasOfUse(peer: PeerName): void {
+  noteUseful(peer: PeerName): void {
     if (this.#usedAt.has(peer)) this.#usedAt.set(peer, monotonic())
   }
 
-  endSilent(connection: Connection): void {
+  closeSilent(connection: Connection): void {
     this.#options.log('peer is silent, closing', { peer: connection.remotePeer.toString() }, 'debug')
     hangUp(connection, 'the peer is silent')
   }
 
-  drop(peer: PeerName): void {
+  disconnect(peer: PeerName): void {
     this.#forget(peer)
     for (const connection of this.#connectionsTo(peer)) hangUp(connection, 'the peer is let go')
   }
@@ -92,44 +92,47 @@ export class ConnectionManager {
    * Tags or untags a peer as important. If libp2p must close connections, it closes those of important peers
    * last.
    */
-  weigh(peer: PeerName): void {
-    const { node, isImportant } = this.#options
+  updatePriority(peer: PeerName): void {
+    const { node, isPersistent } = this.#options
     const id = toPeerId(peer)
     if (id === undefined) return
-    const tags = { important: isImportant(peer) ? { value: 100 } : undefined }
+    const tags = { important: isPersistent(peer) ? { value: 100 } : undefined }
     node.libp2p.peerStore.merge(id, { tags }).catch(() => undefined)
   }
 
   /** Returns the open connection to a peer, or dials its known addresses like {@link open}. */
-  async connect(peer: PeerName, signal: AbortSignal, waits: boolean = true): Promise<Connection> {
+  async connect(peer: PeerName, signal: AbortSignal, awaitsIdentity: boolean = true): Promise<Connection> {
     if (toPeerId(peer) === undefined) throw new NetworkError('malformed', `${peer}: not a peer id`)
     this.#assertNotDenied(peer, peer)
+
     const open = this.#connectionsTo(peer).find(isOpen)
     if (open !== undefined) {
-      if (waits) await this.identified(open, peer, signal)
+      if (awaitsIdentity) await this.waitForIdentity(open, peer, signal)
       return open
     }
-    const addresses = this.#options.book.of(peer)
+
+    const addresses = this.#options.book.addressesOf(peer)
     if (addresses.length === 0) {
       throw new NetworkError('unreachable', `${peer}: not connected, and no address is known`)
     }
-    return this.open(addresses.map(parseAddress), peer, signal, waits)
+    return this.open(addresses.map(parseAddress), peer, signal, awaitsIdentity)
   }
 
   /**
-   * Connects to whichever of these addresses answers first. If `waits` is true, also waits until the peer has
-   * identified itself. On failure, rejects with a NetworkError whose message begins with `what`.
+   * Connects to whichever of these addresses answers first. If `awaitsIdentity` is true, also waits until the
+   * peer has identified itself. On failure, rejects with a NetworkError whose message begins with `what`.
    */
   async open(
     targets: Multiaddr[],
     what: string,
     signal?: AbortSignal,
-    waits: boolean = true,
+    awaitsIdentity: boolean = true,
   ): Promise<Connection> {
     const { book, stopping } = this.#options
     const named = targets.find((target) => peerOf(target) !== undefined)
     const peer = named && peerAt(`${named}`)
     if (peer !== undefined) this.#assertNotDenied(peer, what)
+
     const deadline = createDeadline(limits.DIAL_TIMEOUT_MS, what, stopping, signal)
     const dial = async (target: Multiaddr, ended: AbortSignal): Promise<[Connection, Multiaddr?]> => {
       const open = peer === undefined ? undefined : this.#connectionsTo(peer).find(isOpen)
@@ -138,6 +141,7 @@ export class ConnectionManager {
       deadline.restart()
       return [await this.#dial(target, ended), target]
     }
+
     try {
       const [connection, answered] = await raceStaggered(
         targets,
@@ -146,12 +150,13 @@ export class ConnectionManager {
         dial,
       )
       deadline.restart()
-      if (waits) await this.identified(connection, what, deadline.signal)
+      if (awaitsIdentity) await this.waitForIdentity(connection, what, deadline.signal)
+
       const name = connection.remotePeer.toString()
-      if (answered !== undefined) book.add(name, withPeer(answered, name))
+      if (answered !== undefined) book.add(name, appendPeerId(answered, name))
       return connection
     } catch (error) {
-      throw deadline.signal.aborted ? deadline.signal.reason : dialError(error, what)
+      throw deadline.signal.aborted ? deadline.signal.reason : explainDialError(error, what)
     } finally {
       deadline.stop()
     }
@@ -175,25 +180,29 @@ export class ConnectionManager {
     }
   }
 
-  #makeRoom(): void {
-    const { node, isImportant, log, tuning } = this.#options
-    const open = node.libp2p.getConnections().filter((one) => isOpen(one) && !this.#leaving.has(one))
+  #pruneIfFull(): void {
+    const { node, isPersistent, log, tuning } = this.#options
+    const open = node.libp2p
+      .getConnections()
+      .filter((connection) => isOpen(connection) && !this.#leaving.has(connection))
     if (open.length <= (tuning?.maxConnections ?? socketLimit(tuning, limits.MAX_CONNECTIONS))) return
-    const guests = open.map((connection) => {
+
+    const candidates = open.map((connection) => {
       const peer = connection.remotePeer.toString()
       const usedAt = connection.streams.some(isRequest) ? monotonic() : (this.#usedAt.get(peer) ?? 0)
       const index = this.#connectionsTo(peer).indexOf(connection)
-      const isPersistent = isImportant(peer) && index < limits.MAX_CONNECTIONS_PER_PERSISTENT_PEER
-      return { connection, peer, host: hostOf(connection.remoteAddr), isPersistent, usedAt }
+      const isProtected = isPersistent(peer) && index < limits.MAX_CONNECTIONS_PER_PERSISTENT_PEER
+      return { connection, peer, host: hostOf(connection.remoteAddr), isPersistent: isProtected, usedAt }
     })
-    const leaver = connectionToPrune(
-      guests,
+    const pruned = connectionToPrune(
+      candidates,
       tuning?.shareOfHost ?? socketLimit(tuning, limits.CONNECTIONS_SHARE_OF_HOST),
     )
-    if (leaver === undefined) return
-    log('too many connections, closing one', { peer: leaver.peer }, 'debug')
-    this.#leaving.add(leaver.connection)
-    hangUp(leaver.connection, 'others need the place')
+
+    if (pruned === undefined) return
+    log('too many connections, closing one', { peer: pruned.peer }, 'debug')
+    this.#leaving.add(pruned.connection)
+    hangUp(pruned.connection, 'others need the place')
   }
 
   #assertNotDenied(peer: PeerName, what: string): void {
@@ -210,11 +219,11 @@ export class ConnectionManager {
    * Waits until a peer has identified itself as a member of this network. Rejects with a NetworkError if it
    * fails to do so.
    */
-  async identified(connection: Connection, what: string, signal: AbortSignal): Promise<void> {
+  async waitForIdentity(connection: Connection, what: string, signal: AbortSignal): Promise<void> {
     try {
       await orAborted(this.#identify(connection), signal)
     } catch (error) {
-      if (signal.aborted) throw abortedBy(signal, what)
+      if (signal.aborted) throw abortErrorOf(signal, what)
       throw new NetworkError(
         'refused',
         `${what}: the peer does not belong to this network, or it refuses this host`,
@@ -249,9 +258,9 @@ export class ConnectionManager {
 
   #onMember(connection: Connection, identity: IdentifyResult): void {
     const peer = connection.remotePeer.toString()
-    this.#members.set(peer, { peer: peerFrom(identity), identity })
+    this.#members.set(peer, { peer: describePeer(identity), identity })
     this.#options.log('peer connected', { peer, direction: connection.direction }, 'info')
-    if (this.#options.isImportant(peer)) this.weigh(peer)
+    if (this.#options.isPersistent(peer)) this.updatePriority(peer)
   }
 
   #onDisconnect(id: PeerId): void {
@@ -268,13 +277,13 @@ export class ConnectionManager {
  * Builds a `Peer` from an identify message. Keeps only dialable addresses that end in the peer's own id,
  * because the peer can report any text and these addresses are shown to operators.
  */
-function peerFrom({ listenAddrs, connection }: IdentifyResult): Peer {
+function describePeer({ listenAddrs, connection }: IdentifyResult): Peer {
   const id = connection.remotePeer.toString()
   const reported = listenAddrs
     .slice(0, limits.MAX_ADDRESSES_PER_PEER)
-    .map((address) => withPeer(address, id))
+    .map((address) => appendPeerId(address, id))
     .filter((address) => /^[!-~]{1,512}$/.test(address) && usablePeerAt(address) === id)
-  const addresses = reported.length > 0 ? reported : [withPeer(connection.remoteAddr, id)]
+  const addresses = reported.length > 0 ? reported : [appendPeerId(connection.remoteAddr, id)]
   return { id, addresses, connectedAt: connection.timeline.open }
 }
 
@@ -301,7 +310,8 @@ function hasBrokenGossip(connections: readonly Connection[], identity: IdentifyR
   if (!identity.protocols.some(isGossip)) return false
   return !connections.some(({ streams }) =>
     streams.some(
-      (one) => one.direction === 'outbound' && one.writeStatus === 'writable' && isGossip(one.protocol),
+      (stream) =>
+        stream.direction === 'outbound' && stream.writeStatus === 'writable' && isGossip(stream.protocol),
     ),
   )
 }

@@ -26,9 +26,11 @@ export function connectionToPrune<T extends PruningCandidate>(
   share: number,
 ): T | undefined {
   const others = connections.filter(({ isPersistent }) => !isPersistent)
-  const ofHosts = new Map<string, T[]>()
-  for (const one of others) ofHosts.set(one.host, [...(ofHosts.get(one.host) ?? []), one])
-  const largest = [...ofHosts.values()].reduce((a, b) => (b.length > a.length ? b : a), [])
+  const byHost = new Map<string, T[]>()
+  for (const connection of others)
+    byHost.set(connection.host, [...(byHost.get(connection.host) ?? []), connection])
+
+  const largest = [...byHost.values()].reduce((a, b) => (b.length > a.length ? b : a), [])
   const candidates = largest.length > share ? largest : others
   return candidates.toSorted((a, b) => a.usedAt - b.usedAt)[0]
 }

@@ -26,13 +26,14 @@ interface Attempt {
  */
 export function createDial({ libp2p, direct }: Libp2pNode): Dial {
   const attempts = new Map<string, Attempt>()
-  const begin = (target: Multiaddr): Attempt => {
+  const startAttempt = (target: Multiaddr): Attempt => {
     const cancel = new AbortController()
     const deadline = createDeadline(DIAL_TIMEOUT_MS, `${target}`, cancel.signal)
     const connection = direct.dial(target, { signal: deadline.signal }).finally(() => deadline.stop())
     connection.catch(() => undefined)
     return { connection, cancel, callers: 0 }
   }
+
   return async (target, signal) => {
     signal.throwIfAborted()
     const address = `${target}`
@@ -40,7 +41,8 @@ export function createDial({ libp2p, direct }: Libp2pNode): Dial {
     // connection to an address without a peer id.
     if (peerOf(target) === undefined || address.startsWith('/dnsaddr/'))
       return libp2p.dial(target, { signal })
-    const attempt = attempts.get(address) ?? begin(target)
+
+    const attempt = attempts.get(address) ?? startAttempt(target)
     attempts.set(address, attempt)
     attempt.callers++
     try {

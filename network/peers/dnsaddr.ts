@@ -19,10 +19,10 @@ type ReadTexts = (name: string, signal?: AbortSignal) => Promise<readonly (reado
  * Returns a resolver that takes the first few addresses listed under a DNS name, and ignores references to
  * other names.
  */
-export function dnsaddrResolvers(readTexts: ReadTexts = readTextsFromDns): DnsResolvers {
+export function createDnsaddrResolvers(readTexts: ReadTexts = readTextsFromDns): DnsResolvers {
   const resolve = async (address: Multiaddr, options?: { signal?: AbortSignal }): Promise<Multiaddr[]> => {
     const peer = peerOf(address)
-    const records = await readTexts(`_dnsaddr.${nameIn(address)}`, options?.signal)
+    const records = await readTexts(`_dnsaddr.${dnsNameOf(address)}`, options?.signal)
     return records
       .map((strings) => strings.join(''))
       .filter((text) => text.startsWith(PREFIX) && text.length <= MAX_REPORTED_ADDRESS_BYTES)
@@ -31,12 +31,12 @@ export function dnsaddrResolvers(readTexts: ReadTexts = readTextsFromDns): DnsRe
       .map((text) => text.slice(PREFIX.length))
       .filter((text) => usablePeerAt(text) !== undefined)
       .map((text) => multiaddr(text))
-      .filter((listed) => nameIn(listed) === undefined)
+      .filter((listed) => dnsNameOf(listed) === undefined)
   }
-  return { dnsaddr: { canResolve: (address) => nameIn(address) !== undefined, resolve } }
+  return { dnsaddr: { canResolve: (address) => dnsNameOf(address) !== undefined, resolve } }
 }
 
-function nameIn(address: Multiaddr): string | undefined {
+function dnsNameOf(address: Multiaddr): string | undefined {
   return address.getComponents().find(({ name }) => name === 'dnsaddr')?.value
 }
 

@@ -24,14 +24,16 @@ export function raceStaggered<A, T>(
     waiting.length = 0
     for (const controller of running) controller.abort(signal.reason)
   }
+
   return new Promise<T>((resolve, reject) => {
-    const next = (): void => {
+    const startNext = (): void => {
       clearTimeout(timer)
       const target = waiting.shift()
       if (target === undefined) return
+
       const controller = new AbortController()
       running.add(controller)
-      if (waiting.length > 0) timer = setTimeout(next, headStartMs)
+      if (waiting.length > 0) timer = setTimeout(startNext, headStartMs)
       attempt(target, controller.signal).then(
         (result) => {
           running.delete(controller)
@@ -40,13 +42,14 @@ export function raceStaggered<A, T>(
         (error: unknown) => {
           running.delete(controller)
           failures.push(error)
-          if (waiting.length > 0) next()
+          if (waiting.length > 0) startNext()
           else if (running.size === 0) reject(targets.length === 1 ? error : new AggregateError(failures))
         },
       )
     }
+
     if (signal.aborted) reject(signal.reason)
-    else next()
+    else startNext()
     signal.addEventListener('abort', abortAll, { once: true })
   }).finally(() => {
     signal.removeEventListener('abort', abortAll)

@@ -17,7 +17,7 @@ export function peerNameOf(privateKey: Uint8Array): PeerName {
   assert(privateKey.length === 32, 'the seed of a host key has 32 bytes')
   const id = concat(PREFIX, publicKeyOf(privateKey))
   let text = ''
-  for (let rest = bigEndian(id); rest > 0n; rest /= 58n) text = BASE58[Number(rest % 58n)]! + text
+  for (let rest = bigEndian(id); rest > 0n; rest /= 58n) text = BASE58.charAt(Number(rest % 58n)) + text
   // The first byte is zero, and base58 writes each leading zero byte as the digit for zero.
-  return BASE58[0]! + text
+  return BASE58.charAt(0) + text
 }

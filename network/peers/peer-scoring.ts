@@ -34,25 +34,29 @@ export function createPeerScores(now: () => number, options: PeerScoreOptions = 
   const entries = new Map<PeerName, Entry>()
   const deniedUntil = new Map<PeerName, number>()
 
-  const remaining = (entry: Entry): number => entry.points * 0.5 ** ((now() - entry.at) / halfLifeMs)
+  const decayedPoints = (entry: Entry): number => entry.points * 0.5 ** ((now() - entry.at) / halfLifeMs)
+
   const forgetLightest = (): void => {
     let lightest: PeerName | undefined
     let fewest = Number.POSITIVE_INFINITY
     for (const [peer, entry] of entries) {
-      const left = remaining(entry)
+      const left = decayedPoints(entry)
       if (left >= fewest) continue
       lightest = peer
       fewest = left
     }
     if (lightest !== undefined) entries.delete(lightest)
   }
+
   const deny = (peer: PeerName): void => {
     entries.delete(peer)
     // Delete before inserting, so that the map's first entry is always the ban that expires first.
     deniedUntil.delete(peer)
     deniedUntil.set(peer, now() + denyMs)
-    if (deniedUntil.size > maxPeers) deniedUntil.delete(deniedUntil.keys().next().value!)
+    const [firstToExpire] = deniedUntil.keys()
+    if (deniedUntil.size > maxPeers && firstToExpire !== undefined) deniedUntil.delete(firstToExpire)
   }
+
   const isDenied = (peer: PeerName): boolean => {
     const until = deniedUntil.get(peer)
     if (until === undefined) return false
@@ -60,19 +64,22 @@ export function createPeerScores(now: () => number, options: PeerScoreOptions = 
     deniedUntil.delete(peer)
     return false
   }
+
   const points = (peer: PeerName): number => {
     if (isDenied(peer)) return threshold
     const entry = entries.get(peer)
-    return entry === undefined ? 0 : remaining(entry)
+    return entry === undefined ? 0 : decayedPoints(entry)
   }
+
   return {
-    penalise: (peer, more) => {
+    penalise: (peer, penalty) => {
       if (isDenied(peer)) return false
-      const total = points(peer) + Math.max(0, more)
+      const total = points(peer) + Math.max(0, penalty)
       if (total >= threshold) {
         deny(peer)
         return true
       }
+
       entries.set(peer, { points: total, at: now() })
       if (entries.size > maxPeers) forgetLightest()
       return false

@@ -21,25 +21,27 @@ export interface Pinging<C extends object> {
   readonly onSilent: (connection: C) => void
 }
 
-const LOOKS_BEFORE_PING: number = PING_INTERVAL_MS / SILENCE_CHECK_MS
-const LOOKS_BEFORE_END: number = LOOKS_BEFORE_PING + PING_TIMEOUT_MS / SILENCE_CHECK_MS
+const CHECKS_BEFORE_PING: number = PING_INTERVAL_MS / SILENCE_CHECK_MS
+const CHECKS_BEFORE_END: number = CHECKS_BEFORE_PING + PING_TIMEOUT_MS / SILENCE_CHECK_MS
 
 /** Checks all connections every SILENCE_CHECK_MS. Returns a function that stops the checks. */
 export function watchSilence<C extends object>({ connections, ping, onSilent }: Pinging<C>): () => void {
   const silences = new WeakMap<C, number>()
   const pinged = new WeakSet<C>()
-  const look = (connection: C): void => {
+  const checkSilence = (connection: C): void => {
     const silence = (silences.get(connection) ?? 0) + 1
     silences.set(connection, silence)
-    if (silence === LOOKS_BEFORE_END) onSilent(connection)
-    if (silence < LOOKS_BEFORE_PING || silence >= LOOKS_BEFORE_END || pinged.has(connection)) return
+    if (silence === CHECKS_BEFORE_END) onSilent(connection)
+    if (silence < CHECKS_BEFORE_PING || silence >= CHECKS_BEFORE_END || pinged.has(connection)) return
+
     pinged.add(connection)
     ping(connection).then((isAlive) => {
       pinged.delete(connection)
       if (isAlive) silences.set(connection, 0)
     })
   }
-  const timer = setInterval(() => connections().forEach(look), SILENCE_CHECK_MS)
+
+  const timer = setInterval(() => connections().forEach(checkSilence), SILENCE_CHECK_MS)
   return () => clearInterval(timer)
 }
 
@@ -47,9 +49,9 @@ export function watchSilence<C extends object>({ connections, ping, onSilent }: 
 export function watchPeers(libp2p: Libp2p, onSilent: (connection: Connection) => void): () => void {
   const times = libp2p.metrics?.registerMetricGroup('libp2p_connection_monitor_ping_time_milliseconds')
   let average: number | undefined
-  const onAnswer = (success: number): void => {
-    average = average === undefined ? success : 0.9 * average + 0.1 * success
-    times?.update({ success, successMovingAverage: average })
+  const onAnswer = (roundTripMs: number): void => {
+    average = average === undefined ? roundTripMs : 0.9 * average + 0.1 * roundTripMs
+    times?.update({ success: roundTripMs, successMovingAverage: average })
   }
   return watchSilence({
     connections: () => libp2p.getConnections().filter(isOpen),

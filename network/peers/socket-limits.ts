@@ -1,4 +1,5 @@
 /** Limits the sockets of a server, so that one host cannot keep other hosts out by taking all sockets. */
+import { assert } from '../../core/base/index.ts'
 import { hostOfIp } from './connection-pruning.ts'
 
 interface Socket {
@@ -21,25 +22,29 @@ export function shareSockets(
 ): void {
   const hosts = new Map<string, Set<Socket>>()
   let count = 0
-  const leave = (host: string, socket: Socket): void => {
+  const forgetSocket = (host: string, socket: Socket): void => {
     const sockets = hosts.get(host)
     if (sockets?.delete(socket) !== true) return
     count -= 1
     if (sockets.size === 0) hosts.delete(host)
   }
+
   server.on('connection', (socket) => {
     const host = hostOfIp(socket.remoteAddress ?? '')
-    const own = hosts.get(host) ?? new Set<Socket>()
+    const ofHost = hosts.get(host) ?? new Set<Socket>()
     if (count >= max) {
-      let [largest, most] = [host, own]
-      for (const entry of hosts) if (entry[1].size > most.size) [largest, most] = entry
-      if (most.size <= own.size + 1) return void socket.destroy()
-      const [oldest] = most
-      leave(largest, oldest!)
-      oldest!.destroy()
+      let [busiest, ofBusiest] = [host, ofHost]
+      for (const entry of hosts) if (entry[1].size > ofBusiest.size) [busiest, ofBusiest] = entry
+      if (ofBusiest.size <= ofHost.size + 1) return void socket.destroy()
+
+      const [oldest] = ofBusiest
+      assert(oldest !== undefined, 'the busiest host has a socket')
+      forgetSocket(busiest, oldest)
+      oldest.destroy()
     }
-    hosts.set(host, own.add(socket))
+
+    hosts.set(host, ofHost.add(socket))
     count += 1
-    socket.once('close', () => leave(host, socket))
+    socket.once('close', () => forgetSocket(host, socket))
   })
 }

@@ -32,19 +32,21 @@ export function createAdmission(
   const slots = new Set<SlotHolder & { readonly peer: PeerName; readonly holder: SlotHolder }>()
   return {
     enter: (peer, holder = UNKNOWN) => {
-      const all = [...slots]
-      if (all.filter((one) => one.peer === peer).length >= limits.streamsPerPeer) return false
-      const common = all.filter((one) => !isPersistent(one.peer))
-      if (!isPersistent(peer) && common.length >= limits.streams) {
-        const freed = displace(common, holder.host)
+      const occupied = [...slots]
+      if (occupied.filter((slot) => slot.peer === peer).length >= limits.streamsPerPeer) return false
+
+      const ofStrangers = occupied.filter((slot) => !isPersistent(slot.peer))
+      if (!isPersistent(peer) && ofStrangers.length >= limits.streams) {
+        const freed = displace(ofStrangers, holder.host)
         if (freed === undefined) return false
         slots.delete(freed)
       }
+
       slots.add({ host: holder.host, end: holder.end, peer, holder })
       return true
     },
     leave: (peer, holder = UNKNOWN) => {
-      const slot = [...slots].find((one) => one.peer === peer && one.holder === holder)
+      const slot = [...slots].find((taken) => taken.peer === peer && taken.holder === holder)
       if (slot !== undefined) slots.delete(slot)
     },
   }

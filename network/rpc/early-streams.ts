@@ -17,12 +17,12 @@ const VERSION = '/multistream/1.0.0'
 
 /**
  * The option that makes libp2p skip the protocol negotiation. The caller must begin the stream with the
- * frames of {@link choiceOf}.
+ * frames of {@link encodeProtocolChoice}.
  */
 export const EARLY: Pick<NewStreamOptions, 'negotiateFully'> = { negotiateFully: false }
 
 /** Returns the frames with which an early stream begins. */
-export function choiceOf(protocol: string): readonly Uint8Array[] {
+export function encodeProtocolChoice(protocol: string): readonly Uint8Array[] {
   return [VERSION, protocol].map((line) => utf8(`${line}\n`))
 }
 
@@ -30,7 +30,7 @@ export function choiceOf(protocol: string): readonly Uint8Array[] {
  * Reads the peer's agreement to the protocol, calls `onAgreed`, and then yields the remaining frames. Throws
  * a NetworkError if the peer does not agree.
  */
-export async function* afterAgreement(
+export async function* skipAgreement(
   frames: AsyncIterable<Uint8Array>,
   protocol: string,
   what: string,
@@ -38,9 +38,9 @@ export async function* afterAgreement(
 ): AsyncGenerator<Uint8Array> {
   const expected = [VERSION, protocol]
   for await (const frame of frames) {
-    const next = expected.shift()
-    if (next === undefined) yield frame
-    else if (fromUtf8(frame) !== `${next}\n`)
+    const line = expected.shift()
+    if (line === undefined) yield frame
+    else if (fromUtf8(frame) !== `${line}\n`)
       throw new NetworkError(
         'refused',
         `${what}: the peer does not speak this protocol`,

@@ -9,27 +9,31 @@ import type { Stream } from '@libp2p/interface'
 import { decode, encode } from 'it-length-prefixed'
 import { pipe } from 'it-pipe'
 import type { Uint8ArrayList } from 'uint8arraylist'
-import { abortedBy, deadlinesBy } from '../deadline.ts'
+import { abortErrorOf, createDeadlineFactory } from '../deadline.ts'
 import type { TunedLimits } from '../tuning.ts'
 import { NetworkError, type PeerName, type RequestHandler } from '../types.ts'
 import { coalesce } from './coalesce.ts'
-import { afterAgreement, choiceOf } from './early-streams.ts'
-import { maxFrameBytes, readResponse, responseFrames } from './response-frames.ts'
-import { bytesOf, send, sendAll } from './stream-bytes.ts'
+import { encodeProtocolChoice, skipAgreement } from './early-streams.ts'
+import { encodeResponse, maxFrameBytes, readResponse } from './response-frames.ts'
+import { receiveBytes, send, sendAll } from './stream-bytes.ts'
 
 /** Maximum bytes of a frame's length prefix. 4 bytes are enough for lengths up to 256 MiB. */
 const MAX_PREFIX_BYTES = 4
 
 /** Yields the frames of a stream, copied out of the connection's buffers. */
-function framesOf(stream: Stream, maxDataLength: number, signal: AbortSignal): AsyncGenerator<Uint8Array> {
+function receiveFrames(
+  stream: Stream,
+  maxDataLength: number,
+  signal: AbortSignal,
+): AsyncGenerator<Uint8Array> {
   return pipe(
-    bytesOf(stream, signal),
+    receiveBytes(stream, signal),
     (source) => decode(source, { maxDataLength, maxLengthLength: MAX_PREFIX_BYTES }),
-    copies,
+    copyFrames,
   )
 }
 
-async function* copies(frames: AsyncIterable<Uint8ArrayList>): AsyncGenerator<Uint8Array> {
+async function* copyFrames(frames: AsyncIterable<Uint8ArrayList>): AsyncGenerator<Uint8Array> {
   for await (const frame of frames) yield frame.slice()
 }
 
@@ -49,22 +53,26 @@ export async function* sendRequest(
   if (request.length > limits.requestBytes) {
     throw new NetworkError('too-large', `${what}: a request has at most ${limits.requestBytes} bytes`)
   }
-  const deadline = deadlinesBy(limits.setTimer)(limits.idleMs, what, ...signals)
+
+  const deadline = createDeadlineFactory(limits.setTimer)(limits.idleMs, what, ...signals)
   let stream: Stream | undefined
   try {
-    stream = await open(deadline.signal).catch((error: unknown) => {
+    const opened = await open(deadline.signal).catch((error: unknown) => {
       throw asNetworkError(error, what, deadline.signal)
     })
+
+    stream = opened
     const { signal } = deadline
     // Must listen before the request is sent, because the whole response may arrive before `send` returns.
-    const frames = framesOf(stream, maxFrameBytes(limits), signal)
-    await send(stream, encode([...choiceOf(protocol), request]), signal)
+    const frames = receiveFrames(stream, maxFrameBytes(limits), signal)
+    await send(stream, encode([...encodeProtocolChoice(protocol), request]), signal)
+
     // Close our half of the stream only after the peer has agreed to the protocol. Peers with older releases
     // lose the request if the stream closes before that.
-    const close = (): Promise<void> => stream!.close({ signal })
-    yield* readResponse(afterAgreement(frames, protocol, what, close), limits, deadline)
+    const close = (): Promise<void> => opened.close({ signal })
+    yield* readResponse(skipAgreement(frames, protocol, what, close), limits, deadline)
   } catch (error) {
-    throw framingError(error, what) ?? asNetworkError(error, what, deadline.signal)
+    throw asFramingError(error, what) ?? asNetworkError(error, what, deadline.signal)
   } finally {
     deadline.stop()
     // The response is complete, broken or no longer wanted. Abort the stream, so that it is released even if
@@ -91,21 +99,27 @@ export interface ServedProtocol {
 /** Answers the request on an inbound stream. Never rejects. */
 export async function handleRequest(stream: Stream, served: ServedProtocol): Promise<void> {
   const { from, handler, limits } = served
-  const deadline = deadlinesBy(limits.setTimer)(limits.idleMs, 'request', served.signal, served.displaced)
+  const deadline = createDeadlineFactory(limits.setTimer)(
+    limits.idleMs,
+    'request',
+    served.signal,
+    served.displaced,
+  )
   const { signal } = deadline
   const onClose = (): void => deadline.end(new NetworkError('aborted', 'the peer cancelled the request'))
   stream.addEventListener('close', onClose)
+
   try {
-    const request = await firstFrame(framesOf(stream, limits.requestBytes, signal))
+    const request = await takeFirstFrame(receiveFrames(stream, limits.requestBytes, signal))
     deadline.restart()
     await pipe(
-      responseFrames(handler(from, request, signal), limits, deadline, served.onFailure),
+      encodeResponse(handler(from, request, signal), limits, deadline, served.onFailure),
       (frames) => encode(frames),
       coalesce,
       (bytes) => sendAll(stream, bytes, signal, deadline.restart),
     )
   } catch (error) {
-    const failure = framingError(error, 'request') ?? asNetworkError(error, 'request', signal)
+    const failure = asFramingError(error, 'request') ?? asNetworkError(error, 'request', signal)
     if (failure.code === 'malformed' || failure.code === 'too-large') served.onBroken(failure)
     stream.abort(failure)
   } finally {
@@ -114,13 +128,13 @@ export async function handleRequest(stream: Stream, served: ServedProtocol): Pro
   }
 }
 
-async function firstFrame(frames: AsyncIterable<Uint8Array>): Promise<Uint8Array> {
+async function takeFirstFrame(frames: AsyncIterable<Uint8Array>): Promise<Uint8Array> {
   for await (const frame of frames) return frame
   throw new NetworkError('malformed', 'a stream without a request')
 }
 
 /** Converts a framing error to a NetworkError. Returns undefined for other errors. */
-function framingError(error: unknown, what: string): NetworkError | undefined {
+function asFramingError(error: unknown, what: string): NetworkError | undefined {
   switch (error instanceof Error ? error.name : '') {
     case 'InvalidDataLengthError':
     case 'InvalidDataLengthLengthError':
@@ -135,7 +149,7 @@ function framingError(error: unknown, what: string): NetworkError | undefined {
 
 function asNetworkError(error: unknown, what: string, signal?: AbortSignal): NetworkError {
   if (error instanceof NetworkError) return error
-  if (signal?.aborted) return abortedBy(signal, what)
+  if (signal?.aborted) return abortErrorOf(signal, what)
   switch (error instanceof Error ? error.name : '') {
     case 'UnsupportedProtocolError':
       return new NetworkError(

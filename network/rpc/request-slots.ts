@@ -3,6 +3,7 @@
  * among the hosts that send the requests. A limit for each peer is not enough, because anyone can create many
  * peer ids, and a peer that reads slowly holds on to its slot.
  */
+import { assert } from '../../core/base/index.ts'
 import { NetworkError } from '../types.ts'
 
 /** A request that occupies one of the slots for concurrent requests. */
@@ -15,9 +16,9 @@ export interface SlotHolder {
 /** The requests that occupy slots, by host. Finding the busiest host needs no search. */
 export class RequestSlots<T extends SlotHolder = SlotHolder> {
   /** Each host's requests, the newest last. */
-  readonly #ofHosts = new Map<string, T[]>()
+  readonly #byHost = new Map<string, T[]>()
   /** The hosts with one request, those with two, and so on, up to the busiest host. */
-  readonly #ranks: Set<string>[] = []
+  readonly #hostsByCount: Set<string>[] = []
   #size = 0
 
   get size(): number {
@@ -25,23 +26,24 @@ export class RequestSlots<T extends SlotHolder = SlotHolder> {
   }
 
   add(holder: T): void {
-    const own = this.#ofHosts.get(holder.host) ?? []
-    this.#ofHosts.set(holder.host, own)
-    this.#ranks[own.length - 1]?.delete(holder.host)
-    this.#ranks[own.length] = (this.#ranks[own.length] ?? new Set()).add(holder.host)
-    own.push(holder)
+    const ofHost = this.#byHost.get(holder.host) ?? []
+    this.#byHost.set(holder.host, ofHost)
+    this.#hostsByCount[ofHost.length - 1]?.delete(holder.host)
+    this.#hostsByCount[ofHost.length] = (this.#hostsByCount[ofHost.length] ?? new Set()).add(holder.host)
+    ofHost.push(holder)
     this.#size++
   }
 
   delete(holder: T): void {
-    const own = this.#ofHosts.get(holder.host) ?? []
-    const at = own.indexOf(holder)
-    if (at < 0) return
-    own.splice(at, 1)
-    this.#ranks[own.length]!.delete(holder.host)
-    this.#ranks[own.length - 1]?.add(holder.host)
-    if (this.#ranks.at(-1)!.size === 0) this.#ranks.pop()
-    if (own.length === 0) this.#ofHosts.delete(holder.host)
+    const ofHost = this.#byHost.get(holder.host) ?? []
+    const index = ofHost.indexOf(holder)
+    if (index < 0) return
+
+    ofHost.splice(index, 1)
+    this.#hostsByCount[ofHost.length]?.delete(holder.host)
+    this.#hostsByCount[ofHost.length - 1]?.add(holder.host)
+    if (this.#hostsByCount.at(-1)?.size === 0) this.#hostsByCount.pop()
+    if (ofHost.length === 0) this.#byHost.delete(holder.host)
     this.#size--
   }
 
@@ -51,17 +53,19 @@ export class RequestSlots<T extends SlotHolder = SlotHolder> {
    * `host`, ends nothing and returns undefined. So a host never loses its only request.
    */
   displace(host: string): T | undefined {
-    if (this.#ranks.length <= (this.#ofHosts.get(host)?.length ?? 0) + 1) return undefined
-    const [busiest] = this.#ranks.at(-1)!
-    const newest = this.#ofHosts.get(busiest!)!.at(-1)!
+    if (this.#hostsByCount.length <= (this.#byHost.get(host)?.length ?? 0) + 1) return undefined
+
+    const [busiest] = this.#hostsByCount.at(-1) ?? []
+    const newest = busiest === undefined ? undefined : this.#byHost.get(busiest)?.at(-1)
+    assert(newest !== undefined, 'the busiest host has a request')
     newest.end(new NetworkError('refused', 'busy: others need this place, try again later'))
     return newest
   }
 }
 
-/** Like {@link Holders.displace}, for a few requests that are kept elsewhere. */
+/** Like {@link RequestSlots.displace}, for a few requests that are kept elsewhere. */
 export function displace<T extends SlotHolder>(holders: Iterable<T>, host: string): T | undefined {
-  const all = new RequestSlots<T>()
-  for (const holder of holders) all.add(holder)
-  return all.displace(host)
+  const slots = new RequestSlots<T>()
+  for (const holder of holders) slots.add(holder)
+  return slots.displace(host)
 }

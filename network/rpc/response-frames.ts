@@ -8,7 +8,7 @@
 import { concat, fromUtf8, utf8 } from '../../core/base/index.ts'
 import { type RestartableDeadline, untilAborted } from '../deadline.ts'
 import { MAX_DETAIL_BYTES } from '../limits.ts'
-import { cutText } from '../messages/transactions.ts'
+import { truncateDetail } from '../messages/transactions.ts'
 import type { ProtocolLimits } from '../protocol-limits.ts'
 import { NetworkError } from '../types.ts'
 
@@ -24,7 +24,7 @@ export function maxFrameBytes(limits: ProtocolLimits): number {
  * Returns a function that says whether the next chunk still belongs to a response. It returns false if a list
  * must be cut short there, and throws if another answer exceeds its limits.
  */
-function measuring(limits: ProtocolLimits): (chunk: Uint8Array) => boolean {
+function createSizeCheck(limits: ProtocolLimits): (chunk: Uint8Array) => boolean {
   let count = 0
   let total = 0
   return ({ length }) => {
@@ -36,10 +36,10 @@ function measuring(limits: ProtocolLimits): (chunk: Uint8Array) => boolean {
   }
 }
 
-function errorFrameFor(error: unknown): Uint8Array {
+function encodeRefusal(error: unknown): Uint8Array {
   return concat(
     REFUSED,
-    utf8(cutText(error instanceof NetworkError ? error.message : 'the peer failed to answer')),
+    utf8(truncateDetail(error instanceof NetworkError ? error.message : 'the peer failed to answer')),
   )
 }
 
@@ -49,21 +49,21 @@ export interface WholeResponse {
   readonly error?: unknown
 }
 
-/** Like {@link responseFrames}, for a response in memory. Returns each frame in parts, to save a copy. */
-export function wholeFrames(
+/** Like {@link encodeResponse}, for a response in memory. Returns each frame in parts, to save a copy. */
+export function encodeWholeResponse(
   response: WholeResponse,
   limits: ProtocolLimits,
 ): readonly (readonly Uint8Array[])[] {
   const frames: (readonly Uint8Array[])[] = []
-  const fits = measuring(limits)
+  const fits = createSizeCheck(limits)
   try {
     for (const chunk of response.chunks) {
       if (!fits(chunk)) break
       frames.push([CHUNK, chunk])
     }
-    frames.push([response.error === undefined ? END : errorFrameFor(response.error)])
+    frames.push([response.error === undefined ? END : encodeRefusal(response.error)])
   } catch (error) {
-    frames.push([errorFrameFor(error)])
+    frames.push([encodeRefusal(error)])
   }
   return frames
 }
@@ -72,13 +72,13 @@ export function wholeFrames(
  * Yields the frames of a response. A NetworkError is sent as a refusal that carries the error's message. Any
  * other error is our own fault, so the peer gets a refusal without details.
  */
-export async function* responseFrames(
+export async function* encodeResponse(
   chunks: AsyncIterable<Uint8Array>,
   limits: ProtocolLimits,
   deadline: RestartableDeadline,
   onError: (error: unknown) => void,
 ): AsyncGenerator<Uint8Array> {
-  const fits = measuring(limits)
+  const fits = createSizeCheck(limits)
   try {
     for await (const chunk of untilAborted(chunks, deadline.signal)) {
       if (!fits(chunk)) break
@@ -88,7 +88,7 @@ export async function* responseFrames(
     yield END
   } catch (error) {
     if (!(error instanceof NetworkError)) onError(error)
-    yield errorFrameFor(error)
+    yield encodeRefusal(error)
   }
 }
 
@@ -120,7 +120,7 @@ export async function* readResponse(
         if (body.length > 0) throw new NetworkError('malformed', 'bytes after the end of an answer')
         return
       case REFUSED[0]: {
-        const reason = printable(body)
+        const reason = toPrintableText(body)
         throw new NetworkError('refused', reason, undefined, reason.startsWith('busy') ? 'busy' : undefined)
       }
       default:
@@ -137,7 +137,7 @@ export function isProtocolViolation(error: unknown, request: Uint8Array, limits:
 }
 
 /** Makes a peer's text safe to display: one line without control characters. */
-function printable(bytes: Uint8Array): string {
+function toPrintableText(bytes: Uint8Array): string {
   const text = fromUtf8(bytes.subarray(0, MAX_DETAIL_BYTES)) ?? ''
   return text.replaceAll(/\p{C}/gu, ' ').trim() || 'the peer refused without a reason'
 }
@@ -149,12 +149,12 @@ function printable(bytes: Uint8Array): string {
  */
 export async function* scheduleChunks(
   response: () => AsyncIterable<Uint8Array>,
-  turn: () => Promise<void>,
+  takeTurn: () => Promise<void>,
 ): AsyncGenerator<Uint8Array> {
-  await turn()
+  await takeTurn()
   for await (const chunk of response()) {
-    await turn()
+    await takeTurn()
     yield chunk
-    await turn()
+    await takeTurn()
   }
 }

@@ -16,7 +16,7 @@ type Bytes = Uint8Array | Uint8ArrayList
  * Yields the bytes that arrive from now on, until the other side ends the stream. Throws if the connection
  * closes first, even in an orderly way.
  */
-export function bytesOf(stream: Stream, signal: AbortSignal): AsyncGenerator<Bytes> {
+export function receiveBytes(stream: Stream, signal: AbortSignal): AsyncGenerator<Bytes> {
   // Use a `Uint8ArrayList`, because `patches/merged-chunks.ts` makes it merge small chunks.
   const queue = new Uint8ArrayList()
   const state: Arrivals = {
@@ -25,6 +25,7 @@ export function bytesOf(stream: Stream, signal: AbortSignal): AsyncGenerator<Byt
     isResuming: false,
     wake: () => undefined,
   }
+
   const onMessage = ({ data }: StreamMessageEvent): void => {
     queue.append(data)
     if (!state.isResuming) pauseIfFull(stream, queue)
@@ -41,11 +42,12 @@ export function bytesOf(stream: Stream, signal: AbortSignal): AsyncGenerator<Byt
     state.failure = error
     onEnd()
   }
+
   stream.addEventListener('message', onMessage)
   stream.addEventListener('remoteCloseWrite', onRemoteEnd)
   stream.addEventListener('end', onEnd)
   stream.addEventListener('close', onClose)
-  return drain(stream, queue, state, signal, () => {
+  return yieldArrivals(stream, queue, state, signal, () => {
     stream.removeEventListener('message', onMessage)
     stream.removeEventListener('remoteCloseWrite', onRemoteEnd)
     stream.removeEventListener('end', onEnd)
@@ -78,7 +80,7 @@ function resume(stream: Stream, queue: Uint8ArrayList, state: Arrivals): void {
   pauseIfFull(stream, queue)
 }
 
-async function* drain(
+async function* yieldArrivals(
   stream: Stream,
   queue: Uint8ArrayList,
   state: Arrivals,
@@ -120,19 +122,19 @@ export async function send(
   onSent: () => void = () => undefined,
 ): Promise<void> {
   for await (const bytes of source) {
-    if (!stream.send(bytes)) await drained(stream, signal)
+    if (!stream.send(bytes)) await waitForDrain(stream, signal)
     onSent()
   }
 }
 
 /** Sends all chunks like {@link send}, and closes our end of the stream. */
-export async function sendAll(...all: Parameters<typeof send>): Promise<void> {
-  const [stream, , signal] = all
-  await send(...all)
+export async function sendAll(...sending: Parameters<typeof send>): Promise<void> {
+  const [stream, , signal] = sending
+  await send(...sending)
   await stream.close({ signal })
 }
 
-function drained(stream: Stream, signal: AbortSignal): Promise<void> {
+function waitForDrain(stream: Stream, signal: AbortSignal): Promise<void> {
   let onDrain = (): void => undefined
   let onClose = (_event: StreamCloseEvent): void => undefined
   const wait = new Promise<void>((resolve, reject) => {

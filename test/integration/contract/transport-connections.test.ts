@@ -11,7 +11,7 @@ import { mock } from 'node:test'
 // First: libp2p calls Promise.withResolvers, which Node 20 lacks.
 import '../../../network/hosts/polyfills.ts'
 import { tcp } from '@libp2p/tcp'
-import { gossipService } from '../../../network/gossip/gossip.ts'
+import { createGossipService } from '../../../network/gossip/gossip.ts'
 import { createLibp2pNode, type Libp2pNode } from '../../../network/hosts/libp2p-node.ts'
 import { createLibp2pTransport, type Libp2pOptions, type Libp2pTransport } from '../../../network/index.ts'
 import { SEEN_MS } from '../../../network/limits.ts'
@@ -47,7 +47,7 @@ describe('connections of a libp2p host', () => {
   }
   /** A peer of our network without our software above libp2p. */
   const raw = async (): Promise<Libp2pNode> => {
-    const gossip = gossipService(NETWORK_ID, 0, () => 0)
+    const gossip = createGossipService(NETWORK_ID, 0, () => 0)
     const options = { networkId: NETWORK_ID, privateKey: seed(), listen: LISTEN, isDenied: () => false }
     const node = await createLibp2pNode({ ...options, transports: [tcp()], gossip })
     stops.push(() => node.libp2p.stop())

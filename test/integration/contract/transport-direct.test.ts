@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { tcp } from '@libp2p/tcp'
 import { quorum } from '../../../consensus/index.ts'
 import { utf8 } from '../../../core/base/index.ts'
-import { createGossip, gossipService } from '../../../network/gossip/gossip.ts'
+import { createGossip, createGossipService } from '../../../network/gossip/gossip.ts'
 import { createHost } from '../../../network/hosts/libp2p-host.ts'
 import { type GossipValidators, peerNameOf, type Transport } from '../../../network/index.ts'
 import { topicName } from '../../../network/protocol-ids.ts'
@@ -48,7 +48,7 @@ async function aHost(index: number, validators: GossipValidators | undefined) {
   const options = { networkId, privateKey: keyOf(index), listen: ['/ip4/127.0.0.1/tcp/0'], bootstrap: [] }
   const host = await createHost(
     { ...options, gossip: true, ...(validators && { validators: () => validators }) },
-    { transports: [tcp()], gossip: { service: gossipService, over } },
+    { transports: [tcp()], gossip: { createService: createGossipService, createGossip: over } },
   )
   for (const topic of ['consensus', 'transactions'] as const) {
     host.subscribe(topic, async (_, payload) => {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import type { Connection, Stream, StreamMuxer } from '@libp2p/interface'
 import { tcp } from '@libp2p/tcp'
 import { multiaddr } from '@multiformats/multiaddr'
-import { gossipService } from '../../../network/gossip/gossip.ts'
+import { createGossipService } from '../../../network/gossip/gossip.ts'
 import {
   createLibp2pNode,
   type Libp2pNode,
@@ -54,7 +54,7 @@ async function raw(more: Partial<Libp2pNodeOptions> = {}): Promise<Libp2pNode> {
   return node
 }
 
-const gossiping = (): Promise<Libp2pNode> => raw({ gossip: gossipService(NETWORK_ID, 0, () => 0) })
+const gossiping = (): Promise<Libp2pNode> => raw({ gossip: createGossipService(NETWORK_ID, 0, () => 0) })
 
 async function join({ libp2p }: Libp2pNode, { transport }: Listener): Promise<Connection> {
   const connection = await libp2p.dial(multiaddr(transport.addresses()[0]!))

@@ -6,7 +6,7 @@ import type { Stream } from '@libp2p/interface'
 import { peerIdFromPrivateKey } from '@libp2p/peer-id'
 import { tcp } from '@libp2p/tcp'
 import { multiaddr } from '@multiformats/multiaddr'
-import { gossipService } from '../../../network/gossip/gossip.ts'
+import { createGossipService } from '../../../network/gossip/gossip.ts'
 import { createLibp2pNode, type Libp2pNode } from '../../../network/hosts/libp2p-node.ts'
 import {
   createLibp2pTransport,
@@ -66,7 +66,7 @@ describe('libp2p transport, among peers that keep to no rule', () => {
       privateKey: seed(),
       listen: LISTEN,
       transports: [tcp()],
-      gossip: gossipService(NETWORK_ID, 0, () => 0),
+      gossip: createGossipService(NETWORK_ID, 0, () => 0),
       isDenied: () => false,
     })
     stops.push(async () => node.libp2p.stop())
@@ -299,7 +299,7 @@ describe('libp2p transport, among peers that keep to no rule', () => {
       listen: [],
       transports: [tcp()],
       isDenied: () => false,
-      gossip: gossipService(NETWORK_ID, 0, () => 0),
+      gossip: createGossipService(NETWORK_ID, 0, () => 0),
     })
     const inside = pubsub as unknown as { msgIdToStrFn(id: Uint8Array): string }
     const lengths = [32, 33, 1 << 20].map((bytes) => inside.msgIdToStrFn(new Uint8Array(bytes)).length)

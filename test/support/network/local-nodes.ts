@@ -6,7 +6,7 @@ import {
   type Libp2pNode,
   type Libp2pNodeOptions,
 } from '../../../network/hosts/libp2p-node.ts'
-import { limitedWebSockets } from '../../../network/patches/web-sockets.ts'
+import { createLimitedWebSockets } from '../../../network/patches/web-sockets.ts'
 
 export const NETWORK_ID: Uint8Array = new Uint8Array(32).fill(7)
 export const LOOPBACK = '/ip4/127.0.0.1/tcp/0'
@@ -27,7 +27,7 @@ export function localNodes(
       networkId: NETWORK_ID,
       privateKey: new Uint8Array(32).fill(nodes.length + 1),
       listen: [],
-      transports: [tcp(), limitedWebSockets()],
+      transports: [tcp(), createLimitedWebSockets()],
       isDenied: () => false,
       ...common,
       ...options,

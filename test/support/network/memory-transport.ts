@@ -4,14 +4,18 @@
  * differently. So a test that controls the microtasks gets the same run each time.
  */
 import { concat, sha256Hex, utf8 } from '../../../core/base/index.ts'
-import { type CreateDeadline, deadlinesBy, type RestartableDeadline } from '../../../network/deadline.ts'
+import {
+  type CreateDeadline,
+  createDeadlineFactory,
+  type RestartableDeadline,
+} from '../../../network/deadline.ts'
 import { createFairScheduler } from '../../../network/fair-scheduler.ts'
 import { createValidationQueue, type ValidationQueue } from '../../../network/gossip/validation-queue.ts'
 import { BROKEN_FRAME_POINTS, REJECTED_MESSAGE_POINTS, SEEN_MS } from '../../../network/limits.ts'
 import { createPeerScores, type PeerScores } from '../../../network/peers/peer-scoring.ts'
 import { TOPIC_LIMITS } from '../../../network/protocol-limits.ts'
 import { createAdmission, type RequestAdmission, refuseBusy } from '../../../network/rpc/admission.ts'
-import { isProtocolViolation, readResponse, responseFrames } from '../../../network/rpc/response-frames.ts'
+import { encodeResponse, isProtocolViolation, readResponse } from '../../../network/rpc/response-frames.ts'
 import { monotonic, protocolLimits, type TransportTuning } from '../../../network/tuning.ts'
 import {
   type FairScheduler,
@@ -86,7 +90,7 @@ export class MemoryTransport implements Transport {
     this.#wires = wires
     this.#tuning = tuning
     this.#now = tuning.now ?? monotonic
-    this.#deadlines = deadlinesBy(tuning.setTimer)
+    this.#deadlines = createDeadlineFactory(tuning.setTimer)
     this.#scores = createPeerScores(this.#now, tuning.scores)
   }
 
@@ -213,7 +217,7 @@ export class MemoryTransport implements Transport {
     const handler = isAdmitted ? served.handler : refuseBusy
     try {
       yield* this.#within(this.#deadlines(limits.idleMs, 'request', gone), (deadline) =>
-        responseFrames(handler(from, request, deadline.signal), limits, deadline, () => undefined),
+        encodeResponse(handler(from, request, deadline.signal), limits, deadline, () => undefined),
       )
     } finally {
       if (isAdmitted) served.admission.leave(from)
@@ -268,7 +272,7 @@ export class MemoryTransport implements Transport {
     const queue = this.#queues.get(topic)
     if (queue === undefined || !this.#isNew(id)) return false
     const own = payload.slice()
-    queue.judge(from, own).then((verdict) => {
+    queue.validate(from, own).then((verdict) => {
       if (this.#state !== 'started') return
       if (verdict === 'accept') this.#spread(topic, own, id, from)
       if (verdict === 'reject') this.penalise(from, REJECTED_MESSAGE_POINTS, `rejected message on ${topic}`)

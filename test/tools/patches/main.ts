@@ -13,13 +13,13 @@ const WAIT_MS = 15_000
 
 /** What a function does in place of its patch. All others return their first argument. */
 const UNPATCHED: Readonly<Record<string, string>> = {
-  directDials: 'return { dial: (...all) => components.connectionManager.openConnection(...all) }',
+  createDirectDialer: 'return { dial: (...all) => components.connectionManager.openConnection(...all) }',
   forgetOnClockStep: 'return { start() {}, stop() {} }',
   validateDuplicates: 'return { noteAccepted: () => true, noteOwn() {} }',
-  paced:
-    'wires.set(connection, { isWaiting: () => false, spend() {}, unsentBytes: () => 0, establish() {} });' +
+  paceConnection:
+    'pacers.set(connection, { isWaiting: () => false, spend() {}, unsentBytes: () => 0, establish() {} });' +
     'return connection',
-  strictNoise: 'return noise()',
+  createStrictNoise: 'return noise()',
   withFrameLimits: 'wireOf(connection.stream).establish(() => {}); return create(connection)',
 }
 

@@ -2,7 +2,7 @@ import '../../../network/hosts/polyfills.ts'
 import { strict as assert } from 'node:assert'
 import { multiaddr } from '@multiformats/multiaddr'
 import { peerNameOf } from '../../../network/index.ts'
-import { dnsaddrResolvers } from '../../../network/peers/dnsaddr.ts'
+import { createDnsaddrResolvers } from '../../../network/peers/dnsaddr.ts'
 import { LOOPBACK, localNodes } from '../../support/network/local-nodes.ts'
 
 const KEY = new Uint8Array(32).fill(1)
@@ -15,7 +15,7 @@ describe('a name that lists addresses', () => {
   it('T32 leads to a listed address, and cannot make a node follow references', async () => {
     const validator = await start({ privateKey: KEY, listen: [LOOPBACK] })
     const asked: string[] = []
-    const resolvers = dnsaddrResolvers(async (name) => {
+    const resolvers = createDnsaddrResolvers(async (name) => {
       asked.push(name)
       const own = validator.libp2p.getMultiaddrs()[0]
       return [['x'], [`dnsaddr=/dnsaddr/other.test/p2p/${PEER}`], ['dnsaddr=', `${own}`]]
@@ -27,7 +27,7 @@ describe('a name that lists addresses', () => {
 
   it('T32 gets only 8 of them dialled', async () => {
     const records = Array.from({ length: 400 }, (_, i) => [`dnsaddr=/ip4/127.0.0.1/tcp/${i + 1}/p2p/${PEER}`])
-    const listed = await dnsaddrResolvers(async () => records).dnsaddr!.resolve(ADDRESS, {} as never)
+    const listed = await createDnsaddrResolvers(async () => records).dnsaddr!.resolve(ADDRESS, {} as never)
     assert.equal(listed.length, 8)
   })
 })

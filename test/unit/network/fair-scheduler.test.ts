@@ -33,7 +33,7 @@ function aHost() {
     /** Resolves to the time until the last validation result. */
     return async (from: string, count: number, costMs: number): Promise<number> => {
       const begunAt = time.ms
-      const judging = Array.from({ length: count }, () => queue.judge(from, Uint8Array.of(costMs)))
+      const judging = Array.from({ length: count }, () => queue.validate(from, Uint8Array.of(costMs)))
       assert.deepEqual(new Set(await Promise.all(judging)), new Set(['accept']))
       return time.ms - begunAt
     }

@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { tcp } from '@libp2p/tcp'
 import { multiaddr } from '@multiformats/multiaddr'
-import { createGossip, gossipService } from '../../../network/gossip/gossip.ts'
+import { createGossip, createGossipService } from '../../../network/gossip/gossip.ts'
 import { createHost } from '../../../network/hosts/libp2p-host.ts'
 import type { GossipTables } from '../../../network/patches/gossip-tables.ts'
 import { topicName } from '../../../network/protocol-ids.ts'
@@ -39,7 +39,7 @@ describe('the tables of gossip', () => {
     }
     const host = await createHost(
       { networkId: NETWORK_ID, privateKey: randomBytes(32), listen: [LOOPBACK], bootstrap: [], gossip: true },
-      { transports: [tcp()], gossip: { service: gossipService, over } },
+      { transports: [tcp()], gossip: { createService: createGossipService, createGossip: over } },
     )
     const heard: Uint8Array[] = []
     host.subscribe('consensus', async (_from, payload) => {

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { tcp } from '@libp2p/tcp'
-import { createGossip, gossipService } from '../../../network/gossip/gossip.ts'
+import { createGossip, createGossipService } from '../../../network/gossip/gossip.ts'
 import { createHost } from '../../../network/hosts/libp2p-host.ts'
 import { createLibp2pTransport } from '../../../network/index.ts'
 import { internalsOf } from '../../../network/patches/internals.ts'
@@ -41,7 +41,10 @@ describe("libp2p's private members", () => {
   it('keep a host from being created if one is missing', async () => {
     const over: typeof createGossip = (service, ...rest) =>
       createGossip(Object.assign(service, { idontwants: undefined }), ...rest)
-    const platform = { transports: [tcp()], gossip: { service: gossipService, over } }
+    const platform = {
+      transports: [tcp()],
+      gossip: { createService: createGossipService, createGossip: over },
+    }
     await assert.rejects(createHost(OPTIONS, platform), /needs gossipsub\.idontwants/)
   })
 

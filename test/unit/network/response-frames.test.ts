@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { createDeadline } from '../../../network/deadline.ts'
 import { MAX_DETAIL_BYTES, NetworkError, type ProtocolLimits } from '../../../network/index.ts'
-import { maxFrameBytes, readResponse, responseFrames } from '../../../network/rpc/response-frames.ts'
+import { encodeResponse, maxFrameBytes, readResponse } from '../../../network/rpc/response-frames.ts'
 
 const LIMITS: ProtocolLimits = {
   requestBytes: 10,
@@ -30,7 +30,7 @@ async function framesFor(
 ): Promise<Uint8Array[]> {
   const deadline = createDeadline(LIMITS.idleMs, 'answer')
   try {
-    return await collect(responseFrames(chunks, { ...LIMITS, ...limits }, deadline, onError))
+    return await collect(encodeResponse(chunks, { ...LIMITS, ...limits }, deadline, onError))
   } finally {
     deadline.stop()
   }

@@ -63,19 +63,22 @@ describe('the address book', () => {
   it('has the newest address of a peer first, each once', () => {
     const book = createAddressBook()
     for (const address of ['/1', '/2', '/1']) book.add('a', address)
-    assert.deepEqual(book.of('a'), ['/1', '/2'])
-    assert.deepEqual(book.of('b'), [])
+    assert.deepEqual(book.addressesOf('a'), ['/1', '/2'])
+    assert.deepEqual(book.addressesOf('b'), [])
   })
 
   it('T32 keeps so many addresses of a peer, and so many peers', () => {
     const book = createAddressBook(2)
     for (let i = 0; i <= MAX_ADDRESSES_PER_PEER; i++) book.add('a', `/${i}`)
-    assert.equal(book.of('a').length, MAX_ADDRESSES_PER_PEER)
-    assert.equal(book.of('a').includes('/0'), false)
+    assert.equal(book.addressesOf('a').length, MAX_ADDRESSES_PER_PEER)
+    assert.equal(book.addressesOf('a').includes('/0'), false)
     book.add('b', '/b')
     book.add('a', '/again')
     book.add('c', '/c')
-    assert.deepEqual([book.of('a').length > 0, book.of('b'), book.of('c')], [true, [], ['/c']])
+    assert.deepEqual(
+      [book.addressesOf('a').length > 0, book.addressesOf('b'), book.addressesOf('c')],
+      [true, [], ['/c']],
+    )
   })
 })
 

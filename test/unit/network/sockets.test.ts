@@ -7,7 +7,7 @@ import { EventEmitter, once } from 'node:events'
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 import { createNodeHost } from '../../../network/hosts/node-host.ts'
 import { createLibp2pTransport, NetworkError, peerNameOf } from '../../../network/index.ts'
-import { limitedWebSockets } from '../../../network/patches/web-sockets.ts'
+import { createLimitedWebSockets } from '../../../network/patches/web-sockets.ts'
 import { shareSockets } from '../../../network/peers/socket-limits.ts'
 import { LOOPBACK, localNodes } from '../../support/network/local-nodes.ts'
 
@@ -43,7 +43,7 @@ describe('an accepted socket', () => {
   })
 
   it('is closed at the port for WebSockets if only half a request comes', async () => {
-    const node = await start({ listen: [`${LOOPBACK}/ws`], transports: [limitedWebSockets(50)] })
+    const node = await start({ listen: [`${LOOPBACK}/ws`], transports: [createLimitedWebSockets(50)] })
     const port = Number(node.libp2p.getMultiaddrs()[0]!.getComponents()[1]!.value)
     const socket = connect({ host: '127.0.0.1', port })
     socket.write('G')

@@ -25,7 +25,7 @@ function aQueue(limits: Partial<TopicLimits> = {}) {
     undefined,
     atOnce,
   )
-  return { asked, overflows, judge: queue.judge }
+  return { asked, overflows, judge: queue.validate }
 }
 
 describe('the queue in front of a subscriber', () => {
@@ -105,8 +105,8 @@ describe('the queue in front of a subscriber', () => {
       () => undefined,
     )
     for (let i = 0; i < 3 * LIMITS.messages; i++) {
-      assert.equal(await failing.judge('a', bytes(1)), 'ignore')
-      assert.equal(await rejecting.judge('a', bytes(1)), 'ignore')
+      assert.equal(await failing.validate('a', bytes(1)), 'ignore')
+      assert.equal(await rejecting.validate('a', bytes(1)), 'ignore')
     }
   })
 })
@@ -120,7 +120,7 @@ describe('T32 a queue whose places some peers hold', () => {
     const asked: string[] = []
     const held: (() => void)[] = []
     const dropped: string[] = []
-    const { judge } = createValidationQueue(
+    const { validate: judge } = createValidationQueue(
       async (from) => {
         asked.push(from)
         if (from !== 'honest validator') await new Promise<void>((resolve) => held.push(resolve))

@@ -7,9 +7,9 @@ import { multiaddr } from '@multiformats/multiaddr'
 import { decode, encode } from 'it-length-prefixed'
 import { Uint8ArrayList } from 'uint8arraylist'
 import { STREAM_WINDOW_BYTES } from '../../../network/limits.ts'
-import { paced, pacerOf } from '../../../network/patches/connection-pacing.ts'
+import { paceConnection, pacerOf } from '../../../network/patches/connection-pacing.ts'
 import { networkTag } from '../../../network/protocol-ids.ts'
-import { bytesOf } from '../../../network/rpc/stream-bytes.ts'
+import { receiveBytes } from '../../../network/rpc/stream-bytes.ts'
 import { CONNECTIONS_PER_SLICE, SLICE_WORK } from '../../../network/wire-limits.ts'
 import { eventually } from '../../support/contract/transport-suite.ts'
 import { LOOPBACK, localNodes, NETWORK_ID } from '../../support/network/local-nodes.ts'
@@ -56,7 +56,7 @@ describe('a peer that sends small or empty frames', () => {
     const message = Uint8Array.from({ length: 10_000 }, (_, at) => at % 251)
     const frames = [...encode.single(message).subarray()].map((byte) => [...header(DATA, 0, id, 1), byte])
     theirs.muxer.send(Uint8Array.from(frames.flat()))
-    const { value } = await decode(bytesOf(streams[0]!, new AbortController().signal)).next()
+    const { value } = await decode(receiveBytes(streams[0]!, new AbortController().signal)).next()
     const pieces = [...(value as Uint8ArrayList)]
     assert.deepEqual(Buffer.concat(pieces), Buffer.from(message))
     assert.ok(pieces.length < 30, `${pieces.length} pieces`)
@@ -142,7 +142,7 @@ describe('a host with busy connections', () => {
         onData: () => undefined,
         send: () => true,
       }
-      pacerOf(paced(connection as unknown as MessageStream & typeof connection)).spend(SLICE_WORK)
+      pacerOf(paceConnection(connection as unknown as MessageStream & typeof connection)).spend(SLICE_WORK)
     }
     await eventually('all turns', () => resumed.length === hosts.length)
     assert.equal(resumed.indexOf('192.0.2.2'), 1)

@@ -11,7 +11,7 @@ import { nameKey } from '../../../../apps/office/reading/voters/names.ts'
 import { isDated, isTotal } from '../../../../apps/office/reading/voters/proposal/notes.ts'
 import { readHolders } from '../../../../apps/office/register/codes/credentials-file.ts'
 import { normalised, utf8 } from '../../../../core/base/index.ts'
-import { framesIn } from '../../../../network/http/frames.ts'
+import { splitFrames } from '../../../../network/http/frames.ts'
 
 function odsOf(sheets: number, rows: number, cells: string): ReturnType<typeof readWorkbook> {
   const sheet = `<table><table-row table:number-rows-repeated="${rows}">${cells}</table-row></table>`
@@ -62,6 +62,6 @@ describe('the limits of readers: a party that chooses a size', () => {
       yield Uint8Array.of(0, 3, 0, 0)
       for (let i = 0; i < 3 << 16; i++) yield Uint8Array.of(1)
     }
-    assert.equal((await framesIn(pieces(), 1 << 20).next()).value?.length, 3 << 16)
+    assert.equal((await splitFrames(pieces(), 1 << 20).next()).value?.length, 3 << 16)
   })
 })

@@ -50,15 +50,15 @@ export {
   verifyAgainstCheckpoint,
 } from './light/checkpoint.ts'
 export { checkpointFile, parseCheckpoint } from './light/checkpoint-file.ts'
-export { forkFile, verifyForkFile } from './light/fork-file.ts'
+export { encodeForkFile, verifyForkFile } from './light/fork-file.ts'
 export {
   type Checkpoint,
-  certifiedHead,
   changesValidatorSet,
+  decodeSentLightBlock,
+  decodeSignedHead,
+  encodeSignedHead,
   type LightBlock,
-  lightBlockOf,
   type SignedHead,
-  signedHead,
   type TrustedHead,
 } from './light/light-block.ts'
 export { ReachedHeights } from './light/reached-heights.ts'

@@ -7,7 +7,7 @@
  * That search ends at the floor of the checkpoint: a peer that differs there or below has lied, and proves no
  * fork.
  */
-import { type CodedError, equalBytes, ok, type Result, refuse } from '../../core/base/index.ts'
+import { assert, type CodedError, equalBytes, ok, type Result, refuse } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
 import type { ClientOptions } from '../connection/options.ts'
 import { LIGHT_TIMEOUT_MS } from '../limits.ts'
@@ -30,10 +30,11 @@ import {
   verifyHeaderCommit,
 } from './verify-header.ts'
 import {
+  decodeLightTrace,
   type LightBlockProvider,
   type LightTrace,
+  lastBlockOf,
   lightBlockQuery,
-  lightBlocksOf,
   verifySkipping,
 } from './verify-skipping.ts'
 
@@ -86,27 +87,32 @@ export class AncestryVerifier {
     const { header } = signed
     if (!equalBytes(header.networkId, trust.networkId))
       return refuse('wrong-network', 'a head of another network')
-    const fit = verifyAgainstCheckpoint(trust, signed)
-    if (!fit.ok) return fit
+
+    const fitsCheckpoint = verifyAgainstCheckpoint(trust, signed)
+    if (!fitsCheckpoint.ok) return fitsCheckpoint
+
     const keys = this.#store.keysOf(header.validatorsRoot)
     if (keys !== undefined) {
       const whole = { ...signed, validators: keys }
-      const step = this.#step(whole)
+      const step = this.#verifyDirectly(whole)
       if (step !== undefined) return step.ok ? ok(whole) : step
     }
-    const from = await this.#sharedBelow(header.height, peer)
-    const path = from.ok ? await this.#pathTo(signed, from.value, peer) : from
+
+    const from = await this.#findLastSharedBelow(header.height, peer)
+    const path = from.ok ? await this.#fetchPathTo(signed, from.value, peer) : from
     if (!path.ok) return path
-    const whole = { ...signed, validators: path.value.at(-1)!.validators }
-    const own = verifyHeaderCommit(whole, trust.networkId)
-    if (!own.ok) return own
+
+    const whole = { ...signed, validators: lastBlockOf(path.value).validators }
+    const commit = verifyHeaderCommit(whole, trust.networkId)
+    if (!commit.ok) return commit
+
     for (const block of path.value) this.#sources.set(block, peer)
-    await this.keep(path.value)
+    await this.storePath(path.value)
     return ok(whole)
   }
 
   /** Verifies a peer's response to a request for the blocks above the newest trusted head. */
-  climbFrom(
+  verifyFrom(
     trusted: TrustedHead,
     response: LightTrace,
     peer: PeerName,
@@ -122,23 +128,23 @@ export class AncestryVerifier {
   }
 
   /** Verifies the path to `target` from a trusted block below it. */
-  async climbTo(
+  async verifyPathTo(
     target: LightBlock,
     peer: PeerName,
     signal?: AbortSignal,
   ): Promise<Result<LightTrace, CodedError>> {
-    const fit = verifyAgainstCheckpoint(this.#options.trust, target)
-    const step = fit.ok ? this.#step(target) : fit
+    const fitsCheckpoint = verifyAgainstCheckpoint(this.#options.trust, target)
+    const step = fitsCheckpoint.ok ? this.#verifyDirectly(target) : fitsCheckpoint
     if (step !== undefined) return step.ok ? ok([target]) : step
-    const from = await this.#sharedBelow(target.header.height, peer, signal)
-    return from.ok ? this.#pathTo(target, from.value, peer, signal) : from
+    const from = await this.#findLastSharedBelow(target.header.height, peer, signal)
+    return from.ok ? this.#fetchPathTo(target, from.value, peer, signal) : from
   }
 
   /**
    * Verifies a header directly from the highest trusted block below it. Returns undefined if the header does
    * not follow from that block, but might follow from another.
    */
-  #step(head: SignedHeader): Result<void, LightRejection> | undefined {
+  #verifyDirectly(head: SignedHeader): Result<void, LightRejection> | undefined {
     const from = this.#store.below(head.header.height)
     const step = verifyHeader(from, head, this.#pastTiming(), this.#overlap)
     if (step.ok || step.error.code === 'upgrade-needed' || step.error.code === 'from-the-future') return step
@@ -151,7 +157,7 @@ export class AncestryVerifier {
    * Returns the last trusted block below `height` that is on the peer's chain. If the peer has another block
    * in place of the next stored one, verifies the peer's block, stores the fork, and refuses.
    */
-  async #sharedBelow(
+  async #findLastSharedBelow(
     height: number,
     peer: PeerName,
     signal?: AbortSignal,
@@ -160,10 +166,12 @@ export class AncestryVerifier {
     const stored = this.#store.blocks().filter(({ header }) => header.height > shared.height)
     const lower = stored.filter(({ header }) => header.height < height)
     let fork: ForkEvidence | undefined
+
     // The highest block is nearly always shared. If not, bisect, because a forger can fill the store.
     for (let low = 0, high = lower.length, at = high - 1; low < high; at = (low + high) >> 1) {
-      const first = lower[at]!
-      const second = await this.#blockAt(peer, first.header.height, signal)
+      const first = lower[at]
+      assert(first !== undefined, 'the search stays within the list')
+      const second = await this.#fetchBlockAt(peer, first.header.height, signal)
       if (!second.ok) return second
       if (second.value.id === first.id) {
         shared = trustedFrom(first)
@@ -173,15 +181,16 @@ export class AncestryVerifier {
         high = at
       }
     }
+
     if (fork === undefined) return ok(shared)
-    const path = await this.#pathTo(fork.second, shared, peer, signal)
+    const path = await this.#fetchPathTo(fork.second, shared, peer, signal)
     if (!path.ok) return path
-    await this.#store.addFork({ ...fork, second: path.value.at(-1)! })
+    await this.#store.addFork({ ...fork, second: lastBlockOf(path.value) })
     return refuse('not-adjacent', `is on the other side of a fork at height ${fork.first.header.height}`)
   }
 
   /** Asks a peer for the light blocks that lead from a trusted block to `head`, and verifies them. */
-  async #pathTo(
+  async #fetchPathTo(
     { header, id }: SignedHead,
     from: TrustedHead,
     peer: PeerName,
@@ -189,41 +198,42 @@ export class AncestryVerifier {
   ): Promise<Result<LightTrace, CodedError>> {
     const provider = this.providerFor(peer, signal)
     const request = { from: from.height, to: header.height }
-    const response = lightBlocksOf(await provider(request), request)
+    const response = decodeLightTrace(await provider(request), request)
     if (!response.ok) return response
+
     const path = await verifySkipping(from, response.value, provider, this.#pastTiming(), this.#overlap)
-    return !path.ok || path.value.at(-1)!.id === id ? path : TWO_HEADS
+    return !path.ok || lastBlockOf(path.value).id === id ? path : TWO_HEADS
   }
 
   /** Fetches a peer's block at the height of `known`, and verifies the block if it differs from `known`. */
-  async show(peer: PeerName, known: SignedHeader): Promise<Result<SignedHeader, CodedError>> {
-    const target = await this.#blockAt(peer, known.header.height)
+  async fetchHeaderLike(peer: PeerName, known: SignedHeader): Promise<Result<SignedHeader, CodedError>> {
+    const target = await this.#fetchBlockAt(peer, known.header.height)
     if (!target.ok) return target
     if (target.value.id === known.id) return ok(known)
-    const path = await this.climbTo(target.value, peer)
+    const path = await this.verifyPathTo(target.value, peer)
     return path.ok ? target : path
   }
 
   /** Verifies a peer's head from a lower verified header that the peer has shown. */
-  async link(
+  async verifyDescent(
     peer: PeerName,
     lower: SignedHeader,
     higher: SignedHeader,
   ): Promise<Result<LightTrace, CodedError>> {
-    const from = await this.#blockAt(peer, lower.header.height)
+    const from = await this.#fetchBlockAt(peer, lower.header.height)
     if (!from.ok) return from
-    return from.value.id === lower.id ? this.#pathTo(higher, trustedFrom(from.value), peer) : TWO_HEADS
+    return from.value.id === lower.id ? this.#fetchPathTo(higher, trustedFrom(from.value), peer) : TWO_HEADS
   }
 
   /** Asks a peer for its light block at a height. Verifies nothing. */
-  async #blockAt(
+  async #fetchBlockAt(
     peer: PeerName,
     to: number,
     signal?: AbortSignal,
   ): Promise<Result<LightBlock, LightRejection>> {
     const request = { from: to - 1, to }
-    const response = lightBlocksOf(await this.providerFor(peer, signal)(request), request)
-    return response.ok ? ok(response.value.at(-1)!) : response
+    const response = decodeLightTrace(await this.providerFor(peer, signal)(request), request)
+    return response.ok ? ok(lastBlockOf(response.value)) : response
   }
 
   /**
@@ -238,22 +248,23 @@ export class AncestryVerifier {
       const limited = anySignal(anySignal(ended.signal, deadline), signal)
       const query = { ...lightBlockQuery(request, limited), timeoutMs: undefined }
       const chunks = await this.#peers.collect(peer, query).finally(() => ended.abort())
-      this.count(chunks)
+      this.addCost(chunks)
       return chunks
     }
   }
 
   /** Adds a response to {@link cost}. */
-  count(chunks: readonly Uint8Array[]): void {
+  addCost(chunks: readonly Uint8Array[]): void {
     this.cost.requests++
     for (const { length } of chunks) this.cost.bytes += length
   }
 
   /** Stores a verified path. If one of its blocks contradicts a trusted block, stores the fork instead. */
-  async keep(path: LightTrace): Promise<void> {
+  async storePath(path: LightTrace): Promise<void> {
     const store = this.#store
     // The proof of a fork is checked against the stored blocks, so they must stay as they are.
     if (store.fork() !== undefined) return
+
     for (const block of path) {
       const known = store.at(block.header.height)
       if (known !== undefined && known.id !== block.id) return store.addFork({ first: known, second: block })
@@ -262,7 +273,7 @@ export class AncestryVerifier {
   }
 
   /** Returns the stored blocks above a verified block that the store cannot link to it. */
-  #unlinked(lower: LightBlock): readonly LightBlock[] {
+  #findUnlinked(lower: LightBlock): readonly LightBlock[] {
     const unlinked: LightBlock[] = []
     let from = lower
     for (const block of this.#store.blocks()) {
@@ -275,18 +286,18 @@ export class AncestryVerifier {
 
   /** Whether the stored head follows from a verified block, or is not above it. */
   leadsToHead(lower: LightBlock): boolean {
-    return this.#unlinked(lower).at(-1)?.id !== this.#store.newest().blockId
+    return this.#findUnlinked(lower).at(-1)?.id !== this.#store.newest().blockId
   }
 
   /**
    * Removes the blocks that a peer brought and that do not follow from `lower`. All others stay, because a
    * peer could otherwise roll the client back by failing a comparison on purpose.
    */
-  async retract(peer: PeerName, lower: SignedHeader): Promise<void> {
+  async retractBlocks(peer: PeerName, lower: SignedHeader): Promise<void> {
     const store = this.#store
     if (store.fork() !== undefined) return
     const nextValidators = store.keysOf(lower.header.nextValidatorsRoot) ?? lower.validators
-    const unlinked = this.#unlinked({ ...lower, nextValidators })
+    const unlinked = this.#findUnlinked({ ...lower, nextValidators })
     await store.remove(unlinked.filter((block) => this.#sources.get(block) === peer))
   }
 }

@@ -19,7 +19,7 @@ import { decodeLightBlock, encodeLightBlock, MAX_VALIDATOR_KEYS } from '../../ne
 import { CHECKPOINT_BYTES_MAX, CHECKPOINT_CHANGES_MAX, LIGHT_RESPONSE_BYTES_MAX } from '../limits.ts'
 import type { TrustRoot } from '../types.ts'
 import { type CheckpointRejection, verifyChanges } from './checkpoint.ts'
-import { type Checkpoint, type LightBlock, lightBlockOf, sentLightBlock } from './light-block.ts'
+import { type Checkpoint, decodeSentLightBlock, type LightBlock, toSentLightBlock } from './light-block.ts'
 
 /** The characters of a multiaddr that a client could dial. */
 const ADDRESS = /^[\w./:%-]+$/
@@ -41,8 +41,8 @@ export function checkpointFile(networkId: Uint8Array, { changes, addresses }: Ch
     psephos: 'checkpoint',
     version: 1,
     network: networkId,
-    changes: changes.map((block) => encodeLightBlock(sentLightBlock(block))),
-    addresses: addresses.map((own) => own.filter((address) => ADDRESS.test(address))),
+    changes: changes.map((block) => encodeLightBlock(toSentLightBlock(block))),
+    addresses: addresses.map((ofValidator) => ofValidator.filter((address) => ADDRESS.test(address))),
   })
   return utf8(`${json}\n`)
 }
@@ -52,23 +52,26 @@ export function parseCheckpoint(
   bytes: Uint8Array,
   { genesis, networkId }: TrustRoot,
 ): Result<Checkpoint, CheckpointRejection> {
-  const invalid = (detail: string): Result<never, CheckpointRejection> => refuse('checkpoint-invalid', detail)
+  const refuseInvalid = (detail: string): Result<never, CheckpointRejection> =>
+    refuse('checkpoint-invalid', detail)
   if (bytes.length > CHECKPOINT_BYTES_MAX)
-    return invalid(`${bytes.length} bytes, at most ${CHECKPOINT_BYTES_MAX}`)
+    return refuseInvalid(`${bytes.length} bytes, at most ${CHECKPOINT_BYTES_MAX}`)
   const file = decodeJson(FILE, (fromUtf8(bytes) ?? '').trim(), CHECKPOINT_BYTES_MAX)
-  if (!file.ok) return invalid(`this is not a complete checkpoint: ${file.error.detail}`)
+  if (!file.ok) return refuseInvalid(`this is not a complete checkpoint: ${file.error.detail}`)
   const { network, addresses } = file.value
   if (!equalBytes(network, networkId))
-    return invalid(`the checkpoint is of network ${toHex(network)}, the genesis file of another`)
+    return refuseInvalid(`the checkpoint is of network ${toHex(network)}, the genesis file of another`)
+
   const blocks: LightBlock[] = []
   for (const encoded of file.value.changes) {
     const sent = decodeLightBlock(encoded)
-    const block = sent.ok ? lightBlockOf(sent.value) : sent
-    if (!block.ok) return invalid(block.error.detail)
+    const block = sent.ok ? decodeSentLightBlock(sent.value) : sent
+    if (!block.ok) return refuseInvalid(block.error.detail)
     blocks.push(block.value)
   }
+
   if (addresses.length > (blocks.at(-1)?.nextValidators.length ?? 0))
-    return invalid('the checkpoint has more lists of addresses than new validators')
+    return refuseInvalid('the checkpoint has more lists of addresses than new validators')
   const changes = verifyChanges({ genesis, networkId }, blocks)
   return changes.ok ? ok({ changes: changes.value, addresses }) : changes
 }

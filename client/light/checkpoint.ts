@@ -57,6 +57,7 @@ export function verifyChanges(
   const changes = [...(trust.checkpoint?.changes ?? []), ...added]
   if (changes.length > CHECKPOINT_CHANGES_MAX)
     return refuse('checkpoint-invalid', `${changes.length} changes, at most ${CHECKPOINT_CHANGES_MAX}`)
+
   let from = trustedStart(trust)
   for (const block of added) {
     const { height, validatorsRoot } = block.header
@@ -65,6 +66,7 @@ export function verifyChanges(
         'checkpoint-invalid',
         `block ${height} is not the next change after height ${from.height}`,
       )
+
     const step = verifyHeader(from, block, undefined, 'quorum')
     if (!step.ok) return refuse('checkpoint-invalid', `block ${height}: ${step.error.detail}`)
     from = trustedFrom(block)
@@ -73,24 +75,27 @@ export function verifyChanges(
 }
 
 /** A checkpoint, of which only the block ids are needed. */
-interface Ids {
+interface CheckpointIds {
   readonly changes: readonly Pick<LightBlock, 'id'>[]
 }
 
 /** Counts the changes with which two checkpoints both begin. */
-export function sharedChanges(one: Ids, other: Ids): number {
-  const differs = one.changes.findIndex(({ id }, index) => id !== other.changes[index]?.id)
-  return differs === -1 ? one.changes.length : differs
+export function countSharedChanges(first: CheckpointIds, second: CheckpointIds): number {
+  const differs = first.changes.findIndex(({ id }, index) => id !== second.changes[index]?.id)
+  return differs === -1 ? first.changes.length : differs
 }
 
 /**
  * Says how one checkpoint relates to another. It is `older` or `newer` if one of the two begins with all
  * changes of the other. Signatures and addresses do not count, because they differ between honest nodes.
  */
-export function compareCheckpoints(one: Ids, other: Ids): 'same' | 'older' | 'newer' | 'conflicting' {
-  const shared = sharedChanges(one, other)
-  if (shared < one.changes.length) return shared < other.changes.length ? 'conflicting' : 'newer'
-  return shared < other.changes.length ? 'older' : 'same'
+export function compareCheckpoints(
+  first: CheckpointIds,
+  second: CheckpointIds,
+): 'same' | 'older' | 'newer' | 'conflicting' {
+  const shared = countSharedChanges(first, second)
+  if (shared < first.changes.length) return shared < second.changes.length ? 'conflicting' : 'newer'
+  return shared < second.changes.length ? 'older' : 'same'
 }
 
 /**

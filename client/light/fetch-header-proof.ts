@@ -13,7 +13,13 @@ import type { TrustRoot } from '../types.ts'
 import { trustedStart } from './checkpoint.ts'
 import type { SignedHead } from './light-block.ts'
 import { buildHeaderProof, type HeaderProof, trimToQuorum, verifySequential } from './verify-sequential.ts'
-import { type LightBlockProvider, lightBlockQuery, lightBlocksOf, verifySkipping } from './verify-skipping.ts'
+import {
+  decodeLightTrace,
+  type LightBlockProvider,
+  lastBlockOf,
+  lightBlockQuery,
+  verifySkipping,
+} from './verify-skipping.ts'
 
 /**
  * Returns `stored` if it leads from the genesis to the head. Otherwise asks peers for a `HeaderProof` that
@@ -24,33 +30,37 @@ export async function fetchHeaderProof(
   stored: HeaderProof,
   trust: TrustRoot,
   peers: Pick<PeerSet, 'query'>,
-  asks: (peer: PeerName) => LightBlockProvider,
+  providerFor: (peer: PeerName) => LightBlockProvider,
 ): Promise<Result<HeaderProof, ClientError>> {
-  const arrives = (headerProof: HeaderProof): boolean =>
+  const leadsToHead = (headerProof: HeaderProof): boolean =>
     headerProof.path.length <= STORED_ENDS_MAX &&
     verifySequential(headerProof, trimToQuorum(head, headerProof, trust), trust).ok
-  if (arrives(stored)) return ok(stored)
+  if (leadsToHead(stored)) return ok(stored)
+
   const start = trustedStart(trust)
   const given = trust.checkpoint?.changes ?? []
   const request = { from: start.height, to: head.header.height }
   const query: PeerQuery<HeaderProof> = {
     ...lightBlockQuery(request),
     check: async (chunks, peer) => {
-      const response = lightBlocksOf(chunks, request)
-      const path = response.ok ? await verifySkipping(start, response.value, asks(peer)) : response
+      const response = decodeLightTrace(chunks, request)
+      const path = response.ok ? await verifySkipping(start, response.value, providerFor(peer)) : response
       if (!path.ok) return path
+
       const headerProof = buildHeaderProof(
         [...given, ...path.value.slice(0, -1)],
         head,
-        path.value.at(-1)!.validators,
+        lastBlockOf(path.value).validators,
         trust,
       )
       // The peer has not lied, so throw instead of returning a refusal. The peer is then treated as if it had
       // not answered, and may be asked again.
-      if (!arrives(headerProof)) throw new Error('shows no way from the genesis that can be verified offline')
+      if (!leadsToHead(headerProof))
+        throw new Error('shows no way from the genesis that can be verified offline')
       return ok(headerProof)
     },
   }
+
   const found = await peers.query(query, 1)
   const [first] = found.answers
   return first === undefined ? { ok: false, error: noResponseError(found) } : ok(first.value)

@@ -25,10 +25,10 @@ import type { LightStore } from './trusted-store.ts'
 export interface ForkDetector {
   /**
    * Compares a peer's verified head with other peers' heads, and stores any fork found. Returns a refusal if
-   * the peer lies, and rejects if the peer is silent. If `asks` is false, compares only heads at the same
+   * the peer lies, and rejects if the peer is silent. If `mayAsk` is false, compares only heads at the same
    * height, and sends no requests.
    */
-  hold(head: SignedHeader, peer: PeerName, asks?: boolean): Promise<Result<void, CodedError>>
+  crossCheck(head: SignedHeader, peer: PeerName, mayAsk?: boolean): Promise<Result<void, CodedError>>
   /**
    * Rejects if other peers show a different certified block in place of an old one, and none shows the same.
    */
@@ -36,14 +36,14 @@ export interface ForkDetector {
   /** Asks a peer for its block at the height of `known`, and compares that block with `known`. */
   compare(known: SignedHeader, peer: PeerName): Promise<Result<void, CodedError>>
   /** Returns the peers whose heads are compared with new ones, if these heads are from `time` or later. */
-  since(time: number): readonly PeerName[]
+  witnessesSince(time: number): readonly PeerName[]
   /** Returns the peer whose head is above those of all others, if there is one. */
-  furthest(): PeerName | undefined
+  furthestPeer(): PeerName | undefined
   /** Returns the time of the newest verified head. */
-  latest(): number
+  latestTime(): number
 }
 
-interface Seen {
+interface SeenHead {
   readonly head: SignedHeader
   readonly peer: PeerName
 }
@@ -51,24 +51,28 @@ interface Seen {
 /** The requests that a comparison needs. They reject if the peer does not answer. */
 interface Requests {
   /** Returns a peer's verified header at the height of `known`. */
-  show(peer: PeerName, known: SignedHeader): Promise<Result<SignedHeader, CodedError>>
+  fetchHeaderLike(peer: PeerName, known: SignedHeader): Promise<Result<SignedHeader, CodedError>>
   /** Verifies `higher` from `lower`. */
-  link(peer: PeerName, lower: SignedHeader, higher: SignedHeader): Promise<Result<unknown, CodedError>>
+  verifyDescent(
+    peer: PeerName,
+    lower: SignedHeader,
+    higher: SignedHeader,
+  ): Promise<Result<unknown, CodedError>>
   /**
    * Takes back the stored blocks of a peer that lied or was silent when its head was compared with `lower`.
    */
-  retract(peer: PeerName, lower: SignedHeader): Promise<void>
+  retractBlocks(peer: PeerName, lower: SignedHeader): Promise<void>
 }
 
 /** Creates the object that compares peers' heads. */
 export function createForkDetector(
   store: LightStore,
-  peers: Pick<PeerSet, 'ban' | 'discardResponse' | 'promptly'>,
+  peers: Pick<PeerSet, 'ban' | 'discardResponse' | 'awaitPromptly'>,
   requests: Requests,
   isFreshHead: (head: SignedHeader) => boolean,
 ): ForkDetector {
   /** The first head that was seen at each height. When the map is full, the lowest height is dropped. */
-  const seen = new Map<number, Seen>()
+  const seen = new Map<number, SeenHead>()
   /** The highest head of each peer. */
   const newest = new Map<PeerName, SignedHeader>()
   /**
@@ -76,10 +80,12 @@ export function createForkDetector(
    * not asked for the same block twice.
    */
   const shown = new Set<string>()
-  let latest = 0
-  const remember = (head: SignedHeader, peer: PeerName): void => {
-    latest = Math.max(latest, head.header.time)
-    if (shown.size >= CACHED_HEADS_MAX) shown.delete(shown.values().next().value!)
+  let latestTime = 0
+
+  const noteShown = (head: SignedHeader, peer: PeerName): void => {
+    latestTime = Math.max(latestTime, head.header.time)
+    const [oldest = ''] = shown
+    if (shown.size >= CACHED_HEADS_MAX) shown.delete(oldest)
     shown.add(`${peer} ${head.id}`)
   }
 
@@ -87,7 +93,7 @@ export function createForkDetector(
    * Remembers a verified header. If a different header is already known at the same height, stores the fork
    * and returns true.
    */
-  const note = async (head: SignedHeader, peer: PeerName): Promise<boolean> => {
+  const detectFork = async (head: SignedHeader, peer: PeerName): Promise<boolean> => {
     const { height } = head.header
     const stored = store.at(height)
     const earlier = seen.get(height) ?? (stored && { head: stored, peer: 'the store' })
@@ -96,6 +102,7 @@ export function createForkDetector(
       seen.set(height, { head, peer })
       return false
     }
+
     if (earlier.head.id === head.id) return false
     await store.addFork({ first: earlier.head, second: head, shownBy: [earlier.peer, peer] })
     return true
@@ -103,12 +110,13 @@ export function createForkDetector(
 
   const compare = async (known: SignedHeader, peer: PeerName): Promise<Result<void, CodedError>> => {
     if (shown.has(`${peer} ${known.id}`)) return ok(undefined)
-    const response = await requests.show(peer, known)
+    const response = await requests.fetchHeaderLike(peer, known)
     if (!response.ok) return response
-    remember(response.value, peer)
+
+    noteShown(response.value, peer)
     if (response.value.id !== known.id) {
-      await note(known, 'what is known')
-      await note(response.value, peer)
+      await detectFork(known, 'what is known')
+      await detectFork(response.value, peer)
     }
     return ok(undefined)
   }
@@ -117,14 +125,15 @@ export function createForkDetector(
   const linked = new LruMap<true>(CACHED_HEADS_MAX)
   const verifyDescent = async (
     lower: SignedHeader,
-    { head, peer }: Seen,
+    { head, peer }: SeenHead,
   ): Promise<Result<void, CodedError>> => {
     const same = await compare(lower, peer)
     if (!same.ok || store.fork() !== undefined) return same
+
     const announced = lower.header.nextValidatorsRoot
     const name = `${toHex(announced)} ${head.id}`
     if (equalBytes(announced, head.header.validatorsRoot) || linked.get(name)) return same
-    const path = await requests.link(peer, lower, head)
+    const path = await requests.verifyDescent(peer, lower, head)
     if (!path.ok) return path
     linked.set(name, true)
     return same
@@ -132,18 +141,18 @@ export function createForkDetector(
 
   const running = new Map<string, Promise<Result<void, CodedError>>>()
   /** Checks that a peer's head descends from `lower`. Reads that run at the same time share the check. */
-  const descends = (lower: SignedHeader, higher: Seen): Promise<Result<void, CodedError>> => {
+  const verifyDescentOnce = (lower: SignedHeader, higher: SeenHead): Promise<Result<void, CodedError>> => {
     const name = `${higher.peer} ${lower.id} ${higher.head.id}`
     const check =
       running.get(name) ??
       verifyDescent(lower, higher)
         .then(
           async (same) => {
-            if (!same.ok) await requests.retract(higher.peer, lower)
+            if (!same.ok) await requests.retractBlocks(higher.peer, lower)
             return same
           },
           async (error: unknown) => {
-            await requests.retract(higher.peer, lower)
+            await requests.retractBlocks(higher.peer, lower)
             throw error
           },
         )
@@ -153,22 +162,23 @@ export function createForkDetector(
   }
 
   /** Returns the heads that other peers have shown, the highest first. */
-  const othersThan = (peer: PeerName): readonly Seen[] =>
+  const headsOfOthers = (peer: PeerName): readonly SeenHead[] =>
     [...newest]
       .filter(([name]) => name !== peer)
-      .map(([name, head]): Seen => ({ head, peer: name }))
+      .map(([name, head]): SeenHead => ({ head, peer: name }))
       .sort((a, b) => b.head.header.height - a.head.header.height)
 
   /**
    * Whether another peer shows that its higher head descends from `head`. If not, its responses do not count.
    */
-  const confirms = async (other: Seen, head: SignedHeader): Promise<boolean> => {
+  const isConfirmedBy = async (other: SeenHead, head: SignedHeader): Promise<boolean> => {
     const { height } = head.header
     const detail = `has a block of height ${other.head.header.height} and does not show that of ${height}`
     const isFresh = isFreshHead(head)
-    const comparison = descends(head, other)
+    const comparison = verifyDescentOnce(head, other)
+
     try {
-      const same = await peers.promptly(comparison).catch(async (error: unknown) => {
+      const same = await peers.awaitPromptly(comparison).catch(async (error: unknown) => {
         if (isFresh) throw error
         // This peer's head is old, so keep waiting for the other peer, which has a higher head. That higher
         // head could be on a forged chain, so the other peer's responses do not count until it sends its
@@ -182,8 +192,9 @@ export function createForkDetector(
       peers.ban(other.peer, same.error.detail)
     } catch {
       peers.discardResponse(other.peer, detail)
-      await requests.retract(other.peer, head)
+      await requests.retractBlocks(other.peer, head)
     }
+
     // Forget the other peer's head until it shows one again, so that it delays the client only once.
     newest.delete(other.peer)
     return false
@@ -192,47 +203,57 @@ export function createForkDetector(
   /**
    * Checks the other peers' heads from the highest down to this one. Returns true at the first that agrees.
    */
-  const sift = async ({ head, peer }: Seen): Promise<boolean> => {
-    for (const other of othersThan(peer)) {
+  const findAgreement = async ({ head, peer }: SeenHead): Promise<boolean> => {
+    for (const other of headsOfOthers(peer)) {
       const lead = other.head.header.height - head.header.height
-      if (lead === 0 || (lead > 0 && (await confirms(other, head)))) return true
+      if (lead === 0 || (lead > 0 && (await isConfirmedBy(other, head)))) return true
     }
     return false
   }
 
-  const hold = async (head: SignedHeader, peer: PeerName, asks = true): Promise<Result<void, CodedError>> => {
+  const crossCheck = async (
+    head: SignedHeader,
+    peer: PeerName,
+    mayAsk = true,
+  ): Promise<Result<void, CodedError>> => {
     const { height } = head.header
-    remember(head, peer)
-    const own = newest.get(peer)
-    if (own === undefined || own.header.height < height) {
+    noteShown(head, peer)
+
+    const previous = newest.get(peer)
+    if (previous === undefined || previous.header.height < height) {
       newest.delete(peer)
-      if (newest.size >= ADDRESSES_MAX) newest.delete(newest.keys().next().value!)
+      const [oldest = ''] = newest.keys()
+      if (newest.size >= ADDRESSES_MAX) newest.delete(oldest)
       newest.set(peer, head)
     }
-    if ((await note(head, peer)) || !asks) return ok(undefined)
-    const isHighest = othersThan(peer).every((one) => one.head.header.height < height)
-    if (!isHighest && (await sift({ head, peer }))) return ok(undefined)
-    const lower = othersThan(peer).find((one) => one.head.header.height < height)
+
+    if ((await detectFork(head, peer)) || !mayAsk) return ok(undefined)
+    const isHighest = headsOfOthers(peer).every((other) => other.head.header.height < height)
+    if (!isHighest && (await findAgreement({ head, peer }))) return ok(undefined)
+
+    const lower = headsOfOthers(peer).find((other) => other.head.header.height < height)
     if (lower === undefined) return ok(undefined)
     let same: Result<void, CodedError> | undefined
     try {
-      same = await descends(lower.head, { head, peer })
+      same = await verifyDescentOnce(lower.head, { head, peer })
       return same
     } finally {
       if (!same?.ok) {
         newest.delete(peer)
         // Meanwhile, other heads may have passed because they agree with this one.
-        await sift(lower)
+        await findAgreement(lower)
       }
     }
   }
 
   const requireUndisputed = async (old: SignedHeader, peer: PeerName): Promise<void> => {
     let disputing: PeerName | undefined
-    for (const other of othersThan(peer)) {
+    for (const other of headsOfOthers(peer)) {
       if (shown.has(`${other.peer} ${old.id}`)) return
-      const response = await peers.promptly(requests.show(other.peer, old)).catch(() => undefined)
-      if (response?.ok && response.value.id === old.id) return remember(old, other.peer)
+      const response = await peers
+        .awaitPromptly(requests.fetchHeaderLike(other.peer, old))
+        .catch(() => undefined)
+      if (response?.ok && response.value.id === old.id) return noteShown(old, other.peer)
       if (response?.ok) disputing = other.peer
       // Forget a peer that is silent or lies, so that it delays the client only once.
       else newest.delete(other.peer)
@@ -241,13 +262,20 @@ export function createForkDetector(
       throw new Error(`has another block of height ${old.header.height} than ${disputing}`)
   }
 
-  const since = (time: number): readonly PeerName[] =>
+  const witnessesSince = (time: number): readonly PeerName[] =>
     [...newest].filter(([, { header }]) => header.time >= time).map(([peer]) => peer)
 
-  const furthest = (): PeerName | undefined => {
-    const [first, second] = othersThan('')
+  const furthestPeer = (): PeerName | undefined => {
+    const [first, second] = headsOfOthers('')
     return first?.head.header.height === second?.head.header.height ? undefined : first?.peer
   }
 
-  return { hold, requireUndisputed, compare, since, furthest, latest: () => latest }
+  return {
+    crossCheck,
+    requireUndisputed,
+    compare,
+    witnessesSince,
+    furthestPeer,
+    latestTime: () => latestTime,
+  }
 }

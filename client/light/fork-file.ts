@@ -22,7 +22,7 @@ import { blockId } from '../../core/ledger/index.ts'
 import { MAX_CERTIFICATE_BYTES, MAX_HEADER_BYTES, MAX_VALIDATOR_KEYS } from '../../network/index.ts'
 import { FORK_CHARACTERS_MAX } from '../limits.ts'
 import type { TrustRoot } from '../types.ts'
-import { certifiedHead, type SignedHeader, signedHeaderOf, type ValidatorKeys } from './light-block.ts'
+import { decodeSignedHeader, encodeSignedHead, type SignedHeader, type ValidatorKeys } from './light-block.ts'
 import { type ForkEvidence, isFork, type LightStore } from './trusted-store.ts'
 import { verifyHeader } from './verify-header.ts'
 
@@ -51,14 +51,14 @@ const FORK = objectShape({
 })
 
 /** Returns the text of the file that proves a fork. */
-export function forkFile({ first, second }: ForkEvidence): string {
+export function encodeForkFile({ first, second }: ForkEvidence): string {
   const { networkId: network, height } = first.header
-  const [one, other] = [signedBlock(first), signedBlock(second)]
-  return `${FORK.write({ psephos: 'fork', version: 1, network, height, first: one, second: other })}\n`
+  const sides = { first: toFileFields(first), second: toFileFields(second) }
+  return `${FORK.write({ psephos: 'fork', version: 1, network, height, ...sides })}\n`
 }
 
-function signedBlock(signed: SignedHeader): Parameters<typeof SIGNED.write>[0] {
-  return { block: blockId(signed.header), ...certifiedHead(signed), validators: signed.validators }
+function toFileFields(signed: SignedHeader): Parameters<typeof SIGNED.write>[0] {
+  return { block: blockId(signed.header), ...encodeSignedHead(signed), validators: signed.validators }
 }
 
 /**
@@ -70,19 +70,22 @@ export function verifyForkFile(
   trust: TrustRoot,
   store: LightStore,
 ): Result<ForkContent, CodedError<'fork-malformed' | 'wrong-network' | 'no-fork'>> {
-  const read = parseForkFile(json)
-  if (!read.ok) return read
-  const { first, second } = read.value
+  const parsed = parseForkFile(json)
+  if (!parsed.ok) return parsed
+
+  const { first, second } = parsed.value
   const { height } = first.header
   for (const { header } of [first, second])
     if (!equalBytes(header.networkId, trust.networkId))
       return refuse('wrong-network', `the fork is of network ${toHex(header.networkId)}`)
-  if (!isFork(read.value)) return refuse('no-fork', 'the two are not different blocks of one height')
+  if (!isFork(parsed.value)) return refuse('no-fork', 'the two are not different blocks of one height')
+
   for (const signed of [first, second]) {
     const step = verifyHeader(store.below(height), signed)
     if (!step.ok)
       return refuse('no-fork', `block ${signed.id} is not shown to be the network's: ${step.error.detail}`)
   }
+
   const others = new Set(signersOf(second).map(toHex))
   const signedBoth = signersOf(first).filter((key) => others.has(toHex(key)))
   return ok({ height, blocks: [first.id, second.id], signedBoth })
@@ -97,9 +100,10 @@ function parseForkFile(json: string): Result<ForkEvidence, CodedError<'fork-malf
   if (!json.endsWith('\n')) return refuse('fork-malformed', 'the last line of the file does not end')
   const file = decodeJson(FORK, json.slice(0, -1), FORK_CHARACTERS_MAX)
   if (!file.ok) return refuse('fork-malformed', file.error.detail)
+
   const { network, height } = file.value
   const [first, second] = [file.value.first, file.value.second].map(({ block, ...sent }) => {
-    const signed = signedHeaderOf({ ...sent, nextValidators: [] })
+    const signed = decodeSignedHeader({ ...sent, nextValidators: [] })
     const isWhole =
       signed.ok &&
       signed.value.id === toHex(block) &&

@@ -83,7 +83,7 @@ export function trustedFrom({ header, id, nextValidators }: LightBlock): Trusted
 }
 
 /** Decodes a block header and its certificate. */
-export function signedHead(head: CertifiedHead): Result<SignedHead, CodedError<'malformed'>> {
+export function decodeSignedHead(head: CertifiedHead): Result<SignedHead, CodedError<'malformed'>> {
   const header = decodeHeader(head.header)
   if (!header.ok) return refuse('malformed', `header: ${header.error.detail}`)
   const certificate = decodeCertificate(head.certificate)
@@ -95,10 +95,10 @@ export function signedHead(head: CertifiedHead): Result<SignedHead, CodedError<'
  * Decodes the signed header of a light block that came from a peer or from the store. Fails with
  * `wrong-validators` if the validators' keys do not match the header.
  */
-export function signedHeaderOf(
+export function decodeSignedHeader(
   sent: SentLightBlock,
 ): Result<SignedHeader, CodedError<'malformed' | 'wrong-validators'>> {
-  const signed = signedHead(sent)
+  const signed = decodeSignedHead(sent)
   if (!signed.ok) return signed
   const { height, validatorsRoot: root } = signed.value.header
   return matchesValidatorsRoot(sent.validators, root)
@@ -107,35 +107,36 @@ export function signedHeaderOf(
 }
 
 /** Decodes a whole light block, including the keys of the next validators. */
-export function lightBlockOf(
+export function decodeSentLightBlock(
   sent: SentLightBlock,
 ): Result<LightBlock, CodedError<'malformed' | 'wrong-validators'>> {
-  const signed = signedHeaderOf(sent)
+  const signed = decodeSignedHeader(sent)
   if (!signed.ok) return signed
+
   const { header, validators } = signed.value
-  const { nextValidators: others } = sent
-  const nextValidators = others.length > 0 ? others : validators
+  const { nextValidators: sentNext } = sent
+  const nextValidators = sentNext.length > 0 ? sentNext : validators
   if (!matchesValidatorsRoot(nextValidators, header.nextValidatorsRoot))
     return refuse('wrong-validators', `after height ${header.height} come other keys than the header names`)
-  if (others.length > 0 && equalBytes(header.validatorsRoot, header.nextValidatorsRoot))
+  if (sentNext.length > 0 && equalBytes(header.validatorsRoot, header.nextValidatorsRoot))
     return refuse('malformed', 'keys of the next validators that are the same')
   return ok({ ...signed.value, nextValidators })
 }
 
 /** Encodes a light block for sending and storing. */
-export function sentLightBlock(block: LightBlock): SentLightBlock {
+export function toSentLightBlock(block: LightBlock): SentLightBlock {
   const { header, nextValidators } = block
   const isSame = equalBytes(header.validatorsRoot, header.nextValidatorsRoot)
-  return { ...sentHeader(block), nextValidators: isSame ? [] : nextValidators }
+  return { ...toSentHeader(block), nextValidators: isSame ? [] : nextValidators }
 }
 
 /** Encodes a signed header in the format of a light block, with an empty `nextValidators` list. */
-export function sentHeader({ validators, ...head }: SignedHeader): SentLightBlock {
-  return { ...certifiedHead(head), validators, nextValidators: [] }
+export function toSentHeader({ validators, ...head }: SignedHeader): SentLightBlock {
+  return { ...encodeSignedHead(head), validators, nextValidators: [] }
 }
 
 /** Encodes a block header and its certificate. */
-export function certifiedHead({ header, certificate }: SignedHead): CertifiedHead {
+export function encodeSignedHead({ header, certificate }: SignedHead): CertifiedHead {
   return { header: encodeHeader(header), certificate: encodeCertificate(certificate) }
 }
 

@@ -27,12 +27,12 @@ import { fetchHeaderProof } from './fetch-header-proof.ts'
 import { createForkDetector, type ForkDetector } from './fork-detector.ts'
 import {
   type Checkpoint,
-  certifiedHead,
   changesValidatorSet,
+  decodeSignedHead,
+  encodeSignedHead,
   type LightBlock,
   type SignedHead,
   type SignedHeader,
-  signedHead,
   type TrustedHead,
 } from './light-block.ts'
 import { NetworkClock } from './network-clock.ts'
@@ -40,8 +40,8 @@ import { ReachedHeights } from './reached-heights.ts'
 import { type LightSyncResult, syncToLatest } from './sync.ts'
 import { type ForkEvidence, forkError, type LightStore, memoryLightStore } from './trusted-store.ts'
 import { isExpired } from './verify-header.ts'
-import { type HeaderProof, storedHeaderProof } from './verify-sequential.ts'
-import { lightBlockQuery, lightBlocksOf } from './verify-skipping.ts'
+import { buildStoredHeaderProof, type HeaderProof } from './verify-sequential.ts'
+import { decodeLightTrace, lastBlockOf, lightBlockQuery } from './verify-skipping.ts'
 
 /** Follows the block headers of one network. This object must be the only writer to its store. */
 export class HeaderClient {
@@ -49,8 +49,8 @@ export class HeaderClient {
   readonly #dependencies: ClientDependencies
   readonly #store: LightStore
   readonly #peers: PeerSet
-  readonly #witnesses: ForkDetector
-  readonly #lineage: AncestryVerifier
+  readonly #forkDetector: ForkDetector
+  readonly #ancestry: AncestryVerifier
   /** The floor of the checkpoint, or else the genesis. */
   readonly #start: TrustedHead
   /** Verified headers, by block id, with their encoded certificates. The oldest are dropped first. */
@@ -73,16 +73,18 @@ export class HeaderClient {
     }),
   ) {
     const { trust } = options
+
     this.#options = options
     this.#dependencies = dependencies
     this.#store = dependencies.store ?? memoryLightStore(trust)
     this.#peers = peers
     this.#start = trustedStart(trust)
+
     this.#reached = dependencies.reached ?? new ReachedHeights()
-    this.#lineage = new AncestryVerifier(options, this.#store, peers, dependencies.wallClock)
+    this.#ancestry = new AncestryVerifier(options, this.#store, peers, dependencies.wallClock)
     this.#deviceTime = dependencies.wallClock ?? dependencies.timeOfDay ?? (() => 0)
     this.#clock = new NetworkClock(dependencies.now ?? (() => performance.now()), this.#deviceTime)
-    this.#witnesses = createForkDetector(this.#store, peers, this.#lineage, (head) =>
+    this.#forkDetector = createForkDetector(this.#store, peers, this.#ancestry, (head) =>
       this.#isFresh(head, this.#latestTime()),
     )
   }
@@ -102,8 +104,8 @@ export class HeaderClient {
   }
 
   /** Returns the light blocks that link the genesis to a verified head, as far as the store has them. */
-  way(head: SignedHead): HeaderProof {
-    return storedHeaderProof(head, this.#store, this.#options.trust)
+  storedHeaderProof(head: SignedHead): HeaderProof {
+    return buildStoredHeaderProof(head, this.#store, this.#options.trust)
   }
 
   /**
@@ -111,8 +113,8 @@ export class HeaderClient {
    * `head` must already be verified. Asks peers if the store lacks the blocks.
    */
   verifiedHeaderProof(head: SignedHead): Promise<Result<HeaderProof, ClientError>> {
-    return fetchHeaderProof(head, this.way(head), this.#options.trust, this.#peers, (peer) =>
-      this.#lineage.providerFor(peer),
+    return fetchHeaderProof(head, this.storedHeaderProof(head), this.#options.trust, this.#peers, (peer) =>
+      this.#ancestry.providerFor(peer),
     )
   }
 
@@ -137,7 +139,7 @@ export class HeaderClient {
 
   /** Returns the latest time that any source shows. So the device's clock can only make a head look older. */
   #latestTime(): number {
-    return Math.max(this.#deviceTime(), this.#clock.now(), this.head().time, this.#witnesses.latest())
+    return Math.max(this.#deviceTime(), this.#clock.now(), this.head().time, this.#forkDetector.latestTime())
   }
 
   /**
@@ -156,9 +158,10 @@ export class HeaderClient {
    */
   reliesOn(): ((head: SignedHead, peer: PeerName) => boolean) | undefined {
     const time = this.#latestTime()
-    const witnesses = (): readonly PeerName[] => this.#witnesses.since(time - WITNESS_MS)
+    const witnesses = (): readonly PeerName[] => this.#forkDetector.witnessesSince(time - WITNESS_MS)
     const hasTwo = this.#clock.isConfirmed() && witnesses().length >= READ_PEERS
     if (!hasTwo && !this.hasOwnNode) return undefined
+
     return (head, peer) =>
       this.#isFresh(head, time) &&
       (this.isOwnHead(head, peer) || (hasTwo && witnesses().some((other) => other !== peer)))
@@ -182,7 +185,7 @@ export class HeaderClient {
    * its next head needs no request for a comparison.
    */
   preferFurthest(): void {
-    const furthest = this.#witnesses.furthest()
+    const furthest = this.#forkDetector.furthestPeer()
     if (furthest !== undefined) this.#peers.prefer(furthest)
   }
 
@@ -209,25 +212,27 @@ export class HeaderClient {
   }: {
     readonly signal?: AbortSignal
   } = {}): Promise<Result<LightSyncResult, ClientError>> {
-    const refused = this.#refusal()
+    const refused = this.#blockingError()
     if (refused !== undefined) return { ok: false, error: refused }
+
     const { now = () => performance.now(), sleep = systemSleep } = this.#dependencies
     const asker = { peers: this.#peers, light: this, now, sleep }
     const parts = {
       trust: this.#options.trust,
       store: this.#store,
       asker,
-      lineage: this.#lineage,
-      witnesses: this.#witnesses,
+      ancestry: this.#ancestry,
+      forkDetector: this.#forkDetector,
       waitRules: this.waitRules<LightBlock>((head) => head),
       onWarning: this.#dependencies.onWarning,
     }
-    const followed = await syncToLatest(parts, signal)
-    if (!followed.ok) return followed
+    const synced = await syncToLatest(parts, signal)
+    if (!synced.ok) return synced
+
     this.#reached.recordStore(this.#store)
-    for (const { time, peer } of followed.value.peers) this.#clock.record(time, peer)
-    this.#warnOfClock(followed.value.head)
-    return followed
+    for (const { time, peer } of synced.value.peers) this.#clock.record(time, peer)
+    this.#warnOfClock(synced.value.head)
+    return synced
   }
 
   #warnOfClock({ time }: TrustedHead): void {
@@ -253,11 +258,13 @@ export class HeaderClient {
     peer: PeerName,
     isCompared = true,
   ): Promise<Result<SignedHead, CodedError>> {
-    const signed = signedHead(head)
+    const signed = decodeSignedHead(head)
     if (!signed.ok) return signed
     if (signed.value.header.height < this.#start.height) return refuseOutdated(signed.value)
+
     const verified = await this.#verify(signed.value, head, peer, isCompared)
     if (!verified.ok) return verified
+
     // A stored change may be false, unlike one in the checkpoint. So the head is compared first, which finds
     // the fork or takes the false change back.
     if (isOutdated(signed.value, this.#store.blocks()) || this.#reached.isOutdated(signed.value))
@@ -268,7 +275,7 @@ export class HeaderClient {
 
   /** Like {@link verify}, for a block whose height the caller has chosen. That block may be old. */
   async verifyPast(head: CertifiedHead, peer: PeerName): Promise<Result<SignedHead, CodedError>> {
-    const signed = signedHead(head)
+    const signed = decodeSignedHead(head)
     return signed.ok ? this.#verify(signed.value, head, peer, true) : signed
   }
 
@@ -278,10 +285,10 @@ export class HeaderClient {
     return {
       ...lightBlockQuery(request),
       check: async (chunks, peer) => {
-        const path = lightBlocksOf(chunks, request)
+        const path = decodeLightTrace(chunks, request)
         if (!path.ok) return path
-        const block = path.value.at(-1)!
-        const verified = await this.verifyPast(certifiedHead(block), peer)
+        const block = lastBlockOf(path.value)
+        const verified = await this.verifyPast(encodeSignedHead(block), peer)
         return verified.ok ? ok(block) : verified
       },
     }
@@ -301,36 +308,42 @@ export class HeaderClient {
     peer: PeerName,
     isCompared: boolean,
   ): Promise<Result<SignedHead, CodedError>> {
-    const refused = this.#refusal()
+    const refused = this.#blockingError()
     if (refused?.code === 'expired') return { ok: false, error: refused }
+
     // Use the cached header only if the certificate is the same. The certificate goes into receipts, so a
     // different one must be verified, too.
     const known = this.#verified.get(signed.id)
     const isKnown = known !== undefined && equalBytes(known.certificate, certificate)
-    const whole = isKnown ? ok(known.whole) : await this.#lineage.verifyHead(signed, peer)
+    const whole = isKnown ? ok(known.whole) : await this.#ancestry.verifyHead(signed, peer)
     if (!whole.ok) return whole
     if (!isKnown) {
-      if (this.#verified.size >= CACHED_HEADS_MAX) this.#verified.delete(this.#verified.keys().next().value!)
+      const [oldest = ''] = this.#verified.keys()
+      if (this.#verified.size >= CACHED_HEADS_MAX) this.#verified.delete(oldest)
       this.#verified.set(signed.id, { whole: whole.value, certificate })
     }
+
     const { height } = signed.header
     if (height < this.#start.height) {
-      await this.#witnesses.requireUndisputed(whole.value, peer)
+      await this.#forkDetector.requireUndisputed(whole.value, peer)
       return ok(signed)
     }
+
     // Compare a cached head, too, because its peer may have evaded the first comparison.
-    const held = await this.#witnesses.hold(whole.value, peer, isCompared)
-    if (!held.ok) return held
+    const checked = await this.#forkDetector.crossCheck(whole.value, peer, isCompared)
+    if (!checked.ok) return checked
+
     this.#reached.record(signed.header)
     this.#reached.recordStore(this.#store)
     return ok(signed)
   }
 
   /** If a fork is known or the trusted head has expired, returns the error with which calls must fail. */
-  #refusal(): ClientError | undefined {
+  #blockingError(): ClientError | undefined {
     const fork = this.forkError()
     if (fork !== undefined) return fork
-    const [newest, timing] = [this.head(), this.#lineage.timing()]
+
+    const [newest, timing] = [this.head(), this.#ancestry.timing()]
     if (timing === undefined || !isExpired(newest, timing)) return undefined
     return {
       code: 'expired',

@@ -8,7 +8,10 @@ import { type LightBlock, type SignedHeader, type TrustedHead, trustedFrom } fro
 import { verifyLink } from './verify-header.ts'
 
 /** Returns the stored blocks that follow from the floor. */
-export function followingBlocks(trust: TrustRoot, stored: readonly LightBlock[]): readonly LightBlock[] {
+export function selectFollowingBlocks(
+  trust: TrustRoot,
+  stored: readonly LightBlock[],
+): readonly LightBlock[] {
   let from = trustedStart(trust)
   return stored.filter((block) => {
     if (!follows(from, block)) return false

@@ -80,18 +80,19 @@ export async function queryCurrent<T>(
   const { heads } = reached
   const knownHead = (header: BlockHeader): BlockHeader | undefined =>
     heads.get(toHex(header.nextValidatorsRoot))
-  const needed = (response: T): number => {
+  const requiredHeight = (response: T): number => {
     const header = headerOf(response)
     return Math.max(header.time < minTime ? minHeight : 0, knownHead(header)?.height ?? 0)
   }
-  const isCurrent = (response: T): boolean => headerOf(response).height >= needed(response)
+  const isCurrent = (response: T): boolean => headerOf(response).height >= requiredHeight(response)
 
-  const ask = async (changes: Partial<PeerQuery<T>>): Promise<PeerResponses<T>> => {
+  const askPeers = async (changes: Partial<PeerQuery<T>>): Promise<PeerResponses<T>> => {
     const found = await peers.query({ ...query, ...changes, isCurrent }, enough)
     if (found.answers.some(({ value }) => isCurrent(value))) return found
+
     const behind = found.answers.map(({ peer, value }) => {
       const header = headerOf(value)
-      const detail = `answers at height ${header.height}, below ${needed(value)}`
+      const detail = `answers at height ${header.height}, below ${requiredHeight(value)}`
       const known = knownHead(header)
       if (known !== undefined && contradicts(header, known) && !reached.isOutdated({ header }))
         reached.fork ??= {
@@ -103,15 +104,16 @@ export async function queryCurrent<T>(
     return { ...found, answers: [], silent: [...behind, ...found.silent] }
   }
 
-  let found = await ask({})
+  let found = await askPeers({})
   const until = now() + BEHIND_WAIT_MS
   for (let repeats = 1, isLast = false; !isLast; repeats++) {
     const isBehind = found.answers.length === 0 && found.silent.some((fault) => fault.isBehind)
     if (!isBehind || light.forkError() !== undefined) break
+
     await sleep(POLL_INTERVAL_MS)
     isLast = repeats >= BEHIND_REPEATS_MAX || now() >= until
     // The last attempt waits for slow peers, because one of them may have the height.
-    found = await ask({ received: undefined, ...(isLast && { settles: () => false }) })
+    found = await askPeers({ received: undefined, ...(isLast && { settles: () => false }) })
   }
   return found
 }

@@ -13,7 +13,7 @@ import type { ForkDetector } from './fork-detector.ts'
 import type { LightBlock, TrustedHead } from './light-block.ts'
 import { type CurrentAsker, contradicts, queryCurrent } from './reached-heights.ts'
 import type { LightStore } from './trusted-store.ts'
-import { type LightTrace, lightBlockQuery, lightBlocksOf } from './verify-skipping.ts'
+import { decodeLightTrace, type LightTrace, lastBlockOf, lightBlockQuery } from './verify-skipping.ts'
 
 /** The outcome of following the chain. */
 export interface LightSyncResult {
@@ -29,18 +29,18 @@ export interface LightSyncResult {
 }
 
 /** The parts of the light client that following the chain needs. */
-interface Parts {
+interface SyncParts {
   readonly trust: TrustRoot
   readonly store: LightStore
   readonly asker: CurrentAsker
-  readonly lineage: AncestryVerifier
-  readonly witnesses: ForkDetector
+  readonly ancestry: AncestryVerifier
+  readonly forkDetector: ForkDetector
   readonly waitRules: QueryWaitRules<LightBlock>
   readonly onWarning: ((warning: string) => void) | undefined
 }
 
 /** A peer's newest head, and the verified light blocks that lead to it. */
-interface Shown {
+interface ShownHead {
   readonly target: LightBlock
   readonly path: LightTrace
 }
@@ -49,22 +49,25 @@ interface Shown {
  * Asks at least two peers for their newest heads, and stores the highest. Rejects if the signal is aborted.
  */
 export async function syncToLatest(
-  parts: Parts,
+  parts: SyncParts,
   signal?: AbortSignal,
 ): Promise<Result<LightSyncResult, ClientError>> {
-  const { store, asker, lineage } = parts
+  const { store, asker, ancestry } = parts
   const trusted = store.newest()
-  const before = { ...lineage.cost }
+  const costBefore = { ...ancestry.cost }
   let blocks = 0
+
   const request = { from: trusted.height, to: 0 }
-  const query: PeerQuery<Shown> = {
+  const query: PeerQuery<ShownHead> = {
     ...lightBlockQuery(request, signal),
     awaitsLate: parts.waitRules.awaitsLate,
-    settles: (all) =>
-      parts.waitRules.settles(all.flatMap(({ target }) => (lineage.leadsToHead(target) ? target : []))),
+    settles: (responses) =>
+      parts.waitRules.settles(
+        responses.flatMap(({ target }) => (ancestry.leadsToHead(target) ? target : [])),
+      ),
     check: async (chunks, peer) => {
-      lineage.count(chunks)
-      const response = lightBlocksOf(chunks, request)
+      ancestry.addCost(chunks)
+      const response = decodeLightTrace(chunks, request)
       const shown = response.ok
         ? await verifyResponse(parts, trusted, response.value, peer, signal)
         : response
@@ -72,32 +75,37 @@ export async function syncToLatest(
       return shown
     },
   }
+
   // The stored head is the result if a peer's head is lower, and can be on the same chain.
   const stored = store.blocks().at(-1)
-  const ask = (enough: number): Promise<PeerResponses<Shown>> =>
+  const askPeers = (enough: number): Promise<PeerResponses<ShownHead>> =>
     queryCurrent(asker, query, enough, ({ target: { header } }) =>
       stored !== undefined && header.height < trusted.height && !contradicts(header, stored.header)
         ? stored.header
         : header,
     )
-  let found = await ask(READ_PEERS)
+
+  let found = await askPeers(READ_PEERS)
   // The first two peers may be behind, or may be withholding blocks.
-  const first = highestFirst(found)[0]?.value.target
-  if (first !== undefined && (isStale(parts, first) || !lineage.leadsToHead(first)))
-    found = await ask(LIGHT_PEERS_MAX)
+  const first = sortHighestFirst(found)[0]?.value.target
+  if (first !== undefined && (isStale(parts, first) || !ancestry.leadsToHead(first)))
+    found = await askPeers(LIGHT_PEERS_MAX)
+
   signal?.throwIfAborted()
   const fork = asker.light.forkError()
   if (fork !== undefined) return { ok: false, error: fork }
-  const shown = highestFirst(found)
+
+  const shown = sortHighestFirst(found)
   const best = shown[0]?.value
   if (best === undefined) return { ok: false, error: noResponseError(found) }
-  if (!lineage.leadsToHead(best.target))
+  if (!ancestry.leadsToHead(best.target))
     return refuse(
       'untrusted-answer',
       `the stored head of height ${store.newest().height} does not follow from the peers' head of height ` +
         `${best.target.header.height}; name other peers, or give a checkpoint that you trust`,
     )
-  await lineage.keep(best.path)
+
+  await ancestry.storePath(best.path)
   warnOfStale(parts, shown)
   return ok({
     head: store.newest(),
@@ -106,8 +114,8 @@ export async function syncToLatest(
       return { peer, height: target.header.height, time: target.header.time }
     }),
     blocks,
-    requests: lineage.cost.requests - before.requests,
-    bytes: lineage.cost.bytes - before.bytes,
+    requests: ancestry.cost.requests - costBefore.requests,
+    bytes: ancestry.cost.bytes - costBefore.bytes,
   })
 }
 
@@ -115,31 +123,36 @@ export async function syncToLatest(
  * Verifies the path to a peer's newest head, and compares that head with the store and other peers' heads.
  */
 async function verifyResponse(
-  { trust, store, lineage, witnesses }: Parts,
+  { trust, store, ancestry, forkDetector }: SyncParts,
   trusted: TrustedHead,
   response: LightTrace,
   peer: PeerName,
   signal: AbortSignal | undefined,
-): Promise<Result<Shown, CodedError>> {
-  const target = response.at(-1)!
+): Promise<Result<ShownHead, CodedError>> {
+  const target = lastBlockOf(response)
   const floor = trustedStart(trust).height
   if (target.header.height < floor) return refuseOutdated(target)
+
   const isNewer = target.header.height > trusted.height
   // Also check that the peer's chain contains the trusted block from the store.
   const stored = store.at(trusted.height)
   if (isNewer && stored !== undefined && trusted.height > floor) {
-    const same = await witnesses.compare(stored, peer)
+    const same = await forkDetector.compare(stored, peer)
     if (!same.ok) return same
   }
+
   const path = isNewer
-    ? await lineage.climbFrom(trusted, response, peer, signal)
-    : await lineage.climbTo(target, peer, signal)
+    ? await ancestry.verifyFrom(trusted, response, peer, signal)
+    : await ancestry.verifyPathTo(target, peer, signal)
   if (!path.ok) return path
-  const held = await witnesses.hold(target, peer)
-  return held.ok ? ok({ target, path: isNewer ? path.value : [] }) : held
+
+  const checked = await forkDetector.crossCheck(target, peer)
+  return checked.ok ? ok({ target, path: isNewer ? path.value : [] }) : checked
 }
 
-function highestFirst({ answers: responses }: PeerResponses<Shown>): readonly PeerResponse<Shown>[] {
+function sortHighestFirst({
+  answers: responses,
+}: PeerResponses<ShownHead>): readonly PeerResponse<ShownHead>[] {
   return [...responses].sort((a, b) => b.value.target.header.height - a.value.target.header.height)
 }
 
@@ -149,12 +162,15 @@ function staleAfterMs({ genesis }: TrustRoot): number {
 }
 
 /** Whether a peer's head lags far behind the clock. False if there is no clock. */
-function isStale({ trust, lineage }: Parts, { header }: LightBlock): boolean {
-  const now = lineage.timing()?.now
+function isStale({ trust, ancestry }: SyncParts, { header }: LightBlock): boolean {
+  const now = ancestry.timing()?.now
   return now !== undefined && now - header.time > staleAfterMs(trust)
 }
 
-function warnOfStale({ trust, store, onWarning }: Parts, shown: readonly PeerResponse<Shown>[]): void {
+function warnOfStale(
+  { trust, store, onWarning }: SyncParts,
+  shown: readonly PeerResponse<ShownHead>[],
+): void {
   const { time, height } = store.newest()
   for (const { peer, value } of shown) {
     const { header } = value.target

@@ -38,19 +38,19 @@ import type { TrustRoot } from '../types.ts'
 import { trustedStart, verifyAgainstCheckpoint } from './checkpoint.ts'
 import {
   changesValidatorSet,
+  decodeSentLightBlock,
+  decodeSignedHeader,
   type LightBlock,
-  lightBlockOf,
   matchesValidatorsRoot,
   type SignedHeader,
-  sentHeader,
-  sentLightBlock,
-  signedHeaderOf,
   type TrustedHead,
+  toSentHeader,
+  toSentLightBlock,
   trustedFrom,
   trustedGenesis,
   type ValidatorKeys,
 } from './light-block.ts'
-import { followingBlocks, isAboveFloor } from './prune-store.ts'
+import { isAboveFloor, selectFollowingBlocks } from './prune-store.ts'
 import { verifyHeaderCommit } from './verify-header.ts'
 
 /**
@@ -66,12 +66,12 @@ export interface ForkEvidence {
 
 /** Returns the error with which every call fails once a fork is known. */
 export function forkError({ first, second, shownBy }: ForkEvidence): ClientError {
-  const [one, other] = shownBy?.map((peer) => ` (from ${peer})`) ?? ['', '']
+  const [firstSource, secondSource] = shownBy?.map((peer) => ` (from ${peer})`) ?? ['', '']
   return {
     code: 'fork',
     detail:
-      `a quorum signed two blocks at height ${first.header.height}: ${first.id}${one} and ` +
-      `${second.id}${other}; more than a third of the validators are faulty, believe neither`,
+      `a quorum signed two blocks at height ${first.header.height}: ${first.id}${firstSource} and ` +
+      `${second.id}${secondSource}; more than a third of the validators are faulty, believe neither`,
   }
 }
 
@@ -109,7 +109,7 @@ const FORK_START = Uint8Array.of(2, 2)
 const SETTLED_FORK: ForkKeys = [Uint8Array.of(2, 3), Uint8Array.of(2, 4)]
 
 /** What a database holds. The blocks are in ascending order of height. */
-interface Content {
+interface StoreContent {
   readonly blocks: readonly LightBlock[]
   readonly fork?: ForkEvidence | undefined
   readonly settled?: ForkEvidence | undefined
@@ -117,7 +117,7 @@ interface Content {
 
 /** Creates an empty store in memory. */
 export function memoryLightStore(trust: TrustRoot): LightStore {
-  return storeOf(trust, undefined, { blocks: [] })
+  return createStore(trust, undefined, { blocks: [] })
 }
 
 /**
@@ -133,66 +133,81 @@ export async function openLightStore(
   const found = await database.get(ABOUT)
   if (found === undefined) {
     for await (const _ of database.entries({ from: Uint8Array.of(0), to: Uint8Array.of(255), limit: 1 }))
-      return damaged('it is no store of a light client')
+      return refuseDamaged('it is no store of a light client')
     await database.write([{ type: 'put', key: ABOUT, value: about }])
   } else if (found.length !== about.length || found[0] !== VERSION) {
-    return damaged('it has another version')
+    return refuseDamaged('it has another version')
   } else if (!equalBytes(found, about)) {
     const network = toHex(found.subarray(1))
     const text = `the store is of network ${network}; name another store, or its genesis file`
     return refuse('wrong-network', text)
   }
+
   const blocks: LightBlock[] = []
   for await (const [key, value] of database.entries({ from: keyAt(0), to: Uint8Array.of(2) })) {
-    if (blocks.length >= STORED_ENDS_MAX + STORED_HEADS_MAX) return damaged('it has too many blocks')
-    const block = stored(value, lightBlockOf, trust)
+    if (blocks.length >= STORED_ENDS_MAX + STORED_HEADS_MAX) return refuseDamaged('it has too many blocks')
+    const block = decodeVerified(value, decodeSentLightBlock, trust)
     if (block === undefined || !equalBytes(key, keyAt(block.header.height)))
-      return damaged(`the block after height ${blocks.at(-1)?.header.height ?? 0} is not what was stored`)
+      return refuseDamaged(
+        `the block after height ${blocks.at(-1)?.header.height ?? 0} is not what was stored`,
+      )
     blocks.push(block)
   }
-  const [fork, settled] = [await forkAt(FORK, database, trust), await forkAt(SETTLED_FORK, database, trust)]
+
+  const [fork, settled] = [
+    await loadFork(FORK, database, trust),
+    await loadFork(SETTLED_FORK, database, trust),
+  ]
   if (fork === 'damaged' || settled === 'damaged')
-    return damaged('the proof of a fork is not what was stored')
-  return ok(storeOf(trust, database, await healed({ blocks, fork, settled }, trust, database, warn)))
+    return refuseDamaged('the proof of a fork is not what was stored')
+  return ok(
+    createStore(trust, database, await applyCheckpoint({ blocks, fork, settled }, trust, database, warn)),
+  )
 }
 
-async function forkAt(
+async function loadFork(
   keys: ForkKeys,
   database: Database,
   trust: TrustRoot,
 ): Promise<ForkEvidence | 'damaged' | undefined> {
-  const [one, other] = [await database.get(keys[0]), await database.get(keys[1])]
-  if (one === undefined && other === undefined) return undefined
-  const [first, second] = [stored(one, signedHeaderOf, trust), stored(other, signedHeaderOf, trust)]
+  const [firstBytes, secondBytes] = [await database.get(keys[0]), await database.get(keys[1])]
+  if (firstBytes === undefined && secondBytes === undefined) return undefined
+  const [first, second] = [
+    decodeVerified(firstBytes, decodeSignedHeader, trust),
+    decodeVerified(secondBytes, decodeSignedHeader, trust),
+  ]
   return first !== undefined && second !== undefined && isFork({ first, second })
     ? { first, second }
     : 'damaged'
 }
 
 /** Removes the blocks that do not follow from the checkpoint, and settles a fork that does not. */
-async function healed(
-  content: Content,
+async function applyCheckpoint(
+  content: StoreContent,
   trust: TrustRoot,
   database: Database,
   warn?: (warning: string) => void,
-): Promise<Content> {
+): Promise<StoreContent> {
   const start = trustedStart(trust)
   if (start.height === 0) return content
+
   const { fork } = content
-  const blocks = followingBlocks(trust, content.blocks)
+  const blocks = selectFollowingBlocks(trust, content.blocks)
   const removed = content.blocks.filter((block) => !blocks.includes(block))
   // The store may lack the blocks that lead to one side, so a fork that was found from this floor stays.
   const isSettled =
     fork !== undefined &&
     !equalBytes((await database.get(FORK_START)) ?? new Uint8Array(), utf8(start.blockId)) &&
     !isAboveFloor(trust, blocks, [fork.first, fork.second])
+
   const moves: readonly BatchOperation[] = isSettled
     ? [
-        ...forkPuts(SETTLED_FORK, fork),
+        ...forkWritesOf(SETTLED_FORK, fork),
         ...[...FORK, FORK_START].map((key) => ({ type: 'remove' as const, key })),
       ]
     : []
-  if (removed.length > 0 || isSettled) await database.write([...removed.map(removal), ...moves])
+  if (removed.length > 0 || isSettled) await database.write([...removed.map(removalOf), ...moves])
+
   // An old block that is true is removed, too, and needs no warning.
   const doubtful = removed.find(
     (block) => block.header.height > start.height || !verifyAgainstCheckpoint(trust, block).ok,
@@ -201,16 +216,20 @@ async function healed(
     warn?.(
       `stored blocks from height ${doubtful.header.height} on are removed: the checkpoint does not lead there`,
     )
+
   if (!isSettled) return { ...content, blocks }
   warn?.(`the checkpoint settles the fork at height ${fork.first.header.height}; the store keeps its proof`)
   return { blocks, settled: fork }
 }
 
-function forkPuts([one, other]: ForkKeys, { first, second }: ForkEvidence): readonly BatchOperation[] {
-  return [put(one, sentHeader(first)), put(other, sentHeader(second))]
+function forkWritesOf(
+  [firstKey, secondKey]: ForkKeys,
+  { first, second }: ForkEvidence,
+): readonly BatchOperation[] {
+  return [blockWriteOf(firstKey, toSentHeader(first)), blockWriteOf(secondKey, toSentHeader(second))]
 }
 
-function damaged(what: string): { readonly ok: false; readonly error: CodedError<'store-damaged'> } {
+function refuseDamaged(what: string): { readonly ok: false; readonly error: CodedError<'store-damaged'> } {
   const text =
     `the store of the light client is damaged: ${what}; move it away, then the client begins again ` +
     'from the genesis file and any checkpoint'
@@ -224,7 +243,7 @@ function keyAt(height: number): Uint8Array {
 /**
  * Decodes a stored block or header. Returns undefined unless a quorum of that block's validators signed it.
  */
-function stored<T extends SignedHeader>(
+function decodeVerified<T extends SignedHeader>(
   bytes: Uint8Array | undefined,
   decode: (sent: SentLightBlock) => Result<T, CodedError>,
   { networkId }: TrustRoot,
@@ -239,12 +258,13 @@ export function isFork({ first, second }: ForkEvidence): boolean {
   return first.header.height === second.header.height && first.id !== second.id
 }
 
-function storeOf(trust: TrustRoot, database: Database | undefined, content: Content): LightStore {
+function createStore(trust: TrustRoot, database: Database | undefined, content: StoreContent): LightStore {
   const genesis = trustedGenesis(trust)
   const start = trustedStart(trust)
-  const given = trust.checkpoint?.changes ?? []
-  let { fork, blocks: own } = content
-  let blocks = [...given, ...own]
+  const checkpointBlocks = trust.checkpoint?.changes ?? []
+  let { fork, blocks: storedBlocks } = content
+  let blocks = [...checkpointBlocks, ...storedBlocks]
+
   const writes = new Mutex()
   /** Runs database writes in the order of the calls, so that an older write cannot overwrite a newer one. */
   const write = async (operations: readonly BatchOperation[]): Promise<void> => {
@@ -256,6 +276,7 @@ function storeOf(trust: TrustRoot, database: Database | undefined, content: Cont
     const block = blocks.findLast(({ header }) => header.height < height)
     return block === undefined ? genesis : trustedFrom(block)
   }
+
   return {
     newest: () => below(Number.POSITIVE_INFINITY),
     blocks: () => blocks,
@@ -269,26 +290,27 @@ function storeOf(trust: TrustRoot, database: Database | undefined, content: Cont
       return matchesValidatorsRoot(genesis.validators, root) ? genesis.validators : undefined
     },
     add: (added) => {
-      const before = own
+      const before = storedBlocks
       const fresh = added.filter((block) => {
         const known = at(block.header.height)
         assert(known === undefined || known.id === block.id, 'a height has one trusted block')
         assert(known !== undefined || block.header.height > start.height, 'new blocks are above the floor')
         return known === undefined
       })
-      own = bounded([...before, ...fresh].sort((a, b) => a.header.height - b.header.height))
-      blocks = [...given, ...own]
+
+      storedBlocks = trimToLimits([...before, ...fresh].sort((a, b) => a.header.height - b.header.height))
+      blocks = [...checkpointBlocks, ...storedBlocks]
       return write([
         ...fresh
           .filter((block) => blocks.includes(block))
-          .map((block) => put(keyAt(block.header.height), sentLightBlock(block))),
-        ...before.filter((block) => !blocks.includes(block)).map(removal),
+          .map((block) => blockWriteOf(keyAt(block.header.height), toSentLightBlock(block))),
+        ...before.filter((block) => !blocks.includes(block)).map(removalOf),
       ])
     },
     remove: (removed) => {
-      own = own.filter((block) => !removed.includes(block))
-      blocks = [...given, ...own]
-      return write(removed.map(removal))
+      storedBlocks = storedBlocks.filter((block) => !removed.includes(block))
+      blocks = [...checkpointBlocks, ...storedBlocks]
+      return write(removed.map(removalOf))
     },
     fork: () => fork,
     settledFork: () => content.settled,
@@ -296,16 +318,19 @@ function storeOf(trust: TrustRoot, database: Database | undefined, content: Cont
       assert(isFork(found), 'a fork is two blocks at one height')
       if (fork !== undefined) return
       fork = found
-      await write([...forkPuts(FORK, found), { type: 'put', key: FORK_START, value: utf8(start.blockId) }])
+      await write([
+        ...forkWritesOf(FORK, found),
+        { type: 'put', key: FORK_START, value: utf8(start.blockId) },
+      ])
     },
   }
 }
 
-function removal({ header }: LightBlock): BatchOperation {
+function removalOf({ header }: LightBlock): BatchOperation {
   return { type: 'remove', key: keyAt(header.height) }
 }
 
-function put(key: Uint8Array, sent: SentLightBlock): BatchOperation {
+function blockWriteOf(key: Uint8Array, sent: SentLightBlock): BatchOperation {
   return { type: 'put', key, value: encodeLightBlock(sent) }
 }
 
@@ -313,8 +338,8 @@ function put(key: Uint8Array, sent: SentLightBlock): BatchOperation {
  * Applies the store's limits: keeps the newest heads, and the newest blocks at which the validator set
  * changed.
  */
-function bounded(ascending: readonly LightBlock[]): readonly LightBlock[] {
-  const ends = ascending.filter(changesValidatorSet).slice(-STORED_ENDS_MAX)
+function trimToLimits(ascending: readonly LightBlock[]): readonly LightBlock[] {
+  const changes = ascending.filter(changesValidatorSet).slice(-STORED_ENDS_MAX)
   const heads = ascending.filter((block) => !changesValidatorSet(block)).slice(-STORED_HEADS_MAX)
-  return ascending.filter((block) => (changesValidatorSet(block) ? ends : heads).includes(block))
+  return ascending.filter((block) => (changesValidatorSet(block) ? changes : heads).includes(block))
 }

@@ -90,8 +90,8 @@ export function verifyHeader(
   timing?: TrustTiming,
   overlap: TrustLevel = 'third',
 ): Result<void, LightRejection> {
-  const own = verifyHeaderCommit(next, trusted.networkId)
-  if (!own.ok) return own
+  const commit = verifyHeaderCommit(next, trusted.networkId)
+  if (!commit.ok) return commit
   const timely = timing === undefined ? ok(undefined) : verifyTiming(trusted, next, timing)
   return timely.ok ? verifyLink(trusted, next, overlap) : timely
 }
@@ -107,6 +107,7 @@ export function verifyLink(
     return refuse('not-newer', `height ${height} is not above the trusted ${trusted.height}`)
   if (time <= trusted.time)
     return refuse('not-newer', `the block of height ${height} is not later than that of ${trusted.height}`)
+
   const follows =
     height === trusted.height + 1 ? verifyAdjacent(trusted, next) : verifyNonAdjacent(trusted, next, overlap)
   return follows.ok ? verifyVersion(next) : follows
@@ -137,6 +138,7 @@ export function verifyHeaderCommit(
     return refuse('wrong-validators', `the header of height ${header.height} names other validators`)
   if (certificate.blockId !== id || certificate.height !== header.height)
     return refuse('no-quorum', 'the certificate is for another block')
+
   const keys: ValidatorSet = { keys: validators }
   const signed = verifyCertificate(certificate, keys, networkId)
   return signed.ok ? signed : refuse('no-quorum', `certificate: ${signed.error.detail}`)
@@ -155,14 +157,14 @@ function verifyTiming(
   if (isExpired(trusted, timing))
     return refuse(
       'expired',
-      `the trusted block of height ${trusted.height} is of ${headerTimeText(trusted.time)}, longer ` +
+      `the trusted block of height ${trusted.height} is of ${formatTime(trusted.time)}, longer ` +
         'ago than the trusting period',
     )
   if (header.time > now + MAX_DRIFT_MS)
     return refuse(
       'from-the-future',
-      `the block of height ${header.height} is of ${headerTimeText(header.time)}, ` +
-        `and the clock here says ${headerTimeText(now)}: one of the two is wrong`,
+      `the block of height ${header.height} is of ${formatTime(header.time)}, ` +
+        `and the clock here says ${formatTime(now)}: one of the two is wrong`,
     )
   return ok(undefined)
 }
@@ -193,29 +195,30 @@ function verifyNonAdjacent(
   next: SignedHeader,
   overlap: TrustLevel,
 ): Result<void, LightRejection> {
-  const waiting = new Set(trusted.validators.map(toHex))
-  const all = waiting.size
+  const notSigned = new Set(trusted.validators.map(toHex))
+  const trustedCount = notSigned.size
   for (const { validator } of next.certificate.signatures) {
     const key = next.validators[validator]
-    if (key !== undefined) waiting.delete(toHex(key))
+    if (key !== undefined) notSigned.delete(toHex(key))
   }
-  const signers = all - waiting.size
-  const needed = overlap === 'quorum' ? quorum(all) : Math.floor(all / 3) + 1
+
+  const signers = trustedCount - notSigned.size
+  const needed = overlap === 'quorum' ? quorum(trustedCount) : Math.floor(trustedCount / 3) + 1
   return signers >= needed
     ? ok(undefined)
     : refuse(
         'not-enough-trust',
-        `of the ${all} validators after height ${trusted.height} ${signers} signed height ` +
+        `of the ${trustedCount} validators after height ${trusted.height} ${signers} signed height ` +
           `${next.header.height}, and ${needed} are needed`,
       )
 }
 
 function isSameSet(a: ValidatorKeys, b: ValidatorKeys): boolean {
-  return a.length === b.length && a.every((key, i) => equalBytes(key, b[i]!))
+  return a.length === b.length && a.every((key, i) => b[i] !== undefined && equalBytes(key, b[i]))
 }
 
 /** Formats a time for display. Falls back to milliseconds if the time is too large for a `Date`. */
-function headerTimeText(ms: number): string {
+function formatTime(ms: number): string {
   return ms <= LAST_DATE_MS ? new Date(ms).toISOString() : `${ms} ms`
 }
 

@@ -13,15 +13,15 @@ import type { CertifiedHead, SentLightBlock } from '../../network/index.ts'
 import type { TrustRoot } from '../types.ts'
 import { trustedStart, verifyAgainstCheckpoint } from './checkpoint.ts'
 import {
-  certifiedHead,
   changesValidatorSet,
+  decodeSentLightBlock,
+  decodeSignedHead,
+  encodeSignedHead,
   type LightBlock,
-  lightBlockOf,
   type SignedHead,
   type SignedHeader,
-  sentLightBlock,
-  signedHead,
   type TrustedHead,
+  toSentLightBlock,
   trustedFrom,
   trustedGenesis,
   type ValidatorKeys,
@@ -40,12 +40,12 @@ export interface HeaderProof {
 }
 
 /** Builds the header proof to a verified head from the store. */
-export function storedHeaderProof(head: SignedHead, store: LightStore, trust: TrustRoot): HeaderProof {
+export function buildStoredHeaderProof(head: SignedHead, store: LightStore, trust: TrustRoot): HeaderProof {
   const { header } = head
-  const ends = store
+  const changes = store
     .blocks()
     .filter((block) => changesValidatorSet(block) && block.header.height < header.height)
-  return buildHeaderProof(ends, head, store.keysOf(header.validatorsRoot) ?? [], trust)
+  return buildHeaderProof(changes, head, store.keysOf(header.validatorsRoot) ?? [], trust)
 }
 
 /**
@@ -59,7 +59,7 @@ export function buildHeaderProof(
 ): HeaderProof {
   const last = blocks.at(-1)
   const announced = (last === undefined ? trustedGenesis(trust) : trustedFrom(last)).validators
-  return { path: blocks.map(sentLightBlock), validators: areValidatorsOf(announced, header) ? [] : keys }
+  return { path: blocks.map(toSentLightBlock), validators: areValidatorsOf(announced, header) ? [] : keys }
 }
 
 /**
@@ -74,18 +74,20 @@ export function verifySequential(
 ): Result<SignedHead, LightRejection> {
   let trusted = trustedGenesis(trust)
   for (const sent of path) {
-    const block = lightBlockOf(sent)
+    const block = decodeSentLightBlock(sent)
     if (!block.ok) return block
     const step = verifySequentialStep(trusted, block.value, trust)
     if (!step.ok) return step
     trusted = trustedFrom(block.value)
   }
-  const signed = signedHead(head)
+
+  const signed = decodeSignedHead(head)
   if (!signed.ok) return signed
   const { header } = signed.value
   const announced = trusted.validators
   if (given.length > 0 && areValidatorsOf(announced, header))
     return refuse('malformed', 'the keys of validators that were announced already')
+
   const validators = given.length > 0 ? given : announced
   const step = verifySequentialStep(trusted, { ...signed.value, validators }, trust)
   return step.ok ? signed : step
@@ -98,6 +100,7 @@ function verifySequentialStep(
 ): Result<void, LightRejection> {
   const step = verifyHeader(trusted, next)
   if (!step.ok) return step
+
   const start = trustedStart(trust)
   if (next.header.height <= start.height) return verifyAgainstCheckpoint(trust, next)
   return trusted.height < start.height ? verifyLink(start, next, 'third') : step
@@ -112,14 +115,15 @@ export function trimToQuorum(
   { path, validators }: HeaderProof,
   trust: TrustRoot,
 ): CertifiedHead {
-  if (validators.length > 0) return certifiedHead(head)
+  if (validators.length > 0) return encodeSignedHead(head)
+
   const last = path.at(-1)
   const announced =
     last === undefined
       ? trust.genesis.validators.length
       : last.nextValidators.length || last.validators.length
   const signatures = head.certificate.signatures.slice(0, quorum(announced))
-  return certifiedHead({ ...head, certificate: { ...head.certificate, signatures } })
+  return encodeSignedHead({ ...head, certificate: { ...head.certificate, signatures } })
 }
 
 function areValidatorsOf(keys: ValidatorKeys, { validatorsRoot: root }: BlockHeader): boolean {

@@ -10,7 +10,7 @@
  * Every block on the path is verified. There are limits on the size of each response and on the total number
  * of blocks. A peer that breaks a rule is treated as lying, and verification stops.
  */
-import { ok, type Result, refuse } from '../../core/base/index.ts'
+import { assert, ok, type Result, refuse } from '../../core/base/index.ts'
 import {
   decodeLightBlock,
   encodeLightRequest,
@@ -24,7 +24,7 @@ import {
   LIGHT_TIMEOUT_MS,
 } from '../limits.ts'
 import type { BufferedQuery } from '../rpc/query.ts'
-import { type LightBlock, lightBlockOf, type TrustedHead, trustedFrom } from './light-block.ts'
+import { decodeSentLightBlock, type LightBlock, type TrustedHead, trustedFrom } from './light-block.ts'
 import { type LightRejection, type TrustLevel, type TrustTiming, verifyHeader } from './verify-header.ts'
 
 /** Sends a request for light blocks to one peer. Rejects if the peer does not answer. */
@@ -45,11 +45,18 @@ export function lightBlockQuery(request: LightRequest, signal?: AbortSignal): Bu
 /** A sequence of light blocks, each verified against the one before it. The last one is the head. */
 export type LightTrace = readonly LightBlock[]
 
+/** Returns the head of a trace, which is never empty. */
+export function lastBlockOf(trace: LightTrace): LightBlock {
+  const block = trace.at(-1)
+  assert(block !== undefined, 'a trace has a head')
+  return block
+}
+
 /**
  * Decodes the light blocks in a peer's response, without verifying them. They must be in ascending order of
  * height, and the last one must be the requested block.
  */
-export function lightBlocksOf(
+export function decodeLightTrace(
   chunks: readonly Uint8Array[],
   { from, to }: LightRequest,
 ): Result<LightTrace, LightRejection> {
@@ -57,15 +64,17 @@ export function lightBlocksOf(
   for (const chunk of chunks) {
     const sent = decodeLightBlock(chunk)
     if (!sent.ok) return sent
-    const block = lightBlockOf(sent.value)
+    const block = decodeSentLightBlock(sent.value)
     if (!block.ok) return block
     blocks.push(block.value)
   }
+
   const target = blocks.at(-1)
   if (target === undefined) return refuse('malformed', 'an answer without a light block')
   const heights = blocks.map(({ header }) => header.height)
-  const areAscending = heights.every((height, i) => i === 0 || height > heights[i - 1]!)
-  if (!areAscending || (heights.length > 1 && heights[0]! <= from))
+  const [lowest = 0] = heights
+  const areAscending = heights.every((height, i) => height > (heights[i - 1] ?? -1))
+  if (!areAscending || (heights.length > 1 && lowest <= from))
     return refuse('malformed', `light blocks of heights ${heights.join(', ')} above ${from}`)
   if (to !== 0 && target.header.height !== to)
     return refuse('malformed', `the light block of height ${target.header.height} in place of ${to}`)
@@ -102,7 +111,8 @@ export async function verifySkipping(
   let blocks = response
   for (let requests = 0; ; requests++) {
     seen += blocks.length
-    if (seen > LIGHT_BLOCKS_MAX) return tooFar(`more than ${LIGHT_BLOCKS_MAX} light blocks`)
+    if (seen > LIGHT_BLOCKS_MAX) return refuseTooFar(`more than ${LIGHT_BLOCKS_MAX} light blocks`)
+
     // All blocks of a response except the last are hints. Verify the hints in order until one has too few
     // trusted signers. The response's last block becomes the next goal.
     for (const hint of blocks.slice(0, -1)) {
@@ -110,6 +120,7 @@ export async function verifySkipping(
       if (!isReached.ok) return isReached
       if (!isReached.value) break
     }
+
     goals.push(...blocks.slice(-1))
     for (let goal = goals.at(-1); goal !== undefined; goal = goals.at(-1)) {
       const isReached = advance(goal)
@@ -117,16 +128,17 @@ export async function verifySkipping(
       if (!isReached.value) break
       goals.pop()
     }
+
     const goal = goals.at(-1)
     if (goal === undefined) return ok(path)
-    if (requests >= LIGHT_REQUESTS_MAX) return tooFar(`${requests} more requests`)
+    if (requests >= LIGHT_REQUESTS_MAX) return refuseTooFar(`${requests} more requests`)
     const to = from.height + Math.floor((goal.header.height - from.height) / 2)
-    const between = lightBlocksOf(await provider({ from: from.height, to }), { from: from.height, to })
+    const between = decodeLightTrace(await provider({ from: from.height, to }), { from: from.height, to })
     if (!between.ok) return between
     blocks = between.value
   }
 }
 
-function tooFar(what: string): Result<never, LightRejection> {
+function refuseTooFar(what: string): Result<never, LightRejection> {
   return refuse('not-enough-trust', `${what} do not lead to its head`)
 }

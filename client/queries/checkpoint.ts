@@ -4,9 +4,9 @@
  */
 import { type CodedError, ok, type Result } from '../../core/base/index.ts'
 import { MAX_LIGHT_BLOCKS, type PeerName } from '../../network/index.ts'
-import { NO_CHANGES, sharedChanges, trustedStart, verifyChanges } from '../light/checkpoint.ts'
+import { countSharedChanges, NO_CHANGES, trustedStart, verifyChanges } from '../light/checkpoint.ts'
 import { type Checkpoint, changesValidatorSet } from '../light/light-block.ts'
-import { lightBlockQuery, lightBlocksOf } from '../light/verify-skipping.ts'
+import { decodeLightTrace, lightBlockQuery } from '../light/verify-skipping.ts'
 import { ADDRESSES_MAX, CHECKPOINT_CHANGES_MAX, READ_PEERS } from '../limits.ts'
 import type { PeerQuery } from '../rpc/peer-set.ts'
 import type { TrustRoot } from '../types.ts'
@@ -19,7 +19,7 @@ export async function fetchNewerCheckpoint(reader: ChainReader): Promise<Checkpo
   const { answers } = await reader.peers.query(changesQuery(reader), READ_PEERS)
   const [one, other] = answers.map(({ value }) => value)
   if (one === undefined || other === undefined || reader.light.forkError() !== undefined) return undefined
-  const shared = sharedChanges(one, other)
+  const shared = countSharedChanges(one, other)
   const known = reader.trust.checkpoint ?? NO_CHANGES
   return shared > known.changes.length ? upTo(one, shared) : undefined
 }
@@ -54,7 +54,7 @@ function changesQuery({ trust, peers }: ChainReader): PeerQuery<Checkpoint> {
     peer: PeerName,
   ): Promise<Result<Checkpoint, CodedError>> => {
     const request = requestAfter(known)
-    const response = lightBlocksOf(chunks, request)
+    const response = decodeLightTrace(chunks, request)
     if (!response.ok) return response
     // A full response may lack changes between its last hint and the peer's head.
     const isFull = response.value.length === MAX_LIGHT_BLOCKS

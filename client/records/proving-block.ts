@@ -1,8 +1,8 @@
 /** Finds the certified blocks that prove an act, or prove that a time was reached. */
 import { equalBytes, ok } from '../../core/base/index.ts'
 import { validatorsRoot } from '../../core/ledger/index.ts'
-import { certifiedHead, type SignedHead } from '../light/light-block.ts'
-import { lightBlockQuery, lightBlocksOf } from '../light/verify-skipping.ts'
+import { encodeSignedHead, type SignedHead } from '../light/light-block.ts'
+import { decodeLightTrace, lightBlockQuery } from '../light/verify-skipping.ts'
 import { type ChainReader, credibleResponses } from '../queries/certified-reads.ts'
 import type { PeerQuery } from '../rpc/peer-set.ts'
 import type { CertifiedGenesis } from '../types.ts'
@@ -19,7 +19,7 @@ export function provingBlock(head: SignedHead, genesis: CertifiedGenesis): Provi
   const signers = head.certificate.signatures.map(({ validator }) => {
     return (areThose && validators[validator]?.name) || `validator ${validator + 1}`
   })
-  return { height, time, blockId: head.id, signers, head: certifiedHead(head) }
+  return { height, time, blockId: head.id, signers, head: encodeSignedHead(head) }
 }
 
 /**
@@ -52,9 +52,9 @@ async function readHeader(
   const query: PeerQuery<ProvingBlock> = {
     ...lightBlockQuery(request),
     check: async (chunks, peer) => {
-      const shown = lightBlocksOf(chunks, request)
+      const shown = decodeLightTrace(chunks, request)
       if (!shown.ok) return shown
-      const head = await reader.light.verifyPast(certifiedHead(shown.value.at(-1)!), peer)
+      const head = await reader.light.verifyPast(encodeSignedHead(shown.value.at(-1)!), peer)
       return head.ok ? ok(provingBlock(head.value, genesis)) : head
     },
   }

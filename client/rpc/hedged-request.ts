@@ -42,7 +42,7 @@ export interface HedgedRequest<P> {
   readonly setTimer: StartTimer
 }
 
-interface Runner<P> {
+interface RunningRequest<P> {
   readonly peer: P
   readonly stop: AbortController
   timer?: ReturnType<StartTimer>
@@ -58,68 +58,75 @@ interface Runner<P> {
  */
 export async function sendHedged<P>(rules: HedgedRequest<P>): Promise<readonly P[]> {
   const { waiting, setTimer } = rules
-  const running = new Set<Runner<P>>()
+  const running = new Set<RunningRequest<P>>()
   let wake = (): void => {}
   let isSettled = false
   let isOver = false
-  const wind = (runner: Runner<P>): void => {
+
+  const restartTimer = (request: RunningRequest<P>): void => {
     if (isOver) return
-    runner.timer?.cancel()
+    request.timer?.cancel()
     // Double the time limit if the response has arrived and is being checked, because the check may itself
     // wait for another peer.
-    const ms = (isSettled ? rules.graceMs(runner.peer) : GRACE_MS) * (runner.hasArrived ? 2 : 1)
-    runner.timer = setTimer(ms, () => {
-      runner.isLate = true
+    const ms = (isSettled ? rules.graceMs(request.peer) : GRACE_MS) * (request.hasArrived ? 2 : 1)
+    request.timer = setTimer(ms, () => {
+      request.isLate = true
       wake()
     })
   }
+
   const start = (peer: P): void => {
-    const runner: Runner<P> = { peer, stop: new AbortController() }
+    const request: RunningRequest<P> = { peer, stop: new AbortController() }
     for (const other of running) if (other.isLate) other.isReplaced = true
-    running.add(runner)
-    wind(runner)
+    running.add(request)
+    restartTimer(request)
+
     const onArrival = (): void => {
-      runner.hasArrived = true
-      if (isSettled) runner.isLate = false
-      wind(runner)
+      request.hasArrived = true
+      if (isSettled) request.isLate = false
+      restartTimer(request)
     }
-    void rules.run(peer, runner.stop.signal, onArrival).then(() => {
-      runner.timer?.cancel()
+    void rules.run(peer, request.stop.signal, onArrival).then(() => {
+      request.timer?.cancel()
       // Aborting removes this request's listeners from the caller's signal.
-      runner.stop.abort()
-      running.delete(runner)
+      request.stop.abort()
+      running.delete(request)
       wake()
     })
   }
+
   while (rules.missing() > 0) {
     if (isSettled !== rules.isSettled()) {
       isSettled = !isSettled
-      for (const runner of running) {
+      for (const request of running) {
         // A peer that a later one has overtaken gets no more time, if a further peer can be asked.
-        if (runner.isReplaced && !runner.hasArrived && waiting.length > 0) continue
-        runner.isLate = false
-        wind(runner)
+        if (request.isReplaced && !request.hasArrived && waiting.length > 0) continue
+        request.isLate = false
+        restartTimer(request)
       }
     }
-    const late = [...running].filter(({ isLate }) => isLate).length
-    const awaited = running.size - (isSettled ? late : 0)
+
+    const lateCount = [...running].filter(({ isLate }) => isLate).length
+    const awaitedCount = running.size - (isSettled ? lateCount : 0)
     // While waiting for a late peer, ask other peers too, but only until `READ_PEERS` requests are running.
     // More requests would only compete for a slow connection.
-    const min = late > 0 && !isSettled && !rules.isSerial ? READ_PEERS : 0
-    if (waiting.length > 0 && awaited < Math.max(rules.missing(), min)) start(waiting.shift()!)
-    else if (awaited > 0) await new Promise<void>((resolve) => (wake = resolve))
+    const min = lateCount > 0 && !isSettled && !rules.isSerial ? READ_PEERS : 0
+    const next = awaitedCount < Math.max(rules.missing(), min) ? waiting.shift() : undefined
+    if (next !== undefined) start(next)
+    else if (awaitedCount > 0) await new Promise<void>((resolve) => (wake = resolve))
     else if (!(await rules.learn())) {
       if (rules.missing() <= 0 || ![...running].some(({ peer }) => rules.isAwaited(peer))) break
       await new Promise<void>((resolve) => (wake = resolve))
     }
   }
+
   isOver = true
-  for (const runner of running) {
-    runner.timer?.cancel()
+  for (const request of running) {
+    request.timer?.cancel()
     // If responses are still missing, let the request continue: a late response may reveal a fork, and a
     // submission must reach its peer.
-    if (rules.missing() > 0) runner.timer = setTimer(LINGER_MS, () => runner.stop.abort())
-    else runner.stop.abort()
+    if (rules.missing() > 0) request.timer = setTimer(LINGER_MS, () => request.stop.abort())
+    else request.stop.abort()
   }
   return [...running].filter(({ isLate }) => isLate).map(({ peer }) => peer)
 }

@@ -94,7 +94,7 @@ export interface PeerSet {
    * peer has sent. Rejects after `GRACE_MS` plus twice the recent response time, but does not abort the
    * request.
    */
-  promptly<T>(response: Promise<T>): Promise<T>
+  awaitPromptly<T>(response: Promise<T>): Promise<T>
 }
 
 interface KnownPeer {
@@ -147,8 +147,8 @@ export function createPeerSet(
   const bans = new Map<PeerName, Ban>()
   const doubted = new Map<PeerName, Set<string>>()
   /** The peers that did not know a protocol of this release. */
-  const older = new Set<PeerName>()
-  const inTurn = createSemaphore()
+  const olderPeers = new Set<PeerName>()
+  const runInTurn = createSemaphore()
   let turn = 0
   let hasLearned = false
   let isLearning = false
@@ -157,13 +157,14 @@ export function createPeerSet(
    * connection.
    */
   let paceMs = 0
+
   const wasLate = ({ lateAt }: KnownPeer): boolean => lateAt !== undefined && now() - lateAt < LATE_FOR_MS
 
   /**
    * Returns the peers in the order in which to ask them the next query. With `rotates`, silent peers get
    * another chance whenever the rotation starts over.
    */
-  const inOrder = (askedLast: ReadonlySet<PeerName> = new Set()): KnownPeer[] => {
+  const orderPeers = (askedLast: ReadonlySet<PeerName> = new Set()): KnownPeer[] => {
     const first = rotates && entries.length > 0 ? turn++ % entries.length : 0
     if (rotates && first === 0) {
       for (const entry of entries) entry.isSilent = false
@@ -175,53 +176,55 @@ export function createPeerSet(
     return order.sort((a, b) => lateness(a) - lateness(b))
   }
 
-  const activeBan = (peer: PeerName): Ban | undefined => {
+  const findActiveBan = (peer: PeerName): Ban | undefined => {
     if (now() >= (bans.get(peer)?.until ?? 0)) bans.delete(peer)
     return bans.get(peer)
   }
 
-  const leaveOut = (peer: PeerName, detail: string): void => {
-    if (activeBan(peer) !== undefined) return
+  const banPeer = (peer: PeerName, detail: string): void => {
+    if (findActiveBan(peer) !== undefined) return
     bans.set(peer, { detail, until: now() + BAN_MS })
     warn?.(`peer ${peer} is left out: ${detail}`)
   }
 
-  const reach = async (entry: KnownPeer, signal?: AbortSignal): Promise<PeerName> => {
+  const connect = async (entry: KnownPeer, signal?: AbortSignal): Promise<PeerName> => {
     const known = entry.name
     if (known !== undefined && transport.peers().some((peer) => peer.id === known)) return known
     entry.name = await transport.dial(entry.address, signal)
     return entry.name
   }
 
-  const collected = (peer: PeerName, query: BufferedQuery): Promise<readonly Uint8Array[]> => {
+  const collect = (peer: PeerName, query: BufferedQuery): Promise<readonly Uint8Array[]> => {
     const { protocol, signal } = query
     const max = Math.max(1, PROTOCOL_LIMITS[protocol].streamsPerPeer - ENDING_REQUESTS)
-    return inTurn(`${peer} ${protocol}`, max, () => collectResponse(transport, peer, query, now), signal)
+    return runInTurn(`${peer} ${protocol}`, max, () => collectResponse(transport, peer, query, now), signal)
   }
 
-  const answerOf = async <T>(
+  const fetchChecked = async <T>(
     peer: PeerName,
     query: PeerQuery<T>,
     onArrival: () => void,
   ): Promise<Result<T, CodedError>> => {
     const { ofOlderNode, received, signal } = query
-    if (ofOlderNode !== undefined && older.has(peer)) return ofOlderNode(peer, signal)
+    if (ofOlderNode !== undefined && olderPeers.has(peer)) return ofOlderNode(peer, signal)
+
     let chunks: readonly Uint8Array[]
     try {
-      chunks = received?.peer === peer ? received.chunks : await collected(peer, query)
+      chunks = received?.peer === peer ? received.chunks : await collect(peer, query)
     } catch (error) {
       if (ofOlderNode === undefined || !(error instanceof NetworkError)) throw error
-      if (error.why === 'unsupported') older.add(peer)
+      if (error.why === 'unsupported') olderPeers.add(peer)
       // A browser hides the status 404 of another site, so an older node can also look unreachable. A proxy
       // may refuse what it does not know, and a node refuses `voter` if the election is large.
       else if (error.why === 'busy' || !['unreachable', 'refused'].includes(error.code)) throw error
       return ofOlderNode(peer, signal)
     }
+
     onArrival()
     return query.check(chunks, peer)
   }
 
-  const askOne = async <T>(
+  const askPeer = async <T>(
     entry: KnownPeer,
     query: PeerQuery<T> | StreamingQuery<T>,
     asked: Set<PeerName>,
@@ -229,22 +232,25 @@ export function createPeerSet(
   ): Promise<PeerResult<T>> => {
     let peer = entry.name ?? entry.address
     try {
-      peer = await reach(entry, query.signal)
-      const ban = activeBan(peer)
+      peer = await connect(entry, query.signal)
+
+      const ban = findActiveBan(peer)
       if (ban !== undefined) return { kind: 'lie', fault: { peer, detail: ban.detail } }
       if (asked.has(peer)) return { kind: 'again' }
       asked.add(peer)
       doubted.delete(peer)
       query.onAsk?.(peer)
+
       if ('read' in query) onArrival()
       const checked = await ('read' in query
         ? streamResponse(transport, peer, query)
-        : answerOf(peer, query, onArrival))
+        : fetchChecked(peer, query, onArrival))
+
       if (checked.ok) return { kind: 'answer', peer, value: checked.value }
       const { code, detail } = checked.error
       if (code === 'upgrade-needed') return { kind: 'ahead', fault: { peer, detail } }
       if (code === 'behind') return { kind: 'silent', fault: { peer, detail, isBehind: true } }
-      leaveOut(peer, detail)
+      banPeer(peer, detail)
       return { kind: 'lie', fault: { peer, detail } }
     } catch (error) {
       // Strip the address, peer and protocol prefixes from the transport's error message. The fault already
@@ -254,9 +260,10 @@ export function createPeerSet(
         (text, name) => text.replace(`${name}: `, ''),
         reason,
       )
-      const isBusy = error instanceof NetworkError && error.why === 'busy'
-      const isAway = error instanceof NetworkError && error.why === 'away'
-      return { kind: 'silent', fault: { peer, detail, ...(isBusy && { isBusy }), ...(isAway && { isAway }) } }
+      const fault: PeerFailure = { peer, detail }
+      const why = error instanceof NetworkError && error.why
+      if (why === 'busy') return { kind: 'silent', fault: { ...fault, isBusy: true } }
+      return { kind: 'silent', fault: why === 'away' ? { ...fault, isAway: true } : fault }
     }
   }
 
@@ -282,7 +289,7 @@ export function createPeerSet(
     }
   }
 
-  const ask = async <T>(
+  const queryPeers = async <T>(
     query: PeerQuery<T> | StreamingQuery<T>,
     enough: number,
   ): Promise<PeerResponses<T>> => {
@@ -291,16 +298,18 @@ export function createPeerSet(
     const asked = new Set(query.except)
     const sender = 'read' in query ? undefined : query.received?.peer
     const isSender = ({ name }: KnownPeer): number => Number(sender !== undefined && name === sender)
-    const waiting = inOrder(query.askedLast).sort((a, b) => isSender(b) - isSender(a))
+    const waiting = orderPeers(query.askedLast).sort((a, b) => isSender(b) - isSender(a))
     const { settles = (values) => values.length > 0, suffices, isCurrent = () => true } = query
-    const found = (): PeerResponses<T> => summary([...outcomes.values()], bans, doubted)
+
+    const found = (): PeerResponses<T> => groupOutcomes([...outcomes.values()], bans, doubted)
     const isSettled = (): boolean => settles(found().answers.map(({ value }) => value))
-    const wanted = (): number => {
+    const wantedCount = (): number => {
       const { answers } = found()
       if (suffices && answers.every(({ value, peer }) => isCurrent(value) && suffices(value, peer))) return 1
       const areBehind = answers.length > 0 && !answers.some(({ value }) => isCurrent(value))
       return areBehind ? Math.max(enough, answers.length + 1) : enough
     }
+
     const askedAt = new Map<KnownPeer, number>()
     /**
      * How long the first sufficient response took. Another peer counts as late only if it takes longer than
@@ -311,7 +320,7 @@ export function createPeerSet(
       waiting,
       setTimer,
       isSerial: 'read' in query,
-      missing: () => (found().unknownVersion === undefined ? wanted() - found().answers.length : 0),
+      missing: () => (found().unknownVersion === undefined ? wantedCount() - found().answers.length : 0),
       isSettled,
       isAwaited: (entry) => query.awaitsLate === true && !entry.hasTimedOut,
       graceMs: (entry) => (wasLate(entry) ? SHORT_GRACE_MS : GRACE_MS) + 2 * (firstMs ?? 0),
@@ -321,67 +330,67 @@ export function createPeerSet(
         askedAt.set(entry, since)
         outcomes.set(entry, undefined)
         const signal = anySignal(stop, query.signal)
-        const outcome = await askOne(entry, { ...query, signal }, asked, onArrival)
+        const outcome = await askPeer(entry, { ...query, signal }, asked, onArrival)
         if (stop.aborted) return
         outcomes.set(entry, outcome)
         entry.isSilent = outcome.kind === 'silent'
         entry.hasTimedOut = entry.isSilent && now() - since > GRACE_MS
         if (entry.hasTimedOut) entry.lateAt = now()
         if (outcome.kind !== 'answer' || firstMs !== undefined) return
-        if (!isSettled() && found().answers.length < wanted()) return
+        if (!isSettled() && found().answers.length < wantedCount()) return
         firstMs = now() - since
         if (!('read' in query)) paceMs = firstMs
       },
     })
+
     for (const entry of late) {
-      if (firstMs !== undefined && now() - askedAt.get(entry)! > firstMs) entry.lateAt = now()
+      if (firstMs !== undefined && now() - (askedAt.get(entry) ?? 0) > firstMs) entry.lateAt = now()
       if (outcomes.get(entry) === undefined)
         outcomes.set(entry, {
           kind: 'silent',
           fault: { peer: entry.name ?? entry.address, detail: TOO_SLOW },
         })
     }
+
     for (const entry of entries) if (doubted.get(entry.name ?? '')?.size) entry.isSilent = true
     return found()
   }
 
-  const promptly = <T>(response: Promise<T>): Promise<T> =>
+  const awaitPromptly = <T>(response: Promise<T>): Promise<T> =>
     new Promise((resolve, reject) => {
       const timer = setTimer(GRACE_MS + 2 * paceMs, () => reject(new Error(TOO_SLOW)))
       response.then(resolve, reject).finally(() => timer.cancel())
     })
 
-  const greet = (count: number): void => {
-    for (const entry of entries.slice(0, count)) reach(entry).catch(() => undefined)
+  const preconnect = (count: number): void => {
+    for (const entry of entries.slice(0, count)) connect(entry).catch(() => undefined)
   }
 
-  const doubt = (peer: PeerName, detail: string): (() => void) => {
+  const discardResponse = (peer: PeerName, detail: string): (() => void) => {
     const details = doubted.get(peer) ?? new Set()
     doubted.set(peer, details.add(detail))
     return () => details.delete(detail)
   }
 
-  const askAt: PeerSet['queryAt'] = (address, query, asked) =>
-    askOne(entries.find((entry) => entry.address === address) ?? { address }, query, asked, () => {})
+  const queryAt: PeerSet['queryAt'] = (address, query, asked) =>
+    askPeer(entries.find((entry) => entry.address === address) ?? { address }, query, asked, () => {})
 
   const prefer = (peer: PeerName): void => {
     const index = entries.findIndex(({ name }) => name === peer)
     if (!rotates && index > 0) entries.unshift(...entries.splice(index, 1))
   }
 
-  const ordered = (): readonly string[] => inOrder().map(({ address }) => address)
-
   return {
-    query: ask,
-    queryAt: askAt,
-    addresses: ordered,
+    query: queryPeers,
+    queryAt,
+    addresses: () => orderPeers().map(({ address }) => address),
     learn,
     prefer,
-    collect: collected,
-    preconnect: greet,
-    ban: leaveOut,
-    promptly,
-    discardResponse: doubt,
+    collect,
+    preconnect,
+    ban: banPeer,
+    awaitPromptly,
+    discardResponse,
   }
 }
 
@@ -389,7 +398,7 @@ export function createPeerSet(
  * Groups the outcomes so far into responses, lies and silent peers. A response does not count if its peer was
  * later found to be at fault.
  */
-function summary<T>(
+function groupOutcomes<T>(
   outcomes: readonly (PeerResult<T> | undefined)[],
   bans: ReadonlyMap<PeerName, Ban>,
   doubted: ReadonlyMap<PeerName, ReadonlySet<string>>,
@@ -401,9 +410,11 @@ function summary<T>(
     if (outcome?.kind === 'lie') lies.push(outcome.fault)
     if (outcome?.kind === 'silent') silent.push(outcome.fault)
     if (outcome?.kind !== 'answer') continue
+
     const { peer, value } = outcome
     const [doubt] = doubted.get(peer) ?? []
-    if (bans.has(peer)) lies.push({ peer, detail: bans.get(peer)!.detail })
+    const ban = bans.get(peer)
+    if (ban !== undefined) lies.push({ peer, detail: ban.detail })
     else if (doubt !== undefined) silent.push({ peer, detail: doubt })
     else answers.push({ peer, value })
   }
@@ -416,9 +427,9 @@ export function noResponseError({ lies, silent, unknownVersion }: PeerResponses<
   if (lies.length > 0)
     return {
       code: 'untrusted-answer',
-      detail: `no peer gave an answer with valid proofs: ${peerFailuresText(lies)}`,
+      detail: `no peer gave an answer with valid proofs: ${formatPeerFailures(lies)}`,
     }
-  const tried = peerFailuresText(silent) || 'no address was given'
+  const tried = formatPeerFailures(silent) || 'no address was given'
   if (silent.some(({ isBehind }) => isBehind))
     return {
       code: 'untrusted-answer',
@@ -431,7 +442,7 @@ export function noResponseError({ lies, silent, unknownVersion }: PeerResponses<
  * Formats faults for people, in one line. Groups peers with the same fault, and omits the peer ids at the end
  * of addresses.
  */
-export function peerFailuresText(faults: readonly PeerFailure[]): string {
+export function formatPeerFailures(faults: readonly PeerFailure[]): string {
   const peers = new Map<string, string[]>()
   for (const { peer, detail } of faults) {
     const name = peer.replace(/(?<=.)\/p2p\/\w+$/, '')

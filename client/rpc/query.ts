@@ -92,9 +92,7 @@ export interface StreamingQuery<T> extends QueryBase<T> {
   readonly read: (chunks: AsyncIterator<Uint8Array>, peer: PeerName) => Promise<Result<T, CodedError>>
 }
 
-/**
- * Collects all chunks of a response. Rejects if the response is missing, too slow or too long.
- */
+/** Collects all chunks of a response. Rejects if the response is missing, too slow or too long. */
 export async function collectResponse(
   transport: Pick<Transport, 'request'>,
   peer: PeerName,
@@ -141,9 +139,9 @@ export function timeoutSignal(timeoutMs: number | undefined, signal?: AbortSigna
 export function anySignal(first: AbortSignal, second: AbortSignal | undefined): AbortSignal {
   if (second === undefined) return first
   const both = new AbortController()
-  for (const one of [second, first]) {
-    if (one.aborted) both.abort(one.reason)
-    one.addEventListener('abort', () => both.abort(one.reason), { once: true, signal: both.signal })
+  for (const signal of [second, first]) {
+    if (signal.aborted) both.abort(signal.reason)
+    signal.addEventListener('abort', () => both.abort(signal.reason), { once: true, signal: both.signal })
   }
   return both.signal
 }

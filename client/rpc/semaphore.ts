@@ -15,30 +15,31 @@ export type Semaphore = <T>(
   signal?: AbortSignal,
 ) => Promise<T>
 
-interface Line {
+interface CallQueue {
   underWay: number
   /** Holds a function for each waiting call. Calling the function starts the call. */
   readonly waiting: Set<() => void>
 }
 
 export function createSemaphore(): Semaphore {
-  const lines = new Map<string, Line>()
+  const queues = new Map<string, CallQueue>()
   return async (key, max, work, signal) => {
-    const line = lines.get(key) ?? { underWay: 0, waiting: new Set() }
-    lines.set(key, line)
-    if (line.underWay < max) line.underWay++
-    else await acquire(line, signal)
+    const queue = queues.get(key) ?? { underWay: 0, waiting: new Set() }
+    queues.set(key, queue)
+    if (queue.underWay < max) queue.underWay++
+    else await acquire(queue, signal)
+
     try {
       return await work()
     } finally {
-      const [next] = line.waiting
+      const [next] = queue.waiting
       if (next !== undefined) next()
-      else if (--line.underWay === 0) lines.delete(key)
+      else if (--queue.underWay === 0) queues.delete(key)
     }
   }
 }
 
-function acquire({ waiting }: Line, signal: AbortSignal | undefined): Promise<void> {
+function acquire({ waiting }: CallQueue, signal: AbortSignal | undefined): Promise<void> {
   return new Promise((resolve, reject) => {
     const leave = (): void => {
       waiting.delete(begin)

@@ -6,7 +6,7 @@ import { parsePageAddress } from '../voting/letter-link.ts'
 /** Matches the multiaddr of a validator's web pages. Captures the host, the port and the scheme. */
 const PAGE = /^\/(?:dns[46]?|ip[46])\/([a-z\d.:-]+)\/tcp\/(\d+)\/(https?)\/p2p\/\w+$/
 
-const peerIn = (address: string): string | undefined => address.split('/p2p/').at(-1)
+const peerIdOf = (address = ''): string | undefined => address.split('/p2p/').at(-1)
 
 /**
  * Returns the validators whose addresses a client knows without asking: those of its checkpoint, or else the
@@ -32,9 +32,11 @@ export function validatorAddresses(
 ): readonly string[] {
   return validators
     .flatMap(({ addresses }) => [
-      ...addresses.filter((one) => peerIn(one) === peerIn(addresses[0]!) && !PAGE.test(one)).entries(),
+      ...addresses
+        .filter((address) => peerIdOf(address) === peerIdOf(addresses[0]) && !PAGE.test(address))
+        .entries(),
     ])
-    .sort(([one], [other]) => one - other)
+    .sort(([a], [b]) => a - b)
     .map(([, address]) => address)
 }
 

@@ -35,7 +35,7 @@ import {
   POLL_INTERVAL_MAX_MS,
 } from '../limits.ts'
 import { type ChainReader, electionWithoutVotes } from '../queries/certified-reads.ts'
-import { type PeerFailure, type PeerQuery, peerFailuresText } from '../rpc/peer-set.ts'
+import { formatPeerFailures, type PeerFailure, type PeerQuery } from '../rpc/peer-set.ts'
 import type { CertifiedElection } from '../types.ts'
 import { parseOpeningText } from './opening-text.ts'
 
@@ -66,7 +66,7 @@ export async function fetchReturnCodes(
     throw new PsephosError(
       'no-peer',
       `the return codes need ${wanted} trustees, and ${answers.length} answered for this ballot ` +
-        `(${peerFailuresText(faults) || 'no other peer is known'}). Call the number on your letter`,
+        `(${formatPeerFailures(faults) || 'no other peer is known'}). Call the number on your letter`,
     )
   return openEnvelopes(asked, answers, own.opening).map((digits, question) => ({ question, digits }))
 }

@@ -8,9 +8,9 @@ import {
   type Checkpoint,
   checkpointFile,
   compareCheckpoints,
+  decodeSentLightBlock,
   floorOf,
   type LightBlock,
-  lightBlockOf,
   NO_CHANGES,
   type TrustRoot,
   verifyAgainstCheckpoint,
@@ -85,7 +85,9 @@ export class CheckpointUpdater {
       for (const height of heights.slice(this.#own.length)) {
         const stored = await unlessDamaged(node.lightBlock(height))
         // The file stands in for a damaged block, because the node must start to fetch that block again.
-        const change = stored ? unwrap(lightBlockOf(stored)) : this.#checkpoint.changes[this.#own.length]
+        const change = stored
+          ? unwrap(decodeSentLightBlock(stored))
+          : this.#checkpoint.changes[this.#own.length]
         if (change?.header.height !== height) break
         this.#own.push(change)
       }

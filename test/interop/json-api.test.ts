@@ -8,7 +8,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { gunzipSync } from 'node:zlib'
 import { checkpointFile, parseCheckpoint, type TrustRoot } from '../../client/index.ts'
-import { sentLightBlock } from '../../client/light/light-block.ts'
+import { toSentLightBlock } from '../../client/light/light-block.ts'
 import { verifySequential } from '../../client/light/verify-sequential.ts'
 import { fromBase64, fromHex, toBase64, toHex, unwrap } from '../../core/base/index.ts'
 import { ballotId } from '../../core/election/index.ts'
@@ -146,7 +146,7 @@ describe('the chain as JSON', () => {
   /** Verifies a header from the genesis file, through the changes of the node's checkpoint below `height`. */
   async function certified(height: number, { header, signatures }: HeaderCertificate): Promise<BlockHeader> {
     const { changes } = unwrap(parseCheckpoint(await get('checkpoint.json'), trust))
-    const path = changes.filter((one) => one.header.height < height).map(sentLightBlock)
+    const path = changes.filter((one) => one.header.height < height).map(toSentLightBlock)
     const head = { header: fromBase64(header)!, certificate: fromBase64(signatures)! }
     return unwrap(verifySequential({ path, validators: [] }, head, trust)).header
   }

@@ -9,9 +9,9 @@ import {
   asResult,
   type CertifiedGenesis,
   type Client,
+  encodeForkFile,
   FORK_CHARACTERS_MAX,
   type ForkEvidence,
-  forkFile,
   type LightStore,
   type LightSyncResult,
   memoryLightStore,
@@ -267,7 +267,7 @@ async function keepFork(
   if (fork === undefined) return
   const path = `${store?.replace(/\/+$/, '') ?? 'light'}.fork-${fork.first.header.height}.json`
   try {
-    await writeNewFile(path, forkFile(fork), 0o644)
+    await writeNewFile(path, encodeForkFile(fork), 0o644)
     context.warn(`the proof of the fork is in ${path}; send it to the institutions of the network`)
   } catch (error) {
     if (!isFailure(error, 'file-exists')) throw error

@@ -6,12 +6,12 @@ import { setImmediate as pause } from 'node:timers/promises'
 import {
   asResult,
   ballotIdOf,
-  certifiedHead,
   changesValidatorSet,
+  decodeSignedHead,
   describeTransaction,
+  encodeSignedHead,
   type SignedHead,
   type Standing,
-  signedHead,
   type VerifiedBlock,
 } from '../../../client/index.ts'
 import { assert, isoTime, present, quorum, toBase64, toHex, unwrap } from '../../../core/base/index.ts'
@@ -36,7 +36,7 @@ export async function headResponse(read: ApiReader): Promise<HeaderDetails> {
   // The proof of the validators is the smallest answer under the newest header, and needs no disk.
   const { answerTo } = await read((client) => asResult(client.validators()))
   const { head } = unwrap(decodeCertifiedResponse(answerTo('validators')[0]!))
-  return headerView(unwrap(signedHead(head)))
+  return headerView(unwrap(decodeSignedHead(head)))
 }
 
 /** Describes the block at the height that an address names. */
@@ -127,7 +127,7 @@ function headerView(head: SignedHead): HeaderDetails {
     stateRoot: toHex(header.stateRoot),
     validatorsRoot: toHex(header.validatorsRoot),
     nextValidatorsRoot: toHex(header.nextValidatorsRoot),
-    certificate: headerCertificate(certifiedHead(head)),
+    certificate: headerCertificate(encodeSignedHead(head)),
   }
 }
 

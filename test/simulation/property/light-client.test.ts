@@ -5,9 +5,9 @@
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import {
-  certifiedHead,
   changesValidatorSet,
-  sentLightBlock,
+  encodeSignedHead,
+  toSentLightBlock,
   trustedFrom,
   trustedGenesis,
 } from '../../../client/light/light-block.ts'
@@ -96,7 +96,7 @@ describe('a light client, whatever happens', () => {
         const answer = (request: { readonly from: number; readonly to: number }) =>
           honestResponse(chain, request).slice(hints ? 0 : -1)
         const ask = async (request: { readonly from: number; readonly to: number }) =>
-          answer(request).map((block) => encodeLightBlock(sentLightBlock(block)))
+          answer(request).map((block) => encodeLightBlock(toSentLightBlock(block)))
         const path = unwrap(await verifySkipping(trusted, answer({ from, to: 0 }), ask))
         assert.equal(path.at(-1)?.id, chain.light(LENGTH).id)
         if (hints) assert.equal(path.length, 1 + chain.ends(from + 1, LENGTH - 1).length)
@@ -210,7 +210,7 @@ describe('a light client with a checkpoint, whatever retired keys sign', () => {
         for (const place of order.map((one) => one % sources.length)) {
           const { own } = sources[place]!
           const verified = await light
-            .verify(certifiedHead(own.light(own.height)), `${place}`)
+            .verify(encodeSignedHead(own.light(own.height)), `${place}`)
             .catch(() => undefined)
           check(own === chain, verified?.ok === true)
         }

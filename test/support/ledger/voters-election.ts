@@ -1,6 +1,6 @@
 /** An open election whose voters have private credentials, like real voters. */
 
-import { signedHead } from '../../../client/light/light-block.ts'
+import { decodeSignedHead } from '../../../client/light/light-block.ts'
 import { certifiedPart } from '../../../client/voting/certified-part.ts'
 import type { ChallengeParts } from '../../../client/voting/challenge.ts'
 import { toHex, unwrap } from '../../../core/base/index.ts'
@@ -121,7 +121,11 @@ export function challengeOf(
   const trust = { genesis: chain.genesis, networkId: chain.networkId }
   return {
     networkId: chain.networkId,
-    certified: certifiedPart({ head: unwrap(signedHead(head)), proof }, { path: [], validators: [] }, trust),
+    certified: certifiedPart(
+      { head: unwrap(decodeSignedHead(head)), proof },
+      { path: [], validators: [] },
+      trust,
+    ),
     election,
     ballot: unsigned,
     opening: { answers: YES, randomness },

@@ -5,8 +5,8 @@ import { setTimeout } from 'node:timers/promises'
 import {
   type Checkpoint,
   type Client,
+  decodeSentLightBlock,
   type LightStore,
-  lightBlockOf,
   type TrustRoot,
 } from '../../../client/index.ts'
 import { quorum } from '../../../consensus/index.ts'
@@ -79,7 +79,7 @@ export function checkpointOf(chain: TestChain): Checkpoint {
   const { state, blocks } = chain
   const changes = setEnds(state, 1, state.head.height, 256).map((height) => {
     const keys = { validators: validatorsAt(state, height), nextValidators: validatorsAt(state, height + 1) }
-    return unwrap(lightBlockOf({ ...certify(chain, blocks[height - 1]!.header), ...keys }))
+    return unwrap(decodeSentLightBlock({ ...certify(chain, blocks[height - 1]!.header), ...keys }))
   })
   return { changes, addresses: [] }
 }

@@ -4,7 +4,7 @@
  */
 
 import type { LightBlock } from '../../../client/light/light-block.ts'
-import { sentLightBlock } from '../../../client/light/light-block.ts'
+import { toSentLightBlock } from '../../../client/light/light-block.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import {
   decodeLightRequest,
@@ -65,6 +65,6 @@ export function honest(chain: LightChain): LightPeer {
 /** Creates a peer that answers with light blocks. */
 export function sending(answer: (request: LightRequest) => Iterable<LightBlock>): LightPeer {
   return async function* (request) {
-    for (const block of answer(request)) yield encodeLightBlock(sentLightBlock(block))
+    for (const block of answer(request)) yield encodeLightBlock(toSentLightBlock(block))
   }
 }

@@ -8,7 +8,7 @@
  */
 
 import { verifyReceipt } from '../../../client/index.ts'
-import { sentLightBlock, signedHead } from '../../../client/light/light-block.ts'
+import { decodeSignedHead, toSentLightBlock } from '../../../client/light/light-block.ts'
 import { HeaderClient } from '../../../client/light/light-client.ts'
 import { createReceipt } from '../../../client/voting/receipt.ts'
 import { decodeCertificate, verifyCertificate } from '../../../consensus/index.ts'
@@ -63,7 +63,7 @@ export async function run(report: BenchReporter): Promise<void> {
     times.push((user + system) / 1000)
     bytes = followed.bytes
   }
-  const last = sentLightBlock(chain.light(chain.height))
+  const last = toSentLightBlock(chain.light(chain.height))
   const block = encodeLightBlock(last).length
   const note = `${CHANGES} changes in ${BLOCKS} blocks, two peers`
   // Headers and certificates need no keys.
@@ -83,7 +83,7 @@ function measureReceipt(report: BenchReporter, validators: number): void {
   const question = { uuid, ballotId: ballotId(ballot), credential: ballot.credential }
   const { head, ...proof } = ballotResponse(viewOf(chain), question)
   const trust = { genesis: chain.genesis, networkId: chain.networkId }
-  const proved = { head: unwrap(signedHead(head)), proof }
+  const proved = { head: unwrap(decodeSignedHead(head)), proof }
   const receipt = createReceipt(uuid, proved, { path: [], validators: [] }, trust)
   if (receipt === undefined) throw new Error('a ballot on the board has a receipt')
   const certificate = unwrap(decodeCertificate(head.certificate))

@@ -55,6 +55,10 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/office/reading/archives/proofs.ts readProofs': 'decodeProofsFile',
   'client/archive/declaration.ts readDeclarationProof':
     'decodeElectionProof, decodeGovernanceProof, decodeTransaction',
+  'client/light/light-block.ts decodeSignedHead': 'decodeHeader, decodeCertificate',
+  'client/light/light-block.ts decodeSignedHeader': 'inside verifyForkFile and openLightStore',
+  'client/light/light-block.ts decodeSentLightBlock': 'inside parseCheckpoint and openLightStore',
+  'client/light/verify-skipping.ts decodeLightTrace': 'decodeLightBlock',
   'client/queries/status.ts readElectionStatus': 'decodeElectionProof',
   'client/verdict/lots.ts openTieOf': 'nothing: it finds a tie that is open',
   'client/verdict/lots.ts openTies': 'nothing: it finds the ties that are open',

@@ -151,7 +151,8 @@ async function receiptOf(reader: VotingReader, ballot: AnyBallot, until: number)
         if (!(error instanceof PsephosError && error.code === 'no-peer')) throw error
       },
     )
-    const receipt = proved && createReceipt(uuid, proved, reader.light.way(proved.head), reader.trust)
+    const receipt =
+      proved && createReceipt(uuid, proved, reader.light.storedHeaderProof(proved.head), reader.trust)
     if (receipt !== undefined) return receipt
     assert.ok(Date.now() < until, 'a ballot has not become final')
     await wait(PAUSE_MS)

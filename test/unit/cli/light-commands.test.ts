@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { forkFile, openLightStore } from '../../../client/index.ts'
+import { encodeForkFile, openLightStore } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { genesisFile } from '../../../core/ledger/index.ts'
 import { openLevelDatabase } from '../../../storage/index.ts'
@@ -98,7 +98,7 @@ describe('psephos light check', () => {
     withStore(async (directory) => {
       const genesis = join(directory, 'genesis.json')
       const file = join(directory, 'fork.json')
-      writeFileSync(file, forkFile({ first: chain.light(8), second: forkOf(chain, 6).light(8) }))
+      writeFileSync(file, encodeForkFile({ first: chain.light(8), second: forkOf(chain, 6).light(8) }))
       const run = await runCommand(['light', 'check', file, '--genesis', genesis])
       assert.equal(run.exitCode, 0, run.stderr)
       assert.match(run.stdout, /at height 8\./)

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { randomInt } from 'node:crypto'
 import { RECEIPT_CHARACTERS_MAX, STORED_ENDS_MAX, verifyReceipt } from '../../../client/index.ts'
-import { sentHeader, sentLightBlock, signedHead } from '../../../client/light/light-block.ts'
+import { decodeSignedHead, toSentHeader, toSentLightBlock } from '../../../client/light/light-block.ts'
 import type { HeaderProof } from '../../../client/light/verify-sequential.ts'
 import type { TrustRoot } from '../../../client/types.ts'
 import { createReceipt } from '../../../client/voting/receipt.ts'
@@ -61,7 +61,7 @@ function receiptOf({ chain, uuid, ballot }: Cast, certified?: CertifiedHead, way
   })
   const { head: own, ...proof } = answer
   const head = certified ?? own
-  const receipt = createReceipt(uuid, { head: unwrap(signedHead(head)), proof }, way, trustOf(chain))
+  const receipt = createReceipt(uuid, { head: unwrap(decodeSignedHead(head)), proof }, way, trustOf(chain))
   assert.ok(receipt)
   return receipt
 }
@@ -95,7 +95,7 @@ function anotherSet({ chain }: Cast) {
   const end = aSignedHeader({ ...last, nextValidatorsRoot: validatorsRoot(keys) }, old, fresh)
   const validators = { validatorsRoot: validatorsRoot(keys), nextValidatorsRoot: validatorsRoot(keys) }
   const next = { ...last, ...validators, height: last.height + 7, time: last.time + 7000 }
-  const head = sentHeader(aSignedHeader(next, fresh, fresh, fresh))
+  const head = toSentHeader(aSignedHeader(next, fresh, fresh, fresh))
   return { end, head, height: next.height }
 }
 
@@ -199,7 +199,7 @@ describe('receipts', () => {
     ]) {
       const { head, ...proof } = ballotResponse(view, question)
       assert.equal(
-        createReceipt(made.uuid, { head: unwrap(signedHead(head)), proof }, NO_WAY, trust),
+        createReceipt(made.uuid, { head: unwrap(decodeSignedHead(head)), proof }, NO_WAY, trust),
         undefined,
       )
       const other = withFields(receiptOf(made), { proof: base64(encodeBallotProof(proof)) })
@@ -210,7 +210,12 @@ describe('receipts', () => {
     const { head, ...proof } = ballotResponse(view, { ...missing, ballotId: ballotId(made.ballot) })
     assert.ok(notOnBoard)
     const padded = { ...proof, notOnBoard }
-    const made2 = createReceipt(made.uuid, { head: unwrap(signedHead(head)), proof: padded }, NO_WAY, trust)
+    const made2 = createReceipt(
+      made.uuid,
+      { head: unwrap(decodeSignedHead(head)), proof: padded },
+      NO_WAY,
+      trust,
+    )
     assert.equal(made2, receiptOf(made), 'what a peer adds to an answer is not kept')
     const other = withFields(receiptOf(made), { proof: base64(encodeBallotProof(padded)) })
     assert.equal(refusal(other, trust), 'receipt-malformed')
@@ -240,7 +245,7 @@ describe('receipts', () => {
     const made = aCastBallot()
     const trust = trustOf(made.chain)
     const { end, head, height } = anotherSet(made)
-    const way: HeaderProof = { path: [sentLightBlock(end)], validators: [] }
+    const way: HeaderProof = { path: [toSentLightBlock(end)], validators: [] }
     const receipt = receiptOf(made, head, way)
     assert.equal(unwrap(verifyReceipt(receipt, trust)).height, height)
     assert.equal(refusal(withFields(receipt, { path: [] }), trust), 'no-quorum')
@@ -274,7 +279,7 @@ describe('receipts', () => {
       names,
       names,
     )
-    const receipt = receiptOf(made, sentHeader(signed), { path: [], validators: signed.validators })
+    const receipt = receiptOf(made, toSentHeader(signed), { path: [], validators: signed.validators })
     assert.equal(unwrap(verifyReceipt(receipt, trust)).height, next.height)
     assert.equal(refusal(withFields(receipt, { validators: [] }), trust), 'no-quorum')
     const others = validatorNames(4, 5).map((name) => Buffer.from(keyOf(name)).toString('hex'))

@@ -1,10 +1,10 @@
 /** Decoders of the light client: its messages, and the store that it opens. */
 
 import { checkpointFile, parseCheckpoint } from '../../../../client/light/checkpoint-file.ts'
-import { forkFile, verifyForkFile } from '../../../../client/light/fork-file.ts'
-import { sentLightBlock } from '../../../../client/light/light-block.ts'
+import { encodeForkFile, verifyForkFile } from '../../../../client/light/fork-file.ts'
+import { toSentLightBlock } from '../../../../client/light/light-block.ts'
 import { openLightStore } from '../../../../client/light/trusted-store.ts'
-import { lightBlocksOf } from '../../../../client/light/verify-skipping.ts'
+import { decodeLightTrace } from '../../../../client/light/verify-skipping.ts'
 import { decodeHeaderOf, encodeHeader } from '../../../../core/ledger/index.ts'
 import * as network from '../../../../network/index.ts'
 import { forkOf } from '../../../support/light/adversaries/two-faced.ts'
@@ -21,7 +21,7 @@ export async function lightDecoders(): Promise<readonly FuzzTarget[]> {
     { from: 5, names: validatorNames(4, 3) },
   ]
   const chain = aLightChain({ length: 9, sets })
-  const blocks = [4, 9].map((height) => network.encodeLightBlock(sentLightBlock(chain.light(height))))
+  const blocks = [4, 9].map((height) => network.encodeLightBlock(toSentLightBlock(chain.light(height))))
   const sample = await databaseOf([])
   const store = await openLightStore(chain.trust, sample)
   if (!store.ok) throw new Error('an empty database is an empty store')
@@ -45,7 +45,7 @@ export async function lightDecoders(): Promise<readonly FuzzTarget[]> {
       network.encodeLightBlock,
     ),
     ofBytes({ name: 'answer to a light client', covers: [], samples: blocks }, (bytes) =>
-      lightBlocksOf([bytes], { from: 0, to: 0 }),
+      decodeLightTrace([bytes], { from: 0, to: 0 }),
     ),
     ofBytes(
       {
@@ -60,7 +60,7 @@ export async function lightDecoders(): Promise<readonly FuzzTarget[]> {
       {
         name: 'file of a fork',
         covers: 'client/light/fork-file.ts verifyForkFile',
-        samples: [forkFile({ first: chain.light(9), second: forkOf(chain, 7).light(9) })],
+        samples: [encodeForkFile({ first: chain.light(9), second: forkOf(chain, 7).light(9) })],
       },
       (text) => verifyForkFile(text, chain.trust, store.value),
     ),

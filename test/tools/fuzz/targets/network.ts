@@ -1,6 +1,6 @@
 /** Decoders of what travels: messages, frames, addresses; and what a client makes of certified answers. */
 
-import { signedHead } from '../../../../client/light/light-block.ts'
+import { decodeSignedHead } from '../../../../client/light/light-block.ts'
 import { verifySequential } from '../../../../client/light/verify-sequential.ts'
 import { electionCheck } from '../../../../client/queries/certified-reads.ts'
 import type { TrustRoot } from '../../../../client/types.ts'
@@ -457,7 +457,7 @@ function receipt(trust: TrustRoot): FuzzTarget {
   const { view } = recordings()
   const voter = aVoterOf(recordings())
   const { head, ...proof } = ballotResponse(view, voter)
-  const made = createReceipt(voter.uuid, { head: unwrap(signedHead(head)), proof }, NO_WAY, trust)
+  const made = createReceipt(voter.uuid, { head: unwrap(decodeSignedHead(head)), proof }, NO_WAY, trust)
   if (made === undefined) throw new Error('a voter of the recorded election has a receipt')
   return ofText(
     { name: 'receipt', covers: 'client/voting/receipt.ts verifyReceipt', samples: [made] },
@@ -474,7 +474,7 @@ function challenge(trust: TrustRoot): FuzzTarget {
   const chance = recorded(seeded('challenge'))
   const { unsigned: ballot } = unwrap(encryptBallot(election, credential, answers, chance.random))
   const { head, ...proof } = ballotResponse(view, { uuid, credential })
-  const certified = certifiedPart({ head: unwrap(signedHead(head)), proof }, NO_WAY, trust)
+  const certified = certifiedPart({ head: unwrap(decodeSignedHead(head)), proof }, NO_WAY, trust)
   const opening = { answers, randomness: chance.drawn() }
   const json = createChallenge({ networkId, certified, election, ballot, opening })
   return ofText(

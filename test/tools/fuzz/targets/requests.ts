@@ -1,6 +1,6 @@
 /** Decoders of the registrars' requests, of records with endings and causes, and of a declaration's proof. */
 import { DECLARATION_PROOF, verifyDeclarationProof } from '../../../../client/index.ts'
-import { signedHead } from '../../../../client/light/light-block.ts'
+import { decodeSignedHead } from '../../../../client/light/light-block.ts'
 import { partWith } from '../../../../client/voting/certified-part.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { decodeJson } from '../../../../core/election/formats/json.ts'
@@ -33,7 +33,7 @@ function declarationProofs(): FuzzTarget {
   const { state, genesis, networkId } = tallied.chain
   const trust = { genesis, networkId }
   const certified = (proof: Uint8Array) =>
-    partWith(proof, unwrap(signedHead(view.head)), { path: [], validators: [] }, trust)
+    partWith(proof, unwrap(decodeSignedHead(view.head)), { path: [], validators: [] }, trust)
   const sample = DECLARATION_PROOF.write({
     elections: [
       certified(ledger.encodeElectionProof({ record: ledger.proveRecord(state, tallied.draft.uuid)! })),

@@ -4,7 +4,7 @@ import { orThrow } from '../../../../client/error.ts'
 import { AncestryVerifier } from '../../../../client/light/ancestry.ts'
 import { compareCheckpoints, NO_CHANGES } from '../../../../client/light/checkpoint.ts'
 import { checkpointFile, parseCheckpoint } from '../../../../client/light/checkpoint-file.ts'
-import { type Checkpoint, certifiedHead } from '../../../../client/light/light-block.ts'
+import { type Checkpoint, encodeSignedHead } from '../../../../client/light/light-block.ts'
 import { HeaderClient } from '../../../../client/light/light-client.ts'
 import { memoryLightStore, openLightStore } from '../../../../client/light/trusted-store.ts'
 import { CHECKPOINT_BYTES_MAX, CHECKPOINT_CHANGES_MAX } from '../../../../client/limits.ts'
@@ -158,7 +158,7 @@ describe('a light client', () => {
     await store.add([chain.light(15)])
     const { transport } = aLightTransport({ peer: honest(chain) })
     const light = new HeaderClient({ trust: chain.trust, peers: ['peer'] }, { transport, store })
-    const old = certifiedHead(chain.light(5))
+    const old = encodeSignedHead(chain.light(5))
     const [state, past] = [await light.verify(old, 'peer'), await light.verifyPast(old, 'peer')]
     assert.deepEqual([state.ok || state.error.code, past.ok], ['behind', true])
   })
@@ -177,8 +177,8 @@ describe('a light client', () => {
     const { transport } = aLightTransport({})
     const peers = createPeerSet([], transport, undefined)
     const lineage = new AncestryVerifier({ trust: pinned, peers: [] }, memoryLightStore(pinned), peers)
-    assert.ok((await lineage.climbTo(chain.light(10), 'peer')).ok)
-    const forged = await lineage.climbTo(forkOf(chain, 5).light(10), 'peer')
+    assert.ok((await lineage.verifyPathTo(chain.light(10), 'peer')).ok)
+    const forged = await lineage.verifyPathTo(forkOf(chain, 5).light(10), 'peer')
     assert.match(forged.ok ? 'ok' : forged.error.detail, /height 10 contradicts the checkpoint/)
   })
 })

@@ -18,12 +18,12 @@ function someWitnesses(): { witnesses: ForkDetector; store: LightStore; asked: s
     store,
     createPeerSet([], createMemoryHub().transport('client'), undefined),
     {
-      show: async (peer, { header }) => {
+      fetchHeaderLike: async (peer, { header }) => {
         asked.push(`${peer} ${header.height}`)
         return ok(chain.light(header.height))
       },
-      link: () => assert.fail('the validators never change'),
-      retract: () => assert.fail('no peer lies'),
+      verifyDescent: () => assert.fail('the validators never change'),
+      retractBlocks: () => assert.fail('no peer lies'),
     },
     () => true,
   )
@@ -33,23 +33,23 @@ function someWitnesses(): { witnesses: ForkDetector; store: LightStore; asked: s
 describe('the fork detector of a light client', () => {
   it('take back no block of a peer whose head descends from that of another', async () => {
     const { witnesses, asked } = someWitnesses()
-    await witnesses.hold(chain.light(5), 'a')
-    assert.ok((await witnesses.hold(chain.light(7), 'b')).ok)
+    await witnesses.crossCheck(chain.light(5), 'a')
+    assert.ok((await witnesses.crossCheck(chain.light(7), 'b')).ok)
     assert.deepEqual(asked, ['b 5'])
   })
 
   it('ask nothing of a peer whose head another peer has shown already', async () => {
     const { witnesses, asked } = someWitnesses()
-    await witnesses.hold(chain.light(5), 'a')
-    await witnesses.hold(chain.light(7), 'b')
-    assert.ok((await witnesses.hold(chain.light(7), 'c')).ok)
+    await witnesses.crossCheck(chain.light(5), 'a')
+    await witnesses.crossCheck(chain.light(7), 'b')
+    assert.ok((await witnesses.crossCheck(chain.light(7), 'c')).ok)
     assert.deepEqual(asked, ['b 5'])
   })
 
   it('report a fork if the first head that they see contradicts a stored block', async () => {
     const { witnesses, store, asked } = someWitnesses()
     await store.add([chain.light(5)])
-    await witnesses.hold(fork.light(5), 'a')
+    await witnesses.crossCheck(fork.light(5), 'a')
     assert.deepEqual(store.fork(), {
       first: chain.light(5),
       second: fork.light(5),

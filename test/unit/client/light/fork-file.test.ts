@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { forkFile, verifyForkFile } from '../../../../client/light/fork-file.ts'
+import { encodeForkFile, verifyForkFile } from '../../../../client/light/fork-file.ts'
 import { memoryLightStore } from '../../../../client/light/trusted-store.ts'
 import { FORK_CHARACTERS_MAX } from '../../../../client/limits.ts'
 import { toHex, unwrap } from '../../../../core/base/index.ts'
@@ -21,7 +21,7 @@ function codeOf(json: string, of: LightChain = chain): string {
 
 describe('the file of a fork', () => {
   it('T29 proves to anybody with the genesis file that a quorum signed two blocks, and who signed both', () => {
-    const checked = unwrap(verifyForkFile(forkFile(fork), chain.trust, memoryLightStore(chain.trust)))
+    const checked = unwrap(verifyForkFile(encodeForkFile(fork), chain.trust, memoryLightStore(chain.trust)))
     assert.equal(checked.height, 9)
     assert.deepEqual(checked.blocks, [fork.first.id, fork.second.id])
     assert.deepEqual(
@@ -31,7 +31,7 @@ describe('the file of a fork', () => {
   })
 
   it('proves nothing after any change', () => {
-    const json = forkFile(fork)
+    const json = encodeForkFile(fork)
     for (let at = 0; at < json.length; at += 37) {
       const digit = json[at]!
       if (!/[0-9a-zA-Z]/.test(digit)) continue
@@ -41,10 +41,10 @@ describe('the file of a fork', () => {
   })
 
   it('proves nothing with the same block twice, with two heights, or with too few signatures', () => {
-    assert.equal(codeOf(forkFile({ first: fork.first, second: fork.first })), 'no-fork')
-    assert.equal(codeOf(forkFile({ first: chain.light(8), second: fork.second })), 'fork-malformed')
+    assert.equal(codeOf(encodeForkFile({ first: fork.first, second: fork.first })), 'no-fork')
+    assert.equal(codeOf(encodeForkFile({ first: chain.light(8), second: fork.second })), 'fork-malformed')
     const few = forkOf(chain, 5).light(9, NAMES.slice(2))
-    assert.equal(codeOf(forkFile({ first: fork.first, second: few })), 'no-fork')
+    assert.equal(codeOf(encodeForkFile({ first: fork.first, second: few })), 'no-fork')
   })
 
   it('proves nothing by validators that the genesis file does not lead to, unless a store knows them', async () => {
@@ -54,7 +54,7 @@ describe('the file of a fork', () => {
     ]
     const changed = aLightChain({ length: 9, sets })
     const other = forkOf(changed, 6)
-    const json = forkFile({ first: changed.light(9), second: other.light(9) })
+    const json = encodeForkFile({ first: changed.light(9), second: other.light(9) })
     assert.equal(codeOf(json, changed), 'no-fork')
     const store = memoryLightStore(changed.trust)
     await store.add([changed.light(3)])
@@ -63,11 +63,11 @@ describe('the file of a fork', () => {
 
   it('T15 is of one network', () => {
     const other = aLightChain({ length: 1, sets: [{ from: 1, names: NAMES }], network: 'other' })
-    assert.equal(codeOf(forkFile(fork), other), 'wrong-network')
+    assert.equal(codeOf(encodeForkFile(fork), other), 'wrong-network')
   })
 
   it('has one text, and a limit', () => {
-    const json = forkFile(fork)
+    const json = encodeForkFile(fork)
     assert.ok(json.length < FORK_CHARACTERS_MAX)
     for (const text of ['{', '{}', '{}\n', json.trimEnd(), ` ${json}`, ' '.repeat(FORK_CHARACTERS_MAX + 2)])
       assert.equal(codeOf(text), 'fork-malformed', text.slice(0, 8))

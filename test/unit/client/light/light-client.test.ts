@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import type { ClientErrorCode } from '../../../../client/error.ts'
-import { sentHeader } from '../../../../client/light/light-block.ts'
+import { toSentHeader } from '../../../../client/light/light-block.ts'
 import { HeaderClient } from '../../../../client/light/light-client.ts'
 import type { LightSyncResult } from '../../../../client/light/sync.ts'
 import { type LightStore, memoryLightStore, openLightStore } from '../../../../client/light/trusted-store.ts'
@@ -273,9 +273,10 @@ describe('a peer that falls silent', () => {
       yield* honest(chain)(request)
     }
     const { light } = aLight({ silent, other: stale(chain, 190) })
-    unwrap(await light.verify(sentHeader(chain.light(200)), 'silent'))
+    unwrap(await light.verify(toSentHeader(chain.light(200)), 'silent'))
     isSilent = true
-    for (const height of [180, 185, 190]) unwrap(await light.verify(sentHeader(chain.light(height)), 'other'))
+    for (const height of [180, 185, 190])
+      unwrap(await light.verify(toSentHeader(chain.light(height)), 'other'))
     assert.deepEqual(asked, [180])
   })
 })
@@ -352,7 +353,7 @@ describe('the time', () => {
   it('asks for no way to a head from the future, also if blocks are stored', async () => {
     const setup = aLight({ a: honest(chain) }, { now: now - 3_600_000, trustingPeriodMs })
     await setup.store.add([chain.light(120)])
-    const verified = await setup.light.verify(sentHeader(chain.light(200)), 'a')
+    const verified = await setup.light.verify(toSentHeader(chain.light(200)), 'a')
     assert.match(verified.ok ? 'ok' : verified.error.detail, /clock here says/)
     assert.deepEqual(setup.asked, [])
   })
@@ -374,7 +375,7 @@ describe('the time', () => {
 })
 
 describe('a head that comes with a response', () => {
-  const headAt = (of: LightChain, height: number) => sentHeader(of.light(height))
+  const headAt = (of: LightChain, height: number) => toSentHeader(of.light(height))
 
   it('is verified by itself where its validators are known', async () => {
     const setup = aLight({ a: honest(chain) })
@@ -418,7 +419,7 @@ describe('a head that comes with a response', () => {
     const { light } = aLight({ a: honest(chain) })
     const head = headAt(chain, 40)
     unwrap(await light.verify(head, 'a'))
-    const few = sentHeader(chain.light(40, validatorNames(2)))
+    const few = toSentHeader(chain.light(40, validatorNames(2)))
     const refused = await light.verify({ ...head, certificate: few.certificate }, 'a')
     assert.equal(refused.ok ? '' : refused.error.code, 'no-quorum')
   })
@@ -432,7 +433,7 @@ describe('a head that comes with a response', () => {
     assert.equal(light.fork()?.first.header.height, 194)
     const first = aLight({ a: honest(chain) })
     const header = { ...chain.header(1), parent: chain.header(2).parent }
-    const orphan = sentHeader(aSignedHeader(header, validatorNames(4), validatorNames(4)))
+    const orphan = toSentHeader(aSignedHeader(header, validatorNames(4), validatorNames(4)))
     const alone = await first.light.verify(orphan, 'a')
     assert.equal(alone.ok ? '' : alone.error.code, 'not-adjacent')
   })

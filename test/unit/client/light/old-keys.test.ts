@@ -3,8 +3,8 @@
  */
 import { strict as assert } from 'node:assert'
 import { orThrow } from '../../../../client/error.ts'
-import { forkFile, verifyForkFile } from '../../../../client/light/fork-file.ts'
-import { certifiedHead, type SignedHead } from '../../../../client/light/light-block.ts'
+import { encodeForkFile, verifyForkFile } from '../../../../client/light/fork-file.ts'
+import { encodeSignedHead, type SignedHead } from '../../../../client/light/light-block.ts'
 import { HeaderClient } from '../../../../client/light/light-client.ts'
 import { queryCurrent } from '../../../../client/light/reached-heights.ts'
 import { type LightStore, memoryLightStore, openLightStore } from '../../../../client/light/trusted-store.ts'
@@ -49,7 +49,7 @@ function aRead(sources: readonly Source[], store: LightStore, wanted = 2): () =>
     let turn: Promise<unknown> = Promise.resolve()
     const check: PeerQuery<SignedHead>['check'] = (_, peer) => {
       const own = sources[Number(peer)]!.chain
-      const verified = turn.then(() => light.verify(certifiedHead(own.light(own.height)), peer))
+      const verified = turn.then(() => light.verify(encodeSignedHead(own.light(own.height)), peer))
       turn = verified.catch(() => undefined)
       return verified
     }
@@ -87,7 +87,7 @@ describe('a false chain that old keys have signed', () => {
       const store = memoryLightStore(chain.trust)
       assert.equal(await aRead([{ chain: make() }], store)(), 'false')
       assert.equal(await aRead([HONEST], store)(), 'fork')
-      assert.ok(verifyForkFile(forkFile(store.fork()!), chain.trust, store).ok)
+      assert.ok(verifyForkFile(encodeForkFile(store.fork()!), chain.trust, store).ok)
     })
   }
 

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import {
-  lightBlockOf,
-  sentLightBlock,
+  decodeSentLightBlock,
+  toSentLightBlock,
   trustedFrom,
   trustedGenesis,
 } from '../../../../client/light/light-block.ts'
@@ -215,23 +215,23 @@ describe('a light block', () => {
 
   it('travels with the keys of the next validators only where they are others', () => {
     for (const height of [3, 4, 5]) {
-      const sent = sentLightBlock(chain.light(height))
+      const sent = toSentLightBlock(chain.light(height))
       assert.equal(sent.nextValidators.length, height === 4 ? 5 : 0)
-      assert.deepEqual(unwrap(lightBlockOf(sent)), chain.light(height))
+      assert.deepEqual(unwrap(decodeSentLightBlock(sent)), chain.light(height))
     }
   })
 
   it('is refused with keys that are not those of its header, and with the same ones twice', () => {
-    const sent = sentLightBlock(chain.light(4))
+    const sent = toSentLightBlock(chain.light(4))
     const codeOf = (changes: Partial<typeof sent>): string => {
-      const read = lightBlockOf({ ...sent, ...changes })
+      const read = decodeSentLightBlock({ ...sent, ...changes })
       return read.ok ? 'ok' : read.error.code
     }
     assert.equal(codeOf({ validators: sent.nextValidators }), 'wrong-validators')
     assert.equal(codeOf({ nextValidators: [] }), 'wrong-validators')
     assert.equal(codeOf({ header: sent.header.subarray(1) }), 'malformed')
     assert.equal(codeOf({ certificate: sent.certificate.subarray(1) }), 'malformed')
-    const same = sentLightBlock(chain.light(3))
+    const same = toSentLightBlock(chain.light(3))
     assert.equal(codeOf({ ...same, nextValidators: same.validators }), 'malformed')
   })
 })

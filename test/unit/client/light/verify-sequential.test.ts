@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert'
 import { fetchHeaderProof } from '../../../../client/light/fetch-header-proof.ts'
-import { type LightBlock, sentHeader } from '../../../../client/light/light-block.ts'
+import { type LightBlock, toSentHeader } from '../../../../client/light/light-block.ts'
 import { memoryLightStore } from '../../../../client/light/trusted-store.ts'
 import {
+  buildStoredHeaderProof,
   type HeaderProof,
-  storedHeaderProof,
   trimToQuorum,
   verifySequential,
 } from '../../../../client/light/verify-sequential.ts'
@@ -29,11 +29,11 @@ const chain = aLightChain({
 async function way(height: number, known: readonly number[]): Promise<HeaderProof> {
   const store = memoryLightStore(chain.trust)
   await store.add(known.map((at) => chain.light(at)))
-  return storedHeaderProof(chain.light(height), store, chain.trust)
+  return buildStoredHeaderProof(chain.light(height), store, chain.trust)
 }
 
 function arrives(to: LightBlock, by: HeaderProof, of: LightChain = chain): string {
-  const verified = verifySequential(by, sentHeader(to), of.trust)
+  const verified = verifySequential(by, toSentHeader(to), of.trust)
   return verified.ok ? 'ok' : verified.error.code
 }
 

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { sentLightBlock, trustedGenesis } from '../../../../client/light/light-block.ts'
-import { lightBlocksOf, verifySkipping } from '../../../../client/light/verify-skipping.ts'
+import { toSentLightBlock, trustedGenesis } from '../../../../client/light/light-block.ts'
+import { decodeLightTrace, verifySkipping } from '../../../../client/light/verify-skipping.ts'
 import { LIGHT_BLOCKS_MAX, LIGHT_REQUESTS_MAX } from '../../../../client/limits.ts'
 import { encodeLightBlock, type LightRequest } from '../../../../network/index.ts'
 import { aLightChain, type LightChain, validatorNames } from '../../../support/light/chain.ts'
@@ -26,7 +26,7 @@ async function withoutHints(
   let requests = 0
   const ask = async ({ to }: LightRequest) => {
     requests++
-    return [encodeLightBlock(sentLightBlock(chain.light(to)))]
+    return [encodeLightBlock(toSentLightBlock(chain.light(to)))]
   }
   const path = await verifySkipping(trustedGenesis(chain.trust), [chain.light(chain.height)], ask)
   return { code: path.ok ? 'ok' : path.error.code, requests }
@@ -59,7 +59,7 @@ describe('the way to a head', () => {
     })
     await assert.rejects(silent, /nobody there/)
     const wrong = await verifySkipping(trusted, [chain.light(9)], async () => [
-      encodeLightBlock(sentLightBlock(chain.light(9))),
+      encodeLightBlock(toSentLightBlock(chain.light(9))),
     ])
     assert.ok(!wrong.ok && wrong.error.code === 'malformed')
     assert.match(wrong.error.detail, /height 9 in place of 4/)
@@ -69,8 +69,8 @@ describe('the way to a head', () => {
 describe('the light blocks of a response', () => {
   const chain = aRestlessChain(9)
   const read = (heights: readonly number[], request: LightRequest): string => {
-    const result = lightBlocksOf(
-      heights.map((height) => encodeLightBlock(sentLightBlock(chain.light(height)))),
+    const result = decodeLightTrace(
+      heights.map((height) => encodeLightBlock(toSentLightBlock(chain.light(height)))),
       request,
     )
     return result.ok ? 'ok' : result.error.code

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { memoryLightStore } from '../../../../client/index.ts'
-import { lightBlockOf } from '../../../../client/light/light-block.ts'
+import { decodeSentLightBlock } from '../../../../client/light/light-block.ts'
 import { verifyHeader } from '../../../../client/light/verify-header.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { blockId } from '../../../../core/ledger/index.ts'
@@ -19,7 +19,7 @@ async function aLongChain(): Promise<NodeChain> {
 async function answered(on: NodeChain, request: LightRequest) {
   const blocks = []
   for await (const chunk of lightResponse(request, on))
-    blocks.push(unwrap(lightBlockOf(unwrap(decodeLightBlock(chunk)))))
+    blocks.push(unwrap(decodeSentLightBlock(unwrap(decodeLightBlock(chunk)))))
   return blocks
 }
 

@@ -7,7 +7,7 @@
  */
 import { type CodedError, ok, type Result, refuse } from '../core/base/index.ts'
 import { SIGNATURE_BYTES, verifySignature } from '../core/crypto/index.ts'
-import { statementBytes, statementError } from './statement.ts'
+import { findStatementError, statementBytes } from './statement.ts'
 import type { AuthenticMessage, Message, Signed, StatementKind, ValidatorSet } from './types.ts'
 
 /**
@@ -21,8 +21,9 @@ export function authenticate(
   networkId: Uint8Array,
   isVerified: (signed: Signed) => boolean = () => false,
 ): Result<AuthenticMessage, CodedError<'unknown-validator' | 'bad-signature' | 'inconsistent'>> {
-  const error = messageError(message, validators.keys.length)
+  const error = findMessageError(message, validators.keys.length)
   if (error !== undefined) return refuse('inconsistent', error)
+
   for (const signed of signaturesOf(message)) {
     if (isVerified(signed)) continue
     const checked = verifySigned(signed, validators, networkId)
@@ -58,22 +59,23 @@ export function signaturesOf(message: Message): readonly Signed[] {
   return message.kind === 'roundChange' ? [message.signed, ...message.prepares] : [message.signed]
 }
 
-function messageError(message: Message, n: number): string | undefined {
+function findMessageError(message: Message, n: number): string | undefined {
   const { height } = message.signed.statement
   if (message.signed.statement.kind !== message.kind) return 'the message and its statement differ in kind'
-  const error = statementError(message.signed.statement)
+  const error = findStatementError(message.signed.statement)
   if (error !== undefined) return error
+
   if (message.kind === 'proposal') {
-    const nested = nestedVoteError('roundChange', message.roundChanges, height, n)
+    const nested = findNestedVoteError('roundChange', message.roundChanges, height, n)
     if (nested !== undefined) return nested
   }
   if (message.kind === 'proposal' || message.kind === 'roundChange') {
-    return nestedVoteError('prepare', message.prepares, height, n)
+    return findNestedVoteError('prepare', message.prepares, height, n)
   }
   return undefined
 }
 
-function nestedVoteError(
+function findNestedVoteError(
   kind: StatementKind,
   list: readonly Signed[],
   height: number,
@@ -85,7 +87,7 @@ function nestedVoteError(
   for (const { statement } of list) {
     if (statement.kind !== kind) return `not a ${kind} in the list of them`
     if (statement.height !== height) return `a nested ${kind} of another height`
-    const error = statementError(statement)
+    const error = findStatementError(statement)
     if (error !== undefined) return error
   }
   return undefined

@@ -2,14 +2,14 @@
  * Encodes, decodes and verifies certificates. A certificate is a quorum of commits for one block, and proves
  * to any third party that the block is final. Decoding a certificate does not verify it.
  */
-import { assert, type CodedError, fromHex, ok, type Result, refuse, toHex } from '../core/base/index.ts'
+import { type CodedError, ok, type Result, refuse, toHex } from '../core/base/index.ts'
 import * as ssz from '../core/base/ssz/index.ts'
 import { SIGNATURE_BYTES } from '../core/crypto/index.ts'
 import { verifySigned } from './authenticate.ts'
 import { MAX_VALIDATORS } from './limits.ts'
 import { quorum } from './quorum.ts'
-import { statementError } from './statement.ts'
-import type { BlockId, Certificate, StatementOf, ValidatorSet } from './types.ts'
+import { blockIdBytes, findStatementError } from './statement.ts'
+import type { Certificate, StatementOf, ValidatorSet } from './types.ts'
 
 /**
  * Maximum size of a certificate: the height, round and block id, one SSZ offset, and an index and a signature
@@ -21,7 +21,7 @@ const certificates: ssz.SszCodec<Certificate> = ssz.codecOf(
   ssz.container<Certificate>({
     height: ssz.UINT64,
     round: ssz.UINT32,
-    blockId: ssz.converted(ssz.BYTES32, (id: BlockId) => bytesOf(id), toHex),
+    blockId: ssz.converted(ssz.BYTES32, blockIdBytes, toHex),
     signatures: ssz.listOf(
       ssz.container<Certificate['signatures'][number]>({
         validator: ssz.UINT16,
@@ -32,12 +32,6 @@ const certificates: ssz.SszCodec<Certificate> = ssz.codecOf(
   }),
   MAX_CERTIFICATE_BYTES,
 )
-
-function bytesOf(id: BlockId): Uint8Array {
-  const bytes = fromHex(id, 32)
-  assert(bytes !== undefined, 'a certificate names a block id')
-  return bytes
-}
 
 /** Encodes a certificate. Its fields must be valid, as they are after `finalise` or `verifyCertificate`. */
 export const encodeCertificate: ssz.SszEncode<Certificate> = certificates.encode
@@ -56,13 +50,15 @@ export function verifyCertificate(
   const needed = quorum(validators.keys.length)
   if (signatures.length < needed)
     return refuse('no-quorum', `${signatures.length} signatures, ${needed} needed`)
+
   let previous = -1
   for (const { validator } of signatures) {
     if (validator <= previous) return refuse('not-ascending', `validator ${validator} follows ${previous}`)
     previous = validator
   }
+
   const statement: StatementOf<'commit'> = { kind: 'commit', height, round, blockId }
-  const error = statementError(statement)
+  const error = findStatementError(statement)
   if (error !== undefined) return refuse('bad-signature', error)
   for (const { validator, signature } of signatures) {
     const checked = verifySigned({ statement, validator, signature }, validators, networkId)

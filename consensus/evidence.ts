@@ -7,7 +7,7 @@ import { type CodedError, type Result, refuse } from '../core/base/index.ts'
 import * as ssz from '../core/base/ssz/index.ts'
 import { verifySigned } from './authenticate.ts'
 import { SIGNED, SIGNED_BYTES } from './message.ts'
-import { isSameStatement, statementError } from './statement.ts'
+import { findStatementError, isSameStatement } from './statement.ts'
 import type { Evidence, Signed, ValidatorSet } from './types.ts'
 
 export const EVIDENCE_BYTES: number = 2 * SIGNED_BYTES
@@ -33,12 +33,13 @@ export function verifyEvidence(
   networkId: Uint8Array,
 ): Result<void, CodedError<'not-equivocation' | 'unknown-validator' | 'bad-signature'>> {
   for (const { statement } of [evidence.first, evidence.second]) {
-    const error = statementError(statement)
+    const error = findStatementError(statement)
     if (error !== undefined) return refuse('not-equivocation', error)
   }
   if (!isEquivocation(evidence.first, evidence.second)) {
     return refuse('not-equivocation', 'not two different statements of one validator for one slot')
   }
+
   const first = verifySigned(evidence.first, validators, networkId)
   return first.ok ? verifySigned(evidence.second, validators, networkId) : first
 }

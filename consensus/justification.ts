@@ -6,7 +6,7 @@
 import { maxFaulty, proposerOf, quorum } from './quorum.ts'
 import { preparedKey, type State } from './state.ts'
 import type { BlockId, Message, Signed } from './types.ts'
-import { ascending, countDistinct, votesOf } from './vote-counting.ts'
+import { countDistinct, sortByValidator, votesOf } from './vote-counting.ts'
 
 type Claim = { readonly round: number; readonly blockId: BlockId }
 
@@ -15,32 +15,37 @@ type Claim = { readonly round: number; readonly blockId: BlockId }
  * `n` is the number of validators.
  */
 export function isFlawed(message: Message, n: number): boolean {
-  if (message.kind === 'roundChange') return roundChangeError(message, n) !== undefined
+  if (message.kind === 'roundChange') return findRoundChangeError(message, n) !== undefined
   if (message.kind !== 'proposal') return false
   const { validator, statement } = message.signed
   return (
-    validator !== proposerOf(statement.height, statement.round, n) || proposalError(message, n) !== undefined
+    validator !== proposerOf(statement.height, statement.round, n) ||
+    findProposalError(message, n) !== undefined
   )
 }
 
 /** Returns the error in a round change's justification, or undefined if the justification is valid [R14]. */
-export function roundChangeError(message: Message & { kind: 'roundChange' }, n: number): string | undefined {
+export function findRoundChangeError(
+  message: Message & { kind: 'roundChange' },
+  n: number,
+): string | undefined {
   const { height, round, prepared } = message.signed.statement
   if (prepared === undefined) {
     return message.prepares.length === 0 ? undefined : 'prepares without a prepared block'
   }
   if (prepared.round >= round) return 'prepared in a round that is not below the new one'
-  return certificateError(height, prepared, message.prepares, n)
+  return findCertificateError(height, prepared, message.prepares, n)
 }
 
 /** Returns the error in a proposal's justification, or undefined if the justification is valid [R6]. */
-export function proposalError(message: Message & { kind: 'proposal' }, n: number): string | undefined {
+export function findProposalError(message: Message & { kind: 'proposal' }, n: number): string | undefined {
   const { height, round, blockId } = message.signed.statement
   const { roundChanges, prepares } = message
   if (round === 0) {
     const isBare = roundChanges.length === 0 && prepares.length === 0
     return isBare ? undefined : 'a proposal of round 0 needs no justification'
   }
+
   for (const { statement } of roundChanges) {
     if (statement.height !== height || statement.round !== round) return 'a round change to another round'
     if (statement.prepared !== undefined && statement.prepared.round >= round) {
@@ -49,6 +54,7 @@ export function proposalError(message: Message & { kind: 'proposal' }, n: number
   }
   const count = countDistinct(roundChanges, n)
   if (count < quorum(n)) return `${count} round changes, ${quorum(n)} needed`
+
   const highest = highestPrepared(roundChanges)
   if (highest === undefined) {
     return prepares.length === 0 ? undefined : 'prepares although no round change was prepared'
@@ -59,7 +65,7 @@ export function proposalError(message: Message & { kind: 'proposal' }, n: number
       return 'round changes that name two blocks for the highest prepared round'
     }
   }
-  return certificateError(height, highest, prepares, n)
+  return findCertificateError(height, highest, prepares, n)
 }
 
 /** A quorum of round changes for one round, and the block that the proposer must then propose. */
@@ -75,15 +81,17 @@ export interface Justification {
  * are stored. It contains exactly a quorum of round changes, and always includes the one with the highest
  * prepared round.
  */
-export function justificationOf(state: State, round: number): Justification | undefined {
+export function buildJustification(state: State, round: number): Justification | undefined {
   const needed = quorum(state.n)
-  const known = ascending(votesOf(state, round).roundChanges.values())
+  const known = sortByValidator(votesOf(state, round).roundChanges.values())
   if (known.length < needed) return undefined
+
   const highest = highestPrepared(known)
   if (highest === undefined) return { roundChanges: known.slice(0, needed), prepares: [] }
+
   const witness = known.find(({ statement }) => statement.prepared?.round === highest.round)
   const others = known.filter((vote) => vote !== witness).slice(0, needed - 1)
-  const roundChanges = ascending(witness === undefined ? others : [witness, ...others])
+  const roundChanges = sortByValidator(witness === undefined ? others : [witness, ...others])
   return {
     roundChanges,
     prepares: state.certificates.get(preparedKey(highest)) ?? [],
@@ -122,7 +130,7 @@ export function hasSupport(state: State, round: number): boolean {
   return round === 0 || state.askedRounds.filter((asked) => asked >= round).length >= quorum(state.n)
 }
 
-function certificateError(
+function findCertificateError(
   height: number,
   claim: Claim,
   prepares: readonly Signed<'prepare'>[],

@@ -1,12 +1,12 @@
 /** Handles received proposals [R6], prepares and commits [R11]. */
-import { proposalError } from './justification.ts'
+import { findProposalError } from './justification.ts'
 import { MAX_ROUNDS_AHEAD } from './limits.ts'
 import { isSigned } from './message.ts'
 import { proposerOf, quorum } from './quorum.ts'
 import type { RoundVotes } from './state.ts'
 import {
-  begin,
-  counts,
+  admitStatement,
+  beginHeight,
   enterRound,
   fire,
   noteRequestedRound,
@@ -15,7 +15,7 @@ import {
   type StepContext,
 } from './step-context.ts'
 import type { Certificate, Message, Signed } from './types.ts'
-import { decidedBlock, votesOf, withEntry, withVotes } from './vote-counting.ts'
+import { findQuorumBlock, votesOf, withEntry, withVotes } from './vote-counting.ts'
 
 /**
  * Accepts the first justified proposal of a round. The round may be any distance ahead of ours, because the
@@ -39,13 +39,15 @@ export function onProposal(
     )
     return
   }
-  if (!counts(context, signed)) return
+
+  if (!admitStatement(context, signed)) return
   fire(context, 'R2', 'R6')
-  const error = proposalError(message, n)
+  const error = findProposalError(message, n)
   if (error !== undefined) {
     refuseMessage(context, signed, 'unjustified-proposal', error)
     return
   }
+
   // Record the round that each attached round change asks for, as we do for one that arrives on its own
   // [R13].
   for (const roundChange of message.roundChanges) noteRequestedRound(context, roundChange)
@@ -53,16 +55,16 @@ export function onProposal(
     fire(context, 'R16')
     enterRound(context, round)
   }
+
   const standing = classifyProposal(message, isLate)
   if (standing === 'late') fire(context, 'R23')
-  context.state = withVotes(context.state, round, {
-    ...votesOf(context.state, round),
-    proposal: signed,
-    ...(standing && { standing }),
-  })
+  const votes: RoundVotes = { ...votesOf(context.state, round), proposal: signed }
+  context.state = withVotes(context.state, round, standing === undefined ? votes : { ...votes, standing })
+
   if (round < context.state.round) return
-  begin(context)
+  beginHeight(context)
   if (context.state.blocks.has(blockId)) return
+
   fire(context, 'R7')
   rememberBlock(context, blockId, 'checking')
   context.effects.push({ type: 'checkBlock', blockId })
@@ -86,7 +88,8 @@ export function onVote(context: StepContext, signed: Signed<'prepare'> | Signed<
     refuseMessage(context, signed, 'round-too-far', `round ${round} while we are in round ${state.round}`)
     return
   }
-  if (!counts(context, signed)) return
+  if (!admitStatement(context, signed)) return
+
   const votes = votesOf(state, round)
   if (isSigned('prepare', signed)) {
     const prepares = withEntry(votes.prepares, signed.validator, signed)
@@ -94,7 +97,7 @@ export function onVote(context: StepContext, signed: Signed<'prepare'> | Signed<
   } else {
     const commits = withEntry(votes.commits, signed.validator, signed)
     context.state = withVotes(state, round, { ...votes, commits })
-    finalise(context, round)
+    finaliseIfDecided(context, round)
   }
 }
 
@@ -102,10 +105,11 @@ export function onVote(context: StepContext, signed: Signed<'prepare'> | Signed<
  * [R11] A quorum of commits for one block in any one round makes the block final, even if we have not seen
  * the block.
  */
-function finalise(context: StepContext, round: number): void {
+function finaliseIfDecided(context: StepContext, round: number): void {
   const { state } = context
-  const decided = decidedBlock(votesOf(state, round).commits, quorum(state.n))
+  const decided = findQuorumBlock(votesOf(state, round).commits, quorum(state.n))
   if (decided === undefined) return
+
   fire(context, 'R1', 'R11')
   const signatures = decided.votes.map(({ validator, signature }) => ({ validator, signature }))
   const certificate: Certificate = { height: state.height, round, blockId: decided.blockId, signatures }

@@ -49,7 +49,7 @@ const PARTS: ssz.SszSchema<Parts> = ssz.container({
   prepares: ssz.listOf(SIGNED, MAX_VALIDATORS),
 })
 const messages: ssz.SszCodec<Message> = ssz.codecOf(
-  ssz.converted(PARTS, (message) => ({ roundChanges: [], prepares: [], ...message }), messageOf),
+  ssz.converted(PARTS, (message) => ({ roundChanges: [], prepares: [], ...message }), assembleMessage),
   MAX_MESSAGE_BYTES,
 )
 
@@ -60,9 +60,9 @@ export function isSigned<K extends StatementKind>(kind: K, signed: Signed): sign
   return signed.statement.kind === kind
 }
 
-function messageOf({ signed, ...lists }: Parts): Message {
-  const roundChanges = allOf('roundChange', lists.roundChanges)
-  const prepares = allOf('prepare', lists.prepares)
+function assembleMessage({ signed, ...lists }: Parts): Message {
+  const roundChanges = requireKind('roundChange', lists.roundChanges)
+  const prepares = requireKind('prepare', lists.prepares)
   if (isSigned('proposal', signed)) return { kind: 'proposal', signed, roundChanges, prepares }
   if (roundChanges.length > 0) throw new ssz.SszDecodeError('only a proposal carries round changes')
   if (isSigned('roundChange', signed)) return { kind: 'roundChange', signed, prepares }
@@ -72,7 +72,7 @@ function messageOf({ signed, ...lists }: Parts): Message {
     : { kind: 'commit', signed: signed as Signed<'commit'> }
 }
 
-function allOf<K extends StatementKind>(kind: K, list: readonly Signed[]): readonly Signed<K>[] {
+function requireKind<K extends StatementKind>(kind: K, list: readonly Signed[]): readonly Signed<K>[] {
   return list.map((signed) => {
     if (!isSigned(kind, signed)) throw new ssz.SszDecodeError(`not a ${kind} in the list of them`)
     return signed

@@ -14,9 +14,9 @@ export function report(state: State): HeightReport {
     rounds: rounds.map(([round, votes]) => ({
       round,
       ...(votes.proposal && { proposal: votes.proposal.statement.blockId }),
-      prepares: sorted(votes.prepares),
-      commits: sorted(votes.commits),
-      roundChanges: sorted(votes.roundChanges),
+      prepares: listVoters(votes.prepares),
+      commits: listVoters(votes.commits),
+      roundChanges: listVoters(votes.roundChanges),
     })),
   }
 }
@@ -30,6 +30,6 @@ export function phaseOf(state: State): HeightReport['phase'] {
   return state.blocks.get(proposal.statement.blockId) === 'checking' ? 'checking' : 'preparing'
 }
 
-function sorted(votes: ReadonlyMap<number, unknown>): readonly number[] {
+function listVoters(votes: ReadonlyMap<number, unknown>): readonly number[] {
   return [...votes.keys()].sort((a, b) => a - b)
 }

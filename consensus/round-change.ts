@@ -2,11 +2,12 @@
  * Handles round timeouts [R12] [R13] and received round changes [R14]. `rules.ts` follows the other
  * validators into a later round [R15], and `justification.ts` decides what its proposer must propose [R5].
  */
-import { roundChangeError } from './justification.ts'
+import { findRoundChangeError } from './justification.ts'
 import { MAX_ROUND, MAX_ROUNDS_AHEAD } from './limits.ts'
 import { preparedKey } from './state.ts'
 import {
-  counts,
+  admitStatement,
+  dropUnneededCertificates,
   enterRound,
   fire,
   noteRequestedRound,
@@ -14,7 +15,6 @@ import {
   type StepContext,
   sendRoundChange,
   startTimer,
-  withNeededCertificates,
 } from './step-context.ts'
 import type { Message, Signed } from './types.ts'
 import { votesOf, withEntry, withVotes } from './vote-counting.ts'
@@ -26,18 +26,20 @@ import { votesOf, withEntry, withVotes } from './vote-counting.ts'
 export function onRoundChange(context: StepContext, message: Message & { kind: 'roundChange' }): void {
   const { signed } = message
   const { round } = signed.statement
-  if (!counts(context, signed)) return
+  if (!admitStatement(context, signed)) return
   fire(context, 'R14')
-  const error = roundChangeError(message, context.state.n)
+  const error = findRoundChangeError(message, context.state.n)
   if (error !== undefined) {
     refuseMessage(context, signed, 'unjustified-round-change', error)
     return
   }
+
   const isKept =
     round > context.state.round + MAX_ROUNDS_AHEAD
       ? storeFarRoundChange(context, signed)
       : storeNearRoundChange(context, signed)
   if (!isKept) return
+
   noteRequestedRound(context, signed)
   storePreparedCertificate(context, message)
 }
@@ -72,7 +74,7 @@ function storePreparedCertificate(context: StepContext, message: Message & { kin
     const certificates = withEntry(context.state.certificates, preparedKey(prepared), message.prepares)
     context.state = { ...context.state, certificates }
   }
-  context.state = withNeededCertificates(context.state)
+  context.state = dropUnneededCertificates(context.state)
 }
 
 /**
@@ -86,13 +88,15 @@ function storePreparedCertificate(context: StepContext, message: Message & { kin
 export function onTimeout(context: StepContext, round: number): void {
   const { state } = context
   if (!state.isBegun || state.self === undefined || round !== state.round) return
-  const ours = votesOf(state, round).roundChanges.get(state.self)
-  if ((!state.isSupported && ours !== undefined) || round === MAX_ROUND) {
+
+  const ownRoundChange = votesOf(state, round).roundChanges.get(state.self)
+  if ((!state.isSupported && ownRoundChange !== undefined) || round === MAX_ROUND) {
     fire(context, 'R13')
-    if (ours !== undefined) resendRoundChange(context, ours)
+    if (ownRoundChange !== undefined) resendRoundChange(context, ownRoundChange)
     startTimer(context)
     return
   }
+
   fire(context, 'R12')
   enterRound(context, round + 1)
   sendRoundChange(context)

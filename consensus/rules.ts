@@ -3,27 +3,34 @@
  * input. The state records which effects the rules have already requested, so that none is requested twice
  * [R17].
  */
-import { hasSupport, justificationOf, roundToFollow } from './justification.ts'
+import { buildJustification, hasSupport, roundToFollow } from './justification.ts'
 import { proposerOf, quorum } from './quorum.ts'
-import { enterRound, fire, type StepContext, sendRoundChange, sign, startTimer } from './step-context.ts'
+import {
+  enterRound,
+  fire,
+  requestSignature,
+  type StepContext,
+  sendRoundChange,
+  startTimer,
+} from './step-context.ts'
 import type { BlockId } from './types.ts'
-import { decidedBlock, votesOf } from './vote-counting.ts'
+import { findQuorumBlock, votesOf } from './vote-counting.ts'
 
 export function applyRules(context: StepContext): void {
   if (context.state.finalised !== undefined) return
-  followOthers(context)
+  followToLaterRound(context)
   noticeSupport(context)
-  propose(context)
-  prepare(context)
+  proposeIfDue(context)
+  prepareIfDue(context)
   noticePrepared(context)
-  commit(context)
+  commitIfDue(context)
 }
 
 /**
  * [R15] Enters a later round if f + 1 validators ask for that round or a higher one. At least one of these
  * validators is honest.
  */
-function followOthers(context: StepContext): void {
+function followToLaterRound(context: StepContext): void {
   const round = roundToFollow(context.state)
   if (round === undefined) return
   fire(context, 'R1', 'R15')
@@ -47,17 +54,19 @@ function noticeSupport(context: StepContext): void {
  * [R4] [R5] If we are the proposer, proposes the prepared block. If no block is prepared, asks the node to
  * build a new one.
  */
-function propose(context: StepContext): void {
+function proposeIfDue(context: StepContext): void {
   const { state } = context
   if (!mayPropose(context)) return
+
   if (state.round > 0) {
-    const justification = justificationOf(state, state.round)
+    const justification = buildJustification(state, state.round)
     if (justification === undefined) return
     if (justification.blockId !== undefined) {
       proposeBlock(context, justification.blockId)
       return
     }
   }
+
   if (state.isBuilding) return
   context.state = { ...state, isBuilding: true }
   context.effects.push({ type: 'buildBlock', round: state.round })
@@ -78,9 +87,9 @@ export function mayPropose(context: StepContext): boolean {
 export function proposeBlock(context: StepContext, blockId: BlockId): void {
   const { height, round } = context.state
   fire(context, 'R2', round === 0 ? 'R4' : 'R5')
-  const justification = round === 0 ? undefined : justificationOf(context.state, round)
+  const justification = round === 0 ? undefined : buildJustification(context.state, round)
   context.state = { ...context.state, isBuilding: false }
-  sign(context, {
+  requestSignature(context, {
     kind: 'proposal',
     statement: { kind: 'proposal', height, round, blockId },
     roundChanges: justification?.roundChanges ?? [],
@@ -92,10 +101,11 @@ export function proposeBlock(context: StepContext, blockId: BlockId): void {
  * [R8] Signs a prepare for our round's proposal if the proposed block is valid and arrived in time [R23].
  * Does nothing if we have already signed a prepare or commit in this round.
  */
-function prepare(context: StepContext): void {
+function prepareIfDue(context: StepContext): void {
   const { self, height, round, signedKinds, blocks } = context.state
   const { proposal, standing } = votesOf(context.state, round)
   if (self === undefined || proposal === undefined) return
+
   const { blockId } = proposal.statement
   if (blocks.get(blockId) !== 'valid' || signedKinds.has('prepare')) return
   // We committed before the proposal arrived. A validator never signs a prepare after its commit in the same
@@ -105,8 +115,9 @@ function prepare(context: StepContext): void {
     return
   }
   if (standing === 'late') return
+
   fire(context, 'R8')
-  sign(context, { kind: 'prepare', statement: { kind: 'prepare', height, round, blockId } })
+  requestSignature(context, { kind: 'prepare', statement: { kind: 'prepare', height, round, blockId } })
 }
 
 /**
@@ -117,19 +128,21 @@ function prepare(context: StepContext): void {
 function noticePrepared(context: StepContext): void {
   const { n, round, prepared, blocks } = context.state
   if (prepared?.round === round) return
-  const decided = decidedBlock(votesOf(context.state, round).prepares, quorum(n))
+  const decided = findQuorumBlock(votesOf(context.state, round).prepares, quorum(n))
   if (decided === undefined || !blocks.has(decided.blockId)) return
+
   fire(context, 'R1', 'R9')
   const prepares = decided.votes.slice(0, quorum(n))
   context.state = { ...context.state, prepared: { round, blockId: decided.blockId, prepares } }
 }
 
 /** [R10] Signs a commit for the block that a quorum prepared in our round, if we found the block valid. */
-function commit(context: StepContext): void {
+function commitIfDue(context: StepContext): void {
   const { self, height, round, signedKinds, blocks, prepared } = context.state
   if (self === undefined || prepared?.round !== round || signedKinds.has('commit')) return
   const { blockId } = prepared
   if (blocks.get(blockId) !== 'valid') return
+
   fire(context, 'R10')
-  sign(context, { kind: 'commit', statement: { kind: 'commit', height, round, blockId } })
+  requestSignature(context, { kind: 'commit', statement: { kind: 'commit', height, round, blockId } })
 }

@@ -96,6 +96,7 @@ export function createState(options: HeightOptions): State {
     assert(isWithin(time, 0, MAX_TIMEOUT_MS), 'a timeout is a number of milliseconds')
   assert(timing.roundTimeoutMs > 0, 'the first timeout is positive')
   assert(timing.roundTimeoutMs <= timing.roundTimeoutCapMs, 'the first timeout is within the cap')
+
   return {
     height,
     n,

@@ -71,13 +71,20 @@ export function isBlockId(text: BlockId): boolean {
   return fromHex(text, 32) !== undefined
 }
 
-export function statementError(statement: Statement): string | undefined {
+export function blockIdBytes(id: BlockId): Uint8Array {
+  const bytes = fromHex(id, 32)
+  assert(bytes !== undefined, 'a block id is 32 bytes of hexadecimal')
+  return bytes
+}
+
+export function findStatementError(statement: Statement): string | undefined {
   const { height, round } = statement
   if (!isWithin(height, 0, MAX_HEIGHT)) return 'the height is out of range'
   if (!isWithin(round, 0, MAX_ROUND)) return 'the round is out of range'
   if (statement.kind !== 'roundChange') {
     return isBlockId(statement.blockId) ? undefined : 'the block id is not 32 bytes of hexadecimal'
   }
+
   if (round === 0) return 'no validator changes to round 0'
   const { prepared } = statement
   if (prepared === undefined) return undefined
@@ -100,7 +107,7 @@ export function isSameStatement(a: Statement, b: Statement): boolean {
 }
 
 function toFields(statement: Statement): AllFields {
-  assert(statementError(statement) === undefined, 'only a well-formed statement is encoded')
+  assert(findStatementError(statement) === undefined, 'only a well-formed statement is encoded')
   const { kind, height, round } = statement
   const prepared = kind === 'roundChange' ? statement.prepared : undefined
   const blockId = kind === 'roundChange' ? prepared?.blockId : statement.blockId
@@ -108,7 +115,7 @@ function toFields(statement: Statement): AllFields {
     kind,
     height,
     round,
-    blockId: blockId === undefined ? NO_BLOCK : fromHex(blockId, 32)!,
+    blockId: blockId === undefined ? NO_BLOCK : blockIdBytes(blockId),
     isPrepared: prepared !== undefined,
     preparedRound: prepared?.round ?? 0,
   }
@@ -123,11 +130,12 @@ function fromFields(fields: AllFields): Statement {
     throw new ssz.SszDecodeError('a prepared round where nothing is prepared')
   if (!isPrepared && kind === 'roundChange' && fields.blockId.some((byte) => byte !== 0))
     throw new ssz.SszDecodeError('a block where nothing is prepared')
-  const statement: Statement =
-    kind !== 'roundChange'
-      ? { kind, height, round, blockId }
-      : { kind, height, round, ...(isPrepared && { prepared: { round: preparedRound, blockId } }) }
-  const error = statementError(statement)
+
+  let statement: Statement
+  if (kind !== 'roundChange') statement = { kind, height, round, blockId }
+  else if (isPrepared) statement = { kind, height, round, prepared: { round: preparedRound, blockId } }
+  else statement = { kind, height, round }
+  const error = findStatementError(statement)
   if (error !== undefined) throw new ssz.SszDecodeError(error)
   return statement
 }

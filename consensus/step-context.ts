@@ -9,7 +9,7 @@ import type { Rule } from './rule-numbers.ts'
 import { type BlockCheckStatus, preparedKey, type State, timeoutMs } from './state.ts'
 import { isSameStatement } from './statement.ts'
 import type { BlockId, Draft, Effect, MessageRefusalCode, Signed } from './types.ts'
-import { earlierStatement, votesOf, withEntry } from './vote-counting.ts'
+import { findEarlierStatement, votesOf, withEntry } from './vote-counting.ts'
 
 export interface StepContext {
   state: State
@@ -34,15 +34,16 @@ export function refuseMessage(
 }
 
 /**
- * Whether a statement counts: its round is not too old [R19], and it is its author's first statement of this
- * kind in that round. If it contradicts that first statement, reports both statements as evidence [R18].
+ * Returns whether a statement counts: its round is not too old [R19], and it is its author's first statement
+ * of this kind in that round. If it contradicts that first statement, reports both as evidence [R18].
  */
-export function counts(context: StepContext, signed: Signed): boolean {
+export function admitStatement(context: StepContext, signed: Signed): boolean {
   if (signed.statement.round < context.state.round - MAX_ROUNDS_BEHIND) {
     fire(context, 'R19')
     return false
   }
-  const earlier = earlierStatement(context.state, signed)
+
+  const earlier = findEarlierStatement(context.state, signed)
   if (earlier === undefined) return true
   if (!isSameStatement(earlier.statement, signed.statement)) reportEvidence(context, earlier, signed)
   return false
@@ -72,7 +73,7 @@ export function noteRequestedRound(
 }
 
 /** Asks the node to sign our statement, and records its kind so that we do not ask twice in a round [R17]. */
-export function sign(context: StepContext, draft: Draft): void {
+export function requestSignature(context: StepContext, draft: Draft): void {
   context.state = { ...context.state, signedKinds: new Set(context.state.signedKinds).add(draft.kind) }
   context.effects.push({ type: 'sign', draft })
 }
@@ -81,10 +82,10 @@ export function sign(context: StepContext, draft: Draft): void {
  * Records the status of a block's check. Forgets the oldest blocks if more than `MAX_BLOCKS_REMEMBERED` are
  * stored [R7].
  */
-export function rememberBlock(context: StepContext, blockId: BlockId, standing: BlockCheckStatus): void {
+export function rememberBlock(context: StepContext, blockId: BlockId, status: BlockCheckStatus): void {
   const blocks = new Map(context.state.blocks)
   blocks.delete(blockId)
-  blocks.set(blockId, standing)
+  blocks.set(blockId, status)
   for (const oldest of blocks.keys()) {
     if (blocks.size <= MAX_BLOCKS_REMEMBERED) break
     blocks.delete(oldest)
@@ -104,7 +105,7 @@ export function startTimer(context: StepContext): void {
 }
 
 /** Begins the height in round 0 [R3]. Does nothing if the height has already begun. */
-export function begin(context: StepContext): void {
+export function beginHeight(context: StepContext): void {
   if (context.state.isBegun) return
   fire(context, 'R3')
   context.state = { ...context.state, isBegun: true }
@@ -116,7 +117,7 @@ export function begin(context: StepContext): void {
  * too old [R12] [R15] [R16] [R19].
  */
 export function enterRound(context: StepContext, round: number): void {
-  context.state = withinWindow({
+  context.state = moveRoundWindow({
     ...context.state,
     isBegun: true,
     round,
@@ -137,17 +138,19 @@ export function sendRoundChange(context: StepContext): void {
     fire(context, 'R20')
     return
   }
+
   const claim = prepared && { prepared: { round: prepared.round, blockId: prepared.blockId } }
-  sign(context, {
+  requestSignature(context, {
     kind: 'roundChange',
     statement: { kind: 'roundChange', height, round, ...claim },
     prepares: prepared?.prepares ?? [],
   })
 }
 
-function withinWindow(state: State): State {
+function moveRoundWindow(state: State): State {
   const { round } = state
   const rounds = new Map([...state.rounds].filter(([kept]) => kept >= round - MAX_ROUNDS_BEHIND))
+
   const farRoundChanges = new Map<number, Signed<'roundChange'>>()
   for (const [validator, signed] of state.farRoundChanges) {
     const asked = signed.statement.round
@@ -158,17 +161,19 @@ function withinWindow(state: State): State {
       rounds.set(asked, { ...votes, roundChanges: withEntry(votes.roundChanges, validator, signed) })
     }
   }
-  return withNeededCertificates({ ...state, rounds, farRoundChanges })
+
+  return dropUnneededCertificates({ ...state, rounds, farRoundChanges })
 }
 
 /** Drops the prepared certificates that no stored round change needs. */
-export function withNeededCertificates(state: State): State {
+export function dropUnneededCertificates(state: State): State {
   const needed = new Set<string>()
-  const note = ({ statement }: Signed<'roundChange'>): void => {
+  const noteNeeded = ({ statement }: Signed<'roundChange'>): void => {
     if (statement.prepared !== undefined) needed.add(preparedKey(statement.prepared))
   }
-  for (const votes of state.rounds.values()) votes.roundChanges.forEach(note)
-  state.farRoundChanges.forEach(note)
+  for (const votes of state.rounds.values()) votes.roundChanges.forEach(noteNeeded)
+  state.farRoundChanges.forEach(noteNeeded)
+
   if (needed.size === state.certificates.size) return state
   return { ...state, certificates: new Map([...state.certificates].filter(([key]) => needed.has(key))) }
 }

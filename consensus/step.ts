@@ -9,7 +9,7 @@ import type { Rule } from './rule-numbers.ts'
 import { applyRules, mayPropose, proposeBlock } from './rules.ts'
 import type { State } from './state.ts'
 import { isBlockId } from './statement.ts'
-import { begin, fire, refuseMessage, rememberBlock, type StepContext } from './step-context.ts'
+import { beginHeight, fire, refuseMessage, rememberBlock, type StepContext } from './step-context.ts'
 import type { AuthenticMessage, BlockId, Effect, Input } from './types.ts'
 
 /**
@@ -26,18 +26,19 @@ export function step(
 } {
   const context: StepContext = { state, effects: [], fired: new Set() }
   if (state.finalised !== undefined) return context
-  absorb(context, input)
+
+  handleInput(context, input)
   applyRules(context)
   return context
 }
 
-function absorb(context: StepContext, input: Input): void {
+function handleInput(context: StepContext, input: Input): void {
   if (input.type === 'message') onMessage(context, input.message, input.isLate === true)
   else if (input.type === 'blockBuilt') onBlockBuilt(context, input.round, input.blockId)
   else if (input.type === 'blockChecked') onBlockChecked(context, input.blockId, input.isValid)
   else if (input.type === 'timeout') onTimeout(context, input.round)
   else if (input.type !== 'work') unreachable(input)
-  else if (context.state.self !== undefined) begin(context)
+  else if (context.state.self !== undefined) beginHeight(context)
 }
 
 function onMessage(context: StepContext, message: AuthenticMessage, isLate: boolean): void {
@@ -58,6 +59,7 @@ function onMessage(context: StepContext, message: AuthenticMessage, isLate: bool
     refuseMessage(context, signed, 'wrong-height', `no validator ${signed.validator} at height ${height}`)
     return
   }
+
   if (message.kind === 'proposal') onProposal(context, message, isLate)
   else if (message.kind === 'roundChange') onRoundChange(context, message)
   else onVote(context, message.signed)
@@ -70,6 +72,7 @@ function onBlockBuilt(context: StepContext, round: number, blockId: BlockId): vo
   assert(isBlockId(blockId), 'a block id is 32 bytes of hexadecimal')
   const { state } = context
   if (round !== state.round || !state.isBuilding || !mayPropose(context)) return
+
   fire(context, 'R7')
   rememberBlock(context, blockId, 'valid')
   proposeBlock(context, blockId)

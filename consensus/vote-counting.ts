@@ -13,7 +13,7 @@ export function votesOf(state: State, round: number): RoundVotes {
 }
 
 /** Finds a stored statement with the same author, kind and round as `signed`. */
-export function earlierStatement(state: State, signed: Signed): Signed | undefined {
+export function findEarlierStatement(state: State, signed: Signed): Signed | undefined {
   const { validator, statement } = signed
   const votes = votesOf(state, statement.round)
   if (statement.kind === 'proposal')
@@ -57,11 +57,12 @@ export function withVotes(state: State, round: number, votes: RoundVotes): State
  * Finds a block that has at least `needed` of these votes. Returns the block's id and its votes, sorted by
  * validator index.
  */
-export function decidedBlock<K extends 'prepare' | 'commit'>(
+export function findQuorumBlock<K extends 'prepare' | 'commit'>(
   votes: ReadonlyMap<number, Signed<K>>,
   needed: number,
 ): { readonly blockId: BlockId; readonly votes: readonly Signed<K>[] } | undefined {
   if (votes.size < needed) return undefined
+
   const byBlock = new Map<BlockId, Signed<K>[]>()
   for (const vote of votes.values()) {
     const { blockId } = vote.statement as Signed<'prepare' | 'commit'>['statement']
@@ -69,13 +70,14 @@ export function decidedBlock<K extends 'prepare' | 'commit'>(
     if (same === undefined) byBlock.set(blockId, [vote])
     else same.push(vote)
   }
+
   for (const [blockId, same] of byBlock) {
-    if (same.length >= needed) return { blockId, votes: ascending(same) }
+    if (same.length >= needed) return { blockId, votes: sortByValidator(same) }
   }
   return undefined
 }
 
-export function ascending<S extends Signed>(votes: Iterable<S>): readonly S[] {
+export function sortByValidator<S extends Signed>(votes: Iterable<S>): readonly S[] {
   return [...votes].sort((a, b) => a.validator - b.validator)
 }
 

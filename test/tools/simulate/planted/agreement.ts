@@ -41,8 +41,8 @@ export const AGREEMENT: readonly PlantedBug[] = [
     edits: [
       {
         file: 'consensus/message-handlers.ts',
-        find: 'const decided = decidedBlock(votesOf(state, round).commits, quorum(state.n))',
-        replace: 'const decided = decidedBlock(votesOf(state, round).commits, quorum(state.n) - 1)',
+        find: 'const decided = findQuorumBlock(votesOf(state, round).commits, quorum(state.n))',
+        replace: 'const decided = findQuorumBlock(votesOf(state, round).commits, quorum(state.n) - 1)',
       },
     ],
     convictedBy: ['validity'],
@@ -133,7 +133,7 @@ export const AGREEMENT: readonly PlantedBug[] = [
     edits: [
       {
         file: 'consensus/justification.ts',
-        find: 'return certificateError(height, prepared, message.prepares, n)',
+        find: 'return findCertificateError(height, prepared, message.prepares, n)',
         replace: 'return undefined',
       },
     ],
@@ -161,8 +161,8 @@ export const AGREEMENT: readonly PlantedBug[] = [
     edits: [
       {
         file: 'consensus/rules.ts',
-        find: 'const decided = decidedBlock(votesOf(context.state, round).prepares, quorum(n))',
-        replace: 'const decided = decidedBlock(votesOf(context.state, round).prepares, 1)',
+        find: 'const decided = findQuorumBlock(votesOf(context.state, round).prepares, quorum(n))',
+        replace: 'const decided = findQuorumBlock(votesOf(context.state, round).prepares, 1)',
       },
     ],
     convictedBy: ['justification', 'agreement'],
@@ -209,11 +209,11 @@ export const AGREEMENT: readonly PlantedBug[] = [
     edits: [
       {
         file: 'consensus/message-handlers.ts',
-        find: `  if (!counts(context, signed)) return
+        find: `  if (!admitStatement(context, signed)) return
   fire(context, 'R2', 'R6')
 `,
         replace: `  const first = votesOf(context.state, round).proposal?.statement
-  if (!counts(context, signed)) {
+  if (!admitStatement(context, signed)) {
     if (first === undefined || first.blockId === blockId) return
     context.state = { ...context.state, signedKinds: new Set() }
   }

@@ -51,8 +51,7 @@ export class TransactionsById {
         if (!(error instanceof NetworkError) || error.code !== 'refused') throw error
         // Assume that the peer runs an older release only if it lacks the protocol. If it refused for a
         // different reason, such as "busy", only this one request falls back to the older protocol.
-        if (error.message.endsWith('does not speak this protocol'))
-          this.#olderUntil.set(peer, this.#clock.monotonic() + OLDER_PEER_MS)
+        if (error.why === 'unsupported') this.#olderUntil.set(peer, this.#clock.monotonic() + OLDER_PEER_MS)
       }
     }
 

@@ -26,7 +26,6 @@ import { decodeStatus, NetworkError, type PeerName } from '../../network/index.t
 import type { CommonDependencies } from '../chain/chain.ts'
 import type { StoredBlocks } from '../chain/stored-blocks.ts'
 import type { ConsensusOptions } from '../consensus/validator-sets.ts'
-import { NodeError } from '../error.ts'
 import { linkAbort } from '../system/linked-abort.ts'
 import { sleep, type Timer } from '../system/time/clock.ts'
 import { BlockFetcher } from './block-fetcher.ts'
@@ -226,15 +225,10 @@ export class BlockSync {
   }
 
   #scheduleOverduePoll(turn: number): void {
-    const { clock, transport } = this.#dependencies
+    const { clock } = this.#dependencies
     if (this.#stopping.signal.aborted) return
     this.#overdueTimer = clock.setTimer(OVERDUE_STATUS_INTERVAL_MS, () => {
-      const nodes = this.nodes()
-      const persistent = nodes.filter((peer) => transport.isPersistent?.(peer) === true)
-      const others = nodes.filter((peer) => !persistent.includes(peer))
-      for (const peer of [persistent, others].flatMap((group) =>
-        pickInTurn(group, OVERDUE_STATUS_PEERS, turn),
-      ))
+      for (const peer of this.#pickPeers(this.nodes(), OVERDUE_STATUS_PEERS, turn))
         this.#runOncePerPeer(this.#overdueRequests, peer, () => this.#fetchStatus(peer))
       this.#scheduleOverduePoll(turn + 1)
     })
@@ -320,13 +314,16 @@ export class BlockSync {
       ? transport.peers().map(({ id }) => id)
       : this.#peerHeights.selectPeersToPoll(pauseMs)
 
-    // Pick validators and configured peers separately from other peers, so that unknown peers cannot crowd
-    // them out.
-    const isPersistent = (peer: PeerName): boolean => transport.isPersistent?.(peer) === true
-    const groups = [nodes.filter(isPersistent), nodes.filter((peer) => !isPersistent(peer))]
-    const turn = this.#pollCount++
-    const asked = groups.flatMap((group) => pickInTurn(group, MAX_STATUS_PEERS, turn))
+    const asked = this.#pickPeers(nodes, MAX_STATUS_PEERS, this.#pollCount++)
     await Promise.all(asked.map((peer) => this.#fetchStatus(peer)))
+  }
+
+  /** Picks up to `count` persistent peers, and as many others, so that strangers cannot crowd them out. */
+  #pickPeers(peers: readonly PeerName[], count: number, turn: number): readonly PeerName[] {
+    const isPersistent = (peer: PeerName): boolean =>
+      this.#dependencies.transport.isPersistent?.(peer) === true
+    const groups = [peers.filter(isPersistent), peers.filter((peer) => !isPersistent(peer))]
+    return groups.flatMap((group) => pickInTurn(group, count, turn))
   }
 
   #compareHeads(peer: PeerName): void {
@@ -365,7 +362,7 @@ export class BlockSync {
           this.#compareHeads(peer)
       }
     } catch (error) {
-      if (error instanceof NodeError || !(error instanceof NetworkError)) throw error
+      if (!(error instanceof NetworkError)) throw error
       // Clients are not logged, because no log may link a client's connection to the arrival of a ballot
       // (T38).
       if (this.#peerHeights.hasAnswered(peer))

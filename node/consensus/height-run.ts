@@ -86,7 +86,6 @@ export class HeightRun {
   #roundTimer: Timer | undefined
   /** Whether this node carries out all requests of the consensus core. If false, it only finalises blocks. */
   #isActive = false
-  #isOver = false
 
   constructor(options: HeightRunOptions, dependencies: HeightRunDependencies) {
     this.height = options.height
@@ -116,7 +115,7 @@ export class HeightRun {
   }
 
   get isOver(): boolean {
-    return this.#isOver
+    return this.#ended.signal.aborted
   }
 
   /** Rebuilds the consensus state from the WAL's records. Signs and sends nothing, and starts no timer. */
@@ -144,7 +143,7 @@ export class HeightRun {
 
   /** Starts to take part in this height: carries out the consensus core's pending and future requests. */
   async takePart(): Promise<void> {
-    if (this.#isOver || this.#isActive) return
+    if (this.isOver || this.#isActive) return
     this.#isActive = true
     this.#signer?.start()
     this.#dependencies.meter.consensus(phaseOf(this.#state))
@@ -159,7 +158,6 @@ export class HeightRun {
   }
 
   end(): void {
-    this.#isOver = true
     this.#isActive = false
     this.#signer?.stop()
     this.#roundTimer?.cancel()
@@ -184,7 +182,7 @@ export class HeightRun {
    * result. If the input is a message and the core refuses it, resolves with the reason.
    */
   async feed(input: Input, block?: WholeBlock): Promise<CodedError<MessageRefusalCode> | undefined> {
-    if (this.#isOver) return undefined
+    if (this.isOver) return undefined
 
     const timedInput: Input = this.#isLate(input, block) ? { ...input, isLate: true } : input
     const effects = await this.#stepAndAppend(timedInput, block)
@@ -261,7 +259,7 @@ export class HeightRun {
   async #carryOutEffects(effects: readonly Effect[]): Promise<void> {
     this.#resendAndReport(effects)
     for (;;) {
-      if (this.#isOver) return
+      if (this.isOver) return
       const requests = this.#pendingEffects.takeStartable((request) => this.#mayStart(request))
       if (requests.length === 0) return
 
@@ -271,7 +269,7 @@ export class HeightRun {
 
       const ownMessages: AuthenticMessage[] = []
       for (const request of requests) {
-        if (this.#isOver) return
+        if (this.isOver) return
         const message = await this.#carryOut(request)
         if (message !== undefined) ownMessages.push(message)
       }
@@ -336,10 +334,10 @@ export class HeightRun {
     const { chain, logger, enqueue, times } = this.#dependencies
     const isExempt = (): boolean => chain.height() >= this.height || wasPrepared(this.#state, id)
     await times.waitUntilTimely(block, isExempt, this.#ended.signal)
-    if (this.#isOver || chain.height() >= this.height) return
+    if (this.isOver || chain.height() >= this.height) return
 
     const executed = await chain.execute(block)
-    if (this.#isOver || chain.height() >= this.height) return
+    if (this.isOver || chain.height() >= this.height) return
     if (!executed.ok) {
       const { code, detail } = executed.error
       logger.warn('a proposed block is refused', { height: this.height, blockId: id, code, detail })
@@ -369,7 +367,7 @@ export class HeightRun {
   /** Finalises a block whose bytes have just arrived, if its commit certificate arrived earlier. */
   async #finaliseIfCertified(id: BlockId): Promise<void> {
     for (const request of this.#pendingEffects.list()) {
-      if (request.type !== 'finalise' || request.certificate.blockId !== id || this.#isOver) continue
+      if (request.type !== 'finalise' || request.certificate.blockId !== id || this.isOver) continue
       await this.#finalise(request.certificate)
     }
   }

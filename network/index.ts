@@ -2,6 +2,7 @@
  * Exports the `Transport` interface, its libp2p implementation, and the encodings of all requests, responses
  * and gossip messages.
  */
+export { type DeadlineTimer, systemTimer } from './deadline.ts'
 export type { Libp2pOptions, Libp2pTransport } from './hosts/host.ts'
 export { createLibp2pTransport } from './hosts/libp2p-transport.ts'
 export { decodeForm, encodeForm, FORM_TYPE, isFormType, maxFormBytes, RESPONSE_TYPE } from './http/form.ts'

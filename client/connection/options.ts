@@ -1,10 +1,9 @@
 /** Defines a client's options, and the dependencies that its caller provides. */
 import type { Random } from '../../core/crypto/index.ts'
-import type { Transport } from '../../network/index.ts'
+import type { DeadlineTimer, Transport } from '../../network/index.ts'
 import type { ReachedHeights } from '../light/reached-heights.ts'
 import type { LightStore } from '../light/trusted-store.ts'
 import type { TrustLevel } from '../light/verify-header.ts'
-import type { StartTimer } from '../rpc/hedged-request.ts'
 import type { TrustRoot } from '../types.ts'
 import type { BallotStore } from '../voting/pending-ballots.ts'
 
@@ -47,7 +46,7 @@ export interface ClientDependencies {
   readonly now?: (() => number) | undefined
   readonly sleep?: ((ms: number) => Promise<void>) | undefined
   /** Sets the timers that end the wait for a slow peer. Default: `setTimeout`. */
-  readonly setTimer?: StartTimer | undefined
+  readonly setTimer?: DeadlineTimer | undefined
   /**
    * Returns the current time in milliseconds since 1970. With a trusting period, the client refuses block
    * headers that are ahead of this clock. Without one, `sync` only warns of them.

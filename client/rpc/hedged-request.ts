@@ -8,14 +8,8 @@
  * - After the query is settled, the client stops waiting for a late peer and asks another peer instead.
  *   If none is left, the query ends, unless the caller insists on a late peer's response.
  */
+import type { DeadlineTimer } from '../../network/index.ts'
 import { GRACE_MS, LINGER_MS, READ_PEERS } from '../limits.ts'
-
-export type StartTimer = (afterMs: number, callback: () => void) => { cancel(): void }
-
-export const systemTimer: StartTimer = (afterMs, callback) => {
-  const timer = setTimeout(callback, afterMs)
-  return { cancel: () => clearTimeout(timer) }
-}
 
 export function systemSleep(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms))
@@ -39,13 +33,13 @@ export interface HedgedRequest<P> {
   learn(): Promise<boolean>
   /** Whether the peers must be asked one after the other, never in parallel. */
   readonly isSerial: boolean
-  readonly setTimer: StartTimer
+  readonly setTimer: DeadlineTimer
 }
 
 interface RunningRequest<P> {
   readonly peer: P
   readonly stop: AbortController
-  timer?: ReturnType<StartTimer>
+  timer?: ReturnType<DeadlineTimer>
   isLate?: boolean
   hasArrived?: boolean
   /** Whether another peer was asked because this one was late. */

@@ -7,10 +7,17 @@
  * waiting, it stays at the back for `LATE_FOR_MS`.
  */
 import type { CodedError, Result } from '../../core/base/index.ts'
-import { NetworkError, type PeerName, PROTOCOL_LIMITS, type Transport } from '../../network/index.ts'
+import {
+  type DeadlineTimer,
+  NetworkError,
+  type PeerName,
+  PROTOCOL_LIMITS,
+  systemTimer,
+  type Transport,
+} from '../../network/index.ts'
 import type { ClientError } from '../error.ts'
 import { ADDRESSES_MAX, BAN_MS, ENDING_REQUESTS, GRACE_MS, LATE_FOR_MS, SHORT_GRACE_MS } from '../limits.ts'
-import { type StartTimer, sendHedged, systemTimer } from './hedged-request.ts'
+import { sendHedged } from './hedged-request.ts'
 import {
   anySignal,
   type BufferedQuery,
@@ -124,7 +131,7 @@ export interface PeerSetOptions {
    */
   readonly more?: (() => Promise<readonly string[]>) | undefined
   readonly now?: (() => number) | undefined
-  readonly setTimer?: StartTimer | undefined
+  readonly setTimer?: DeadlineTimer | undefined
 }
 
 /**

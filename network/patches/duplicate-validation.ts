@@ -55,7 +55,8 @@ export function validateDuplicates(
     publishedMessageIds: { has: 'function' },
   })
 
-  const settled = new LruMap<'accepted' | 'own'>(MAX_STORED_MESSAGE_IDS)
+  /** The messages that this node has accepted or published. */
+  const settled = new LruMap<true>(MAX_STORED_MESSAGE_IDS)
   const heard = new LruMap<true>(MAX_STORED_MESSAGE_IDS)
 
   const validate = pubsub.validateReceivedMessage.bind(pubsub)
@@ -75,13 +76,13 @@ export function validateDuplicates(
   return {
     noteAccepted: (id) => {
       if (settled.has(id)) return false
-      settled.set(id, 'accepted')
+      settled.set(id, true)
       return true
     },
     noteOwn: (bytes) => {
       const id = pubsub.msgIdToStrFn(bytes)
       if (!pubsub.publishedMessageIds.has(id)) pubsub.seenCache.entries.delete(id)
-      settled.set(id, 'own')
+      settled.set(id, true)
     },
   }
 }

@@ -15,7 +15,7 @@ import { NetworkError, type PeerName, type RequestHandler } from '../types.ts'
 import { coalesce } from './coalesce.ts'
 import { encodeProtocolChoice, skipAgreement } from './early-streams.ts'
 import { encodeResponse, maxFrameBytes, readResponse } from './response-frames.ts'
-import { receiveBytes, send, sendAll } from './stream-bytes.ts'
+import { receiveBytes, send } from './stream-bytes.ts'
 
 /** Maximum bytes of a frame's length prefix. 4 bytes are enough for lengths up to 256 MiB. */
 const MAX_PREFIX_BYTES = 4
@@ -116,8 +116,9 @@ export async function handleRequest(stream: Stream, served: ServedProtocol): Pro
       encodeResponse(handler(from, request, signal), limits, deadline, served.onFailure),
       (frames) => encode(frames),
       coalesce,
-      (bytes) => sendAll(stream, bytes, signal, deadline.restart),
+      (bytes) => send(stream, bytes, signal, deadline.restart),
     )
+    await stream.close({ signal })
   } catch (error) {
     const failure = asFramingError(error, 'request') ?? asNetworkError(error, 'request', signal)
     if (failure.code === 'malformed' || failure.code === 'too-large') served.onBroken(failure)

@@ -127,13 +127,6 @@ export async function send(
   }
 }
 
-/** Sends all chunks like {@link send}, and closes our end of the stream. */
-export async function sendAll(...sending: Parameters<typeof send>): Promise<void> {
-  const [stream, , signal] = sending
-  await send(...sending)
-  await stream.close({ signal })
-}
-
 function waitForDrain(stream: Stream, signal: AbortSignal): Promise<void> {
   let onDrain = (): void => undefined
   let onClose = (_event: StreamCloseEvent): void => undefined

@@ -18,3 +18,15 @@ const ROW = /^\| `(.+?)` \| `(\w+)` \| .+ \| \[(.+)\]\((.+)\) \|$/gm
 export const PATCHES: readonly Libp2pPatch[] = [
   ...readFileSync(join(FOLDER, 'README.md'), 'utf8').matchAll(ROW),
 ].map(([, file = '', name = '', title = '', test = '']) => ({ file, name, title, test: join(FOLDER, test) }))
+
+/** What a function does in place of its patch. All others return their first argument. */
+export const UNPATCHED: Readonly<Record<string, string>> = {
+  createDirectDialer: 'return { dial: (...all) => components.connectionManager.openConnection(...all) }',
+  forgetOnClockStep: 'return { start() {}, stop() {} }',
+  validateDuplicates: 'return { noteAccepted: () => true, noteOwn() {} }',
+  paceConnection:
+    'pacers.set(connection, { isWaiting: () => false, spend() {}, unsentBytes: () => 0, establish() {} });' +
+    'return connection',
+  createStrictNoise: 'return noise()',
+  withFrameLimits: 'pacerOf(connection.stream).establish(() => {}); return create(connection)',
+}

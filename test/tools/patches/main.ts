@@ -6,22 +6,10 @@ import { strict as assert } from 'node:assert'
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { ROOT } from '../../../scripts/build/settings.ts'
-import { type Libp2pPatch, PATCHES } from '../../support/network/patches.ts'
+import { type Libp2pPatch, PATCHES, UNPATCHED } from '../../support/network/patches.ts'
 
 /** Without its patch, many a test waits for something that never happens. */
 const WAIT_MS = 15_000
-
-/** What a function does in place of its patch. All others return their first argument. */
-const UNPATCHED: Readonly<Record<string, string>> = {
-  createDirectDialer: 'return { dial: (...all) => components.connectionManager.openConnection(...all) }',
-  forgetOnClockStep: 'return { start() {}, stop() {} }',
-  validateDuplicates: 'return { noteAccepted: () => true, noteOwn() {} }',
-  paceConnection:
-    'pacers.set(connection, { isWaiting: () => false, spend() {}, unsentBytes: () => 0, establish() {} });' +
-    'return connection',
-  createStrictNoise: 'return noise()',
-  withFrameLimits: 'wireOf(connection.stream).establish(() => {}); return create(connection)',
-}
 
 /** Runs a patch's test with `code` at the start of the patch, and counts the tests that pass and fail. */
 function run({ file, name, test, title }: Libp2pPatch, code: string): { passes: number; failures: number } {

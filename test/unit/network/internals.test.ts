@@ -9,7 +9,7 @@ import { createLibp2pTransport } from '../../../network/index.ts'
 import { internalsOf } from '../../../network/patches/internals.ts'
 import { ROOT } from '../../../scripts/build/settings.ts'
 import { eventually } from '../../support/contract/transport-suite.ts'
-import { PATCHES } from '../../support/network/patches.ts'
+import { PATCHES, UNPATCHED } from '../../support/network/patches.ts'
 
 const OPTIONS = { networkId: new Uint8Array(32).fill(5), listen: [], bootstrap: [], gossip: true }
 
@@ -94,6 +94,14 @@ describe('the table of the patches', () => {
     for (const { file, name, test, title } of PATCHES) {
       assert.match(readFileSync(join(ROOT, 'network/patches', file), 'utf8'), RegExp(`function ${name}\\b`))
       assert.ok(readFileSync(test, 'utf8').includes(title), `${test} has "${title}"`)
+    }
+  })
+
+  it("switches a patch off only with functions that the patch's file calls too", () => {
+    for (const { file, name } of PATCHES) {
+      const source = readFileSync(join(ROOT, 'network/patches', file), 'utf8')
+      for (const [call] of (UNPATCHED[name] ?? '').matchAll(/(?<=^|return )[\w.]+\(/g))
+        assert.ok(source.includes(call), `${file} has ${call}`)
     }
   })
 })

@@ -116,7 +116,7 @@ function createScoreParams(
   }
 }
 
-function createGossipOptions(
+function createGossipsubOptions(
   networkId: Uint8Array,
   bootstrapPeers: number,
   pointsOf: (peer: PeerName) => number,
@@ -190,22 +190,22 @@ export function createGossipService(
   bootstrapPeers: number,
   pointsOf: (peer: PeerName) => number,
 ): ReturnType<typeof gossipsub> {
-  return gossipsub(createGossipOptions(networkId, bootstrapPeers, pointsOf))
+  return gossipsub(createGossipsubOptions(networkId, bootstrapPeers, pointsOf))
 }
 
-/**
- * Patches a gossipsub service and runs all topics over it. `onVerdict` and `onOverflow` are called with the
- * peer that delivered the message.
- */
-export function createGossip(
-  pubsub: GossipSub,
-  networkId: Uint8Array,
-  onVerdict: (from: PeerName, topic: Topic, result: ValidationResult) => void,
-  onOverflow: (from: PeerName, topic: Topic) => void,
-  isPersistent: IsPersistentPeer = () => false,
-  onBroken: (from: PeerName, reason: string) => void = () => undefined,
-  validators?: () => GossipValidators,
-): Gossip {
+/** In each callback, `from` is the peer that delivered the message. */
+export interface GossipOptions {
+  readonly networkId: Uint8Array
+  readonly isPersistent: IsPersistentPeer
+  readonly validators: (() => GossipValidators) | undefined
+  readonly onVerdict: (from: PeerName, topic: Topic, result: ValidationResult) => void
+  readonly onOverflow: (from: PeerName, topic: Topic) => void
+  readonly onBroken: (from: PeerName, reason: string) => void
+}
+
+/** Patches a gossipsub service and runs all topics over it. */
+export function createGossip(pubsub: GossipSub, options: GossipOptions): Gossip {
+  const { networkId, isPersistent, validators, onVerdict, onOverflow, onBroken } = options
   const topicOf = new Map(TOPICS.map((topic) => [topicName(networkId, topic), topic]))
   const queues = new Map<Topic, ReturnType<typeof createValidationQueue>>()
   let isStarted = false

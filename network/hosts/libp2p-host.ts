@@ -134,22 +134,21 @@ class Libp2pHost implements Libp2pTransport {
 
     this.#gossip =
       node.pubsub &&
-      platform.gossip?.createGossip(
-        node.pubsub,
-        options.networkId,
-        (from, topic, result) => {
+      platform.gossip?.createGossip(node.pubsub, {
+        networkId: options.networkId,
+        isPersistent: this.isPersistent,
+        validators: options.validators,
+        onVerdict: (from, topic, result) => {
           if (result === 'accept') this.#connections.noteUseful(from)
           if (result === 'reject')
             this.penalise(from, REJECTED_MESSAGE_POINTS, `rejected message on ${topic}`)
         },
-        (from, topic) => {
+        onOverflow: (from, topic) => {
           this.#log('gossip queue full', { from, topic })
           options.onOverflow?.(topic)
         },
-        this.isPersistent,
-        (from, reason) => this.penalise(from, BROKEN_FRAME_POINTS, reason),
-        options.validators,
-      )
+        onBroken: (from, reason) => this.penalise(from, BROKEN_FRAME_POINTS, reason),
+      })
   }
 
   addresses(): readonly string[] {

@@ -6,7 +6,7 @@ import type { ListsVerdict, MajorityHurdle, SeatsVerdict } from '../../core/elec
 import { blankIn, type CountedNumbers, isByLot } from '../counting/count-numbers.ts'
 import { countView } from '../counting/view.ts'
 import type { CountJson } from '../counting/view-types.ts'
-import { answerNames, namedBase } from '../rules/index.ts'
+import { answerNames, localeForRules, namedBase } from '../rules/index.ts'
 import { countByRule, withoutWinners } from './count.ts'
 import type {
   DecidedList,
@@ -18,7 +18,7 @@ import type {
 import { answerRows, candidateNames, withdrawnNames } from './rows.ts'
 import { ENGLISH_VERDICTS } from './texts.ts'
 import type { DecidedElection, DecidedNumbers, DecidedQuestion, DecidedVotes } from './types.ts'
-import { resultView } from './view.ts'
+import { explainVerdict, turnoutLines } from './view.ts'
 
 type Fields = Partial<QuestionDecision>
 
@@ -30,12 +30,12 @@ interface NumberedTie extends Pick<DecidedTie, 'seats' | 'about' | 'isByLot'> {
 /** Returns the decision of a tallied election as plain data. */
 export function decisionJson(decision: DecidedElection): ElectionDecision {
   const { quorum, turnout, mayLackPaper, finality } = decision
-  const view = resultView(decision, ENGLISH_VERDICTS)
+  const locale = localeForRules(decision.rules, ENGLISH_VERDICTS)
   return {
-    questions: decision.questions.map((one, i) => {
-      const { question, headline, reasons } = view.questions[i]!
+    questions: decision.questions.map((one) => {
+      const { headline, reasons } = explainVerdict(one, decision, locale)
       return {
-        question,
+        question: one.question.question,
         status: one.verdict.status,
         sentences: [...headline, ...reasons],
         winners: [],
@@ -61,7 +61,7 @@ export function decisionJson(decision: DecidedElection): ElectionDecision {
       voted: Number(turnout.voters.sum),
       onPaper: Number(turnout.voters.paper ?? 0n),
       offRoll: Number(decision.offRoll),
-      sentences: view.turnout,
+      sentences: turnoutLines(decision, ENGLISH_VERDICTS),
     },
     mayLackPaper,
     ...(finality && { finality: finality.status }),

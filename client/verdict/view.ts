@@ -12,7 +12,7 @@ import { countLocaleOf, type VerdictLocale } from './texts.ts'
 import type { DecidedElection, DecidedNumbers, DecidedQuestion, DecidedVotes } from './types.ts'
 import type { QuestionView, ResultView, SeatGroup } from './view-types.ts'
 
-type Content = Omit<QuestionView, 'question' | 'rule'>
+type Content = Pick<QuestionView, 'headline' | 'reasons' | 'details'>
 
 /** Returns a tallied election's result, ready to be drawn in the language of `locale`. */
 export function resultView(decision: DecidedElection, locale: VerdictLocale): ResultView {
@@ -40,8 +40,25 @@ export function finalityLines(
 }
 
 function questionView(one: DecidedQuestion, decision: DecidedElection, locale: VerdictLocale): QuestionView {
-  const content =
-    one.kind === 'votes' ? votesContent(one, decision, locale) : numbersContent(one, decision, locale)
+  const view = {
+    question: one.question.question,
+    ...explainVerdict(one, decision, locale),
+    rule: ruleLines(one.question, one.rule, locale),
+  }
+  if (one.kind !== 'votes') return { ...view, seats: [] }
+  return { ...view, seats: seatGroups(one, locale), table: votesTable(one, decision, locale) }
+}
+
+/** Returns the sentences about a question's verdict, without its table, its seats and its rule. */
+export function explainVerdict(
+  one: DecidedQuestion,
+  decision: DecidedElection,
+  locale: VerdictLocale,
+): Content {
+  const content: Content =
+    one.kind === 'votes'
+      ? { ...verdictSentences(one.question, one.rule, one.verdict, locale), details: [] }
+      : numbersContent(one, decision, locale)
   const { kind } = one.verdict
   const reasons = [
     ...content.reasons,
@@ -55,13 +72,7 @@ function questionView(one: DecidedQuestion, decision: DecidedElection, locale: V
   const headline = withheldLines(one, decision, locale) ?? content.headline
   const isConditional = decision.mayLackPaper && kind !== 'none' && kind !== 'withheld'
   if (isConditional) reasons.unshift(locale.counting.paperUnknown)
-  return {
-    question: one.question.question,
-    ...content,
-    headline: isConditional ? byElectronic(headline, locale) : headline,
-    reasons,
-    rule: ruleLines(one.question, one.rule, locale),
-  }
+  return { ...content, headline: isConditional ? byElectronic(headline, locale) : headline, reasons }
 }
 
 /** Says why a verdict is withheld, if the usual sentence for its gap would mislead. */
@@ -80,15 +91,6 @@ function byElectronic(sentences: readonly string[], { verdict: t }: VerdictLocal
   return sentences.map((sentence, i) => (i === 0 ? t.byElectronic({ sentence }) : sentence))
 }
 
-function votesContent(one: DecidedVotes, decision: DecidedElection, locale: VerdictLocale): Content {
-  return {
-    ...verdictSentences(one.question, one.rule, one.verdict, locale),
-    seats: seatGroups(one, locale),
-    table: votesTable(one, decision, locale),
-    details: [],
-  }
-}
-
 function numbersContent(one: DecidedNumbers, { turnout }: DecidedElection, locale: VerdictLocale): Content {
   const { question, rule, verdict, ballots, lacksPaper } = one
   const { verdict: t, format } = locale
@@ -99,17 +101,16 @@ function numbersContent(one: DecidedNumbers, { turnout }: DecidedElection, local
   if (verdict.kind === 'withheld' || verdict.kind === 'no-quorum') {
     // The rounds or the ranking would name winners.
     const details = [...givenNumbers(question, ballots, countWords), ...textPart(...sources)]
-    return { ...verdictSentences(question, rule, verdict, locale), seats: [], details }
+    return { ...verdictSentences(question, rule, verdict, locale), details }
   }
   if (verdict.kind === 'count')
     return {
       headline: winnersPart(verdict.counted, countWords).lines,
       reasons: [...tieLines(verdict.counted, countWords), ...sources],
-      seats: [],
       details: explainDetails(verdict.counted, countWords),
     }
   const parts = explainNumbers(question, ballots, countWords)
-  return { headline: winnerLines(parts), reasons: sources, seats: [], details: parts.filter(isDetail) }
+  return { headline: winnerLines(parts), reasons: sources, details: parts.filter(isDetail) }
 }
 
 function isDetail(part: CountPart): boolean {
@@ -152,7 +153,7 @@ export function turnoutShare(
   }
 }
 
-function turnoutLines(decision: DecidedElection, locale: VerdictLocale): readonly string[] {
+export function turnoutLines(decision: DecidedElection, locale: VerdictLocale): readonly string[] {
   const { verdict: t, format } = locale
   const { roll, eligible, voters } = decision.turnout
   const quorum = [...quorumLines(decision.rules, locale), ...quorumFigureLines(decision, locale)]

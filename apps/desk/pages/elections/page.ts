@@ -141,8 +141,8 @@ async function requestReminders(
     if (task === undefined) return []
     const subject = (await subjectOf(request, task.election, task)) ?? t.tasks[task.id]
     const label = html`${userText(name)} (${t.states[task.state]}):`
-    // The task list explains the steps of a correction, and says who is awaited.
-    const address = task.state === 'todo' && !task.correction && addressOf(task.election, task)
+    // Without a list of voters, a registrar can do nothing else.
+    const address = task.id === 'voters' && !task.correction && addressOf(task.election, task)
     return withLink(label, address || linkTo('election', { election: vote.voteId }), subject)
   })
   return (await Promise.all(lines)).flat()

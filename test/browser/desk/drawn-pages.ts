@@ -29,6 +29,7 @@ import { anEditor } from '../../support/desk/draft-editor.ts'
 import { withEnrolmentClerk } from '../../support/desk/enrolment-clerk.ts'
 import { examplesPage } from '../../support/desk/examples-page.ts'
 import { bringList } from '../../support/desk/registrar.ts'
+import { aCouncilVote, castCouncilBallots } from '../../support/desk/short-paper.ts'
 import { LIST, type SparesScene, withSpares } from '../../support/desk/spares.ts'
 import { agreeOn, declaring } from '../../support/ledger/endings.ts'
 import {
@@ -238,12 +239,22 @@ function drawEmptyDesk(album: Album): Promise<void> {
   })
 }
 
+function drawShortPaper(album: Album): Promise<void> {
+  return atADesk(async ({ browser, chain }) => {
+    const vote = aCouncilVote(chain)
+    castCouncilBallots(chain, vote)
+    extend(chain, [], vote.closesAt)
+    for (const path of ['election', 'count-others']) await album.open(browser, `${path}?election=${vote.id}`)
+  })
+}
+
 const SCENES = [
   drawEmptyDesk,
   drawDrafts,
   drawOneElection,
   drawReturnCodes,
   drawBallotPapers,
+  drawShortPaper,
   drawMeeting,
   drawEnrolment,
 ]

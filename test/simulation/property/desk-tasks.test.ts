@@ -378,7 +378,7 @@ describe('an outstanding signature, spare letter or message to voters', () => {
                 assert.doesNotMatch(page, /nothing to do/)
                 assert.match(
                   (await browser.open('elections')).text,
-                  new RegExp(`\\): <a href="election\\?election=${corrects ?? uuid}`),
+                  new RegExp(`\\): <a href="(?:election|voters)\\?election=${corrects ?? uuid}`),
                 )
               }
             }

@@ -1,13 +1,16 @@
 /** Chooses the one figure of each answer that the table of a vote shows as a bar. */
 import { decimalText, type Fraction, remainingAnswers } from '../../core/election/counting/index.ts'
+import { compareVotes } from '../../core/election/verdict/index.ts'
 import type { CountedNumbers } from '../counting/count-numbers.ts'
 import { votesText } from '../counting/parts.ts'
+import { localeForRules, weightText } from '../rules/index.ts'
+import { answerRows } from './rows.ts'
 import { countLocaleOf, type VerdictLocale } from './texts.ts'
-import type { DecidedElection, DecidedQuestion } from './types.ts'
-import type { QuestionView, VotesTable } from './view-types.ts'
+import type { DecidedElection, DecidedQuestion, DecidedVotes } from './types.ts'
+import type { QuestionView, VotesRow, VotesTable } from './view-types.ts'
 
 export interface VerdictChart {
-  /** Says what the figures are, unless they are plain votes, and how many answers are left out. */
+  /** Says what the figures are, unless they are plain votes, and what the bars leave out. */
   readonly captions: readonly string[]
   readonly bars: readonly ChartBar[]
   /** The majorities that a bar had to reach. */
@@ -20,30 +23,109 @@ export interface ChartBar {
   readonly share?: string | undefined
   /** From 0 to 100. Missing if the answer has no share. */
   readonly length?: number | undefined
+  /** The ballots behind a bar of rankings. Missing if it shows points or a grade. */
+  readonly ballots?: number | undefined
   readonly isWinner: boolean
   readonly isTied: boolean
 }
 
-/** Returns a question's chart. Rankings and grades without a verdict have none, which would name winners. */
+/**
+ * Returns a question's chart. Rankings and grades without a verdict have none, which would name winners. If
+ * `maxBars` is finite, the captions have all votes that the bars leave out, so that the figures add up.
+ */
 export function chartOf(
-  { verdict }: DecidedQuestion,
+  question: DecidedQuestion,
   { table }: QuestionView,
   decision: DecidedElection,
   locale: VerdictLocale,
   maxBars: number,
 ): VerdictChart | undefined {
-  const chart =
-    verdict.kind === 'count'
-      ? countChart(verdict.counted, locale)
-      : table && votesChart(table, decision, maxBars === Infinity, locale)
-  if (chart === undefined) return undefined
-  if (verdict.kind === 'count' && maxBars === Infinity)
-    return { ...chart, captions: [...chart.captions, ...restLines(verdict.counted, locale)] }
-  const needed = chart.bars.findLastIndex(({ isWinner, isTied }) => isWinner || isTied) + 2
-  const bars = chart.bars.slice(0, Math.max(maxBars, needed))
-  const count = chart.bars.length - bars.length
-  if (count < 2) return chart
-  return { ...chart, bars, captions: [...chart.captions, locale.verdict.overview.more({ count })] }
+  const { verdict } = question
+  const isComplete = maxBars === Infinity
+  if (verdict.kind === 'count') {
+    const chart = countChart(verdict.counted, locale)
+    if (chart === undefined) return undefined
+    if (isComplete) return { ...chart, captions: [...chart.captions, ...restLines(verdict.counted, locale)] }
+    return shortenCountChart(chart, verdict.counted, maxBars, locale)
+  }
+
+  if (table === undefined || question.kind !== 'votes') return undefined
+  const chart = votesChart(table, decision, isComplete, locale)
+  return isComplete ? chart : shortenVotesChart(chart, question, table, decision, maxBars, locale)
+}
+
+/** Returns how many of the answers' bars a short chart keeps. It never leaves out only one. */
+function countShown(bars: readonly ChartBar[], maxBars: number): number {
+  const needed = bars.findLastIndex(({ isWinner, isTied }) => isWinner || isTied) + 2
+  const shown = Math.max(maxBars, needed)
+  return bars.length - shown < 2 ? bars.length : shown
+}
+
+function shortenVotesChart(
+  chart: VerdictChart,
+  decided: DecidedVotes,
+  { rows }: VotesTable,
+  decision: DecidedElection,
+  maxBars: number,
+  locale: VerdictLocale,
+): VerdictChart {
+  const { verdict: t } = locale
+  const { question, invalid } = decided
+  const amount = (name: string, votes: bigint): readonly string[] =>
+    votes > 0n
+      ? [t.overview.amount({ name, votes: weightText(votes, localeForRules(decision.rules, locale)) })]
+      : []
+  const sumOf = (all: readonly bigint[]): bigint => all.reduce((sum, votes) => sum + votes, 0n)
+
+  // The bars are sorted by their votes. Blank and invalid votes follow if they have a share.
+  const votes = answerRows(decided)
+    .map(({ sum }) => sum)
+    .sort(compareVotes)
+  const shown = countShown(chart.bars.slice(0, votes.length), maxBars)
+  const hidden = weightText(sumOf(votes.slice(shown)), localeForRules(decision.rules, locale))
+  const lacksBar = (kind: VotesRow['kind']): boolean =>
+    rows.find((row) => row.kind === kind)?.bar === undefined
+  const blank = decided.rows.find(({ kind }) => kind === 'blank')?.sum ?? 0n
+  const max = 'type' in question ? 1 : question.max
+  const empty = (decision.base?.votes ?? 0n) - sumOf([...votes, blank, invalid])
+  const captions = [
+    ...chart.captions,
+    ...(shown < votes.length ? [t.overview.others({ count: votes.length - shown, votes: hidden })] : []),
+    ...(lacksBar('blank') ? amount(t.blank, blank) : []),
+    ...(lacksBar('invalid') ? amount(t.invalid, invalid) : []),
+    ...(max > 1 ? [t.overview.choices({ max })] : amount(t.overview.noChoice, empty)),
+  ]
+  return { ...chart, bars: [...chart.bars.slice(0, shown), ...chart.bars.slice(votes.length)], captions }
+}
+
+function shortenCountChart(
+  chart: VerdictChart,
+  { outcome }: CountedNumbers,
+  maxBars: number,
+  { verdict: t, counting, format }: VerdictLocale,
+): VerdictChart {
+  const amount = (name: string, votes: number): readonly string[] =>
+    votes > 0 ? [t.overview.amount({ name, votes: format.number(votes) })] : []
+  const sumOf = (bars: readonly ChartBar[]): number =>
+    Math.round(bars.reduce((sum, { ballots = 0 }) => sum + ballots, 0))
+
+  const shown = countShown(chart.bars, maxBars)
+  const hidden = chart.bars.slice(shown)
+  const areBallots = chart.bars.every(({ ballots }) => ballots !== undefined)
+  const others = areBallots
+    ? t.overview.others({ count: hidden.length, votes: format.number(sumOf(hidden)) })
+    : t.overview.more({ count: hidden.length })
+  const rest = outcome.kind === 'rounds' ? counting.exhausted : t.overview.noPreference
+  const captions = [
+    ...chart.captions,
+    ...(hidden.length > 0 ? [others] : []),
+    ...(areBallots
+      ? amount(rest, outcome.valid - sumOf(chart.bars))
+      : amount(t.overview.valid, outcome.valid)),
+    ...amount(t.blank, outcome.blank),
+    ...amount(t.invalid, outcome.invalid.length),
+  ]
+  return { ...chart, bars: chart.bars.slice(0, shown), captions }
 }
 
 function votesChart(
@@ -105,6 +187,7 @@ function countChart(counted: CountedNumbers, locale: VerdictLocale): VerdictChar
       .filter((i) => all[i] !== undefined)
       .map((i) => ({
         ...bar(i, votesText(all[i]!, countLocaleOf(locale)), sizes[i]!, sum),
+        ballots: outcome.kind === 'rounds' ? sizes[i] : undefined,
         share: outcome.kind === 'rounds' && sizes.every(Number.isInteger) ? format.share(sizes[i]!, sum) : '',
       }))
       .sort((one, other) => Number(other.isWinner) - Number(one.isWinner) || other.length! - one.length!)
@@ -130,7 +213,7 @@ function countChart(counted: CountedNumbers, locale: VerdictLocale): VerdictChar
       if (first === undefined || second === undefined) return undefined
       const against = (one: number, other: number): ChartBar => {
         const votes = outcome.pairs[one]![other]!
-        return bar(one, format.number(votes), votes, outcome.valid)
+        return { ...bar(one, format.number(votes), votes, outcome.valid), ballots: votes }
       }
       return chart(locale.verdict.overview.headToHead, [against(first, second), against(second, first)])
     }

@@ -1,208 +1,288 @@
 /**
- * Draws the page of a poll or series. A poll shows its sum, and each electorate's phase and turnout. Ballot papers
- * and motions have a table, and a fold for each.
+ * Draws the page on which observers follow an election group. A plain election is a group of one. The page says
+ * the state, the date that matters, the main figure and one next step. Rules and proofs are folded.
  */
-import { courseLines, hasTurnout, stateText, withdrawalLines } from '../../../client/changes/index.ts'
-import { loneRegistrarLines } from '../../../client/custody/index.ts'
+import { hasTurnout, stateText } from '../../../client/changes/index.ts'
 import {
   type CertifiedGenesis,
-  custodyOf,
+  currentRecords,
   type ElectionFigures,
-  type ElectionGroup,
   type GroupMember,
   type GroupResult,
   gapOf,
   pollFigures,
   recordFigures,
-  summariseTurnout,
 } from '../../../client/index.ts'
+import { exchangeIn } from '../../../core/election/internal.ts'
 import {
-  closingOf,
   companionOf,
-  isVoid,
-  madeChanges,
+  type ElectionRecord,
+  isRoster,
   statusOf,
   takesBallots,
 } from '../../../core/ledger/index.ts'
 import { type ElementChild, element, userText } from '../parts/element.ts'
+import type { PageScreen } from '../parts/frame.ts'
 import { setTranslations } from '../parts/original.ts'
 import { prose } from '../parts/prose.ts'
-import { originParts, statusParts, statusText } from './changes.ts'
-import { questionsSection } from './election.ts'
-import { type NightScreen, nightParts } from './night.ts'
-import { fold, linkTo, type ObserverLocale, section, table, ways } from './parts.ts'
-import { quorumPart, turnoutParts } from './turnout.ts'
+import { originParts } from './changes.ts'
+import { historyParts, questionParts } from './details.ts'
+import { blockLink } from './keepers/link.ts'
+import { fold, linkTo, type ObserverLocale, section, votingAddress, ways } from './parts.ts'
+import { dangerLines, dateLines, listStates, noteLines, shortageLines, votesIn } from './standing.ts'
+import { translationsSection } from './translations.ts'
+import { drawTurnoutBar, quorumPart, turnoutParts } from './turnout.ts'
 import type { ObservedPaper } from './verdict/drawer.ts'
 import { drawnLater } from './verdict/lazy-drawer.ts'
 
-type Member = GroupMember & { readonly figures: ElectionFigures }
+export interface GroupScreen extends PageScreen {
+  /** The state and main figure of a vote, if `body` begins with them. A warning above then gets only one line. */
+  readonly overview?: readonly ElementChild[] | undefined
+}
 
-/** Draws the page of a group that is no plain election. */
+/** The members whose votes give one verdict: an election, a ballot paper, a motion, or all electorates. */
+interface Contest {
+  /** The only member, or the first electorate. */
+  readonly member: GroupMember
+  /** Those of a poll have a result only if its electorates have a sum. */
+  readonly figures: ElectionFigures
+}
+
+interface GroupView {
+  readonly locale: ObserverLocale
+  readonly group: GroupResult
+  readonly contests: readonly Contest[]
+  readonly states: readonly string[]
+  /** The record of a group of one. */
+  readonly only: ElectionRecord | undefined
+  readonly isCounted: boolean
+}
+
+/** Draws the page of a group. */
 export function groupScreen(
   locale: ObserverLocale,
   group: GroupResult,
   genesis: CertifiedGenesis,
-): NightScreen {
-  return group.kind === 'poll' ? pollScreen(locale, group, genesis) : seriesScreen(locale, group)
-}
-
-function pollScreen(locale: ObserverLocale, poll: GroupResult, genesis: CertifiedGenesis): NightScreen {
-  const { texts, format } = locale
-  const { name, members: electorates, isComplete, otherDescriptions, otherQuestions } = poll
-  const { record } = electorates[0]!.read
-  const first = recordFigures(record)
-  const sum = pollFigures(poll)
-  const noSum = otherQuestions ? texts.otherQuestions({ names: format.all(otherQuestions) }) : texts.noSumYet
-  const missing = electorates.filter(gapOf)
-  const rows = electorates.map(({ name, read }) => {
-    const { draft, roll } = read.record
-    const { electronic, paper, voters } = summariseTurnout(read.record)
-    const isKnown = roll !== undefined && hasTurnout(read.record)
-    return [
-      element('a', { href: `#${draft.uuid}` }, userText(name)),
-      statusText(locale, read.record),
-      isKnown
-        ? texts.numberOf({
-            number: format.number(electronic + paper),
-            all: format.number(voters),
-          })
-        : '',
-    ]
-  })
-  const records = electorates.map(({ read }) => read.record)
-  const unlike = otherDescriptions && texts.otherDescriptions({ names: format.all(otherDescriptions) })
-  const doubts = [
-    ...(isComplete ? [] : [texts.withoutSome({ names: format.all(missing.map((one) => one.name)) })]),
-    ...(unlike ? [unlike] : []),
-  ]
-  const overview = sum && nightParts(locale, records, [{ figures: sum, notes: doubts }])
-  const custodies = electorates.map(({ name, read }) => ({ name, custody: custodyOf(read, genesis) }))
-  return {
-    title: name,
-    overview,
-    body: [
-      ...(overview ?? []),
-      first.description !== '' && prose(first.description),
-      !otherQuestions && element('p', {}, texts.pollStory({ count: format.number(electorates.length) })),
-      !sum && unlike && element('p', { class: 'panel' }, element('strong', {}, unlike)),
-      ...loneRegistrarLines(custodies, locale.custody).map((line) => element('p', {}, line)),
-      sum === undefined
-        ? element('p', {}, element('strong', {}, noSum))
-        : fold(
-            `figures-${poll.id}`,
-            texts.folds.figures,
-            section(
-              isComplete ? texts.pollResult : texts.partialResult,
-              drawnLater(locale, (drawer) => drawer.result(sum)),
-            ),
-            section(texts.turnout, ...turnoutParts(locale, sum, true)),
-          ),
-      !sum && !otherQuestions && section(texts.turnout, quorumPart(locale, first)),
-      section(texts.electoratesHeading, table([texts.electorate, texts.phase, texts.turnout], rows)),
-      changesSection(locale, poll),
-      sum === undefined && !otherQuestions && questionsSection(locale, first),
-      ways(locale),
-    ],
-  }
-}
-
-/** Links to each electorate that has changes, waits for its count or has failed, and says so. */
-function changesSection({ plans }: ObserverLocale, { members }: GroupResult): HTMLElement | undefined {
-  const parts = members.flatMap(({ name, read: { record } }) => {
-    if (madeChanges(record).length === 0 && !['closed', 'failed'].includes(statusOf(record))) return []
-    const lines = [...courseLines(record, plans), ...withdrawalLines(record, plans)]
-    const heading = element('h3', {}, linkTo(record.draft.uuid, userText(name)))
-    return [heading, ...lines.map((line) => element('p', {}, line))]
-  })
-  return section(plans.changes.headings.history, ...parts)
-}
-
-function seriesScreen(locale: ObserverLocale, group: ElectionGroup): NightScreen {
-  const { id, name, kind } = group
+): GroupScreen {
   // One member's translations must not apply to the texts of another.
-  setTranslations({})
-  const votes = votesIn(group)
-  const overview = seriesTable(locale, group, votes)
+  if (group.series !== undefined) setTranslations({})
+  const view = createView(locale, group)
+  const { contests, states, only } = view
+
+  const shortages = shortageLines(locale, group)
+  const overview = [
+    element('p', { class: 'strap' }, states.join(' · ')),
+    ...dateLines(locale, group).map((line) => element('p', { class: 'when' }, line)),
+    shortages.length > 0 && element('div', { class: 'panel shortage' }, ...paragraphs(shortages)),
+    drawMainFigure(view),
+  ]
+
+  const [description, ...others] = new Set(contests.map(({ figures }) => figures.description))
+  const isOpen = currentRecords(group).some(takesBallots) && !isExchange(view)
+  const votingId = group.kind === 'poll' ? undefined : (only?.draft.uuid ?? group.id)
   const body = [
-    element('h1', {}, userText(name)),
+    element('h1', {}, userText(group.name)),
     ...overview,
-    ...(kind === 'meeting' ? meetingParts(locale, group) : []),
-    section(locale.texts.folds.figures, ...votes.map((member) => memberFold(locale, member))),
-    ways(locale, id),
-  ]
-  return { title: name, body, overview: votes.length > 0 ? overview : undefined }
-}
-
-/** Returns the members without a meeting's roster. */
-function votesIn({ kind, members }: ElectionGroup): readonly Member[] {
-  const votes = kind === 'meeting' ? members.slice(1) : members
-  return votes.map((member) => ({ ...member, figures: recordFigures(member.read.record) }))
-}
-
-/** Draws the table of a series. A ballot paper that is not published has a row, too. */
-function seriesTable(
-  locale: ObserverLocale,
-  group: ElectionGroup,
-  votes: readonly Member[],
-): readonly ElementChild[] {
-  const { series } = group
-  const paperAt = (name: string, number: number): ObservedPaper => {
-    const member = votes.find((one) => one.number === number)
-    return member ? paperOf(locale, member) : { name, state: locale.texts.series.missing }
-  }
-  const papers =
-    series?.kind === 'papers' ? series.papers.map(paperAt) : votes.map((one) => paperOf(locale, one))
-  const records = votes.map(({ read }) => read.record)
-  return papers.length === 0 ? [] : nightParts(locale, records, papers)
-}
-
-function paperOf(
-  { texts, plans }: ObserverLocale,
-  { read: { record }, corrected, figures }: Member,
-): ObservedPaper {
-  const mustVoteAgain = takesBallots(record) && corrected.some((one) => one.record.ballots > 0)
-  return {
-    name: record.draft.name,
-    href: `#${record.draft.uuid}/details`,
-    state: stateText(record, plans),
-    figures: hasTurnout(record) ? figures : undefined,
-    // Registrars approve the translations with the roll.
-    translations: (record.roll && companionOf(record).translations) ?? {},
-    notes: mustVoteAgain ? [texts.corrected] : [],
-  }
-}
-
-function meetingParts(
-  locale: ObserverLocale,
-  { id, members: [roster, ...motions] }: ElectionGroup,
-): readonly ElementChild[] {
-  const { series: t, hall } = locale.texts
-  const { record } = roster!.read
-  const isOver = isVoid(record)
-  return [
-    (isOver || motions.length === 0) && element('p', {}, isOver ? hall.over : hall.none),
-    element('p', { class: 'actions' }, linkTo(`${id}/hall`, t.hall), linkTo(record.draft.uuid, t.roster)),
-  ]
-}
-
-function memberFold(locale: ObserverLocale, { read: { record }, corrected, figures }: Member): HTMLElement {
-  const { texts, format } = locale
-  const { uuid, name } = record.draft
-  // A motion is meant to close by hand, so only its own page describes that as a change.
-  const isDecidedMotion = record.course?.openedAt !== undefined && figures.result && !figures.paper
-  const ended = texts.votingEnded({ time: format.timeWithZone(closingOf(record)) })
-  return fold(
-    uuid,
-    userText(name),
-    ...(corrected.length > 0 ? originParts(locale, record) : []),
-    ...(isDecidedMotion ? [element('p', {}, ended)] : statusParts(locale, record)),
-    figures.result && drawnLater(locale, (drawer) => drawer.result(figures)),
-    hasTurnout(record) && drawnLater(locale, (drawer) => drawer.turnout(figures)),
+    isOpen ? drawButton(votingAddress(votingId), locale.texts.toVoting) : drawRecount(view),
     element(
-      'p',
-      { class: 'actions' },
-      figures.result && linkTo(`${uuid}/recount`, texts.recount.here),
-      linkTo(`${uuid}/details`, texts.folds.history),
+      'div',
+      { class: 'notes' },
+      ...paragraphs([...pollLines(view), ...noteLines(locale, group, genesis)]),
+      ...(only ? originParts(locale, only) : []),
+      !isExchange(view) && others.length === 0 && !!description && prose(description),
     ),
+    group.kind === 'poll' && section(locale.texts.electoratesHeading, drawMembers(view)),
+    drawFiguresFold(view),
+    drawHistoryFold(view, genesis),
+    element('div', { class: 'notes' }, ...paragraphs(dangerLines(locale, group, genesis))),
+    drawLinks(view),
+    drawCertificate(view),
+    ways(locale, votingId, isOpen),
+  ]
+  return { title: group.name, body, overview }
+}
+
+function createView(locale: ObserverLocale, group: GroupResult): GroupView {
+  const members = group.kind === 'poll' ? group.members.slice(0, 1) : votesIn(group)
+  const contests = members.map((member): Contest => {
+    const own = recordFigures(member.read.record)
+    if (group.kind !== 'poll') return { member, figures: own }
+    const { result: _, ...uncounted } = own
+    return { member, figures: pollFigures(group) ?? uncounted }
+  })
+  return {
+    locale,
+    group,
+    contests,
+    states: listStates(locale, group),
+    only: group.kind === 'election' ? currentRecords(group)[0] : undefined,
+    isCounted: contests.some(({ figures }) => figures.result !== undefined),
+  }
+}
+
+function isExchange({ only }: GroupView): boolean {
+  return only !== undefined && exchangeIn(only.draft.questions) !== undefined
+}
+
+function paragraphs(lines: readonly string[]): readonly HTMLElement[] {
+  return lines.map((line) => element('p', {}, line))
+}
+
+/** Draws the result if there is one, and else the turnout. Ballot papers share their voters, and have no sum. */
+function drawMainFigure(view: GroupView): ElementChild {
+  const { locale, group, contests, isCounted } = view
+  const figures = contests[0]?.figures
+  if (figures !== undefined && isExchange(view))
+    return drawnLater(locale, (drawer) =>
+      isCounted ? drawer.result(figures) : figures.questions.flatMap((question) => drawer.rule(question)),
+    )
+
+  if (isCounted) return drawnLater(locale, (drawer) => drawer.overview(listPapers(view)))
+  if (group.series !== undefined) return contests.length > 0 && drawMembers(view)
+  const bar = drawTurnoutBar(locale, currentRecords(group))
+  return bar.length > 0 && element('p', { class: 'turnout' }, ...bar)
+}
+
+/** Returns the rows of the table of results. A ballot paper that is not published has a row, too. */
+function listPapers({
+  locale: { texts, format, plans },
+  group,
+  contests,
+}: GroupView): readonly ObservedPaper[] {
+  if (group.series === undefined) {
+    const names = group.kind === 'poll' ? group.members.filter(gapOf).map(({ name }) => name) : []
+    const notes = names.length > 0 ? [texts.withoutSome({ names: format.all(names) })] : []
+    return contests.map(({ figures }) => ({ figures, notes }))
+  }
+
+  const papers = contests.map(({ member: { name, read }, figures }) => ({
+    name,
+    href: `#${read.record.draft.uuid}/details`,
+    state: stateText(read.record, plans),
+    figures: hasTurnout(read.record) ? figures : undefined,
+    // Registrars approve the translations with the roll.
+    translations: (read.record.roll && companionOf(read.record).translations) ?? {},
+  }))
+  return [...papers, ...group.missing.map((name) => ({ name, state: texts.series.missing }))]
+}
+
+/** Lists the members with their turnouts. A member has a state only if the group's does not say it. */
+function drawMembers({ locale, group, states }: GroupView): HTMLElement {
+  const note = (text: string): HTMLElement => element('span', { class: 'quiet' }, text)
+  const items = votesIn(group).map(({ name, read: { record } }) => {
+    const state = stateText(record, locale.plans)
+    const translations = (record.roll && companionOf(record).translations) ?? {}
+    return element(
+      'li',
+      {},
+      linkTo(`${record.draft.uuid}/details`, userText(name, { translations })),
+      states.join() !== state && note(state),
+      ...drawTurnoutBar(locale, [record]),
+    )
+  })
+  const missing = group.missing.map((name) =>
+    element('li', {}, userText(name), note(locale.texts.series.missing)),
   )
+  return element('ul', { class: 'turnouts' }, ...items, ...missing)
+}
+
+/** Says why the electorates of a poll have no sum, or why their sum may mislead. */
+function pollLines({ locale: { texts, format }, group }: GroupView): readonly string[] {
+  const { otherQuestions, otherDescriptions } = group
+  if (otherQuestions !== undefined) return [texts.otherQuestions({ names: format.all(otherQuestions) })]
+  return otherDescriptions === undefined
+    ? []
+    : [texts.otherDescriptions({ names: format.all(otherDescriptions) })]
+}
+
+function drawButton(href: string, text: string): HTMLElement {
+  return element('p', { class: 'actions next' }, element('a', { class: 'button', href }, text))
+}
+
+/** Draws the button for a recount. Each member is recounted by itself, so a group's button unfolds a choice. */
+function drawRecount({ locale: { texts }, group }: GroupView): ElementChild {
+  const counted = group.members.filter(({ read }) => read.record.result !== undefined)
+  const [first] = counted
+  if (first === undefined) return undefined
+  if (group.kind === 'election')
+    return drawButton(`#${first.read.record.draft.uuid}/recount`, texts.recount.here)
+
+  const items = counted.map(({ name, read }) =>
+    element('li', {}, linkTo(`${read.record.draft.uuid}/recount`, texts.recount.titleOf({ election: name }))),
+  )
+  const choice = fold(`recount-${group.id}`, texts.recount.here, element('ul', {}, ...items))
+  choice.className = 'next'
+  return choice
+}
+
+/** Folds each contest's result with its figures, or else its questions with their rules. */
+function drawFiguresFold(view: GroupView): ElementChild {
+  const { locale, group, contests, only, isCounted } = view
+  const { texts } = locale
+  if (contests.length === 0 || isExchange(view) || group.otherQuestions || (only && isRoster(only)))
+    return undefined
+
+  const sections = contests.map(({ member: { name, read }, figures }) => {
+    const { result } = figures
+    const heading = result === undefined ? texts.questions : texts.result
+    const turnout =
+      group.kind === 'poll' && result === undefined
+        ? [quorumPart(locale, figures)]
+        : turnoutParts(locale, figures, result !== undefined || hasTurnout(read.record))
+    return section(
+      group.series === undefined ? heading : userText(name),
+      ...(result === undefined
+        ? questionParts(locale, figures)
+        : [drawnLater(locale, (drawer) => drawer.result(figures))]),
+      turnout.some(Boolean) && element('h3', {}, texts.turnout),
+      ...turnout,
+    )
+  })
+  const summary = isCounted ? texts.folds.figures : texts.folds.rules
+  return fold(`figures-${group.id}`, summary, ...sections, only && translationsSection(locale, only))
+}
+
+/** Folds the dates, changes and safeguards. Those of a larger group are on the pages of its members. */
+function drawHistoryFold({ locale, group, only }: GroupView, genesis: CertifiedGenesis): HTMLElement {
+  const { texts } = locale
+  const items = votesIn(group).map(({ name, read: { record }, corrected }) => {
+    const original = corrected.at(-1)?.record.draft.uuid
+    const origin = original && element('div', {}, linkTo(`${original}/details`, texts.corrected))
+    return element('li', {}, linkTo(`${record.draft.uuid}/details`, userText(name)), origin)
+  })
+  const roster = group.kind === 'meeting' ? currentRecords(group)[0] : undefined
+  const parts = only
+    ? group.members.flatMap(({ read }) => historyParts(locale, read, genesis))
+    : [
+        element(
+          'ul',
+          {},
+          roster && element('li', {}, linkTo(roster.draft.uuid, texts.series.roster)),
+          ...items,
+        ),
+      ]
+  return fold(`history-${group.id}`, texts.folds.history, ...parts)
+}
+
+function drawLinks({ locale: { texts }, group, only }: GroupView): ElementChild {
+  if (group.kind === 'meeting')
+    return element('p', { class: 'actions' }, linkTo(`${group.id}/hall`, texts.series.hall))
+  if (only === undefined) return undefined
+
+  const { uuid } = only.draft
+  const hasBallots = only.board !== undefined && only.result === undefined && statusOf(only) !== 'sorting'
+  return element(
+    'p',
+    { class: 'actions' },
+    hasBallots && linkTo(`${uuid}/recount`, texts.recount.soFar),
+    linkTo(`${uuid}/records`, texts.records.see),
+  )
+}
+
+/** Names the oldest of the blocks at which the members were read. */
+function drawCertificate({ locale: { texts, format }, group }: GroupView): HTMLElement {
+  const reads = group.members.map(({ read }) => read)
+  const { height, time } = reads.reduce((oldest, read) => (read.height < oldest.height ? read : oldest))
+  const [before, after] = texts.certified({ height: '\0', time: format.timeWithZone(time) }).split('\0')
+  return element('p', { class: 'notes quiet' }, before, blockLink(height, format.number(height)), after)
 }

@@ -2,8 +2,8 @@
 import { closingOf } from '../../../core/ledger/index.ts'
 import { element, userText } from '../parts/element.ts'
 import type { PageScreen } from '../parts/frame.ts'
+import type { GroupScreen } from './group.ts'
 import type { ListedVote } from './list.ts'
-import type { NightScreen } from './night.ts'
 import { linkTo, type ObserverLocale } from './parts.ts'
 
 /** How long after its closing a result heads the list. Each visitor has to load and verify that result. */
@@ -20,9 +20,9 @@ export function latestIn(entries: readonly ListedVote[], now: number): string | 
 export function withLatest(
   list: PageScreen,
   id: string,
-  vote: NightScreen,
+  vote: GroupScreen,
   { texts }: ObserverLocale,
-): NightScreen {
+): GroupScreen {
   const { title, overview } = vote
   if (overview === undefined) return list
   const more = element('p', {}, linkTo(id, texts.folds.figures))

@@ -1,16 +1,16 @@
 /** Warns observers if one institution alone keeps, or has kept, the record. */
 import { type CertifiedGenesis, type CustodySubject, custodyOf } from '../../../client/index.ts'
 import { element } from '../parts/element.ts'
-import type { NightScreen } from './night.ts'
+import type { GroupScreen } from './group.ts'
 import { fold, type ObserverLocale } from './parts.ts'
 
 /** Adds the warning to a screen about these elections, or about the whole network if there are none. */
 export function withLoneWarning(
-  screen: NightScreen,
+  screen: GroupScreen,
   { custody: { texts, name }, texts: { folds } }: ObserverLocale,
   offices: CertifiedGenesis,
   elections: readonly CustodySubject[] = [],
-): NightScreen {
+): GroupScreen {
   const { lone } = offices
   if (lone === undefined) return screen
   const isOver = lone.endHeight !== undefined

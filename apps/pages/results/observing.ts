@@ -29,13 +29,11 @@ import {
 } from '../../../core/ledger/index.ts'
 import type { DrawScreen } from '../parts/frame.ts'
 import { setTranslations } from '../parts/original.ts'
-import { electionScreen } from './election.ts'
-import { groupScreen } from './group.ts'
+import { type GroupScreen, groupScreen } from './group.ts'
 import { latestIn, withLatest } from './latest.ts'
 import { entriesOf, listScreen } from './list.ts'
 import { withLoneWarning } from './lone.ts'
 import { letterheadIn, type ObserverNetwork, openNetwork } from './network.ts'
-import type { NightScreen } from './night.ts'
 import type { ObserverLocale } from './parts.ts'
 import { recordsScreen } from './records.ts'
 
@@ -43,7 +41,7 @@ export { letterheadIn, openNetwork }
 
 /** The screen for the current URL. */
 export interface ObservedScreen {
-  readonly draw: () => NightScreen
+  readonly draw: () => GroupScreen
   /** The election whose organiser heads the page. */
   readonly record?: ElectionRecord | undefined
   /** Present if the content can still change. The page must then keep refreshing it. */
@@ -106,13 +104,8 @@ export async function observe(
     client.genesis(),
   ])
   const reads = group.members.map(({ read }) => read)
-  const draw: DrawScreen = () => {
-    if (group.kind !== 'election')
-      return withLoneWarning(groupScreen(locale(), group, genesis), locale(), genesis, reads)
-    const screen = electionScreen(locale(), { read: reads[0]!, genesis })
-    // Without a result, the section about the key has this warning in sight.
-    return screen.overview ? withLoneWarning(screen, locale(), genesis, reads) : screen
-  }
+  const draw: DrawScreen = () =>
+    withLoneWarning(groupScreen(locale(), group, genesis), locale(), genesis, reads)
   return { draw, record: reads[0]?.record, live: canChange(group) ? liveOf(id, reads) : undefined }
 }
 

@@ -27,7 +27,7 @@ export function bullets(lines: readonly string[]): HTMLElement | undefined {
 }
 
 /** Draws a section with a heading. Returns undefined if there is no content. */
-export function section(heading: string, ...content: readonly ElementChild[]): HTMLElement | undefined {
+export function section(heading: ElementChild, ...content: readonly ElementChild[]): HTMLElement | undefined {
   const present = content.filter((child) => child !== undefined && child !== false)
   return present.length === 0 ? undefined : element('section', {}, element('h2', {}, heading), ...present)
 }
@@ -87,12 +87,12 @@ export function votingAddress(election?: string): string {
 }
 
 /** Draws the links at the end of each screen. `election` is the id of the election that the screen shows. */
-export function ways({ texts }: ObserverLocale, election?: string): HTMLElement {
+export function ways({ texts }: ObserverLocale, election?: string, hasVotingButton = false): HTMLElement {
   const link = (href: string, text: string): HTMLElement => element('a', { href }, text)
   return element(
     'nav',
     { class: 'actions', 'aria-label': texts.ways },
     link('#', texts.toAll),
-    link(votingAddress(election), texts.toVoting),
+    !hasVotingButton && link(votingAddress(election), texts.toVoting),
   )
 }

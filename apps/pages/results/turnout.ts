@@ -1,8 +1,31 @@
 /** Draws the turnout of an election or a poll. */
-import { type ElectionFigures, turnoutOf } from '../../../client/index.ts'
-import type { ElementChild } from '../parts/element.ts'
+import { hasTurnout } from '../../../client/changes/index.ts'
+import { type ElectionFigures, summariseTurnout, turnoutOf } from '../../../client/index.ts'
+import { type ElectionRecord, isVoid } from '../../../core/ledger/index.ts'
+import { type ElementChild, element } from '../parts/element.ts'
 import { type ObserverLocale, pairs } from './parts.ts'
 import { drawnLater } from './verdict/lazy-drawer.ts'
+
+/**
+ * Draws how many people have voted in these elections, which must not share voters. Before the opening, it
+ * draws how many may vote. Draws nothing while a roll is missing.
+ */
+export function drawTurnoutBar(
+  { texts, format }: ObserverLocale,
+  records: readonly ElectionRecord[],
+): readonly HTMLElement[] {
+  const live = records.filter((record) => hasTurnout(record) || !isVoid(record))
+  if (live.length === 0 || live.some(({ roll }) => roll === undefined)) return []
+
+  const summaries = live.map(summariseTurnout)
+  const all = summaries.reduce((sum, { voters }) => sum + voters, 0)
+  const voted = summaries.reduce((sum, { electronic, paper }) => sum + electronic + paper, 0)
+  if (!live.some(hasTurnout)) return [element('strong', {}, texts.mayVote({ count: all }))]
+  return [
+    element('strong', {}, texts.hall.voted({ voted: format.number(voted), all: format.number(all) })),
+    element('progress', { max: `${all}`, value: `${voted}`, 'aria-hidden': 'true' }),
+  ]
+}
 
 /**
  * Draws the turnout and the quorum as sentences, and then the numbers behind them. `isOpened` says whether
@@ -27,9 +50,9 @@ export function turnoutParts(
       [texts.paperBallots, ballots.paper !== undefined && format.number(ballots.paper)],
       [texts.ballots, cast > electronic && format.number(cast)],
     )
-  const hasTurnout = isOpened && sum > 0n
+  const hasVoters = isOpened && sum > 0n
   return [
-    hasTurnout ? drawnLater(locale, (drawer) => drawer.turnout(figures)) : quorumPart(locale, figures),
+    hasVoters ? drawnLater(locale, (drawer) => drawer.turnout(figures)) : quorumPart(locale, figures),
     pairs(rows),
   ]
 }

@@ -23,7 +23,7 @@ import {
 import { type AnyQuestion, isNumbers } from '../../../../core/election/index.ts'
 import type { ElectionRules } from '../../../../core/election/rules/index.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
-import { element, isolated, userText } from '../../parts/element.ts'
+import { element, isolated, present, userText } from '../../parts/element.ts'
 import { type DomNodes, nodesOf } from '../../parts/nodes.ts'
 import { translationOf } from '../../parts/original.ts'
 import type { ObserverLocale } from '../parts.ts'
@@ -81,24 +81,7 @@ export async function loadDrawer({
     return decision
   }
   return {
-    overview: (papers) => {
-      const rows = papers.flatMap(({ figures, translations, ...paper }) =>
-        overviewRows(
-          { ...paper, decision: figures && decided(figures) },
-          { ...locale, name: (name) => translated(name, translations) },
-          papers.length > 1 ? MAX_BARS.shared : MAX_BARS.alone,
-        ),
-      )
-      const finality = new Set(
-        papers.flatMap(({ figures }) => (figures ? finalityLines(figures, locale) : [])),
-      )
-      // If the papers were declared apart, only their own sections can say which line is theirs.
-      const isShared = papers.every(
-        ({ figures }) => finalityLines(figures ?? {}, locale).length === finality.size,
-      )
-      const lines = isShared ? [...finality].map((line) => element('p', { class: 'small-print' }, line)) : []
-      return [...nodesOf(drawOverview(rows, locale.verdict)), ...lines]
-    },
+    overview: (papers) => drawPapers(papers, decided, locale),
     result: (figures) => {
       const view = resultView(decided(figures), locale)
       const questions = view.questions.flatMap((one) => headed(one.question, drawQuestion(one)))
@@ -120,6 +103,43 @@ export async function loadDrawer({
     comparison: (question, columns, rules) =>
       headed(question.question, drawComparison(question, columns, localeForRules(rules, locale))),
   }
+}
+
+/** Draws the table of a vote. The page states the finality, so rows have it only if they differ in it. */
+function drawPapers(
+  papers: readonly ObservedPaper[],
+  decided: (figures: ElectionFigures) => DecidedElection,
+  locale: VerdictLocale,
+): DomNodes {
+  const t = locale.verdict
+  const finalities = papers.flatMap(({ figures }) => figures?.finality ?? [])
+  const provisional = finalities.some(({ status }) => status === 'declared')
+    ? t.overview.provisional
+    : undefined
+  const rows = papers
+    .flatMap(({ figures, translations, ...paper }) =>
+      overviewRows(
+        { ...paper, decision: figures && decided(figures) },
+        { ...locale, name: (name) => translated(name, translations) },
+        papers.length > 1 ? MAX_BARS.shared : MAX_BARS.alone,
+      ),
+    )
+    .map((row) => {
+      const isProvisional = row.call.label === t.overview.leading || row.call.label === t.overview.provisional
+      return isProvisional ? { ...row, call: { ...row.call, label: provisional } } : row
+    })
+
+  // The turnout of a single paper belongs to all its questions.
+  const turnout = papers.length === 1 ? rows[0]?.turnout : undefined
+  const table = drawOverview(turnout ? rows.map((row) => ({ ...row, turnout: undefined })) : rows, t)
+
+  // If the remarks differ, only the papers' own sections can say which is theirs.
+  const [remark, ...others] = new Set(finalities.map((finality) => finalityLines({ finality }, locale)[1]))
+  return present([
+    turnout && element('p', { class: 'when' }, turnout),
+    ...nodesOf(table),
+    others.length === 0 && remark !== undefined && element('p', { class: 'small-print' }, remark),
+  ])
 }
 
 function headed(question: string, drawing: Drawing): DomNodes {

@@ -1,0 +1,159 @@
+/** Draws the folded details of an election: its questions, dates, changes, trustees and registrars. */
+import { custodyLines, holderText } from '../../../client/custody/index.ts'
+import {
+  type CertifiedElection,
+  type CertifiedGenesis,
+  custodyOf,
+  type ElectionFigures,
+  keyHolder,
+  trusteeViews,
+} from '../../../client/index.ts'
+import { costText } from '../../../client/rules/index.ts'
+import { equalBytes } from '../../../core/base/index.ts'
+import { type AnyQuestion, isLists, isNumbers } from '../../../core/election/index.ts'
+import { exchangeIn } from '../../../core/election/internal.ts'
+import type { QuestionRule } from '../../../core/election/rules/index.ts'
+import {
+  allTrustees,
+  closingOf,
+  type ElectionRecord,
+  hasCountBegun,
+  openingOf,
+  registrarsOf,
+  seatOf,
+  statusOf,
+} from '../../../core/ledger/index.ts'
+import { rangeValues } from '../../locales/index.ts'
+import { type ElementChild, element, userText } from '../parts/element.ts'
+import { changeSections } from './changes.ts'
+import { type ObserverLocale, section, table } from './parts.ts'
+import { drawnLater } from './verdict/lazy-drawer.ts'
+
+/** Draws the dates, changes and safeguards of an election. */
+export function historyParts(
+  locale: ObserverLocale,
+  read: CertifiedElection,
+  genesis: CertifiedGenesis,
+): readonly ElementChild[] {
+  const { texts } = locale
+  return [
+    datesSection(locale, read.record),
+    ...changeSections(locale, read.record, genesis),
+    section(texts.key, ...keyHolders(locale, read, genesis)),
+    section(texts.committee, ...committee(locale, read, genesis)),
+  ]
+}
+
+/** Shows the times that apply after all changes. None apply to a cancelled election. */
+function datesSection({ texts, format }: ObserverLocale, record: ElectionRecord): ElementChild {
+  const { draft, course } = record
+  if (statusOf(record) === 'cancelled') return undefined
+  const [from, to] = [format.timeWithZone(openingOf(record)), format.timeWithZone(closingOf(record))]
+  if (exchangeIn(draft.questions) !== undefined)
+    return section(texts.dates, times([[texts.exchange, `${from} – ${to}`]]))
+  const end = [texts.ends, to] as const
+  return section(texts.dates, times(course?.awaitsOpening ? [end] : [[texts.begins, from], end]))
+}
+
+function times(rows: readonly (readonly [name: string, time: string])[]): HTMLElement {
+  const items = rows.map(([name, time]) =>
+    element('div', {}, element('dt', {}, name), element('dd', {}, time)),
+  )
+  return element('dl', { class: 'facts' }, ...items)
+}
+
+/** Lists the questions with their rules and answers. Used for an election that has no result. */
+export function questionParts(
+  locale: ObserverLocale,
+  { questions, rules }: ElectionFigures,
+): readonly ElementChild[] {
+  const { texts } = locale
+  const choiceOf = (question: AnyQuestion): ElementChild => {
+    if (isNumbers(question) || isLists(question)) return undefined
+    const { min, max, blank } = question
+    return element('p', {}, texts.rule({ ...rangeValues(min, max), isBlankAllowed: blank }))
+  }
+  return questions.flatMap((question, i) => [
+    element('h3', {}, userText(question.question)),
+    choiceOf(question),
+    (isNumbers(question) || rules !== undefined) &&
+      drawnLater(locale, (drawer) => drawer.rule(question, rules, i)),
+    element(
+      'ul',
+      {},
+      ...question.answers.flat().map((answer, at) => answerItem(locale, answer, at, rules?.questions[i])),
+    ),
+  ])
+}
+
+/** Draws an answer, with its cost if it is a project of a budget. */
+function answerItem(
+  { format }: ObserverLocale,
+  answer: string,
+  at: number,
+  rule: QuestionRule | undefined,
+): ElementChild {
+  const cost = costText(at, rule, { format })
+  return element('li', {}, userText(answer), cost && ` (${cost})`)
+}
+
+function keyHolders(
+  { texts, custody }: ObserverLocale,
+  read: CertifiedElection,
+  genesis: CertifiedGenesis,
+): readonly ElementChild[] {
+  const { draft } = read.record
+  const isCounting = hasCountBegun(read.record)
+  const names = allTrustees(draft).map((party) => holderText(keyHolder(party, genesis), custody))
+  const holders = custodyOf(read, genesis)
+  const parts = holders.alone.length === 0 ? texts.parts : { ...texts.parts, member: texts.wholeKey }
+  const rows = trusteeViews(read).map(({ role, awaited, hasDecrypted, hasShuffled }, index) => {
+    const now = [
+      ...(hasShuffled ? [texts.hasShuffled] : []),
+      ...(hasDecrypted ? [texts.hasDecrypted] : isCounting && awaited ? [texts.isAwaited] : []),
+    ]
+    const done = now.map((what) => element('div', {}, element('strong', {}, what)))
+    return [names[index], element('div', {}, parts[role], ...done)]
+  })
+  const { facts } = custodyLines(holders, custody)
+  const isVote = exchangeIn(draft.questions) === undefined
+  const shown = facts.filter((line) => isVote || line !== custody.texts.revealed)
+  return [
+    isVote && element('p', {}, draft.questions.some(isNumbers) ? texts.keyStoryMixed : texts.keyStory),
+    ...shown.map((line) => element('p', {}, line)),
+    table([texts.trustee, texts.part], rows),
+  ]
+}
+
+function committee(
+  { texts, format }: ObserverLocale,
+  { record }: CertifiedElection,
+  genesis: CertifiedGenesis,
+): readonly ElementChild[] {
+  const { draft, roll, rolls } = record
+  const signers = roll?.signers ?? rolls.flatMap((one) => one.signers)
+  const holders = registrarsOf(record)
+  const names = registrarNames(holders, genesis)
+  // A registrar who has signed the roll keeps its row after it has got a successor.
+  const former = signers.filter((signer) => seatOf(record, signer) < 0)
+  const rows = [...holders, ...former].map((key) => {
+    const hasSigned = signers.some((signer) => equalBytes(signer, key))
+    return [
+      userText(genesis.nameOf('registrar', key) ?? ''),
+      hasSigned ? texts.hasSigned : texts.hasNotSigned,
+    ]
+  })
+  const rule = texts.committeeRule({
+    needed: format.number(draft.registrarThreshold),
+    all: format.number(names.length),
+    isAll: draft.registrarThreshold === names.length,
+  })
+  return [
+    element('p', {}, names.length === 1 ? texts.oneRegistrar : rule),
+    table([texts.registrar, texts.signature], rows),
+  ]
+}
+
+export function registrarNames(keys: readonly Uint8Array[], genesis: CertifiedGenesis): readonly string[] {
+  return keys.map((key) => genesis.nameOf('registrar', key) ?? '')
+}

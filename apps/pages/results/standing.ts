@@ -1,0 +1,228 @@
+/** Says where the members of a group stand. A sentence that holds for several members is said once. */
+import { storedCause, storedCauseText } from '../../../client/causes/index.ts'
+import {
+  courseLines,
+  shortageText,
+  stateText,
+  waitLines,
+  withdrawalLines,
+} from '../../../client/changes/index.ts'
+import { custodyLines, holderText, loneRegistrarLines } from '../../../client/custody/index.ts'
+import { joinSentences } from '../../../client/format/index.ts'
+import {
+  type CertifiedElection,
+  type CertifiedGenesis,
+  contestsIn,
+  currentRecords,
+  custodyOf,
+  type ElectionGroup,
+  findShortMembers,
+  type GroupMember,
+  keyHolder,
+  lacksPaperVotes,
+  recordFigures,
+  ticketSteps,
+} from '../../../client/index.ts'
+import { exchangeIn } from '../../../core/election/internal.ts'
+import {
+  allTrustees,
+  awaitedPlaces,
+  awaitsValidators,
+  closingOf,
+  type ElectionRecord,
+  hasResult,
+  isDraft,
+  isRoster,
+  isSorted,
+  isUpcoming,
+  isVoid,
+  lacksTotals,
+  missingDecryptions,
+  openingOf,
+  placeOfOwner,
+  registrarsOf,
+  statusOf,
+  takesBallots,
+} from '../../../core/ledger/index.ts'
+import { registrarNames } from './details.ts'
+import type { ObserverLocale } from './parts.ts'
+
+/** Returns the members that people vote on. A roster is shown only on its own page. */
+export function votesIn(group: ElectionGroup): readonly GroupMember[] {
+  return group.kind === 'meeting' ? contestsIn(group).flat() : group.members
+}
+
+/** Returns the members whose ballots can count, or all if there is none. */
+function liveIn(group: ElectionGroup): readonly GroupMember[] {
+  const votes = votesIn(group)
+  const live = votes.filter(({ read }) => !isVoid(read.record))
+  return live.length > 0 ? live : votes
+}
+
+/** Names the state of a group. It has several if its members differ. */
+export function listStates({ texts, plans }: ObserverLocale, group: ElectionGroup): readonly string[] {
+  const states = [...new Set(currentRecords({ members: liveIn(group) }).map((one) => stateText(one, plans)))]
+  const [first] = currentRecords(group)
+  if (first === undefined) return states
+
+  // A meeting's roster never opens, so the ledger abandons it when the meeting ends.
+  const isOver = first.roll !== undefined && isVoid(first)
+  if (group.kind === 'meeting')
+    return isOver ? [texts.hall.over, ...states] : states.length > 0 ? states : [texts.hall.none]
+  if (isRoster(first) && first.roll !== undefined) return [isOver ? texts.hall.over : texts.series.roster]
+  return exchangeIn(first.draft.questions) === undefined || isVoid(first) ? states : [texts.exchange]
+}
+
+/** Says the date that matters: the closing while people vote, else the next opening, else the end. */
+export function dateLines(locale: ObserverLocale, group: ElectionGroup): readonly string[] {
+  const { texts, format, plans } = locale
+  const members = liveIn(group).filter(
+    ({ read: { record } }) =>
+      !isVoid(record) && !isRoster(record) && exchangeIn(record.draft.questions) === undefined,
+  )
+  const at = (ms: number): { readonly time: string } => ({ time: format.timeWithZone(ms) })
+
+  const open = members.filter(({ read }) => takesBallots(read.record))
+  if (open.length > 0)
+    return mergeLines(locale, open, ({ read }) => [texts.votingUntil(at(closingOf(read.record)))])
+
+  const upcoming = members.filter(({ read }) => isUpcoming(read.record))
+  if (upcoming.length > 0)
+    return mergeLines(locale, upcoming, ({ read: { record } }) => [
+      record.course?.awaitsOpening
+        ? plans.changes.provisions.opensByHand
+        : texts.votingFrom(at(openingOf(record))),
+    ])
+
+  const records = currentRecords({ members })
+  if (records.length === 0) return []
+  const declared = records.flatMap(({ ending }) => ending?.declaration?.time ?? [])
+  return declared.length === records.length
+    ? [texts.finalSince(at(Math.max(...declared)))]
+    : [texts.votingEnded(at(Math.max(...records.map(closingOf))))]
+}
+
+/** Names each member that has too few ballots. */
+export function shortageLines({ plans }: ObserverLocale, group: ElectionGroup): readonly string[] {
+  return findShortMembers(group).map((short) => shortageText(short.member.name, short, plans))
+}
+
+/** Says what has changed, what the members wait for, and why they have no result. */
+export function noteLines(
+  locale: ObserverLocale,
+  group: ElectionGroup,
+  genesis: CertifiedGenesis,
+): readonly string[] {
+  const { texts, plans } = locale
+  return mergeLines(locale, votesIn(group), ({ read, corrected }) => {
+    const { record } = read
+    const waits = waitLines(record, plans)
+    const { closed } = plans.changes.course
+    const course = courseLines(record, plans).filter(
+      (line) => !waits.includes(line) && line !== plans.changes.provisions.opensByHand,
+    )
+    // A motion is meant to close by hand, so only its own page describes that as a change.
+    const isRoutine = group.kind === 'meeting' && !isVoid(record)
+    const mustVoteAgain = takesBallots(record) && corrected.some((one) => one.record.ballots > 0)
+    return [
+      joinSentences(waits.filter((line) => line !== closed)),
+      mustVoteAgain && texts.corrected,
+      ...outcomeLines(locale, record),
+      ...awaitedSteps(locale, read, genesis),
+      !isRoutine && joinSentences(course),
+      ...withdrawalLines(record, plans),
+    ]
+  })
+}
+
+function outcomeLines({ texts, plans }: ObserverLocale, record: ElectionRecord): readonly string[] {
+  if (statusOf(record) === 'abandoned' && !(isRoster(record) && record.roll !== undefined))
+    return [texts.reason({ reason: storedCauseText(storedCause(record), plans) })]
+  if (!hasResult(record) || exchangeIn(record.draft.questions) !== undefined) return []
+
+  const figures = recordFigures(record)
+  if (figures.paper?.totals !== undefined) return lacksPaperVotes(figures) ? [texts.withoutPaperRankings] : []
+  // Only an older election can get paper totals for ever.
+  return record.ending === undefined ? [texts.standing.tallied] : []
+}
+
+/** Names the parties that alone could read ballots or decide a poll's roll. */
+export function dangerLines(
+  locale: ObserverLocale,
+  group: ElectionGroup,
+  genesis: CertifiedGenesis,
+): readonly string[] {
+  const dangers = mergeLines(locale, group.members, ({ read }) => {
+    // The top of the page warns of a lone validator.
+    const { loneValidator: _, ...custody } = custodyOf(read, genesis)
+    return custodyLines(custody, locale.custody).dangers
+  })
+  if (group.kind !== 'poll') return dangers
+
+  const custodies = group.members.map(({ name, read }) => ({ name, custody: custodyOf(read, genesis) }))
+  return [...dangers, ...loneRegistrarLines(custodies, locale.custody)]
+}
+
+/** Returns each of the members' lines once. A line that holds for only some of them begins with their names. */
+function mergeLines(
+  { texts, format, plans }: ObserverLocale,
+  members: readonly GroupMember[],
+  linesOf: (member: GroupMember) => readonly (string | false)[],
+): readonly string[] {
+  const owners = new Map<string, readonly string[]>()
+  for (const member of members)
+    for (const line of new Set(linesOf(member)))
+      if (line) owners.set(line, [...(owners.get(line) ?? []), plans.name(member.name)])
+
+  return [...owners].map(([line, names]) =>
+    names.length === members.length ? line : texts.onlyFor({ names: format.all(names), line }),
+  )
+}
+
+/** Lists the steps that the election is waiting for, and who must take each one. */
+function awaitedSteps(
+  { texts, format, custody }: ObserverLocale,
+  read: CertifiedElection,
+  genesis: CertifiedGenesis,
+): readonly string[] {
+  const { record, ceremony } = read
+  const { draft, roll } = record
+  const names = (indexes: readonly number[]): readonly string[] =>
+    indexes.map((index) => holderText(keyHolder(allTrustees(draft)[index]!, genesis), custody))
+  const lines: string[] = []
+  if (isDraft(record)) {
+    const indexes = awaitedPlaces(ceremony)
+    const isTimed = indexes.some((index) => index >= ceremony.mandatory.length)
+    const until = isTimed ? ceremony.deadline : draft.opensAt
+    if (indexes.length > 0)
+      lines.push(texts.awaitsKey({ names: format.all(names(indexes)), until: format.timeWithZone(until) }))
+    const registrars = registrarNames(registrarsOf(record), genesis)
+    if (roll === undefined)
+      lines.push(
+        texts.awaitsRoll({ needed: format.number(draft.registrarThreshold), names: format.all(registrars) }),
+      )
+  }
+  const { turn = 0, deadline = 0 } = record.mixing ?? {}
+  if (awaitsValidators(record)) lines.push(texts.awaitsValidators)
+  else if (turn !== 0) {
+    const name = format.all(names([placeOfOwner(draft, ceremony, turn)]))
+    lines.push(texts.awaitsShuffle({ name, until: format.timeWithZone(deadline) }))
+  } else if (statusOf(record) === 'decrypting') {
+    const { mandatory, members, needed } = missingDecryptions(record, ceremony)
+    if (mandatory.length > 0) lines.push(texts.awaitsMandatory({ names: format.all(names(mandatory)) }))
+    if (members.length > 0)
+      lines.push(texts.awaitsMembers({ needed: format.number(needed), names: format.all(names(members)) }))
+  }
+  for (const { step, mandatory, members, needed } of ticketSteps(read)) {
+    const line = joinSentences([
+      texts.awaitsTickets[step],
+      mandatory.length > 0 && texts.needsAll({ names: format.all(names(mandatory)) }),
+      members.length > 0 &&
+        texts.needsSome({ needed: format.number(needed), names: format.all(names(members)) }),
+    ])
+    if (!lines.includes(line)) lines.push(line)
+  }
+  if (isSorted(record) && lacksTotals(record))
+    lines.push(texts.awaitsPaper({ needed: format.number(draft.registrarThreshold) }))
+  return lines
+}

@@ -71,10 +71,11 @@ function warningsOf(
 /** Says how many ballots a ballot paper has and needs: "Library has 2 ballots and needs 3." */
 export function shortageText(
   name: string,
-  { ballots, minimum }: BallotShortage,
+  { ballots, minimum, isFatal }: BallotShortage,
   locale: ChangeLocale,
 ): string {
-  return locale.changes.shortage({ name: locale.name(name), ballots, minimum: locale.format.number(minimum) })
+  const sentence = isFatal ? locale.changes.shortage : locale.changes.sealingShortage
+  return sentence({ name: locale.name(name), ballots, minimum: locale.format.number(minimum) })
 }
 
 /** Says why the count of a closed election waits, and what happens at its deadline. */

@@ -86,8 +86,9 @@ function shortenVotesChart(
   const lacksBar = (kind: VotesRow['kind']): boolean =>
     rows.find((row) => row.kind === kind)?.bar === undefined
   const blank = decided.rows.find(({ kind }) => kind === 'blank')?.sum ?? 0n
-  const max = 'type' in question ? 1 : question.max
-  const empty = (decision.base?.votes ?? 0n) - sumOf([...votes, blank, invalid])
+  const { min, max } = 'type' in question ? { min: 1, max: 1 } : question
+  // Without a minimum, a ballot can choose nothing and yet not be blank.
+  const empty = min > 0 ? 0n : (decision.base?.votes ?? 0n) - sumOf([...votes, blank, invalid])
   const captions = [
     ...chart.captions,
     ...(shown < votes.length ? [t.overview.others({ count: votes.length - shown, votes: hidden })] : []),

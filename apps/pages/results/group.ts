@@ -69,16 +69,18 @@ export function groupScreen(
   const view = createView(locale, group)
   const { contests, states, only } = view
 
+  const isOpen = currentRecords(group).some(takesBallots) && !isExchange(view)
   const shortages = shortageLines(locale, group)
   const overview = [
     element('p', { class: 'strap' }, states.join(' · ')),
     ...dateLines(locale, group).map((line) => element('p', { class: 'when' }, line)),
-    shortages.length > 0 && element('div', { class: 'panel shortage' }, ...paragraphs(shortages)),
+    // Every vote begins with too few ballots, so they are a warning only after the closing.
+    shortages.length > 0 &&
+      element('div', { class: isOpen ? 'shortage' : 'panel shortage' }, ...paragraphs(shortages)),
     drawMainFigure(view),
   ]
 
   const [description, ...others] = new Set(contests.map(({ figures }) => figures.description))
-  const isOpen = currentRecords(group).some(takesBallots) && !isExchange(view)
   const votingId = group.kind === 'poll' ? undefined : (only?.draft.uuid ?? group.id)
   const body = [
     element('h1', {}, userText(group.name)),

@@ -21,6 +21,7 @@ import {
   keyHolder,
   lacksPaperVotes,
   recordFigures,
+  shortageOf,
   ticketSteps,
 } from '../../../client/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
@@ -29,6 +30,7 @@ import {
   awaitedPlaces,
   awaitsValidators,
   closingOf,
+  countDeadlineOf,
   type ElectionRecord,
   hasResult,
   isDraft,
@@ -117,7 +119,7 @@ export function noteLines(
   return mergeLines(locale, votesIn(group), ({ read, corrected }) => {
     const { record } = read
     const waits = waitLines(record, plans)
-    const { closed } = plans.changes.course
+
     const course = courseLines(record, plans).filter(
       (line) => !waits.includes(line) && line !== plans.changes.provisions.opensByHand,
     )
@@ -125,7 +127,7 @@ export function noteLines(
     const isRoutine = group.kind === 'meeting' && !isVoid(record)
     const mustVoteAgain = takesBallots(record) && corrected.some((one) => one.record.ballots > 0)
     return [
-      joinSentences(waits.filter((line) => line !== closed)),
+      joinSentences(reasonsToWait(locale, group, record)),
       mustVoteAgain && texts.corrected,
       ...outcomeLines(locale, record),
       ...awaitedSteps(locale, read, genesis),
@@ -133,6 +135,26 @@ export function noteLines(
       ...withdrawalLines(record, plans),
     ]
   })
+}
+
+/** Says why a count waits. On a group's page, the member that holds up the others gives the reason for all. */
+function reasonsToWait(
+  { texts, format, plans }: ObserverLocale,
+  group: ElectionGroup,
+  record: ElectionRecord,
+): readonly string[] {
+  const awaits = record.ending?.awaits
+  if (awaits === 'others' && group.kind !== 'election') return []
+
+  const deadline = countDeadlineOf(record)
+  if (
+    group.kind === 'papers' &&
+    awaits === 'ballots' &&
+    shortageOf(record)?.isFatal &&
+    deadline !== undefined
+  )
+    return [plans.changes.awaited.ballots, texts.failsAlone({ time: format.timeWithZone(deadline) })]
+  return waitLines(record, plans).filter((line) => line !== plans.changes.course.closed)
 }
 
 function outcomeLines({ texts, plans }: ObserverLocale, record: ElectionRecord): readonly string[] {

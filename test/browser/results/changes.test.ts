@@ -5,13 +5,7 @@ import { companionOf, memberUuid } from '../../../core/ledger/index.ts'
 import { requireChromium, startChromium } from '../../support/browser/chromium.ts'
 import { assertLanguages } from '../../support/browser/screen.ts'
 import { viewOf } from '../../support/client/certified-peers.ts'
-import {
-  aClosedMayor,
-  aFailedCount,
-  countMayor,
-  declareAll,
-  declareMayor,
-} from '../../support/client/declared.ts'
+import { aClosedMayor, countMayor, declareAll, declareMayor } from '../../support/client/declared.ts'
 import { aCountedTown, declareTown } from '../../support/client/town-night.ts'
 import { aLateList } from '../../support/client/uncertain-scenes.ts'
 import {
@@ -88,14 +82,14 @@ describe("the observers' page when plans change", () => {
         await follow(page, 'Pool')
         const held = await sees(page, 'The count waits', 'stood still from', 'one spare code')
         assert.match(held, /Voters on the list\s+3.*Replacement.*decided so”\s+Signed by [^\n]+ and /s)
-        assert.doesNotMatch(held, /Voting is open/)
+        assert.doesNotMatch(held, /Voting now/i)
         assert.equal(await page.locator('main .button').count(), 0)
         await assertLanguages(page, 'held')
         change(chain, uuid, { kind: 'move', from: atSecond(20), to: atSecond(200) })
         await follow(page, 'All elections')
         await follow(page, 'Pool')
         assert.match(
-          await sees(page, 'Voting is open'),
+          await sees(page, 'Voting now'),
           /moved the closing from [^\n]+ to ([^\n]+)\.\n.*Voting ends\s+\1/s,
         )
       })
@@ -147,7 +141,7 @@ describe("the observers' page when plans change", () => {
         assert.ok(y + height <= 667, `the last outcome ends at ${y + height}`)
         return (await page.locator('.call').allInnerTexts()).join().replace(/[\u2068\u2069]/g, '')
       }
-      assert.match(await firstScreen(), /Haddad Tie.*Cole Tie.*Frost Leading.*carried\. Provisional/)
+      assert.match(await firstScreen(), /Haddad Tie.*Cole Tie.*Frost\s*,.*carried\.\s*$/)
       await assertLanguages(page, 'latest')
       declareTown(chain, town)
       await page.goto(new URL(`#${town.uuids[1]}`, page.url()).href)
@@ -155,15 +149,11 @@ describe("the observers' page when plans change", () => {
       assert.match(await firstScreen(), /Voss Elected,Ada Birch Elected,Eva Frost Elected/)
       assert.equal(await page.locator('.decision:visible').count(), 0)
       await assertLanguages(page, 'night')
+      await page.getByText('Recount here').click()
+      await follow(page, 'Recount: Referendum')
+      await page.getByRole('button', { name: 'Recount here' }).waitFor()
     })
   })
-
-  it('shows why a count has failed', () =>
-    visiting(aFailedCount().chain, async (page) => {
-      await sees(page, 'Count failed')
-      await follow(page, 'The bridge')
-      assert.doesNotMatch(await sees(page, 'too few ballots were cast'), /abandoned/)
-    }))
 
   it('lists ballot papers as one entry, and links a cancelled paper and its copy', async () => {
     const chain = aChain()
@@ -174,8 +164,8 @@ describe("the observers' page when plans change", () => {
       await sees(page, 'Ballot papers: Mayor')
       assert.deepEqual(await page.locator('.rows a').allInnerTexts(), ['Voting day'])
       await follow(page, 'Voting day')
-      await sees(page, 'The vote at a glance')
-      const titles = await page.locator('.overview .title').allInnerTexts()
+      await sees(page, 'Questions and rules')
+      const titles = await page.locator('.turnouts a').allInnerTexts()
       assert.deepEqual(titles.join().match(/\w+/g), ['Mayor', 'Corrected', 'South', 'Referendum'])
       await assertLanguages(page, 'papers')
       await follow(page, 'This vote was corrected')

@@ -83,12 +83,12 @@ describe('the observers’ pages of an election', () => {
     const list = await textOf('', 'Elections', 'elections')
     assert.match(list, /Upcoming\s+The road \(2 groups of voters\)\s+Voting begins on \w+day.*\s+Later vote/)
     const draft = await textOf(`#${later}`, 'Later vote', 'election-being-prepared')
-    assert.match(draft, /being prepared/)
+    assert.match(draft, /Upcoming\s+Voting begins on/i)
     assert.match(draft, /needs signatures from 2 of these registrars: registrar-1 and registrar-2/)
     assert.doesNotMatch(draft, /Turnout|Votes|\b0\b/)
     const road = await textOf(`#${poll}`, 'The road', 'poll')
-    assert.match(road, /2 groups of voters answer the same questions/)
-    assert.match(road, /North\s+is being prepared\s+South\s+is being prepared/)
+
+    assert.match(road, /Groups of voters\s+North\s+South/)
   })
 
   it('say before the count in which order answers win ties', async () => {
@@ -102,9 +102,9 @@ describe('the observers’ pages of an election', () => {
   /** Has two people vote at home, and strikes off two who voted on paper, one of them the same. */
   async function vote({ uuid, credentials }: PreparedTownElection): Promise<void> {
     const open = await textOf(`#${uuid}`, 'Town vote', 'election-open')
-    assert.match(open, /Voting is open\. There is no result before it ends\./)
+    assert.match(open, /Voting now\s+Voting ends on .*\s+0 of 4 have voted/i)
     assert.match(open, /Voters on the list\s+4\s+Voters who voted\s+none/)
-    assert.doesNotMatch(open, /Votes|\b0\b/)
+    assert.doesNotMatch(open, /Votes/)
     for (const [voter, answers] of [[1, 0] as const, [0, 1] as const].entries())
       receipts.push((await town.client.vote(uuid, credentials[voter] ?? '', [answers], MAX_WAIT_MS)).receipt)
     const list = join(town.directory, 'paper.csv')
@@ -125,7 +125,7 @@ describe('the observers’ pages of an election', () => {
     await textOf(`#${uuid}`, 'Town vote', 'election-with-votes')
     await skipToClosing(town, uuid, skipTo)
     // The page asks again by itself.
-    await page.getByText('Voting is over, but this result is missing votes on paper.').waitFor()
+    await page.getByText('The paper ballots are not counted yet').waitFor()
     for (const key of town.registrarKeys)
       await psephosJson([
         'election',

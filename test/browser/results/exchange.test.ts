@@ -65,7 +65,7 @@ describe('the pages of a network with an exchange', () => {
     assert.match(shown, /Credentials exchanged: 4/)
     assert.doesNotMatch(shown, /Voting|voted|rankings|How many ballots/)
     await page.getByRole('link', { name: 'Go to the election' }).click()
-    await page.getByText('This election is being prepared.').waitFor()
+    await page.getByText('The list of voters must be published').waitFor()
   })
 
   it('lead from the address of an exchange to the election itself, and promise no reserve that is not needed', async () => {

@@ -1,5 +1,6 @@
 /** Draws parts of the observers' page without a browser, and keeps only their text. */
 
+import assert from 'node:assert/strict'
 import { setImmediate } from 'node:timers/promises'
 import { TEXTS as acts } from '../../../apps/locales/compiled/acts.ts'
 import { TEXTS as causes } from '../../../apps/locales/compiled/causes.ts'
@@ -9,12 +10,24 @@ import { ENGLISH_CHANGES } from '../../../client/changes/index.ts'
 import { ENGLISH_CUSTODY } from '../../../client/custody/index.ts'
 import { createFormat } from '../../../client/format/index.ts'
 
+import type { CertifiedElection } from '../../../client/index.ts'
+import { electionCeremony } from '../../../core/ledger/index.ts'
+import { recordOf, type TestChain } from '../ledger/ledger-builders.ts'
+
 const WORDS: ObserverLocale = {
   language: 'en',
   texts: TEXTS,
   format: createFormat('en'),
   custody: ENGLISH_CUSTODY,
   plans: { ...ENGLISH_CHANGES, acts, causes },
+}
+
+/** Returns an election as a page would read it at the head of the chain. */
+export function readOf(chain: TestChain, uuid: string): CertifiedElection {
+  const ceremony = electionCeremony(chain.state, uuid)
+  assert.ok(ceremony)
+  const { height, time } = chain.state.head
+  return { record: recordOf(chain, uuid), ceremony, height, time }
 }
 
 /** Returns the English text that `draw` shows, once the parts that load later are drawn, too. */

@@ -19,7 +19,7 @@ describe('a ballot paper with too few ballots', () => {
     castVotes(chain, UUID, 1, 2)
     assert.deepEqual(announce(chain), [])
     strikeOff(chain, UUID, 2)
-    assert.deepEqual(shortageOf(recordOf(chain, UUID)), { ballots: 2, minimum: 3, isFatal: false })
+    assert.deepEqual(announce(chain), ['Library has 2 electronic ballots and needs 3. Fewer stay sealed.'])
   })
 
   it('is announced after the closing only if the ledger would not count it', () => {

@@ -4,7 +4,7 @@ import { layoutLocale } from '../../../../apps/office/output/report/layout-1/loc
 import { figuresOf } from '../../../../apps/office/output/report/layout-2/figures.ts'
 import { type ElectionFigures, recordFigures } from '../../../../client/index.ts'
 import { decide, ENGLISH_VERDICTS, type OverviewRow, overviewRows } from '../../../../client/verdict/index.ts'
-import { aRunoff, SAMPLES } from '../../../support/client/sample-results.ts'
+import { aRunoff, figuresWith, SAMPLES } from '../../../support/client/sample-results.ts'
 import { aTiedRanking } from '../../../support/client/uncertain-scenes.ts'
 import { aChain, recordOf } from '../../../support/ledger/ledger-builders.ts'
 
@@ -46,6 +46,52 @@ describe('the table of a vote', () => {
     const row = rowOf(SAMPLES.tie, 2)
     assert.match(barsOf(row), /Ada 250,Ben 190,Cy 120,.* 120/)
     assert.match(row.notes.join(), /are tied for 1 seat/)
+  })
+
+  it('has every ballot in a short chart or in its captions', () => {
+    const choice = { question: 'Mayor', answers: ['Ada', 'Ben', 'Cy', 'Dee'], blank: true, min: 1, max: 1 }
+    const rules = { questions: [{ kind: 'seats', seats: 1 }] } as const
+    const details = { weight: 9n, invalid: [4n], numbers: [[]] }
+    const paper = {
+      struck: 9,
+      undecided: 0,
+      leftOut: 0,
+      totals: { ballots: 9, counts: [[0n, 5n, 0n, 0n, 0n]], details },
+    }
+    const ranked = (extra: object): ElectionFigures => {
+      const piles = [
+        [1, 2, 0],
+        [1, 0, 0],
+        [1, 0, 0],
+        [0, 1, 0],
+        [0, 1, 0],
+        [0, 0, 1],
+        [0, 0, 0],
+        [1, 1, 0],
+      ]
+      const { questions, ...figures } = aRunoff(
+        ['Ada', 'Ben', 'Cy'],
+        piles.map((numbers) => ({ numbers, count: 1 })),
+      )
+      const typed = JSON.stringify({ type: 'PreferentialVoting', blank: true, ...extra })
+      return { ...figures, questions: questions.map((question) => ({ ...question, extra: typed })) }
+    }
+    const said = [
+      figuresWith(choice, { result: [[20n, 150n, 100n, 21n, 9n]], rules, paper }),
+      figuresWith({ ...choice, blank: false, min: 0 }, { result: [[150n, 100n, 21n, 9n]], rules }),
+      SAMPLES.tie,
+      ranked({ method: 'InstantRunoff' }),
+      ranked({ method: 'Schulze' }),
+      ranked({ method: 'Borda' }),
+    ].map((figures) => [barsOf(rowOf(figures, 2)), ...(rowOf(figures, 2).chart?.captions ?? [])].join('; '))
+    assert.deepEqual(said, [
+      'Ada 155,Ben 100; 2 others together: 30; Blank: 20; Invalid: 4',
+      'Ada 150,Ben 100; 2 others together: 30; Nothing chosen: 20',
+      'Ada 250,Ben 190,Cy 120,ليلى 120,Eve 30; Up to 3 choices on each ballot',
+      'Ada 3,Ben 2; Votes in round 2 of 2; No further choice: 1; Blank: 1; Invalid: 1',
+      'Ada 3,Ben 2; The first two, head to head; No preference: 2; Blank: 1',
+      'Ada 9,Ben 8,Cy 4; Points; Valid ballots: 7; Blank: 1',
+    ])
   })
 
   it('notes whether a lot or the rule for ties has decided the tie of a budget', () => {

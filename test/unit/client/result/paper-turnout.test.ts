@@ -58,7 +58,7 @@ describe('the turnout with voters on paper', () => {
       missing: [],
       selected: [],
     })
-    assert.match(await drawnText((words) => groupScreen(words, poll, genesis).body), /^2 of 3$/m)
+    assert.match(await drawnText((words) => groupScreen(words, poll, genesis).body), /^2 of 3 have voted$/m)
   })
 
   it('says in a report that the weight is that of the electronic voters', () => {

@@ -9,7 +9,7 @@ import { TEXTS } from '../../../../apps/locales/compiled/desk.ts'
 import { groupScreen } from '../../../../apps/pages/results/group.ts'
 import { entriesOf } from '../../../../apps/pages/results/list.ts'
 import { PsephosError } from '../../../../client/error.ts'
-import { type CertifiedElection, certifiedGenesis, readGroup } from '../../../../client/index.ts'
+import { certifiedGenesis, readGroup } from '../../../../client/index.ts'
 import { pollsAmong } from '../../../../client/queries/listed-groups.ts'
 import { publicCredentialsJson } from '../../../../core/election/index.ts'
 import {
@@ -19,7 +19,7 @@ import {
   type Transaction,
 } from '../../../../core/ledger/index.ts'
 import { withChainCommands } from '../../../support/client/chain-commands.ts'
-import { drawnText } from '../../../support/client/drawn-text.ts'
+import { drawnText, readOf } from '../../../support/client/drawn-text.ts'
 import {
   aBallot,
   aChain,
@@ -32,7 +32,6 @@ import {
   cast,
   extend,
   keyOf,
-  recordOf,
   signed,
   type TestChain,
 } from '../../../support/ledger/ledger-builders.ts'
@@ -219,7 +218,7 @@ describe('a poll whose electorates differ', () => {
       number,
       name,
       corrected: [],
-      read: { record: recordOf(chain, electorateUuid(id, number)) } as CertifiedElection,
+      read: readOf(chain, electorateUuid(id, number)),
     }))
     const group = { id, name: 'Bridge', kind: 'poll' as const, members, missing: [], selected: [] }
     const poll = { ...group, isComplete: false, otherDescriptions: ['South'] }

@@ -90,7 +90,7 @@ describe("the observers' page when plans change", () => {
         await follow(page, 'Pool')
         assert.match(
           await sees(page, 'Voting now'),
-          /moved the closing from [^\n]+ to ([^\n]+)\.\n.*Voting ends\s+\1/s,
+          /moved the closing from [^\n]+ to ([^\n]+)\. Stated reason.*Voting ends\s+\1/s,
         )
       })
     })

@@ -96,7 +96,7 @@ describe('the observers’ pages of an election', () => {
     const uuid = await draft(town, { ...DRAFT, questions, opensAt: '+1h', closesAt: '+2h' })
     await page.goto('about:blank')
     await page.goto(`${town.pages[0]}results.html#${uuid}`)
-    await page.getByText(/first in this order wins: .B. and .A.\./).waitFor()
+    await page.getByText(/first in this order wins: .B. and .A.\./).waitFor({ state: 'attached' })
   })
 
   /** Has two people vote at home, and strikes off two who voted on paper, one of them the same. */

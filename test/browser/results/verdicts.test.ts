@@ -73,7 +73,7 @@ describe('verdicts on the observers’ page', () => {
 
   it('are preceded by the rules and the quorum', async () => {
     await open(site, LATER)
-    assert.match(await drawnText(), /at least 3 .*at least 2\/3.*D.Hondt.*repeated place is invalid/is)
+    assert.match(await drawnText(), /at least 2\/3.*D.Hondt.*repeated place is invalid.*at least 3 /is)
   })
 
   it('include paper, come with bars and rounds, and fit a telephone in every language', async () => {

@@ -1,55 +1,20 @@
 - main:
+  - group: Only one institution kept this record
   - heading "Later vote" [level=1]
-  - paragraph:
-    - strong: This election is being prepared.
-  - heading "What needs to happen next" [level=2]
-  - list:
-    - listitem: "The list of voters must be published and signed. It needs signatures from 2 of these registrars: registrar-1 and registrar-2."
+  - paragraph: Upcoming
+  - paragraph: Voting begins on TIME.
+  - paragraph: "The list of voters must be published and signed. It needs signatures from 2 of these registrars: registrar-1 and registrar-2."
+  - group: Questions and rules
+  - group: Dates, changes and safeguards
+  - paragraph: "One trustee has the whole key, and alone could read every ballot: node-1."
   - paragraph:
     - link "See who did what, and when":
       - /url: "#ELECTION/records"
-  - heading "Questions" [level=2]
-  - heading "Shall it be built?" [level=3]
-  - paragraph: Choose 1.
-  - list:
-    - listitem: "Yes"
-    - listitem: "No"
-  - heading "Dates" [level=2]
-  - term: Voting begins
-  - definition: TIME
-  - term: Voting ends
-  - definition: TIME
-  - heading "Who holds the key" [level=2]
-  - paragraph: Ballots are encrypted. The rules allow the trustees to decrypt only the sum of all ballots.
   - paragraph:
-    - strong: "One trustee has the whole key, and alone could read every ballot: node-1."
-  - paragraph:
-    - strong: "One institution alone has kept the record of this election, at least for a time: node-1. While alone, it could leave out ballots, appoint any registrar, or show different records to different people."
-  - paragraph: If only one person votes, or all vote alike, the result itself shows how they voted.
-  - table:
-    - rowgroup:
-      - row "Trustee Part":
-        - columnheader "Trustee"
-        - columnheader "Part"
-    - rowgroup:
-      - row "node-1 holds the whole key":
-        - rowheader "node-1"
-        - cell "holds the whole key"
-  - heading "Who keeps the list of voters" [level=2]
-  - paragraph: All of these registrars must sign the list.
-  - table:
-    - rowgroup:
-      - row "Registrar Signature":
-        - columnheader "Registrar"
-        - columnheader "Signature"
-    - rowgroup:
-      - row "registrar-1 has not signed":
-        - rowheader "registrar-1"
-        - cell "has not signed"
-      - row "registrar-2 has not signed":
-        - rowheader "registrar-2"
-        - cell "has not signed"
-  - paragraph: "A quorum of the institutions that keep this record has signed it: block HEIGHT, TIME. Your browser has verified their signatures."
+    - text: "A quorum of the institutions that keep this record has signed it: block"
+    - link "HEIGHT":
+      - /url: "#keepers/HEIGHT"
+    - text: ", TIME. Your browser has verified their signatures."
   - navigation "Other pages":
     - link "All elections":
       - /url: "#"

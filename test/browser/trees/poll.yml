@@ -1,35 +1,25 @@
 - main:
-  - paragraph: "One institution alone runs this network: node-1. It could leave out ballots, appoint any registrar, or show different records to different people. Unless an election has other trustees, it could also read every ballot."
+  - group: Only one institution kept this record
   - heading "The road" [level=1]
-  - paragraph: 2 groups of voters answer the same questions. Each group has its own list of voters and its own result.
-  - paragraph:
-    - strong: No group has a result yet.
+  - paragraph: Upcoming
+  - paragraph: Voting begins on TIME.
+  - paragraph: "The list of voters must be published and signed. It needs signatures from 2 of these registrars: registrar-1 and registrar-2."
   - heading "Groups of voters" [level=2]
-  - table:
-    - rowgroup:
-      - row "Group State Turnout":
-        - columnheader "Group"
-        - columnheader "State"
-        - columnheader "Turnout"
-    - rowgroup:
-      - row "North is being prepared":
-        - rowheader "North":
-          - link "North":
-            - /url: "#ELECTION"
-        - cell "is being prepared"
-        - cell
-      - row "South is being prepared":
-        - rowheader "South":
-          - link "South":
-            - /url: "#ELECTION"
-        - cell "is being prepared"
-        - cell
-  - heading "Questions" [level=2]
-  - heading "Shall it be built?" [level=3]
-  - paragraph: Choose 1.
   - list:
-    - listitem: "Yes"
-    - listitem: "No"
+    - listitem:
+      - link "North":
+        - /url: "#ELECTION/details"
+    - listitem:
+      - link "South":
+        - /url: "#ELECTION/details"
+  - group: Questions and rules
+  - group: Dates, changes and safeguards
+  - paragraph: "One trustee has the whole key, and alone could read every ballot: node-1."
+  - paragraph:
+    - text: "A quorum of the institutions that keep this record has signed it: block"
+    - link "HEIGHT":
+      - /url: "#keepers/HEIGHT"
+    - text: ", TIME. Your browser has verified their signatures."
   - navigation "Other pages":
     - link "All elections":
       - /url: "#"

@@ -2,6 +2,8 @@
   - group: Only one institution kept this record
   - heading "Town vote" [level=1]
   - paragraph: Provisional result
+  - paragraph: Voting ended on TIME.
+  - paragraph: Turnout 75.0% (3 of 4)
   - table "The vote at a glance":
     - caption: The vote at a glance
     - rowgroup:
@@ -10,20 +12,23 @@
         - columnheader "Outcome"
         - columnheader "Votes"
     - rowgroup:
-      - row "⁨Shall it be built?⁩ Turnout 75.0% (3 of 4) ⁨Yes⁩ 3 100.0% ⁨No⁩ 0 0.0%":
-        - rowheader "⁨Shall it be built?⁩ Turnout 75.0% (3 of 4)"
+      - row "⁨Shall it be built?⁩ ⁨Yes⁩ 3 100.0% ⁨No⁩ 0 0.0%":
+        - rowheader "⁨Shall it be built?⁩"
         - cell "⁨Yes⁩ 3 100.0% ⁨No⁩ 0 0.0%"
-  - paragraph: "This result is provisional: the registrars have not declared it yet."
-  - paragraph:
-    - strong: Voting is over. The result includes the paper totals that the registrars have signed.
-  - group: All figures, and how they were counted
-  - group: Dates, changes and safeguards
   - paragraph:
     - link "Recount here":
       - /url: "#ELECTION/recount"
+  - group: All figures, and how they were counted
+  - group: Dates, changes and safeguards
+  - paragraph: "One trustee has the whole key, and alone could read every ballot: node-1."
+  - paragraph:
     - link "See who did what, and when":
       - /url: "#ELECTION/records"
-  - paragraph: "A quorum of the institutions that keep this record has signed it: block HEIGHT, TIME. Your browser has verified their signatures."
+  - paragraph:
+    - text: "A quorum of the institutions that keep this record has signed it: block"
+    - link "HEIGHT":
+      - /url: "#keepers/HEIGHT"
+    - text: ", TIME. Your browser has verified their signatures."
   - navigation "Other pages":
     - link "All elections":
       - /url: "#"

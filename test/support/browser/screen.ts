@@ -58,7 +58,7 @@ const CHANGING: readonly (readonly [pattern: RegExp, name: string])[] = [
   [/"(?:Voted online|On the list of voters): [^"]+"/g, 'TURNOUT'],
   // An act has a time if it is in another minute than the one before.
   [/listitem: TIME /g, 'listitem: '],
-  [/block \d+/g, 'block HEIGHT'],
+  [/(?<=link ")[\d,]+(?=":\n.*#keepers)|(?<=#keepers\/)\d+/g, 'HEIGHT'],
   [/\d+ kB/g, 'SIZE'],
   // Each skip of the clock is a standstill, and so is a long pause of a busy machine.
   [/ *- heading "Standstills of the network".*\n *- list:\n(?: *- listitem: .*\n)+/g, ''],

@@ -17,6 +17,18 @@ export interface VerdictChart {
   readonly lines: VotesTable['lines']
 }
 
+/** How a page shortens its charts. It brings the words, so that programs do not load them. */
+export interface ChartLimit {
+  /** Maximum number of bars, unless the winners, ties and runner-up need more. */
+  readonly maxBars: number
+  readonly texts: Readonly<Record<'noChoice' | 'noPreference' | 'valid', string>> & {
+    readonly amount: (values: { readonly name: string; readonly votes: string }) => string
+    readonly others: (values: { readonly count: number; readonly votes: string }) => string
+    readonly more: (values: { readonly count: number }) => string
+    readonly choices: (values: { readonly max: number }) => string
+  }
+}
+
 export interface ChartBar {
   readonly name: string
   readonly value: string
@@ -30,28 +42,27 @@ export interface ChartBar {
 }
 
 /**
- * Returns a question's chart. Rankings and grades without a verdict have none, which would name winners. If
- * `maxBars` is finite, the captions have all votes that the bars leave out, so that the figures add up.
+ * Returns a question's chart. Rankings and grades without a verdict have none, which would name winners. With a
+ * `limit`, the captions have all votes that the bars leave out, so that the figures add up.
  */
 export function chartOf(
   question: DecidedQuestion,
   { table }: QuestionView,
   decision: DecidedElection,
   locale: VerdictLocale,
-  maxBars: number,
+  limit?: ChartLimit,
 ): VerdictChart | undefined {
   const { verdict } = question
-  const isComplete = maxBars === Infinity
   if (verdict.kind === 'count') {
     const chart = countChart(verdict.counted, locale)
     if (chart === undefined) return undefined
-    if (isComplete) return { ...chart, captions: [...chart.captions, ...restLines(verdict.counted, locale)] }
-    return shortenCountChart(chart, verdict.counted, maxBars, locale)
+    if (limit !== undefined) return shortenCountChart(chart, verdict.counted, limit, locale)
+    return { ...chart, captions: [...chart.captions, ...restLines(verdict.counted, locale)] }
   }
 
   if (table === undefined || question.kind !== 'votes') return undefined
-  const chart = votesChart(table, decision, isComplete, locale)
-  return isComplete ? chart : shortenVotesChart(chart, question, table, decision, maxBars, locale)
+  const chart = votesChart(table, decision, limit === undefined, locale)
+  return limit === undefined ? chart : shortenVotesChart(chart, question, table, decision, limit, locale)
 }
 
 /** Returns how many of the answers' bars a short chart keeps. It never leaves out only one. */
@@ -66,14 +77,14 @@ function shortenVotesChart(
   decided: DecidedVotes,
   { rows }: VotesTable,
   decision: DecidedElection,
-  maxBars: number,
+  { maxBars, texts }: ChartLimit,
   locale: VerdictLocale,
 ): VerdictChart {
   const { verdict: t } = locale
   const { question, invalid } = decided
   const amount = (name: string, votes: bigint): readonly string[] =>
     votes > 0n
-      ? [t.overview.amount({ name, votes: weightText(votes, localeForRules(decision.rules, locale)) })]
+      ? [texts.amount({ name, votes: weightText(votes, localeForRules(decision.rules, locale)) })]
       : []
   const sumOf = (all: readonly bigint[]): bigint => all.reduce((sum, votes) => sum + votes, 0n)
 
@@ -91,10 +102,10 @@ function shortenVotesChart(
   const empty = min > 0 ? 0n : (decision.base?.votes ?? 0n) - sumOf([...votes, blank, invalid])
   const captions = [
     ...chart.captions,
-    ...(shown < votes.length ? [t.overview.others({ count: votes.length - shown, votes: hidden })] : []),
+    ...(shown < votes.length ? [texts.others({ count: votes.length - shown, votes: hidden })] : []),
     ...(lacksBar('blank') ? amount(t.blank, blank) : []),
     ...(lacksBar('invalid') ? amount(t.invalid, invalid) : []),
-    ...(max > 1 ? [t.overview.choices({ max })] : amount(t.overview.noChoice, empty)),
+    ...(max > 1 ? [texts.choices({ max })] : amount(texts.noChoice, empty)),
   ]
   return { ...chart, bars: [...chart.bars.slice(0, shown), ...chart.bars.slice(votes.length)], captions }
 }
@@ -102,11 +113,11 @@ function shortenVotesChart(
 function shortenCountChart(
   chart: VerdictChart,
   { outcome }: CountedNumbers,
-  maxBars: number,
+  { maxBars, texts }: ChartLimit,
   { verdict: t, counting, format }: VerdictLocale,
 ): VerdictChart {
   const amount = (name: string, votes: number): readonly string[] =>
-    votes > 0 ? [t.overview.amount({ name, votes: format.number(votes) })] : []
+    votes > 0 ? [texts.amount({ name, votes: format.number(votes) })] : []
   const sumOf = (bars: readonly ChartBar[]): number =>
     Math.round(bars.reduce((sum, { ballots = 0 }) => sum + ballots, 0))
 
@@ -114,15 +125,13 @@ function shortenCountChart(
   const hidden = chart.bars.slice(shown)
   const areBallots = chart.bars.every(({ ballots }) => ballots !== undefined)
   const others = areBallots
-    ? t.overview.others({ count: hidden.length, votes: format.number(sumOf(hidden)) })
-    : t.overview.more({ count: hidden.length })
-  const rest = outcome.kind === 'rounds' ? counting.exhausted : t.overview.noPreference
+    ? texts.others({ count: hidden.length, votes: format.number(sumOf(hidden)) })
+    : texts.more({ count: hidden.length })
+  const rest = outcome.kind === 'rounds' ? counting.exhausted : texts.noPreference
   const captions = [
     ...chart.captions,
     ...(hidden.length > 0 ? [others] : []),
-    ...(areBallots
-      ? amount(rest, outcome.valid - sumOf(chart.bars))
-      : amount(t.overview.valid, outcome.valid)),
+    ...(areBallots ? amount(rest, outcome.valid - sumOf(chart.bars)) : amount(texts.valid, outcome.valid)),
     ...amount(t.blank, outcome.blank),
     ...amount(t.invalid, outcome.invalid.length),
   ]

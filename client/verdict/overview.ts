@@ -4,7 +4,7 @@
  * up, because the papers share their voters.
  */
 import { answerNames } from '../rules/index.ts'
-import { chartOf, type VerdictChart } from './chart.ts'
+import { type ChartLimit, chartOf, type VerdictChart } from './chart.ts'
 import { openTieOf } from './lots.ts'
 import type { VerdictLocale } from './texts.ts'
 import type { DecidedElection, DecidedQuestion, QuestionVerdict } from './types.ts'
@@ -51,11 +51,11 @@ export interface OverviewRow extends Pick<OverviewPaper, 'name' | 'href' | 'chec
   readonly notes: readonly string[]
 }
 
-/** Returns a paper's rows. A chart has `maxBars` bars, or as many as its winners, ties and runner-up need. */
+/** Returns a paper's rows. Without a `limit`, a chart has a bar for each answer. */
 export function overviewRows(
   { name, href, decision, state, checks, notes = [] }: OverviewPaper,
   locale: VerdictLocale,
-  maxBars: number = Infinity,
+  limit?: ChartLimit,
 ): readonly OverviewRow[] {
   const head = { name: name && locale.name(name), href, turnout: decision && turnoutText(decision, locale) }
   if (!decision?.isTallied)
@@ -75,7 +75,7 @@ export function overviewRows(
       ...(i === 0 && head),
       question: isExplained || view.question === name ? undefined : locale.name(view.question),
       call: callOf(one, view, decision, locale),
-      chart: chartOf(one, view, decision, locale, maxBars),
+      chart: chartOf(one, view, decision, locale, limit),
       notes: [...new Set(i === views.length - 1 ? [...doubts, ...own, ...notes] : own)],
     }
   })

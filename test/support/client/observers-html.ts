@@ -1,4 +1,5 @@
 /** Draws a result with the code of the observers' page, without a browser. */
+import { TEXTS } from '../../../apps/locales/compiled/results.ts'
 import { loadDrawer } from '../../../apps/pages/results/verdict/drawer.ts'
 import { createFormat } from '../../../client/format/index.ts'
 import type { ElectionFigures } from '../../../client/index.ts'
@@ -14,7 +15,7 @@ function anElement(tag: string): object {
 
 /** Returns the result and the turnout in English, as HTML without attributes. */
 export async function observersHtml(figures: ElectionFigures): Promise<string> {
-  const drawer = await loadDrawer({ language: 'en', format: createFormat('en') })
+  const drawer = await loadDrawer({ language: 'en', format: createFormat('en'), texts: TEXTS })
   const createElementNS = (_: string, tag: string): object => anElement(tag)
   Object.assign(globalThis, { document: { createElement: anElement, createElementNS } })
   try {

@@ -67,7 +67,8 @@ export interface VerdictDrawer {
 export async function loadDrawer({
   language,
   format,
-}: Pick<ObserverLocale, 'language' | 'format'>): Promise<VerdictDrawer> {
+  texts,
+}: Pick<ObserverLocale, 'language' | 'format' | 'texts'>): Promise<VerdictDrawer> {
   const locale: VerdictLocale = {
     ...(await loadVerdictTexts(language)),
     format,
@@ -81,7 +82,7 @@ export async function loadDrawer({
     return decision
   }
   return {
-    overview: (papers) => drawPapers(papers, decided, locale),
+    overview: (papers) => drawPapers(papers, decided, locale, texts),
     result: (figures) => {
       const view = resultView(decided(figures), locale)
       const questions = view.questions.flatMap((one) => headed(one.question, drawQuestion(one)))
@@ -110,6 +111,7 @@ function drawPapers(
   papers: readonly ObservedPaper[],
   decided: (figures: ElectionFigures) => DecidedElection,
   locale: VerdictLocale,
+  texts: ObserverLocale['texts'],
 ): DomNodes {
   const t = locale.verdict
   const finalities = papers.flatMap(({ figures }) => figures?.finality ?? [])
@@ -121,7 +123,7 @@ function drawPapers(
       overviewRows(
         { ...paper, decision: figures && decided(figures) },
         { ...locale, name: (name) => translated(name, translations) },
-        papers.length > 1 ? MAX_BARS.shared : MAX_BARS.alone,
+        { maxBars: papers.length > 1 ? MAX_BARS.shared : MAX_BARS.alone, texts: texts.chart },
       ),
     )
     .map((row) => {

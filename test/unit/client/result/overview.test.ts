@@ -1,5 +1,6 @@
 /** The rows of the table of a vote. */
 import assert from 'node:assert/strict'
+import { TEXTS } from '../../../../apps/locales/compiled/results.ts'
 import { layoutLocale } from '../../../../apps/office/output/report/layout-1/locale.ts'
 import { figuresOf } from '../../../../apps/office/output/report/layout-2/figures.ts'
 import { type ElectionFigures, recordFigures } from '../../../../client/index.ts'
@@ -9,7 +10,11 @@ import { aTiedRanking } from '../../../support/client/uncertain-scenes.ts'
 import { aChain, recordOf } from '../../../support/ledger/ledger-builders.ts'
 
 const rowOf = (figures: ElectionFigures, maxBars?: number): OverviewRow =>
-  overviewRows({ decision: decide(figures) }, ENGLISH_VERDICTS, maxBars)[0]!
+  overviewRows(
+    { decision: decide(figures) },
+    ENGLISH_VERDICTS,
+    maxBars === undefined ? undefined : { maxBars, texts: TEXTS.chart },
+  )[0]!
 const barsOf = ({ chart }: OverviewRow): string =>
   chart!.bars.map(({ name, value }) => `${name} ${value}`).join()
 

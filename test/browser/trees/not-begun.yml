@@ -2,7 +2,6 @@
   - heading "Later vote" [level=1]
   - paragraph: This vote has not begun yet.
   - paragraph: You can vote from TIME. Keep your voting code until then.
-  - paragraph: TURNOUT
   - group: Rules and security of this vote
   - list:
     - listitem:

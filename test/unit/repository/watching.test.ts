@@ -35,6 +35,19 @@ describe('dashboards and alerts', () => {
       for (const expression of expressionsIn(text)) assert.doesNotMatch(expression, unfiltered, name)
   })
 
+  it('show no old figure of a dead node as current', () => {
+    const { panels } = JSON.parse(DASHBOARD_FILES.get('overview.json') ?? '') as {
+      readonly panels: readonly { type: string; title: string; targets: readonly { instant?: boolean }[] }[]
+    }
+    const old = panels.filter(
+      ({ type, targets }) => type === 'stat' && targets.some(({ instant }) => !instant),
+    )
+    assert.deepEqual(
+      old.map(({ title }) => title),
+      [],
+    )
+  })
+
   it('say what to do, how urgent it is, and have a test each', () => {
     const tests = readFileSync(join(ROOT, 'ops/prometheus/alerts.test.yml'), 'utf8')
     for (const { alert, labels, annotations } of allAlerts()) {

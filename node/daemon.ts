@@ -27,7 +27,7 @@ import {
 } from '../storage/index.ts'
 import { CheckpointUpdater } from './chain/checkpoint-updater.ts'
 import { startCacheFile } from './chain/start-cache-file.ts'
-import { findMovedValidators, validatorsForGossip } from './gossip/validator-peers.ts'
+import { validatorsForGossip } from './gossip/validator-peers.ts'
 import type { Diagnostics } from './health/diagnostics.ts'
 import { loadHomeFacts } from './health/home-facts.ts'
 import { watchIncidents } from './health/incidents.ts'
@@ -40,9 +40,11 @@ import { createReload } from './home/reload.ts'
 import { inForce } from './home/settings.ts'
 import { openDecryptions } from './home/trustee-decryptions.ts'
 import { readHttpToken } from './keys/keys.ts'
+import type { RunningHistory } from './metrics/history.ts'
 import { NO_METER } from './metrics/meter.ts'
 import { createMetrics, type Metrics } from './metrics/metrics.ts'
 import { type NodePorts, type RunningNode, startNode } from './node.ts'
+import { DASHBOARD } from './operator-api/dashboard.ts'
 import { endpointsOf } from './operator-api/endpoints.ts'
 import { type HttpServer, startHttpServer } from './operator-api/server.ts'
 import { findRunning } from './repair/peer-heads.ts'
@@ -105,12 +107,14 @@ export async function startDaemon(options: {
   let addresses = peersAt(0)
   let node: RunningNode | undefined
   let http: HttpServer | undefined
+  let history: RunningHistory | undefined
   let web: RunningWeb | undefined
   const clock = systemClock
   const shares = socketShares(await readFileLimit(), settings)
   const opener = new PortOpener({ clock, log: (level, message, fields) => logger[level](message, fields) })
   const { close: closeNote, ...damage } = await createDamageNote(directory, clock)
   const close = async (hasFailed: boolean): Promise<void> => {
+    history?.stop()
     await opener.stop()
     // A node that has failed must not go on signing while its clients wait for their responses.
     const graceMs = hasFailed ? 0 : STOP_GRACE_MS
@@ -153,7 +157,13 @@ export async function startDaemon(options: {
     if (early !== undefined) throw early.error
     if (address !== undefined && metrics !== undefined) {
       const loadHome = (): Promise<HomeFacts> => loadHomeFacts(home)
-      const endpoints = [...endpointsOf(node, loadHome), metrics.endpointOf(node, ports, loadHome)]
+      history = metrics.startHistory(node, clock)
+      const endpoints = [
+        DASHBOARD,
+        ...endpointsOf(node, loadHome),
+        metrics.endpointOf(node, ports, loadHome),
+        history.endpoint,
+      ]
       await opener.open('httpListen', settings.httpListen!, async () => {
         http = await startHttpServer({ address, token }, endpoints)
         logger.info('serving HTTP', { url: http.url })
@@ -196,11 +206,7 @@ export async function startDaemon(options: {
     keeper.update(running).then(tellPages, lifetime.fail)
   }
   followValidators(chain.state())
-  chain.onCommit(({ state }) => {
-    const before = genesis
-    followValidators(state)
-    for (const moved of findMovedValidators(before, genesis)) logger.info('a validator has moved', { moved })
-  })
+  chain.onCommit(({ state }) => followValidators(state))
   chain.onCommit(({ state }) => fitHeapTo(state))
   chain.onCommit(() => web?.afterCommit())
   const keepPeers = (peers: readonly string[]): void => {

@@ -20,7 +20,7 @@ import { BallotRecheck } from './chain/ballot-recheck.ts'
 import { Chain, type CheckpointPin, type CommittedBlock, type CommonDependencies } from './chain/chain.ts'
 import { CountReviewer } from './chain/count-reviewer.ts'
 import { unlessDamaged } from './chain/damaged-block.ts'
-import { logElections } from './chain/election-log.ts'
+import { logChanges } from './chain/election-log.ts'
 import type { ListDamage } from './chain/list-loader.ts'
 import { mergeStoredTurnouts, openStoredChain } from './chain/migration.ts'
 import { UpgradeWatch } from './chain/protocol-upgrade.ts'
@@ -367,7 +367,12 @@ async function openChain(
 function afterCommit(parts: Parts, committed: CommittedBlock): void {
   const { height, round, block } = committed
   const transactions = block.transactions.length
-  parts.logger.info('finalised', { height, blockId: block.id, round, transactions })
+  parts.logger[transactions === 0 ? 'debug' : 'info']('finalised', {
+    height,
+    blockId: block.id,
+    round,
+    transactions,
+  })
   parts.clockCheck?.look()
   parts.upgrades.afterCommit()
   parts.mempool.afterCommit(committed)
@@ -390,7 +395,7 @@ async function start(parts: Parts): Promise<void> {
   const { clockCheck } = parts
   const needsAnswers = (): boolean => recovery.needsAnswers || clockCheck?.doubt !== undefined
   chain.onCommit((committed) => afterCommit(parts, committed))
-  logElections(chain, parts.logger)
+  logChanges(chain, parts.logger)
   subscribeToGossip(parts, parts)
   ownTransactions.start()
   await clockCheck?.start()

@@ -1,5 +1,5 @@
 /**
- * Builds `dist/`: the command, the library with its types, the web pages, the files that the
+ * Builds `dist/`: the command, the library with its types, the web pages, the dashboard, the files that the
  * clerk's desk serves, and the list and licences of all bundled packages. Run it with `npm run build`.
  */
 import { rm } from 'node:fs/promises'
@@ -10,7 +10,7 @@ import { buildLibrary } from './build/library.ts'
 import { writeLicences } from './build/licences.ts'
 import { buildLocales } from './build/locales.ts'
 import { writeBill } from './build/packages.ts'
-import { buildPages, compressPages } from './build/pages.ts'
+import { buildDashboard, buildPages, compressPages } from './build/pages.ts'
 import { buildProgram } from './build/program.ts'
 import { ROOT } from './build/settings.ts'
 import { buildTypes } from './build/types.ts'
@@ -29,7 +29,14 @@ const PATHS = {
 await buildLocales()
 await buildIfChanged(PATHS, compilerVersion(), async () => {
   await rm(PATHS.output, { recursive: true, force: true })
-  const files = await Promise.all([buildTypes(), buildProgram(), buildLibrary(), buildPages(), buildDesk()])
+  const files = await Promise.all([
+    buildTypes(),
+    buildProgram(),
+    buildLibrary(),
+    buildPages(),
+    buildDashboard(),
+    buildDesk(),
+  ])
   await compressPages()
   await writeLicences(files.flat())
   await writeBill(files.flat())

@@ -1,18 +1,65 @@
-/** Logs each change of an election's status, so that an operator can follow elections in the log. */
-import { changedElections, electionRecord, statusOf } from '../../core/ledger/index.ts'
+/** Logs each change of an election's status and of the network's members, so that an operator can follow both. */
+import { equalBytes, toHex } from '../../core/base/index.ts'
+import {
+  changedElections,
+  electionRecord,
+  type Genesis,
+  genesisAt,
+  type Party,
+  type State,
+  statusOf,
+} from '../../core/ledger/index.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { Chain } from './chain.ts'
 
-export function logElections(chain: Pick<Chain, 'state' | 'onCommit'>, logger: Logger): void {
+/** The lists of the genesis file, by the name of their office. */
+const OFFICES = {
+  validator: 'validators',
+  administrator: 'administrators',
+  registrar: 'registrars',
+  trustee: 'trustees',
+} as const
+
+export function logChanges(chain: Pick<Chain, 'state' | 'onCommit'>, logger: Logger): void {
   let before = chain.state()
   chain.onCommit(({ height, state }) => {
-    for (const { uuid, isCourseChanged } of changedElections(before, state)) {
-      if (!isCourseChanged) continue
-      const [old, record] = [electionRecord(before, uuid), electionRecord(state, uuid)]
-      const status = record && statusOf(record)
-      if (status !== (old && statusOf(old)))
-        logger.info('an election has a new status', { election: uuid, status, height })
-    }
+    logElections(before, state, logger)
+    logMembers(genesisAt(before, height), genesisAt(state, height + 1), height, logger)
     before = state
   })
+}
+
+function logElections(before: State, after: State, logger: Logger): void {
+  for (const { uuid, isCourseChanged } of changedElections(before, after)) {
+    if (!isCourseChanged) continue
+    const [old, record] = [electionRecord(before, uuid), electionRecord(after, uuid)]
+    const status = record && statusOf(record)
+    if (status !== (old && statusOf(old)))
+      logger.info('an election has a new status', { election: uuid, status, height: after.head.height })
+  }
+}
+
+/** Logs the changes that apply after the block at `height`. A member with a new key leaves and joins. */
+function logMembers(before: Genesis, after: Genesis, height: number, logger: Logger): void {
+  if (before === after) return
+
+  for (const [office, list] of Object.entries(OFFICES)) {
+    const logMissing = (message: string, members: readonly Party[], among: readonly Party[]): void => {
+      for (const { name, publicKey } of members)
+        if (findMember(among, publicKey) === undefined)
+          logger.info(message, { office, member: name, publicKey: toHex(publicKey), height })
+    }
+    logMissing('a member has left', before[list], after[list])
+    logMissing('a member has joined', after[list], before[list])
+  }
+
+  for (const { name, publicKey, addresses } of after.validators) {
+    const old = findMember(before.validators, publicKey)
+    if (old !== undefined && old.addresses.join() !== addresses.join())
+      logger.info('a validator has moved', { moved: { name, addresses } })
+  }
+}
+
+function findMember<T extends Party>(members: readonly T[], publicKey: Uint8Array): T | undefined {
+  return members.find((member) => equalBytes(member.publicKey, publicKey))
 }

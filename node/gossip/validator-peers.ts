@@ -1,7 +1,7 @@
 /** Tells which peers are validators' nodes. */
 import { decodeSigned, quorum, SIGNED_BYTES } from '../../consensus/index.ts'
-import { equalBytes, memoize } from '../../core/base/index.ts'
-import type { Genesis, GenesisValidator } from '../../core/ledger/index.ts'
+import { memoize } from '../../core/base/index.ts'
+import type { GenesisValidator } from '../../core/ledger/index.ts'
 import { decodeEnvelope, type GossipValidators, type PeerName } from '../../network/index.ts'
 import { peerAt, usableAddresses } from '../../network/multiaddrs.ts'
 
@@ -13,18 +13,6 @@ const peersAt = memoize((addresses: readonly string[]) => usableAddresses(addres
  */
 export function isPeerOf({ addresses }: Pick<GenesisValidator, 'addresses'>, peer: PeerName): boolean {
   return peersAt(addresses).includes(peer)
-}
-
-/** Returns the names and new addresses of the validators that have moved. */
-export function findMovedValidators(
-  before: Genesis,
-  after: Genesis,
-): readonly Omit<GenesisValidator, 'publicKey'>[] {
-  if (before.validators === after.validators) return []
-  return after.validators.flatMap(({ name, publicKey, addresses }) => {
-    const old = before.validators.find((validator) => equalBytes(validator.publicKey, publicKey))
-    return old === undefined || old.addresses.join() === addresses.join() ? [] : [{ name, addresses }]
-  })
 }
 
 /** Describes a list of validators for the gossip layer. */

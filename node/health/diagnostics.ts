@@ -114,6 +114,8 @@ export interface Diagnostics {
     readonly id: string
     readonly addresses: readonly string[]
     readonly height?: number
+    /** The name of the validator whose node this is. */
+    readonly validator?: string
   })[]
   /**
    * Number of connected peers that are not nodes: voters and other clients. The report omits their ids (T38).
@@ -125,6 +127,8 @@ export interface Diagnostics {
       readonly publicKey: string
       readonly contradiction?: Contradiction
     })[]
+  /** The number of validators that a block needs. Older releases report none. */
+  readonly quorum?: number
   /** The protocol version, and any upgrade. */
   readonly protocol: ProtocolStatus
   /** A limited number of open motions, the awaited ones first. Empty while the node catches up. */
@@ -245,10 +249,12 @@ export function diagnose(sources: Sources): Diagnostics {
     now: clock.now(),
     peers: nodes.map(({ id, addresses }) => ({
       ...present({ id, addresses, height: sync.heightOf(id) }),
+      ...present({ validator: genesis.validators.find((validator) => isPeerOf(validator, id))?.name }),
       ...sources.releases?.of(id),
     })),
     clients: peers.length - nodes.length,
     validators: vitals.validators.map((presence) => validatorReport(presence, nodes, sources)),
+    quorum: vitals.quorum,
     protocol: sources.upgrades.status(),
     motions: sync.isCaughtUp ? motionsReport(state, sources) : [],
     isCatchingUp: !sync.isCaughtUp,

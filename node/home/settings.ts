@@ -67,7 +67,7 @@ export const NODE_SETTINGS = z.strictObject({
   logLevel: z
     .enum(LOG_LEVELS)
     .default('info')
-    .describe('error: somebody must act; info: a line a height; debug: a line a message.'),
+    .describe('error: somebody must act; info: a line a block with transactions; debug: a line a message.'),
   logFormat: z
     .enum(LOG_FORMATS)
     .optional()

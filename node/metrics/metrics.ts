@@ -12,7 +12,9 @@ import { LAG_SAMPLE_MS } from '../health/limits.ts'
 import type { HomeFacts } from '../health/operator-tasks.ts'
 import type { NodePorts, RunningNode } from '../node.ts'
 import type { OperatorEndpoint } from '../operator-api/server.ts'
+import type { Clock } from '../system/time/clock.ts'
 import { createMeter, meteredDatabase, meteredTransport, watchBlocks } from './events.ts'
+import { type RunningHistory, startHistory } from './history.ts'
 import { Instruments } from './instruments.ts'
 import type { Meter } from './meter.ts'
 import { createMissedBlocks, createReadings } from './readings.ts'
@@ -28,6 +30,8 @@ export interface Metrics {
     ports: Pick<NodePorts, 'lastSigned'>,
     loadHome?: () => Promise<HomeFacts>,
   ): OperatorEndpoint
+  /** Starts to keep the last hour of a running node, for the HTTP endpoint `/history`. */
+  startHistory(node: RunningNode, clock: Clock): RunningHistory
 }
 
 export function createMetrics(): Metrics {
@@ -55,6 +59,7 @@ export function createMetrics(): Metrics {
       database: meteredDatabase(ports.database, instruments),
       transport: meteredTransport(ports.transport, instruments),
     }),
+    startHistory: (node, clock) => startHistory({ node, registry, hostRegistry, clock }),
     endpointOf: (node, { lastSigned }, loadHome) => {
       const read = createReadings(instruments)
       const countMissed = createMissedBlocks(instruments)

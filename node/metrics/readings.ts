@@ -67,6 +67,11 @@ const peerHeight = (
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
 
+/** Counts the ballots on the boards of these elections, replaced ones included. */
+export function countBallots(elections: readonly ElectionBrief[]): number {
+  return sum(elections.map(({ ballots }) => ballots))
+}
+
 const READINGS: Readonly<Record<string, Reading>> = {
   consensus_height: one(
     'Height of the last block that is final here. Bad: stands still, or is below that of the other ' +
@@ -222,7 +227,7 @@ const READINGS: Readonly<Record<string, Reading>> = {
   ),
   elections_ballots: one(
     'Ballots on the boards of all elections, replaced ones included. Bad: no growth while people vote.',
-    ({ elections }) => sum(elections.map(({ ballots }) => ballots)),
+    ({ elections }) => countBallots(elections),
   ),
   elections_voted: one('Voters with a ballot that counts, in all elections.', ({ elections }) =>
     sum(elections.map(({ voted }) => voted)),

@@ -6,6 +6,9 @@
  * If no token is configured, only programs on this machine can connect. But that includes web browsers, so an
  * attacker's web page could read the endpoints by making its host name resolve to 127.0.0.1 (DNS rebinding).
  * Such requests carry the attacker's host name in their `Host` header, so the server refuses them.
+ *
+ * A browser gives the token as the password of Basic authentication (RFC 7617), so the token is in no URL and no
+ * script. The browser may add it to another site's requests too, but that site cannot read the responses.
  */
 import { timingSafeEqual } from 'node:crypto'
 import { lookup } from 'node:dns/promises'
@@ -19,14 +22,24 @@ import { ServerCloser } from '../web/server-closer.ts'
 import { HTTP_REQUEST_TIMEOUT_MS, MAX_HTTP_CONNECTIONS } from './limits.ts'
 import type { OperatorResponses } from './types.ts'
 
+/** The ways to give the token. Browsers ask their user only for the second one. */
+const CHALLENGES = ['Bearer', 'Basic realm="psephos: any name, and the token as the password"']
+
+const HEADERS = {
+  'cache-control': 'no-store',
+  'cross-origin-resource-policy': 'same-origin',
+  'x-content-type-options': 'nosniff',
+}
+
 export interface EndpointResponse {
   readonly status: number
   readonly contentType: string
+  readonly headers?: Readonly<Record<string, string>>
   readonly body: string
 }
 
 export interface OperatorEndpoint {
-  readonly path: keyof OperatorResponses
+  readonly path: '/' | keyof OperatorResponses
   /** `query` holds the URL's query parameters. A parameter without a value maps to an empty string. */
   readonly answer: (query: Readonly<Record<string, unknown>>) => EndpointResponse | Promise<EndpointResponse>
 }
@@ -42,7 +55,7 @@ export function jsonResponse(value: object, status = 200): EndpointResponse {
 }
 
 /**
- * Serves the endpoints. If a token is configured, requests need `Authorization: Bearer TOKEN`. Without a
+ * Serves the endpoints. If a token is configured, requests need it in `Authorization`. Without a
  * token, a request's `Host` header must be `localhost` or a loopback address.
  */
 export async function startHttpServer(
@@ -82,13 +95,17 @@ async function serve(
       if (parseHttpListen(/:\d+$/.test(host) ? host : `${host}:80`)?.isLoopback === true) return
       await reply.code(403).send({ error: 'ask for 127.0.0.1 or localhost, or set httpTokenFile' })
     } else if (!isToken(request.headers.authorization, token)) {
-      await reply.code(401).header('www-authenticate', 'Bearer').send({ error: 'a token is needed' })
+      await reply.code(401).header('www-authenticate', CHALLENGES).send({ error: 'a token is needed' })
     }
   })
   for (const { path, answer } of endpoints)
     server.get(path, async (request, reply) => {
-      const { status, contentType, body } = await answer(request.query as Record<string, unknown>)
-      await reply.code(status).header('cache-control', 'no-store').type(contentType).send(body)
+      const { status, contentType, headers, body } = await answer(request.query as Record<string, unknown>)
+      await reply
+        .code(status)
+        .headers({ ...HEADERS, ...headers })
+        .type(contentType)
+        .send(body)
     })
   try {
     const url = await server.listen({ host: address.host, port: address.port })
@@ -106,6 +123,13 @@ async function serve(
 
 /** Whether an `Authorization` header has the token. The comparison takes constant time. */
 function isToken(header: string | undefined, token: string): boolean {
-  const [, given = ''] = /^Bearer (.+)$/.exec(header ?? '') ?? []
+  const [, scheme, value = ''] = /^(Bearer|Basic) (.+)$/.exec(header ?? '') ?? []
+  const given = scheme === 'Basic' ? passwordIn(value) : value
   return timingSafeEqual(sha256(utf8(given)), sha256(utf8(token)))
+}
+
+/** Returns the password of Basic credentials. The user's name is ignored. */
+function passwordIn(credentials: string): string {
+  const [, ...parts] = Buffer.from(credentials, 'base64').toString().split(':')
+  return parts.join(':')
 }

@@ -19,6 +19,43 @@ export interface OperatorResponses {
   readonly '/consensus': ConsensusStatus
   /** The metrics, in the text format of Prometheus. */
   readonly '/metrics': string
+  /** A few metrics of the last hour, one sample every five seconds. A restart deletes them. */
+  readonly '/history': MetricsHistory
+}
+
+export interface MetricsHistory {
+  /** When the node started, in milliseconds since 1970. */
+  readonly startedAt: number
+  /** Milliseconds since then, by a clock that never jumps. */
+  readonly uptimeMs: number
+  /** The oldest sample comes first. */
+  readonly samples: readonly HistorySample[]
+}
+
+/** The metrics at one moment. Blocks, rounds, consensus time and traffic count from the node's start. */
+export interface HistorySample {
+  /** Milliseconds since the node's start. */
+  readonly uptimeMs: number
+  /** Whether the node is fetching missing blocks. The counts then grow faster than the network's. */
+  readonly isCatchingUp: boolean
+  /** Ballots on the boards of all elections, replaced ones included. */
+  readonly ballots: number
+  /** Blocks that became final here. */
+  readonly blocks: number
+  /** The rounds of those blocks. */
+  readonly rounds: number
+  /** Milliseconds that consensus has spent on blocks, from when each was due until it was stored. */
+  readonly consensusMs: number
+  /** Transactions that wait for a block. */
+  readonly mempool: number
+  /** Bytes received over libp2p. */
+  readonly receivedBytes: number
+  /** Bytes sent over libp2p. */
+  readonly sentBytes: number
+  /** The resident memory of the process. */
+  readonly memoryBytes: number
+  /** Bytes that the node can still write. Absent if the file system does not tell. */
+  readonly diskFreeBytes?: number
 }
 
 interface Readiness {

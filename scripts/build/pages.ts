@@ -92,6 +92,26 @@ async function buildObserversPage(): Promise<Metafile> {
   return metafile
 }
 
+/**
+ * Builds the operator's dashboard as one file, and returns the paths of the bundled source files. It is outside
+ * `dist/pages/`, because a node serves that folder to everybody.
+ */
+export async function buildDashboard(): Promise<readonly string[]> {
+  const { files, metafile } = await bundle({
+    script: 'apps/pages/operator/main.ts',
+    style: 'apps/pages/operator/style.css',
+  })
+  const textOf = (name: string): string => files.get(outputOf(metafile, name)) ?? ''
+  const html = await fillPage('operator/page.html', {
+    script: `<script type="module">${textOf('script')}</script>`,
+    style: `<style>${textOf('style')}</style>`,
+  })
+
+  await mkdir(join(ROOT, 'dist/operator'), { recursive: true })
+  await writeFile(join(ROOT, 'dist/operator/index.html'), html)
+  return bundledIn(metafile)
+}
+
 /** Bundles the scripts and styles of a page, and returns their texts by name. */
 async function bundle(
   entryPoints: Record<string, string>,
@@ -135,21 +155,27 @@ interface Head {
 
 /** Writes a page's files and its HTML. */
 async function writePage(name: string, files: ReadonlyMap<string, string>, head: Head): Promise<void> {
-  const read = (source: string): Promise<string> => readFile(join(ROOT, 'apps/pages', source), 'utf8')
   const [script = '', ...later] = head.scripts
-  const values: Readonly<Record<string, string>> = {
+  const html = await fillPage('page.html', {
     title: head.title,
     styles: head.styles,
     needs: await needsNotice(),
     script,
-    icon: `data:image/svg+xml,${encodeURIComponent((await read('icon.svg')).trim())}`,
     // Preload at normal priority. At low priority, Chromium would wait for the first script before requesting
     // the files with the network client's code.
     preloads: later.map((part) => `<link rel="modulepreload" href="${part}">`).join('\n'),
-  }
-  const html = (await read('page.html')).replace(/\{(\w+)\}/g, (_, key: string) => values[key] ?? '')
+  })
   await Promise.all(
     [...files, [name, html] as const].map(([file, text]) => writeFile(join(TARGET, file), text)),
+  )
+}
+
+/** Reads a template of `apps/pages/`, and fills in the icon and these values. */
+async function fillPage(template: string, values: Readonly<Record<string, string>>): Promise<string> {
+  const read = (source: string): Promise<string> => readFile(join(ROOT, 'apps/pages', source), 'utf8')
+  const icon = `data:image/svg+xml,${encodeURIComponent((await read('icon.svg')).trim())}`
+  return (await read(template)).replace(/\{(\w+)\}/g, (_, key: string) =>
+    key === 'icon' ? icon : (values[key] ?? ''),
   )
 }
 

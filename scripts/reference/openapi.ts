@@ -40,7 +40,8 @@ const TAGS: Readonly<Record<RouteTag, string>> = {
     spreadsheet would take for a formula begins with an apostrophe.`,
   Chain: `The rules of the results apply to these paths, too, but no ballot or archive is kept. Base64 has no padding.
     [The specification](../specification/json.md) says how to verify each answer against the genesis file.`,
-  Health: 'A node answers these requests of its operator at the address `httpListen`.',
+  Health: `A node answers these requests of its operator at the address \`httpListen\`. It also serves its
+    dashboard there, at \`/\`. A browser gives the token as the password of Basic authentication.`,
   Pages: `Browsers load these files below the address of the pages. Any website may read the genesis file and
     the checkpoint from a node.`,
   Clients: 'The pages, the commands and the library query a node at this path, relative to the pages.',
@@ -153,10 +154,11 @@ function health({ typeOf }: TypeCompiler, schemas: TypeSchemas): readonly RouteP
   const answers = schemas.propertiesOf(typeOf('node/operator-api/types.ts', 'OperatorResponses'))
   const failure: JsonSchema = { type: 'object', properties: { error: TEXT }, required: ['error'] }
   const verbose = query('verbose', 'optional', 'Adds all checks.')
+  const after = query('after', 'optional', 'Leaves out the samples up to this `uptimeMs`.')
   return Object.entries(answers).map(([path, { description = '', ...schema }]) => {
     const responses = {
       200: response('The answer.', schema),
-      401: response('The node has `httpTokenFile`, and `Authorization: Bearer` lacks that token.', failure),
+      401: response('The node has `httpTokenFile`, and `Authorization` lacks that token.', failure),
       403: response(
         'The node has no token, and `Host` is neither localhost nor a loopback address.',
         failure,
@@ -167,6 +169,7 @@ function health({ typeOf }: TypeCompiler, schemas: TypeSchemas): readonly RouteP
       servers: server('http://127.0.0.1:9700', 'The address httpListen'),
       security: [{}, { token: [] }],
       ...(path === '/readyz' && { parameters: [verbose] }),
+      ...(path === '/history' && { parameters: [after] }),
     })
   })
 }

@@ -21,6 +21,7 @@ export const OPERATIONS: Readonly<Record<string, readonly [id: string, summary: 
   '/status': ['getStatus', "Read the node's status"],
   '/consensus': ['getConsensus', 'Read the progress of agreement'],
   '/metrics': ['getMetrics', 'Read the metrics'],
+  '/history': ['getHistory', 'Read the metrics of the last hour'],
   '/': ['getFirstPage', 'Load the first page'],
   '/site.json': ['getSite', "Read the site's settings"],
   '/genesis.json': ['getGenesis', 'Read the genesis file'],

@@ -1,11 +1,13 @@
 /**
  * Daemons that die: one of four, two, then all. Ballots that were reported final stay, and operators are told
- * by the other daemons and by the alerts in a real Prometheus.
+ * by the other daemons, by the dashboard in Chromium, and by the alerts in a real Prometheus. The observers' page
+ * shows who signed.
  */
 import { strict as assert } from 'node:assert'
 import { randomInt } from 'node:crypto'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
+import type { Page } from 'playwright-core'
 import { asResult } from '../../client/index.ts'
 import { unwrap } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
@@ -14,9 +16,13 @@ import type { Diagnostics } from '../../node/index.ts'
 import { byDepth } from '../support/basics/depth.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
+import { requireChromium, startChromium } from '../support/browser/chromium.ts'
+import { aContext, skippingPages } from '../support/browser/clock.ts'
+import { type PagesTown, startWithPages } from '../support/browser/town.ts'
 import { officialRejections } from '../support/processes/official-tool.ts'
 import {
   HERE,
+  MAIN,
   psephos,
   requireBuild,
   startNode,
@@ -26,18 +32,27 @@ import {
 import { type Prometheus, startPrometheus } from '../support/processes/prometheus.ts'
 import {
   anElectionOpenAtOnce,
-  aTownHere,
   type PreparedTownElection,
   type RunningTown,
   skipToClosing,
+  someOffices,
   statusOf,
 } from '../support/processes/town.ts'
 import { BELENIOS_TOOL } from '../support/programs/belenios-tool.ts'
 import { has } from '../support/programs/needs.ts'
 import { PROMETHEUS } from '../support/programs/prometheus.ts'
 import { missingMetrics, RELEASED } from '../support/promises/released.ts'
+import {
+  assertNamesStayText,
+  untilDashboardIsAlone,
+  untilDashboardSays,
+  untilKeepersShow,
+  untilTotalsAgree,
+} from './watching.ts'
 
 const VALIDATORS = 4
+/** The voters who vote all at once while the first daemon dies. The first eight have their own steps. */
+const CROWD = Array.from({ length: 24 }, (_, i) => 8 + i)
 /** The places of the daemons that get SIGKILL. Each quorum has one of them. The others stop in order. */
 const PROCESSES = byDepth([2, 3], [0, 1, 2, 3])
 /** Longer than a height takes with every round's timer running out once. */
@@ -48,6 +63,9 @@ const down = (place: number): string => `PsephosValidatorDown node-${place + 1}`
 /** The alerts of this test. Some of the others measure the machine. */
 const WATCHED: readonly string[] = [HALTED, ...[0, 1, 2, 3].map(down)]
 
+/** A slow block or a slow machine may need attention. */
+const WORKING = /All is well|Working, but/
+
 interface Readiness {
   readonly status: number
   readonly failing: readonly string[]
@@ -57,41 +75,72 @@ interface Readiness {
 type Reported = Map<string, { readonly voter: number; readonly yes: boolean }>
 
 describe('an election whose daemons die', () => {
-  before(requireBuild)
+  before(function () {
+    requireChromium(this)
+    requireBuild()
+  })
 
   it('names them to operators, and finishes with every ballot that was reported final, in one state', () =>
     withDirectoryAndClock(async (directory, skipTo) => {
-      // Prometheus has the real time, so the election opens at that time.
-      skipTo(Date.now() - 3_600_000)
-      const town = await aTownHere(join(directory, 'town'), VALIDATORS, [], PROCESSES)
+      const browser = await startChromium()
+      const skipAllTo = skippingPages(browser, skipTo)
+      let town: PagesTown | undefined
       let prometheus: Prometheus | undefined
       try {
-        const election = await anElectionOpenAtOnce(town, 8, skipTo)
+        // Prometheus has the real time, so the election opens at that time.
+        await skipAllTo(Date.now() - 3_600_000)
+        town = await aMortalTown(join(directory, 'town'))
+        const election = await anElectionOpenAtOnce(town, 8 + CROWD.length, skipAllTo)
         if (has(PROMETHEUS)) prometheus = await startPrometheus(directory, town.http)
         const reported: Reported = new Map()
         await untilReady(town, [0, 1, 2, 3])
         // Daemons in one process share the metrics of libp2p, so this asks one that has its own.
         await assertRoutes(town.http[3] ?? '')
+        const dashboard = await (await aContext(browser)).newPage()
+        await dashboard.goto(`${town.http[0]}/`)
+        await untilDashboardSays(dashboard, WORKING, [])
+        const keepers = await dashboard.context().newPage()
+        await keepers.goto(`${town.pages[0]}results.html#keepers`)
+        await untilKeepersShow(keepers, town, [0, 1, 2, 3])
+        await assertNamesStayText(dashboard, 'node-2')
 
         await killOneWhileVoting(town, election, reported)
         await untilSaid(town, 0, /node-4 has not been heard .*The network goes on/)
+        await untilDashboardSays(dashboard, /needs attention.*node-4 has not been heard/s, ['node-4'])
+        await untilKeepersShow(keepers, town, [0, 1, 2])
         await untilReady(town, [0])
         await untilFiring(prometheus, [down(3)])
 
         await town.kill(2)
         await Promise.all([assertStandstill(town, election), untilOperatorsKnow(town, prometheus)])
-        await comeBack(town, prometheus)
-        await vote(town, election, reported, 5, true)
+        await untilDashboardSays(dashboard, /Not working.*node-3 and node-4 have not/s, ['node-3', 'node-4'])
+        await untilTotalsAgree(dashboard)
+        await untilKeepersShow(keepers, town, [0, 1, 2])
 
-        await loseAll(town)
+        await comeBack(town, prometheus)
+        await untilDashboardSays(dashboard, WORKING, [])
+        await vote(town, election, reported, 5, true)
+        await untilKeepersShow(keepers, town, [0, 1, 2, 3])
+        await keepers.close()
+
+        await loseAll(town, dashboard)
+        await untilDashboardSays(dashboard, WORKING, [])
+        await browser.close()
         await skipToClosing(town, election.uuid, skipTo)
         await finish(town, election, reported)
       } finally {
+        await browser.close()
         await prometheus?.stop()
-        await town.close()
+        await town?.close()
       }
     }))
 })
+
+async function aMortalTown(directory: string): Promise<PagesTown> {
+  const offices = await someOffices(directory, VALIDATORS)
+  const programs = offices.homes.map((_, place) => (PROCESSES.includes(place) ? MAIN : HERE))
+  return startWithPages(offices, undefined, undefined, programs)
+}
 
 /** Casts a ballot and keeps what was reported final. */
 async function vote(
@@ -106,7 +155,7 @@ async function vote(
   reported.set(cast.tracker, { voter, yes })
 }
 
-/** SIGKILLs the last daemon at a random moment while three voters vote; then two more vote without it. */
+/** SIGKILLs the last daemon at a random moment while many voters vote; then two more vote without it. */
 async function killOneWhileVoting(
   town: RunningTown,
   election: PreparedTownElection,
@@ -114,7 +163,7 @@ async function killOneWhileVoting(
 ): Promise<void> {
   const afterMs = randomInt(2000)
   const killed = wait(afterMs).then(() => town.kill(3))
-  const votes = [0, 1, 2].map((voter) => vote(town, election, reported, voter, voter !== 1))
+  const votes = [0, 1, 2, ...CROWD].map((voter) => vote(town, election, reported, voter, voter % 3 !== 1))
   await Promise.all([killed, ...votes]).catch((error: unknown) => {
     throw new Error(`the daemon was killed after ${afterMs} ms`, { cause: error })
   })
@@ -179,10 +228,11 @@ async function comeBack(town: RunningTown, prometheus: Prometheus | undefined): 
 }
 
 /** Ends all daemons at once. After their restart, the network goes on by itself. */
-async function loseAll(town: RunningTown): Promise<void> {
+async function loseAll(town: RunningTown, dashboard: Page): Promise<void> {
   const places = [...town.homes.keys()]
   const { height } = await statusOf(town.homes[0] ?? '')
   await Promise.all(places.map(town.kill))
+  await untilDashboardIsAlone(dashboard)
   await Promise.all(
     places.map(async (place) => town.nodes.set(place, await startNode(town.homes[place]!, [], HERE))),
   )

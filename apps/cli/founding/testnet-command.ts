@@ -12,6 +12,7 @@ import { atTerminal, inPipe, type OutputPassage } from '../layout/layout.ts'
 import { TESTNET_DEFAULTS } from '../limits.ts'
 import { newPassphrase } from '../passphrase.ts'
 import { isFree } from '../ports.ts'
+import { keepersLines } from '../watching.ts'
 import { createTestnet, loadTestnet, portsFor, type Testnet, type TestnetOptions } from './testnet.ts'
 import {
   invitationLines,
@@ -124,18 +125,23 @@ async function runNodes(
   try {
     const running = nodes.map((node, i) => ({
       ...node,
+      dashboard: node.http === '' ? undefined : `${node.http}/`,
       metrics: node.http === '' ? undefined : `${node.http}/metrics`,
       log: logOf(node),
       pid: daemons.pids[i]!,
     }))
+    const tableWith = (column: 'metrics' | 'dashboard'): string =>
+      table([
+        ['node', 'pages', column, 'process'],
+        ...running.map((node) => [node.name, node.pages ?? 'off', node[column] ?? 'off', `${node.pid}`]),
+      ])
     const advice = await adviceOnSample(testnet, unlock, context)
     context.say(
       '',
-      table([
-        ['node', 'pages', 'metrics', 'process'],
-        ...running.map(({ name, pages = 'off', metrics = 'off', pid }) => [name, pages, metrics, `${pid}`]),
-      ]),
+      inPipe(tableWith('metrics')),
+      atTerminal(tableWith('dashboard')),
       '',
+      atTerminal(...keepersLines(nodes[0]?.pages)),
       `Logs: ${shortPath(logOf({ name: '', home: join(directory, 'node-*') }))}`,
       ...(passphrase === undefined ? ['The keys are unencrypted, so use this network only for tests.'] : []),
       '',

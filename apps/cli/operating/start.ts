@@ -64,6 +64,7 @@ export async function runStart(options: StartCommandOptions, context: CommandCon
   const { name } = settings
   const served = [
     ['pages', daemon.pagesUrl],
+    ['dashboard', daemon.httpUrl && `${daemon.httpUrl}/`],
     ['metrics', daemon.httpUrl && `${daemon.httpUrl}/metrics`],
     ...addresses.map((address) => ['peers', address]),
   ]
@@ -72,7 +73,7 @@ export async function runStart(options: StartCommandOptions, context: CommandCon
     // For a person, "ready" means what /readyz means. The log says when that holds.
     atTerminal(
       `${name} has started. Ctrl+C stops it.`,
-      ...served.flatMap(([what = '', url]) => (url ? [{ verbatim: `  ${what.padEnd(7)}  ${url}` }] : [])),
+      ...served.flatMap(([what = '', url]) => (url ? [{ verbatim: `  ${what.padEnd(9)}  ${url}` }] : [])),
     ),
   )
   const closedPorts = daemon.diagnostics().faults?.closedPorts

@@ -8,6 +8,7 @@ import { hostOf } from '../../../node/web/index.ts'
 import { fingerprintOfCards } from '../../office/plans/founding/reply.ts'
 import { hasVacancy } from '../../office/reading/drafts/vacancy.ts'
 import { heightText } from '../governance/intent.ts'
+import { keepersLines } from '../watching.ts'
 import { invitationLines } from './invite.ts'
 import { ALONE, type SetupPlan } from './plan.ts'
 import { publicAddresses } from './settings.ts'
@@ -49,6 +50,16 @@ export function runningLines(plan: SetupPlan): readonly string[] {
     ...(settings.pages?.acme ? ['It gets its certificate by itself, once the authority can reach it.'] : []),
     ...(settings.pages ? ['Check its name, ports, certificate and pages:', command('doctor', plan)] : []),
   ]
+}
+
+/** Gives the addresses at which people watch the network and the node. */
+export function watchingLines(plan: SetupPlan): readonly string[] {
+  const { pages, httpListen } = plan.settings
+  const dashboard =
+    httpListen === undefined
+      ? ['To get a dashboard for your browser:', `${command('setup', plan)} --http-listen 127.0.0.1:9700`]
+      : [`Your dashboard: http://${httpListen.replace(/^(?:0\.0\.0\.0|\[::\]):/, 'localhost:')}/`]
+  return [...keepersLines(pages?.address ?? plan.choices.address), ...dashboard]
 }
 
 export function cardsStep(plan: SetupPlan): NextStep {

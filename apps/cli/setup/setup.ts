@@ -33,6 +33,7 @@ import { networkOf, withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { readCard } from '../founding/genesis.ts'
 import { genesisText } from '../founding/genesis-text.ts'
+import { atTerminal } from '../layout/layout.ts'
 import { LONE_NOTICE_BLOCKS, SETUP_WAIT_MS } from '../limits.ts'
 import { asHomeOwner } from '../operating/owner.ts'
 import { taskLines } from '../operating/report-text.ts'
@@ -215,7 +216,7 @@ async function reportState(plan: SetupPlan, context: CommandContext): Promise<vo
   if (port !== undefined)
     throw new OfficeError('start-failed', `the node runs, but is not ready. ${port.text}`)
   const urgent = tasks.filter(({ urgency }) => urgency === 'now')
-  context.say('', ...next.runningLines(plan), ...taskLines(urgent))
+  context.say('', ...next.runningLines(plan), atTerminal(...next.watchingLines(plan)), ...taskLines(urgent))
 }
 
 /** Whether the node of this home, and not just any program, answers on its port. */

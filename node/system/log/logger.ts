@@ -2,7 +2,7 @@
  * Defines the `Logger` interface and implements it. A log line consists of a constant message and structured
  * fields. It never contains a key, a voter's choice, or anything that links a ballot to a connection (T38).
  *
- * The level `error` means that an operator must act. The level `info` writes about one line per block, and
+ * The level `error` means that an operator must act. The level `info` writes a line per non-empty block, and
  * `debug` writes about one line per network message.
  */
 import { type DestinationStream, type Logger as PinoLogger, pino } from 'pino'

@@ -25,12 +25,12 @@ describe('psephos testnet --start', () => {
       await second.ends(1)
       await second.sees(/node-\d is already running/)
 
-      const [, metrics = '', pid] = await first.sees(/(\S+\/metrics) \d+ node-2 \S+ \S+ (\d+)/)
+      const [, dashboard, pid] = await first.sees(/(\S+\/) \d+ node-2 \S+ \S+ (\d+)/)
       await second.run(`kill -9 ${pid}`)
       await first.sees(/node-2 has ended \(SIGKILL\).* psephos start .*node-2"/)
       second.type(first.advice('psephos start'))
       await second.sees('node-2 has started')
-      assert.match(await (await fetch(metrics)).text(), /psephos_consensus_height/)
+      assert.match(await (await fetch(`${dashboard}metrics`)).text(), /psephos_consensus_height/)
 
       const log = (): string => computer.read('my town/node-1/log.jsonl')
       const { length } = log()

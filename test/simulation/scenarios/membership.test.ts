@@ -13,7 +13,7 @@ import {
   type OfficeChange,
   type State,
 } from '../../../core/ledger/index.ts'
-import { sleep } from '../../../node/index.ts'
+import { createLogger, sleep } from '../../../node/index.ts'
 import { byDepth } from '../../support/basics/depth.ts'
 import { seededRandom } from '../../support/basics/parties.ts'
 import { createClient } from '../../support/client/client.ts'
@@ -65,7 +65,9 @@ async function decide(network: NodeNetwork, change: OfficeChange): Promise<void>
 
 describe('a network whose validators change', () => {
   it('grows from four to seven, rotates a key and shrinks to five while ballots flow', async () => {
-    const network = aNodeNetwork(4, undefined, undefined, { noticeBlocks: NOTICE })
+    const lines: string[] = []
+    const logger = createLogger('info', { write: (line: string) => void lines.push(line) })
+    const network = aNodeNetwork(4, logger, undefined, { noticeBlocks: NOTICE })
     for (let index = 0; index < 4; index++) await network.start(index)
     const { uuid } = await anOpenElection(network, VOTERS, 4, 3_600_000)
     const cast: string[] = []
@@ -104,6 +106,14 @@ describe('a network whose validators change', () => {
       for (const index of network.running.keys()) await voteThrough(index)
     }
     assert.deepEqual(seated(network), [7, 2, 3, 5, 6])
+    const logged = lines.map((line) => JSON.parse(line)).filter(({ node }) => node === nameOf(2))
+    const membersWho = (did: string): readonly string[] =>
+      logged.filter(({ msg }) => msg === `a member has ${did}`).map(({ member }) => member)
+    assert.deepEqual(
+      [membersWho('joined'), membersWho('left')],
+      [[4, 5, 6, 7].map(nameOf), [0, 1, 4].map(nameOf)],
+    )
+    assert.ok(!logged.some(({ msg, transactions }) => msg === 'finalised' && transactions === 0))
 
     const isFinal = (id: string): boolean => isOnBoard(stateOf(network, 2), uuid, fromHex(id)!)
     await network.runUntil(() => cast.every(isFinal), BLOCKS_MS, 'every ballot')

@@ -55,6 +55,9 @@ const STATUS = 'core/ledger/record/status.ts'
 const POLL_ID = 'core/ledger/record/poll-id.ts'
 const ELECTORATE = 'core/ledger/record/electorate.ts'
 
+/** The dashboard may import the types of the responses that it draws. This file has no code. */
+const OPERATOR_TYPES = 'node/operator-api/types.ts'
+
 /** JavaScript's names for time, randomness and the outside world. */
 const IMPURE_NAMES: readonly string[] = [
   'Date',
@@ -164,6 +167,7 @@ export function checkFolders(files: readonly SourceFile[]): readonly string[] {
       if (folder === own) return []
       if (own === undefined || folder === undefined)
         return [`${place}: imports ${target}, outside the product`]
+      if (target === OPERATOR_TYPES && file.path.startsWith('apps/pages/operator/')) return []
       if (!ALLOWED_IMPORTS[own].includes(folder)) return [`${place}: ${own} may not import ${folder}`]
       if (target === `${folder}/index.ts` || FURTHER_ENTRIES.includes(target)) return []
       if (OPEN_FOLDERS.includes(folder)) return []

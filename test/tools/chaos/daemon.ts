@@ -84,14 +84,16 @@ export class ChaosDaemon {
   /** Begins a life; {@link ready} tells how that went. */
   launch(options: ChaosStartOptions = {}): void {
     assert.ok(this.#life === undefined, 'a daemon runs once at a time')
-    const line = [process.execPath, MAIN, 'start', '--home', this.home, '--stop-with-stdin', '--json']
+    // Only the level `debug` has a line for each empty block.
+    const flags = ['--stop-with-stdin', '--json', '--log-level', 'debug']
+    const line = [process.execPath, MAIN, 'start', '--home', this.home, ...flags]
     const [command = '', ...args] = [...(options.within ?? []), ...line]
     const child = spawn(command, args, { env: { ...process.env, ...options.environment } })
     child.stdin.on('error', () => undefined)
     const errors: string[] = []
     const stderr = createInterface({ input: child.stderr })
     stderr.on('line', (text) => {
-      this.#log.write(`${text}\n`)
+      if (!text.includes('"msg":"step"')) this.#log.write(`${text}\n`)
       if (text.startsWith('error: ')) errors.push(text)
       const parsed = parseLine(text)
       if (parsed !== undefined) this.#events.onLine(parsed)

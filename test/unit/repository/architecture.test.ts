@@ -73,6 +73,7 @@ const ENTRIES: readonly string[] = [
   'apps/pages/vote/main.ts',
   'apps/pages/results/main.ts',
   'apps/pages/trial/main.ts',
+  'apps/pages/operator/main.ts',
   'apps/desk/script.ts',
 ]
 

@@ -26,7 +26,7 @@ const SCREEN_ROWS = 24
 /** The values that differ between runs, and their placeholders. */
 const VARYING: readonly (readonly [RegExp, string])[] = [
   [/(?<=127\.0\.0\.1(?::|\/tcp\/))\d+/g, 'PORT'],
-  [/(?<=\/metrics +)\d+$/gm, 'PID'],
+  [/(?<=PORT\/ +)\d+$/gm, 'PID'],
   [/(?<=#MyFirstTownVote\/)\S+/g, 'CODE'],
   [/"[^"]*\/town"/g, 'town'],
   [/[\w+/]{43,}/g, 'HASH'],
@@ -137,15 +137,18 @@ async function watch({ first, second, next, screens }: Reader): Promise<void> {
   await second.sees(/height \d+ .* by (?:one peer|\d peers)/)
   await second.interrupt()
   readScreen(second)
-  const head = await second.run(next('curl').replace('PORT', new URL(addresses(first, '/')[0]!).port))
+  const head = await second.run(next('curl').replace('PORT', new URL(addresses(first, 'pages')[0]!).port))
   assert.ok(second.rows.length <= SCREEN_ROWS)
   assert.match(head.replaceAll('\n', ''), /"height":[1-9].*"certificate":\{"header":/)
   second.type(next('psephos top'))
   for (const name of ['node-2', 'node-3', 'node-4']) await second.sees(new RegExp(`${name} .{0,30}\\bup\\b`))
   assert.deepEqual(second.cutLines, [])
   await second.interrupt()
-  for (const url of addresses(first, '/metrics')) await served(url, /^psephos_elections_ballots 3$/m)
-  for (const url of addresses(first, '/')) await served(url, /<title>Vote/)
+  for (const url of addresses(first, 'dashboard')) {
+    await served(url, /<title>Dashboard/)
+    await served(`${url}metrics`, /^psephos_elections_ballots 3$/m)
+  }
+  for (const url of addresses(first, 'pages')) await served(url, /<title>Vote/)
 }
 
 async function runOneValidator({ computer, first, next }: Reader): Promise<void> {
@@ -160,9 +163,10 @@ async function runOneValidator({ computer, first, next }: Reader): Promise<void>
   assert.doesNotMatch(first.text, /not ready(?!.*event-loop)|caught up/s)
 }
 
-/** Returns the four printed addresses with this path. */
-function addresses({ text }: JourneyTerminal, path: string): readonly string[] {
-  const found = text.match(/http:\S+/g)?.filter((url) => url.endsWith(`${new URL(url).port}${path}`)) ?? []
+/** Returns the four printed addresses of a column. */
+function addresses({ text }: JourneyTerminal, column: 'pages' | 'dashboard'): readonly string[] {
+  const rows = [...text.matchAll(/node-\d +(?<pages>http:\S+) +(?<dashboard>http:\S+)/g)]
+  const found = rows.flatMap(({ groups }) => groups?.[column] ?? [])
   assert.equal(found.length, 4, text)
   return found
 }

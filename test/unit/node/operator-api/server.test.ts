@@ -51,6 +51,16 @@ describe('the HTTP server of a daemon', () => {
       assert.equal(await status('/status', 'Bearer the right token'), 200)
     }))
 
+  it("takes the token as a browser's password, with any name", () =>
+    serving('a:token', async ({ url }) => {
+      const ask = (credentials: string): Promise<Response> =>
+        fetch(`${url}/status`, { headers: { authorization: `Basic ${btoa(credentials)}` } })
+      for (const right of [':a:token', 'Ada:a:token']) assert.equal((await ask(right)).status, 200, right)
+      for (const wrong of ['a:token', 'a:token:', ':', 'Ada:a'])
+        assert.equal((await ask(wrong)).status, 401, wrong)
+      assert.match((await ask(':')).headers.get('www-authenticate') ?? '', /^Bearer, Basic realm=/)
+    }))
+
   it('without a token answers nobody who asks for another host: a page whose name was made to lead here', async () => {
     const status = (url: string, host: string, authorization = ''): Promise<number | undefined> =>
       new Promise((resolve, reject) => {

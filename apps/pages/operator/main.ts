@@ -1,0 +1,80 @@
+/**
+ * The operator's dashboard. It asks its node for `/status` and `/history` again and again, and changes nothing.
+ * Without a recent answer it shows no status, and presents the graphs as the past.
+ */
+import { element, inOrder } from '../parts/element.ts'
+import { createGraphs } from './graphs.ts'
+import { fetchSnapshot, type NodeSnapshot } from './snapshot.ts'
+import { drawFacts, drawMembers, drawTasks } from './status.ts'
+import { ASKING, drawVerdict, noAnswer, type Verdict, verdictOf } from './verdict.ts'
+
+/** How long the page waits between two requests. */
+const POLL_MS = 2000
+/** How long an answer counts as current. Browsers delay the timers of a hidden page, and laptops sleep. */
+const CURRENT_MS = 3 * POLL_MS
+
+const subject = element('p', {}, 'psephos')
+const summary = element('div')
+const members = element('div')
+const graphs = createGraphs()
+/** Screen readers announce a new verdict, but not each new figure. */
+const announcement = element('p', { class: 'heard', role: 'status' })
+
+/** Shows a verdict, and with a current snapshot also the node's status. */
+function show(verdict: Verdict, current?: NodeSnapshot): void {
+  const status = current?.status
+  if (status !== undefined)
+    subject.textContent = inOrder(`${status.name}, ${status.role} in ${status.network}`)
+  document.title = `${verdict.title} ${subject.textContent}`
+  update(announcement, [new Text(verdict.title)])
+  update(summary, [drawVerdict(verdict), ...(status ? [drawFacts(status), ...drawTasks(status)] : [])])
+  update(members, status ? drawMembers(status) : [])
+}
+
+/** Changes only the nodes that differ, so that the focus and a selected command outlast an update. */
+function update(parent: Node, children: readonly Node[]): void {
+  const before = [...parent.childNodes]
+  for (const [i, child] of children.entries()) {
+    const old = before[i]
+    if (old === undefined) parent.appendChild(child)
+    else if (old.cloneNode().isEqualNode(child.cloneNode())) update(old, [...child.childNodes])
+    else old.replaceWith(child)
+  }
+  for (const old of before.slice(children.length)) old.remove()
+}
+
+/** Waits for the next turn, or until the page becomes visible. */
+function pause(): Promise<void> {
+  return new Promise((resolve) => {
+    setTimeout(resolve, POLL_MS)
+    document.onvisibilitychange = () => resolve()
+  })
+}
+
+async function watch(): Promise<never> {
+  let last: NodeSnapshot | undefined
+  let isAnswering = true
+  for (;;) {
+    if (isAnswering && (last === undefined || Date.now() - last.receivedAt > CURRENT_MS)) {
+      show(ASKING)
+      graphs.draw(last, false)
+    }
+
+    try {
+      last = await fetchSnapshot(last)
+      isAnswering = true
+      show(verdictOf(last.status), last)
+    } catch (error) {
+      isAnswering = false
+      show(noAnswer(error, last?.receivedAt))
+    }
+    graphs.draw(last, isAnswering)
+    await pause()
+  }
+}
+
+document.body.append(
+  element('header', {}, subject),
+  element('main', {}, summary, announcement, element('div', { class: 'columns' }, members, graphs.section)),
+)
+void watch()

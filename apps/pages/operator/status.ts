@@ -1,0 +1,115 @@
+/** Draws a node's status: its main figures, the operator's tasks, the validators and the other peers. */
+import { durationText } from '../../../core/base/index.ts'
+import { type ElementChild, element, inOrder, userText } from '../parts/element.ts'
+import { countText } from './series.ts'
+import type { NodeStatus } from './snapshot.ts'
+import { drawSign } from './verdict.ts'
+
+const PRESENCES = { up: 'ok', down: 'fail', unknown: 'unknown' } as const
+
+export function drawFacts(status: NodeStatus): HTMLElement {
+  const { validators, quorum, height, now, blockTime, statuses = {}, peers, clients } = status
+  const up = validators.filter(({ isSilent }) => !isSilent).length
+  const elections = Object.entries<number>(statuses).filter(([name, count]) => name !== 'open' && count > 0)
+  const facts = [
+    ['Validators up', `${status.isCatchingUp ? '?' : up} of ${validators.length}`, `${quorum} needed`],
+    ['Last block', countText(height), height === 0 ? 'none yet' : `${durationText(now - blockTime)} ago`],
+    [
+      'Open elections',
+      countText(status.statuses?.open ?? 0),
+      elections.map(([name, count]) => `${countText(count)} ${name}`).join(', ') || 'no others',
+    ],
+    [
+      'Connected nodes',
+      countText(peers.length),
+      `and ${countText(clients)} client${clients === 1 ? '' : 's'}`,
+    ],
+  ]
+
+  const drawFact = ([name, value, note]: readonly string[]): HTMLElement =>
+    element(
+      'div',
+      {},
+      element('dt', {}, name),
+      element('dd', {}, element('b', {}, value), ' ', element('span', { class: 'quiet' }, note)),
+    )
+  return element('dl', { class: 'figures' }, ...facts.map(drawFact))
+}
+
+/** Draws the tasks with their commands, the urgent ones first. */
+export function drawTasks({ tasks }: NodeStatus): readonly HTMLElement[] {
+  return (['now', 'soon'] as const).flatMap((urgency) => {
+    const items = tasks
+      .filter((task) => task.urgency === urgency)
+      .map(({ text, command }) => element('li', {}, inOrder(text), element('code', {}, command)))
+    if (items.length === 0) return []
+    return [element('h2', {}, `To do ${urgency}`), element('ul', { class: 'rows tasks' }, ...items)]
+  })
+}
+
+/** Draws the validators, the silent ones first, and then the connected nodes that are no validators. */
+export function drawMembers(status: NodeStatus): readonly HTMLElement[] {
+  const validators = status.validators
+    .toSorted((a, b) => Number(b.isSilent) - Number(a.isSilent))
+    .map((validator) => validatorCells(validator, status))
+  const others = status.peers
+    .filter(({ validator }) => validator === undefined)
+    .map(({ id, addresses: [address], height, release }) => [
+      element('span', { class: 'exact' }, address ?? id),
+      height === undefined ? '' : countText(height),
+      release,
+    ])
+
+  return [
+    drawTable('Validators', ['Name', 'State', 'Last heard', 'Block', 'Release'], validators),
+    ...(others.length === 0 ? [] : [drawTable('Other peers', ['Address', 'Block', 'Release'], others)]),
+  ]
+}
+
+function validatorCells(
+  validator: NodeStatus['validators'][number],
+  { height, isCatchingUp }: NodeStatus,
+): ElementChild[] {
+  const { name, isSelf, isSilent, lastHeard, pulseAgoMs, standsAt, release, contradiction } = validator
+  const agoMs = pulseAgoMs ?? lastHeard?.agoMs
+  const heard = agoMs === undefined ? 'never' : `${durationText(agoMs)} ago`
+  const block = isSelf ? height : standsAt
+  // A node that catches up does not follow the others' votes.
+  const presence = isCatchingUp && !isSelf ? 'unknown' : isSilent ? 'down' : 'up'
+  const state = element(
+    'span',
+    {},
+    element('span', { class: 'state' }, drawSign(PRESENCES[presence]), presence),
+    contradiction &&
+      element('p', { class: 'mistake' }, `contradicted itself at block ${contradiction.height}`),
+  )
+  return [
+    userText(name),
+    state,
+    isSelf ? 'this node' : heard,
+    block === undefined ? '' : countText(block),
+    release,
+  ]
+}
+
+function drawTable(
+  title: string,
+  headings: readonly string[],
+  rows: readonly (readonly ElementChild[])[],
+): HTMLElement {
+  const drawRow = ([name, ...cells]: readonly ElementChild[]): HTMLElement =>
+    element(
+      'tr',
+      {},
+      element('th', { scope: 'row' }, name),
+      ...cells.map((cell) => element('td', {}, cell || '–')),
+    )
+  const head = element('tr', {}, ...headings.map((heading) => element('th', { scope: 'col' }, heading)))
+  const table = element(
+    'table',
+    { 'aria-label': title },
+    element('thead', {}, head),
+    element('tbody', {}, ...rows.map(drawRow)),
+  )
+  return element('div', {}, element('h2', {}, title), table)
+}

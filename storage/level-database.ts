@@ -185,11 +185,7 @@ function storageError(error: unknown, path: string): StorageError {
   const failed = (code: StorageErrorCode, what: string) => new StorageError(code, `${path}: ${what}`, error)
   switch (codeOf(cause)) {
     case 'LEVEL_LOCKED':
-      return failed(
-        'locked',
-        'in use by another process; stop the psephos that runs with this home directory, or give ' +
-          'this one a home of its own',
-      )
+      return failed('locked', 'in use by another process; stop its node first, or use another home')
     case 'LEVEL_DATABASE_NOT_OPEN':
     case 'LEVEL_ITERATOR_NOT_OPEN':
       return failed('closed', 'the database is closed')

@@ -8,10 +8,11 @@ import { givenIn } from './advice.ts'
 import { type Command, fullName, type Invocation, withInner } from './command.ts'
 import type { CommandContext, CommandEnvironment, PromptOptions, PromptTerminal } from './context.ts'
 import { crashOf, type ExitCode, failureOf } from './error.ts'
+import { adviceFor } from './failure-advice.ts'
 import { nameHomeVariable, presetHome, settleHome } from './home-variable.ts'
 import { layOutHelp } from './layout/help.ts'
 import { helpScreen, WELCOME } from './layout/help-screen.ts'
-import { COLUMNS_USUAL, columnsOf, type OutputSink } from './layout/layout.ts'
+import { atTerminal, COLUMNS_USUAL, columnsOf, type OutputSink } from './layout/layout.ts'
 import { type CommandOutput, createOutput } from './output.ts'
 import { createProgram } from './program.ts'
 import { createQuestions } from './prompter.ts'
@@ -119,7 +120,10 @@ export async function runCommandLine(
       return 2
     }
     const failure = isDaemon && error === crash ? crashOf(error) : failureOf(error, isDaemon)
-    output.fail(failure.code, nameHomeVariable(failure, commandOf(args, program)))
+    const command = commandOf(args, program)
+    output.fail(failure.code, nameHomeVariable(failure, command))
+    const advice = adviceFor(failure, command)
+    if (advice !== undefined) output.show(atTerminal(advice))
     if (args.includes('--debug') && error instanceof Error) stderr.write(`${error.stack ?? ''}\n`)
     return failure.exitCode
   } finally {

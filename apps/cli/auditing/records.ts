@@ -68,7 +68,7 @@ export async function runExport(
       const caveat = (text: string, advice: string) => [atTerminal(text), inPipe(text + advice)]
       const audit = shell`psephos audit ${archive} ${optionArgs('--hints', hints[i])}`
       context.say(
-        `${archive}: ${bytes} bytes, ${ballots} ballots, phase ${statusText(record)}; ` +
+        `${archive}: ${bytes} bytes, ${wordingOf(context).count(ballots, 'ballot')}, phase ${statusText(record)}; ` +
           'its last event is certified by a quorum.',
         ...(isUpdate ? ['It extends the earlier archive in this file: nothing is missing or changed.'] : []),
         ...(proofs === undefined
@@ -155,7 +155,7 @@ async function printRecords(
   const sum = addFigures(isPoll && !otherQuestions ? all.map(({ read }) => recordFigures(read.record)) : [])
   context.say(
     ...pollVerdictLines(group.id, sum),
-    all.map((records) => recordsText(records, trust.genesis.network)).join('\n\n\n'),
+    all.map((records) => recordsText(records, trust.genesis.network, wordingOf(context))).join('\n\n\n'),
   )
 
   const views = all.map((records) => recordsJson(records))

@@ -1,6 +1,7 @@
 /** The steps that all commands for requests share: show the requests, ask, sign, and report. */
 
 import type { CertifiedGenesis } from '../../../client/index.ts'
+import { shell } from '../../../core/base/index.ts'
 import type { WholeAct } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { outcomeJson, outcomeLines } from '../../office/output/text/changes.ts'
@@ -12,11 +13,12 @@ import {
   settledOutcomes,
   signChange,
 } from '../../office/plans/changes/plan.ts'
-import type { AnyStatus } from '../../office/reading/chain/request-status.ts'
+import { type AnyStatus, awaitedBy, idOf } from '../../office/reading/chain/request-status.ts'
 import type { ActPlan, ApprovedPlan } from '../../office/signing/plan.ts'
 import type { SigningSession } from '../../office/signing/session.ts'
 import { confirmPlan, warnOfProblems, yesAdvice } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
+import { atTerminal } from '../layout/layout.ts'
 import { wordingOf } from '../wording.ts'
 
 /** The result of a command, as `--json` prints it. */
@@ -70,7 +72,21 @@ export async function confirmAndSign(
   const reported = report(outcomes, session.genesis, context)
   requireInTime(plan, outcomes)
   if (plan.leftOut.length > 0) context.say(...leftOutLines(plan, wordingOf(context)))
+  sayWhoSignsNext(outcomes, context)
   return { ...reported, made: isMade(plan, outcomes) }
+}
+
+/** Gives a person the command with which another registrar completes a waiting request. */
+function sayWhoSignsNext(outcomes: readonly AnyStatus[], context: CommandContext): void {
+  const waiting = outcomes.find(
+    (status) =>
+      status.state === 'waiting' && status.missing > 0 && awaitedBy(status).length >= status.missing,
+  )
+  if (waiting === undefined) return
+
+  const { uuid } = waiting.record.draft
+  const sign = shell`psephos change sign ${uuid} ${idOf(waiting)} --key REGISTRAR.key ${context.given.network}`
+  context.say(atTerminal('Another registrar can repeat your command, or sign the request:', `  ${sign}`))
 }
 
 /** Returns the JSON of the elections that a plan does not reach. */

@@ -21,6 +21,7 @@ import { labelOf } from '../../office/register/codes/compare.ts'
 import { loadVoterRegister, type VoterChangeRow } from '../../office/register/codes/voter-register.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
+import { inPipe } from '../layout/layout.ts'
 import { confirmAndSign } from './signing.ts'
 
 type Options = OfficeKeyOptions & NamedVoterChange
@@ -45,7 +46,7 @@ const changing =
         reported.made && own.every(({ spare, state }) => spare !== plan.spare || state === 'made')
       if (!reported.made)
         context.say(
-          shell`To see when the change is made: psephos change voters ${id} ${context.given.network}`,
+          inPipe(shell`To see when the change is made: psephos change voters ${id} ${context.given.network}`),
         )
       context.end({ ...reported, voter: labelOf(person), ...(hasLetter && { letter: plan.spare }) })
     })

@@ -37,6 +37,7 @@ import { publishCommand } from '../advice.ts'
 import { yesAdvice } from '../confirm.ts'
 import { withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
+import { atTerminal, inPipe, type OutputPassage } from '../layout/layout.ts'
 import { runGeneratePapers } from '../series/registrar.ts'
 import { confirmVoters, listInUse, votersForLetters } from '../voters.ts'
 import { wordingOf } from '../wording.ts'
@@ -58,20 +59,26 @@ export async function runGenerate(typed: GenerateOptions, context: CommandContex
   const voters = await votersForLetters(options, context)
   const { files, isWeighted, ...made } = await generateCredentials(voters, options, context)
   const weighted = isWeighted ? `, total weight ${votesText(made.totalWeight, scaleOf(voters.voters))}` : ''
+  const wording = wordingOf(context)
+  const notes = [...(await secretText(options.out, wording))]
+  if (options.spares)
+    notes.unshift(
+      `Print the ${count(options.spares, 'spare code')} with psephos credentials letters --spares.`,
+    )
+  if (reserve !== undefined && made.reserveRoll !== undefined)
+    notes.push(
+      `  ${made.reserveRoll}  public: the same letters for the exchange in reserve;`,
+      ...(wording.isForPerson
+        ? [`    publish it for ${reserve} only if the first exchange is abandoned`]
+        : [
+            '    publish it only if the first exchange is abandoned, with',
+            `    ${publishCommand(reserve, made.reserveRoll, context.given)}`,
+          ]),
+    )
+
   context.say(
-    `${made.voters} credentials for election ${election}${weighted}:`,
-    ...filesText(election, made.roll, context, files),
-    ...(options.spares
-      ? [`Print the ${count(options.spares, 'spare code')} with psephos credentials letters --spares.`]
-      : []),
-    ...(await secretText(options.out, wordingOf(context))),
-    ...(reserve === undefined
-      ? []
-      : [
-          `  ${made.reserveRoll}  public: the same letters for the exchange in reserve;`,
-          '    publish it only if the first exchange is abandoned, with',
-          `    ${publishCommand(reserve, made.reserveRoll!, context.given)}`,
-        ]),
+    `${wording.count(made.voters, 'credential')} for election ${election}${weighted}:`,
+    ...filesText(election, made.roll, context, files, notes),
   )
   context.end({ ok: true, election, ...made, ...files })
 }
@@ -96,17 +103,17 @@ export async function runTickets(
   const list = await confirmVoters(options.voters, options, context)
   const { election, exchanges: made } = await generateTickets(file, list, options, context)
   warnOfUnchecked(file, context)
+  const folder = join(out, 'EXCHANGE')
   const voters = made.reduce((sum, one) => sum + one.voters, 0)
   context.say(
-    `${voters} letters for the exchanges of election ${election}, in a directory for each exchange:`,
+    `${wordingOf(context).count(voters, 'letter')} for the exchanges of election ${election}, in a directory for each exchange:`,
     table([['exchange', 'letters'], ...made.map((one) => [one.election, one.voters])]),
     '',
     `Each directory is ${wordingOf(context).stress('private')}. ` +
       'Print its letters, and publish the roll before the exchange opens; ' +
       'if people also log in, make the roll with both (psephos enrolment roll --letters):',
-    shell`  psephos credentials letters ${join(out, 'EXCHANGE')} ` +
-      shell`--draft ${join(out, 'EXCHANGE', 'exchange.json')} --out FILE.html`,
-    `  ${publishCommand('EXCHANGE', join(out, 'EXCHANGE', 'roll.json'), context.given)}`,
+    shell`  psephos credentials letters ${folder} --draft ${join(folder, 'exchange.json')} --out FILE.html`,
+    inPipe(`  ${publishCommand('EXCHANGE', join(folder, 'roll.json'), context.given)}`),
   )
   context.end({ ok: true, election, voters, exchanges: made })
 }
@@ -149,7 +156,8 @@ function filesText(
   roll: string,
   context: CommandContext,
   files?: IssuedFiles,
-): readonly string[] {
+  notes: readonly string[] = [],
+): readonly OutputPassage[] {
   const { credentials, letters, register, reserveRegister } = files ?? {}
   const { stress, isForPerson } = wordingOf(context)
   const mayBePoll = isForPerson && mayNamePoll(election)
@@ -161,14 +169,22 @@ function filesText(
     [letters && `${letters}/`, `${stress('private')}: the same, one file per voter`],
     [register, `${stress('confidential')}: who has which entry of the roll; psephos roll strike needs it`],
     [reserveRegister, `${stress('confidential')}: the same for the exchange in reserve`],
-    [roll, mayBePoll ? 'public: the roll, which a poll refuses' : 'public: publish it with'],
+    [
+      roll,
+      isForPerson
+        ? `public: the roll${mayBePoll ? ', which a poll refuses' : ''}`
+        : 'public: publish it with',
+    ],
   ] as const
+  const publish = publishCommand(election, roll, context.given)
+  const show = shell`psephos election show ${election} ${context.given.network}`
+  const next = mayBePoll
+    ? [`${CODES_OF_POLLS}. To see whether this is a poll:`, `  ${show}`]
+    : ['Publish the roll:', `  ${publish}`]
   return [
     indent(pairs(rows.flatMap(([path, text]) => (path === undefined ? [] : [[path, text] as const])))),
-    mayBePoll
-      ? `${CODES_OF_POLLS}. To see whether this is a poll:\n` +
-        shell`  psephos election show ${election} ${context.given.network}`
-      : `    ${publishCommand(election, roll, context.given)}`,
+    inPipe(`    ${publish}`, ...notes),
+    atTerminal(...notes, ...next),
   ]
 }
 
@@ -202,7 +218,7 @@ export async function runLetters(
   const paths = isOne ? out : `${files[0]} to ${files.at(-1)}`
   const split = isOne ? '' : `, in ${files.length} files of up to ${LETTERS_IN_FILE_MAX}`
   context.say(
-    `${paths}: ${letters} letters for ${written.election}, ${layout}${split}.`,
+    `${paths}: ${wordingOf(context).count(letters, 'letter')} for ${written.election}, ${layout}${split}.`,
     `The voting begins: ${opens}`,
     `It ends: ${closes}`,
     ...codesText(written),
@@ -295,7 +311,7 @@ export async function runForget(
   if (done) await forgetCredentials(plan)
   context.say(
     done
-      ? `\n${files} files were deleted.`
+      ? `\n${wordingOf(context).count(files, 'file was', 'files were')} deleted.`
       : `\nNothing was deleted.${yesAdvice(context, 'To delete the files')}`,
   )
   context.end({ ok: true, done, files })

@@ -24,6 +24,7 @@ import type { SigningSession } from '../../office/signing/session.ts'
 import { requireApproval } from '../confirm.ts'
 import { type OfficeKeyOptions, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
+import { wordingOf } from '../wording.ts'
 
 export async function runPaper(
   uuid: string,
@@ -49,10 +50,11 @@ export async function runPaper(
       )
     }
     const by = nameOf(genesis, 'registrar', key.publicKey)
+    const wording = wordingOf(context)
     const fate = totalsOutcome(record, { registrar: seatOf(record, key.publicKey), totals })
     context.say(
-      `${by} says of the election "${oneLine(record.draft.name)}": ${totals.ballots} paper ballots.`,
-      paperText(record) ?? '',
+      `${by} says of the election "${oneLine(record.draft.name)}": ${wording.count(totals.ballots, 'paper ballot')}.`,
+      paperText(record, wording) ?? '',
       ...fateText(record, fate),
     )
     context.end({

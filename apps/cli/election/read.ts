@@ -208,7 +208,7 @@ function showElectionResult(
   const { read, result, paper } = members[0]!
   if (result === undefined) throw new OfficeError('not-tallied', whyNoResult(read))
   const { record, height, time } = read
-  const beside = paperText(record)
+  const beside = paperText(record, wording)
   const figures = recordFigures(record)
   const decision = decide(figures)
   const lines = [
@@ -236,7 +236,7 @@ function showElectionResult(
 /** Says how many ballots count. A person gets no line if the turnout says all about them. */
 function ballotLines(record: ElectionRecord, wording: Wording): readonly string[] {
   const text = ballotsText(record, wording)
-  const isPlain = text === `Electronic ballots: ${record.voted}.` && paperText(record) === undefined
+  const isPlain = text === `Electronic ballots: ${record.voted}.` && paperText(record, wording) === undefined
   return wording.isForPerson && isPlain ? [] : [`\n${text}`]
 }
 
@@ -277,7 +277,11 @@ function showSeriesResult(group: GroupResult, _genesis: CertifiedGenesis, wordin
     const counted = recordFigures(record)
     const decision = decide(counted)
     figures.push(counted)
-    lines.push(resultText(decision, wording), ...ballotLines(record, wording), paperText(record) ?? '')
+    lines.push(
+      resultText(decision, wording),
+      ...ballotLines(record, wording),
+      paperText(record, wording) ?? '',
+    )
     views.push({ ...view, ...resultFields(decision), voted: record.voted })
   }
   for (const name of group.missing)

@@ -8,6 +8,7 @@ import { readSettings } from '../../enrolment/settings.ts'
 import { publishCommand } from '../advice.ts'
 import { yesAdvice } from '../confirm.ts'
 import type { CommandContext } from '../context.ts'
+import { atTerminal, inPipe, type OutputPassage } from '../layout/layout.ts'
 import { listInUse, type VoterListOption } from '../voters.ts'
 import { wordingOf } from '../wording.ts'
 
@@ -16,8 +17,9 @@ export async function runExport(
   context: CommandContext,
 ): Promise<void> {
   const entries = await exportEvidence(await readSettings(config), out)
+  const { count, stress } = wordingOf(context)
   context.say(
-    `${out} has ${entries} entries. ${wordingOf(context).stress('Confidential')}: it says who has enrolled. ` +
+    `${out} has ${count(entries, 'entry', 'entries')}. ${stress('Confidential')}: it says who has enrolled. ` +
       'Send it to the other registrars, encrypted.',
   )
   context.end({ ok: true, entries, out })
@@ -35,10 +37,13 @@ export async function runRoll(
   context.say(
     `${enrolled} of ${eligible} voters have enrolled for "${electionName}". ` +
       `Enrolment servers: ${listText(registrars)}.`,
-    ...(byLetter === 0 ? [] : [`${byLetter} others have a letter.`]),
+    ...(byLetter === 0
+      ? []
+      : [`${wordingOf(context).count(byLetter, 'other has', 'others have')} a letter.`]),
     ...faults.map((fault) => `! ${faultText(fault)}`),
     ...rollsText(made, context),
     ...(missing === undefined ? [] : missingText(missing, made, context)),
+    atTerminal(...publishingText(made, context)),
   )
   context.end({ ok: true, ...made })
 }
@@ -47,14 +52,20 @@ function missingText(
   missing: string,
   { election, isExchange }: MadeRolls,
   context: CommandContext,
-): readonly string[] {
+): readonly OutputPassage[] {
   const letters = isExchange
     ? shell`psephos credentials tickets show.json --voters ${missing} --out LETTERS`
     : shell`psephos credentials generate --voters ${missing} --election ${election} --out LETTERS`
+  const file = `  ${missing}  ${wordingOf(context).stress('confidential')}: who is on no roll. `
   return [
-    `  ${missing}  ${wordingOf(context).stress('confidential')}: who is on no roll. ` +
-      'To send them letters, do this before you publish, and repeat the command with --letters LETTERS:',
-    `    ${letters}`,
+    inPipe(
+      `${file}To send them letters, do this before you publish, and repeat the command with --letters LETTERS:`,
+      `    ${letters}`,
+    ),
+    atTerminal(
+      `${file}If they get letters, make those from this file before you publish ` +
+        `(credentials ${isExchange ? 'tickets' : 'generate'}), and repeat this command with --letters.`,
+    ),
   ]
 }
 
@@ -64,18 +75,32 @@ function faultText({ desk: registrar, detail, people }: MergeWarning): string {
   return `${prefix}${detail}${who}`
 }
 
-function rollsText({ rolls, empty, isExchange }: MadeRolls, context: CommandContext): readonly string[] {
+function rollsText(
+  { rolls, empty, isExchange }: MadeRolls,
+  context: CommandContext,
+): readonly OutputPassage[] {
+  const { count, stress } = wordingOf(context)
   return [
     ...(isExchange ? [] : ['There is no exchange, so whoever has the register can see who voted.']),
     ...rolls.flatMap(({ election, voters, roll, register, isReserve }) => {
       const condition = isReserve ? 'only if the first exchange is abandoned, ' : ''
+      const file = `  ${roll}  public: ${count(voters, 'voter')}; publish it ${condition}`
       return [
-        `  ${roll}  public: ${voters} voters; publish it ${condition}with`,
-        `    ${publishCommand(election, roll, context.given)}`,
-        `  ${register}  ${wordingOf(context).stress('confidential')}: who has which entry of the roll; psephos roll strike needs it`,
+        inPipe(`${file}with`, `    ${publishCommand(election, roll, context.given)}`),
+        atTerminal(`${file}for ${election}`),
+        `  ${register}  ${stress('confidential')}: who has which entry of the roll; psephos roll strike needs it`,
       ]
     }),
     ...empty.map((uuid) => `  Nobody has a ticket for exchange ${uuid}, so it is not held.`),
+  ]
+}
+
+function publishingText({ rolls }: MadeRolls, { given }: CommandContext): readonly string[] {
+  const [first, ...others] = rolls.filter(({ isReserve }) => !isReserve)
+  if (first === undefined) return []
+  return [
+    others.length === 0 ? 'Publish the roll:' : 'Publish each roll like this one:',
+    `  ${publishCommand(first.election, first.roll, given)}`,
   ]
 }
 

@@ -188,13 +188,18 @@ export async function runGenesisJoin(
     '',
     indent(idText(networkId)),
     '',
+    ...(newcomer
+      ? [atTerminal(`Send ${home}/card.json to one of the validators, who proposes it to the others.`)]
+      : []),
     `Compare this id with ${partners} by telephone. ` +
       'If theirs differs, they have another file. If it is the same:',
     shell`  psephos start --home ${home}`,
     ...(newcomer
       ? [
-          `and send ${home}/card.json to one of them, who proposes it to the others:`,
-          '  psephos governance propose join card.json --home DIR',
+          inPipe(
+            `and send ${home}/card.json to one of them, who proposes it to the others:`,
+            '  psephos governance propose join card.json --home DIR',
+          ),
           'Leave the node running: it becomes a validator by itself once they have approved.',
         ]
       : []),

@@ -27,12 +27,12 @@ The election must have its key and its roll (phase frozen or open). Anybody who 
     )
     .runs(async () => (await import('./prepare.ts')).runLoadPrepare)
 
-  withSchedule(load.command('run').description('cast prepared ballots at a fixed rate: EVERY BALLOT COUNTS'))
+  withSchedule(load.command('run').description('cast prepared ballots at a fixed rate: every ballot counts'))
     .explain(RUN_HELP)
     .runs(async () => (await import('./load.ts')).runLoadRun)
 
   withSchedule(
-    load.command('crowd').description('let separate voters cast prepared ballots: EVERY BALLOT COUNTS'),
+    load.command('crowd').description('let separate voters cast prepared ballots: every ballot counts'),
   )
     .requiredOption('--pages <addresses>', "the addresses of the voters' page, with commas between them")
     .explain(CROWD_HELP)
@@ -61,7 +61,7 @@ function withSchedule(command: Command): Command {
 }
 
 const LOAD_HELP = `
-A load is a rehearsal, for a test network. The ballots are real: in any network EVERY ONE OF THEM COUNTS. Each is
+A load is a rehearsal, for a test network. The ballots are real: in any network every one of them counts. Each is
 a first ballot, so from protocol version 5 on it is refused if its voter has voted.
 
 Examples:

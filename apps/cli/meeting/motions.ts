@@ -33,6 +33,7 @@ import {
   planMotion,
   planWording,
   requestsFor,
+  requireMotionAllowed,
   signMotion,
   signWording,
 } from '../../office/plans/meeting/acts.ts'
@@ -129,13 +130,10 @@ function commandOf(
         const roll = rolls && motionRoll(rolls, read.roster.record, motion.number)
         return planMotion(read, motionOnFloor(read, motion.number), act, reason, roll)
       }
+      const shown = planIn(meeting)
+      requireMotionAllowed(shown)
       const lines = [...wordingLines(motion.record), ...standingLines(motion, wordingOf(context, 'stderr'))]
-      const approved = await requireApproval(
-        context,
-        planIn(meeting),
-        lines,
-        `${VERBS[act]} motion ${motion.number}?`,
-      )
+      const approved = await requireApproval(context, shown, lines, `${VERBS[act]} motion ${motion.number}?`)
       // The question may have stayed on the screen for a long time.
       const plan = planIn(await followMeeting(client, id, meeting))
       const status = await signMotion(requireUnchanged(approved, plan), session)

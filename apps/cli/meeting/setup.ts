@@ -3,7 +3,7 @@
 import { join } from 'node:path'
 import { followMeeting } from '../../../client/index.ts'
 import { ok, optionArgs, shell } from '../../../core/base/index.ts'
-import { provisionsOf, seriesIdIn } from '../../../core/ledger/index.ts'
+import { type ElectionRecord, isRoster, provisionsOf, seriesIdIn } from '../../../core/ledger/index.ts'
 import { replaceFile } from '../../office/files/read-write.ts'
 import type { ConnectionOptions } from '../../office/network/connection.ts'
 import { planMeeting } from '../../office/plans/meeting/drafts.ts'
@@ -13,6 +13,7 @@ import { type OfficeKeyOptions, withNetwork } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { publishFile } from '../election/publish.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
+import { wordingOf } from '../wording.ts'
 
 export async function runDraft(
   file: string,
@@ -29,15 +30,28 @@ export async function runDraft(
   const more = optionArgs('--spares', spares)
   const { folder } = await codesFolder(uuid)
   const roll = `${folder}/roll.json`
+  const generate = shell`  psephos credentials generate --voters members.csv --election ${uuid} --out ${folder} ${more}`
+  const hall = `The screen for the hall is results.html#${id}/hall`
   context.say(
-    `Meeting ${id} is drafted. Before it begins:`,
-    shell`  psephos credentials generate --voters members.csv --election ${uuid} --out ${folder} ${more}`,
-    inPipe(shell`  psephos roll publish ${uuid} ${roll} --key REGISTRAR.key ${context.given.network}`),
-    atTerminal('Once the roll of these codes is accepted:'),
-    shell`  psephos meeting prepare ${id} ${folder} ${context.given.network}`,
-    `The screen for the hall is results.html#${id}/hall`,
+    inPipe(
+      `Meeting ${id} is drafted. Before it begins:`,
+      generate,
+      shell`  psephos roll publish ${uuid} ${roll} --key REGISTRAR.key ${context.given.network}`,
+      shell`  psephos meeting prepare ${id} ${folder} ${context.given.network}`,
+      hall,
+    ),
+    atTerminal(`Meeting ${id} is drafted.`, hall, "First make the members' codes:", generate),
   )
   context.end({ ok: true, meeting: id, roster: uuid })
+}
+
+/** Tells a person what follows the accepted roll of a meeting's members. Says nothing about other rolls. */
+export function sayMeetingStep(record: ElectionRecord, context: CommandContext): void {
+  const id = seriesIdIn(record.draft.uuid)
+  if (id === undefined || !isRoster(record)) return
+
+  const prepare = shell`psephos meeting prepare ${id} FOLDER ${context.given.network}`
+  context.say(atTerminal('The maker of the codes now prepares the motions:', `  ${prepare}`))
 }
 
 export async function runPrepare(
@@ -51,6 +65,12 @@ export async function runPrepare(
   acceptedRoll(record)
   const file = join(directory, MOTIONS_FILE)
   await replaceFile(file, await motionsText(record, directory), 0o600)
-  context.say(`${file} is ready for ${meeting.uuids.length} motions. Give it to the other registrars.`)
+  context.say(
+    `${file} is ready for ${wordingOf(context).count(meeting.uuids.length, 'motion')}. Give it to the other registrars.`,
+    atTerminal(
+      'The chair then words the first motion:',
+      shell`  psephos meeting word ${id} QUESTION --majority RULE --key CHAIR.key ${context.given.network}`,
+    ),
+  )
   context.end({ ok: true, meeting: id, file })
 }

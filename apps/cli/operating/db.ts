@@ -23,9 +23,7 @@ export interface DbOptions {
 
 /** Checks the whole home. If it is damaged, lists the faults and fails with an error that names `repair`. */
 export async function runDbCheck({ home }: DbOptions, context: CommandContext): Promise<void> {
-  const checked = await checkHome(home, { onHeight: heightsTo(context) })
-    .catch(throwNodeError)
-    .catch(explainInUse(home, context))
+  const checked = await checkHome(home, { onHeight: heightsTo(context) }).catch(throwNodeError)
   const { chain } = checked
   await chain.close()
   const others = [...checked.findings.faults.map(({ what }) => what), ...guardFaults(checked)]
@@ -60,15 +58,6 @@ function guardFaults({ findings, members }: CheckedHome): readonly string[] {
   return isShort ? [`blocks ${database.height + 1} to ${final} are missing`] : []
 }
 
-/** Returns a handler of errors that tells a person to stop the node, if its database is locked. */
-export function explainInUse(home: string, { isJson }: CommandContext): (error: Error) => never {
-  return (error) => {
-    if (!isJson && error.message.includes('in use by another process'))
-      error.message = `${home} is in use by another process; stop its node first`
-    throw error
-  }
-}
-
 export function heightsTo(context: CommandContext): (height: number, total: number) => void {
   const tell = slowProgress(context)
   return (height, total) => tell(() => `checked ${height} of ${total} blocks`)
@@ -83,9 +72,7 @@ const KIND_NAMES: Readonly<Record<keyof DatabaseFigures['kinds'], string>> = {
 }
 
 export async function runDbStat(options: DbOptions, context: CommandContext): Promise<void> {
-  const figures = await databaseFigures(await readHome(options.home)).catch(
-    explainInUse(options.home, context),
-  )
+  const figures = await databaseFigures(await readHome(options.home))
   const { bytes, kinds, height, elections, ballots, growth } = figures
   const rows: (readonly [string, string])[] = [
     ['height', String(height)],
@@ -105,7 +92,7 @@ export async function runDbStat(options: DbOptions, context: CommandContext): Pr
 export async function runDbCompact(options: DbOptions, context: CommandContext): Promise<void> {
   const home = await readHome(options.home)
   context.progress('compacting: some seconds a gigabyte')
-  const { before, after } = await compactDatabase(home).catch(explainInUse(options.home, context))
+  const { before, after } = await compactDatabase(home)
   const freed = Math.max(0, before - after)
   context.say(`${megabytes(freed)} are free again: ${megabytes(before)} before, ${megabytes(after)} now.`)
   context.end({ ok: true, before, after, freed })

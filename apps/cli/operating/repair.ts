@@ -30,7 +30,7 @@ import { yesAdvice } from '../confirm.ts'
 import type { CommandContext, PromptOptions } from '../context.ts'
 import { sayAdvice } from '../say-advice.ts'
 import { isPassphraseLacking, OLD_PASSPHRASE, withHomePassphrase } from '../setup/stored-passphrase.ts'
-import { explainInUse, heightsTo } from './db.ts'
+import { heightsTo } from './db.ts'
 
 interface Options extends RepairChoices, PromptOptions {
   readonly home: string
@@ -75,7 +75,7 @@ export async function runRepair(options: Options, context: CommandContext): Prom
     await first.close()
     await offerBlocks(home, backup, context)
     return openRepair(look)
-  }).catch(explainInUse(home, context))
+  })
   await offer(repair, home, context).finally(repair.close)
   if (lacksPassphrase) context.warn(OLD_PASSPHRASE)
 }

@@ -2,7 +2,7 @@
  * `psephos start --home DIR`: runs a daemon until it receives SIGINT or SIGTERM. With `--observe`, the daemon
  * does not vote on blocks.
  */
-import { shell, toHex } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/index.ts'
 import { type Home, inForce, openHome, type PassphraseProvider, stayOwner } from '../../../node/home/index.ts'
 import { startDaemon } from '../../../node/index.ts'
 import {
@@ -49,13 +49,7 @@ export async function runStart(options: StartCommandOptions, context: CommandCon
   const prepared = await prepareDaemon(options, context, options.observe === true ? open : undefined)
   const starting = startDaemon({ ...prepared, peers: options.peer ?? [] })
   context.onHangUp?.(() => void starting.then((running) => running.reload()).catch(() => undefined))
-  const daemon = await starting.catch((error: Error) => {
-    if (!context.isJson && error.message.includes('in use by another process'))
-      error.message =
-        `${options.home} is in use by another process. To see whether its node runs already: ` +
-        shell`psephos status --home ${options.home}`
-    throw error
-  })
+  const daemon = await starting
   collectWithoutHelpers()
   delayJit('daemon')
   scheduleEndOfJitDelay(daemon)

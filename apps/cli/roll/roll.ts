@@ -30,6 +30,7 @@ import { confirmWarnings, warnOfProblems } from '../confirm.ts'
 import { type OfficeKeyOptions, withNetwork, withOffice } from '../connect.ts'
 import type { CommandContext } from '../context.ts'
 import { atTerminal, inPipe } from '../layout/layout.ts'
+import { sayMeetingStep } from '../meeting/setup.ts'
 import { reportPapers } from '../series/registrar.ts'
 import { confirmAllotment, listInUse, type VoterListOption } from '../voters.ts'
 import { FOR_PERSON, FOR_SCRIPTS, type Wording, wordingOf } from '../wording.ts'
@@ -203,6 +204,7 @@ function report(
     inPipe(...sparesText(roll), ...comparedText({ compared, isExchanged }, list, FOR_SCRIPTS)),
     ...(signed.awaitsReturnKey ? returnKeyAdvice(context) : []),
   )
+  if (accepted) sayMeetingStep(record, context)
   context.end({ ok: true, election, voters, hash, ...signed, weights, compared, isExchanged })
 }
 

@@ -67,7 +67,7 @@ export async function runStrike(
       ...plan.records.map(({ draft }, i) => {
         const { credentials, tickets } = plan.content[i]!
         const { size } = new Set([...credentials, ...tickets].map(({ voter }) => voter))
-        const who = wordingOf(context).isForPerson ? count(size, 'voter') : `${size} voters`
+        const who = wordingOf(context).count(size, 'voter')
         return `${who} in ${file} will be struck off the election "${oneLine(draft.name)}".`
       }),
       ...namesText(voters, wordingOf(context)),
@@ -261,11 +261,14 @@ export function reportElection({ lists, record }: StrikeOutcome, context: Comman
         ]),
     ...(absent === 0
       ? []
-      : [`${absent} have never handed in a credential, so they could not vote electronically.`]),
+      : [
+          `${wordingOf(context).count(absent, 'has', 'have')} never handed in a credential, so they could not vote electronically.`,
+        ]),
     ...(undecided === 0
       ? []
       : [
-          `${undecided} more are not struck off until ${registrarThreshold} registrars have named them: ` +
+          `${wordingOf(context).count(undecided, 'more is', 'more are')} not struck off ` +
+            `until ${registrarThreshold} registrars have named them: ` +
             'each registrar runs this command, with a list that they have checked.',
         ]),
   )

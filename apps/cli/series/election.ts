@@ -6,6 +6,7 @@ import { table } from '../../office/format/text.ts'
 import type { PlannedPapers } from '../../office/reading/drafts/papers-file.ts'
 import { codesFolder } from '../../office/register/codes/codes-folder.ts'
 import type { CommandContext } from '../context.ts'
+import { atTerminal, inPipe } from '../layout/layout.ts'
 import { printerAdvice } from '../roll/return-key.ts'
 
 export async function reportDraftedPapers(
@@ -15,6 +16,8 @@ export async function reportDraftedPapers(
 ): Promise<void> {
   const { opensAt, closesAt } = drafts[0]!
   const { folder } = await codesFolder(id)
+  const save = shell`psephos election show ${id} --json ${context.given.network} > papers.json`
+  const generate = shell`psephos credentials generate --voters ${voters} --election ${id} --draft papers.json --out ${folder}`
   context.say(
     `The ballot papers ${id} are drafted.`,
     `They open on ${localTime(opensAt)} and close on ${localTime(closesAt)}.`,
@@ -22,9 +25,8 @@ export async function reportDraftedPapers(
     table([['uuid', 'ballot paper'], ...drafts.map(({ uuid, name }) => [uuid, name])]),
     '',
     'Their trustees make the keys by themselves. Before they open, a registrar makes the codes:',
-    shell`  psephos election show ${id} --json ${context.given.network} > papers.json`,
-    shell`  psephos credentials generate --voters ${voters} --election ${id} ` +
-      shell`--draft papers.json --out ${folder}`,
+    inPipe(`  ${save}`, `  ${generate}`),
+    atTerminal(`  ${save} && ${generate}`),
     ...printerAdvice(drafts[0]!, context),
   )
   const papers = drafts.map(({ uuid, name }) => ({ election: uuid, name }))

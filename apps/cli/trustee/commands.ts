@@ -114,7 +114,7 @@ function defineRestore(trustee: Command): void {
     .option('--old-is-stopped', 'the trustee no longer runs anywhere else, and never will')
     .protection()
     .explain(`
-STOP THE OLD MACHINE'S TRUSTEE FOR GOOD FIRST. Two machines with one seed contradict each other, which can
+First stop the old machine's trustee for good. Two machines with one seed contradict each other, which can
 spoil an election. If a validator stays on the old machine, delete keys/trustee.seed from its home and
 restart it.
 
@@ -176,7 +176,7 @@ With --before, stop the node or trustee first. The command shows what is lost an
 backup, replaces the stored key, and leaves a record in trustee/forgotten/. If it is interrupted, repeat it.
 It refuses a month that is not over, and a month whose key an election still needs.
 
-AFTERWARDS, DESTROY ALL OLDER BACKUPS, also those of psephos backup: they still have the old keys. If three of
+Afterwards, destroy all older backups, also those of psephos backup: they still have the old keys. If three of
 four trustees decrypt, no ballot can be opened once two have done all this. Results, receipts and audits need
 no key. psephos never forgets by itself.`)
     .examples(

@@ -76,6 +76,7 @@ If your letter is for several ballot papers or a meeting, give the id in its lin
 your papers or motions with their ids. At a terminal, it leads you through the open ones, and writes
 one receipt file. --answers and --challenge need the id of one.`)
     .examples(
+      'psephos vote UUID --credential voter.txt --home ./town/node-1',
       "psephos vote UUID --credential voter.txt --answers '[[1,0]]' " +
         '--receipt receipt.json --home ./town/node-1',
       "psephos vote UUID --credential voter.txt --answers '[[0,1,0],[2,1,0]]' --home ./town/node-1",

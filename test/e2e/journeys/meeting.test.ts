@@ -10,11 +10,10 @@ describe('a meeting', () => {
     await chair.runs('psephos meeting draft meeting.yaml --key administrator.key --home DIR', AGREE)
     chair.uses({ ID: await chair.sees(DRAFTED), UUID: await chair.sees(/--election (\w+)/) })
     chair.uses({ 'REGISTRAR.key': 'registrar-1.key' })
-    const prepare = chair.terminal.advice('psephos meeting prepare')
     const made = await colleague.runs(chair.terminal.advice('psephos credentials generate'))
     const [publish = ''] = /psephos roll publish .*/.exec(made) ?? []
-    await colleague.runs(publish)
-    await chair.runs(prepare)
+    const [prepare = ''] = /psephos meeting prepare .*/.exec(await colleague.runs(publish)) ?? []
+    await chair.runs(prepare.replace('FOLDER', './letters'))
     await town.reaches('frozen')
 
     const signs = (words: string, clerk: Clerk = chair) =>

@@ -1,5 +1,7 @@
 /** What clients learn about voters who were struck off by their tickets, and what they check themselves. */
+
 import { strict as assert } from 'node:assert'
+import { FOR_SCRIPTS } from '../../../apps/office/format/wording.ts'
 import { paperText } from '../../../apps/office/output/text/paper-text.ts'
 import { asResult, type Client, waitingText } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
@@ -60,7 +62,7 @@ describe('an election that waits for tickets', () => {
     openElection(chain)
     const told = (): readonly (string | undefined)[] => {
       const [record, ceremony] = [recordOf(chain, ELECTION), electionCeremony(chain.state, ELECTION)!]
-      return [paperText(record), waitingText({ record, ceremony })]
+      return [paperText(record, FOR_SCRIPTS), waitingText({ record, ceremony })]
     }
     nameTickets(chain, [0, 3])
     extend(chain, [aTicketStrike(chain, 'registrar 1', [1])])

@@ -220,13 +220,13 @@ export function electionText(
     [
       'roll',
       roll
-        ? `${roll.voters} voters, total weight ${votesText(roll.totalWeight, statedScale(record))}`
+        ? `${wording.count(roll.voters, 'voter')}, total weight ${votesText(roll.totalWeight, statedScale(record))}`
         : isDraft(record)
           ? pendingRolls(record)
           : 'none was accepted',
     ],
     ['ballots', turnout(record, decision, wording)],
-    ['paper', paperText(record, time)],
+    ['paper', paperText(record, wording, time)],
     ['result', finalityLines(decision, ENGLISH_VERDICTS).join(' ') || undefined],
     ['certified', `at height ${height}, ${localTime(time)}`],
   ]

@@ -214,7 +214,7 @@ function electorateText({ read, result }: CountedMember, wording: Wording): stri
     resultText(decide(recordFigures(record)), wording),
     ballotsText(record, wording),
     ...changedLines(record, read.time),
-    paperText(record, read.time) ?? '',
+    paperText(record, wording, read.time) ?? '',
   ]
     .join('\n')
     .trimEnd()

@@ -2,6 +2,7 @@
  * Describes an election's voting on paper, as text and as JSON: the voters struck off, and the totals of the
  * paper ballots.
  */
+
 import type { CertifiedGenesis } from '../../../../client/index.ts'
 import { isNumbers } from '../../../../core/election/index.ts'
 import {
@@ -20,6 +21,7 @@ import {
   votersOnPaper,
 } from '../../../../core/ledger/index.ts'
 import { toIntegers } from '../../format/text.ts'
+import type { Wording } from '../../format/wording.ts'
 import { namesOf } from '../../network/party-names.ts'
 import { takesPaperRankings } from '../../reading/ballots/paper-figures.ts'
 import { statedTotals, type TotalsOutcome, totalsOutcome } from '../../reading/chain/totals-status.ts'
@@ -96,7 +98,7 @@ export function votersAre(voters: number): string {
 }
 
 /** Describes the votes on paper, if there are any. Requests that have expired by `time` are left out. */
-export function paperText(record: ElectionRecord, time = 0): string | undefined {
+export function paperText(record: ElectionRecord, wording: Wording, time = 0): string | undefined {
   const { paper, draft } = record
   if (!usesPaper(record, time) && provisionsOf(record).paper !== true) return undefined
   const { struck = 0 } = paper ?? {}
@@ -113,7 +115,7 @@ export function paperText(record: ElectionRecord, time = 0): string | undefined 
   const said = struckOff + ticketsText(record) + waiting
   const takesTotals =
     isSorted(record) || isVoided(record) || (applies('requests', record) && awaitsCount(record))
-  return takesTotals ? `${said} ${countText(record, time)}` : said
+  return takesTotals ? `${said} ${countText(record, wording, time)}` : said
 }
 
 /**
@@ -129,7 +131,7 @@ function ticketsText(record: ElectionRecord): string {
   ].join('')
 }
 
-function countText(record: ElectionRecord, time: number): string {
+function countText(record: ElectionRecord, wording: Wording, time: number): string {
   const totals = agreedTotals(record)
   const fates = statedTotals(record, time).map((stated) => totalsOutcome(record, stated))
   const count = (wanted: TotalsOutcome): number => fates.filter((fate) => fate === wanted).length
@@ -142,7 +144,7 @@ function countText(record: ElectionRecord, time: number): string {
         ? ''
         : ` The totals of ${count('over-roll')} exceed the roll, and cannot count.`
     return (
-      `${fates.length} registrars have stated totals of the paper ballots. ` +
+      `${wording.count(fates.length, 'registrar has', 'registrars have')} stated totals of the paper ballots. ` +
       `Totals are valid once ${registrarThreshold} registrars state the same ones${alone}.${excess}`
     )
   }
@@ -152,13 +154,12 @@ function countText(record: ElectionRecord, time: number): string {
       ? 'Ask the registrars why.'
       : 'The cause can be a mistake of the registrars, or a voter who handed in a false credential at the exchange.'
   const gap = `${Math.abs(difference)} ${difference > 0 ? 'more' : 'fewer'}`
-  const counted =
-    difference === 0
-      ? `${totals.ballots} paper ballots were counted: as many as voters struck off.`
-      : `${totals.ballots} paper ballots were counted: ${gap} than voters struck off. ${causes}`
+  const comparison =
+    difference === 0 ? 'as many as voters struck off.' : `${gap} than voters struck off. ${causes}`
+  const counted = `${wording.count(totals.ballots, 'paper ballot was', 'paper ballots were')} counted: ${comparison}`
   return count('challenging') === 0
     ? counted
-    : `${counted} ${count('challenging')} registrars state other totals, ` +
+    : `${counted} ${wording.count(count('challenging'), 'registrar states', 'registrars state')} other totals, ` +
         `which count only if ${registrarThreshold} agree on them.`
 }
 

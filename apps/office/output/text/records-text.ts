@@ -19,6 +19,7 @@ import { type ElectionRecord, isRoster, statusOf } from '../../../../core/ledger
 import { ENGLISH_CHANGES, ENGLISH_VERDICTS } from '../../format/english.ts'
 import { clockTime, localTime, machineTimeZone } from '../../format/local-time.ts'
 import { oneLine, pairs } from '../../format/text.ts'
+import { FOR_SCRIPTS, type Wording } from '../../format/wording.ts'
 import { custodyText } from '../../plans/drafts/custody.ts'
 import { statusText } from '../../reading/chain/request-status.ts'
 import { changedFields, changedLines } from './course.ts'
@@ -76,7 +77,11 @@ function standstillFields({ changes }: ElectionRecord): object {
   }
 }
 
-export function recordsText({ read, genesis, acts, blocks, days }: ElectionRecords, network: string): string {
+export function recordsText(
+  { read, genesis, acts, blocks, days }: ElectionRecords,
+  network: string,
+  wording: Wording = FOR_SCRIPTS,
+): string {
   const { record, height, time } = read
   const times = new Map(blocks.map((block) => [block.height, clockTime(block.time)]))
   const lines = condenseActs(acts).flatMap((act) => {
@@ -84,7 +89,7 @@ export function recordsText({ read, genesis, acts, blocks, days }: ElectionRecor
     const line = `${times.get(act.height) ?? ''}  ${blockText(act)}  ${actText(act)}`
     return transaction === undefined ? [line] : [line, `${' '.repeat(21)}transaction ${transaction}`]
   })
-  const paper = record.paper && paperText(record, time)
+  const paper = record.paper && paperText(record, wording, time)
   const people = new Map(acts.flatMap(({ by }) => (by ? [[by.publicKey, `${by.name} (${by.office})`]] : [])))
   return [
     `${oneLine(record.draft.name)} (${record.draft.uuid}): ${isRoster(record) ? 'roster' : statusText(record)}`,

@@ -9,7 +9,7 @@ import {
   type MeetingMotion,
   type MeetingProceedings,
 } from '../../../../client/index.ts'
-import { equalBytes } from '../../../../core/base/index.ts'
+import { assert, equalBytes } from '../../../../core/base/index.ts'
 import {
   administratorOf,
   type ChangeRequest,
@@ -127,12 +127,45 @@ export function planMotion(
   }
 }
 
+/** Fails if a motion cannot take the planned act. A front end calls it before it asks. */
+export function requireMotionAllowed({ act, meeting, motion, roll }: MotionPlan): void {
+  const { record, number } = motion
+  if (act === 'close' || act === 'cancel') {
+    requireChangeAllowed(record, act, meeting.roster.time)
+    return
+  }
+  if (act === 'open' && motion.stage === 'open') return
+
+  const onFloor = act === 'open' ? motionOnFloor(meeting).number : number
+  if (onFloor !== number)
+    throw new OfficeError(
+      'motion-moved-on',
+      `motion ${onFloor} is still on the floor; close or cancel it first`,
+    )
+  requireSitting(meeting)
+  const unusual = unusualTerms(meeting.roster.record, motion).join(', and ')
+  if (unusual !== '')
+    throw new OfficeError('motion-unusual', `motion ${number} has ${unusual}; ask the chair to reword it`)
+  if (roll === undefined) throw new OfficeError('motions-unfit', `signing a motion needs ${MOTIONS_FILE}`)
+  if (record.roll !== undefined && rollStatusOf(record, roll)?.accepted !== true)
+    throw new OfficeError(
+      'motion-outdated',
+      `motion ${number} does not have the codes that are valid now; cancel it and word it again`,
+    )
+}
+
+function requireChangeAllowed(record: ElectionRecord, kind: MotionChange, time: number): void {
+  const fault = faultOfChange(record, { kind }, time)
+  if (fault !== undefined) throw new OfficeError('change-invalid', fault)
+}
+
 /** Signs an act. Returns the status of a closing or a cancellation. */
 export async function signMotion(
   plan: ApprovedPlan<MotionPlan>,
   session: SigningSession,
 ): Promise<ChangeStatus | undefined> {
   const { act, motion } = plan
+  requireMotionAllowed(plan)
   if (act === 'close' || act === 'cancel') return requestOnMotion(plan, session, motion.record, act)
   await (act === 'sign' ? signMotionRoll : startMotion)(plan, session)
   return undefined
@@ -143,22 +176,13 @@ export async function signMotion(
  * computes this roll itself, so signatures add up only under the right one.
  */
 async function signMotionRoll(
-  { meeting, motion, roll }: MotionPlan,
+  { motion: { record }, roll }: MotionPlan,
   session: SigningSession,
 ): Promise<ElectionRecord> {
-  const { record, number } = motion
+  assert(roll !== undefined, 'an allowed signature has its roll')
+  if (record.roll !== undefined) return record
+
   const { uuid } = record.draft
-  requireSitting(meeting)
-  const unusual = unusualTerms(meeting.roster.record, motion).join(', and ')
-  if (unusual !== '')
-    throw new OfficeError('motion-unusual', `motion ${number} has ${unusual}; ask the chair to reword it`)
-  if (roll === undefined) throw new OfficeError('motions-unfit', `signing a motion needs ${MOTIONS_FILE}`)
-  if (rollStatusOf(record, roll)?.accepted === true) return record
-  if (record.roll !== undefined)
-    throw new OfficeError(
-      'motion-outdated',
-      `motion ${number} does not have the codes that are valid now; cancel it and word it again`,
-    )
   return despiteCopies(session, uuid, async () => {
     const now = (await session.client.election(uuid)).record
     if (rollStatusOf(now, roll) === undefined) await publishRoll(session, uuid, roll)
@@ -171,20 +195,14 @@ async function signMotionRoll(
  * lacks other registrars' signatures.
  */
 async function startMotion(plan: MotionPlan, session: SigningSession): Promise<void> {
-  const { meeting, motion } = plan
-  if (motion.stage === 'open') return
-  const { number } = motionOnFloor(meeting)
-  if (number !== motion.number)
-    throw new OfficeError(
-      'motion-moved-on',
-      `motion ${number} is still on the floor; close or cancel it first`,
-    )
+  if (plan.motion.stage === 'open') return
   let record = await signMotionRoll(plan, session)
   if (record.roll === undefined) return
   if (isDraft(record)) {
     const hasKey = (one: ElectionRecord): boolean => !isDraft(one)
     record = (await session.client.waitFor(record.draft.uuid, hasKey, session.timeoutS * 1000)).record
   }
+  requireChangeAllowed(record, 'open', plan.meeting.roster.time)
   await requestOnMotion(plan, session, record, 'open')
 }
 
@@ -218,8 +236,6 @@ async function requestOnMotion(
 ): Promise<ChangeStatus> {
   const { key } = session
   const { time } = meeting.roster
-  const fault = faultOfChange(record, { kind }, time)
-  if (fault !== undefined) throw new OfficeError('change-invalid', fault)
   const { signed, unsigned } = requestsFor(record, kind, key.publicKey, time)
   const known = [...unsigned, ...signed].find((one) => one.reason === reason)
   // The expiry is a full minute, so that registrars who press at the same moment make the same request.

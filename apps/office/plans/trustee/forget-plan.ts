@@ -87,7 +87,7 @@ interface Own extends Omit<PlannedElection, 'month' | 'fate' | 'need'> {
 }
 
 const ELSEWHERE =
-  'No key of this home fits it, so DESTROY NO BACKUP: an older one may have its key. ' +
+  'No key of this home fits it, so destroy no backup: an older one may have its key. ' +
   'Restore that backup, or wait until the election has ended'
 
 /** Makes the plan. Changes nothing, and throws if the view cannot read an election. */

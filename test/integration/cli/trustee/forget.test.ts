@@ -179,7 +179,7 @@ describe('psephos trustee forget', () => {
       writeFileSync(at('A/keys/trustee.seed'), seedOnly)
       await refuses(scene, '2025-02', /^error: no-month-keys: .*restore its newest backup/)
       succeeds(await scene.run('month-keys', 'A', '--out', at('second')))
-      const error = new RegExp(`^error: key-needed: .*${draft.uuid}.*DESTROY NO BACKUP`)
+      const error = new RegExp(`^error: key-needed: .*${draft.uuid}.*destroy no backup`)
       assert.equal(statusOf(recordOn(on, draft.uuid)), 'draft')
       await refuses(scene, '2025-02', error)
       await letTrusteesWork(on, registrars)

@@ -17,11 +17,12 @@ const EXPECTED_FILES: Readonly<Record<string, string>> = {
 const NODE_FAILURES: ReadonlySet<string> = new Set(['no-peer', 'home-in-use'])
 
 /** Returns the line that follows an error, if there is one. */
-export function adviceFor({ code }: CommandFailure, command: Command): string | undefined {
+export function adviceFor({ code, detail }: CommandFailure, command: Command): string | undefined {
   const { home, peer } = command.opts()
-  const isTrusteeAlone = command.parent?.name() === 'trustee'
-  if (!NODE_FAILURES.has(code) || home === undefined || peer !== undefined || isTrusteeAlone)
-    return EXPECTED_FILES[code]
+  const isAboutOwnNode = NODE_FAILURES.has(code) && home !== undefined && peer === undefined
+  // A trustee can run without a node.
+  if (!isAboutOwnNode || command.parent?.name() === 'trustee') return EXPECTED_FILES[code]
+  if (/psephos (start|status)\b/.test(detail)) return undefined
 
   const homeArgs = command.getOptionValueSource('home') === 'env' ? [] : ['--home', home]
   return shell`To see whether your node runs: psephos status ${homeArgs}`

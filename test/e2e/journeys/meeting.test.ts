@@ -12,8 +12,8 @@ describe('a meeting', () => {
     chair.uses({ 'REGISTRAR.key': 'registrar-1.key' })
     const made = await colleague.runs(chair.terminal.advice('psephos credentials generate'))
     const [publish = ''] = /psephos roll publish .*/.exec(made) ?? []
-    const [prepare = ''] = /psephos meeting prepare .*/.exec(await colleague.runs(publish)) ?? []
-    await chair.runs(prepare.replace('FOLDER', './letters'))
+    await colleague.runs(publish)
+    await chair.runs('psephos meeting prepare ID ./letters --home DIR')
     await town.reaches('frozen')
 
     const signs = (words: string, clerk: Clerk = chair) =>

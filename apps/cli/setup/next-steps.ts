@@ -53,13 +53,13 @@ export function runningLines(plan: SetupPlan): readonly string[] {
 }
 
 /** Gives the addresses at which people watch the network and the node. */
-export function watchingLines(plan: SetupPlan): readonly string[] {
-  const { pages, httpListen } = plan.settings
+export function watchingLines({ settings, choices }: SetupPlan): readonly string[] {
+  const { pages, httpListen } = settings
   const dashboard =
     httpListen === undefined
-      ? ['To get a dashboard for your browser:', `${command('setup', plan)} --http-listen 127.0.0.1:9700`]
-      : [`Your dashboard: http://${httpListen.replace(/^(?:0\.0\.0\.0|\[::\]):/, 'localhost:')}/`]
-  return [...keepersLines(pages?.address ?? plan.choices.address), ...dashboard]
+      ? 'For a dashboard, repeat this command with --http-listen 127.0.0.1:9700.'
+      : `Your dashboard: http://${httpListen.replace(/^(?:0\.0\.0\.0|\[::\]):/, 'localhost:')}/`
+  return [...keepersLines(pages?.address ?? choices.address), dashboard]
 }
 
 export function cardsStep(plan: SetupPlan): NextStep {

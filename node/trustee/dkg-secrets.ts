@@ -66,7 +66,7 @@ export function dealingKeyContext(networkId: Uint8Array, election: ElectionWithC
 /** Whether the trustee with this `index` has a certificate, commitment or key in the current attempt. */
 export function hasPublished({ ceremony }: ElectionWithCeremony, index: number): boolean {
   const single = ceremony.mandatory[index]
-  const member = ceremony.members.find((one) => one.index === index)
+  const member = ceremony.members.find((one) => one.place === index)
   return (single?.commitment ?? single?.key ?? member?.certificate) !== undefined
 }
 

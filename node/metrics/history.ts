@@ -1,9 +1,9 @@
 /**
  * Keeps a few metrics of the last hour in memory, so that the dashboard's graphs are full when it opens. The
- * counts come from the instruments of `/metrics`, so both agree. A sample reads no file and sends nothing.
+ * counts come from the instruments of `/metrics`, so both agree. A sample reads no disk and sends nothing.
  */
 import type { Registry } from 'prom-client'
-import { memoize } from '../../core/base/index.ts'
+import { memoize, present } from '../../core/base/index.ts'
 import { electionBriefs, type State } from '../../core/ledger/index.ts'
 import type { RunningNode } from '../node.ts'
 import { HISTORY_INTERVAL_MS, MAX_HISTORY_SAMPLES } from '../operator-api/limits.ts'
@@ -62,8 +62,7 @@ async function measure({ node, registry, hostRegistry }: Sources): Promise<Omit<
     isCatchingUp,
     ballots: ballotsIn(node.chain.state()),
     mempool: node.mempool.size,
-    memoryBytes: process.memoryUsage.rss(),
-    ...(diskFreeBytes !== undefined && { diskFreeBytes }),
+    ...present({ memoryBytes: readMemoryBytes(), diskFreeBytes }),
   }
 
   const [blocks, rounds, steps, traffic] = await Promise.all([
@@ -83,6 +82,15 @@ async function measure({ node, registry, hostRegistry }: Sources): Promise<Omit<
     consensusMs: Math.round(1000 * sumOf(working)),
     receivedBytes: sumOf(traffic.filter(({ labels }) => labels.protocol === 'global received')),
     sentBytes: sumOf(traffic.filter(({ labels }) => labels.protocol === 'global sent')),
+  }
+}
+
+/** Reads the resident memory. On Linux, that fails while the process has no file descriptor to spare. */
+function readMemoryBytes(): number | undefined {
+  try {
+    return process.memoryUsage.rss()
+  } catch {
+    return undefined
   }
 }
 

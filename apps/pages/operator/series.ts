@@ -3,7 +3,7 @@ import type { HistorySample } from '../../../node/operator-api/types.ts'
 
 type Samples = readonly HistorySample[]
 type Metric = Exclude<keyof HistorySample, 'isCatchingUp'>
-type Counter = Exclude<Metric, 'diskFreeBytes'>
+type Counter = Exclude<Metric, 'memoryBytes' | 'diskFreeBytes'>
 
 /** One value for each sample. It is null if the sample has none. */
 type Line = (samples: Samples) => (number | null)[]

@@ -42,6 +42,22 @@ describe('the history of a node', () => {
     assert.deepEqual(await samplesOf(history), hour)
     await network.stopAll()
   })
+
+  it('goes on without the memory while the process can open no file', async () => {
+    const [network, metrics, clock] = [aNodeNetwork(1), createMetrics(), createManualClock(0)]
+    await startMetered(network, 0, metrics)
+    const { rss } = process.memoryUsage
+    process.memoryUsage.rss = () => assert.fail('EMFILE: too many open files, uv_resident_set_memory')
+    const history = metrics.startHistory(network.running.get(0)!.node, clock)
+    process.memoryUsage.rss = rss
+
+    await turn()
+    await clock.advance(HISTORY_INTERVAL_MS)
+    const measured = (await samplesOf(history)).map(({ memoryBytes }) => memoryBytes !== undefined)
+    history.stop()
+    await network.stopAll()
+    assert.deepEqual(measured, [false, true])
+  })
 })
 
 describe('the graphs of a history', () => {

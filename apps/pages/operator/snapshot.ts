@@ -15,6 +15,9 @@ const TIMEOUT_MS = 3000
 /** How long the page keeps a sample. */
 export const HOUR_MS = 3_600_000
 
+/** The HTTP statuses with which a proxy says that the node behind it does not answer. */
+const GATEWAY_STATUSES = [502, 503, 504]
+
 /** The port has answered, but with an error. */
 export class RefusalError extends Error {}
 
@@ -38,6 +41,7 @@ async function fetchHistory(known: MetricsHistory | undefined): Promise<MetricsH
 
 async function fetchJson<T>(path: string): Promise<T> {
   const response = await fetch(path, { signal: AbortSignal.timeout(TIMEOUT_MS) })
+  if (GATEWAY_STATUSES.includes(response.status)) throw new Error('the proxy cannot reach the node')
   if (response.status === 401) throw new RefusalError('Reload this page, and give its token as the password.')
   if (!response.ok) throw new RefusalError(`Its port answers with the HTTP status ${response.status}.`)
   return response.json()

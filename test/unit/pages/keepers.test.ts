@@ -18,6 +18,7 @@ import { aMotion, anApproval } from '../../support/ledger/governance-builders.ts
 import {
   aChain,
   aChainOfVersion,
+  aFrozenElection,
   aGenesis,
   anOpenElection,
   extend,
@@ -94,6 +95,14 @@ describe('the condition of a network', () => {
       addEmptyBlocks(chain, 1, 3 * MINUTE)
       return chain
     },
+    'is about to open an election': () => {
+      const chain = aChain()
+      aFrozenElection(chain, {
+        draft: { opensAt: GENESIS_TIME + 4 * MINUTE, closesAt: GENESIS_TIME + 90 * MINUTE },
+      })
+      addEmptyBlocks(chain, 1, 3 * MINUTE)
+      return chain
+    },
     'waits for a decision to take effect': () => {
       const chain = aChainOfVersion(5)
       const motion = aMotion(chain, 'validator 1')
@@ -131,6 +140,21 @@ describe('the condition of a network', () => {
     await visit.readAt(60 * MINUTE)
     addEmptyBlocks(chain, 1, 5000)
     assert.deepEqual(await conditionsAt(visit, 60 * MINUTE), ['mistimed'])
+  })
+
+  it('is not mistimed if a slow read finds a block that was made meanwhile', async () => {
+    const chain = aQuietChain()
+    const client = await aReadingClient(chain, [() => viewOf(chain)])
+    const governance: Client['governance'] = () => {
+      addEmptyBlocks(chain, 2, 10_000)
+      return client.governance()
+    }
+    const follower = new NetworkFollower(
+      chain.genesis,
+      { ...client, governance },
+      () => chain.state.head.time,
+    )
+    assert.equal((await follower.read()).condition, 'working')
   })
 })
 

@@ -14,6 +14,7 @@ import {
   closingOf,
   type ElectionSummary,
   type Genesis,
+  isUpcoming,
   longestHeartbeatMs,
   longestRestMs,
   MIN_STANDSTILL_MS,
@@ -45,6 +46,8 @@ export interface Workload extends Pick<CertifiedGovernance, 'height' | 'governan
 export interface Sighting extends Pace {
   /** The device's time at which the page asked for the newest block. */
   readonly now: number
+  /** The device's time at which the page had that block. */
+  readonly receivedAt: number
   /** The latest time at which a rest after this block ends. Undefined if the network may not rest. */
   readonly restEnd: number | undefined
   /** How long the page has seen no newer block. */
@@ -74,18 +77,22 @@ export function latestRestEnd({ time, version }: Pace, workload: Workload): numb
   if (isGoverning || isSorting || workload.hasMeeting || workload.hasTransactions) return undefined
 
   const restMs = longestRestMs(version)
-  const closings = elections
-    .filter(({ phase }) => phase === 'open')
-    .map(closingOf)
-    .filter((closing) => closing > time)
-  const end = Math.min(time + restMs, ...closings.map((closing) => closing - restMs))
+  const turns = elections
+    .filter((election) => election.phase === 'open' || isUpcoming(election))
+    .map((election) => (opensByClock(election) ? election.opensAt : closingOf(election)))
+    .filter((turn) => turn > time)
+  const end = Math.min(time + restMs, ...turns.map((turn) => turn - restMs))
   return end > time ? end : undefined
+}
+
+function opensByClock(election: ElectionSummary): boolean {
+  return isUpcoming(election) && election.course?.awaitsOpening !== true
 }
 
 /** Returns the network's condition. */
 export function judgeCondition(sighting: Sighting): NetworkCondition {
   const { time, now, restEnd, version, parameters } = sighting
-  if (time - now > MIN_STANDSTILL_MS || sighting.hasArrivedOld) return 'mistimed'
+  if (time - sighting.receivedAt > MIN_STANDSTILL_MS || sighting.hasArrivedOld) return 'mistimed'
   if (!isOverdue(sighting, now)) return 'working'
   if (restEnd !== undefined && now <= restEnd + MIN_STANDSTILL_MS) return 'resting'
   if (sighting.watchedMs < longestHeartbeatMs(parameters, version) + parameters.roundTimeoutMs) return 'late'

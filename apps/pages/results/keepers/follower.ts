@@ -69,6 +69,7 @@ export class NetworkFollower {
     const { governance, servers } = await this.#readNewest(now)
     const offices = certifiedGenesis(this.#genesis, governance)
     const head = await this.#readHeader(offices.height, offices)
+    const receivedAt = this.#clock()
 
     const heights = Array.from({ length: Math.min(GRID_BLOCKS, head.height) }, (_, i) => head.height - i)
     const linked = linkedHeight !== undefined && linkedHeight <= head.height ? [linkedHeight] : []
@@ -84,6 +85,7 @@ export class NetworkFollower {
     const condition = judgeCondition({
       ...pace,
       now,
+      receivedAt,
       restEnd,
       watchedMs: now - newest.seenAt,
       hasArrivedOld: newest.hasArrivedOld,

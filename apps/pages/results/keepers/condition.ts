@@ -14,10 +14,12 @@ import {
   closingOf,
   type ElectionSummary,
   type Genesis,
+  isBeforeCount,
   isUpcoming,
   longestHeartbeatMs,
   longestRestMs,
   MIN_STANDSTILL_MS,
+  statusOf,
 } from '../../../../core/ledger/index.ts'
 
 /**
@@ -73,12 +75,12 @@ export function latestRestEnd({ time, version }: Pace, workload: Workload): numb
     governance.upgrade !== undefined ||
     governance.motions.some(({ approvals }) => approvals.length > 1) ||
     amendments.some(({ measure }) => measure.from > height)
-  const isSorting = elections.some(({ phase }) => phase === 'sorting')
+  const isSorting = elections.some((election) => statusOf(election) === 'sorting')
   if (isGoverning || isSorting || workload.hasMeeting || workload.hasTransactions) return undefined
 
   const restMs = longestRestMs(version)
   const turns = elections
-    .filter((election) => election.phase === 'open' || isUpcoming(election))
+    .filter(isBeforeCount)
     .map((election) => (opensByClock(election) ? election.opensAt : closingOf(election)))
     .filter((turn) => turn > time)
   const end = Math.min(time + restMs, ...turns.map((turn) => turn - restMs))

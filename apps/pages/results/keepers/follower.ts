@@ -10,7 +10,7 @@ import {
   orThrow,
   seriesAmong,
 } from '../../../../client/index.ts'
-import { companionOf, type Genesis, hasEnded } from '../../../../core/ledger/index.ts'
+import { companionOf, type Genesis, hasEnded, statusOf } from '../../../../core/ledger/index.ts'
 import { codeOf } from '../../parts/errors.ts'
 import { countSubjects, nameSigners, type SignedBlock } from './blocks.ts'
 import { isOverdue, judgeCondition, latestRestEnd, type NetworkCondition, type Pace } from './condition.ts'
@@ -159,7 +159,7 @@ export class NetworkFollower {
     blocks: readonly SignedBlock[],
   ): Promise<number | undefined> {
     const { elections } = await this.#client.currentElections()
-    const live = elections.filter((election) => !hasEnded(election) && election.phase !== 'decrypting')
+    const live = elections.filter((election) => !hasEnded(election) && statusOf(election) !== 'decrypting')
     const uuids = seriesAmong({ elections: live }).flatMap(({ members }) => members[0] ?? [])
     const reads = uuids.slice(-MAX_SERIES_READ).map((uuid) => this.#client.electionWithoutVotes(uuid))
     const series = (await Promise.all(reads)).map(({ record }) => companionOf(record).series)

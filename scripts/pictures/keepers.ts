@@ -1,6 +1,6 @@
 /** The page "Who keeps this record", top and bottom, for four institutions whose chain is built in memory. */
 import { servePages } from '../../test/browser/results/chain-site.ts'
-import { readKeepers } from '../../test/browser/results/keepers-page.ts'
+import { readKeepers } from '../../test/support/browser/keepers-page.ts'
 import { aChainKeptBy, addBallots, addEmptyBlocks, viewWithTurns } from '../../test/support/client/keepers.ts'
 import { aWebPeer } from '../../test/support/client/web-peers.ts'
 import { runScene, takeScreenshot, WINDOW } from './studio.ts'

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { isDeepStrictEqual } from 'node:util'
 import type { Page } from 'playwright-core'
-import { readKeepers } from '../browser/results/keepers-page.ts'
+import { readKeepers } from '../support/browser/keepers-page.ts'
 import { axeViolations } from '../support/browser/screen.ts'
 import { readSamples } from '../support/node/metrics.ts'
 import { until } from '../support/processes/processes.ts'

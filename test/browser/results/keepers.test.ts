@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import type { Browser, Page } from 'playwright-core'
 import { requireChromium, startChromium } from '../../support/browser/chromium.ts'
+import { readKeepers } from '../../support/browser/keepers-page.ts'
 import { assertLanguages, atHeading } from '../../support/browser/screen.ts'
 import { flipped, type PeerLies } from '../../support/client/certified-peers.ts'
 import {
@@ -15,7 +16,6 @@ import { aChain, aGenesis, type TestChain } from '../../support/ledger/ledger-bu
 import { requireBuild } from '../../support/processes/processes.ts'
 import { aBrowser } from '../vote/stage.ts'
 import { servePages } from './chain-site.ts'
-import { readKeepers } from './keepers-page.ts'
 
 const HTML = '<img src=x onerror=alert(1)>'
 

@@ -595,7 +595,8 @@ describe('a seat whose key the validators have replaced', () => {
       assert.deepEqual(await duePages(scene.browser, election), [])
       for (const page of ['election', 'release']) {
         const { text } = await scene.browser.open(`${page}?election=${election}`)
-        assert.match(text, /have removed your key/)
+        assert.match(text, /Your key as registrar no longer works/)
+        assert.equal(/have removed your key/.test(text), page === 'release')
         assert.equal(signingForm(text), undefined)
       }
     }, SECOND))

@@ -88,14 +88,10 @@ export const tasksPage: DeskPage = {
     if (meeting !== undefined && !isOwed) return meeting
     const screen = await about(request, election, (local) => screenOf(local, election))
     const taken = await takenId(request, election)
-    const { texts } = request
-    const { snapshot } = election
-    const content = taken ? errorHtml(texts, taken) : paragraph(texts.successor.removed)
-    const when = taken !== undefined || (snapshot.isRemoved === true && isRegistrar(snapshot))
     return {
       ...screen,
       body: [workReport(request, pageUrl), screen.body],
-      notices: [{ rank: 'act', when, content }],
+      notices: taken ? [{ rank: 'act', content: errorHtml(request.texts, taken) }] : [],
     }
   },
   submit: async (request, form) => {

@@ -1,6 +1,7 @@
 /** Party lists in the desk's editor, and copies of such elections, of tallied ones and of meetings. */
 import { strict as assert } from 'node:assert'
-import { rmSync } from 'node:fs'
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { trialElection } from '../../../apps/desk/pages/trial/draft.ts'
 import { TEXTS } from '../../../apps/locales/compiled/desk.ts'
 import { companionOf } from '../../../core/ledger/index.ts'
@@ -77,16 +78,27 @@ describe('the desk', () => {
       { registrars: 3 },
     ))
 
-  it('copies the settings of a meeting, but not its times', () =>
-    atADesk(async ({ browser, chain }) => {
+  it('copies the settings of a meeting and the wording of its letters, but not its times', () =>
+    atADesk(async ({ browser, chain, folder }) => {
       extend(chain, [], Date.now())
       const settings = { name: 'Assembly', motions: '7', leastVoters: '40', spares: '0', oneBallot: 'yes' }
       const typed = { ...WRITTEN, 'opens-date': dayIn(3), 'closes-date': dayIn(3), passphrase: PASSPHRASE }
       const empty = allFields((await browser.open('new-meeting')).text)
       const tasks = await browser.send('new-meeting', { ...empty, ...typed, ...settings })
       const copy = allFields((await browser.open(/new-meeting\?from=\w+/.exec(tasks.text)![0])).text)
-      assert.deepEqual(copy, { ...empty, ...settings, election: copy.election!, place: copy.place! })
+      const from = [...elections(chain.state)][0]?.draft.uuid ?? ''
+      assert.deepEqual(copy, { ...empty, ...settings, from, election: copy.election!, place: copy.place! })
+
+      const journalOf = (uuid = ''): string => join(folder, 'elections', uuid, 'journal.json')
+      const letters = { language: 'en', page: 'Old hall', contact: '', sender: 'The board' }
+      const letterTexts = { 'en plain': 'Dear member: {credential}' }
+      mkdirSync(dirname(journalOf(from)), { recursive: true })
+      writeFileSync(journalOf(from), JSON.stringify({ version: 1, letters, letterTexts }))
       await browser.send('new-meeting', { ...copy, ...typed })
-      assert.equal([...elections(chain.state)].length, 2)
+      const copied = JSON.parse(readFileSync(journalOf([...elections(chain.state)][1]?.draft.uuid), 'utf8'))
+      assert.deepEqual(
+        [copied.letters, copied.letterTexts],
+        [{ ...letters, page: '', date: '' }, letterTexts],
+      )
     }))
 })

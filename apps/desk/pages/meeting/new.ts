@@ -28,6 +28,7 @@ import { NO_DRAFT } from '../../store/draft.ts'
 import { filesForForm } from '../../store/draft-files.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { heldKey } from '../../store/keys.ts'
+import { copyLetters } from '../../store/letters.ts'
 import { organiserFile } from '../../store/profile.ts'
 import { organiserHtml, pictureIn } from '../appearance/parts.ts'
 import { plannedAppearance } from '../appearance/shown.ts'
@@ -106,6 +107,7 @@ async function copiedFields(
   const { series, rules, provisions = {} } = record ? companionOf(record) : {}
   if (series?.kind !== 'meeting') return undefined
   return {
+    from: roster,
     name: series.name,
     motions: `${series.motions}`,
     leastVoters: `${provisions.closing?.leastVoters ?? MIN_EARLY_VOTERS}`,
@@ -138,6 +140,7 @@ async function screenOf(
   const fields = [
     organiserHtml(organiser, pictureIn(files.get(`logo ${organiser?.logo}`))),
     isUuid(form.text('election')) ? hidden('election', form.text('election')) : newId(),
+    isUuid(form.text('from')) && hidden('from', form.text('from')),
     field({ name: 'name', label: t.name, value: form.text('name') }, errors),
     (['opens', 'closes'] as const).map((name) =>
       timeFields(texts, { name, ...t[name], value: timeFrom(form, name) }, errors),
@@ -260,11 +263,15 @@ async function review(
   return signingPage(request, signing, form)
 }
 
-/** Gives the draft's list to the published roster, and deletes the draft. */
+/** Gives the published roster the draft's list and a copied meeting's wording of the letters. Deletes the draft. */
 async function finishDraft(request: DeskPageRequest, form: SubmittedForm, roster: string): Promise<void> {
+  const published = new ElectionFolder(request.folder, roster)
+  const from = form.text('from')
+  if (isUuid(from)) await copyLetters([new ElectionFolder(request.folder, from)], published)
+
   const folder = draftFolder(request, form)
   if ((await folder.draft.read()).meeting === undefined) return
-  await copyVoters(folder, new ElectionFolder(request.folder, roster))
+  await copyVoters(folder, published)
   await deleteDraft(request.folder, folder, [])
 }
 

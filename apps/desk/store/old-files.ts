@@ -71,8 +71,11 @@ export async function bringFilesBack(desk: DeskFolder, old: SigningKey, present:
     for (const number of await findNumbers(folder, old.publicKey))
       await inCodesTurn(folder, async () => {
         const aside = fileIn(folder.path, `${prefixOf(old.publicKey)}${number}`)
+        const isOtherKey = !equalBytes(old.publicKey, present.publicKey)
+        // The last backup of these codes opens only with the old key, so the desk must ask for a new one.
+        if (isOtherKey) await folder.progress.change((progress) => ({ ...progress, savedCodes: undefined }))
         await moveBack(aside, folder.path, async (path) => {
-          if (!equalBytes(old.publicKey, present.publicKey)) await reencryptAll(path, old, present)
+          if (isOtherKey) await reencryptAll(path, old, present)
         })
 
         // Voters who were added meanwhile are noted beside the colleague's register.

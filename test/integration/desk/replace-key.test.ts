@@ -104,6 +104,7 @@ describe('the page "Replace my key"', () => {
         const code = await makeLetters(scene)
         const batch = `letters-file?election=${election}&batch=1`
         const letters = (await (await scene.restart()).open(batch)).text
+        await (await scene.restart()).post('save-codes', { election, passphrase })
         replaceRegistrar(chain, 'registrar 1', 'registrar 3')
         let browser = await scene.restart({ unlocks: false })
         for (const page of [`election?election=${election}`, 'keys'])
@@ -118,6 +119,8 @@ describe('the page "Replace my key"', () => {
         agreeOn(chain, election, succeeding('registrar', 'registrar 1', 'registrar 3'), ['registrar 2'])
         browser = await scene.restart({ unlocks: false })
         assert.ok((await duePages(browser, election)).includes('restore'))
+        const tasks = (await browser.open(`election?election=${election}`)).text
+        assert.doesNotMatch(tasks, /another registrar’s list|no voting codes yet/)
         const own = { election, passphrase: NEW_PASSPHRASE }
         const files = { roll: readFileSync(path('roll.json')), register: readFileSync(path('register.csv')) }
         await browser.post('restore', { ...own, ...files, trust: 'yes' })
@@ -133,6 +136,7 @@ describe('the page "Replace my key"', () => {
         assert.ok(letters.includes(code) && letters.includes('Check numbers'))
         assert.equal((await browser.open(batch)).text, letters)
         assert.deepEqual(filesWithSecrets(folder), [])
+        assert.ok((await duePages(browser, election)).includes('save-codes'))
       },
       { returnCodes: true, paper: true },
       { trustees: 3 },

@@ -161,7 +161,8 @@ const codes: TaskRule = (snapshot) => {
   if (hasCodesElsewhere(snapshot)) return codesElsewhere(snapshot)
   const own = snapshot.rolls.find(({ hash, isComplete }) => isComplete && hash === files.roll)
   if (hasOwnKey(snapshot, own?.signers)) return done('codes')
-  if (snapshot.acceptedRoll !== undefined) return own ? done('codes') : blocked('codes', 'other-roll')
+  if (snapshot.acceptedRoll !== undefined)
+    return own || files.roll === undefined ? done('codes') : blocked('codes', 'other-roll')
   if (awaitsMaker(snapshot)) return codesOfOthers(snapshot)
   return files.voters === undefined ? blocked('codes', 'no-voters') : toSign('codes', snapshot)
 }
@@ -232,7 +233,8 @@ export const letters: TaskRule = onlyWithCodes((snapshot) => {
   if (!isRegistrar(snapshot) || hasOthersCodes(snapshot) || hasOtherMaker(snapshot)) return undefined
   const isOver = slowest !== undefined && hasCountBegun(slowest.record)
   if (hasCodesElsewhere(snapshot)) return isOver ? passed('letters') : blocked('letters', 'other-desk')
-  if (files.roll === undefined) return blocked('letters', 'no-codes')
+  // A successor has the maker's seat, but not the codes.
+  if (files.roll === undefined) return snapshot.acceptedRoll ? undefined : blocked('letters', 'no-codes')
   const isSent = files.isPrinted || files.mails?.hasReplacedLetters === true
   if (isOver) return isSent ? done('letters') : passed('letters')
   if (snapshot.acceptedRoll === undefined) return blocked('letters', 'roll-not-accepted')

@@ -9,7 +9,8 @@ export interface Answer {
   readonly lacks: readonly string[]
 }
 
-const elected = (name: string): RegExp => new RegExp(`Winner: ${name}|${name} (is elected|Elected|Leading)`)
+const elected = (name: string): RegExp =>
+  new RegExp(`Winner: ${name}|${name} (is elected|Elected|Leading|Provisional)`)
 
 const CLAIMS: Readonly<Record<Claim, RegExp>> = {
   carried: /The motion is carried/,

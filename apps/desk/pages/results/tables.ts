@@ -36,7 +36,10 @@ export async function loadDeskVerdictLocale(
   texts: LocalTexts,
   name: (name: string) => string,
 ): Promise<VerdictLocale> {
-  return { ...(await loadVerdictTexts(texts.tag)), format: formatOf(texts), name }
+  const words = await loadVerdictTexts(texts.tag)
+  // "Leading" suggests that the count goes on. Reports keep the word, because their bytes are released.
+  const overview = { ...words.verdict.overview, leading: words.verdict.overview.provisional }
+  return { ...words, verdict: { ...words.verdict, overview }, format: formatOf(texts), name }
 }
 
 async function viewOf(

@@ -6,7 +6,11 @@ import { join } from 'node:path'
 import { statusOf } from '../../../core/ledger/index.ts'
 import { createReadCache } from '../../office/files/read-cache.ts'
 import { type LettersOptions, type ReadyLetters, readLetters } from '../../office/output/letters/letters.ts'
-import { readVotersPapers, type VotersPapers } from '../../office/output/letters/voters-papers.ts'
+import {
+  type NamedPaper,
+  readVotersPapers,
+  type VotersPapers,
+} from '../../office/output/letters/voters-papers.ts'
 import { credentialsIn } from '../../office/register/codes/credentials-file.ts'
 import { type PublishedElection, recordsOf } from './members.ts'
 
@@ -27,9 +31,13 @@ export async function cachedLetters(
   return last.read(files, () => readLetters(directory, options), options)
 }
 
-/** Reads each voter's ballot papers. A plain election has none. */
-export function loadVotersPapers(election: PublishedElection): Promise<VotersPapers> {
+/** Lists the ballot papers as they are now. A plain election has none. */
+export function listPapers(election: PublishedElection): readonly NamedPaper[] {
   const records = election.papers ? recordsOf(election) : []
-  const papers = records.map((record) => ({ name: record.draft.name, status: statusOf(record) }))
-  return readVotersPapers(election.folder.credentials, election.folder.uuid, papers)
+  return records.map((one) => ({ election: one.draft.uuid, name: one.draft.name, status: statusOf(one) }))
+}
+
+/** Reads each voter's ballot papers. */
+export function loadVotersPapers(election: PublishedElection): Promise<VotersPapers> {
+  return readVotersPapers(election.folder.credentials, election.folder.uuid, listPapers(election))
 }

@@ -3,6 +3,7 @@ import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { LETTER_TEXT_LENGTH_MAX, SENDER_LENGTH_MAX } from '../../../apps/office/limits.ts'
+import { readVotersPapers } from '../../../apps/office/output/letters/voters-papers.ts'
 import { succeeded, withPapers } from '../../support/desk/ballot-papers.ts'
 import { atADesk, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import { formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
@@ -11,6 +12,7 @@ import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { bringList } from '../../support/desk/registrar.ts'
 import { codesIn } from '../../support/desk/spares.ts'
 import { withTownLetters } from '../../support/desk/town-letters.ts'
+import { agreeOn, CANCEL } from '../../support/ledger/endings.ts'
 import { runCommand } from '../../support/processes/command-line.ts'
 
 const LIST = 'Name,Street,City,Ward\nAda,Long Road 1,Athens,North\nBen,Hill 2,Athens,South\n'
@@ -140,7 +142,7 @@ describe('the letters of a town', () => {
 
   it("name each voter's ballot papers, and say what voters should know, as the e-mails do", () =>
     withPapers(
-      async ({ browser, id: election, folder, save, as }) => {
+      async ({ browser, id: election, folder, save, as, chain, records, restart }) => {
         await bringList(
           browser,
           election,
@@ -149,10 +151,9 @@ describe('the letters of a town', () => {
         await browser.send('codes', { election, passphrase })
         await browser.send('letters', { election, ...SETTINGS })
         const letters = (await browser.open(`letters-file?election=${election}&batch=1`)).text
-        assert.deepEqual(
-          letters.replace(/<\/?(?:bdi|strong)>/g, '').match(/(?<=Your ballot papers: )[^<]*/g),
-          ['Mayor and South', 'Mayor and &lt;North&gt;'],
-        )
+        const papersIn = (file: string): unknown =>
+          file.replace(/<\/?(?:bdi|strong)>/g, '').match(/(?<=Your ballot papers: )[^<]*/g)
+        assert.deepEqual(papersIn(letters), ['Mayor and South', 'Mayor and &lt;North&gt;'])
         assert.match(letters, /Bring &lt;b&gt; \{code\}\. It rains\. (?:Yes\. )+…</)
 
         const draft = await save('show.json', succeeded(await as('', 'election', 'show', election, '--json')))
@@ -169,6 +170,16 @@ describe('the letters of a town', () => {
         const form = formFields((await browser.open(`mailing?election=${election}&mailing=notice`)).text)
         const example = await browser.send('mailing', { ...form, does: 'text' })
         assert.match(example.text, /Your ballot papers:\nMayor\nSouth\n\nBring .* \(code\)\. It rains/)
+
+        // A letter that is printed later leaves out a paper that was cancelled meanwhile.
+        const [mayor = '', north = '', south = ''] = records().map((record) => record.draft.uuid)
+        agreeOn(chain, south, CANCEL, ['registrar 1'])
+        const later = (await (await restart()).open(`letters-file?election=${election}&batch=1`)).text
+        assert.deepEqual(papersIn(later), ['Mayor', 'Mayor and &lt;North&gt;'])
+
+        // A corrected copy can have other voters than the register of its original.
+        const papers = [mayor, north, 'copy'].map((uuid) => ({ election: uuid, name: uuid, status: 'open' }))
+        assert.equal((await readVotersPapers(plainCodes(folder, election), election, papers)).size, 0)
       },
       { timeZone: 'Europe/Athens', description: `Bring <b> {code}.\n\nIt rains. ${'Yes. '.repeat(100)}` },
       { registrars: 1 },

@@ -6,7 +6,7 @@ import { closingOf, provisionsOf } from '../../../../core/ledger/index.ts'
 import { LANGUAGES } from '../../../locales/index.ts'
 import { isFailure, OfficeError } from '../../../office/error.ts'
 import type { LetterKind, ReadyLetters } from '../../../office/output/letters/letters.ts'
-import { cachedLetters } from '../../model/letters.ts'
+import { cachedLetters, listPapers } from '../../model/letters.ts'
 import type { DeskElection } from '../../model/load-election.ts'
 import { hasDigits } from '../../model/tasks/return-codes.ts'
 import type { LetterSettings } from '../../store/election.ts'
@@ -34,6 +34,7 @@ export async function lettersIn(
     language,
     timeZone,
     closesAt: record && provisionsOf(record).closing && closingOf(record),
+    papers: listPapers(election),
     paperPlace: findPaperPlace(folder, progress, await folder.draft.read()),
     spares,
     isMappingSeen: progress.voters?.options.mapping !== undefined,

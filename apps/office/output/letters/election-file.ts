@@ -20,7 +20,7 @@ const ELECTION = z.looseObject({
   election: z.string().optional(),
   name: z.string().min(1).max(limits.ELECTION_NAME_LENGTH_MAX),
   description: z.string().catch(''),
-  papers: z.array(z.object({ name: z.string(), status: z.string() })).catch([]),
+  papers: z.array(z.object({ election: z.string(), name: z.string(), status: z.string() })).catch([]),
   opensAt: z.string(),
   closesAt: z.string(),
   organiser: ORGANISER.optional(),

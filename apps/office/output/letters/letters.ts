@@ -55,7 +55,7 @@ import {
   withPaper,
 } from './template.ts'
 import { phrasesIn } from './texts.ts'
-import { readVotersPapers, type VotersPapers } from './voters-papers.ts'
+import { type NamedPaper, readVotersPapers, type VotersPapers } from './voters-papers.ts'
 
 export interface LettersOptions {
   /** The path of the draft file, or of the saved output of `election show --json`. */
@@ -80,6 +80,8 @@ export interface LettersOptions {
   readonly timeZone?: string
   /** The closing, if it can have moved since `draft` was saved. */
   readonly closesAt?: number | undefined
+  /** The ballot papers, if they can have changed since `draft` was saved. */
+  readonly papers?: readonly NamedPaper[]
   /** The polling place, if `draft` does not have it. */
   readonly paperPlace?: string | undefined
   /** Whether to write the numbered letters of the spare codes instead of the voters' letters. */
@@ -236,7 +238,8 @@ async function readContent(
   const { opensAt, closesAt, timeZone, isExchange, isOneBallot, canMove, organiser, ...more } =
     await loadElection(options.draft)
   const { hasReturnCodes, sheets, paperPlace, papers: series, spares: _, ...election } = more
-  const votersPapers = await readVotersPapers(directory, election.uuid, options.spares ? [] : series)
+  const named = options.spares ? [] : (options.papers ?? series)
+  const votersPapers = await readVotersPapers(directory, election.uuid, named)
   const papers = [...votersPapers.values()].reduce((most, own) => (own.length > most.length ? own : most), [])
   const back = await loadBack(directory, sheets, hasReturnCodes)
   const language = readLanguage(options.language, { oneBallot: isOneBallot, returnCodes: back !== undefined })

@@ -9,6 +9,7 @@ import { readRegister } from '../../register/codes/register.ts'
 
 /** A ballot paper as it is now, after any correction. */
 export interface NamedPaper {
+  readonly election: string
   readonly name: string
   readonly status: string
 }
@@ -18,7 +19,10 @@ export type VotersPapers = ReadonlyMap<string, readonly string[]>
 
 const VOID: readonly string[] = ['cancelled', 'abandoned', 'failed']
 
-/** `papers` are in the order of the series. Returns no voter if a register is missing, rather than too few papers. */
+/**
+ * `papers` are in the order of the series. Returns no voter, rather than wrong papers, if a register is missing or
+ * a paper is a corrected copy. A copy can have other voters and other codes than its original.
+ */
 export async function readVotersPapers(
   directory: string,
   series: string,
@@ -29,9 +33,10 @@ export async function readVotersPapers(
 
   const people = await readRegister('', all)
   const names = new Map(people.map((person): [string, string[]] => [personKey(person), []]))
-  for (const [number, { name, status }] of papers.entries()) {
+  for (const [number, { election, name, status }] of papers.entries()) {
     if (VOID.includes(status)) continue
-    const register = await registerIn(join(directory, memberUuid(series, number)))
+    if (election !== memberUuid(series, number)) return new Map()
+    const register = await registerIn(join(directory, election))
     if (!(await exists(register))) return new Map()
     for (const person of await readRegister('', register)) names.get(personKey(person))?.push(name)
   }

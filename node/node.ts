@@ -279,9 +279,15 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     random,
     onMayAct: clockCheck === undefined ? onMayAct : (mayAct) => clockCheck.allow(mayAct),
     onUnlocked: () => rest.callForBlocks(),
-    onCopied: () => trustee?.look(),
+    onCopied: () => trustee?.refreshDuties(),
   })
-  const recheck = new BallotRecheck({ ...common, store, blocks, verifier, onDone: () => trustee?.look() })
+  const recheck = new BallotRecheck({
+    ...common,
+    store,
+    blocks,
+    verifier,
+    onDone: () => trustee?.refreshDuties(),
+  })
   return {
     ...common,
     ...network,
@@ -385,7 +391,7 @@ function afterCommit(parts: Parts, committed: CommittedBlock): void {
   parts.sync.afterCommit()
   parts.recheck.afterCommit()
   parts.reviewer.look()
-  parts.trustee?.look()
+  parts.trustee?.refreshDuties()
   parts.envelopes.afterCommit(committed)
   announceBlock(committed, parts, parts.publish)
 }
@@ -503,7 +509,7 @@ function createCounting(
     ...dependencies,
     mixer,
     scratch,
-    onChange: () => trustee?.look(),
+    onChange: () => trustee?.refreshDuties(),
   })
   const board = {
     ...createChainBoard({ ...dependencies, reviewer }),

@@ -104,28 +104,30 @@ export function createChainBoard({
   /** Without it, the trustee takes no part in a count that validators review. */
   readonly reviewer?: Pick<CountReviewer, 'rows'>
 }): TrusteeBoard {
-  const areVerified = (): boolean => chain.proofsVerifiedTo() >= chain.state().head.height
-  const withStatus = (statuses: readonly ElectionStatus[]): readonly ElectionWithCeremony[] =>
+  const areProofsVerified = (): boolean => chain.proofsVerifiedTo() >= chain.state().head.height
+  const listByStatus = (statuses: readonly ElectionStatus[]): readonly ElectionWithCeremony[] =>
     activeElections(chain.state())
       .filter(({ record }) => statuses.includes(statusOf(record)))
       .map(({ record, ceremony }) => ({ record, ceremony }))
+
   return {
     isExecuted: true,
     elections: async () =>
-      withStatus(areVerified() ? ['draft', 'decrypting'] : ['draft']).filter(
+      listByStatus(areProofsVerified() ? ['draft', 'decrypting'] : ['draft']).filter(
         ({ record }) => record.review === undefined || reviewer?.rows(record) !== undefined,
       ),
     live: () => liveElections(chain.state()),
-    decrypting: () => withStatus(['decrypting']),
+    decrypting: () => listByStatus(['decrypting']),
     batches: async () => {
       const state = chain.state()
-      if (!areVerified()) return []
+      if (!areProofsVerified()) return []
       return activeElections(state).flatMap(({ record: election }) =>
         (election.tickets?.open ?? []).flatMap((batch) => {
           const uuid = exchangeUuid(election.draft.uuid, batch.exchange)
           const [record, ceremony] = [electionRecord(state, uuid), electionCeremony(state, uuid)]
           if (record === undefined || ceremony === undefined) return []
-          const numbered = Array.from({ length: batch.exchange + 1 }, (_, number) => ({
+
+          const exchanges = Array.from({ length: batch.exchange + 1 }, (_, number) => ({
             record: electionRecord(state, exchangeUuid(election.draft.uuid, number))!,
           }))
           return [
@@ -133,19 +135,21 @@ export function createChainBoard({
               election,
               batch,
               exchange: { record, ceremony },
-              isCounting: isLastCounting(election, numbered),
+              isCounting: isLastCounting(election, exchanges),
             },
           ]
         }),
       )
     },
     checkTally: async ({ record }) => {
-      if (!areVerified()) return refuse('later', 'not all proofs of ballots are verified yet')
+      if (!areProofsVerified()) return refuse('later', 'not all proofs of ballots are verified yet')
+
       const { uuid } = record.draft
       const state = chain.state()
       if (electionRecord(state, uuid)?.mixing?.shuffles.length !== record.mixing?.shuffles.length)
         return refuse('later', 'the ballots were shuffled again')
       if (hasEnded(electionRecord(state, uuid))) return refuse('later', 'the count has ended')
+
       const rows = record.review ? reviewer?.rows(record) : flatRows(rowsToShuffle(state, uuid) ?? [])
       return rows === undefined ? refuse('later', 'not all shuffles are verified yet') : ok(rows)
     },

@@ -81,36 +81,40 @@ interface Dependencies {
   readonly onChange: (administrator?: string) => void
 }
 
+/** A waiting decryption whose optional fields are still being filled in. */
+type WaitingDraft = { -readonly [K in keyof WaitingDecryption]: WaitingDecryption[K] }
+
 export class DecryptionGate {
   readonly #options: Options
   readonly #dependencies: Dependencies
   readonly #checks: TallyChecks
-  readonly #told = new Map<string, string>()
+  /** The last log message about each election, by uuid. The empty uuid stands for no election. */
+  readonly #lastLogged = new Map<string, string>()
   /**
-   * The decryptions that are waiting for the operator's permission, by administrator. `#found` collects them
+   * The decryptions that wait for the operator's permission, by administrator. `#waitingInPass` collects them
    * during a pass over an administrator's duties. `#waiting` holds the result of the last complete pass.
    */
-  readonly #found = new Map<string, WaitingDecryption[]>()
+  readonly #waitingInPass = new Map<string, WaitingDecryption[]>()
   readonly #waiting = new Map<string, readonly WaitingDecryption[]>()
   /** The early requests for permission, and when they were listed. */
-  #early: readonly WaitingDecryption[] = []
-  #earlyAt = Number.NEGATIVE_INFINITY
+  #earlyRequests: readonly WaitingDecryption[] = []
+  #earlyListedAt = Number.NEGATIVE_INFINITY
   /** Serialises access to each record file, so that reading and rewriting a file is atomic. */
   readonly #files = new JobLanes()
-  #shown: string | undefined
+  #savedWaitingJson: string | undefined
   #isStopped = false
   /** A timer that fires when the closing time of an election may have passed on this machine's clock. */
-  #closing: Timer | undefined
+  #closingTimer: Timer | undefined
 
   constructor(options: Options, dependencies: Dependencies) {
     this.#options = options
     this.#dependencies = dependencies
-    this.#checks = new TallyChecks(options.networkId, { ...dependencies, tell: this.#tell.bind(this) })
+    this.#checks = new TallyChecks(options.networkId, { ...dependencies, logOnce: this.#logOnce.bind(this) })
   }
 
   async stop(): Promise<void> {
     this.#isStopped = true
-    this.#closing?.cancel()
+    this.#closingTimer?.cancel()
     await this.#checks.stop()
   }
 
@@ -118,36 +122,39 @@ export class DecryptionGate {
    * Starts a new list of the decryptions in this administrator's elections that need the operator's
    * permission.
    */
-  begin(administrator: string): void {
-    this.#found.set(administrator, [])
+  beginPass(administrator: string): void {
+    this.#waitingInPass.set(administrator, [])
   }
 
-  async end(administrator: string): Promise<void> {
-    this.#waiting.set(administrator, this.#found.get(administrator) ?? [])
-    this.#found.delete(administrator)
-    await this.#files.run('waiting', () => this.#show())
+  async endPass(administrator: string): Promise<void> {
+    this.#waiting.set(administrator, this.#waitingInPass.get(administrator) ?? [])
+    this.#waitingInPass.delete(administrator)
+    await this.#files.run('waiting', () => this.#saveWaitingList())
   }
 
   /** Stops and discards all tally checks, except those for the given elections. */
-  keepChecks(elections: readonly ElectionWithCeremony[]): void {
-    this.#checks.keep(elections)
+  retainChecks(elections: readonly ElectionWithCeremony[]): void {
+    this.#checks.retainOnly(elections)
   }
 
   /**
    * Forgets the last log message of each election that is not in `uuids`, and the waiting decryptions of each
    * administrator that is not in `administrators`.
    */
-  async keep(uuids: ReadonlySet<string>, administrators: ReadonlySet<string>): Promise<void> {
-    for (const uuid of this.#told.keys()) if (uuid !== '' && !uuids.has(uuid)) this.#told.delete(uuid)
-    for (const one of this.#waiting.keys()) if (!administrators.has(one)) this.#waiting.delete(one)
-    await this.#files.run('waiting', () => this.#show())
+  async retainOnly(uuids: ReadonlySet<string>, administrators: ReadonlySet<string>): Promise<void> {
+    for (const uuid of this.#lastLogged.keys())
+      if (uuid !== '' && !uuids.has(uuid)) this.#lastLogged.delete(uuid)
+    for (const administrator of this.#waiting.keys())
+      if (!administrators.has(administrator)) this.#waiting.delete(administrator)
+    await this.#files.run('waiting', () => this.#saveWaitingList())
   }
 
   /** Lists the coming counts that this home's mark will hold up. Reads the mark only every few seconds. */
-  async askEarly(): Promise<void> {
+  async listEarlyRequests(): Promise<void> {
     const { board, clock, decryptions } = this.#dependencies
-    if (clock.monotonic() - this.#earlyAt < TRUSTEE_RETRY_MS) return
-    this.#earlyAt = clock.monotonic()
+    if (clock.monotonic() - this.#earlyListedAt < TRUSTEE_RETRY_MS) return
+    this.#earlyListedAt = clock.monotonic()
+
     const coming = (board.live?.() ?? []).filter(
       (record) => awaitsTally(record) && trusteePlace(record.draft, this.#options.publicKey) !== undefined,
     )
@@ -159,13 +166,19 @@ export class DecryptionGate {
       if (mark === undefined || !(await this.#isHeldBy(mark, record).catch(() => true))) continue
       const { uuid, name } = record.draft
       const request = { hash: markHash(mark), voters: 0, name, closedAt: '', cause: mark.cause }
-      early.push({ ...this.#of(uuid, 'tally'), ...request, reason: 'restored', isEarly: true })
+      early.push({
+        ...this.#identifyDecryption(uuid, 'tally'),
+        ...request,
+        reason: 'restored',
+        isEarly: true,
+      })
     }
-    if (early.length > this.#early.length) {
+
+    if (early.length > this.#earlyRequests.length) {
       const command = shell`psephos trustee allow --home ${decryptions.home}`
-      this.#tell('', 'warn', EARLY_TEXT, { elections: early.length, cause: mark?.cause, command })
+      this.#logOnce('', 'warn', EARLY_TEXT, { elections: early.length, cause: mark?.cause, command })
     }
-    this.#early = early
+    this.#earlyRequests = early
   }
 
   /** Only a node checks its clock, so a trustee that runs alone keeps the time of its restore. */
@@ -180,35 +193,36 @@ export class DecryptionGate {
     // Without the companion, the earliest closing is unknown.
     if (!lacksCompanion(record) && earliestClosing(record) > mark.at) return false
     return !(await this.#dependencies.decryptions.isAllowed(
-      this.#of(record.draft.uuid, 'tally'),
+      this.#identifyDecryption(record.draft.uuid, 'tally'),
       markHash(mark),
     ))
   }
 
-  #of(election: string, kind: DecryptionOf['kind']): DecryptionOf {
+  #identifyDecryption(election: string, kind: DecryptionOf['kind']): DecryptionOf {
     const { networkId, publicKey } = this.#options
     return { network: toHex(networkId), election, trustee: toHex(publicKey), kind }
   }
 
-  async #show(): Promise<void> {
+  async #saveWaitingList(): Promise<void> {
     const due = [...this.#waiting.values()].flat()
     const asked = new Set(due.filter(({ kind }) => kind === 'tally').map(({ election }) => election))
-    const waiting = [...due, ...this.#early.filter(({ election }) => !asked.has(election))]
+    const waiting = [...due, ...this.#earlyRequests.filter(({ election }) => !asked.has(election))]
     const text = JSON.stringify(waiting)
-    if (text === this.#shown) return
+    if (text === this.#savedWaitingJson) return
+
     try {
       await this.#dependencies.decryptions.showWaiting(waiting)
-      this.#shown = text
+      this.#savedWaitingJson = text
     } catch (error) {
       const reason = reasonOf(error)
-      this.#tell('', 'warn', 'trustee: cannot write the list of decryptions that wait for the operator', {
+      this.#logOnce('', 'warn', 'trustee: cannot write the list of decryptions that wait for the operator', {
         reason,
       })
     }
   }
 
-  #wait({ administrator }: ElectionRecord, waiting: WaitingDecryption): void {
-    this.#found.get(toHex(administrator))?.push(waiting)
+  #addWaiting({ administrator }: ElectionRecord, waiting: WaitingDecryption): void {
+    this.#waitingInPass.get(toHex(administrator))?.push(waiting)
   }
 
   /**
@@ -224,41 +238,44 @@ export class DecryptionGate {
    * trustee must also decrypt, or an empty list if the election does not shuffle ballots. Returns undefined
    * if the trustee is not allowed to decrypt now.
    */
-  async rowsToDecrypt(election: ElectionWithCeremony): Promise<FlatRows | undefined> {
+  async authoriseDecryption(election: ElectionWithCeremony): Promise<FlatRows | undefined> {
     if (this.#isStopped) return undefined
     const { clock, board, decryptions, onChange } = this.#dependencies
     const { uuid } = election.record.draft
+
     const closesAt = Math.max(closingOf(election.record), earliestClosing(election.record))
-    const early = closesAt - clock.now()
-    if (early > 0) {
+    const remainingMs = closesAt - clock.now()
+    if (remainingMs > 0) {
       // Clocks may differ by a few seconds, so only a longer wait is logged as a warning.
-      const level = early > TRUSTEE_RETRY_MS ? 'warn' : 'info'
+      const level = remainingMs > TRUSTEE_RETRY_MS ? 'warn' : 'info'
       const fields = { closesAt: new Date(closesAt).toISOString() }
-      this.#tell(
+      this.#logOnce(
         uuid,
         level,
         'trustee: waits until the election is closed by the clock of this machine',
         fields,
       )
-      this.#closing?.cancel()
-      this.#closing = clock.setTimer(Math.min(early, TRUSTEE_RETRY_MS), onChange)
+      this.#closingTimer?.cancel()
+      this.#closingTimer = clock.setTimer(Math.min(remainingMs, TRUSTEE_RETRY_MS), onChange)
       return undefined
     }
-    const mixed = election.record.mixing === undefined ? [] : this.checkedRows(election)
-    if (mixed === undefined) return undefined
+
+    const shuffledRows = election.record.mixing === undefined ? [] : this.pollCheckedRows(election)
+    if (shuffledRows === undefined) return undefined
     // A daemon's check is short, and ends while the record is read. So the task needs no second pass.
-    if (board.isExecuted) this.checkedRows(election)
-    const decryption = this.#decryptionOf(election, mixed)
+    if (board.isExecuted) this.pollCheckedRows(election)
+
+    const decryption = this.#describeDecryption(election, shuffledRows)
     try {
       const known = await decryptions.recorded(decryption)
-      if (known !== undefined) return this.#isSame(known, decryption) ? mixed : undefined
-      if (this.checkedRows(election) === undefined || !(await this.#isAllowed(election, decryption)))
+      if (known !== undefined) return this.#checkSameTally(known, decryption) ? shuffledRows : undefined
+      if (this.pollCheckedRows(election) === undefined || !(await this.#allowsTally(election, decryption)))
         return undefined
       await this.#files.run('decrypted', () => decryptions.record(decryption))
-      return mixed
+      return shuffledRows
     } catch (error) {
       const fields = { reason: reasonOf(error) }
-      this.#tell(
+      this.#logOnce(
         uuid,
         'error',
         'trustee: cannot use the record of decryptions, so it decrypts nothing',
@@ -277,6 +294,7 @@ export class DecryptionGate {
     const { draft } = election
     const { decryptions, board } = this.#dependencies
     const { closesAt, uuid } = exchange.record.draft
+
     const mark = await this.#loadMark()
     const isRestored = mark !== undefined && closesAt <= mark.at
     const successors = (board.isExecuted ? [] : successorsOf(election)).map(({ name, joining }) => ({
@@ -285,19 +303,26 @@ export class DecryptionGate {
     }))
     const copied = board.copied?.(toHex(sha256(concatAll(batch.tickets)))) ?? 'yes'
     if (!isRestored && successors.length === 0 && copied !== 'overdue') return copied === 'yes'
-    const of = this.#of(draft.uuid, 'tickets')
+
+    const subject = this.#identifyDecryption(draft.uuid, 'tickets')
     // The hash does not name the batch, so that one permission covers all batches until the next mark.
     const keys = successors.map(({ publicKey }) => publicKey)
-    const hash = toHex(sha256([uuid, ...keys, ...(isRestored ? [mark.at] : [])].join(' ')))
-    if (await decryptions.isAllowed(of, hash)) return true
+    const markTimes = isRestored ? [mark.at] : []
+    const hash = toHex(sha256([uuid, ...keys, ...markTimes].join(' ')))
+    if (await decryptions.isAllowed(subject, hash)) return true
+
     const closedAt = new Date(closesAt).toISOString()
     const voters = batch.tickets.length
     const reason = isRestored ? 'restored' : copied === 'overdue' ? 'no-copy' : 'successors'
-    const named = successors.length > 0 && { successors }
-    const marked = isRestored && { cause: mark.cause }
-    this.#wait(election, { ...of, hash, voters, name: draft.name, closedAt, reason, ...named, ...marked })
-    const command = shell`psephos trustee allow ${draft.uuid} --home ${decryptions.home}`
-    this.#tell(draft.uuid, 'warn', TICKETS_TEXTS[reason], { voters, ...marked, command })
+    const waiting: WaitingDraft = { ...subject, hash, voters, name: draft.name, closedAt, reason }
+    if (successors.length > 0) waiting.successors = successors
+    if (isRestored) waiting.cause = mark.cause
+    this.#addWaiting(election, waiting)
+
+    const fields: Record<string, unknown> = { voters }
+    if (isRestored) fields.cause = mark.cause
+    fields.command = shell`psephos trustee allow ${draft.uuid} --home ${decryptions.home}`
+    this.#logOnce(draft.uuid, 'warn', TICKETS_TEXTS[reason], fields)
     return false
   }
 
@@ -308,60 +333,74 @@ export class DecryptionGate {
   async allowsEarlierSecrets(record: ElectionRecord, hash: string): Promise<boolean> {
     const { draft } = record
     const { decryptions } = this.#dependencies
-    const of = this.#of(draft.uuid, 'ceremony')
-    if (await decryptions.isAllowed(of, hash)) return true
-    this.#wait(record, { ...of, hash, voters: 0, name: draft.name, closedAt: '', reason: 'earlier-release' })
+    const subject = this.#identifyDecryption(draft.uuid, 'ceremony')
+    if (await decryptions.isAllowed(subject, hash)) return true
+
+    this.#addWaiting(record, {
+      ...subject,
+      hash,
+      voters: 0,
+      name: draft.name,
+      closedAt: '',
+      reason: 'earlier-release',
+    })
     const command = shell`psephos trustee allow ${draft.uuid} --home ${decryptions.home}`
-    this.#tell(draft.uuid, 'warn', CEREMONY_TEXT, { command })
+    this.#logOnce(draft.uuid, 'warn', CEREMONY_TEXT, { command })
     return false
   }
 
-  #decryptionOf({ record }: ElectionWithCeremony, mixed: FlatRows): RecordedDecryption {
+  #describeDecryption({ record }: ElectionWithCeremony, shuffledRows: FlatRows): RecordedDecryption {
     const { draft, tally: encoded, voted } = record
     assert(encoded !== undefined, 'an election that is being decrypted has a tally')
     const tally = decodeTally(draft.questions, encoded)
     assert(tally.ok, 'a finalised tally is well-formed')
+
     const isMixed = record.mixing !== undefined
     return {
-      ...this.#of(draft.uuid, 'tally'),
-      hash: toHex(isMixed ? sha256(concat(encoded, ...mixed)) : payloadHash(tallyJson(tally.value))),
+      ...this.#identifyDecryption(draft.uuid, 'tally'),
+      hash: toHex(isMixed ? sha256(concat(encoded, ...shuffledRows)) : payloadHash(tallyJson(tally.value))),
       voters: voted,
       at: new Date(this.#dependencies.clock.now()).toISOString(),
     }
   }
 
-  #isSame(known: RecordedDecryption, { election, hash }: RecordedDecryption): boolean {
+  #checkSameTally(known: RecordedDecryption, { election, hash }: RecordedDecryption): boolean {
     if (known.hash === hash) return true
     const fields = { decrypted: known.hash, decryptedAt: known.at, refused: hash }
-    this.#tell(election, 'error', 'trustee: refuses to decrypt a second tally of an election', fields)
+    this.#logOnce(election, 'error', 'trustee: refuses to decrypt a second tally of an election', fields)
     return false
   }
 
-  async #isAllowed({ record }: ElectionWithCeremony, decryption: RecordedDecryption): Promise<boolean> {
+  async #allowsTally({ record }: ElectionWithCeremony, decryption: RecordedDecryption): Promise<boolean> {
     const { draft } = record
     const { decryptions } = this.#dependencies
+
     const minVoters = Math.max(this.#options.minVoters, leastToDecrypt(record))
-    const { at: _, ...rest } = decryption
+    const { at: _, ...undated } = decryption
     const { election, hash, voters } = decryption
+
     const mark = await this.#loadMark()
     const isRestored = mark !== undefined && (await this.#isHeldBy(mark, record))
     const copied = this.#dependencies.board.copied?.(`${election} ${hash}`) ?? 'yes'
     if (copied === 'soon') return false
+
     // The tally is checked by now.
     const isRevealing = revealsVotes(voters, minVoters)
     if (!isRevealing && !isRestored && copied === 'yes') return true
     if (await decryptions.isAllowed(decryption, hash)) return true
+
     // If several reasons apply, report the gravest, because the message shows the number of voters anyway.
     const reason = isRestored ? 'restored' : copied === 'overdue' ? 'no-copy' : 'few-voters'
     const closedAt = new Date(closingOf(record)).toISOString()
-    const marked = isRestored && { cause: mark.cause }
-    this.#wait(record, { ...rest, name: draft.name, closedAt, reason, ...marked })
-    this.#tell(election, 'warn', WAITING_TEXTS[reason], {
-      voters,
-      ...marked,
-      ...(isRevealing ? { minVoters } : {}),
-      command: shell`psephos trustee allow ${election} --home ${decryptions.home}`,
-    })
+    const waiting: WaitingDraft = { ...undated, name: draft.name, closedAt, reason }
+    if (isRestored) waiting.cause = mark.cause
+    this.#addWaiting(record, waiting)
+
+    const fields: Record<string, unknown> = { voters }
+    if (isRestored) fields.cause = mark.cause
+    if (isRevealing) fields.minVoters = minVoters
+    fields.command = shell`psephos trustee allow ${election} --home ${decryptions.home}`
+    this.#logOnce(election, 'warn', WAITING_TEXTS[reason], fields)
     return false
   }
 
@@ -369,21 +408,21 @@ export class DecryptionGate {
    * Returns the ciphertexts after the latest shuffle, if the tally and all shuffles are verified. Otherwise
    * starts the verification in the background, and returns undefined.
    */
-  checkedRows(election: ElectionWithCeremony): FlatRows | undefined {
-    return this.#checks.rows(election)
+  pollCheckedRows(election: ElectionWithCeremony): FlatRows | undefined {
+    return this.#checks.pollCheckedRows(election)
   }
 
   /** Logs a message unless it repeats the last message about this election. */
-  #tell(
+  #logOnce(
     election: string,
     level: 'info' | 'warn' | 'error',
     message: string,
     fields: Readonly<Record<string, unknown>>,
   ): void {
     const text = `${message} ${JSON.stringify(fields)}`
-    if (this.#told.get(election) === text) return
-    this.#told.set(election, text)
-    this.#dependencies.logger[level](message, { ...(election === '' ? {} : { election }), ...fields })
+    if (this.#lastLogged.get(election) === text) return
+    this.#lastLogged.set(election, text)
+    this.#dependencies.logger[level](message, election === '' ? fields : { election, ...fields })
   }
 }
 

@@ -22,7 +22,7 @@ import { recordNumber, trusteePublicKey } from '../keys/trustee-secrets.ts'
 import type { Clock } from '../system/time/clock.ts'
 import type { TrusteeBoard } from './board.ts'
 import type { DecryptionGate } from './decryption-gate.ts'
-import { attemptSecrets } from './dkg-secrets.ts'
+import { deriveAttemptSecrets } from './dkg-secrets.ts'
 import type { TrusteeDuty } from './duty.ts'
 import { JobLanes } from './lanes.ts'
 import { MAX_SETTLED_ELECTIONS } from './limits.ts'
@@ -36,16 +36,16 @@ interface Dependencies {
   readonly gate: Pick<DecryptionGate, 'allowsEarlierSecrets'>
 }
 
-type Admitted = Result<void, DutyRejection>
+type Verdict = Result<void, DutyRejection>
 
 export class DkgGuard {
   readonly #actor: TrusteeIdentity
   readonly #dependencies: Dependencies
   readonly #publicKey: Uint8Array
   /** The hashes of the drafts whose ceremony is recorded as finished. */
-  readonly #ended = new LruMap<true>(MAX_SETTLED_ELECTIONS)
+  readonly #endedDrafts = new LruMap<true>(MAX_SETTLED_ELECTIONS)
   /** The hashes of the finished ceremonies in which this trustee's published keys match its seed. */
-  readonly #own = new LruMap<true>(MAX_SETTLED_ELECTIONS)
+  readonly #ownCeremonies = new LruMap<true>(MAX_SETTLED_ELECTIONS)
   /** Serialises access to each record file, so that reading and rewriting a file is atomic. */
   readonly #files = new JobLanes()
 
@@ -59,29 +59,33 @@ export class DkgGuard {
    * Records an election's draft, and whether its ceremony is over. Refuses if a different draft is already
    * recorded for the election.
    */
-  async note(record: ElectionRecord): Promise<Admitted> {
-    if (isDraft(record)) return await this.#change(record, ok)
+  async recordDraft(record: ElectionRecord): Promise<Verdict> {
+    if (isDraft(record)) return await this.#updateRecord(record, ok)
+
     const hash = toHex(draftHash(this.#actor.networkId, record))
-    if (this.#ended.has(hash)) return ok(undefined)
-    const noted = await this.#change(record, (known) => ok({ ...known, isEnded: true, steps: {} }))
-    if (noted.ok) this.#ended.set(hash, true)
-    return noted
+    if (this.#endedDrafts.has(hash)) return ok(undefined)
+    const recorded = await this.#updateRecord(record, (known) => ok({ ...known, isEnded: true, steps: {} }))
+    if (recorded.ok) this.#endedDrafts.set(hash, true)
+    return recorded
   }
 
   /** Refuses a shuffle or decryption unless the trustee's key was made for the draft in `election`. */
-  async admit(index: number, election: ElectionWithCeremony): Promise<Admitted> {
+  async checkKeyAndDraft(index: number, election: ElectionWithCeremony): Promise<Verdict> {
     const view = stepView(this.#actor.networkId, 'decryption', election)
-    const secrets = this.#own.has(view) ? undefined : attemptSecrets(this.#actor, index, election)
+    const secrets = this.#ownCeremonies.has(view)
+      ? undefined
+      : deriveAttemptSecrets(this.#actor, index, election)
     if (secrets?.ok === false) return secrets
-    this.#own.set(view, true)
-    return await this.note(election.record)
+
+    this.#ownCeremonies.set(view, true)
+    return await this.recordDraft(election.record)
   }
 
   /**
    * Records the trustee's transaction for a step of a key ceremony, and returns the transaction if it may be
    * sent. Returns undefined if the trustee needs the operator's permission first.
    */
-  async release(
+  async recordAnswer(
     duty: TrusteeDuty,
     election: ElectionWithCeremony,
     answer: Transaction,
@@ -90,19 +94,21 @@ export class DkgGuard {
     const isComplaint = answer.kind === 'ceremonyComplaint'
     if (isComplaint && this.#dependencies.clock.now() >= record.draft.opensAt)
       return refuse('refused', 'a share is bad, but the election has opened by the clock of this machine')
+
     const view = stepView(this.#actor.networkId, duty.kind, election)
     const mayReveal = isComplaint || answer.kind === 'ceremonyDealing'
-    const secrets = mayReveal ? attemptSecrets(this.#actor, duty.index, election) : undefined
+    const secrets = mayReveal ? deriveAttemptSecrets(this.#actor, duty.index, election) : undefined
     const isEarlier = secrets?.ok === true && secrets.value.isEarlier[isComplaint ? 'keys' : 'secret']
-    const recorded = await this.#change(record, async (known) => {
-      const next = withStep(known, ceremony.attempt, duty.kind, view)
-      return next.ok && isEarlier ? await this.#withEarlierSecrets(record, view, next.value) : next
+
+    const recorded = await this.#updateRecord(record, async (known) => {
+      const next = addAnsweredStep(known, ceremony.attempt, duty.kind, view)
+      return next.ok && isEarlier ? await this.#checkEarlierSecrets(record, view, next.value) : next
     })
     if (recorded.ok) return ok(answer)
     return recorded === WAITS ? undefined : recorded
   }
 
-  async #withEarlierSecrets(
+  async #checkEarlierSecrets(
     record: ElectionRecord,
     view: string,
     next: CeremonyRecord,
@@ -117,25 +123,32 @@ export class DkgGuard {
    * Updates the stored record of this trustee's answers in an election's ceremony. Refuses if a different
    * draft is recorded for the election.
    */
-  async #change(
+  async #updateRecord(
     record: ElectionRecord,
     change: (
       known: CeremonyRecord,
     ) => Result<CeremonyRecord, DutyRejection> | Promise<Result<CeremonyRecord, DutyRejection>>,
-  ): Promise<Admitted> {
+  ): Promise<Verdict> {
     const { decryptions } = this.#dependencies
     const { networkId, seed } = this.#actor
     const { uuid } = record.draft
-    const of = { network: toHex(networkId), election: uuid, trustee: toHex(this.#publicKey) }
+    const subject = { network: toHex(networkId), election: uuid, trustee: toHex(this.#publicKey) }
     const [file, draft] = [recordNumber(seed, uuid), toHex(draftHash(networkId, record))]
+
     try {
       return await this.#files.run(String(file), async () => {
-        const known = (await decryptions.answers(file, of)) ?? { ...of, draft, attempt: 0, steps: {} }
+        const known = (await decryptions.answers(file, subject)) ?? {
+          ...subject,
+          draft,
+          attempt: 0,
+          steps: {},
+        }
         if (known.draft !== draft)
           return refuse(
             'refused',
             `it knows this election with the draft ${known.draft}, and is shown ${draft}`,
           )
+
         const next = await change(known)
         if (!next.ok) return next
         await decryptions.recordAnswers(file, next.value)
@@ -147,7 +160,7 @@ export class DkgGuard {
   }
 }
 
-function withStep(
+function addAnsweredStep(
   known: CeremonyRecord,
   attempt: number,
   step: TrusteeDuty['kind'],
@@ -156,6 +169,7 @@ function withStep(
   if (known.isEnded) return ENDED
   if (attempt < known.attempt)
     return refuse('refused', `it has answered attempt ${known.attempt}, and is shown attempt ${attempt}`)
+
   const steps = attempt === known.attempt ? known.steps : {}
   if ((steps[step] ?? view) !== view)
     return refuse('refused', 'it has answered this step, and is now shown other members or other parts')

@@ -65,9 +65,9 @@ export function dealingKeyContext(networkId: Uint8Array, election: ElectionWithC
 
 /** Whether the trustee with this `index` has a certificate, commitment or key in the current attempt. */
 export function hasPublished({ ceremony }: ElectionWithCeremony, index: number): boolean {
-  const single = ceremony.mandatory[index]
-  const member = ceremony.members.find((one) => one.place === index)
-  return (single?.commitment ?? single?.key ?? member?.certificate) !== undefined
+  const mandatory = ceremony.mandatory[index]
+  const member = ceremony.members.find(({ place }) => place === index)
+  return (mandatory?.commitment ?? mandatory?.key ?? member?.certificate) !== undefined
 }
 
 /**
@@ -76,21 +76,24 @@ export function hasPublished({ ceremony }: ElectionWithCeremony, index: number):
  * could still open the share after the month is forgotten. A trustee with a month key that is backed up
  * begins each attempt with that key, and never falls back to the seed.
  */
-export function attemptSecrets(
+export function deriveAttemptSecrets(
   holder: SecretHolder,
-  place: number,
+  index: number,
   election: ElectionWithCeremony,
 ): Result<AttemptSecrets, NoSecrets> {
   const { seed, months } = holder
   // Use the drafted closing, which never changes. The registrars can move the real one.
   const month = monthOf(election.record.draft.closesAt)
   const roots = { seed, month: months && keyOfMonth(months, month) }
-  const first = months?.isBackedUp ? 'month' : 'seed'
-  for (const source of hasPublished(election, place) ? (['month', 'seed'] as const) : ([first] as const)) {
+
+  const firstSource = months?.isBackedUp ? 'month' : 'seed'
+  const sources = hasPublished(election, index) ? (['month', 'seed'] as const) : ([firstSource] as const)
+  for (const source of sources) {
     const root = roots[source]
-    const secrets = root && secretsFrom(holder, { source, root }, place, election)
+    const secrets = root && deriveSecretsFrom(holder, { source, root }, index, election)
     if (secrets !== undefined) return ok(secrets)
   }
+
   if (months === undefined) return refuse('other-seed', `${OTHER_KEYS}. ${OLD_BACKUP}`)
   if (roots.month !== undefined) return refuse('other-seed', OTHER_KEYS)
   return month < months.month
@@ -111,27 +114,29 @@ const OLD_BACKUP =
  * public key or commitment that is already final. Only an older release can have published such a value, so
  * new elections never use the old derivation.
  */
-function secretsFrom(
+function deriveSecretsFrom(
   holder: SecretHolder,
   { source, root }: { readonly source: AttemptSecrets['source']; readonly root: Uint8Array },
-  place: number,
+  index: number,
   election: ElectionWithCeremony,
 ): AttemptSecrets | undefined {
   const { networkId } = holder
   const { record, ceremony } = election
   const { attempt } = ceremony
   const { uuid, trusteeThreshold } = record.draft
-  const single = ceremony.mandatory[place]
-  const member = ceremony.members.find((one) => one.place === place)
-  const commitment = (single ?? member)?.commitment
+  const mandatory = ceremony.mandatory[index]
+  const member = ceremony.members.find(({ place }) => place === index)
+  const commitment = (mandatory ?? member)?.commitment
   const [bound, earlier] = [ceremonyKeyContext(networkId, election), { networkId, uuid }]
-  const keys = fitting(
+
+  const keys = deriveMatching(
     (isEarlier) => ceremonyKeys(ceremonySeed(root, isEarlier ? earlier : bound, attempt)),
     ({ signing, decryption }) => beginsWithKeys(member?.certificate, [signing, decryption]),
   )
   if (keys === undefined) return undefined
-  const secretOf = (isEarlier: boolean): readonly bigint[] =>
-    single === undefined
+
+  const deriveSecret = (isEarlier: boolean): readonly bigint[] =>
+    mandatory === undefined
       ? ceremonyPolynomial(
           root,
           isEarlier ? earlier : dealingKeyContext(networkId, election),
@@ -139,13 +144,14 @@ function secretsFrom(
           trusteeThreshold,
         )
       : [mandatoryPrivateKey(root, isEarlier ? earlier : bound, attempt)]
-  const secret = fitting(
-    secretOf,
-    (one) =>
-      beginsWithKeys(single?.key, one) &&
-      (commitment === undefined || equalBytes(commitment, commitmentOf(holder, election, one))),
+  const secret = deriveMatching(
+    deriveSecret,
+    (candidate) =>
+      beginsWithKeys(mandatory?.key, candidate) &&
+      (commitment === undefined || equalBytes(commitment, computeCommitment(holder, election, candidate))),
   )
   if (secret === undefined) return undefined
+
   return {
     source,
     keys: keys.value,
@@ -157,7 +163,7 @@ function secretsFrom(
 /**
  * Returns the hash with which a trustee commits to its public key or public polynomial before revealing it.
  */
-export function commitmentOf(
+export function computeCommitment(
   { networkId, seed }: SecretHolder,
   { record, ceremony: { attempt } }: ElectionWithCeremony,
   secret: readonly bigint[],
@@ -167,16 +173,16 @@ export function commitmentOf(
 }
 
 /**
- * Derives a secret in the current way. If `fits` rejects that secret, derives it as older releases did.
- * Returns undefined if `fits` rejects both secrets.
+ * Derives a secret in the current way. If `matches` rejects it, derives it as older releases did.
+ * Returns undefined if `matches` rejects both secrets.
  */
-function fitting<T>(
+function deriveMatching<T>(
   derive: (isEarlier: boolean) => T,
-  fits: (value: T) => boolean,
+  matches: (value: T) => boolean,
 ): { readonly value: T; readonly isEarlier: boolean } | undefined {
   for (const isEarlier of [false, true]) {
     const value = derive(isEarlier)
-    if (fits(value)) return { value, isEarlier }
+    if (matches(value)) return { value, isEarlier }
   }
   return undefined
 }

@@ -22,20 +22,21 @@ export class DownloadCache {
    * Runs `work` for a duty. If a transaction is unavailable, the transactions that `work` did download are
    * kept for the next attempt.
    */
-  attempt<T>(key: string, work: (actor: TrusteeIdentity) => Promise<T>): Promise<T> {
-    const known = this.#interrupted.get(key) ?? new Map<string, Transaction>()
+  runAttempt<T>(key: string, work: (actor: TrusteeIdentity) => Promise<T>): Promise<T> {
+    const downloaded = this.#interrupted.get(key) ?? new Map<string, Transaction>()
     this.#interrupted.delete(key)
+
     const transaction: TrusteeIdentity['transaction'] = async (id) => {
-      const read = known.get(toHex(id)) ?? (await this.#actor.transaction(id))
-      if (read === undefined) this.#interrupted.set(key, known)
-      else known.set(toHex(id), read)
+      const read = downloaded.get(toHex(id)) ?? (await this.#actor.transaction(id))
+      if (read === undefined) this.#interrupted.set(key, downloaded)
+      else downloaded.set(toHex(id), read)
       return read
     }
     return work({ ...this.#actor, transaction })
   }
 
   /** Forgets the transactions of all duties whose key is not in `keys`. */
-  keep(keys: ReadonlySet<string>): void {
+  retainOnly(keys: ReadonlySet<string>): void {
     for (const key of this.#interrupted.keys()) if (!keys.has(key)) this.#interrupted.delete(key)
   }
 }

@@ -3,6 +3,7 @@
  * state of its key ceremony, and the trustee's public key.
  */
 import type { ElectionWithCeremony } from '../../client/index.ts'
+import { assert } from '../../core/base/index.ts'
 import {
   awaitedPlaces,
   awaitsFindings,
@@ -41,8 +42,10 @@ const DUTY_OF: Readonly<Record<Exclude<CeremonyStep, 'done'>, TrusteeDuty['kind'
 export function dutyOf(election: ElectionWithCeremony, publicKey: Uint8Array): TrusteeDuty | undefined {
   const duty = owedDutyOf(election, publicKey)
   if (duty?.mixing === undefined) return duty
+
   const { record, ceremony } = election
-  const owner = ownerOf(record.draft, ceremony, duty.index)!
+  const owner = ownerOf(record.draft, ceremony, duty.index)
+  assert(owner !== undefined, 'a trustee that shuffles or decrypts owns a key')
   if (awaitsFindings(record, owner)) return undefined
   return duty.kind !== 'shuffle' || record.mixing?.turn === owner ? duty : undefined
 }
@@ -58,20 +61,28 @@ export function owedDutyOf(
   const { draft } = record
   const index = trusteePlace(draft, publicKey)
   if (index === undefined) return undefined
+
   if (isDraft(record) && ceremony.step !== 'done' && awaitedPlaces(ceremony).includes(index)) {
     const isKey = ceremony.step === 'dealings' && index < draft.mandatoryTrustees.length
     return { kind: isKey ? 'key' : DUTY_OF[ceremony.step], index }
   }
+
   // The state has only one tally for an election. It covers all finalised ballots and was computed when the
   // election closed (T22).
   const owner = statusOf(record) === 'decrypting' ? ownerOf(draft, ceremony, index) : undefined
   if (owner === undefined) return undefined
+
   const isNeeded = neededOwners(record, ceremony).includes(owner)
   if (record.mixing === undefined) return isNeeded ? { kind: 'decryption', index } : undefined
+
   const { turn, shuffles, publications } = record.mixing
-  const mixing = { shuffles: shuffles.length, before: publications.find((one) => one.owner === owner) }
+  const mixing = {
+    shuffles: shuffles.length,
+    before: publications.find((publication) => publication.owner === owner),
+  }
   if (turn === 0) return isNeeded ? { kind: 'decryption', index, mixing } : undefined
-  const mayShuffle = turn === owner || shuffles.every((one) => one.owner !== owner)
+
+  const mayShuffle = turn === owner || shuffles.every((shuffle) => shuffle.owner !== owner)
   return mayShuffle ? { kind: 'shuffle', index, mixing } : undefined
 }
 

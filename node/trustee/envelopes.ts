@@ -16,7 +16,7 @@
  * - Another administrator's election can slow the answers to 30 voters a second (by calculation), or far
  *   fewer.
  */
-import { LruMap, Mutex, toHex } from '../../core/base/index.ts'
+import { assert, LruMap, Mutex, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import { encodeAnyBallot } from '../../core/election/index.ts'
 import { openReturnShare, proveShare } from '../../core/election/return-codes/index.ts'
@@ -39,7 +39,7 @@ import { trusteePublicKey } from '../keys/trustee-secrets.ts'
 import type { QueueFill } from '../metrics/meter.ts'
 import type { Logger } from '../system/log/logger.ts'
 import { RequestQueue } from '../web/request-queue.ts'
-import { attemptSecrets } from './dkg-secrets.ts'
+import { deriveAttemptSecrets } from './dkg-secrets.ts'
 import * as limits from './limits.ts'
 import type { Sealer } from './sealer.ts'
 
@@ -66,7 +66,7 @@ interface Member {
 }
 
 /** One of the latest ballots. It gets its answer when a client first asks for it. */
-interface Latest {
+interface LatestBallot {
   sealing?: Promise<Uint8Array> | undefined
   answer?: Uint8Array
 }
@@ -79,7 +79,7 @@ export class EnvelopeHandler {
   /** By uuid. `none` if this trustee has no valid share. */
   readonly #members = new LruMap<Member | 'none'>(limits.MAX_KNOWN_SHARES)
   /** The latest ballots by administrator and id, oldest first. */
-  readonly #latest = new Map<string, Map<string, Latest>>()
+  readonly #latest = new Map<string, Map<string, LatestBallot>>()
   /** The requests for the latest ballots. The queue's hosts are the administrators. */
   readonly #sealing = new RequestQueue({
     atOnce: limits.MAX_SEALING,
@@ -102,18 +102,22 @@ export class EnvelopeHandler {
       const record = transaction.kind === 'ballot' && electionRecord(state, transaction.ballot.uuid)
       if (!record || record.returnKey === undefined) continue
       const administrator = toHex(record.administrator)
-      const own = this.#latest.get(administrator) ?? new Map<string, Latest>()
-      this.#latest.set(administrator, own.set(id, {}))
+      const ballots = this.#latest.get(administrator) ?? new Map<string, LatestBallot>()
+      this.#latest.set(administrator, ballots.set(id, {}))
     }
-    const all = [...this.#latest.values()]
-    for (
-      let count = all.reduce((sum, { size }) => sum + size, 0);
-      count > limits.MAX_LATEST_BALLOTS;
-      count--
-    ) {
-      const largest = all.reduce((a, b) => (b.size > a.size ? b : a))
+
+    this.#dropExcessBallots()
+  }
+
+  /** Drops the oldest ballots of the administrator with the most, until the limit holds. */
+  #dropExcessBallots(): void {
+    const byAdministrator = [...this.#latest.values()]
+    const total = byAdministrator.reduce((sum, { size }) => sum + size, 0)
+    for (let count = total; count > limits.MAX_LATEST_BALLOTS; count--) {
+      const largest = byAdministrator.reduce((a, b) => (b.size > a.size ? b : a))
       const [oldest] = largest.keys()
-      largest.delete(oldest!)
+      assert(oldest !== undefined, 'above the limit, an administrator has a ballot')
+      largest.delete(oldest)
     }
   }
 
@@ -130,21 +134,26 @@ export class EnvelopeHandler {
     const { chain, ballots, sealer } = this.#dependencies
     let state = chain.state()
     const record = electionRecord(state, uuid)
-    if (record?.returnKey === undefined) throw rejection('this node knows no key of return codes for it')
-    if (isVoid(record)) throw rejection('the election is cancelled or abandoned')
-    const member = this.#members.get(uuid) ?? this.#findMember(record) ?? 'none'
+    if (record?.returnKey === undefined) throw refusalError('this node knows no key of return codes for it')
+    if (isVoid(record)) throw refusalError('the election is cancelled or abandoned')
+
+    const member = this.#members.get(uuid) ?? this.#openMemberShare(record) ?? 'none'
     this.#members.set(uuid, member)
-    if (member === 'none') throw rejection('this node has no share of the key of the return codes')
+    if (member === 'none') throw refusalError('this node has no share of the key of the return codes')
     if (credential === undefined) return member.proof
+
     if (isEvicted(state, uuid)) state = (await chain.snapshot(uuid, host)).state()
     const id = ballotThatCounts(state, uuid, credential)
-    if (id === undefined) throw rejection('no ballot of this credential counts')
+    if (id === undefined) throw refusalError('no ballot of this credential counts')
+
     const seal: Seal = async () => {
       const { networkId } = this.#options
-      const election = beleniosElection(state, uuid)!.json
+      const election = beleniosElection(state, uuid)?.json
+      assert(election !== undefined, 'an election with a ballot was opened')
       const ballot = encodeAnyBallot(await ballots.ballot(id))
       return sealer.seal({ networkId, election, ballot, index: member.index, share: member.share })
     }
+
     const administrator = toHex(record.administrator)
     const latest = this.#latest.get(administrator)?.get(toHex(id))
     if (latest === undefined) return this.#sealOlder(seal, host, signal)
@@ -154,12 +163,13 @@ export class EnvelopeHandler {
   /** Queues each request, also a second one for the same ballot, because each holds a slot of a port. */
   async #sealLatest(
     seal: Seal,
-    latest: Latest,
+    latest: LatestBallot,
     administrator: string,
     signal: AbortSignal,
   ): Promise<Uint8Array> {
     const leave = await this.#sealing.enter(administrator, signal)
-    if (leave === undefined) throw busy()
+    if (leave === undefined) throw busyError()
+
     try {
       if (latest.answer !== undefined) return latest.answer
       latest.sealing ??= seal()
@@ -173,29 +183,37 @@ export class EnvelopeHandler {
 
   async #sealOlder(seal: Seal, host: string, signal: AbortSignal): Promise<Uint8Array> {
     const hosts = this.#olderHosts
-    const own = hosts.filter((one) => one === host).length
-    if (hosts.length >= limits.MAX_OLDER_REQUESTS || own >= limits.MAX_OLDER_HOST_REQUESTS) throw busy()
+    const waitingOfHost = hosts.filter((other) => other === host).length
+    if (hosts.length >= limits.MAX_OLDER_REQUESTS || waitingOfHost >= limits.MAX_OLDER_HOST_REQUESTS)
+      throw busyError()
+
     hosts.push(host)
     try {
-      return await this.#older.runExclusive(() => (signal.aborted ? Promise.reject(busy()) : seal()))
+      return await this.#older.runExclusive(() => (signal.aborted ? Promise.reject(busyError()) : seal()))
     } finally {
       hosts.splice(hosts.indexOf(host), 1)
     }
   }
 
   /** Decrypts this trustee's share. Returns undefined if it is no member, or has no valid share. */
-  #findMember(record: ElectionRecord): Member | undefined {
+  #openMemberShare(record: ElectionRecord): Member | undefined {
     const { networkId, seed, months } = this.#options
     const { chain, random, logger } = this.#dependencies
     const { uuid } = record.draft
-    const ceremony = electionCeremony(chain.state(), uuid)!
+    const ceremony = electionCeremony(chain.state(), uuid)
+    const { returnKey } = record
+    assert(ceremony !== undefined && returnKey !== undefined, 'the election has a ceremony and a return key')
+
     const index = seed && trusteePlace(record.draft, trusteePublicKey(seed))
     const number = index === undefined ? undefined : memberNumber(ceremony, index)
     if (seed === undefined || index === undefined || number === undefined) return undefined
-    const at = { networkId, uuid, index: number + 1 }
-    const secrets = attemptSecrets({ networkId, seed, months }, index, { record, ceremony })
-    const share = secrets.ok ? openReturnShare(record.returnKey!, at, secrets.value.keys.decryption) : secrets
-    if (share.ok) return { index: at.index, share: share.value, proof: proveShare(at, share.value, random) }
+
+    const context = { networkId, uuid, index: number + 1 }
+    const secrets = deriveAttemptSecrets({ networkId, seed, months }, index, { record, ceremony })
+    const share = secrets.ok ? openReturnShare(returnKey, context, secrets.value.keys.decryption) : secrets
+    if (share.ok)
+      return { index: context.index, share: share.value, proof: proveShare(context, share.value, random) }
+
     const { code, detail: reason } = share.error
     // Any stranger can ask for an old election, and its key is gone by the operator's wish.
     if (code !== 'forgotten')
@@ -204,10 +222,10 @@ export class EnvelopeHandler {
   }
 }
 
-function rejection(reason: string): NetworkError {
+function refusalError(reason: string): NetworkError {
   return new NetworkError('refused', reason)
 }
 
-function busy(): NetworkError {
-  return rejection('busy: too many requests for envelopes, try again later')
+function busyError(): NetworkError {
+  return refusalError('busy: too many requests for envelopes, try again later')
 }

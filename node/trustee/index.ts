@@ -1,7 +1,7 @@
 /** Exports the trustee, which also runs without a validator. */
 
 export type { OpenBatch, TrusteeBoard } from './board.ts'
-export { attemptSecrets, hasPublished, type SecretHolder } from './dkg-secrets.ts'
+export { deriveAttemptSecrets, hasPublished, type SecretHolder } from './dkg-secrets.ts'
 export { JobLanes } from './lanes.ts'
 export {
   LIGHT_SYNC_MS,
@@ -13,6 +13,6 @@ export {
   TRUSTEE_READ_WAIT_MS,
   WHOLE_LIST_PASSES,
 } from './limits.ts'
-export { mixOnThread, shuffleCheck } from './mixer.ts'
-export { roundRobin } from './round-robin.ts'
+export { createShuffleVerifier, mixOnThread } from './mixer.ts'
+export { interleaveByGroup } from './round-robin.ts'
 export { Trustee } from './trustee.ts'

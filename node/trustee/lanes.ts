@@ -23,13 +23,13 @@ export class JobLanes {
 
   /** Runs `work` after all earlier work of the same lane has ended. */
   run<T>(lane: string, work: () => Promise<T>): Promise<T> {
-    const done = (this.#ends.get(lane) ?? Promise.resolve()).then(() => this.#inTurn(work))
+    const result = (this.#ends.get(lane) ?? Promise.resolve()).then(() => this.#runInTurn(work))
     const leave = (): void => {
       if (this.#ends.get(lane) === end) this.#ends.delete(lane)
     }
-    const end = done.then(leave, leave)
+    const end = result.then(leave, leave)
     this.#ends.set(lane, end)
-    return done
+    return result
   }
 
   isBusy(lane: string): boolean {
@@ -37,13 +37,14 @@ export class JobLanes {
   }
 
   /** Resolves when all work that was queued so far has ended. */
-  async ended(): Promise<void> {
+  async waitUntilIdle(): Promise<void> {
     await Promise.all(this.#ends.values())
   }
 
-  async #inTurn<T>(work: () => Promise<T>): Promise<T> {
+  async #runInTurn<T>(work: () => Promise<T>): Promise<T> {
     if (this.#running < this.#maxRunning) this.#running++
     else await new Promise<void>((start) => this.#waiting.push(start))
+
     try {
       return await work()
     } finally {

@@ -25,9 +25,10 @@ if (process.platform === 'linux') setPriority(Math.min(getPriority() + WORKER_NI
 const { job, generators } = workerData as MixerInput
 adoptGenerators(generators)
 const made = mix(job.kind === 'review' ? { ...job, input: restoreScratch(job.input) } : job, systemRandom)
+
 const output: MixerOutput = { made, generators: knownGenerators() }
-const moved = [made, output.generators].map(({ buffer }) => buffer)
+const buffers = [made, output.generators].map(({ buffer }) => buffer)
 parentPort?.postMessage(
   output,
-  moved.filter((buffer) => buffer instanceof ArrayBuffer),
+  buffers.filter((buffer) => buffer instanceof ArrayBuffer),
 )

@@ -25,24 +25,26 @@ export const mixOnThread: Mixer = async (job, signal) => {
   const bytes = flatRows(job.rows).reduce((sum, { length }) => sum + length, 0)
   await collectGarbageBefore(bytes / CIPHERTEXT_BYTES)
   signal.throwIfAborted()
+
   const worker = startThread('mixer-worker', import.meta.url, { job, generators } satisfies MixerInput, {
     resourceLimits: { maxYoungGenerationSizeMb: MIXER_YOUNG_MIB },
   })
   if ('key' in job) job.key.fill(0)
+
   const stop = (): void => void worker.terminate()
   signal.addEventListener('abort', stop)
   try {
-    const output = await outputOf(worker)
-    if (output.generators.length > generators.length) generators = inSharedMemory(output.generators)
+    const output = await waitForOutput(worker)
+    if (output.generators.length > generators.length) generators = copyToSharedMemory(output.generators)
     // A review returns the ciphertexts for the next jobs.
-    return job.kind === 'review' ? inSharedMemory(output.made) : output.made
+    return job.kind === 'review' ? copyToSharedMemory(output.made) : output.made
   } finally {
     signal.removeEventListener('abort', stop)
   }
 }
 
 /** Resolves only when the thread has ended, so that its memory is free for the next job. */
-async function outputOf(worker: Worker): Promise<MixerOutput> {
+async function waitForOutput(worker: Worker): Promise<MixerOutput> {
   let output: MixerOutput | undefined
   worker.once('message', (message: MixerOutput) => {
     output = message
@@ -52,14 +54,13 @@ async function outputOf(worker: Worker): Promise<MixerOutput> {
   return output
 }
 
-/** Copies bytes to memory that other threads read without a copy of their own. */
-function inSharedMemory(bytes: Uint8Array): Uint8Array {
+/** Other threads read shared memory without a copy of their own. */
+function copyToSharedMemory(bytes: Uint8Array): Uint8Array {
   const copy = new Uint8Array(new SharedArrayBuffer(bytes.length))
   copy.set(bytes)
   return copy
 }
 
-/** Returns a function that verifies shuffles with the given mixer. */
-export function shuffleCheck(mixer: Mixer): ShuffleVerifier {
+export function createShuffleVerifier(mixer: Mixer): ShuffleVerifier {
   return ({ json }, rows, shuffle, signal) => mixer({ kind: 'check', election: json, rows, shuffle }, signal)
 }

@@ -40,7 +40,7 @@ import type { TrusteeDuty } from './duty.ts'
 import { JobLanes } from './lanes.ts'
 import { TRUSTEE_RETRY_MS } from './limits.ts'
 import type { Mixer } from './mixer.ts'
-import { type DutyRejection, decryptionKey, type TrusteeIdentity } from './transactions.ts'
+import { type DutyRejection, deriveDecryptionKey, type TrusteeIdentity } from './transactions.ts'
 
 type Part = Unsigned<TransactionOf<'mixingPart'>>
 
@@ -53,7 +53,7 @@ interface Subject {
 
 interface Work {
   readonly abort: AbortController
-  made?: Uint8Array
+  output?: Uint8Array
   parts?: readonly Part[]
   /** The pieces of the latest announcement, if validators review the count. */
   announced?: Announcement
@@ -91,27 +91,29 @@ export class MixnetPublications {
 
   isRunning(key: string): boolean {
     const work = this.#works.get(key)
-    return work !== undefined && (work.made ?? work.parts ?? work.retryAt) === undefined
+    return work !== undefined && (work.output ?? work.parts ?? work.retryAt) === undefined
   }
 
-  /** Starts computing a shuffle or decryption in the background. */
-  begin(key: string, { uuid, administrator, isReviewed }: Subject, job: MixJob, logger: Logger): void {
+  startJob(key: string, { uuid, administrator, isReviewed }: Subject, job: MixJob, logger: Logger): void {
     const { mixer, clock, onChange } = this.#dependencies
     const work: Work = { abort: new AbortController() }
     const { signal } = work.abort
     this.#works.set(key, work)
+
     const ballots = (flatRows(job.rows)[0]?.length ?? 0) / CIPHERTEXT_BYTES
     void this.#lanes.run(administrator, async () => {
       if (signal.aborted) return
-      const began = clock.monotonic()
+
+      const startedAt = clock.monotonic()
       logger.info('trustee: begins its part in the mixnet', { ballots })
       try {
-        const made = await mixer(job, signal)
+        const output = await mixer(job, signal)
         const split = job.kind === 'proved-decryption' ? splitProvedDecryption : splitMixing
-        if (isReviewed) work.made = made
-        else work.parts = split(uuid, this.#publicKey, made)
-        const parts = work.parts?.length ?? Math.ceil(made.length / MAX_MIXING_PART_BYTES)
-        const tookMs = Math.round(clock.monotonic() - began)
+        if (isReviewed) work.output = output
+        else work.parts = split(uuid, this.#publicKey, output)
+
+        const parts = work.parts?.length ?? Math.ceil(output.length / MAX_MIXING_PART_BYTES)
+        const tookMs = Math.round(clock.monotonic() - startedAt)
         logger.info('trustee: publishes its part in the mixnet', { parts, tookMs })
         onChange(administrator)
       } catch (error) {
@@ -123,7 +125,7 @@ export class MixnetPublications {
   }
 
   /** Returns the next part of a shuffle or decryption to publish, or undefined while it is being computed. */
-  next(key: string, before: Publication | undefined): Part | undefined {
+  nextPart(key: string, before: Publication | undefined): Part | undefined {
     const parts = this.#works.get(key)?.parts
     const isContinued =
       before !== undefined && parts?.[0] !== undefined && equalBytes(before.hash, parts[0].hash)
@@ -131,24 +133,24 @@ export class MixnetPublications {
   }
 
   /** Returns the part that announces work for review, or undefined while the work is being computed. */
-  announce(key: string, { record, ceremony }: ElectionWithCeremony): Part | undefined {
+  announceWork(key: string, { record, ceremony }: ElectionWithCeremony): Part | undefined {
     const work = this.#works.get(key)
-    if (work?.made === undefined) return undefined
-    work.announced = announcementOf(record, ceremony, this.#publicKey, work.made)
+    if (work?.output === undefined) return undefined
+    work.announced = announcementOf(record, ceremony, this.#publicKey, work.output)
     return work.announced.part
   }
 
   /** Returns the next pieces to publish, or undefined if the record lacks the announcement of this work. */
-  pieces(key: string, { review }: ElectionRecord): Announcement['pieces'] | undefined {
+  nextPieces(key: string, { review }: ElectionRecord): Announcement['pieces'] | undefined {
     const announced = this.#works.get(key)?.announced
-    const isThis = ({ pieces, owner }: ReviewedWork): boolean =>
+    const isAnnouncedWork = ({ pieces, owner }: ReviewedWork): boolean =>
       owner === announced?.pieces[0]?.owner && equalBytes(concatAll(pieces), announced.part.content)
-    const missing = review?.arriving.find(isThis)?.missing
+    const missing = review?.arriving.find(isAnnouncedWork)?.missing
     return missing?.slice(0, PIECES_AT_ONCE).flatMap((index) => announced?.pieces[index] ?? [])
   }
 
   /** Stops and forgets each shuffle or decryption whose key is not in `keys`. */
-  keep(keys: ReadonlySet<string>): void {
+  retainOnly(keys: ReadonlySet<string>): void {
     for (const [key, { abort }] of this.#works) {
       if (keys.has(key)) continue
       abort.abort()
@@ -157,13 +159,13 @@ export class MixnetPublications {
   }
 
   async stop(): Promise<void> {
-    this.keep(new Set())
-    await this.#lanes.ended()
+    this.retainOnly(new Set())
+    await this.#lanes.waitUntilIdle()
   }
 }
 
 /** Creates the mixer's job that shuffles or decrypts these ciphertexts. */
-export async function mixingJob(
+export async function createMixJob(
   actor: TrusteeIdentity,
   duty: TrusteeDuty,
   election: ElectionWithCeremony,
@@ -173,11 +175,12 @@ export async function mixingJob(
   const json = electionOf(record)?.json
   assert(json !== undefined && record.tally !== undefined, 'a closed election was opened and has a tally')
   if (duty.kind === 'shuffle') return ok({ kind: 'shuffle', election: json, rows })
-  const key = await decryptionKey(actor, duty, election)
+
+  const key = await deriveDecryptionKey(actor, duty, election)
   if (!key.ok) return key
-  const inBlocks = applies('factorProofs', record) ? 'proved-decryption' : 'decryption'
+  const unreviewedKind = applies('factorProofs', record) ? 'proved-decryption' : 'decryption'
   return ok({
-    kind: record.review === undefined ? inBlocks : 'reviewed-decryption',
+    kind: record.review === undefined ? unreviewedKind : 'reviewed-decryption',
     election: json,
     rows,
     tally: record.tally,

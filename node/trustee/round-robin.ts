@@ -4,7 +4,7 @@
  */
 
 /** Interleaves the items round-robin by group. The items within a group keep their order. */
-export function roundRobin<T>(items: readonly T[], groupOf: (item: T) => string): readonly T[] {
+export function interleaveByGroup<T>(items: readonly T[], groupOf: (item: T) => string): readonly T[] {
   const counts = new Map<string, number>()
   const numbered = items.map((item) => {
     const group = groupOf(item)

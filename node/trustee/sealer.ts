@@ -25,7 +25,7 @@ export interface Sealer {
 }
 
 /** Returns a function that runs jobs. It caches elections, because their keys have tables of multiples. */
-export function sealingWith(random: Random): (job: SealJob) => Uint8Array {
+export function createSealFunction(random: Random): (job: SealJob) => Uint8Array {
   const elections = new LruMap<Election>(MAX_SEALER_ELECTIONS)
   return ({ networkId, election: json, ballot, index, share }) => {
     const election = elections.get(json) ?? unwrap(parseElection(json))
@@ -43,7 +43,8 @@ export class ThreadSealer implements Sealer {
 
   async seal(job: SealJob): Promise<Uint8Array> {
     if (this.#isStopped) throw new Error('the node has stopped')
-    this.#worker ??= this.#start()
+
+    this.#worker ??= this.#startWorker()
     this.#worker.postMessage(job)
     return new Promise((resolve, reject) => this.#waiting.push({ resolve, reject }))
   }
@@ -53,7 +54,7 @@ export class ThreadSealer implements Sealer {
     await this.#worker?.terminate()
   }
 
-  #start(): Worker {
+  #startWorker(): Worker {
     let cause: unknown
     return startThread('sealer-worker', import.meta.url)
       .on('message', (sealed: Uint8Array) => this.#waiting.shift()?.resolve(sealed))

@@ -19,7 +19,12 @@ interface Dependencies {
   readonly logger: Logger
   /** Called when a check has found a tally to be correct, with the election's administrator. */
   readonly onChange: (administrator: string) => void
-  readonly tell: (uuid: string, level: 'warn' | 'error', message: string, fields: { reason: string }) => void
+  readonly logOnce: (
+    uuid: string,
+    level: 'warn' | 'error',
+    message: string,
+    fields: { reason: string },
+  ) => void
 }
 
 interface Check {
@@ -46,12 +51,12 @@ export class TallyChecks {
 
   async stop(): Promise<void> {
     this.#isStopped = true
-    this.keep([])
-    await this.#lanes.ended()
+    this.retainOnly([])
+    await this.#lanes.waitUntilIdle()
   }
 
   /** Stops and forgets all checks except those of the given elections' current tallies. */
-  keep(elections: readonly ElectionWithCeremony[]): void {
+  retainOnly(elections: readonly ElectionWithCeremony[]): void {
     const views = new Set(elections.map((election) => tallyView(this.#networkId, election)))
     for (const [uuid, { view, abort }] of this.#checks) {
       if (views.has(view)) continue
@@ -64,45 +69,51 @@ export class TallyChecks {
    * Returns the ciphertexts after the latest shuffle, if the tally and all shuffles are verified. Otherwise
    * starts the verification in the background, and returns undefined.
    */
-  rows(election: ElectionWithCeremony): FlatRows | undefined {
+  pollCheckedRows(election: ElectionWithCeremony): FlatRows | undefined {
     if (this.#isStopped) return undefined
+
     const { uuid } = election.record.draft
     const view = tallyView(this.#networkId, election)
     const known = this.#checks.get(uuid)
     const now = this.#dependencies.clock.monotonic()
     if (known?.view === view && now < (known.retryAt ?? Number.POSITIVE_INFINITY)) return known.rows
+
     known?.abort.abort()
     const check = { view, abort: new AbortController() }
     this.#checks.set(uuid, check)
-    void this.#lanes.run(toHex(election.record.administrator), () => this.#run(election, check))
+    void this.#lanes.run(toHex(election.record.administrator), () => this.#runCheck(election, check))
     return undefined
   }
 
-  async #run(election: ElectionWithCeremony, check: Check): Promise<void> {
+  async #runCheck(election: ElectionWithCeremony, check: Check): Promise<void> {
     const { signal } = check.abort
     if (signal.aborted) return
-    const { clock, board, logger, onChange, tell } = this.#dependencies
-    const { draft, ballots: of } = election.record
-    let last = clock.monotonic()
+
+    const { clock, board, logger, onChange, logOnce } = this.#dependencies
+    const { draft, ballots: totalBallots } = election.record
+    let loggedAt = clock.monotonic()
     const onProgress = (ballots: number): void => {
-      if (clock.monotonic() - last < RECOUNT_PROGRESS_MS) return
-      last = clock.monotonic()
-      const fields = { election: draft.uuid, ballots, of }
+      if (clock.monotonic() - loggedAt < RECOUNT_PROGRESS_MS) return
+      loggedAt = clock.monotonic()
+      const fields = { election: draft.uuid, ballots, of: totalBallots }
       logger.info('trustee: verifies the ballots before it decrypts the tally', fields)
     }
+
     const checked = await board
       .checkTally(election, { signal, onProgress })
       .catch((error: unknown) => refuse('later', reasonOf(error)))
     if (signal.aborted) return
+
     if (checked.ok) {
       check.rows = checked.value
       return onChange(toHex(election.record.administrator))
     }
+
     const { code, detail: reason } = checked.error
     if (code === 'later') {
       check.retryAt = clock.monotonic() + TRUSTEE_RETRY_MS
-      tell(draft.uuid, 'warn', 'trustee: cannot verify the ballots yet and tries again', { reason })
+      logOnce(draft.uuid, 'warn', 'trustee: cannot verify the ballots yet and tries again', { reason })
     } else
-      tell(draft.uuid, 'error', 'trustee: refuses to decrypt a certified tally that is wrong', { reason })
+      logOnce(draft.uuid, 'error', 'trustee: refuses to decrypt a certified tally that is wrong', { reason })
   }
 }

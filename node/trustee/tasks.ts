@@ -1,7 +1,7 @@
 /** Turns a trustee's duties into tasks, each of which creates one transaction. `trustee.ts` runs them. */
 
 import type { ElectionWithCeremony } from '../../client/index.ts'
-import { ok, toHex } from '../../core/base/index.ts'
+import { assert, ok, toHex } from '../../core/base/index.ts'
 import { isDraft, isPaused, ownerOf, signTransaction, statusOf, withStep } from '../../core/ledger/index.ts'
 import { trusteeSigningKey } from '../keys/trustee-secrets.ts'
 import type { Logger } from '../system/log/logger.ts'
@@ -16,7 +16,7 @@ import {
   owedDutyOf,
   type TrusteeDuty,
 } from './duty.ts'
-import { type MixnetPublications, mixingJob } from './publications.ts'
+import { createMixJob, type MixnetPublications } from './publications.ts'
 import type { TicketOpener } from './tickets.ts'
 import { type DutyResult, performDuty, type TrusteeIdentity } from './transactions.ts'
 import { hashOf, memoizeByElection, workView } from './view-hashes.ts'
@@ -38,7 +38,7 @@ export interface TrusteeTask {
 interface Dependencies {
   readonly board: TrusteeBoard
   readonly gate: DecryptionGate
-  readonly answers: DkgGuard
+  readonly dkgGuard: DkgGuard
   readonly publications: MixnetPublications
   readonly tickets: TicketOpener
 }
@@ -48,7 +48,7 @@ export class TrusteeTasks {
   readonly #publicKey: Uint8Array
   readonly #board: TrusteeBoard
   readonly #gate: DecryptionGate
-  readonly #answers: DkgGuard
+  readonly #dkgGuard: DkgGuard
   readonly #publications: MixnetPublications
   readonly #tickets: TicketOpener
 
@@ -57,39 +57,42 @@ export class TrusteeTasks {
     this.#publicKey = publicKey
     this.#board = dependencies.board
     this.#gate = dependencies.gate
-    this.#answers = dependencies.answers
+    this.#dkgGuard = dependencies.dkgGuard
     this.#publications = dependencies.publications
     this.#tickets = dependencies.tickets
   }
 
   /** Reads the elections and batches of tickets, and returns a task for each current duty. */
-  async read(): Promise<TrusteeTask[]> {
+  async readTasks(): Promise<TrusteeTask[]> {
     const board = this.#board
     const elections = await board.elections()
-    for (const record of board.resting?.() ?? []) await this.#answers.note(record)
+    for (const record of board.resting?.() ?? []) await this.#dkgGuard.recordDraft(record)
+
     const batches = await board.batches()
-    this.#keepWork([...elections, ...(board.decrypting?.() ?? [])])
+    this.#cancelNeedlessWork([...elections, ...(board.decrypting?.() ?? [])])
+
     return [
-      ...elections.flatMap((election) => this.#tasksOf(election)),
-      ...batches.flatMap((open) => this.#ticketTaskOf(open) ?? []),
+      ...elections.flatMap((election) => this.#listTasks(election)),
+      ...batches.flatMap((openBatch) => this.#createTicketTask(openBatch) ?? []),
     ]
   }
 
   /**
-   * Cancels all tally checks, shuffles and decryptions except those that these elections may still need. A
+   * Keeps only the tally checks, shuffles and decryptions that these elections may still need. A
    * shuffle continues even while it is not this trustee's turn, because a shuffle that takes longer than one
    * turn would otherwise never finish. Work whose pieces are all final is forgotten, to free its memory.
    */
-  #keepWork(elections: readonly ElectionWithCeremony[]): void {
+  #cancelNeedlessWork(elections: readonly ElectionWithCeremony[]): void {
     const owed = elections.flatMap(this.#owedWork)
-    this.#gate.keepChecks(owed.map(({ election }) => election))
-    this.#publications.keep(new Set(owed.filter(({ isSent }) => !isSent).map(({ work }) => work)))
+    this.#gate.retainChecks(owed.map(({ election }) => election))
+    this.#publications.retainOnly(new Set(owed.filter(({ isSent }) => !isSent).map(({ work }) => work)))
   }
 
   /** Lists the shuffle or decryption that the trustee owes, if any. */
   readonly #owedWork = memoizeByElection((election) => {
     const duty = statusOf(election.record) === 'decrypting' && owedDutyOf(election, this.#publicKey)
     if (!duty) return []
+
     const work = workView(this.#actor.networkId, duty, election)
     return [{ election, work, isSent: isSentForReview(election, duty) }]
   })
@@ -98,6 +101,7 @@ export class TrusteeTasks {
   readonly #currentWork = memoizeByElection((election) => {
     const duty = dutyOf(election, this.#publicKey)
     if (duty === undefined) return false
+
     const { kind, mixing, index } = duty
     const work = workView(this.#actor.networkId, duty, election)
     // Each part of a shuffle or decryption is a separate transaction, whose signature covers the trustee's
@@ -112,21 +116,30 @@ export class TrusteeTasks {
       isStandby: isStandby(election, duty),
       fields: { election: record.draft.uuid, duty: kind, attempt: ceremony.attempt },
       create: (actor, logger) =>
-        isCeremony ? this.#answer(actor, duty, election) : this.#count(actor, work, duty, election, logger),
+        isCeremony
+          ? this.#answerCeremonyStep(actor, duty, election)
+          : this.#shuffleOrDecrypt(actor, work, duty, election, logger),
     }
     return { duty, work, task }
   })
 
-  #tasksOf(election: ElectionWithCeremony): readonly TrusteeTask[] {
+  #listTasks(election: ElectionWithCeremony): readonly TrusteeTask[] {
     const current = this.#currentWork(election)
     if (!current) return []
+
     const { duty, work, task } = current
     const { record, ceremony } = election
     const { mixing } = duty
-    const pieces = this.#publications.pieces(work, record)
-    // A pause forbids only a new announcement. The pieces of the latest one are still due.
-    const mustWait = mixing !== undefined && isPaused(record, ownerOf(record.draft, ceremony, duty.index)!)
-    if (pieces === undefined) return mustWait ? [] : [task]
+
+    const pieces = this.#publications.nextPieces(work, record)
+    if (pieces === undefined) {
+      if (mixing === undefined) return [task]
+      // A pause forbids only a new announcement. The pieces of the latest one are still due.
+      const owner = ownerOf(record.draft, ceremony, duty.index)
+      assert(owner !== undefined, 'a trustee that shuffles or decrypts owns a key')
+      return isPaused(record, owner) ? [] : [task]
+    }
+
     return pieces.map((piece) => ({
       ...task,
       key: hashOf(task.key, piece.index),
@@ -134,61 +147,66 @@ export class TrusteeTasks {
     }))
   }
 
-  #ticketTaskOf(open: OpenBatch): TrusteeTask | undefined {
-    const duty = this.#tickets.dutyOf(open)
+  #createTicketTask(openBatch: OpenBatch): TrusteeTask | undefined {
+    const duty = this.#tickets.dutyOf(openBatch)
     if (duty === undefined) return undefined
     return {
       key: duty.key,
-      administrator: toHex(open.election.administrator),
-      fields: { election: open.election.draft.uuid, duty: duty.kind, batch: open.batch.number },
-      create: (actor) => this.#tickets.act(actor, duty, open),
+      administrator: toHex(openBatch.election.administrator),
+      fields: { election: openBatch.election.draft.uuid, duty: duty.kind, batch: openBatch.batch.number },
+      create: (actor) => this.#tickets.performDuty(actor, duty, openBatch),
     }
   }
 
   /** Creates the transaction for a step of a key ceremony. Returns undefined if the trustee has to wait. */
-  async #answer(
+  async #answerCeremonyStep(
     actor: TrusteeIdentity,
     duty: TrusteeDuty,
     election: ElectionWithCeremony,
   ): Promise<DutyResult | undefined> {
-    const made = await performDuty(actor, duty, election)
-    return made.ok ? await this.#answers.release(duty, election, made.value) : made
+    const created = await performDuty(actor, duty, election)
+    return created.ok ? await this.#dkgGuard.recordAnswer(duty, election, created.value) : created
   }
 
   /**
    * Creates the decryption of a tally, or the next part of a shuffle or decryption. Returns undefined if the
    * trustee has to wait.
    */
-  async #count(
+  async #shuffleOrDecrypt(
     actor: TrusteeIdentity,
     work: string,
     duty: TrusteeDuty,
     election: ElectionWithCeremony,
     logger: Logger,
   ): Promise<DutyResult | undefined> {
-    const admitted = await this.#answers.admit(duty.index, election)
+    const admitted = await this.#dkgGuard.checkKeyAndDraft(duty.index, election)
     if (!admitted.ok) return admitted
+
     if (this.#publications.isRunning(work)) return undefined
     const gate = this.#gate
-    const rows = duty.kind === 'shuffle' ? gate.checkedRows(election) : await gate.rowsToDecrypt(election)
+    const rows =
+      duty.kind === 'shuffle' ? gate.pollCheckedRows(election) : await gate.authoriseDecryption(election)
     if (rows === undefined) return undefined
     if (duty.mixing === undefined) return await performDuty(actor, duty, election)
+
     const isReviewed = election.record.review !== undefined
     if (!this.#publications.has(work)) {
-      const job = await mixingJob(actor, duty, election, rows)
+      const job = await createMixJob(actor, duty, election, rows)
       if (!job.ok) return job
       const { draft, administrator } = election.record
-      this.#publications.begin(
+      this.#publications.startJob(
         work,
         { uuid: draft.uuid, administrator: toHex(administrator), isReviewed },
         job.value,
         logger,
       )
     }
+
     const part = isReviewed
-      ? this.#publications.announce(work, election)
-      : this.#publications.next(work, duty.mixing.before)
+      ? this.#publications.announceWork(work, election)
+      : this.#publications.nextPart(work, duty.mixing.before)
     if (part === undefined) return undefined
+
     const { networkId, seed } = this.#actor
     return ok(signTransaction(networkId, withStep(election.record, part), trusteeSigningKey(seed)))
   }

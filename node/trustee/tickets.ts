@@ -49,13 +49,18 @@ import type { OpenBatch } from './board.ts'
 import { type DecryptionGate, successorsOf } from './decryption-gate.ts'
 import type { DkgGuard } from './dkg-guard.ts'
 import type { Mixer } from './mixer.ts'
-import { type DutyRejection, type DutyResult, decryptionKey, type TrusteeIdentity } from './transactions.ts'
+import {
+  type DutyRejection,
+  type DutyResult,
+  deriveDecryptionKey,
+  type TrusteeIdentity,
+} from './transactions.ts'
 import { draftHash, hashOf, stepView } from './view-hashes.ts'
 
 interface Dependencies {
   readonly clock: Pick<Clock, 'now'>
   readonly gate: Pick<DecryptionGate, 'allowsTickets' | 'recordTickets'>
-  readonly answers: Pick<DkgGuard, 'admit' | 'note'>
+  readonly dkgGuard: Pick<DkgGuard, 'checkKeyAndDraft' | 'recordDraft'>
   readonly mixer: Mixer
 }
 
@@ -91,13 +96,14 @@ export class TicketOpener {
     const owner = index === undefined ? undefined : ownerOf(record.draft, ceremony, index)
     const { step, owners } = awaitedFor(batch, exchange)
     if (index === undefined || owner === undefined || !owners.includes(owner)) return undefined
+
     const { networkId } = this.#actor
     const key = hashOf(
       [draftHash(networkId, election), stepView(networkId, 'decryption', exchange), record.electionHash],
       successorsOf(election).map(({ joining }) => joining),
       [isCounting, batch.number, step, batch.tickets, batch.ballots, batch.lists, batch.ciphertexts],
       batch.shuffles.map(({ transaction }) => transaction),
-      batch.decryptions.map((one) => [one.owner, one.factors]),
+      batch.decryptions.map((decryption) => [decryption.owner, decryption.factors]),
     )
     return { kind: `ticket-${step}`, key, index, owner }
   }
@@ -106,41 +112,48 @@ export class TicketOpener {
    * Creates the trustee's next transaction for a batch. Returns undefined if the trustee must wait for the
    * operator's permission.
    */
-  async act(actor: TrusteeIdentity, duty: TicketDuty, open: OpenBatch): Promise<DutyResult | undefined> {
+  async performDuty(
+    actor: TrusteeIdentity,
+    duty: TicketDuty,
+    open: OpenBatch,
+  ): Promise<DutyResult | undefined> {
     try {
-      const { answers } = this.#dependencies
-      const admitted = await answers.admit(duty.index, open.exchange)
+      const { dkgGuard } = this.#dependencies
+      const admitted = await dkgGuard.checkKeyAndDraft(duty.index, open.exchange)
       if (!admitted.ok) return admitted
+
       // Also compare the election's draft with the recorded draft, because the draft names the registrars who
       // must sign the tickets.
-      const known = await answers.note(open.election)
-      if (!known.ok) return known
-      if (duty.kind === 'ticket-shuffle') return ok(await this.#shuffle(open))
+      const recorded = await dkgGuard.recordDraft(open.election)
+      if (!recorded.ok) return recorded
+
+      if (duty.kind === 'ticket-shuffle') return ok(await this.#shuffleTickets(open))
       if (!(await this.#dependencies.gate.allowsTickets(open))) return undefined
-      const proven = await this.#prove(actor, open)
-      return proven.ok ? await this.#decrypt(actor, duty, open) : proven
+      const proven = await this.#verifyAndRecordBatch(actor, open)
+      return proven.ok ? await this.#decryptTickets(actor, duty, open) : proven
     } catch (error) {
       return refuse('later', reasonOf(error))
     }
   }
 
-  async #shuffle(open: OpenBatch): Promise<Transaction> {
+  async #shuffleTickets(open: OpenBatch): Promise<Transaction> {
     const { batch } = open
     const step = batch.shuffles.length
     const shuffle = await this.#dependencies.mixer(
-      { kind: 'ticket-shuffle', ...jobOf(open) },
+      { kind: 'ticket-shuffle', ...mixerInputOf(open) },
       this.#stopped.signal,
     )
     const tickets = step === 0 ? batch.tickets : []
-    return this.#sign({ kind: 'ticketShuffle', ...this.#work(open), step, tickets, shuffle })
+    return this.#sign({ kind: 'ticketShuffle', ...this.#batchFields(open), step, tickets, shuffle })
   }
 
   /** Checks a batch against the signed transactions of registrars, voters and trustees, and records it. */
-  async #prove(actor: TrusteeIdentity, open: OpenBatch): Promise<Result<void, DutyRejection>> {
+  async #verifyAndRecordBatch(actor: TrusteeIdentity, open: OpenBatch): Promise<Result<void, DutyRejection>> {
     const { election, batch, exchange } = open
     if (!open.isCounting)
       return refuse('refused', `batch ${batch.number} of tickets is of an exchange that does not count`)
-    const read = async <K extends Transaction['kind']>(
+
+    const fetchTransactions = async <K extends Transaction['kind']>(
       ids: readonly Uint8Array[],
       ...kinds: readonly K[]
     ): Promise<readonly TransactionOf<K>[] | undefined> => {
@@ -152,26 +165,29 @@ export class TicketOpener {
       }
       return found
     }
-    const lists = await read(batch.lists, 'ticketStrike', 'request')
-    const cast = await read(batch.ballots, 'ballot')
-    const shuffles = await read(
+
+    const lists = await fetchTransactions(batch.lists, 'ticketStrike', 'request')
+    const cast = await fetchTransactions(batch.ballots, 'ballot')
+    const shuffles = await fetchTransactions(
       batch.shuffles.map(({ transaction }) => transaction),
       'ticketShuffle',
     )
     if (lists === undefined || cast === undefined || shuffles === undefined)
       return refuse('later', 'a list, ballot or shuffle of the tickets cannot be read yet')
+
     const ballots = cast.map(({ ballot }): AnyBallot => ballot)
     const context = { networkId: this.#actor.networkId, election, exchange }
     const proven = provenCiphertexts(context, { tickets: batch.tickets, lists, ballots, shuffles })
     if (!proven.ok) return refuse('refused', `batch ${batch.number} of tickets: ${proven.error.detail}`)
     if (!equalBytes(proven.value, batch.ciphertexts))
       return refuse('refused', `batch ${batch.number} of tickets has other ciphertexts than were shuffled`)
-    await this.#record(open)
+
+    await this.#recordBatch(open)
     return ok(undefined)
   }
 
-  /** Records a batch of tickets. Rejects if a ticket was decrypted in another batch, or if the disk fails. */
-  async #record({ election, batch }: OpenBatch): Promise<void> {
+  /** Rejects if a ticket was decrypted in another batch, or if the disk fails. */
+  async #recordBatch({ election, batch }: OpenBatch): Promise<void> {
     const { gate, clock } = this.#dependencies
     await gate.recordTickets({
       network: toHex(this.#actor.networkId),
@@ -185,21 +201,30 @@ export class TicketOpener {
     })
   }
 
-  async #decrypt(actor: TrusteeIdentity, { index, owner }: TicketDuty, open: OpenBatch): Promise<DutyResult> {
+  async #decryptTickets(
+    actor: TrusteeIdentity,
+    { index, owner }: TicketDuty,
+    open: OpenBatch,
+  ): Promise<DutyResult> {
     const { batch, exchange } = open
-    const key = await decryptionKey(actor, { kind: 'decryption', index }, exchange)
+    const key = await deriveDecryptionKey(actor, { kind: 'decryption', index }, exchange)
     if (!key.ok) return key
+
     const decryption = await this.#dependencies.mixer(
-      { kind: 'ticket-decryption', ...jobOf(open), key: toBigEndian(key.value, 32) },
+      { kind: 'ticket-decryption', ...mixerInputOf(open), key: toBigEndian(key.value, 32) },
       this.#stopped.signal,
     )
-    const own = { owner, factors: factorsIn(decryption, batch.tickets.length) }
-    const credentials = openedCredentials(exchange, batch.ciphertexts, [...batch.decryptions, own]) ?? []
+
+    const ownDecryption = { owner, factors: factorsIn(decryption, batch.tickets.length) }
+    const credentials =
+      openedCredentials(exchange, batch.ciphertexts, [...batch.decryptions, ownDecryption]) ?? []
     const step = batch.decryptions.length
-    return ok(this.#sign({ kind: 'ticketDecryption', ...this.#work(open), step, decryption, credentials }))
+    return ok(
+      this.#sign({ kind: 'ticketDecryption', ...this.#batchFields(open), step, decryption, credentials }),
+    )
   }
 
-  #work({ election, batch }: OpenBatch): { uuid: string; trustee: Uint8Array; batch: number } {
+  #batchFields({ election, batch }: OpenBatch): { uuid: string; trustee: Uint8Array; batch: number } {
     return { uuid: election.draft.uuid, trustee: this.#publicKey, batch: batch.number }
   }
 
@@ -208,7 +233,7 @@ export class TicketOpener {
   }
 }
 
-function jobOf({ batch, exchange }: OpenBatch): {
+function mixerInputOf({ batch, exchange }: OpenBatch): {
   readonly election: string
   readonly rows: readonly ReturnType<typeof ticketRow>[]
 } {

@@ -49,8 +49,8 @@ import {
 import { trusteePublicKey, trusteeSigningKey } from '../keys/trustee-secrets.ts'
 import {
   type AttemptSecrets,
-  attemptSecrets,
-  commitmentOf,
+  computeCommitment,
+  deriveAttemptSecrets,
   type NoSecrets,
   type SecretHolder,
 } from './dkg-secrets.ts'
@@ -77,33 +77,35 @@ export async function performDuty(
   election: ElectionWithCeremony,
 ): Promise<DutyResult> {
   assert(duty.kind !== 'shuffle', 'a mixer makes the shuffles')
-  const secrets = attemptSecrets(actor, duty.index, election)
+  const secrets = deriveAttemptSecrets(actor, duty.index, election)
   if (!secrets.ok) return secrets
-  const part = new Part(actor, duty, election, secrets.value)
+
+  const transactions = new DutyTransactions(actor, duty, election, secrets.value)
   switch (duty.kind) {
     case 'key':
-      return ok(part.publishKey())
+      return ok(transactions.createKeyTransaction())
     case 'certificate':
-      return ok(part.certify())
+      return ok(transactions.createCertificateTransaction())
     case 'commitment':
-      return ok(part.commit())
+      return ok(transactions.createCommitmentTransaction())
     case 'dealing':
-      return ok(await part.deal())
+      return ok(await transactions.createDealingTransaction())
     case 'share':
-      return part.checkShares()
+      return transactions.createKeyOrComplaint()
     case 'decryption':
-      return part.decrypt()
+      return transactions.createDecryptionTransaction()
   }
 }
 
-/** Derives the private key with which this trustee decrypts. */
-export async function decryptionKey(
+export async function deriveDecryptionKey(
   actor: TrusteeIdentity,
   duty: TrusteeDuty,
   election: ElectionWithCeremony,
 ): Promise<Result<bigint, DutyRejection>> {
-  const secrets = attemptSecrets(actor, duty.index, election)
-  return secrets.ok ? await new Part(actor, duty, election, secrets.value).decryptionKey() : secrets
+  const secrets = deriveAttemptSecrets(actor, duty.index, election)
+  return secrets.ok
+    ? await new DutyTransactions(actor, duty, election, secrets.value).deriveDecryptionKey()
+    : secrets
 }
 
 /**
@@ -119,15 +121,15 @@ interface BadShare {
  * Creates one trustee's transactions for an election: the steps of one attempt at the key ceremony, and the
  * partial decryption.
  */
-class Part {
+class DutyTransactions {
   readonly #actor: TrusteeIdentity
-  readonly #place: number
+  readonly #trusteeIndex: number
   readonly #record: ElectionWithCeremony['record']
   readonly #ceremony: ElectionWithCeremony['ceremony']
   readonly #step: { readonly uuid: string; readonly trustee: Uint8Array; readonly attempt: number }
   readonly #keys: CeremonyKeys
-  /** The private key, if this is a mandatory trustee. Undefined if the trustee holds a share of the key. */
-  readonly #single: bigint | undefined
+  /** Undefined if the trustee holds a share of the key. */
+  readonly #mandatoryKey: bigint | undefined
   /** A mandatory trustee's private key, or the coefficients of a ceremony member's secret polynomial. */
   readonly #secret: readonly bigint[]
 
@@ -138,30 +140,30 @@ class Part {
     secrets: AttemptSecrets,
   ) {
     this.#actor = actor
-    this.#place = index
+    this.#trusteeIndex = index
     this.#record = record
     this.#ceremony = ceremony
     this.#step = { uuid: record.draft.uuid, trustee: trusteePublicKey(actor.seed), attempt: ceremony.attempt }
     this.#keys = secrets.keys
-    this.#single = index < ceremony.mandatory.length ? secrets.secret[0] : undefined
+    this.#mandatoryKey = index < ceremony.mandatory.length ? secrets.secret[0] : undefined
     this.#secret = secrets.secret
   }
 
-  publishKey(): Transaction {
-    assert(this.#single !== undefined, 'only mandatory trustees publish a key of their own')
-    const key = encodeTrusteeKey(createTrusteeKey(this.#single, this.#actor.random))
+  createKeyTransaction(): Transaction {
+    assert(this.#mandatoryKey !== undefined, 'only mandatory trustees publish a key of their own')
+    const key = encodeTrusteeKey(createTrusteeKey(this.#mandatoryKey, this.#actor.random))
     return this.#sign({ kind: 'trusteeKey', ...this.#step, key })
   }
 
-  certify(): Transaction {
+  createCertificateTransaction(): Transaction {
     const context = contextOf(this.#record.draft, this.#ceremony)
-    const certificate = createCertificate(context, this.#number + 1, this.#keys, this.#actor.random)
+    const certificate = createCertificate(context, this.#memberNumber + 1, this.#keys, this.#actor.random)
     const encoded = encodeTrusteeCertificate(certificate)
     return this.#sign({ kind: 'ceremonyCertificate', ...this.#step, certificate: encoded })
   }
 
-  commit(): Transaction {
-    const commitment = commitmentOf(
+  createCommitmentTransaction(): Transaction {
+    const commitment = computeCommitment(
       this.#actor,
       { record: this.#record, ceremony: this.#ceremony },
       this.#secret,
@@ -169,57 +171,64 @@ class Part {
     return this.#sign({ kind: 'ceremonyCommitment', ...this.#step, commitment })
   }
 
-  async deal(): Promise<Transaction> {
+  async createDealingTransaction(): Promise<Transaction> {
     const { random, pause } = this.#actor
     const certificates = this.#ceremony.members.map(certificateOf)
     const context = contextOf(this.#record.draft, this.#ceremony)
-    const about = { context, certificates, index: this.#number + 1 }
-    const polynomial = createPublicPolynomial(about, this.#keys, this.#secret, random)
+    const dealingContext = { context, certificates, index: this.#memberNumber + 1 }
+    const polynomial = createPublicPolynomial(dealingContext, this.#keys, this.#secret, random)
+
     const shares: Uint8Array[] = []
     for (const [i, { encryption }] of certificates.entries()) {
       shares.push(createShare(this.#keys, encryption, polynomialAt(this.#secret, i + 1), random))
       await pause()
     }
+
     const encoded = encodePublicPolynomial(polynomial)
     return this.#sign({ kind: 'ceremonyDealing', ...this.#step, polynomial: encoded, shares })
   }
 
-  async checkShares(): Promise<DutyResult> {
-    const own = await this.#ownShare()
-    if (own === undefined) return LATER
-    if (typeof own !== 'bigint') return this.#isDealers(own) ? ok(this.#complain(own)) : FORGED
-    const key = encodeMemberKey(createMemberKey(this.#keys.signing, own, this.#actor.random))
+  async createKeyOrComplaint(): Promise<DutyResult> {
+    const share = await this.#sumReceivedShares()
+    if (share === undefined) return LATER
+    if (typeof share !== 'bigint')
+      return this.#isSignedByDealer(share) ? ok(this.#createComplaintTransaction(share)) : FORGED
+
+    const key = encodeMemberKey(createMemberKey(this.#keys.signing, share, this.#actor.random))
     return ok(this.#sign({ kind: 'ceremonyKey', ...this.#step, key }))
   }
 
-  async decrypt(): Promise<DutyResult> {
+  async createDecryptionTransaction(): Promise<DutyResult> {
     const { draft, tally: encoded } = this.#record
     const election = electionOf(this.#record)
     assert(election !== undefined, 'an election that is being decrypted was opened')
     assert(encoded !== undefined, 'an election that is being decrypted has a tally')
     const tally = decodeTally(draft.questions, encoded)
     assert(tally.ok, 'a finalised tally is well-formed')
-    const key = await this.decryptionKey()
+
+    const key = await this.deriveDecryptionKey()
     if (!key.ok) return key
+
     const { random } = this.#actor
     const decryption = createPartialDecryption(election, tally.value, key.value, random)
     const { uuid, trustee } = this.#step
     const body = { uuid, trustee, decryption: encodePartialDecryption(decryption) }
+
     if (!applies('factorProofs', this.#record)) return ok(this.#sign({ kind: 'partialDecryption', ...body }))
     const factorProof = proveFactors(election, tally.value, decryption.factors, key.value, random)
     return ok(this.#sign({ kind: 'partialDecryption', ...body, factorProof }))
   }
 
-  async decryptionKey(): Promise<Result<bigint, DutyRejection>> {
-    const key = this.#single ?? (await this.#ownShare())
+  async deriveDecryptionKey(): Promise<Result<bigint, DutyRejection>> {
+    const key = this.#mandatoryKey ?? (await this.#sumReceivedShares())
     if (key === undefined) return LATER
     return typeof key === 'bigint'
       ? ok(key)
       : refuse('other-seed', 'the shares of this election do not open with the keys of this seed')
   }
 
-  get #number(): number {
-    const number = memberNumber(this.#ceremony, this.#place)
+  get #memberNumber(): number {
+    const number = memberNumber(this.#ceremony, this.#trusteeIndex)
     assert(number !== undefined, "a duty in a ceremony is a member's")
     return number
   }
@@ -233,22 +242,27 @@ class Part {
    * members sent to this trustee. If any of those shares is bad, returns the first bad one instead. Returns
    * undefined if the transaction that carries a member's shares cannot be read.
    */
-  async #ownShare(): Promise<bigint | BadShare | undefined> {
+  async #sumReceivedShares(): Promise<bigint | BadShare | undefined> {
     const { members } = this.#ceremony
-    const recipient = certificateOf(members[this.#number]!)
-    const index = this.#number + 1
+    const ownMember = members[this.#memberNumber]
+    assert(ownMember !== undefined, "a member's number is an index of the members")
+    const recipient = certificateOf(ownMember)
+    const index = this.#memberNumber + 1
+
     let sum = 0n
     for (const [dealer, member] of members.entries()) {
       const { dealing } = member
       assert(dealing !== undefined, 'every member has dealt')
+
       const dealt = await this.#actor.transaction(dealing.transaction)
       // The transaction may come from an untrusted peer, so check its shares against their Merkle root in the
       // certified state.
       if (dealt?.kind !== 'ceremonyDealing' || !equalBytes(sharesRoot(dealt.shares), dealing.sharesRoot))
         return undefined
+
       const { coefficients } = polynomialOf(member)
-      const from = { dealer: certificateOf(member), recipient, index, coefficients }
-      const opened = openShare(from, this.#shareIn(dealt.shares), this.#keys.decryption)
+      const shareContext = { dealer: certificateOf(member), recipient, index, coefficients }
+      const opened = openShare(shareContext, this.#decodeOwnShare(dealt.shares), this.#keys.decryption)
       await this.#actor.pause()
       if (!opened.ok) return { dealer, dealt }
       sum += opened.value
@@ -256,8 +270,8 @@ class Part {
     return modOrder(sum)
   }
 
-  #shareIn(shares: readonly Uint8Array[]): Parameters<typeof openShare>[1] {
-    const share = decodeShare(shares[this.#number] ?? new Uint8Array(0))
+  #decodeOwnShare(shares: readonly Uint8Array[]): Parameters<typeof openShare>[1] {
+    const share = decodeShare(shares[this.#memberNumber] ?? new Uint8Array(0))
     assert(share.ok, 'finalised shares have points of the group')
     return share.value
   }
@@ -267,30 +281,39 @@ class Part {
    * list of members. The trustee checks this itself instead of trusting a quorum's certificate, because a
    * complaint reveals a secret share.
    */
-  #isDealers({ dealer, dealt }: BadShare): boolean {
+  #isSignedByDealer({ dealer, dealt }: BadShare): boolean {
     const { draft } = this.#record
     const { members, attempt } = this.#ceremony
-    const member = members[dealer]!
+    const member = members[dealer]
+    assert(member?.dealing !== undefined, 'a bad share comes from a member that has dealt')
+    const trustee = allTrustees(draft)[member.place]
+    assert(trustee !== undefined, 'each member is a trustee of the draft')
+
     const context = contextOf(draft, this.#ceremony)
-    const about = { context, certificates: members.map(certificateOf), index: dealer + 1 }
+    const dealingContext = { context, certificates: members.map(certificateOf), index: dealer + 1 }
+
     return (
       dealt.uuid === draft.uuid &&
       dealt.attempt === attempt &&
-      equalBytes(dealt.trustee, allTrustees(draft)[member.place]!.publicKey) &&
-      equalBytes(dealt.polynomial, member.dealing!.polynomial) &&
+      equalBytes(dealt.trustee, trustee.publicKey) &&
+      equalBytes(dealt.polynomial, member.dealing.polynomial) &&
       verifyAuthor(this.#actor.networkId, dealt).ok &&
-      verifyPublicPolynomial(about, polynomialOf(member)).ok
+      verifyPublicPolynomial(dealingContext, polynomialOf(member)).ok
     )
   }
 
-  #complain({ dealer, dealt: { shares } }: BadShare): Transaction {
-    const complaint = createComplaint(this.#keys.decryption, this.#shareIn(shares), this.#actor.random)
+  #createComplaintTransaction({ dealer, dealt: { shares } }: BadShare): Transaction {
+    const complaint = createComplaint(this.#keys.decryption, this.#decodeOwnShare(shares), this.#actor.random)
+    const member = this.#ceremony.members[dealer]
+    const share = shares[this.#memberNumber]
+    assert(member !== undefined && share !== undefined, 'a bad share was dealt by a member to this trustee')
+
     return this.#sign({
       kind: 'ceremonyComplaint',
       ...this.#step,
-      dealer: this.#ceremony.members[dealer]!.place,
-      share: shares[this.#number]!,
-      branch: proveShare(shares, this.#number),
+      dealer: member.place,
+      share,
+      branch: proveShare(shares, this.#memberNumber),
       complaint: encodeComplaint(complaint),
     })
   }

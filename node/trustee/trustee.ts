@@ -10,7 +10,7 @@
  * step, and accepts only one draft for each election (`dkg-guard.ts`). Each administrator's elections have
  * their own queue of work (`lanes.ts`), and the trustee keeps polling for new duties while that work runs.
  */
-import { AssertionFailure, Mutex, refuse, toHex } from '../../core/base/index.ts'
+import { AssertionFailure, assert, Mutex, refuse, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import { encodeTransaction, transactionId } from '../../core/ledger/index.ts'
 import type { DecryptionRecords } from '../home/trustee-decryptions.ts'
@@ -48,9 +48,11 @@ export interface TrusteeDependencies {
   readonly onFailure: (error: unknown) => void
 }
 
-interface Offered {
+/** A transaction that is ready to be submitted, or was submitted. */
+interface Submission {
   readonly bytes: Uint8Array
   readonly id: string
+  /** When it was created or last submitted, by the monotonic clock. */
   readonly at: number
 }
 
@@ -63,48 +65,52 @@ export class Trustee {
   readonly #tickets: TicketOpener
   readonly #downloads: DownloadCache
   /** The submitted transactions that are not final yet, by task key. A retry submits the same bytes. */
-  readonly #offered = new Map<string, Offered>()
-  readonly #refused = new Map<string, number>()
+  readonly #submissions = new Map<string, Submission>()
+  /** For each task that could not be done, the earliest time of the next attempt. */
+  readonly #retryAt = new Map<string, number>()
   readonly #lanes = new JobLanes()
   /** The keys of all tasks that the latest read of the duties found. */
-  #present: ReadonlySet<string> = new Set()
+  #taskKeys: ReadonlySet<string> = new Set()
   /**
-   * The work, keyed by administrator. `#due` holds the tasks that the latest read found and that have not
+   * The work, keyed by administrator. `#dueTasks` holds the tasks that the latest read found and that have not
    * started yet. `#passes` holds a promise for the current pass through the administrator's tasks.
    */
-  #due = new Map<string, TrusteeTask[]>()
+  #dueTasks = new Map<string, TrusteeTask[]>()
   readonly #passes = new Map<string, Promise<void>>()
   /** The administrators whose duties must be read again when their current pass ends. */
   readonly #outdated = new Set<string>()
   #timer: Timer | undefined
-  readonly #looks = new Mutex()
+  readonly #refreshLock = new Mutex()
   #isAllowed = true
-  #isLooking = false
+  #isRefreshQueued = false
   #isStopped = false
 
   constructor({ networkId, seed, months, minVoters = 0 }: Options, dependencies: TrusteeDependencies) {
     const { random, clock, board, mixer = mixOnThread } = dependencies
     const publicKey = trusteePublicKey(seed)
     this.#dependencies = dependencies
+
     const transaction: TrusteeIdentity['transaction'] = (id) => board.transaction(id)
     this.#actor = { networkId, seed, months, random, transaction, pause: () => clock.pause() }
     this.#downloads = new DownloadCache(this.#actor)
-    const onChange = (administrator?: string): void => this.#lookAfterPass(administrator)
+
+    const onChange = (administrator?: string): void => this.#refreshAfterPass(administrator)
     this.#gate = new DecryptionGate({ networkId, publicKey, minVoters }, { ...dependencies, onChange })
     this.#publications = new MixnetPublications(publicKey, { mixer, clock, onChange })
+
     const gate = this.#gate
-    const answers = new DkgGuard(this.#actor, { ...dependencies, gate })
-    this.#tickets = new TicketOpener(this.#actor, publicKey, { ...dependencies, mixer, gate, answers })
-    const parts = { board, gate, answers, publications: this.#publications, tickets: this.#tickets }
+    const dkgGuard = new DkgGuard(this.#actor, { ...dependencies, gate })
+    this.#tickets = new TicketOpener(this.#actor, publicKey, { ...dependencies, mixer, gate, dkgGuard })
+    const parts = { board, gate, dkgGuard, publications: this.#publications, tickets: this.#tickets }
     this.#tasks = new TrusteeTasks(this.#actor, publicKey, parts)
   }
 
   /**
-   * Starts polling for duties. They are read now, after each call to `look`, and on a timer. The timer is
-   * needed because a submitted transaction might be lost at a time when no new blocks arrive.
+   * Starts polling for duties. They are read now, after each call to `refreshDuties`, and on a timer. The
+   * timer is needed because a submitted transaction might be lost at a time when no new blocks arrive.
    */
   start(): void {
-    this.look()
+    this.refreshDuties()
     this.#timer = this.#dependencies.clock.setTimer(TRUSTEE_RETRY_MS, () => this.start())
   }
 
@@ -112,8 +118,9 @@ export class Trustee {
     this.#isStopped = true
     this.#timer?.cancel()
     this.#tickets.stop()
+
     await this.#gate.stop()
-    await this.#looks.waitForUnlock()
+    await this.#refreshLock.waitForUnlock()
     await Promise.all(this.#passes.values())
     await this.#publications.stop()
   }
@@ -124,20 +131,21 @@ export class Trustee {
    */
   allow(isAllowed: boolean): void {
     this.#isAllowed = isAllowed
-    this.look()
+    this.refreshDuties()
   }
 
   /**
    * Reads the duties again, because a new block may have changed them. Any number of calls during one read
    * cause only one further read.
    */
-  look(): void {
-    if (this.#isLooking || !this.#isActive()) return
-    this.#isLooking = true
-    void this.#looks.runExclusive(async () => {
-      this.#isLooking = false
+  refreshDuties(): void {
+    if (this.#isRefreshQueued || !this.#isActive()) return
+
+    this.#isRefreshQueued = true
+    void this.#refreshLock.runExclusive(async () => {
+      this.#isRefreshQueued = false
       try {
-        await this.#assign()
+        await this.#assignTasks()
       } catch (error) {
         this.#fail(error)
       }
@@ -145,12 +153,12 @@ export class Trustee {
   }
 
   /**
-   * Like `look`, but waits for the end of the administrator's current pass, before which no new task could
-   * start. A read covers all elections, so a read for each task of a pass would take quadratic time.
+   * Like `refreshDuties`, but waits for the end of the administrator's current pass, before which no new task
+   * could start. A read covers all elections, so a read for each task of a pass would take quadratic time.
    */
-  #lookAfterPass(administrator: string | undefined): void {
+  #refreshAfterPass(administrator: string | undefined): void {
     if (administrator !== undefined && this.#passes.has(administrator)) this.#outdated.add(administrator)
-    else this.look()
+    else this.refreshDuties()
   }
 
   #fail(error: unknown): void {
@@ -168,30 +176,39 @@ export class Trustee {
    * Reads the duties, forgets the finished ones, and starts a pass through each administrator's tasks. Does
    * not wait for these passes.
    */
-  async #assign(): Promise<void> {
+  async #assignTasks(): Promise<void> {
     if (!this.#isActive()) return
-    const tasks = await this.#tasks.read()
-    this.#present = new Set(tasks.map(({ key }) => key))
-    this.#downloads.keep(this.#present)
-    for (const known of [this.#offered, this.#refused])
-      for (const key of known.keys()) if (!this.#present.has(key)) known.delete(key)
-    this.#due = new Map(tasks.map(({ administrator }) => [administrator, []]))
-    for (const task of tasks) this.#due.get(task.administrator)!.push(task)
-    const administrators = new Set(this.#due.keys())
-    for (const one of administrators) if (!this.#passes.has(one)) this.#startPass(one)
-    await this.#gate.askEarly()
-    await this.#gate.keep(new Set(tasks.map(({ fields }) => fields.election)), administrators)
+    const tasks = await this.#tasks.readTasks()
+
+    this.#taskKeys = new Set(tasks.map(({ key }) => key))
+    this.#downloads.retainOnly(this.#taskKeys)
+    for (const byTask of [this.#submissions, this.#retryAt])
+      for (const key of byTask.keys()) if (!this.#taskKeys.has(key)) byTask.delete(key)
+
+    this.#dueTasks = new Map(tasks.map(({ administrator }) => [administrator, []]))
+    for (const task of tasks) {
+      const queue = this.#dueTasks.get(task.administrator)
+      assert(queue !== undefined, 'each administrator with a task has a queue')
+      queue.push(task)
+    }
+    const administrators = new Set(this.#dueTasks.keys())
+    for (const administrator of administrators)
+      if (!this.#passes.has(administrator)) this.#startPass(administrator)
+
+    await this.#gate.listEarlyRequests()
+    await this.#gate.retainOnly(new Set(tasks.map(({ fields }) => fields.election)), administrators)
   }
 
   #startPass(administrator: string): void {
-    const tasks = this.#due.get(administrator)
+    const tasks = this.#dueTasks.get(administrator)
     if (tasks === undefined || !this.#isActive()) return
-    this.#due.delete(administrator)
-    const pass = this.#pass(administrator, tasks)
+    this.#dueTasks.delete(administrator)
+
+    const pass = this.#runPass(administrator, tasks)
       .catch((error: unknown) => this.#fail(error))
       .then(() => {
         this.#passes.delete(administrator)
-        if (this.#outdated.delete(administrator)) this.look()
+        if (this.#outdated.delete(administrator)) this.refreshDuties()
         this.#startPass(administrator)
       })
     this.#passes.set(administrator, pass)
@@ -202,15 +219,19 @@ export class Trustee {
    * `MAX_ACTS_PER_ADMINISTRATOR` transactions. In a backlog, it makes those that can wait last, and submits
    * them together. They then share blocks, and each block makes every node read all live elections.
    */
-  async #pass(administrator: string, tasks: TrusteeTask[]): Promise<void> {
-    const since = ({ key }: TrusteeTask): number => this.#offered.get(key)?.at ?? this.#refused.get(key) ?? -1
+  async #runPass(administrator: string, tasks: TrusteeTask[]): Promise<void> {
+    const lastTriedAt = ({ key }: TrusteeTask): number =>
+      this.#submissions.get(key)?.at ?? this.#retryAt.get(key) ?? -1
     const hasBacklog = tasks.length > MAX_ACTS_PER_ADMINISTRATOR
     const rank = (isDeferred: boolean | undefined): number => (hasBacklog && isDeferred ? 1 : 0)
     const byUrgency = (a: TrusteeTask, b: TrusteeTask): number =>
-      rank(a.canWait) - rank(b.canWait) || since(a) - since(b) || rank(a.isStandby) - rank(b.isStandby)
-    const batch: (readonly [TrusteeTask, Offered])[] = []
+      rank(a.canWait) - rank(b.canWait) ||
+      lastTriedAt(a) - lastTriedAt(b) ||
+      rank(a.isStandby) - rank(b.isStandby)
+
+    const batch: (readonly [TrusteeTask, Submission])[] = []
     let acts = 0
-    this.#gate.begin(administrator)
+    this.#gate.beginPass(administrator)
     for (const task of tasks.sort(byUrgency)) {
       if (!this.#isActive()) return
       if (acts === MAX_ACTS_PER_ADMINISTRATOR) {
@@ -218,66 +239,80 @@ export class Trustee {
         break
       }
       await this.#lanes.run(administrator, async () => {
-        const offered = await this.#transactionOf(task)
-        if (offered === undefined || this.#isStopped) return
+        const submission = await this.#prepareSubmission(task)
+        if (submission === undefined || this.#isStopped) return
         acts++
-        if (hasBacklog && task.canWait) batch.push([task, offered])
-        else await this.#submit(task, offered)
+        if (hasBacklog && task.canWait) batch.push([task, submission])
+        else await this.#submit(task, submission)
       })
     }
-    for (const [task, offered] of batch)
-      await this.#lanes.run(administrator, async () => this.#isDue(task) && this.#submit(task, offered))
-    await this.#gate.end(administrator)
+
+    for (const [task, submission] of batch)
+      await this.#lanes.run(administrator, async () => this.#isDue(task) && this.#submit(task, submission))
+    await this.#gate.endPass(administrator)
   }
 
   #isDue({ key }: TrusteeTask): boolean {
-    return this.#isActive() && this.#present.has(key)
+    return this.#isActive() && this.#taskKeys.has(key)
   }
 
   /** Returns the transaction for a duty, unless it must wait or an earlier submission may still succeed. */
-  async #transactionOf(task: TrusteeTask): Promise<Offered | undefined> {
+  async #prepareSubmission(task: TrusteeTask): Promise<Submission | undefined> {
     const { clock, board, logger } = this.#dependencies
     if (!this.#isDue(task)) return undefined
-    const known = this.#offered.get(task.key)
-    if (known === undefined) return await this.#make(task.key, logger.child(task.fields), task.create)
-    return board.isWaiting(known.id) || clock.monotonic() - known.at < TRUSTEE_RETRY_MS ? undefined : known
+
+    const previous = this.#submissions.get(task.key)
+    if (previous === undefined)
+      return await this.#createSubmission(task.key, logger.child(task.fields), task.create)
+    return board.isWaiting(previous.id) || clock.monotonic() - previous.at < TRUSTEE_RETRY_MS
+      ? undefined
+      : previous
   }
 
-  async #submit({ key, fields }: TrusteeTask, offered: Offered): Promise<void> {
+  async #submit({ key, fields }: TrusteeTask, submission: Submission): Promise<void> {
     const { clock, board } = this.#dependencies
     const logger = this.#dependencies.logger.child(fields)
-    this.#offered.set(key, { ...offered, at: clock.monotonic() })
-    const { code, detail: reason } = await board.submit(offered.bytes)
+
+    this.#submissions.set(key, { ...submission, at: clock.monotonic() })
+    const { code, detail: reason } = await board.submit(submission.bytes)
+
     if (code === 'accepted' || code === 'known') logger.info('trustee: submitted its transaction', { code })
     // A peer can give any reason, so ask the board whether this one is true.
     else if (code === 'unknown-trustee' && (await board.hasLeft(trusteePublicKey(this.#actor.seed)))) {
-      this.#offered.delete(key)
-      this.#refused.set(key, Number.POSITIVE_INFINITY)
+      this.#submissions.delete(key)
+      this.#retryAt.set(key, Number.POSITIVE_INFINITY)
       logger.warn('trustee: the validators have removed its key, so it takes no part in this key ceremony')
     } else logger.warn('trustee: its transaction was refused; submits it again', { code, reason })
   }
 
-  async #make(key: string, logger: Logger, create: TrusteeTask['create']): Promise<Offered | undefined> {
+  async #createSubmission(
+    key: string,
+    logger: Logger,
+    create: TrusteeTask['create'],
+  ): Promise<Submission | undefined> {
     const { clock } = this.#dependencies
-    if (clock.monotonic() < (this.#refused.get(key) ?? 0)) return undefined
-    const attempt = this.#downloads.attempt(key, (actor) => create(actor, logger))
-    const made = await attempt.catch((error: unknown) => {
+    if (clock.monotonic() < (this.#retryAt.get(key) ?? 0)) return undefined
+
+    const attempt = this.#downloads.runAttempt(key, (actor) => create(actor, logger))
+    const created = await attempt.catch((error: unknown) => {
       // A faulty quorum can certify an impossible state for one election. The resulting error must not stop
       // the trustee's work in other elections.
       const isImpossible = error instanceof AssertionFailure || error instanceof TypeError
       if (!isImpossible || this.#dependencies.board.isExecuted) throw error
       return refuse('refused', `the certified election contradicts itself: ${error.message}`)
     })
-    if (made === undefined) return undefined
-    if (made.ok) {
+    if (created === undefined) return undefined
+
+    if (created.ok) {
       await clock.pause()
-      const id = toHex(transactionId(made.value))
-      return { bytes: encodeTransaction(made.value), id, at: clock.monotonic() }
+      const id = toHex(transactionId(created.value))
+      return { bytes: encodeTransaction(created.value), id, at: clock.monotonic() }
     }
-    const { code, detail: reason } = made.error
-    const isPassing = code === 'later'
-    this.#refused.set(key, isPassing ? clock.monotonic() + TRUSTEE_RETRY_MS : Number.POSITIVE_INFINITY)
-    if (isPassing) logger.warn('trustee: cannot do its part yet and tries again', { reason })
+
+    const { code, detail: reason } = created.error
+    const isTemporary = code === 'later'
+    this.#retryAt.set(key, isTemporary ? clock.monotonic() + TRUSTEE_RETRY_MS : Number.POSITIVE_INFINITY)
+    if (isTemporary) logger.warn('trustee: cannot do its part yet and tries again', { reason })
     else if (code === 'refused') logger.error('trustee: refuses its part', { reason })
     else logger.error('trustee: cannot do its part with the seed of this home', { reason })
     return undefined

@@ -22,7 +22,7 @@ import type { TrusteeDuty } from './duty.ts'
  * Caches each draft's hash by network and administrator, because drafts are large and their hashes are needed
  * after every block.
  */
-const hashesOf = memoize((_: ElectionDraft) => new Map<string, Uint8Array>())
+const hashCacheOf = memoize((_: ElectionDraft) => new Map<string, Uint8Array>())
 
 /**
  * Returns the SHA-256 of the network id and of the transaction that submitted the draft. The transaction's
@@ -32,9 +32,10 @@ export function draftHash(
   networkId: Uint8Array,
   { draft, administrator }: Pick<ElectionRecord, 'draft' | 'administrator'>,
 ): Uint8Array {
-  const [hashes, key] = [hashesOf(draft), `${toHex(networkId)}/${toHex(administrator)}`]
+  const [hashes, key] = [hashCacheOf(draft), `${toHex(networkId)}/${toHex(administrator)}`]
   const known = hashes.get(key)
   if (known !== undefined) return known
+
   const bytes = encodeTransaction({ kind: 'draft', draft, administrator, signature: new Uint8Array(64) })
   const hash = sha256(concat(networkId, bytes))
   hashes.set(key, hash)
@@ -62,12 +63,12 @@ type Value = Uint8Array | string | number | bigint | boolean | undefined | reado
 
 /** Hashes values, which may be nested lists, and returns the hash in hexadecimal. */
 export function hashOf(...values: readonly Value[]): string {
-  return toHex(sha256(JSON.stringify(plain(values))))
+  return toHex(sha256(JSON.stringify(toJsonValue(values))))
 }
 
-function plain(value: Value): unknown {
+function toJsonValue(value: Value): unknown {
   if (value instanceof Uint8Array) return toHex(value)
-  if (typeof value === 'object') return value.map(plain)
+  if (typeof value === 'object') return value.map(toJsonValue)
   return typeof value === 'bigint' ? String(value) : value
 }
 
@@ -76,27 +77,29 @@ function plain(value: Value): unknown {
  * The data of the duty's own step is left out, because other trustees are still adding to it while this
  * trustee acts.
  */
-const stepsOf = memoize(({ attempt, members, mandatory }: Ceremony): Record<TrusteeDuty['kind'], string> => {
-  const certificate = hashOf(
-    attempt,
-    mandatory.length,
-    members.map(({ place }) => place),
-  )
-  const commitment = hashOf(
-    certificate,
-    members.map((member) => member.certificate),
-  )
-  const dealing = hashOf(
-    commitment,
-    [...mandatory, ...members].map((one) => one.commitment),
-  )
-  const share = hashOf(
-    dealing,
-    mandatory.map(({ key }) => key),
-    members.map((one) => [one.dealing?.polynomial, one.dealing?.sharesRoot]),
-  )
-  return { certificate, commitment, dealing, key: dealing, share, shuffle: share, decryption: share }
-})
+const hashPrecedingSteps = memoize(
+  ({ attempt, members, mandatory }: Ceremony): Record<TrusteeDuty['kind'], string> => {
+    const certificate = hashOf(
+      attempt,
+      mandatory.length,
+      members.map(({ place }) => place),
+    )
+    const commitment = hashOf(
+      certificate,
+      members.map((member) => member.certificate),
+    )
+    const dealing = hashOf(
+      commitment,
+      [...mandatory, ...members].map((trustee) => trustee.commitment),
+    )
+    const share = hashOf(
+      dealing,
+      mandatory.map(({ key }) => key),
+      members.map(({ dealing }) => [dealing?.polynomial, dealing?.sharesRoot]),
+    )
+    return { certificate, commitment, dealing, key: dealing, share, shuffle: share, decryption: share }
+  },
+)
 
 /** Hashes the draft and all steps of the ceremony that come before a duty. */
 export function stepView(
@@ -104,7 +107,7 @@ export function stepView(
   kind: TrusteeDuty['kind'],
   { record, ceremony }: ElectionWithCeremony,
 ): string {
-  return hashOf(draftHash(networkId, record), stepsOf(ceremony)[kind])
+  return hashOf(draftHash(networkId, record), hashPrecedingSteps(ceremony)[kind])
 }
 
 /**
@@ -143,15 +146,17 @@ function computeTallyView(networkId: Uint8Array, election: ElectionWithCeremony)
  */
 export function workView(
   networkId: Uint8Array,
-  { kind, index: place }: TrusteeDuty,
+  { kind, index }: TrusteeDuty,
   election: ElectionWithCeremony,
 ): string {
   const { record, ceremony } = election
   if (isDraft(record)) return hashOf(kind, stepView(networkId, kind, election))
+
   // Include how often the ledger has rejected this work as false, so that the trustee makes it anew after
   // each rejection.
-  const owner = ownerOf(record.draft, ceremony, place)
-  const fault = record.mixing?.faults.find((one) => one.owner === owner && one.kind === `false-${kind}`)
+  const owner = ownerOf(record.draft, ceremony, index)
+  const fault = record.mixing?.faults.find((entry) => entry.owner === owner && entry.kind === `false-${kind}`)
+
   // If the upgrade to protocol version 4 adds `safeguards`, an unfinished decryption must be redone, because
   // version 4 requires a proof for the decryption factors.
   const needsProof = kind === 'decryption' && applies('factorProofs', record)

@@ -9,7 +9,7 @@ import { sha256 } from '../../../core/crypto/index.ts'
 import { type Ceremony, electionCeremony, type Party } from '../../../core/ledger/index.ts'
 import { memoryDecryptions } from '../../../node/home/trustee-decryptions.ts'
 import { SILENT, sleep, type Timer, trusteePublicKey } from '../../../node/index.ts'
-import { shuffleCheck } from '../../../node/trustee/mixer.ts'
+import { createShuffleVerifier } from '../../../node/trustee/mixer.ts'
 import { Trustee } from '../../../node/trustee/trustee.ts'
 import { createClient } from '../../support/client/client.ts'
 import { aDraft, aPreparation, aRoll, seededRandom } from '../../support/ledger/ledger-builders.ts'
@@ -46,7 +46,7 @@ async function startAlone(network: NodeNetwork, name: string): Promise<Alone> {
   const { publicKey } = partyOf(name)
   const startVerifier = () => createInlineVerifier({ clock })
   const mixer = createInlineMixer(`${name}, start ${starts}`)
-  const checkShuffle = shuffleCheck(mixer)
+  const checkShuffle = createShuffleVerifier(mixer)
   const checkTally = createRecount({
     networkId,
     transport,
@@ -72,7 +72,7 @@ async function startAlone(network: NodeNetwork, name: string): Promise<Alone> {
   let timer: Timer
   const wind = (): void => {
     timer = clock.setTimer(POLL_MS, () => {
-      trustee.look()
+      trustee.refreshDuties()
       wind()
     })
   }

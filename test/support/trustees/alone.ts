@@ -27,7 +27,7 @@ import { type Logger, sleep, trusteePublicKey } from '../../../node/index.ts'
 import { createArchiveHandler } from '../../../node/rpc/archive.ts'
 import { accepted, serveElectionQueries } from '../../../node/rpc/election-queries.ts'
 import { lightResponse } from '../../../node/rpc/light-blocks.ts'
-import { shuffleCheck } from '../../../node/trustee/mixer.ts'
+import { createShuffleVerifier } from '../../../node/trustee/mixer.ts'
 import { Trustee } from '../../../node/trustee/trustee.ts'
 import type { ManualClock } from '../basics/manual-clock.ts'
 import { createClient } from '../client/client.ts'
@@ -127,7 +127,7 @@ export async function startAloneOn(shown: ShownChain, name: string, options: Alo
   )
   const startVerifier = () => createInlineVerifier({ clock })
   const mixer = createInlineMixer(`${name}, start ${start}`)
-  const checkShuffle = shuffleCheck(mixer)
+  const checkShuffle = createShuffleVerifier(mixer)
   const checkTally = createRecount({
     networkId,
     transport,

@@ -1,8 +1,8 @@
 /** A trustee's envelopes without a thread, with randomness from a seed. */
-import { type Sealer, sealingWith } from '../../../node/trustee/sealer.ts'
+import { createSealFunction, type Sealer } from '../../../node/trustee/sealer.ts'
 import { seededRandom } from '../basics/parties.ts'
 
 export function createInlineSealer(seed: string): Sealer {
-  const seal = sealingWith(seededRandom(`sealer of ${seed}`))
+  const seal = createSealFunction(seededRandom(`sealer of ${seed}`))
   return { seal: async (job) => seal(job), stop: async () => undefined }
 }

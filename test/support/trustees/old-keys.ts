@@ -8,7 +8,7 @@ import { trusteePlace } from '../../../core/ledger/index.ts'
 import { loadKey } from '../../../node/keys/keys.ts'
 import { monthOf, splitTrusteeKeys } from '../../../node/keys/trustee-months.ts'
 import { trusteePublicKey } from '../../../node/keys/trustee-secrets.ts'
-import { decryptionKey, type TrusteeIdentity } from '../../../node/trustee/transactions.ts'
+import { deriveDecryptionKey, type TrusteeIdentity } from '../../../node/trustee/transactions.ts'
 import { seededRandom } from '../basics/parties.ts'
 
 type Chain = Pick<TrusteeIdentity, 'networkId' | 'transaction'>
@@ -33,7 +33,7 @@ export async function recoverKey(
       if (place === undefined) continue
       for (const tried of [months, undefined, months && { ...months, month: monthOf(draft.closesAt) }]) {
         const actor = { ...common, seed, months: tried }
-        const share = await decryptionKey(actor, { kind: 'decryption', index: place }, election)
+        const share = await deriveDecryptionKey(actor, { kind: 'decryption', index: place }, election)
         if (share.ok) shares.set(place, share.value)
       }
     }

@@ -65,7 +65,7 @@ export function startTrusteeOn(on: NodeChain, name: string, changes: TrusteeChan
       onFailure: changes.onFailure ?? ((error) => assert.fail(String(error))),
     },
   )
-  chain.onCommit(() => trustee.look())
+  chain.onCommit(() => trustee.refreshDuties())
   trustee.start()
   return trustee
 }

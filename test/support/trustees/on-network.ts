@@ -154,7 +154,7 @@ export function attachTrustee(
       onFailure: (error) => assert.fail(String(error)),
     },
   )
-  chain.onCommit(() => trustee.look())
+  chain.onCommit(() => trustee.refreshDuties())
   trustee.start()
   return trustee
 }

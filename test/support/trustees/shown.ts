@@ -41,7 +41,7 @@ export async function responsesTo(
   })
   for (const view of views) {
     shown = [view]
-    trustee.look()
+    trustee.refreshDuties()
     await on.clock.settle()
   }
   await trustee.stop()

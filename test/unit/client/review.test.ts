@@ -4,7 +4,7 @@ import { ReviewedShuffles } from '../../../client/archive/reviewed-shuffles.ts'
 import { asResult } from '../../../client/index.ts'
 import { ok } from '../../../core/base/index.ts'
 import { type ElectionRecord, electionCeremony, encodeRecord, resultOf } from '../../../core/ledger/index.ts'
-import { shuffleCheck } from '../../../node/trustee/mixer.ts'
+import { createShuffleVerifier } from '../../../node/trustee/mixer.ts'
 import { aHub, aPeer, type PeerLies, viewOf } from '../../support/client/certified-peers.ts'
 import { createClient } from '../../support/client/client.ts'
 import { extend, recordOf } from '../../support/ledger/ledger-builders.ts'
@@ -65,7 +65,7 @@ describe('a trustee without a validator, in a reviewed count', () => {
     const count = aClosedCount()
     const { chain, uuid } = count
     const tally = await reviewOf(count)
-    const checkShuffle = shuffleCheck(createInlineMixer('check'))
+    const checkShuffle = createShuffleVerifier(createInlineMixer('check'))
     const shuffles = new ReviewedShuffles({
       networkId: chain.networkId,
       checkShuffle,

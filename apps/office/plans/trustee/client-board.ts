@@ -37,13 +37,13 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { type Clock, NodeError } from '../../../../node/system/index.ts'
 import {
+  interleaveByGroup,
   MAX_KNOWN_EXCHANGES,
   MAX_NEW_READS,
   MAX_OWN_READS,
   MAX_SETTLED_ELECTIONS,
   MAX_TRANSACTION_REQUESTS,
   type OpenBatch,
-  roundRobin,
   type TrusteeBoard,
   WHOLE_LIST_PASSES,
 } from '../../../../node/trustee/index.ts'
@@ -325,7 +325,7 @@ function inTurn(
     const longestWaiting = [...administrators.keys()]
       .filter((uuid) => !reads.isBusy(administrators.get(uuid)!))
       .sort((a, b) => (takenAt.get(a) ?? 0) - (takenAt.get(b) ?? 0))
-    const taken = roundRobin(longestWaiting, (uuid) => administrators.get(uuid)!).slice(0, max)
+    const taken = interleaveByGroup(longestWaiting, (uuid) => administrators.get(uuid)!).slice(0, max)
     call++
     for (const uuid of taken) takenAt.set(uuid, call)
     return taken

@@ -20,7 +20,7 @@ import {
   type WithStatus,
 } from '../../../../core/ledger/index.ts'
 import { type MonthKey, monthOf, monthText, trusteePublicKey } from '../../../../node/home/index.ts'
-import { attemptSecrets, hasPublished, type SecretHolder } from '../../../../node/trustee/index.ts'
+import { deriveAttemptSecrets, hasPublished, type SecretHolder } from '../../../../node/trustee/index.ts'
 import type { ChainView } from './chain-view.ts'
 
 /**
@@ -162,7 +162,7 @@ function sourceOf(
   index: number,
   election: ElectionWithCeremony,
 ): Own['source'] | undefined {
-  const secrets = hasPublished(election, index) ? attemptSecrets(holder, index, election) : undefined
+  const secrets = hasPublished(election, index) ? deriveAttemptSecrets(holder, index, election) : undefined
   if (secrets?.ok === false && secrets.error.code !== 'forgotten') return 'unknown'
   // A draft can still get a new attempt at its ceremony, which takes the month key.
   if (isDraft(election.record)) return 'month'

@@ -47,7 +47,7 @@ import {
   type Timer,
   throwNodeError,
 } from '../../../../node/system/index.ts'
-import { LIGHT_SYNC_MS, mixOnThread, shuffleCheck, Trustee } from '../../../../node/trustee/index.ts'
+import { createShuffleVerifier, LIGHT_SYNC_MS, mixOnThread, Trustee } from '../../../../node/trustee/index.ts'
 import { type Database, openLevelDatabase } from '../../../../storage/index.ts'
 import { giveCheckpoint, hasOtherValidators, newerCheckpoint } from '../founding/checkpoint.ts'
 import { createClientBoard } from './client-board.ts'
@@ -164,7 +164,7 @@ async function run(
       client,
       clock,
       startVerifier,
-      checkShuffle: shuffleCheck(mixOnThread),
+      checkShuffle: createShuffleVerifier(mixOnThread),
     }),
     onPeers: (areThere, reason) => {
       if (closing !== undefined) return
@@ -177,7 +177,7 @@ async function run(
     { networkId: home.networkId, seed, months: home.keys.trusteeMonths, minVoters },
     { clock, random: systemRandom, board, decryptions, logger, onFailure },
   )
-  const stopPolling = every(pollMs, () => trustee.look())
+  const stopPolling = every(pollMs, () => trustee.refreshDuties())
   const syncs = new Mutex()
   const followChain = chainFollower(client, reader.trust, home.directory)
   /**

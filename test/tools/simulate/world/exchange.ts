@@ -22,7 +22,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { trusteePublicKey, trusteeSigningKey } from '../../../../node/keys/trustee-secrets.ts'
 import { dutyOf } from '../../../../node/trustee/duty.ts'
-import { mixingJob } from '../../../../node/trustee/publications.ts'
+import { createMixJob } from '../../../../node/trustee/publications.ts'
 import {
   aDraft,
   aPreparation,
@@ -115,7 +115,7 @@ async function nextWork(ground: Ground, uuid: string, count: number): Promise<re
     const key = trusteePublicKey(actor.seed)
     const duty = dutyOf({ record, ceremony }, key)
     if (duty === undefined) continue
-    const job = await mixingJob(actor, duty, { record, ceremony }, flatRows(rowsToShuffle(state, uuid)!))
+    const job = await createMixJob(actor, duty, { record, ceremony }, flatRows(rowsToShuffle(state, uuid)!))
     assert.ok(job.ok)
     const parts = splitMixing(uuid, key, mix(job.value, actor.random))
     return parts.map((part) => signTransaction(state.networkId, part, trusteeSigningKey(actor.seed)))

@@ -74,7 +74,7 @@ describe('the lanes of administrators: a trustee that one administrator keeps bu
       clock: on.clock,
       logger: SILENT,
       onChange: () => {},
-      tell: () => {},
+      logOnce: () => {},
       board: {
         checkTally: ({ record }) => {
           begun.push(record.draft.uuid)
@@ -82,7 +82,7 @@ describe('the lanes of administrators: a trustee that one administrator keeps bu
         },
       },
     })
-    for (const { uuid } of drafts) checks.rows(electionWithCeremonyOn(on, uuid))
+    for (const { uuid } of drafts) checks.pollCheckedRows(electionWithCeremonyOn(on, uuid))
     await on.clock.settle()
     assert.deepEqual(begun, [drafts[0]!.uuid, drafts[2]!.uuid])
   })
@@ -95,9 +95,9 @@ describe('the lanes of administrators: a trustee that one administrator keeps bu
       onChange: () => {},
     })
     for (const by of [HOSTILE, HONEST])
-      made.begin(by, { uuid: by, administrator: by }, { kind: 'shuffle', election: by, rows: [] }, SILENT)
+      made.startJob(by, { uuid: by, administrator: by }, { kind: 'shuffle', election: by, rows: [] }, SILENT)
     await clock.settle()
-    assert.equal(made.next(HONEST, undefined)?.index, 0)
+    assert.equal(made.nextPart(HONEST, undefined)?.index, 0)
   })
 
   it("reads another administrator's election, without a validator, while a read does not end", async () => {

@@ -11,7 +11,7 @@ import {
   monthText,
   type TrusteeKeys,
 } from '../../../../node/keys/trustee-months.ts'
-import { attemptSecrets } from '../../../../node/trustee/dkg-secrets.ts'
+import { deriveAttemptSecrets } from '../../../../node/trustee/dkg-secrets.ts'
 import { EnvelopeHandler } from '../../../../node/trustee/envelopes.ts'
 import { GENESIS_TIME, privateKeyOf, seededRandom, signed } from '../../../support/ledger/ledger-builders.ts'
 import { aDraftWithReturnCodes, RETURN_SECRET } from '../../../support/ledger/return-codes.ts'
@@ -43,7 +43,7 @@ function keysOf(name: string, forgotten = 0, isBackedUp = true): TrusteeKeys {
 
 /** Returns the source of a trustee's secrets, or the code of the refusal. */
 function sourceOf(on: NodeChain, { uuid }: ElectionDraft, place: number, keys: TrusteeKeys): string {
-  const secrets = attemptSecrets(
+  const secrets = deriveAttemptSecrets(
     { networkId: on.networkId, ...keys },
     place,
     electionWithCeremonyOn(on, uuid),

@@ -17,7 +17,7 @@ async function begun(
   const clock = createManualClock(0)
   let changes = 0
   const made = new MixnetPublications(keyOf('trustee'), { mixer, clock, onChange: () => changes++ })
-  made.begin('a', { uuid: 'uuid', administrator: '' }, JOB, SILENT)
+  made.startJob('a', { uuid: 'uuid', administrator: '' }, JOB, SILENT)
   await clock.settle()
   return { made, changes: () => changes }
 }
@@ -26,11 +26,11 @@ describe("a trustee's publications", () => {
   it('come part by part, each after the one before is final', async () => {
     const { made, changes } = await begun(async () => WHOLE)
     assert.equal(changes(), 1)
-    const first = made.next('a', undefined)!
+    const first = made.nextPart('a', undefined)!
     const { hash } = first
     const parts = [
       first,
-      ...[1, 2].map((count) => made.next('a', { owner: 1, hash, parts: count, digest: DIGEST })!),
+      ...[1, 2].map((count) => made.nextPart('a', { owner: 1, hash, parts: count, digest: DIGEST })!),
     ]
     assert.deepEqual(
       parts.map(({ index }) => index),
@@ -42,7 +42,7 @@ describe("a trustee's publications", () => {
   it('begin with their first part if the ledger has parts of another one, from before a restart', async () => {
     const { made } = await begun(async () => WHOLE)
     const other = { owner: 1, hash: keyOf('another shuffle'), parts: 2, digest: DIGEST }
-    assert.equal(made.next('a', other)?.index, 0)
+    assert.equal(made.nextPart('a', other)?.index, 0)
   })
 
   it('are stopped when nobody needs them any more', async () => {
@@ -57,7 +57,7 @@ describe("a trustee's publications", () => {
         }),
     )
     assert.ok(made.has('a'))
-    made.keep(new Set(['b']))
+    made.retainOnly(new Set(['b']))
     assert.ok(isAborted && !made.has('a'))
     await made.stop()
     assert.equal(changes(), 0)
@@ -65,7 +65,7 @@ describe("a trustee's publications", () => {
 
   it('are tried again after a while when they fail', async () => {
     const { made } = await begun(async () => Promise.reject(new Error('the thread ended')))
-    assert.equal(made.next('a', undefined), undefined)
+    assert.equal(made.nextPart('a', undefined), undefined)
     assert.ok(made.has('a'), 'not at once')
   })
 })

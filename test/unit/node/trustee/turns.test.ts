@@ -153,7 +153,7 @@ describe('a slow trustee among silent ones', () => {
     const { on, a } = await aClosedElection(changes)
     on.chain.proofsVerifiedTo = () => 0
     assert.deepEqual(await createChainBoard(on).elections(), [])
-    a.look()
+    a.refreshDuties()
     await on.clock.settle()
     assert.deepEqual(shuffle.aborted(), [false])
   })

@@ -10,7 +10,7 @@ import { memoryDecryptions } from '../../../../../node/home/trustee-decryptions.
 import { SILENT } from '../../../../../node/index.ts'
 import { memoryScratch } from '../../../../../node/system/files/scratch.ts'
 import { createChainBoard, type TrusteeBoard } from '../../../../../node/trustee/board.ts'
-import { shuffleCheck } from '../../../../../node/trustee/mixer.ts'
+import { createShuffleVerifier } from '../../../../../node/trustee/mixer.ts'
 import type { TrusteeIdentity } from '../../../../../node/trustee/transactions.ts'
 import { Trustee } from '../../../../../node/trustee/trustee.ts'
 import { privateKeyOf, seededRandom } from '../../../../support/basics/parties.ts'
@@ -31,7 +31,7 @@ export function startTrustees(world: ElectionWorld, dice: Dice): PartyStep {
     for (const reviewer of reviewers) reviewer.allow(true)
     // The order decides whose decryptions are needed.
     const first = dice.between(0, trustees.length - 1)
-    for (const trustee of [...trustees.slice(first), ...trustees.slice(0, first)]) trustee.look()
+    for (const trustee of [...trustees.slice(first), ...trustees.slice(0, first)]) trustee.refreshDuties()
   }
 }
 
@@ -134,6 +134,6 @@ export function recountFrom(
     client,
     clock,
     startVerifier: () => VERIFIER,
-    checkShuffle: shuffleCheck(createInlineMixer('recount')),
+    checkShuffle: createShuffleVerifier(createInlineMixer('recount')),
   })
 }

@@ -22,7 +22,7 @@ import { encodeLongDecryption } from '../../../../../core/election/internal.ts'
 import { invert } from '../../../../../core/election/tally/result.ts'
 import { electionOf, mixedTallyOf } from '../../../../../core/ledger/index.ts'
 import { dutyOf } from '../../../../../node/trustee/duty.ts'
-import { decryptionKey } from '../../../../../node/trustee/transactions.ts'
+import { deriveDecryptionKey } from '../../../../../node/trustee/transactions.ts'
 import { seededRandom } from '../../../../support/basics/parties.ts'
 import { actorOn } from '../parties/trustees.ts'
 import type { Trick } from './trick.ts'
@@ -44,7 +44,7 @@ export const falseFactor: Trick = {
         tried()
         const { record } = election
         const actor = actorOn(world.site, party)
-        const key = unwrap(await decryptionKey(actor, duty, election))
+        const key = unwrap(await deriveDecryptionKey(actor, duty, election))
         const belenios = electionOf(record)!
         const tally = record.mixing
           ? mixedTallyOf(world.state, record.draft.uuid)!

@@ -3,7 +3,7 @@ import { unwrap } from '../../../../../core/base/index.ts'
 import { modOrder } from '../../../../../core/crypto/index.ts'
 import { decodeShare, openShare } from '../../../../../core/election/index.ts'
 import { certificateOf, identified, polynomialOf } from '../../../../../core/ledger/index.ts'
-import { attemptSecrets } from '../../../../../node/trustee/dkg-secrets.ts'
+import { deriveAttemptSecrets } from '../../../../../node/trustee/dkg-secrets.ts'
 import { dutyOf } from '../../../../../node/trustee/duty.ts'
 import { performDuty } from '../../../../../node/trustee/transactions.ts'
 import { trusteeNamed } from '../../../../support/trustees/material.ts'
@@ -52,7 +52,7 @@ async function holdAgain({ world, party, tried }: TrickScene): Promise<void> {
 function sumOfShares(site: SimulatedSite, party: string, election: ElectionWithCeremony): bigint {
   const { members } = election.ceremony
   const own = members.at(-1)!
-  const { keys } = unwrap(attemptSecrets(actorOn(site, party), own.place, election))
+  const { keys } = unwrap(deriveAttemptSecrets(actorOn(site, party), own.place, election))
   let sum = 0n
   for (const member of members.slice(0, -1)) {
     const dealt = site.final.get(Buffer.from(member.dealing!.transaction).toString('hex'))!.transaction

@@ -255,7 +255,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     publish,
     ownTransactions,
     meter,
-    takeOver: (slot) => recovery.takeOver(slot),
+    takeOver: (slot) => recovery.tryRecoverFrom(slot),
   })
   const lastStop = await ports.guards?.loadStop()
   const copies = new LiveCopies(validatorSets, { ...common, store: soundBlocks, peers, lastStop })
@@ -383,7 +383,7 @@ function afterCommit(parts: Parts, committed: CommittedBlock): void {
   parts.upgrades.afterCommit()
   parts.mempool.afterCommit(committed)
   parts.rest.afterCommit(committed)
-  parts.recovery.look()
+  parts.recovery.applyRules()
   // Call `heights` before `consensus`. `heights` needs the report that `consensus` keeps on the finished
   // height, and that report is gone once `consensus` starts the next height.
   parts.heights.afterCommit(committed)
@@ -421,7 +421,7 @@ async function start(parts: Parts): Promise<void> {
     // Start `consensus`, `recheck` and `trustee` as soon as the node may vote. Do not wait until the node is
     // considered caught up, because a faulty validator could delay that moment.
     onMayVote: (mayVote) => {
-      recovery.allow(mayVote)
+      recovery.setCaughtUp(mayVote)
       recheck.allow(mayVote)
     },
     isResting: () => rest.isResting && !needsAnswers(),
@@ -429,11 +429,11 @@ async function start(parts: Parts): Promise<void> {
     onPoll: () => {
       parts.releases?.look()
       clockCheck?.look()
-      recovery.look()
+      recovery.applyRules()
     },
     onNode: (peer, status, signal) => {
       clockCheck?.hear(peer, status.time)
-      return recovery.ask(peer, status, signal)
+      return recovery.queryPeer(peer, status, signal)
     },
   })
   trustee?.start()
@@ -454,7 +454,7 @@ async function stop(parts: Parts): Promise<void> {
   await parts.sealer.stop()
   await parts.verifier.stop()
   await parts.chain.stop()
-  await parts.homeGuards?.saveStop(parts.copies.cleanStop())
+  await parts.homeGuards?.saveStop(parts.copies.describeCleanStop())
   await parts.lastSigned.close()
   await parts.wal.close()
   await mergeStoredTurnouts(parts.store).catch((error: unknown) =>

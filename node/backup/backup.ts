@@ -21,7 +21,7 @@ import { type HomeNotes, loadNote, type NotedBackup, saveNote } from '../home/no
 import type { PassphraseProvider } from '../keys/keys.ts'
 import { damageOf, type OnHeight } from '../repair/check-chain.ts'
 import { isEmptyDirectory } from '../repair/check-data.ts'
-import { checkHome, damageOfCopy } from '../repair/check-home.ts'
+import { checkHome, listDamageOfCopy } from '../repair/check-home.ts'
 import type { ComparedHistory } from '../repair/verified-history.ts'
 import { createDirectory } from '../system/files/durable-writes.ts'
 import { nodeError } from '../system/process/lifetime.ts'
@@ -150,7 +150,7 @@ async function copyHome(options: BackupOptions): Promise<Omit<Backup, 'deleted'>
     const { store, count, close } = checked.chain
     await (store && count === 0 ? mergeStoredTurnouts(store).finally(close) : close())
     const inHome = (what: string): string => what.replaceAll(draft, home.directory)
-    const [damage] = damageOfCopy(checked)
+    const [damage] = listDamageOfCopy(checked)
     if (damage !== undefined) throw damagedCopy(inHome(damage), options)
     const { isLocked, faults, trust } = checked.files
     if (isLocked && options.keep !== undefined)

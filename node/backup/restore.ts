@@ -14,8 +14,8 @@ import type { NodeSettings } from '../home/settings.ts'
 import { openDecryptions } from '../home/trustee-decryptions.ts'
 import { adviceFor, type RepairAdvice } from '../repair/advice.ts'
 import type { OnHeight } from '../repair/check-chain.ts'
-import { type CheckedHome, checkHome, damageOfCopy } from '../repair/check-home.ts'
-import { aheadOf, planRepair } from '../repair/plan.ts'
+import { type CheckedHome, checkHome, listDamageOfCopy } from '../repair/check-home.ts'
+import { findNodeAhead, planRepair } from '../repair/plan.ts'
 import { gatherRepairContext, type RepairContextOptions } from '../repair/repair-context.ts'
 import { markRestored } from '../repair/restored-home.ts'
 import { createDirectory } from '../system/files/durable-writes.ts'
@@ -115,7 +115,7 @@ export async function unpackBackup(
     throw restoreError(`${join(backup, first)} ${what}`, isOfChain(first))
   }
   const checked = await checkHome(draft, { onHeight })
-  const [damage, ...more] = damageOfCopy(checked)
+  const [damage, ...more] = listDamageOfCopy(checked)
   const what = damage?.replaceAll(draft, backup) ?? contradiction(manifest, checked)
   if (what === undefined) return checked
   await checked.chain.close()
@@ -166,7 +166,7 @@ async function settleHome(
     { ...checked, findings },
     { ...options, backup, asksOwnAddress: false },
   )
-  const canAsk = (aheadOf(story)?.validators.length ?? members.count) > 1
+  const canAsk = (findNodeAhead(story)?.validators.length ?? members.count) > 1
   const vote = files.hasValidatorKey ? (canAsk ? 'waits' : 'alone') : 'observes'
   return { ...restored, vote, advice: adviceFor(planRepair(story), story) }
 }

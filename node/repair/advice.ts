@@ -2,20 +2,20 @@
  * Puts a plan of recovery into words: what may be lost, and which commands come next. With `--json`, `repair`
  * and `restore` print these as `loss` and `next`.
  */
-import { listText, optionArgs, shell } from '../../core/base/index.ts'
+import { assert, listText, optionArgs, shell } from '../../core/base/index.ts'
 import type { ConsentWait, LiveElection } from './consent.ts'
 import type { OtherNode, RespondingNode } from './peer-heads.ts'
 import {
-  aheadOf,
   areCopiesEnough,
   finalHeight,
+  findNodeAhead,
+  findRival,
   type HomeState,
   heightOf,
   needsBackup,
   type RepairObstacle,
   type RepairPlan,
   type RepairStep,
-  rivalOf,
 } from './plan.ts'
 import { slotText } from './signed-slots.ts'
 import { canOthersGoOn } from './signing-recovery.ts'
@@ -56,27 +56,34 @@ export interface RepairAdvice {
 
 export const STOP_THE_OLD = 'Make sure that the old machine never runs again with these keys.'
 
-export function adviceFor(plan: RepairPlan, story: RepairContext): RepairAdvice {
-  if (!plan.ok) return obstacleAdvice(plan.obstacle, story)
-  if (plan.next === 'catch-up') return catchUp(story)
+export function adviceFor(plan: RepairPlan, context: RepairContext): RepairAdvice {
+  if (!plan.ok) return obstacleAdvice(plan.obstacle, context)
+  if (plan.next === 'catch-up') return catchUpAdvice(context)
   if (plan.next === 'repair') {
-    const ahead = aheadOf(story)
-    return { lines: othersLines(story), ...wayOf('Then look again:', repairCommand(story, ahead)) }
+    const ahead = findNodeAhead(context)
+    return { lines: othersLines(context), ...instruct('Then look again:', repairCommand(context, ahead)) }
   }
   if (plan.isLoss) {
-    const backUp = shell`psephos backup --home ${story.home} --into ${story.backupFolder}`
-    return { ...lossOf(story), ...wayOf('Start the node, and make a new backup:', story.start, backUp) }
+    const backUp = shell`psephos backup --home ${context.home} --into ${context.backupFolder}`
+    return {
+      ...describeLoss(context),
+      ...instruct('Start the node, and make a new backup:', context.start, backUp),
+    }
   }
-  const lines = [...(story.isKeyInUse ? [STOP_THE_OTHER] : []), ...othersLines(story)]
-  return { lines, ...wayOf(startText(plan.steps, story), story.start) }
+
+  const lines = othersLines(context)
+  return {
+    lines: context.isKeyInUse ? [STOP_THE_OTHER, ...lines] : lines,
+    ...instruct(startText(plan.steps, context), context.start),
+  }
 }
 
 const STOP_THE_OTHER = 'Go on only if no other machine ever runs with these keys again.'
 
-function startText(steps: readonly RepairStep[], story: RepairContext): string {
-  const asks = story.isRestored || steps.some(({ act }) => act === 'ask-others')
-  if (!asks || story.guards === undefined || steps.some(({ act }) => act === 'bar')) return 'Start it:'
-  return areCopiesEnough(story)
+function startText(steps: readonly RepairStep[], context: RepairContext): string {
+  const asks = context.isRestored || steps.some(({ act }) => act === 'ask-others')
+  if (!asks || context.guards === undefined || steps.some(({ act }) => act === 'bar')) return 'Start it:'
+  return areCopiesEnough(context)
     ? 'Start the node. It takes the missing blocks from its live copy, and goes on from there:'
     : 'Start the node. It fetches the missing blocks, asks the other validators how far it may have\n' +
         'signed, and votes again. If too few answer, psephos status says what to do:'
@@ -88,7 +95,7 @@ export function consentText(wait: ConsentWait): string {
   return [
     `The chain ends with block ${wait.block ?? wait.height} of ${timeText(wait.time)}.`,
     ...copies.map((address) => `The live copy ${address} has not confirmed it.`),
-    ...callLines(validators),
+    ...precautionLines(validators),
     '',
     ...lossLines({ after: wait.height, upTo: wait.lostUpTo, elections }),
     'In any case, the trustee will ask you before it decrypts an election that may have closed by now.',
@@ -98,13 +105,14 @@ export function consentText(wait: ConsentWait): string {
 const ALL_MUST_RUN =
   'Each node must be connected and have a right clock, unless it is lost for good.\nNo node or copy may have a later block.'
 
-function callLines(validators: readonly string[]): readonly string[] {
-  return [
-    STOP_THE_OLD,
-    ...(validators.length === 0 ? [] : [`Call ${listText(validators)}. ${ALL_MUST_RUN}`]),
+function precautionLines(validators: readonly string[]): readonly string[] {
+  const lines = [STOP_THE_OLD]
+  if (validators.length > 0) lines.push(`Call ${listText(validators)}. ${ALL_MUST_RUN}`)
+  lines.push(
     'If other institutions have joined since, the network may run without this node, and it would sign a\n' +
       "second chain. Call them first. The clerk's desk or any voter's page shows the present validators.",
-  ]
+  )
+  return lines
 }
 
 function lossLines({ after, upTo, elections }: BlockLoss): readonly string[] {
@@ -119,7 +127,7 @@ function lossLines({ after, upTo, elections }: BlockLoss): readonly string[] {
   ]
 }
 
-function wayOf(text: string, ...next: readonly string[]): Pick<RepairAdvice, 'next' | 'way'> {
+function instruct(text: string, ...next: readonly string[]): Pick<RepairAdvice, 'next' | 'way'> {
   return { next, way: [text, ...next.map((command) => `  ${command}`)] }
 }
 
@@ -148,23 +156,23 @@ function validatorsText({ validators }: RespondingNode): string {
     : `${validators.length} validators: ${listText(validators)}`
 }
 
-function catchUp(story: RepairContext): RepairAdvice {
-  const rival = rivalOf(story)
-  const peer = rival ?? aheadOf(story)!
+function catchUpAdvice(context: RepairContext): RepairAdvice {
+  const rival = findRival(context)
+  const peer = rival ?? findNodeAhead(context)
+  assert(peer !== undefined, 'a home catches up only with a node that has other blocks')
+
   const isWhole = rival === undefined && peer.validators.length > 1
-  return {
-    lines: [
-      ...othersLines(story),
-      `By then, the network has ${validatorsText(peer)}.${isWhole ? ' Nothing is lost.' : ''}`,
-      ...(rival ? [FORK_LOSS] : []),
-    ],
-    ...(rival && { loss: forkLoss(story) }),
-    ...wayOf(
-      shell`Fetch the blocks, stop the node when psephos status shows height ${peer.height}, and look again:`,
-      shell`psephos start --observe --home ${story.home} --peer ${peer.address}`,
-      repairCommand(story, peer),
-    ),
-  }
+  const lines = [
+    ...othersLines(context),
+    `By then, the network has ${validatorsText(peer)}.${isWhole ? ' Nothing is lost.' : ''}`,
+  ]
+  const way = instruct(
+    shell`Fetch the blocks, stop the node when psephos status shows height ${peer.height}, and look again:`,
+    shell`psephos start --observe --home ${context.home} --peer ${peer.address}`,
+    repairCommand(context, peer),
+  )
+  if (rival === undefined) return { lines, ...way }
+  return { lines: [...lines, FORK_LOSS], loss: forkLoss(context), ...way }
 }
 
 const FORK_LOSS =
@@ -176,21 +184,21 @@ function forkLoss({ database, elections }: RepairContext): BlockLoss {
 }
 
 /** Says what is lost if the validator signs again from its own chain. */
-function lossOf(story: RepairContext): Pick<RepairAdvice, 'lines' | 'loss'> {
-  const { database, guards, members, time, elections, others } = story
+function describeLoss(context: RepairContext): Pick<RepairAdvice, 'lines' | 'loss'> {
+  const { database, guards, members, time, elections, others } = context
   const after = heightOf(database)
   const final = (guards && finalHeight(database, guards)) ?? 0
   const loss = { after, upTo: final > after ? final : undefined, elections }
+
   const lines = [
     time === undefined
       ? 'The home has no block.'
       : `The chain ends with block ${after} of ${timeText(time)}.`,
-    ...callLines(members.isLone ? [] : ['the other validator']),
-    ...(members.isJoinDecided ? ['This chain has decided that another validator joins.'] : []),
-    ...(others.length === 0 ? ['No other node is known.'] : othersLines(story)),
-    '',
-    ...lossLines(loss),
+    ...precautionLines(members.isLone ? [] : ['the other validator']),
   ]
+  if (members.isJoinDecided) lines.push('This chain has decided that another validator joins.')
+  if (others.length === 0) lines.push('No other node is known.')
+  lines.push(...othersLines(context), '', ...lossLines(loss))
   return { lines, loss }
 }
 
@@ -207,40 +215,46 @@ function restoreCommand({ backup }: RepairContext): string {
   return shell`psephos restore ${backup?.place ?? 'BACKUP'} --home NEW`
 }
 
-function lossError(story: RepairContext): RepairAdvice {
-  const { backup, database } = story
+function lossAdvice(context: RepairContext): RepairAdvice {
+  const { backup, database } = context
   const height = heightOf(database)
-  const better =
+
+  const restore =
     backup !== undefined && backup.height > height
-      ? wayOf(
+      ? instruct(
           `A backup has ${backup.height} blocks, and this home ${height}. Restore it:`,
-          restoreCommand(story),
+          restoreCommand(context),
         )
       : { next: [], way: [] }
-  const copy = story.copies?.some(({ is }) => is === 'silent')
-    ? wayOf('Start the live copy, and look again:', repairCommand(story))
+  const copy = context.copies?.some(({ is }) => is === 'silent')
+    ? instruct('Start the live copy, and look again:', repairCommand(context))
     : { next: [], way: [] }
-  const ask = wayOf(
+  const ask = instruct(
     'If any other node may have the chain, ask it:',
-    repairCommand(story, { address: 'ADDRESS' }),
+    repairCommand(context, { address: 'ADDRESS' }),
   )
-  const confirm = shell`--confirm-block ${story.block ?? 'BLOCK'}`
-  const giveUp = wayOf('Only if none has, give up the later blocks:', `${repairCommand(story)} ${confirm}`)
+
+  const confirm = shell`--confirm-block ${context.block ?? 'BLOCK'}`
+  const giveUp = instruct(
+    'Only if none has, give up the later blocks:',
+    `${repairCommand(context)} ${confirm}`,
+  )
   const detail =
     `final blocks above ${height} may exist, and would be lost with their ballots. Ask a node that has ` +
     `them with --peer ADDRESS. Only if there is none, consent with ${confirm}`
   return {
-    ...lossOf(story),
-    next: [...better.next, ...copy.next, ...ask.next],
-    way: [...better.way, ...copy.way, ...ask.way, ...giveUp.way],
+    ...describeLoss(context),
+    next: [...restore.next, ...copy.next, ...ask.next],
+    way: [...restore.way, ...copy.way, ...ask.way, ...giveUp.way],
     error: { code: 'others-too-few', detail },
   }
 }
 
-function onlyCopy(story: RepairContext): RepairAdvice {
-  const { backup, database, guards } = story
+function onlyCopyAdvice(context: RepairContext): RepairAdvice {
+  const { backup, database, guards } = context
   const upTo = (guards && finalHeight(database, guards)) || undefined
   const after = backup?.height ?? 0
+
   const lost =
     backup === undefined || upTo === undefined || upTo <= after
       ? `all blocks after ${backup === undefined ? 'the backup' : `block ${after}`}`
@@ -249,61 +263,68 @@ function onlyCopy(story: RepairContext): RepairAdvice {
     'the whole chain in data/chain cannot be recovered, and no other node is known to have it. Nothing was ' +
     'changed. If one has, add --peer ADDRESS, or --fetch if it cannot be asked. Otherwise keep this home, ' +
     `and use psephos restore with your newest backup: ${lost} are then lost, with their ballots`
-  const way = wayOf('Without another node, restore the newest backup:', restoreCommand(story))
+  const way = instruct('Without another node, restore the newest backup:', restoreCommand(context))
   return { lines: [], ...way, loss: { after, upTo, elections: [] }, error: { code: 'only-copy', detail } }
 }
 
-function fileDamaged({ faults, home, fileBackup }: RepairContext): RepairAdvice {
+function fileDamagedAdvice({ faults, home, fileBackup }: RepairContext): RepairAdvice {
   const lost = faults.filter(needsBackup)
   const command = shell`psephos repair --home ${home} --backup ${fileBackup}`
   const isOptional = lost.every(({ kind }) => kind === 'missing-key')
   return {
     lines: isOptional ? ['If you have removed a key on purpose, the node starts without it.'] : [],
-    ...wayOf('Take the files from a backup. That loses no block:', command),
+    ...instruct('Take the files from a backup. That loses no block:', command),
     error: { code: 'file-damaged', detail: `${lost.map(({ what }) => what).join('; ')}. Run ${command}` },
   }
 }
 
-function obstacleAdvice(obstacle: RepairObstacle, story: RepairContext): RepairAdvice {
-  const plain = (code: string, detail: string): RepairAdvice => ({
-    lines: othersLines(story),
+function obstacleAdvice(obstacle: RepairObstacle, context: RepairContext): RepairAdvice {
+  const refuseWith = (code: string, detail: string): RepairAdvice => ({
+    lines: othersLines(context),
     next: [],
     way: [],
     error: { code, detail },
   })
+
   switch (obstacle) {
     case 'loss':
-      return lossError(story)
+      return lossAdvice(context)
     case 'only-copy':
-      return onlyCopy(story)
+      return onlyCopyAdvice(context)
     case 'file-damaged':
-      return fileDamaged(story)
+      return fileDamagedAdvice(context)
     case 'behind': {
-      const { address, height } = aheadOf(story)!
+      const ahead = findNodeAhead(context)
+      assert(ahead !== undefined, 'a home is behind another node')
+      const { address, height } = ahead
       const detail = `${address} has block ${height}, which this home lacks: fetch the blocks first`
-      return { ...catchUp(story), error: { code: 'not-alone', detail } }
+      return { ...catchUpAdvice(context), error: { code: 'not-alone', detail } }
     }
     case 'fork': {
-      const rival = rivalOf(story)!
+      const rival = findRival(context)
+      assert(rival !== undefined, 'a fork has a node with another chain')
       return {
-        ...plain('fork', `${rival.address} has another chain than this home: keep this node stopped`),
-        lines: [...othersLines(story), `That chain has ${validatorsText(rival)}.`, FORK_LOSS],
+        ...refuseWith('fork', `${rival.address} has another chain than this home: keep this node stopped`),
+        lines: [...othersLines(context), `That chain has ${validatorsText(rival)}.`, FORK_LOSS],
         way: [
           'Keep this node stopped, and compare with the other operators.',
-          ...wayOf('Only if that chain is the true one:', `${repairCommand(story, rival)} --fetch`).way,
+          ...instruct('Only if that chain is the true one:', `${repairCommand(context, rival)} --fetch`).way,
         ],
-        loss: forkLoss(story),
+        loss: forkLoss(context),
       }
     }
     case 'key-in-use':
-      return plain(
+      return refuseWith(
         obstacle,
-        `a node with the keys of this home runs at ${story.runsAt}: use only one of the two`,
+        `a node with the keys of this home runs at ${context.runsAt}: use only one of the two`,
       )
     case 'cannot-go-first':
-      return plain('others-too-few', 'no validator can go first in a network of this size: leave out --first')
+      return refuseWith(
+        'others-too-few',
+        'no validator can go first in a network of this size: leave out --first',
+      )
     default:
-      return plain(obstacle, REFUSALS[obstacle])
+      return refuseWith(obstacle, REFUSALS[obstacle])
   }
 }
 
@@ -319,11 +340,11 @@ const REFUSALS = {
 /** Describes the steps of a plan. */
 export function stepTexts(
   { steps, isLoss }: Extract<RepairPlan, { ok: true }>,
-  situation: HomeState,
+  state: HomeState,
 ): readonly string[] {
   return steps.map((step) => {
     const loss = isLoss && step.act === 'bar' ? `give up all blocks after ${step.height}, and ` : ''
-    return `${loss}${stepText(step, situation)}`
+    return `${loss}${stepText(step, state)}`
   })
 }
 

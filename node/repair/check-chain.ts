@@ -67,7 +67,7 @@ export function damageOf(error: unknown): string | undefined {
 }
 
 /** Runs one check and notes its fault. Returns the check's value, or undefined after a fault. */
-type Look = <T>(check: () => Promise<T>) => Promise<T | undefined>
+type TryCheck = <T>(check: () => Promise<T>) => Promise<T | undefined>
 
 /** Checks the chain, apart from a history that `compare` finds unchanged. Rejects only if the disk fails. */
 export async function checkChain(
@@ -79,7 +79,7 @@ export async function checkChain(
 ): Promise<CheckedChain> {
   const faults = new Set<string>()
   let count = 0
-  const look: Look = (check) =>
+  const tryCheck: TryCheck = (check) =>
     check().catch((error: unknown) => {
       const what = damageOf(error)
       if (what === undefined) throw error
@@ -88,34 +88,42 @@ export async function checkChain(
       if (faults.size < MAX_REPORTED_ERRORS) faults.add(what)
       return undefined
     })
+
   const height = store.height()
-  const sets = await look(async () => {
-    const stored = await storedSets(store, trust)
-    if (stored === undefined) throw damaged('its blocks do not announce the validators that its state names')
+  const sets = await tryCheck(async () => {
+    const stored = await loadStoredSets(store, trust)
+    if (stored === undefined)
+      throw damageError('its blocks do not announce the validators that its state names')
     return stored
   })
+
   // A damaged state is reported after the blocks, because a damaged block may be its cause.
-  const loading = checkedState(store, trust, cache)
+  const loading = loadCheckedState(store, trust, cache)
   const loaded = await loading.catch(() => undefined)
-  const history = loaded && compare && (await look(() => compare(loaded)))
+  const history = loaded && compare && (await tryCheck(() => compare(loaded)))
+
   const from = Math.max(1, history?.unchanged?.height ?? 0)
   /** The id of the previous block, or undefined if that block was not read. */
   let parent = from === 1 ? genesisState(trust.genesis, trust.networkId).head.id : undefined
-  for (let at = from; at <= height; at++) {
-    const before: Uint8Array | undefined = parent
-    const header = (await look(() => wholeBlock(store, at)))?.header
+  for (let current = from; current <= height; current++) {
+    const expectedParent: Uint8Array | undefined = parent
+    const header = (await tryCheck(() => loadWholeBlock(store, current)))?.header
     parent = header && blockId(header)
     if (header !== undefined) {
-      await look(async () => {
-        if (header.height !== at || (before !== undefined && !equalBytes(header.parent, before)))
-          throw damaged(`block ${at} does not follow block ${at - 1}`)
+      await tryCheck(async () => {
+        if (
+          header.height !== current ||
+          (expectedParent !== undefined && !equalBytes(header.parent, expectedParent))
+        )
+          throw damageError(`block ${current} does not follow block ${current - 1}`)
       })
-      await checkEntries(store, at, sets?.rules, look)
+      await checkCertificateAndIndexes(store, current, sets?.rules, tryCheck)
     }
-    onHeight?.(at, height)
+    onHeight?.(current, height)
   }
-  const state = await look(() => loading)
-  if (state !== undefined) await checkEndedLists(store, state, history?.unchanged, look)
+
+  const state = await tryCheck(() => loading)
+  if (state !== undefined) await checkEndedLists(store, state, history?.unchanged, tryCheck)
   return { height, faults: [...faults], count, sets, history, state: count === 0 ? state : undefined }
 }
 
@@ -124,61 +132,65 @@ async function checkEndedLists(
   store: ChainStore,
   state: State,
   unchanged: ComparedHistory['unchanged'],
-  look: Look,
+  tryCheck: TryCheck,
 ): Promise<void> {
   for (const [index, { uuid }] of electionBriefs(state).entries()) {
     if (coversLists(unchanged, index) || !isEvicted(state, uuid)) continue
-    await look(async () => {
+    await tryCheck(async () => {
       const lists = await loadLists(state, uuid, (range) => store.stateEntries(range))
-      if (!lists.ok) throw damaged(`the stored state: ${lists.error.detail}`)
+      if (!lists.ok) throw damageError(`the stored state: ${lists.error.detail}`)
     })
   }
 }
 
-async function wholeBlock(store: ChainStore, height: number): Promise<Block> {
+async function loadWholeBlock(store: ChainStore, height: number): Promise<Block> {
   const stored = await store.block(height)
   const block = stored === undefined ? undefined : decodeBlock(stored.block)
   if (block === undefined || !block.ok || !isWhole(block.value))
-    throw damaged(`block ${height} cannot be read`)
+    throw damageError(`block ${height} cannot be read`)
   return block.value
 }
 
-async function checkEntries(
+async function checkCertificateAndIndexes(
   store: ChainStore,
   height: number,
   rules: BlockImportOptions | undefined,
-  look: Look,
+  tryCheck: TryCheck,
 ): Promise<void> {
   const stored = await store.block(height)
-  await look(async () => {
+  await tryCheck(async () => {
     // Skip the signature check if the validator sets could not be loaded. `checkChain` has already reported
     // that fault.
-    if (stored === undefined || (rules !== undefined && !proveBlock(stored, rules).ok)) throw unsigned(height)
+    if (stored === undefined || (rules !== undefined && !proveBlock(stored, rules).ok))
+      throw unsignedError(height)
   })
+
   const block = stored && decodeWholeBlock(stored.block)
-  await look(async () => {
-    if (!block?.ok) throw damaged(`block ${height} cannot be read`)
+  await tryCheck(async () => {
+    if (!block?.ok) throw damageError(`block ${height} cannot be read`)
   })
   if (!block?.ok) return
+
   const { transactions } = block.value
   for (const [index, hash] of [
-    ...transactions.map((one) => one.hash).entries(),
+    ...transactions.map(({ hash }) => hash).entries(),
     ...innerBallotIds(transactions),
   ])
-    await look(async () => {
+    await tryCheck(async () => {
       const locations = await store.locations(hash)
       if (!locations.some((location) => location.height === height && location.index === index))
-        throw damaged(`the index does not have transaction ${toHex(hash)} of block ${height}`)
+        throw damageError(`the index does not have transaction ${toHex(hash)} of block ${height}`)
     })
+
   for (const subject of subjectsOf(transactions.map(({ transaction }) => transaction)))
-    await look(async () => {
+    await tryCheck(async () => {
       if ((await store.heightsOf(subject, height, 1))[0] !== height)
-        throw damaged(`the index of elections does not have block ${height}`)
+        throw damageError(`the index of elections does not have block ${height}`)
     })
 }
 
 /** Loads the stored state without the lists of ended elections, and checks it against the last block. */
-export async function checkedState(
+export async function loadCheckedState(
   store: ChainStore,
   { genesis, networkId }: TrustRoot,
   cache?: readonly StartCacheItem[],
@@ -190,16 +202,17 @@ export async function checkedState(
     undefined,
     cache,
   )
-  if (!state.ok) throw damaged(`the stored state: ${state.error.detail}`)
+  if (!state.ok) throw damageError(`the stored state: ${state.error.detail}`)
+
   const height = store.height()
-  const header = height === 0 ? undefined : (await wholeBlock(store, height)).header
+  const header = height === 0 ? undefined : (await loadWholeBlock(store, height)).header
   if (
     state.value.head.height !== height ||
     !equalBytes(state.value.head.id, header ? blockId(header) : networkId)
   )
-    throw damaged(`the stored state is not that of block ${height}`)
+    throw damageError(`the stored state is not that of block ${height}`)
   if (header !== undefined && !equalBytes(header.stateRoot, stateRoot(state.value)))
-    throw damaged(`the stored state has not the root of block ${height}`)
+    throw damageError(`the stored state has not the root of block ${height}`)
   return state.value
 }
 
@@ -209,12 +222,12 @@ export async function checkedState(
  */
 const PREFIX = 'the database does not add up: '
 
-function damaged(what: string): NodeError {
+function damageError(what: string): NodeError {
   return new NodeError('storage-damaged', `${PREFIX}${what}`)
 }
 
-function unsigned(height: number): NodeError {
-  return damaged(`no quorum signed block ${height} as it is stored`)
+function unsignedError(height: number): NodeError {
+  return damageError(`no quorum signed block ${height} as it is stored`)
 }
 
 export interface StoredSets {
@@ -227,24 +240,26 @@ export interface StoredSets {
  * the blocks: the last block that each set signed must have a valid certificate and must announce the next
  * set. Returns undefined if the check fails.
  */
-async function storedSets(
+async function loadStoredSets(
   store: ChainStore,
   { genesis, networkId }: TrustRoot,
 ): Promise<StoredSets | undefined> {
-  const list = await amendmentsIn(store.stateEntries())
-  if (!list.ok) return undefined
-  const amended: Amended = { genesis, inside: { amendments: list.value } }
-  const at = (height: number): Genesis => genesisAt(amended, height)
+  const amendments = await amendmentsIn(store.stateEntries())
+  if (!amendments.ok) return undefined
+
+  const amended: Amended = { genesis, inside: { amendments: amendments.value } }
+  const genesisOf = (height: number): Genesis => genesisAt(amended, height)
   const rules: BlockImportOptions = {
     networkId,
-    validatorSets: { at: (height) => ({ keys: validatorKeysOf(at(height)) }), isCertain: () => true },
+    validatorSets: { at: (height) => ({ keys: validatorKeysOf(genesisOf(height)) }), isCertain: () => true },
   }
-  for (const height of setEnds(amended, 1, store.height(), list.value.length)) {
+
+  for (const height of setEnds(amended, 1, store.height(), amendments.value.length)) {
     const stored = await store.block(height)
     const block = stored && decodeBlock(stored.block)
     if (stored === undefined || block?.ok !== true || !proveBlock(stored, rules).ok) return undefined
-    const announced = validatorsRoot(validatorKeysOf(at(height + 1)))
+    const announced = validatorsRoot(validatorKeysOf(genesisOf(height + 1)))
     if (!equalBytes(block.value.header.nextValidatorsRoot, announced)) return undefined
   }
-  return { genesisAt: at, rules }
+  return { genesisAt: genesisOf, rules }
 }

@@ -19,7 +19,7 @@ import type { DataPaths } from '../home/home.ts'
 import type { VerifiedHistory } from '../home/notes.ts'
 import { type CheckedChain, checkChain, damageOf, type OnHeight } from './check-chain.ts'
 import type { FileDamage } from './check-keys.ts'
-import { type Signatory, signedAccordingTo, slotText } from './signed-slots.ts'
+import { deriveLastSigned, type Signatory, slotText } from './signed-slots.ts'
 import { compareHistory } from './verified-history.ts'
 
 export type DatabaseCondition =
@@ -87,12 +87,14 @@ export async function checkDatabase(
 ): Promise<CheckedDatabase> {
   // Return early if there is no database, because opening one would create it.
   if (await isEmptyDirectory(path)) return NO_DATABASE
+
   let database: Database | undefined
   const close = async (): Promise<void> => database?.close()
   try {
     await checkLevelTables(path, since?.soundTables)
     const opened = await openLevelDatabase(path)
     database = opened
+
     const store = await openStoredChain(database, trust.networkId)
     const compare = since && ((state: State) => compareHistory(opened, state, since.verified))
     return { ...(await checkChain(store, trust, onHeight, compare, since?.cache)), store, close }
@@ -108,7 +110,8 @@ export async function checkDatabase(
 
 export function databaseCondition({ height, faults, count }: CheckedChain): DatabaseCondition {
   if (count === 0) return { is: 'sound', height }
-  return { is: 'damaged', what: `${faults[0]}${count > 1 ? ` (and ${count - 1} more)` : ''}` }
+  const more = count > 1 ? ` (and ${count - 1} more)` : ''
+  return { is: 'damaged', what: `${faults[0]}${more}` }
 }
 
 export async function checkGuards(paths: DataPaths, signatory: Signatory): Promise<GuardConditions> {
@@ -119,7 +122,7 @@ export async function checkGuards(paths: DataPaths, signatory: Signatory): Promi
 }
 
 function checkWal(path: string, signatory: Signatory): Promise<WalCondition> {
-  return orDamaged<WalCondition>(
+  return catchDamage<WalCondition>(
     async () => {
       const content = await readWal(path)
       if (content === undefined) return { is: 'missing' }
@@ -129,9 +132,10 @@ function checkWal(path: string, signatory: Signatory): Promise<WalCondition> {
           what: `at byte ${content.offset}: ${content.what}`,
           height: content.height,
         }
+
       const { height } = content
       if (content.intactBytes + MAX_WAL_RECORD_BYTES > MAX_WAL_BYTES) return { is: 'full', height }
-      const implies = signedAccordingTo(content, signatory)
+      const implies = deriveLastSigned(content, signatory)
       return implies === undefined && height > 0
         ? { is: 'damaged', what: 'it has a record that no node writes', height }
         : { is: 'sound', height, implies }
@@ -141,7 +145,7 @@ function checkWal(path: string, signatory: Signatory): Promise<WalCondition> {
 }
 
 function checkLastSigned(path: string): Promise<LastSignedCondition> {
-  return orDamaged<LastSignedCondition>(
+  return catchDamage<LastSignedCondition>(
     async () => {
       const content = await readLastSigned(path)
       return content === undefined ? { is: 'missing' } : { is: 'sound', recorded: content.recorded }
@@ -150,13 +154,13 @@ function checkLastSigned(path: string): Promise<LastSignedCondition> {
   )
 }
 
-async function orDamaged<T>(look: () => Promise<T>, damaged: (what: string) => T): Promise<T> {
+async function catchDamage<T>(check: () => Promise<T>, onDamage: (what: string) => T): Promise<T> {
   try {
-    return await look()
+    return await check()
   } catch (error) {
     const what = damageOf(error)
     if (what === undefined) throw error
-    return damaged(what)
+    return onDamage(what)
   }
 }
 

@@ -7,7 +7,7 @@
 import { readdir, readFile } from 'node:fs/promises'
 import { basename, join, relative, resolve } from 'node:path'
 import type { TrustRoot } from '../../client/index.ts'
-import { toHex, unicodeText } from '../../core/base/index.ts'
+import { assert, toHex, unicodeText } from '../../core/base/index.ts'
 import { peerAt } from '../../network/multiaddrs.ts'
 import { isInside } from '../backup/manifest.ts'
 import { NodeError, type NodeErrorCode } from '../error.ts'
@@ -39,7 +39,7 @@ import {
   type KeyCheckOptions,
   type KeyClaims,
 } from './check-keys.ts'
-import { damageAgainstBackup } from './compare-backup.ts'
+import { findDamageAgainstBackup } from './compare-backup.ts'
 
 export interface FileCheckOptions extends KeyCheckOptions {
   /** The home of which the directory is a fresh copy. Its note names the last backup. */
@@ -66,14 +66,15 @@ const REFUSALS: readonly NodeErrorCode[] = [
 ]
 
 /** Reads a file of the home, and notes a fault if it is damaged. */
-type Look = <T>(path: string, read: () => Promise<T>) => Promise<T | undefined>
+type TryRead = <T>(path: string, read: () => Promise<T>) => Promise<T | undefined>
 
 /** Checks a home's files, and returns their faults. Rejects if the directory is no home, or is unreadable. */
 export async function checkFiles(directory: string, options: FileCheckOptions = {}): Promise<CheckedFiles> {
   await refuseBackup(directory)
   if (!(await exists(join(directory, 'keys')))) await readAnyHome(directory)
+
   const faults: FileDamage[] = []
-  const look: Look = (path, read) =>
+  const tryRead: TryRead = (path, read) =>
     read().catch((error: unknown) => {
       const isMissing = error instanceof NodeError && error.code === 'home-missing'
       if (!isMissing && !(error instanceof NodeError && REFUSALS.includes(error.code))) throw error
@@ -81,58 +82,69 @@ export async function checkFiles(directory: string, options: FileCheckOptions = 
       faults.push({ path: relative(directory, path), kind: 'file', what })
       return undefined
     })
-  const settings = await look(settingsPath(directory), () => readSettings(directory))
-  const network = await look(genesisPath(directory), () => genesisIn(directory))
+
+  const settings = await tryRead(settingsPath(directory), () => readSettings(directory))
+  const network = await tryRead(genesisPath(directory), () => loadGenesis(directory))
   // With sound settings and genesis, only the peer id can make this reader fail.
-  if (faults.length === 0) await look(peerIdPath(directory), () => readAnyHome(directory))
-  const peerId = unicodeText((await readIfThere(peerIdPath(directory))) ?? new Uint8Array())?.text.trim()
-  const card = await look(cardPath(directory), () => cardClaims(directory))
-  const claims = { ...otherClaims(peerId, network), ...card }
+  if (faults.length === 0) await tryRead(peerIdPath(directory), () => readAnyHome(directory))
+
+  const peerId = unicodeText((await readIfExists(peerIdPath(directory))) ?? new Uint8Array())?.text.trim()
+  const card = await tryRead(cardPath(directory), () => loadCardClaims(directory))
+  const claims = { ...claimsWithoutCard(peerId, network), ...card }
   const keys = await checkKeys(directory, claims, { ...options, ask: options.ask && once(options.ask) })
   faults.push(...keys.faults)
   if (peerId && keys.peerId !== peerId)
     faults.push({ path: 'peer-id', kind: 'file', what: `${peerIdPath(directory)} is not ${keys.peerId}` })
-  if (settings !== undefined) await checkToken(directory, settings, look)
-  faults.push(...(await recordDamage(directory)))
-  const compared = await damageAgainstBackup(options.original ?? directory)
+
+  if (settings !== undefined) await checkToken(directory, settings, tryRead)
+  faults.push(...(await checkTrusteeRecords(directory)))
+  const compared = await findDamageAgainstBackup(options.original ?? directory)
   faults.push(...compared.filter(({ path }) => !options.replaced?.paths.includes(path)))
+
   const hasValidatorKey = await exists(homeKeyFiles(directory).validator.path)
-  const trust = network && (await look(checkpointPath(directory), () => trustIn(directory, network)))
+  const trust = network && (await tryRead(checkpointPath(directory), () => trustIn(directory, network)))
   const checkpointFault = network && trust === undefined && hasValidatorKey ? faults.pop() : undefined
-  const distinct = faults.filter(({ path }, at) => faults.findIndex((one) => one.path === path) === at)
+
+  const distinct = faults.filter(
+    ({ path }, index) => faults.findIndex((fault) => fault.path === path) === index,
+  )
   return { ...keys, faults: distinct, settings, trust: trust ?? network, checkpointFault, hasValidatorKey }
 }
 
-async function readIfThere(path: string): Promise<Uint8Array | undefined> {
+async function readIfExists(path: string): Promise<Uint8Array | undefined> {
   return (await exists(path)) ? new Uint8Array(await readFile(path)) : undefined
 }
 
 /** Reads the genesis file. Returns undefined if the home has no network yet. */
-async function genesisIn(directory: string): Promise<TrustRoot | undefined> {
+async function loadGenesis(directory: string): Promise<TrustRoot | undefined> {
   const path = genesisPath(directory)
-  const file = await readIfThere(path)
+  const file = await readIfExists(path)
   if (file !== undefined) return requireGenesis(file, path)
   if (await exists(dataPaths(directory).database)) throw new NodeError('home-missing', path)
   return undefined
 }
 
-async function cardClaims(directory: string): Promise<Partial<KeyClaims>> {
-  const bytes = await readIfThere(cardPath(directory))
+async function loadCardClaims(directory: string): Promise<Partial<KeyClaims>> {
+  const bytes = await readIfExists(cardPath(directory))
   if (bytes === undefined) return {}
-  const [file, card, short] = ['card.json', decodeCard(bytes), decodeTrusteeCard(bytes)]
-  if (short === undefined) throw new NodeError('card-invalid', `${cardPath(directory)} is damaged`)
+
+  const [file, card, trusteeCard] = ['card.json', decodeCard(bytes), decodeTrusteeCard(bytes)]
+  if (trusteeCard === undefined) throw new NodeError('card-invalid', `${cardPath(directory)} is damaged`)
   if (!card.ok || card.value.office !== 'validator')
-    return { trusteeSeed: { name: short.publicKey, file, isSigned: false } }
+    return { trusteeSeed: { name: trusteeCard.publicKey, file, isSigned: false } }
+
   const { publicKey, trustee, addresses } = card.value
+  const [address] = addresses
+  assert(address !== undefined, "a validator's card has an address")
   return {
-    network: { name: peerAt(addresses[0]!), file, isSigned: true },
+    network: { name: peerAt(address), file, isSigned: true },
     validator: { name: publicKey, file, isSigned: true },
     trusteeSeed: { name: trustee, file, isSigned: true },
   }
 }
 
 /** Returns what the peer id and the genesis file say about the keys of a home without a validator's card. */
-function otherClaims(peerId: string | undefined, network: TrustRoot | undefined): KeyClaims {
+function claimsWithoutCard(peerId: string | undefined, network: TrustRoot | undefined): KeyClaims {
   const seat = network?.genesis.validators.find(({ addresses }) => addresses[0]?.endsWith(`/p2p/${peerId}`))
   return {
     network: peerId ? { name: peerId, file: 'peer-id', isSigned: false } : undefined,
@@ -142,18 +154,19 @@ function otherClaims(peerId: string | undefined, network: TrustRoot | undefined)
 }
 
 /** Checks the token file if it lies in the home. `psephos config check` finds wrong permissions. */
-async function checkToken(directory: string, settings: NodeSettings, look: Look): Promise<void> {
+async function checkToken(directory: string, settings: NodeSettings, tryRead: TryRead): Promise<void> {
   const path = resolve(directory, settings.httpTokenFile ?? '')
   if (!isInside(relative(directory, path))) return
-  await look(path, () => readHttpToken({ directory, settings })).catch((error: unknown) => {
+  await tryRead(path, () => readHttpToken({ directory, settings })).catch((error: unknown) => {
     if (!(error instanceof NodeError && error.code === 'key-exposed')) throw error
   })
 }
 
-async function recordDamage(directory: string): Promise<readonly FileDamage[]> {
+async function checkTrusteeRecords(directory: string): Promise<readonly FileDamage[]> {
   const [folder, decryptions] = [join(directory, 'trustee'), openDecryptions(directory)]
   const names = (await exists(folder)) ? await readdir(folder, { recursive: true }) : []
   const paths = names.map((name) => `trustee/${name}`).sort()
+
   const faults: FileDamage[] = []
   for (const path of paths)
     try {

@@ -3,7 +3,7 @@
  * every block with its signatures, and the guards. Damage is a value, never an exception.
  */
 import { floorOf, type TrustRoot, trustedStart } from '../../client/index.ts'
-import { equalBytes } from '../../core/base/index.ts'
+import { assert, equalBytes } from '../../core/base/index.ts'
 import type { GenesisValidator, State } from '../../core/ledger/index.ts'
 import { usableAddresses } from '../../network/multiaddrs.ts'
 import { dataPaths, exists, genesisPath } from '../home/home.ts'
@@ -55,17 +55,18 @@ export async function checkHome(directory: string, options: HomeCheckOptions = {
   const chain = trust
     ? await checkDatabase(paths.database, trust, options.onHeight, options.since)
     : NO_DATABASE
+
   try {
     const isUnchecked = trust === undefined && (await exists(paths.database))
     const signatory = trust && files.hasValidatorKey ? signatoryOf(trust, files, chain) : undefined
     const findings: DataConditions = {
-      faults: [...files.faults, ...damageBesideChain(directory, files, chain)],
+      faults: [...files.faults, ...findDamageRevealedByChain(directory, files, chain)],
       database: isUnchecked ? { is: 'unchecked' } : databaseCondition(chain),
       guards: signatory && (await checkGuards(paths, signatory)),
       isRestored: await isRestored(paths),
       isKeyInUse: await exists(paths.keyInUse),
     }
-    return { directory, files, chain, findings, members: membersOf(files, chain) }
+    return { directory, files, chain, findings, members: findKnownValidators(files, chain) }
   } catch (error) {
     await chain.close().catch(() => undefined)
     throw error
@@ -73,13 +74,16 @@ export async function checkHome(directory: string, options: HomeCheckOptions = {
 }
 
 /** Lists the damage that makes a copy of a home worthless as a backup. A copy has no guards. */
-export function damageOfCopy({ findings: { faults, database } }: CheckedHome): readonly string[] {
+export function listDamageOfCopy({ findings: { faults, database } }: CheckedHome): readonly string[] {
   const ofFiles = faults.filter(({ kind }) => kind !== 'missing-key').map(({ what }) => what)
   return database.is === 'damaged' ? [...ofFiles, `data/chain: ${database.what}`] : ofFiles
 }
 
-/** Returns the faults of files that only the database reveals. */
-function damageBesideChain(directory: string, files: CheckedFiles, chain: CheckedDatabase): FileDamage[] {
+function findDamageRevealedByChain(
+  directory: string,
+  files: CheckedFiles,
+  chain: CheckedDatabase,
+): FileDamage[] {
   const faults: FileDamage[] = []
   if (chain.isForeign) {
     const what = `${genesisPath(directory)} is of another network than the database: one of them is damaged`
@@ -107,28 +111,36 @@ function signatoryOf(
 }
 
 /** Takes the validators from the newest of the chain, the checkpoint and the genesis file. */
-function membersOf(
+function findKnownValidators(
   { trust, validator, hasValidatorKey }: CheckedFiles,
   chain: CheckedDatabase,
 ): KnownValidators {
   if (trust === undefined) return { count: 0, isLone: false, isJoinDecided: false, addresses: [] }
+
   const { validators } = chain.sets?.genesisAt(chain.height + 1) ?? trust.genesis
   const isCheckpointNewer = (floorOf(trust)?.header.height ?? 0) > (chain.state?.head.height ?? 0)
   const keys = isCheckpointNewer
     ? trustedStart(trust).validators
     : validators.map(({ publicKey }) => publicKey)
-  const joining = chain.state === undefined ? [] : joiningIn(chain.state)
-  const lists = [...validators, ...joining].map(({ addresses }) => addresses)
+
+  const joining = chain.state === undefined ? [] : listJoiningValidators(chain.state)
+  const addressLists: (readonly string[])[] = []
+  if (isCheckpointNewer) {
+    assert(trust.checkpoint !== undefined, 'only a checkpoint can be newer than the chain')
+    addressLists.push(...trust.checkpoint.addresses)
+  }
+  addressLists.push(...[...validators, ...joining].map(({ addresses }) => addresses))
+
   const isOwn = (key: Uint8Array): boolean => (validator ? equalBytes(key, validator) : hasValidatorKey)
   return {
     count: keys.length,
     isLone: keys.length === 1 && keys.every(isOwn),
     isJoinDecided: joining.length > 0,
-    addresses: [...(isCheckpointNewer ? trust.checkpoint!.addresses : []), ...lists].flatMap(usableAddresses),
+    addresses: addressLists.flatMap(usableAddresses),
   }
 }
 
-function joiningIn({ inside, head }: State): readonly GenesisValidator[] {
+function listJoiningValidators({ inside, head }: State): readonly GenesisValidator[] {
   return inside.amendments
     .flatMap(({ measure }) =>
       measure.kind === 'offices' && measure.from > head.height + 1 ? measure.changes : [],

@@ -71,42 +71,50 @@ export async function checkKeys(
 ): Promise<CheckedKeys> {
   const faults: FileDamage[] = []
   const names: Partial<Record<keyof NodeKeys, string>> = {}
-  const found: Found[] = []
+  const conditions: KeyCondition[] = []
+
   for (const [role, file] of Object.entries(homeKeyFiles(directory)) as [keyof NodeKeys, KeyFile][]) {
     const [path, claim] = [relative(directory, file.path), claims[role]]
     const source = options.replaced?.paths.includes(path) ? join(options.replaced.backup, path) : file.path
-    const key = await asCaller(source, () => lookAtKey({ ...file, path: source }, options.ask))
-    found.push(key)
+    const key = await asCaller(source, () => inspectKey({ ...file, path: source }, options.ask))
+    conditions.push(key)
+
     if (key.is === 'missing' && (role === 'network' || claim !== undefined))
       faults.push({ path, kind: role === 'network' ? 'file' : 'missing-key', what: `${source} is missing` })
     if (key.is === 'damaged' || key.is === 'refused') faults.push({ path, kind: 'file', what: key.what })
     if (key.is !== 'plain' && key.is !== 'opened') continue
+
     names[role] = PUBLIC_NAMES[role](key.secret)
     if (key.is === 'opened' || claim === undefined || claim.name === names[role]) continue
     faults.push({ path, kind: 'file', what: `${source} is not the key that ${claim.file} names` })
     if (claim.isSigned) names[role] = claim.name
     else faults.push({ path: claim.file, kind: 'file', what: `${claim.file} does not fit ${source}` })
   }
-  if (found.some(({ is }) => is === 'refused') && !found.some(({ is }) => is === 'opened'))
+
+  if (conditions.some(({ is }) => is === 'refused') && !conditions.some(({ is }) => is === 'opened'))
     throw new NodeError(
       'passphrase-wrong',
       'the passphrase opens no encrypted key of the home: give the right one',
     )
+
   const validator = names.validator ?? claims.validator?.name
   return {
     faults,
-    isLocked: found.some(({ is }) => is === 'locked'),
+    isLocked: conditions.some(({ is }) => is === 'locked'),
     validator: validator === undefined ? undefined : fromHex(validator),
     peerId: names.network ?? claims.network?.name,
   }
 }
 
-type Found =
+type KeyCondition =
   | { readonly is: 'missing' | 'locked' }
   | { readonly is: 'plain' | 'opened'; readonly secret: Uint8Array }
   | { readonly is: 'damaged' | 'refused'; readonly what: string }
 
-async function lookAtKey({ path, purpose }: KeyFile, ask: PassphraseProvider | undefined): Promise<Found> {
+async function inspectKey(
+  { path, purpose }: KeyFile,
+  ask: PassphraseProvider | undefined,
+): Promise<KeyCondition> {
   try {
     const file = await systemFiles.read(path, MAX_KEY_FILE_BYTES)
     if (file === undefined) return { is: 'missing' }

@@ -24,24 +24,28 @@ export async function isAsInBackup(home: string, manifest: BackupManifest, path:
 }
 
 /** Returns the faults that the last backup reveals; none if that backup cannot be read. */
-export async function damageAgainstBackup(home: string): Promise<readonly FileDamage[]> {
+export async function findDamageAgainstBackup(home: string): Promise<readonly FileDamage[]> {
   const good = (await loadNote(home, 'backup'))?.good
   const manifest = good && (await loadManifest(good.place).catch(() => undefined))
   if (good === undefined || manifest === undefined || Date.parse(manifest.madeAt) !== good.at) return []
+
   // A later mark as restored covers a missing record.
   const restoredAt = await openDecryptions(home)
     .restoredAt()
     .catch(() => undefined)
   const isCovered = (restoredAt ?? 0) > good.at
+
   const faults: FileDamage[] = []
   for (const { path } of manifest.files) {
     const isRecord = isLastingRecord(path)
     if (!isRecord && path !== 'node.yaml' && !path.startsWith('keys/')) continue
+
     const [file, kind] = [join(home, path), isRecord ? 'trustee-record' : 'file'] as const
     if (!(await exists(file))) {
       if (isRecord && !isCovered) faults.push({ path, kind, what: `${file} is missing` })
       continue
     }
+
     // Read the bytes before the time, because the running node may write the file in between.
     if ((await isAsInBackup(home, manifest, path)) || !(await haveSameTime(file, join(good.place, path))))
       continue
@@ -55,6 +59,8 @@ export async function damageAgainstBackup(home: string): Promise<readonly FileDa
 }
 
 async function haveSameTime(...files: readonly [string, string]): Promise<boolean> {
-  const [one, other] = await Promise.all(files.map((file) => stat(file).catch(() => undefined)))
-  return one !== undefined && other !== undefined && Math.abs(one.mtimeMs - other.mtimeMs) < SAME_TIME_MS
+  const [first, second] = await Promise.all(files.map((file) => stat(file).catch(() => undefined)))
+  return (
+    first !== undefined && second !== undefined && Math.abs(first.mtimeMs - second.mtimeMs) < SAME_TIME_MS
+  )
 }

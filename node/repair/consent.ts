@@ -53,7 +53,7 @@ const WAIT = z.object({
 })
 
 /** The command of release 0.7 writes only `run`. It names no block, so it cannot consent among several. */
-function consentTo({ run, validators = [] }: ConsentWait): string {
+function consentTokenOf({ run, validators = [] }: ConsentWait): string {
   return validators.length === 0 ? run : `${run} confirmed`
 }
 
@@ -96,11 +96,11 @@ export class OperatorConsent {
   }
 
   give(wait: ConsentWait): Promise<void> {
-    return this.#files.replace(this.#paths.consent, utf8(consentTo(wait)))
+    return this.#files.replace(this.#paths.consent, utf8(consentTokenOf(wait)))
   }
 
   async isGiven(wait: ConsentWait): Promise<boolean> {
     const bytes = await this.#files.read(this.#paths.consent, MAX_MARK_BYTES)
-    return bytes !== undefined && fromUtf8(bytes) === consentTo(wait)
+    return bytes !== undefined && fromUtf8(bytes) === consentTokenOf(wait)
   }
 }

@@ -25,7 +25,7 @@
  * - Rule 5 misses a twin that cannot be dialled, as behind a sentry. Both may then sign a chain each.
  */
 import { MAX_ROUND } from '../../consensus/index.ts'
-import { listText, Mutex, toHex } from '../../core/base/index.ts'
+import { assert, listText, Mutex, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import { type Genesis, heartbeatAfter } from '../../core/ledger/index.ts'
 import type { PeerName } from '../../network/index.ts'
@@ -46,7 +46,7 @@ import { MAX_NAMED_ELECTIONS, MAX_UNEXPLAINED_GROWTHS, PATIENCE_MS } from './lim
 import type { LiveCopies, LiveCopy } from './live-copies.ts'
 import type { HomeGuards, VotingStart } from './restored-home.ts'
 import { COMMIT_STEP } from './signed-slots.ts'
-import { canOthersGoOn, resumeAfter, SigningRecovery } from './signing-recovery.ts'
+import { canOthersGoOn, SigningRecovery, startAfterBlock } from './signing-recovery.ts'
 
 interface Dependencies extends CommonDependencies {
   /** Without guards, the gate is always open. */
@@ -88,7 +88,7 @@ export class DoubleSignGate {
   #isCleared = false
   #hasWarned = false
   /** Rule 4: since when the chain stands at which height, and how often it has grown. */
-  #still: { readonly height: number; readonly since: number; readonly growths: number } | undefined
+  #standstill: { readonly height: number; readonly since: number; readonly growths: number } | undefined
   #isCaughtUp = false
   #mayAct = false
   #isStopped = false
@@ -102,17 +102,22 @@ export class DoubleSignGate {
   async start(): Promise<void> {
     const { guards, copies, logger } = this.#dependencies
     if (guards === undefined) return
+
     this.#wait = await guards.consent.loadWait()
-    if (this.copies().length > 0 || (copies.isLone && guards.isLocked)) await this.#refuseTwin(guards)
+    if (this.copies().length > 0 || (copies.isLone && guards.isLocked)) await this.#checkForTwin(guards)
+
     if (!guards.isLocked) return
     logger.warn('this home was restored: no vote until it knows the last block')
-    this.#recover(guards)
+    this.#beginRecovery(guards)
   }
 
-  async #refuseTwin(guards: HomeGuards): Promise<void> {
+  async #checkForTwin(guards: HomeGuards): Promise<void> {
     const { findRunning, transport } = this.#dependencies
-    const published = usableAddresses(this.#validators[0]!.addresses)
+    const [validator] = this.#validators
+    assert(validator !== undefined, 'a network has a validator')
+    const published = usableAddresses(validator.addresses)
     const twin = await findRunning?.(published.filter((address) => peerAt(address) === transport.self))
+
     if (twin === undefined) return
     await guards.markKeyInUse()
     throw keyInUse(`another process answers as this validator at ${twin}`)
@@ -140,31 +145,33 @@ export class DoubleSignGate {
   /** Whether the validator waits for something that `psephos repair --confirm-block` can replace. */
   get awaitsConsent(): boolean {
     const isShown = this.#run !== undefined && this.#wait?.height === this.#dependencies.chain.height()
-    return isShown && (this.#copiesText() !== undefined || this.#isStalled)
+    return isShown && (this.#describeWaitForCopies() !== undefined || this.#isStalled)
   }
 
   /** Says why the validator has no vote, unless it only waits for its first peer. */
   get waiting(): string | undefined {
     const { guards } = this.#dependencies
-    const ofCopies = this.#copiesText()
-    if (ofCopies !== undefined) return ofCopies
+    const waitForCopies = this.#describeWaitForCopies()
+    if (waitForCopies !== undefined) return waitForCopies
+
     if (guards?.isLocked !== true)
       return this.#isStalled
         ? 'this validator may have signed after its last block, and no block comes'
         : undefined
-    if (this.#still === undefined && this.copies().length === 0) return this.#recovery?.waiting
+    if (this.#standstill === undefined && this.copies().length === 0) return this.#recovery?.waiting
     return 'this home was restored: it votes again in a moment, unless another machine signs with its key'
   }
 
   /** Says why the live copies cannot end the wait, if they cannot. */
-  #copiesText(): string | undefined {
+  #describeWaitForCopies(): string | undefined {
     if (this.#isOpen || this.copies().length === 0) return undefined
-    const missing = this.#unconfirmed()
+    const missing = this.#listUnconfirmedCopies()
       .filter(({ hasOtherChain, silentMs }) => hasOtherChain || silentMs >= PATIENCE_MS)
       .map(({ peer, hasOtherChain }) => `${peer} ${hasOtherChain ? 'has another chain' : 'does not answer'}`)
+
     if (missing.length > 0)
       return `no vote until the live copy has confirmed that this disk is not an old one: ${listText(missing)}`
-    if (this.#unconfirmed().length > 0 || this.#recovery === undefined) return undefined
+    if (this.#listUnconfirmedCopies().length > 0 || this.#recovery === undefined) return undefined
     if (this.#lostUpTo !== undefined) return 'this validator has signed blocks that its live copy lacks'
     return this.#haveAllLagged ? 'this validator may have signed blocks that its live copy lacks' : undefined
   }
@@ -184,70 +191,75 @@ export class DoubleSignGate {
   }
 
   /** Takes the word of `BlockSync` on whether the node has all blocks that it knows of. */
-  allow(isCaughtUp: boolean): void {
+  setCaughtUp(isCaughtUp: boolean): void {
     this.#isCaughtUp = isCaughtUp
-    this.look()
+    this.applyRules()
   }
 
   /** Begins a recovery because of an unknown signature of this key. Returns false if it is too late. */
-  takeOver(slot: SigningSlot): boolean {
+  tryRecoverFrom(slot: SigningSlot): boolean {
     const { guards, logger } = this.#dependencies
     if (guards === undefined || guards.hasSigned || this.#recovery !== undefined) return false
     logger.warn('this home is older than a signature of its key: it recovers as a restored one', { ...slot })
     this.#isOld = true
-    this.#lock(guards)
-    this.#post(() => this.#markRestored(guards, 'rolled-back'))
+
+    this.#lockGuards(guards)
+    this.#enqueue(() => this.#markRestored(guards, 'rolled-back'))
     return true
   }
 
-  #lock(guards: HomeGuards): void {
+  #lockGuards(guards: HomeGuards): void {
     guards.lock()
     this.#isCleared = false
     this.#isMarking = true
-    this.#recover(guards)
-    this.#update()
+    this.#beginRecovery(guards)
+    this.#updateMayAct()
   }
 
   async #markRestored(guards: HomeGuards, cause: MarkCause): Promise<void> {
     // The trustee comes first, because a home with the other mark does not get here again.
-    await this.#markTrustee(cause)
+    await this.#markTrusteeRestored(cause)
     await guards.markRestored()
     await this.#dependencies.consensus.leaveHeight()
     this.#isMarking = false
   }
 
   /** Asks a peer that has just named its head for all else that the rules need. */
-  async ask(peer: PeerName, head: PeerHead, signal: AbortSignal): Promise<void> {
+  async queryPeer(peer: PeerName, head: PeerHead, signal: AbortSignal): Promise<void> {
     const { consensus, copies, guards, clock } = this.#dependencies
-    const isAgain = guards !== undefined && !guards.hasSigned && this.#recovery !== undefined
-    if (!(await consensus.askForOwnVote(peer, signal, isAgain && !this.#isCleared))) return
+    const isRecovering = guards !== undefined && !guards.hasSigned && this.#recovery !== undefined
+    if (!(await consensus.askForOwnVote(peer, signal, isRecovering && !this.#isCleared))) return
+
     if (head.height >= this.#silentHeight) this.#lowestHead = Math.min(head.height, this.#lowestHead)
     this.#firstAnswerAt = Math.min(clock.monotonic(), this.#firstAnswerAt)
     for (const validator of this.#validators)
       if (isPeerOf(validator, peer)) this.#answered.add(validator.name)
-    copies.hear(peer, head)
-    if (guards?.isLocked && !copies.isLone && !this.#isMarking) await this.#recovery?.ask(peer, signal)
-    this.look()
+    copies.recordHead(peer, head)
+
+    if (guards?.isLocked && !copies.isLone && !this.#isMarking) await this.#recovery?.askHeight(peer, signal)
+    this.applyRules()
   }
 
   /** Applies the rules again. After a commit, call it before consensus begins the next height. */
-  look(): void {
+  applyRules(): void {
     const { copies, guards, chain, onCopied } = this.#dependencies
-    this.#update()
+    this.#updateMayAct()
+
     if (guards === undefined) return
     if (!copies.isLone && this.#wait === undefined && !isBarred(guards.wal, chain.height())) return
-    this.#post(async () => {
-      if (await copies.compare()) onCopied()
-      await this.#decide(guards)
+
+    this.#enqueue(async () => {
+      if (await copies.compareHeads()) onCopied()
+      await this.#tryEndWait(guards)
     })
   }
 
-  #post(work: () => Promise<void>): void {
+  #enqueue(work: () => Promise<void>): void {
     if (this.#isStopped) return
-    void this.#mutex.runExclusive(work).then(() => this.#update(), this.#dependencies.onFailure)
+    void this.#mutex.runExclusive(work).then(() => this.#updateMayAct(), this.#dependencies.onFailure)
   }
 
-  #update(): void {
+  #updateMayAct(): void {
     const mayAct = this.#isCaughtUp && this.#isOpen
     if (mayAct === this.#mayAct || this.#isStopped) return
     this.#mayAct = mayAct
@@ -260,6 +272,7 @@ export class DoubleSignGate {
     if (this.#isMarking) return false
     if (copies.isLone) return this.#isCleared
     if (guards.lastSigned.last() === undefined) return true
+
     const haveAllAnswered = this.#answered.size >= this.#validators.length - 1
     if (!haveAllAnswered && clock.monotonic() - this.#firstAnswerAt < START_WAIT_MS) return false
     // In the first two cases the guards prevent any vote, and the trustee follows a chain that others certify.
@@ -271,7 +284,7 @@ export class DoubleSignGate {
   }
 
   /** The last slots in which this key is known to have signed, by the peers and by the own record. */
-  get #signed(): readonly SigningSlot[] {
+  get #signedSlots(): readonly SigningSlot[] {
     const { consensus, guards } = this.#dependencies
     const heard = consensus.highestOwnVote()
     const recorded = guards?.isLocked ? guards.recordedSlot : guards?.lastSigned.last()
@@ -281,7 +294,7 @@ export class DoubleSignGate {
   /** The last block that is known to have been final, if the chain lacks it. */
   get #lostUpTo(): number | undefined {
     const { chain, copies } = this.#dependencies
-    const finals = this.#signed.map(({ height, round, step }) => {
+    const finals = this.#signedSlots.map(({ height, round, step }) => {
       if (copies.isLone) return step === COMMIT_STEP ? height : height - 1
       return height - (round === MAX_ROUND ? 2 : 1)
     })
@@ -289,11 +302,11 @@ export class DoubleSignGate {
     return upTo > chain.height() ? upTo : undefined
   }
 
-  #unconfirmed(): readonly LiveCopy[] {
+  #listUnconfirmedCopies(): readonly LiveCopy[] {
     return this.copies().filter(({ height, isAhead }) => height === undefined || isAhead)
   }
 
-  #lagged(): readonly string[] {
+  #listLaggedCopies(): readonly string[] {
     const { copies } = this.#dependencies
     return this.copies()
       .filter(({ peer, address }) => copies.hasLagged(peer) || this.#wait?.lagged?.includes(address))
@@ -301,28 +314,30 @@ export class DoubleSignGate {
   }
 
   get #haveAllLagged(): boolean {
-    return this.copies().length > 0 && this.#lagged().length === this.copies().length
+    return this.copies().length > 0 && this.#listLaggedCopies().length === this.copies().length
   }
 
   /** Ends the wait of a start or a recovery, if the rules allow it. */
-  async #decide(guards: HomeGuards): Promise<void> {
+  async #tryEndWait(guards: HomeGuards): Promise<void> {
     const { copies, chain } = this.#dependencies
     if (this.#isMarking) return
+
     const awaitsCopies = copies.isLone && !this.#isOpen
     const hasConsent = await this.#readConsent(guards, awaitsCopies)
-    if (hasConsent) await this.#markTrustee(awaitsCopies ? 'without-copy' : 'restored')
+    if (hasConsent) await this.#markTrusteeRestored(awaitsCopies ? 'without-copy' : 'restored')
     if (awaitsCopies && !(await this.#acceptCopies(guards, hasConsent))) return
 
     // The new recovery has no answers yet. Those of validators that make no blocks would only bar it again.
     if (hasConsent && !guards.isLocked && isBarred(guards.wal, chain.height())) {
-      this.#lock(guards)
+      this.#lockGuards(guards)
       await this.#markRestored(guards, 'restored')
     }
+
     if (this.#isMarking) return
     if (guards.isLocked) {
       const start = this.#findStart(hasConsent)
       if (start === undefined) return
-      await this.#unlock(guards, start)
+      await this.#unlockGuards(guards, start)
     } else if (!awaitsCopies && this.#isStalled) return
 
     this.#isCleared ||= copies.isLone || (hasConsent && this.#silentHeight === 0)
@@ -335,42 +350,43 @@ export class DoubleSignGate {
     // A consent gives up no block that a copy offers.
     const isAwaited = ({ isAhead, silentMs }: LiveCopy): boolean =>
       !hasConsent || (isAhead && silentMs < PATIENCE_MS)
-    if (!this.#isCaughtUp || this.#unconfirmed().some(isAwaited)) return false
+    if (!this.#isCaughtUp || this.#listUnconfirmedCopies().some(isAwaited)) return false
     if (!this.#haveAllLagged || hasConsent) return true
     if (guards.isLocked) return false
 
     this.#dependencies.logger.warn('the live copy was behind this disk: the trustee asks before it decrypts')
-    await this.#markTrustee('copy-behind')
+    await this.#markTrusteeRestored('copy-behind')
     return true
   }
 
   /** Returns the start that the other validators or the copies prove, or else the one after a consent. */
   #findStart(hasConsent: boolean): VotingStart | undefined {
-    const resumed = resumeAfter(this.#dependencies.chain.height(), this.#signed)
+    const resumed = startAfterBlock(this.#dependencies.chain.height(), this.#signedSlots)
     const isProvedByCopies = this.copies().length > 0 && this.#lostUpTo === undefined
-    const proved = isProvedByCopies ? resumed : this.#recovery?.findStart(this.#signed)
+    const proved = isProvedByCopies ? resumed : this.#recovery?.findStart(this.#signedSlots)
     if (hasConsent) return proved ?? resumed
-    return proved && (canOthersGoOn(this.#validators.length) || this.#standsStill()) ? proved : undefined
+    return proved && (canOthersGoOn(this.#validators.length) || this.#checkStandstill()) ? proved : undefined
   }
 
   /** Returns whether the operator has confirmed the last block, and the peers were polled again since then. */
   async #readConsent(guards: HomeGuards, awaitsCopies: boolean): Promise<boolean> {
     const { clock, chain } = this.#dependencies
     const hasCopies = awaitsCopies && (this.copies().length > 0 || this.#wait !== undefined)
-    const wait = hasCopies || this.#isStalled ? await this.#showWait(guards) : undefined
+    const wait = hasCopies || this.#isStalled ? await this.#updateWait(guards) : undefined
     const isGiven =
       wait !== undefined && (await guards.consent.isGiven(wait)) && wait.height === chain.height()
+
     this.#consentedAt = isGiven ? (this.#consentedAt ?? clock.monotonic()) : undefined
     return this.#consentedAt !== undefined && clock.monotonic() - this.#consentedAt >= STATUS_INTERVAL_MS
   }
 
   /** Keeps the wait on disk up to date, and returns it. */
-  async #showWait({ consent }: HomeGuards): Promise<ConsentWait> {
+  async #updateWait({ consent }: HomeGuards): Promise<ConsentWait> {
     const { chain, clock, random, logger } = this.#dependencies
-    const named = this.copies().map(({ address }) => address)
+    const copyAddresses = this.copies().map(({ address }) => address)
     // An operator who takes an awaited copy out of the settings goes on without its answer, too.
-    if (this.#wait?.copies.some((address) => !named.includes(address)))
-      await this.#markTrustee('without-copy')
+    if (this.#wait?.copies.some((address) => !copyAddresses.includes(address)))
+      await this.#markTrusteeRestored('without-copy')
 
     const { height, time, id } = chain.state().head
     const block = blockName(height, toHex(id))
@@ -378,8 +394,8 @@ export class DoubleSignGate {
     this.#run ??= toHex(random(16))
     const wait = {
       run: `${this.#run} ${block} ${this.#lostUpTo ?? 0}`,
-      copies: this.#unconfirmed().map(({ address }) => address),
-      lagged: this.#lagged(),
+      copies: this.#listUnconfirmedCopies().map(({ address }) => address),
+      lagged: this.#listLaggedCopies(),
       height,
       time,
       block,
@@ -397,19 +413,22 @@ export class DoubleSignGate {
     return wait
   }
 
-  #recover({ goesFirst }: HomeGuards): void {
+  #beginRecovery({ goesFirst }: HomeGuards): void {
     const onOwnVote = (bytes: Uint8Array): void => this.#dependencies.consensus.checkOwnVote(bytes)
     this.#recovery = new SigningRecovery(this.#options, { ...this.#dependencies, goesFirst, onOwnVote })
   }
 
-  async #unlock(guards: HomeGuards, start: VotingStart): Promise<void> {
+  async #unlockGuards(guards: HomeGuards, start: VotingStart): Promise<void> {
     const { consensus, copies, logger, onUnlocked } = this.#dependencies
+
     // The chain's time is up to date now.
-    if (this.#isOld || copies.isLone) await this.#markTrustee(this.#isOld ? 'rolled-back' : 'restored')
+    if (this.#isOld || copies.isLone)
+      await this.#markTrusteeRestored(this.#isOld ? 'rolled-back' : 'restored')
     await guards.unlock(start)
     this.#silentHeight = start.isSilent ? guards.wal.height() : 0
     if (start.isSilent) this.#lowestHead = Number.POSITIVE_INFINITY
-    this.#update()
+    this.#updateMayAct()
+
     consensus.resumeAfterUnlock()
     onUnlocked()
 
@@ -418,23 +437,25 @@ export class DoubleSignGate {
     logger.info('this validator votes again above everything that it may have signed', fields)
   }
 
-  #standsStill(): boolean {
+  #checkStandstill(): boolean {
     const { chain, clock, onFailure } = this.#dependencies
     if (!this.#isCaughtUp) return false
+
     const [height, now] = [chain.height(), clock.monotonic()]
-    if (this.#still?.height !== height)
-      this.#still = { height, since: now, growths: (this.#still?.growths ?? -1) + 1 }
-    if (this.#still.growths > MAX_UNEXPLAINED_GROWTHS) {
+    if (this.#standstill?.height !== height)
+      this.#standstill = { height, since: now, growths: (this.#standstill?.growths ?? -1) + 1 }
+    if (this.#standstill.growths > MAX_UNEXPLAINED_GROWTHS) {
       onFailure(keyInUse('blocks become final without this node, although each of them needs its key'))
       return false
     }
+
     const { heartbeatMs, roundTimeoutMs } = this.#options.validatorSets.genesis().parameters
     const blockMs = Math.max(heartbeatMs + roundTimeoutMs, heartbeatAfter(chain.state()))
-    return now - this.#still.since >= blockMs + roundTimeoutMs
+    return now - this.#standstill.since >= blockMs + roundTimeoutMs
   }
 
   /** The trustee dates the mark again, once the clock is checked. */
-  async #markTrustee(cause: MarkCause): Promise<void> {
+  async #markTrusteeRestored(cause: MarkCause): Promise<void> {
     const { decryptions, chain } = this.#dependencies
     await decryptions?.markRestored(chain.state().head.time, cause)
   }

@@ -9,7 +9,7 @@
  * - A copy that was rolled back together with the validator confirms the old disk.
  * - A node that has once been a validator never counts as a copy. It needs a new home for that.
  */
-import { equalBytes, LruMap, unwrap } from '../../core/base/index.ts'
+import { assert, equalBytes, LruMap, unwrap } from '../../core/base/index.ts'
 import { blockId, decodeHeaderOf, type Genesis, type State } from '../../core/ledger/index.ts'
 import type { PeerName } from '../../network/index.ts'
 import { peerAt } from '../../network/multiaddrs.ts'
@@ -35,7 +35,7 @@ export interface LiveCopy {
   readonly hasOtherChain: boolean
 }
 
-interface Known {
+interface CopyState {
   heardAt: number
   /** The head that the copy has named, until this node has a block to compare it with. */
   claim?: PeerHead | undefined
@@ -55,19 +55,21 @@ interface Dependencies {
 }
 
 /** Selects the live copies among the peers of the validator with this key and peer id, one address each. */
-export function copiesAmong(
+export function selectCopies(
   peers: readonly string[],
   { genesis, inside }: { readonly genesis: Genesis; readonly inside?: State['inside'] },
   self: { readonly key: Uint8Array | undefined; readonly peer: PeerName | undefined },
 ): readonly string[] {
-  const later = (inside?.amendments ?? []).flatMap(({ measure, isAccepted }) => {
+  const laterValidators = (inside?.amendments ?? []).flatMap(({ measure, isAccepted }) => {
     if (!isAccepted || measure.kind === 'parameters') return []
     if (measure.kind !== 'offices') return [{ publicKey: measure.validator, addresses: measure.addresses }]
     return measure.changes.flatMap(({ office, joining }) => (office === 'validator' && joining) || [])
   })
-  const others = [...genesis.validators, ...later].filter(
+
+  const others = [...genesis.validators, ...laterValidators].filter(
     ({ publicKey }) => self.key === undefined || !equalBytes(publicKey, self.key),
   )
+
   return [...new Map(peers.map((address) => [peerAt(address), address]))]
     .filter(([peer]) => peer !== self.peer && !others.some((validator) => isPeerOf(validator, peer)))
     .map(([, address]) => address)
@@ -77,7 +79,7 @@ export class LiveCopies {
   readonly #sets: ValidatorSets
   readonly #dependencies: Dependencies
   readonly #startHeight: number
-  readonly #known = new Map<PeerName, Known>()
+  readonly #states = new Map<PeerName, CopyState>()
   /** The chain's height and the time at which the trustee first wanted to decrypt each piece of data. */
   readonly #awaited = new LruMap<{ readonly height: number; readonly at: number }>(MAX_AWAITED_DECRYPTIONS)
 
@@ -96,24 +98,26 @@ export class LiveCopies {
   /** Lists the copies. The list is empty unless this node is the only validator. */
   list(): readonly LiveCopy[] {
     if (!this.isLone) return []
+
     const { peers, chain, transport, clock } = this.#dependencies
     const self = { key: this.#sets.signer?.publicKey, peer: transport.self }
-    return copiesAmong(peers(), chain.state(), self).map((address) => {
+    return selectCopies(peers(), chain.state(), self).map((address) => {
       const peer = peerAt(address)
-      const known = this.#known.get(peer) ?? { heardAt: clock.monotonic() }
-      this.#known.set(peer, known)
-      const { heardAt, claim, height, hasOtherChain = false } = known
+      const state = this.#states.get(peer) ?? { heardAt: clock.monotonic() }
+      this.#states.set(peer, state)
+      const { heardAt, claim, height, hasOtherChain = false } = state
       const isAhead = (claim?.height ?? 0) > chain.height()
       return { address, peer, height, silentMs: clock.monotonic() - heardAt, isAhead, hasOtherChain }
     })
   }
 
   /** Records a peer's status. Ignores a peer that is no copy. */
-  hear(peer: PeerName, head: PeerHead): void {
+  recordHead(peer: PeerName, head: PeerHead): void {
     if (!this.list().some((copy) => copy.peer === peer)) return
-    const known = this.#known.get(peer)!
-    known.heardAt = this.#dependencies.clock.monotonic()
-    known.claim = head
+
+    const state = this.#stateOf(peer)
+    state.heardAt = this.#dependencies.clock.monotonic()
+    state.claim = head
     this.noteMissing(peer, head.height + 1)
   }
 
@@ -123,38 +127,45 @@ export class LiveCopies {
     const confirmed = lastStop?.height === this.#startHeight ? lastStop.copies[peer] : undefined
     const expected = confirmed ?? this.#startHeight
     if (height + MAX_COPY_LAG <= expected && this.list().some((copy) => copy.peer === peer))
-      this.#known.get(peer)!.hasLagged = true
+      this.#stateOf(peer).hasLagged = true
+  }
+
+  #stateOf(copy: PeerName): CopyState {
+    const state = this.#states.get(copy)
+    assert(state !== undefined, 'each listed copy has a state')
+    return state
   }
 
   /** Whether a copy may have lost blocks (`clean-stop.ts`). It then cannot tell what came after this disk. */
   hasLagged(peer: PeerName): boolean {
-    return this.#known.get(peer)?.hasLagged === true
+    return this.#states.get(peer)?.hasLagged === true
   }
 
   /** Returns the record for a shutdown at this moment, or undefined if no copy has confirmed a block. */
-  cleanStop(): CleanStop | undefined {
+  describeCleanStop(): CleanStop | undefined {
     const heights = this.list().flatMap(({ peer, height }) => (height === undefined ? [] : [[peer, height]]))
     if (heights.length === 0) return undefined
     return { height: this.#dependencies.chain.height(), copies: Object.fromEntries(heights) }
   }
 
   /** Compares the copies' heads with this node's blocks. Returns whether a copy has made progress. */
-  async compare(): Promise<boolean> {
+  async compareHeads(): Promise<boolean> {
     const { chain } = this.#dependencies
     let hasGrown = false
-    for (const known of this.#known.values()) {
-      const { claim } = known
+    for (const state of this.#states.values()) {
+      const { claim } = state
       if (claim === undefined || claim.height > chain.height()) continue
-      known.claim = undefined
-      known.hasOtherChain = !(await this.#has(claim))
-      const height = known.hasOtherChain ? undefined : claim.height
-      hasGrown ||= (height ?? 0) > (known.height ?? 0)
-      known.height = height
+
+      state.claim = undefined
+      state.hasOtherChain = !(await this.#hasBlock(claim))
+      const height = state.hasOtherChain ? undefined : claim.height
+      hasGrown ||= (height ?? 0) > (state.height ?? 0)
+      state.height = height
     }
     return hasGrown
   }
 
-  async #has({ height, blockId: id }: PeerHead): Promise<boolean> {
+  async #hasBlock({ height, blockId: id }: PeerHead): Promise<boolean> {
     const { chain, store } = this.#dependencies
     if (height === chain.height()) return equalBytes(id, chain.state().head.id)
     if (height === 0) return true

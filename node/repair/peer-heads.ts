@@ -40,9 +40,11 @@ export async function queryOtherNodes(
   addresses: readonly string[],
   store: ChainStore | undefined,
 ): Promise<readonly OtherNode[]> {
-  const all = await Promise.all([...new Set(addresses)].map((address) => queryNode(trust, address, store)))
-  const heard = new Set(all.filter(({ is }) => is !== 'silent').map(({ address }) => peerAt(address)))
-  return all.filter(({ is, address }) => is !== 'silent' || !heard.has(peerAt(address)))
+  const answers = await Promise.all(
+    [...new Set(addresses)].map((address) => queryNode(trust, address, store)),
+  )
+  const heard = new Set(answers.filter(({ is }) => is !== 'silent').map(({ address }) => peerAt(address)))
+  return answers.filter(({ is, address }) => is !== 'silent' || !heard.has(peerAt(address)))
 }
 
 /** Returns one of these addresses at which a node with that address's peer id answers. */
@@ -69,8 +71,8 @@ async function queryNode(
   const connection = await connect({ trust, peers: [address] }, { createTransport: createClientTransport })
   const timer = new AbortController()
   try {
-    const late = wait(QUERY_OTHERS_MS, undefined, { signal: timer.signal })
-    const answer = await Promise.race([asResult(headOf(connection, address, store)), late])
+    const timeout = wait(QUERY_OTHERS_MS, undefined, { signal: timer.signal })
+    const answer = await Promise.race([asResult(fetchHead(connection, address, store)), timeout])
     if (answer?.ok) return answer.value
     return { address, is: answer === undefined || answer.error.code === 'no-peer' ? 'silent' : 'unproven' }
   } finally {
@@ -79,7 +81,7 @@ async function queryNode(
   }
 }
 
-async function headOf(
+async function fetchHead(
   { reader }: ClientConnection,
   address: string,
   store: ChainStore | undefined,
@@ -89,10 +91,12 @@ async function headOf(
     ({ name }) => name,
   )
   const answer = { address, height, time, validators }
+
   const shared = Math.min(height, store?.height() ?? 0)
-  const own = await store?.block(shared)
-  if (own === undefined) return { ...answer, is: 'same-chain' }
-  const { value: theirs } = await readOldBlocks(reader, { from: shared, count: 1 }).next()
-  const isSame = theirs.head.id === toHex(blockId(unwrap(decodeHeaderOf(own.block))))
+  const ownBlock = await store?.block(shared)
+  if (ownBlock === undefined) return { ...answer, is: 'same-chain' }
+
+  const { value: theirBlock } = await readOldBlocks(reader, { from: shared, count: 1 }).next()
+  const isSame = theirBlock.head.id === toHex(blockId(unwrap(decodeHeaderOf(ownBlock.block))))
   return { ...answer, is: isSame ? 'same-chain' : 'other-chain' }
 }

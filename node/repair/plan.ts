@@ -117,8 +117,8 @@ export type RepairPlan =
     }
   | { readonly ok: false; readonly obstacle: RepairObstacle }
 
-const refused = (obstacle: RepairObstacle): RepairPlan => ({ ok: false, obstacle })
-const planned = (
+const refusePlan = (obstacle: RepairObstacle): RepairPlan => ({ ok: false, obstacle })
+const planSteps = (
   steps: readonly RepairStep[],
   next: 'start' | 'repair' | 'catch-up' = 'start',
 ): RepairPlan => ({
@@ -130,13 +130,15 @@ const planned = (
 export function planRepair(state: HomeState, choices: RepairChoices = {}): RepairPlan {
   const lost = state.faults.filter(needsBackup)
   if (lost.length > 0 && choices.backup !== undefined)
-    return planned(
+    return planSteps(
       lost.map(({ path }) => ({ act: 'take-file', path })),
       'repair',
     )
-  if (lost.some(({ kind }) => kind === 'file')) return refused('file-damaged')
+  if (lost.some(({ kind }) => kind === 'file')) return refusePlan('file-damaged')
+
   const plan = planData(state, choices)
   if (!plan.ok) return plan
+
   const records = state.faults
     .filter((fault) => !needsBackup(fault))
     .map(
@@ -145,7 +147,7 @@ export function planRepair(state: HomeState, choices: RepairChoices = {}): Repai
   const steps = [...records, ...plan.steps]
   if (lost.length === 0 || plan.next !== 'start') return { ...plan, steps }
   // A key may have been removed on purpose, so it does not hold up the other repairs.
-  return steps.length === 0 ? refused('file-damaged') : { ...plan, steps, next: 'repair' }
+  return steps.length === 0 ? refusePlan('file-damaged') : { ...plan, steps, next: 'repair' }
 }
 
 export function needsBackup({ kind }: FileDamage): boolean {
@@ -154,60 +156,68 @@ export function needsBackup({ kind }: FileDamage): boolean {
 
 function planData(state: HomeState, choices: RepairChoices): RepairPlan {
   const { database, guards, members, isRestored } = state
-  if (state.runsAt !== undefined) return refused('key-in-use')
+  if (state.runsAt !== undefined) return refusePlan('key-in-use')
+
   if (state.isKeyInUse) {
     const plan = planData({ ...state, isKeyInUse: false, isRestored: true }, choices)
     if (!plan.ok || plan.steps[0]?.act === 'ask-others') return plan
     return { ...plan, steps: [{ act: 'ask-others' }, ...plan.steps] }
   }
+
   if (choices.first) {
-    if (!isRestored) return refused('not-restored')
+    if (!isRestored) return refusePlan('not-restored')
     // Every quorum must have one of the quorum - 1 validators that answer.
     const canGoFirst = 2 * quorum(members.count) >= members.count + 2
-    return canGoFirst ? planned([{ act: 'go-first' }]) : refused('cannot-go-first')
+    return canGoFirst ? planSteps([{ act: 'go-first' }]) : refusePlan('cannot-go-first')
   }
-  if (rivalOf(state) !== undefined) {
+
+  if (findRival(state) !== undefined) {
     const mark: readonly RepairStep[] = guards === undefined ? [] : [{ act: 'ask-others' }]
-    return choices.fetch ? planned([...mark, { act: 'leave-chain' }], 'catch-up') : refused('fork')
+    return choices.fetch ? planSteps([...mark, { act: 'leave-chain' }], 'catch-up') : refusePlan('fork')
   }
+
   if (members.isLone && database.is === 'damaged') return planOnlyCopy(state, choices)
   const mend: readonly RepairStep[] = database.is === 'damaged' ? [{ act: 'mend-database' }] : []
-  if (guards === undefined) return planned(mend)
-  const [ahead, height] = [aheadOf(state), heightOf(database)]
+  if (guards === undefined) return planSteps(mend)
+
+  const [ahead, height] = [findNodeAhead(state), heightOf(database)]
   const wouldGoOn = choices.alone === true || choices.giveUpAfter !== undefined
-  if (ahead !== undefined && wouldGoOn) return refused('behind')
+  if (ahead !== undefined && wouldGoOn) return refusePlan('behind')
   if (ahead !== undefined && members.isLone) {
     const isCovered = areSound(database, guards) && walHeight(guards) >= ahead.height
     const next = areCopiesEnough(state) ? 'start' : 'catch-up'
-    return planned(isCovered || isRestored ? [] : [{ act: 'ask-others' }], next)
+    return planSteps(isCovered || isRestored ? [] : [{ act: 'ask-others' }], next)
   }
-  if (isRestored && !wouldGoOn && areCopiesEnough(state)) return planned([])
+  if (isRestored && !wouldGoOn && areCopiesEnough(state)) return planSteps([])
+
   const mayLose = members.isLone
-    ? choices.signedUpTo !== undefined || (reachedOf(state) ?? Number.POSITIVE_INFINITY) > height
+    ? choices.signedUpTo !== undefined ||
+      (lastPossiblyFinalHeight(state) ?? Number.POSITIVE_INFINITY) > height
     : isRestored && wouldGoOn && !canOthersGoOn(members.count) && database.is === 'sound'
   if (mayLose) return planLoss(state, guards, choices)
   const plan = planGuards(state, guards, choices)
-  return plan.ok ? planned([...plan.steps, ...mend]) : plan
+  return plan.ok ? planSteps([...plan.steps, ...mend]) : plan
 }
 
 /** Whether all live copies answer, and one of them has every block that is known to exist. */
 export function areCopiesEnough(state: HomeState): boolean {
   const { copies = [], database, backup } = state
-  const known = Math.max(heightOf(database), aheadOf(state)?.height ?? 0, backup?.height ?? 0)
-  const highest = highestOf(copies, 'same-chain')?.height ?? -1
+  const known = Math.max(heightOf(database), findNodeAhead(state)?.height ?? 0, backup?.height ?? 0)
+  const highest = findHighestNode(copies, 'same-chain')?.height ?? -1
   return highest >= known && copies.every(({ is }) => is === 'same-chain')
 }
 
 /** Plans for a lone validator's damaged database. The next repair sees how much of the chain is left. */
 function planOnlyCopy(state: HomeState, choices: RepairChoices): RepairPlan {
-  const reached = reachedOf(state)
+  const reached = lastPossiblyFinalHeight(state)
   const height = Math.max(1, reached ?? 0)
-  const hasCopy = choices.fetch || (reached !== undefined && (aheadOf(state)?.height ?? 0) >= height)
-  if (!hasCopy) return planned([{ act: 'try-on-copy', height }, { act: 'mend-database' }], 'repair')
+  const hasCopy = choices.fetch || (reached !== undefined && (findNodeAhead(state)?.height ?? 0) >= height)
+  if (!hasCopy) return planSteps([{ act: 'try-on-copy', height }, { act: 'mend-database' }], 'repair')
+
   // Without its database and without a guard, the home would look new, and sign block 1 again.
   const isUnguarded = state.guards !== undefined && !state.isRestored && !reached
   const mark: readonly RepairStep[] = isUnguarded ? [{ act: 'ask-others' }] : []
-  return planned([...mark, { act: 'mend-database' }], 'repair')
+  return planSteps([...mark, { act: 'mend-database' }], 'repair')
 }
 
 function planLoss(state: HomeState, guards: GuardConditions, choices: RepairChoices): RepairPlan {
@@ -221,7 +231,8 @@ function planLoss(state: HomeState, guards: GuardConditions, choices: RepairChoi
     others.some(({ is }) => is !== 'same-chain')
   const hasConsent =
     choices.giveUpAfter === undefined ? choices.alone && !isDoubtful : choices.giveUpAfter === height
-  if (!hasConsent) return refused('loss')
+  if (!hasConsent) return refusePlan('loss')
+
   // A record of the lost blocks would keep the validator from ever signing again.
   const step = barUpTo(height, isRecordAhead ? undefined : recordOf(guards))
   return { ok: true, steps: [step], next: 'start', isLoss: true }
@@ -231,25 +242,29 @@ function planGuards(state: HomeState, guards: GuardConditions, choices: RepairCh
   const { database, members, isRestored, hasRun } = state
   const { journal, lastSigned } = guards
   const { signedUpTo, alone } = choices
-  if (signedUpTo === undefined && isRestored && !alone) return planned([])
+
+  if (signedUpTo === undefined && isRestored && !alone) return planSteps([])
   if (signedUpTo === undefined && !isRestored) {
-    if (isNewHome(database, guards)) return planned(hasRun ? [{ act: 'ask-others' }] : [])
-    if (areSound(database, guards)) return planned([])
+    if (isNewHome(database, guards)) return planSteps(hasRun ? [{ act: 'ask-others' }] : [])
+    if (areSound(database, guards)) return planSteps([])
     if (journal.is === 'sound' && !isOutOfDate(database, guards) && journal.implies !== undefined)
-      return planned([{ act: 'write-record', recorded: journal.implies }])
+      return planSteps([{ act: 'write-record', recorded: journal.implies }])
   }
+
   if (members.isLone || (alone && !canOthersGoOn(members.count)))
     return database.is === 'sound'
-      ? planned([barUpTo(database.height, recordOf(guards))])
-      : refused('height-unknown')
-  if (alone) return refused('not-alone')
+      ? planSteps([barUpTo(database.height, recordOf(guards))])
+      : refusePlan('height-unknown')
+  if (alone) return refusePlan('not-alone')
+
   // A WAL below the chain's height does not show what the validator signed at later heights.
   const knowsHeight = walHeight(guards) >= Math.max(1, heightOf(database)) || lastSigned.is === 'sound'
   if (signedUpTo === undefined && !(knowsHeight && canOthersGoOn(members.count)))
-    return planned([{ act: 'ask-others' }])
+    return planSteps([{ act: 'ask-others' }])
+
   const next = database.is === 'sound' ? database.height + 1 : 0
   const height = Math.max(walHeight(guards), recordOf(guards)?.slot.height ?? 0, signedUpTo ?? 0, next)
-  return planned([barUpTo(height, recordOf(guards))])
+  return planSteps([barUpTo(height, recordOf(guards))])
 }
 
 /** Returns the step that bars all heights up to this one. It keeps a later last-signed record. */
@@ -260,8 +275,8 @@ function barUpTo(height: number, known: SignedSlot | undefined): RepairStep {
 }
 
 /** Returns the node with the highest block above this home's chain, if there is one. */
-export function aheadOf({ others, database }: HomeState): RespondingNode | undefined {
-  const highest = highestOf(others, 'same-chain')
+export function findNodeAhead({ others, database }: HomeState): RespondingNode | undefined {
+  const highest = findHighestNode(others, 'same-chain')
   return highest !== undefined && highest.height > heightOf(database) ? highest : undefined
 }
 
@@ -269,17 +284,20 @@ export function aheadOf({ others, database }: HomeState): RespondingNode | undef
  * Returns a node that has another chain. Former validators can sign a false chain, so such a node is ignored
  * if this validator is not lone and another node has its last block.
  */
-export function rivalOf({ others, database, members }: HomeState): RespondingNode | undefined {
-  const isBacked = !members.isLone && (highestOf(others, 'same-chain')?.height ?? -1) >= heightOf(database)
-  return isBacked ? undefined : highestOf(others, 'other-chain')
+export function findRival({ others, database, members }: HomeState): RespondingNode | undefined {
+  const isBacked =
+    !members.isLone && (findHighestNode(others, 'same-chain')?.height ?? -1) >= heightOf(database)
+  return isBacked ? undefined : findHighestNode(others, 'other-chain')
 }
 
-function highestOf(others: readonly OtherNode[], is: RespondingNode['is']): RespondingNode | undefined {
-  return others.filter((one): one is RespondingNode => one.is === is).sort((a, b) => b.height - a.height)[0]
+function findHighestNode(others: readonly OtherNode[], is: RespondingNode['is']): RespondingNode | undefined {
+  return others
+    .filter((node): node is RespondingNode => node.is === is)
+    .sort((a, b) => b.height - a.height)[0]
 }
 
 /** Returns the last block that a lone validator may have made final, or undefined if the home cannot tell. */
-function reachedOf({ database, guards, isRestored, hasRun }: HomeState): number | undefined {
+function lastPossiblyFinalHeight({ database, guards, isRestored, hasRun }: HomeState): number | undefined {
   if (guards === undefined || isRestored) return undefined
   if (isNewHome(database, guards)) return hasRun ? undefined : 0
   return finalHeight(database, guards)
@@ -290,10 +308,12 @@ export function finalHeight(database: DatabaseCondition, guards: GuardConditions
   const { journal, lastSigned } = guards
   const isJournalSound = journal.is === 'sound' && !isOutOfDate(database, guards)
   if (lastSigned.is !== 'sound' && !isJournalSound) return undefined
+
   // A validator stores a block before it begins the next height.
   const stored = Math.max(0, walHeight(guards) - 1)
   const slot = recordOf(guards)?.slot
   if (slot === undefined) return stored
+
   // It signs a commit before it stores the block. After a kill in between, its WAL gives the same block.
   const implied = isJournalSound ? journal.implies?.slot : undefined
   const isReplayed = slot.round !== MAX_ROUND && implied !== undefined && compareSlots(implied, slot) >= 0

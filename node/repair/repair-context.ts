@@ -10,7 +10,7 @@ import { serviceCommands } from '../home/service.ts'
 import type { RepairContext } from './advice.ts'
 import type { CheckedHome } from './check-home.ts'
 import { blockName, listLiveElections } from './consent.ts'
-import { copiesAmong } from './live-copies.ts'
+import { selectCopies } from './live-copies.ts'
 import { queryOtherNodes } from './peer-heads.ts'
 import { type KnownBackup, planRepair, type RepairChoices } from './plan.ts'
 import { canOthersGoOn } from './signing-recovery.ts'
@@ -49,7 +49,8 @@ export async function gatherRepairContext(
   const ceremonies = await readdir(join(directory, 'trustee', 'ceremonies')).catch(() => [])
   const isNotedThere = noted !== undefined && (await exists(join(noted.place, BACKUP_MANIFEST)))
   const lastId = chain.state?.head.id ?? files.trust?.networkId
-  const story: RepairContext = {
+
+  const context: RepairContext = {
     ...findings,
     members,
     others: [],
@@ -60,33 +61,36 @@ export async function gatherRepairContext(
       ? shell`psephos setup --home ${home} --passphrase-file FILE`
       : serviceCommands(home, directory).start,
     backupFolder: folder ?? 'FOLDER',
-    fileBackup: good && (await hasMissingKeys(good.place, checked)) ? good.place : 'BACKUP',
+    fileBackup: good && (await hasAllMissingKeys(good.place, checked)) ? good.place : 'BACKUP',
     block: lastId && blockName(chain.height, toHex(lastId)),
     time: chain.height > 0 ? chain.state?.head.time : undefined,
     elections: chain.state === undefined ? [] : listLiveElections(chain.state, options.now),
   }
-  if (files.trust === undefined || findings.faults.some(({ kind }) => kind === 'file')) return story
-  const plan = planRepair(story, options.choices)
+  if (files.trust === undefined || findings.faults.some(({ kind }) => kind === 'file')) return context
+
+  const plan = planRepair(context, options.choices)
   const isAtStake =
     files.hasValidatorKey && !canOthersGoOn(members.count) && (!plan.ok || plan.steps.length > 0)
   const peers = members.isLone ? (files.settings?.peers ?? []) : []
   const self = { key: files.validator, peer: files.peerId }
-  const copies = copiesAmong(peers, chain.state ?? files.trust, self).map(peerAt)
-  if (options.peers.length + copies.length === 0 && !isAtStake && !findings.isKeyInUse) return story
+  const copies = selectCopies(peers, chain.state ?? files.trust, self).map(peerAt)
+  if (options.peers.length + copies.length === 0 && !isAtStake && !findings.isKeyInUse) return context
+
   const isOwn = (address: string): boolean => peerAt(address) === files.peerId
   const known = [...options.peers, ...(files.settings?.peers ?? []), ...members.addresses]
   const asked = known.filter((address) => options.asksOwnAddress || !isOwn(address))
   if (asked.length > 0) options.onAsk?.()
+
   const answers = await queryOtherNodes(files.trust, asked, chain.count === 0 ? chain.store : undefined)
   return {
-    ...story,
+    ...context,
     others: answers.filter(({ address }) => !isOwn(address)),
     copies: answers.filter(({ address }) => copies.includes(peerAt(address))),
     runsAt: answers.find(({ address, is }) => isOwn(address) && is !== 'silent')?.address,
   }
 }
 
-async function hasMissingKeys(backup: string, { findings: { faults } }: CheckedHome): Promise<boolean> {
+async function hasAllMissingKeys(backup: string, { findings: { faults } }: CheckedHome): Promise<boolean> {
   const manifest = await loadManifest(backup).catch(() => undefined)
   return (
     manifest !== undefined &&

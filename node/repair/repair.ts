@@ -6,7 +6,6 @@
 
 import { cp, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { TrustRoot } from '../../client/index.ts'
 import { assert } from '../../core/base/index.ts'
 import {
   copyAside,
@@ -54,7 +53,7 @@ export interface RepairOptions
 
 /** The context and the plan of a repair. The caller must call `close`, which unlocks the database. */
 export interface Repair {
-  readonly story: RepairContext
+  readonly context: RepairContext
   readonly plan: RepairPlan
   readonly advice: RepairAdvice
   /** Whether encrypted keys were not opened. */
@@ -65,9 +64,10 @@ export interface Repair {
 }
 
 /** Returns the wait of a running validator for a consent, or undefined if no node waits in this home. */
-export async function runningWait(home: string): Promise<ConsentWait | undefined> {
+export async function loadRunningWait(home: string): Promise<ConsentWait | undefined> {
   const wait = await new OperatorConsent(home).loadWait()
   if (wait === undefined) return undefined
+
   try {
     await (await openLevelDatabase(dataPaths(home).database)).close()
     return undefined
@@ -85,38 +85,45 @@ export function requireBlock(confirmed: string, last: string | undefined): void 
 
 /** Checks a home and plans. Rejects with a `NodeError`, such as `home-in-use` if a daemon is running. */
 export function openRepair(options: RepairOptions): Promise<Repair> {
-  return look({ ...options, ask: once(options.ask) }).catch((error: unknown) => {
+  return checkAndPlan({ ...options, ask: once(options.ask) }).catch((error: unknown) => {
     const isRunning = error instanceof StorageError && error.code === 'locked'
     if (!isRunning || options.confirmBlock === undefined) return throwNodeError(error)
     throw new NodeError('not-waiting', 'the running node needs no confirmation now: see psephos status')
   })
 }
 
-async function look(options: RepairOptions): Promise<Repair> {
+async function checkAndPlan(options: RepairOptions): Promise<Repair> {
   const { home, choices, confirmBlock, ask, onHeight } = options
   const files = await checkFiles(home)
   // A home without a network has nothing to repair, and this reader says so.
   if (files.trust === undefined && !files.faults.some(needsBackup)) await readHome(home)
+
   const needsKey = files.hasValidatorKey && files.validator === undefined && files.faults.length === 0
   const checked = await checkHome(home, { ask: options.opensKeys || needsKey ? ask : undefined, onHeight })
   try {
-    const judged = await withBackupsWord(checked, choices.backup)
-    const story = await gatherRepairContext(judged, { ...options, asksOwnAddress: true })
-    if (confirmBlock !== undefined && canOthersGoOn(story.members.count))
+    const judged = await clearGenesisByBackup(checked, choices.backup)
+    const context = await gatherRepairContext(judged, { ...options, asksOwnAddress: true })
+
+    if (confirmBlock !== undefined && canOthersGoOn(context.members.count))
       throw new NodeError('not-waiting', 'start the node first: it must hear the other validators')
-    if (confirmBlock !== undefined) requireBlock(confirmBlock, story.block)
+    if (confirmBlock !== undefined) requireBlock(confirmBlock, context.block)
+
     const giveUpAfter = confirmBlock === undefined ? choices.giveUpAfter : checked.chain.height
-    const plan = planRepair(story, { ...choices, giveUpAfter })
+    const plan = planRepair(context, { ...choices, giveUpAfter })
     const paths = plan.ok ? plan.steps.flatMap((step) => (step.act === 'take-file' ? [step.path] : [])) : []
-    const taken =
-      paths.length > 0 ? await loadReplacementFiles({ home, backup: choices.backup! }, paths, ask) : undefined
-    const advice = adviceFor(plan, story)
+    let replacements: ReplacementFiles | undefined
+    if (paths.length > 0) {
+      assert(choices.backup !== undefined, 'a plan takes files only from a named backup')
+      replacements = await loadReplacementFiles({ home, backup: choices.backup }, paths, ask)
+    }
+
+    const advice = adviceFor(plan, context)
     return {
-      story,
+      context,
       plan,
-      advice: { ...advice, lines: [...advice.lines, ...(taken?.lines ?? [])] },
+      advice: { ...advice, lines: [...advice.lines, ...(replacements?.lines ?? [])] },
       isLocked: checked.files.isLocked,
-      carryOut: () => carryOut(plan, { ...options, checked, story, taken }).catch(throwNodeError),
+      carryOut: () => carryOut(plan, { ...options, checked, context, replacements }).catch(throwNodeError),
       close: checked.chain.close,
     }
   } catch (error) {
@@ -126,7 +133,7 @@ async function look(options: RepairOptions): Promise<Repair> {
 }
 
 /** Clears the genesis file of blame for a database of another network, if the backup has the same file. */
-async function withBackupsWord(checked: CheckedHome, backup: string | undefined): Promise<CheckedHome> {
+async function clearGenesisByBackup(checked: CheckedHome, backup: string | undefined): Promise<CheckedHome> {
   const { directory, chain, findings } = checked
   if (!chain.isForeign || backup === undefined) return checked
   if (!(await isAsInBackup(directory, await loadManifest(backup), 'genesis.json'))) return checked
@@ -136,25 +143,28 @@ async function withBackupsWord(checked: CheckedHome, backup: string | undefined)
 
 interface Work extends RepairOptions {
   readonly checked: CheckedHome
-  readonly story: RepairContext
-  readonly taken: ReplacementFiles | undefined
+  readonly context: RepairContext
+  readonly replacements: ReplacementFiles | undefined
 }
 
 async function carryOut(plan: RepairPlan, work: Work): ReturnType<Repair['carryOut']> {
   assert(plan.ok, 'only a plan that can be carried out is')
-  const { home, now, story } = work
+  const { home, now, context } = work
   if (work.checked.chain.isUnlocked) await requireUnlocked(dataPaths(home).database)
+
   const trial = plan.steps.find((step) => step.act === 'try-on-copy')
-  if (trial !== undefined && (await heightOfCopy(work)) < trial.height)
-    return { refusal: adviceFor({ ok: false, obstacle: 'only-copy' }, story) }
+  if (trial !== undefined && (await mendTrialCopy(work)) < trial.height)
+    return { refusal: adviceFor({ ok: false, obstacle: 'only-copy' }, context) }
+
   const suffix = `.set-aside-${new Date(now).toISOString().replaceAll(/[:.]/g, '-')}`
   const setAside: string[] = []
-  const keep: Keep = async (path, how) => {
+  const keepAside: KeepAside = async (path, how) => {
     if (!(await exists(path))) return
     await how(path, `${path}${suffix}`)
     setAside.push(`${path}${suffix}`)
   }
-  for (const step of plan.steps) await carryOutStep(step, keep, work)
+  for (const step of plan.steps) await carryOutStep(step, keepAside, work)
+
   if (plan.next === 'start') await removeNote(home, 'damage')
   const note = await loadNote(home, 'backup')
   // The damage that the last backup has found is gone.
@@ -164,42 +174,46 @@ async function carryOut(plan: RepairPlan, work: Work): ReturnType<Repair['carryO
 }
 
 /** Copies or moves a file to a name with the date, if it exists. */
-type Keep = (path: string, how: typeof copyAside) => Promise<void>
+type KeepAside = (path: string, how: typeof copyAside) => Promise<void>
 
-async function carryOutStep(step: RepairStep, keep: Keep, work: Work): Promise<void> {
-  const { home, now, checked, story, taken } = work
+async function carryOutStep(step: RepairStep, keepAside: KeepAside, work: Work): Promise<void> {
+  const { home, now, checked, context, replacements } = work
   const paths = dataPaths(home)
   switch (step.act) {
     case 'take-file': {
+      const bytes = replacements?.files.get(step.path)
+      assert(bytes !== undefined, 'the files of the plan were loaded')
+
       const path = join(home, step.path)
-      await keep(path, copyAside)
+      await keepAside(path, copyAside)
       await systemFiles.prepare(path)
-      return replaceFile(path, taken!.files.get(step.path)!, PUBLIC_FILES.test(step.path) ? 0o644 : 0o600)
+      return replaceFile(path, bytes, PUBLIC_FILES.test(step.path) ? 0o644 : 0o600)
     }
     case 'forget-record': {
       // Mark the trustee before the record goes, so that a crash leaves no gap without a mark.
       const [path, decryptions] = [join(home, step.path), openDecryptions(home)]
-      const isMainLost = story.faults.some((fault) => fault.path === DECRYPTED_PATH)
-      if (step.path === DECRYPTED_PATH) await keep(path, copyAside).then(() => decryptions.beginAnew(now))
+      const isMainLost = context.faults.some((fault) => fault.path === DECRYPTED_PATH)
+      if (step.path === DECRYPTED_PATH)
+        await keepAside(path, copyAside).then(() => decryptions.beginAnew(now))
       else if (step.isLasting && !isMainLost) await decryptions.markRestored(now)
-      return step.path === DECRYPTED_PATH ? undefined : keep(path, moveAside)
+      return step.path === DECRYPTED_PATH ? undefined : keepAside(path, moveAside)
     }
     case 'write-record':
-      await keep(paths.lastSigned, copyAside)
+      await keepAside(paths.lastSigned, copyAside)
       return saveLastSigned(paths.lastSigned, step.recorded)
     case 'bar':
       // Write the last-signed record before the WAL. If the process crashes in between, only one of the
       // two is written, and the record protects against double signing better than the WAL does.
-      await keep(paths.lastSigned, copyAside)
+      await keepAside(paths.lastSigned, copyAside)
       await saveLastSigned(paths.lastSigned, step.recorded)
-      await keep(paths.journal, copyAside)
+      await keepAside(paths.journal, copyAside)
       await saveWal(paths.journal, step.recorded.slot.height, step.isSilent ? [SILENCE] : [])
       return unmarkRestored(paths)
     case 'ask-others':
       // The trustee's records may be as old as the guards.
-      if (story.isKeyInUse) await openDecryptions(home).markRestored(now)
+      if (context.isKeyInUse) await openDecryptions(home).markRestored(now)
       await markRestored(paths, 'Repaired. It is not known what this validator signed last.')
-      return setDamagedGuardsAside(keep, work)
+      return setDamagedGuardsAside(keepAside, work)
     case 'go-first':
       return markFirst(paths)
     case 'try-on-copy':
@@ -209,42 +223,46 @@ async function carryOutStep(step: RepairStep, keep: Keep, work: Work): Promise<v
     case 'mend-database':
       await checked.chain.close()
       // Treat an empty chain as a failed recovery, so that the old files are kept under another name.
-      if (step.act === 'leave-chain' || (await mendedHeight(paths.database, work)) === 0)
-        await keep(paths.database, moveAside)
+      if (step.act === 'leave-chain' || (await mendAndCheckDatabase(paths.database, work)) === 0)
+        await keepAside(paths.database, moveAside)
   }
 }
 
 const PUBLIC_FILES = /^(?:node\.yaml|peer-id|(?:genesis|checkpoint|card)\.json)$/
 
-async function setDamagedGuardsAside(keep: Keep, { home, story }: Work): Promise<void> {
+async function setDamagedGuardsAside(keepAside: KeepAside, { home, context }: Work): Promise<void> {
   for (const guard of ['journal', 'lastSigned'] as const)
-    if (story.guards?.[guard].is === 'damaged') await keep(dataPaths(home)[guard], moveAside)
+    if (context.guards?.[guard].is === 'damaged') await keepAside(dataPaths(home)[guard], moveAside)
 }
 
-/** Recovers a copy of the database, because LevelDB's recovery drops unreadable data. */
-async function heightOfCopy(work: Work): Promise<number> {
+/** Recovers a copy of the database, because LevelDB's recovery drops unreadable data. Returns its height. */
+async function mendTrialCopy(work: Work): Promise<number> {
   const path = dataPaths(work.home).database
   const copy = `${path}.trial`
   const remove = (): Promise<void> => rm(copy, { recursive: true, force: true })
   // Close first, because LevelDB may be rewriting its files.
   await work.checked.chain.close()
+
   await remove()
   try {
     await cp(path, copy, { recursive: true, dereference: true })
-    return await mendedHeight(copy, work)
+    return await mendAndCheckDatabase(copy, work)
   } finally {
     await remove()
   }
 }
 
 /** Recovers a database, and returns the height of its chain; 0 if the chain is not complete. */
-async function mendedHeight(path: string, { checked, onHeight }: Work): Promise<number> {
+async function mendAndCheckDatabase(path: string, { checked, onHeight }: Work): Promise<number> {
   try {
     await mendLevelDatabase(path)
   } catch {
     return 0
   }
-  const { height, count, close } = await checkDatabase(path, checked.files.trust as TrustRoot, onHeight)
+
+  const { trust } = checked.files
+  assert(trust !== undefined, 'only a home with a genesis file has a damaged database')
+  const { height, count, close } = await checkDatabase(path, trust, onHeight)
   await close()
   return count === 0 ? height : 0
 }

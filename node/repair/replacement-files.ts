@@ -23,14 +23,18 @@ export async function loadReplacementFiles(
   ask: PassphraseProvider,
 ): Promise<ReplacementFiles> {
   const manifest = await loadManifest(backup)
-  const marks = ['peer-id', 'card.json', 'keys/network.key'].map((path) => isAsInBackup(home, manifest, path))
-  if (!(await Promise.all(marks)).includes(true)) throw invalidBackup(`${backup} is of another home`)
+  const comparisons = ['peer-id', 'card.json', 'keys/network.key'].map((path) =>
+    isAsInBackup(home, manifest, path),
+  )
+  if (!(await Promise.all(comparisons)).includes(true)) throw invalidBackup(`${backup} is of another home`)
+
   const files = new Map<string, Uint8Array>()
   for (const path of paths) {
     if (!(await isAsInBackup(backup, manifest, path)))
       throw invalidBackup(`${join(backup, path)} is missing, or was changed after the backup`)
     files.set(path, await asCaller(backup, () => readFile(join(backup, path))))
   }
+
   const keys = paths.filter((path) => path.startsWith('keys/'))
   if (keys.length > 0) {
     const { faults } = await checkFiles(home, { ask, replaced: { backup, paths: keys } })
@@ -38,7 +42,8 @@ export async function loadReplacementFiles(
     const fault = keys.length === paths.length ? faults.find(({ path }) => keys.includes(path)) : undefined
     if (fault !== undefined) throw invalidBackup(fault.what)
   }
-  if (paths.includes(SEED)) await refuseForgotten(home, manifest)
+  if (paths.includes(SEED)) await refuseForgottenMonths(home, manifest)
+
   const { madeAt } = manifest
   const losses = {
     [SEED]: `Month keys made after ${madeAt} are not in this backup: psephos trustee restore has them.`,
@@ -47,7 +52,7 @@ export async function loadReplacementFiles(
   return { files, lines: Object.entries(losses).flatMap(([path, line]) => (files.has(path) ? [line] : [])) }
 }
 
-async function refuseForgotten(home: string, manifest: BackupManifest): Promise<void> {
+async function refuseForgottenMonths(home: string, manifest: BackupManifest): Promise<void> {
   for (const name of await readdir(join(home, FORGOTTEN_FOLDER)).catch(() => []))
     if (/^\d+-\d+\.json$/.test(name) && hashIn(manifest, `${FORGOTTEN_FOLDER}/${name}`) === undefined)
       throw invalidBackup('this backup has month keys that the trustee has forgotten since, so destroy it')

@@ -42,7 +42,7 @@ export interface VotingStart {
 }
 
 /** Returns a `VotingStart` that also keeps the validator silent at the first height after `recorded`. */
-export function afterSilence(recorded: SignedSlot): VotingStart {
+export function startAfterSilence(recorded: SignedSlot): VotingStart {
   return { recorded, height: recorded.slot.height + 1, isSilent: true }
 }
 
@@ -72,12 +72,14 @@ export class HomeGuards implements Guards {
   ): Promise<HomeGuards> {
     const guards = new HomeGuards(home, files)
     const paths = guards.#paths
-    const has = async (path: string): Promise<boolean> =>
+    const hasMark = async (path: string): Promise<boolean> =>
       (await files.read(path, MAX_MARK_BYTES)) !== undefined
-    if (await has(paths.keyInUse)) throw keyInUse('an earlier run has found another process with this key')
-    guards.#isLocked = await has(paths.restored)
+    if (await hasMark(paths.keyInUse))
+      throw keyInUse('an earlier run has found another process with this key')
+
+    guards.#isLocked = await hasMark(paths.restored)
     if (guards.#isLocked) {
-      guards.#goesFirst = await has(paths.goesFirst)
+      guards.#goesFirst = await hasMark(paths.goesFirst)
       guards.#recordedSlot = (await readLastSigned(paths.lastSigned, files))?.recorded?.slot
     } else guards.#inner = await openGuards(paths, chainHeight, files)
     return guards
@@ -170,14 +172,17 @@ export class HomeGuards implements Guards {
       await this.#inner?.wal.close()
       await this.#inner?.lastSigned.close()
       this.#inner = undefined
+
       // If a crash interrupted an earlier unlock, a later last-signed record may already be on disk. Keep
       // that one, because the last-signed record must never move backwards.
       const known = (await readLastSigned(paths.lastSigned, files))?.recorded
       const isHigher = known !== undefined && compareSlots(known.slot, start.recorded.slot) > 0
-      const { recorded, height, isSilent } = isHigher && start.isSilent ? afterSilence(known) : start
+      const { recorded, height, isSilent } = isHigher && start.isSilent ? startAfterSilence(known) : start
+
       await saveLastSigned(paths.lastSigned, recorded, files)
       await saveWal(paths.journal, height, isSilent ? [SILENCE] : [], files)
       await unmarkRestored(paths, files)
+
       this.#inner = await openGuards(paths, height - 1, files)
       this.#isLocked = false
     })

@@ -54,24 +54,27 @@ export function barrierAt(height: number): SignedSlot {
  * a guess. If a signature in the WAL shows that guess to be wrong, the returned record also forbids
  * signing anything at the WAL's height.
  */
-export function signedAccordingTo(
+export function deriveLastSigned(
   wal: { readonly height: number; readonly records: readonly Uint8Array[] },
   { networkId, publicKey, genesisAt, isCertain }: Signatory,
 ): SignedSlot | undefined {
   const { height, records } = wal
   if (height === 0) return undefined
   if (isSilent(records)) return barrierAt(height)
+
   const { validators: seats, parameters: timing } = genesisAt(height)
   const validators: ValidatorSet = { keys: seats.map((seat) => seat.publicKey) }
   const self = validators.keys.findIndex((key) => equalBytes(key, publicKey))
   if (self < 0) return isCertain ? barrierAt(height - 1) : barrierAt(height)
+
   let state = createState({ height, validators, timing, self })
   let highest: SignedSlot = barrierAt(height - 1)
-  const take = (statement: Statement): void => {
+  const noteSigned = (statement: Statement): void => {
     const slot = slotOf(statement)
     if (compareSlots(slot, highest.slot) <= 0) return
     highest = { slot, hash: sha256(statementBytes(networkId, statement)) }
   }
+
   for (const bytes of records) {
     const record = decodeRecord(bytes)
     if (!record.ok) return undefined
@@ -79,11 +82,12 @@ export function signedAccordingTo(
     const isGuessWrong =
       !isCertain && input.type === 'message' && !verifySigned(input.message.signed, validators, networkId).ok
     if (isGuessWrong) return barrierAt(height)
+
     if (input.type === 'message' && input.message.signed.validator === self)
-      take(input.message.signed.statement)
+      noteSigned(input.message.signed.statement)
     const next = step(state, input)
     state = next.state
-    for (const effect of next.effects) if (effect.type === 'sign') take(effect.draft.statement)
+    for (const effect of next.effects) if (effect.type === 'sign') noteSigned(effect.draft.statement)
   }
   return highest
 }

@@ -46,7 +46,7 @@ import {
   verifyCertificate,
   verifyReached,
 } from '../../consensus/index.ts'
-import { LruMap, listText, toHex } from '../../core/base/index.ts'
+import { assert, LruMap, listText, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import {
   decodeReached,
@@ -64,7 +64,7 @@ import type { Chain } from '../chain/chain.ts'
 import { PENALTY_BAD_STATEMENT } from '../consensus/limits.ts'
 import type { ConsensusOptions } from '../consensus/validator-sets.ts'
 import type { Logger } from '../system/log/logger.ts'
-import { afterSilence, type VotingStart } from './restored-home.ts'
+import { startAfterSilence, type VotingStart } from './restored-home.ts'
 import { barrierAt } from './signed-slots.ts'
 
 /** Whether a validator's last signature is at most one height above its last block. */
@@ -78,7 +78,7 @@ export function canOthersGoOn(n: number): boolean {
 }
 
 /** Returns the start at the height after a block, above the rounds of the slots that are known to be signed. */
-export function resumeAfter(block: number, signed: readonly SigningSlot[]): VotingStart {
+export function startAfterBlock(block: number, signed: readonly SigningSlot[]): VotingStart {
   const height = block + 1
   const rounds = signed.flatMap((slot) =>
     slot.height === height && slot.round < MAX_ROUND ? slot.round : [],
@@ -114,7 +114,7 @@ export class SigningRecovery {
     this.#dependencies = dependencies
   }
 
-  #count(): { readonly n: number; readonly answered: number; readonly missing: readonly string[] } {
+  #countAnswers(): { readonly n: number; readonly answered: number; readonly missing: readonly string[] } {
     const { validatorSets } = this.#options
     const { validators } = validatorSets.genesis()
     const self = validatorSets.selfAt(this.#dependencies.chain.height() + 1)?.index
@@ -131,7 +131,7 @@ export class SigningRecovery {
 
   /** Says which answers are missing. */
   get waiting(): string {
-    const { n, answered, missing } = this.#count()
+    const { n, answered, missing } = this.#countAnswers()
     if (n === 1) return 'this home was restored, and no other validator can tell whether later blocks exist'
     const needed = Math.min(quorum(n), n - 1)
     return (
@@ -143,24 +143,26 @@ export class SigningRecovery {
   /** Returns the start that needs no consent, if there is one. `signed` has this key's known slots. */
   findStart(signed: readonly SigningSlot[]): VotingStart | undefined {
     const { goesFirst } = this.#dependencies
-    const { n, answered } = this.#count()
+    const { n, answered } = this.#countAnswers()
     const { highest } = this
-    if (answered >= quorum(n)) return afterSilence(barrierAt(highest + 2))
+    if (answered >= quorum(n)) return startAfterSilence(barrierAt(highest + 2))
 
     const isEnough = (goesFirst || n === 2) && answered > 0 && answered === quorum(n) - 1
     const isAhead = signed.some(({ height, round }) => height + Number(round === MAX_ROUND) > highest + 1)
-    return isEnough && !isAhead ? resumeAfter(highest, signed) : undefined
+    return isEnough && !isAhead ? startAfterBlock(highest, signed) : undefined
   }
 
-  async ask(peer: PeerName, signal: AbortSignal): Promise<void> {
+  async askHeight(peer: PeerName, signal: AbortSignal): Promise<void> {
     const { transport, random, logger } = this.#dependencies
     const nonce = random(NONCE_BYTES)
     try {
       for await (const chunk of transport.request(peer, 'reached', encodeReachedRequest({ nonce }), signal)) {
-        if (!this.#take(chunk, nonce)) transport.penalise(peer, PENALTY_BAD_STATEMENT, 'a false height')
+        if (!this.#acceptAnswer(chunk, nonce))
+          transport.penalise(peer, PENALTY_BAD_STATEMENT, 'a false height')
       }
-      const { n, answered } = this.#count()
-      if (this.#asked.has(peer) && answered < quorum(n)) await this.#askAround(peer, nonce, signal)
+
+      const { n, answered } = this.#countAnswers()
+      if (this.#asked.has(peer) && answered < quorum(n)) await this.#askThroughRelay(peer, nonce, signal)
       this.#asked.set(peer, true)
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error
@@ -169,38 +171,48 @@ export class SigningRecovery {
   }
 
   /** Asks through a peer for validators that this node cannot reach. A false answer may not be its fault. */
-  async #askAround(peer: PeerName, nonce: Uint8Array, signal: AbortSignal): Promise<void> {
+  async #askThroughRelay(peer: PeerName, nonce: Uint8Array, signal: AbortSignal): Promise<void> {
     const { transport, onOwnVote } = this.#dependencies
-    const validator = this.#options.validatorSets.signer!.publicKey
+    const { signer } = this.#options.validatorSets
+    assert(signer !== undefined, 'only a validator recovers')
+    const validator = signer.publicKey
     const request = encodeAroundRequest({ nonce, validator, hops: MAX_RELAY_HOPS })
+
     for await (const chunk of transport.request(peer, 'around', request, signal)) {
       await transport.takeTurn?.(peer, 'answers', signal)
       const relayed = decodeRelayed(chunk)
-      if (relayed.ok && this.#take(relayed.value.reached, nonce)) onOwnVote(relayed.value.statement)
+      if (relayed.ok && this.#acceptAnswer(relayed.value.reached, nonce)) onOwnVote(relayed.value.statement)
     }
   }
 
-  #take(bytes: Uint8Array, nonce: Uint8Array): boolean {
+  #acceptAnswer(bytes: Uint8Array, nonce: Uint8Array): boolean {
     const { networkId, validatorSets } = this.#options
     const answer = decodeReached(bytes)
     if (!answer.ok) return false
+
     const { validator, signature, certificate: encoded } = answer.value
     const certificate = encoded.length === 0 ? undefined : decodeCertificate(encoded)
     if (certificate?.ok === false) return false
+
     // An answer without a certificate means that the validator has no blocks yet.
     const height = certificate?.value.height ?? 0
     // Ignore the answer for now if this node does not know the validators of that height yet. The peer is
     // asked again after the blocks below that height have arrived.
     if (!validatorSets.isCertain(height + 1)) return true
+
     if (
       certificate !== undefined &&
       !verifyCertificate(certificate.value, validatorSets.at(height), networkId).ok
     )
       return false
+
     const validators = validatorSets.at(height + 1)
     if (validatorSets.selfAt(height + 1)?.index === validator) return false
     if (!verifyReached({ validator, height, signature }, nonce, validators, networkId)) return false
-    const key = toHex(validators.keys[validator]!)
+
+    const publicKey = validators.keys[validator]
+    assert(publicKey !== undefined, 'a verified answer is of a known validator')
+    const key = toHex(publicKey)
     this.#heights.set(key, Math.max(height, this.#heights.get(key) ?? 0))
     return true
   }

@@ -4,6 +4,7 @@
  * damage, or shows that the chain was fetched anew.
  */
 import { createHash } from 'node:crypto'
+import { assert } from '../../core/base/index.ts'
 import {
   electionBriefs,
   electionOfListKey,
@@ -32,20 +33,26 @@ export async function compareHistory(
 ): Promise<ComparedHistory> {
   const present = extentOf(state)
   const isBehind = earlier !== undefined && earlier.height <= present.height
-  const blocks = await digestBlocks(database, [isBehind ? earlier.height : 0, present.height])
+  const [earlierBlocks, presentBlocks] = await digestBlocks(database, [
+    isBehind ? earlier.height : 0,
+    present.height,
+  ])
+  assert(earlierBlocks !== undefined && presentBlocks !== undefined, 'each height has a digest')
   const lists = await digestState(database, listRanges(0, present.elections), electionOfListKey)
-  const hashOf = (extent: HistoryExtent, ofBlocks: string): string => {
+
+  const hashHistory = (extent: HistoryExtent, blocksDigest: string): string => {
     // The extent is hashed too, so that a damaged note cannot cover more than was verified.
     const hash = createHash('sha256').update(
-      JSON.stringify([extent.height, extent.elections, extent.except, ofBlocks]),
+      JSON.stringify([extent.height, extent.elections, extent.except, blocksDigest]),
     )
     for (const [index, digest] of [...lists].sort(([a], [b]) => a - b))
       if (coversLists(extent, index)) hash.update(digest)
     return hash.digest('hex')
   }
+
   return {
-    unchanged: isBehind && hashOf(earlier, blocks[0]!) === earlier.sha256 ? earlier : undefined,
-    present: { ...present, sha256: hashOf(present, blocks[1]!) },
+    unchanged: isBehind && hashHistory(earlier, earlierBlocks) === earlier.sha256 ? earlier : undefined,
+    present: { ...present, sha256: hashHistory(present, presentBlocks) },
   }
 }
 

@@ -12,6 +12,7 @@ import {
   conditionsText,
   consentText,
   type DataConditions,
+  loadRunningWait,
   OperatorConsent,
   openRepair,
   type Repair,
@@ -19,7 +20,6 @@ import {
   type RepairChoices,
   type RepairOptions,
   requireBlock,
-  runningWait,
   stepTexts,
   takeLostBlocks,
 } from '../../../node/repair/index.ts'
@@ -47,7 +47,7 @@ export async function runRepair(options: Options, context: CommandContext): Prom
   const confirmBlock = options.confirmBlock?.toLowerCase()
   requireOneChoice(options)
   const asking = peerCheckOptions(options, context)
-  const wait = confirmBlock !== undefined || options.withoutCopy ? await runningWait(home) : undefined
+  const wait = confirmBlock !== undefined || options.withoutCopy ? await loadRunningWait(home) : undefined
   if (options.withoutCopy && (wait === undefined || wait.validators?.length))
     throw usageError(`no running node waits for its live copy in ${home}: see what psephos status says`)
   if (wait !== undefined) {
@@ -71,7 +71,7 @@ export async function runRepair(options: Options, context: CommandContext): Prom
       ...asking,
     }
     const first = await openRepair(look)
-    if (backup === undefined || first.story.database.is !== 'damaged') return first
+    if (backup === undefined || first.context.database.is !== 'damaged') return first
     await first.close()
     await offerBlocks(home, backup, context)
     return openRepair(look)
@@ -188,9 +188,9 @@ export function adviceFields({ lines, way, next, loss }: RepairAdvice): object {
 }
 
 async function offer(repair: Repair, home: string, context: CommandContext): Promise<void> {
-  const { story, plan, advice } = repair
-  const details = conditionsText(story)
-  const report = { found: statesOf(story), details }
+  const { context: found, plan, advice } = repair
+  const details = conditionsText(found)
+  const report = { found: statesOf(found), details }
   const refuse = (refusal: RepairAdvice): never => {
     const { code, detail } = refusal.error!
     if (refusal.way.length > 0) sayAdvice(context, '', ...refusal.way)
@@ -204,7 +204,7 @@ async function offer(repair: Repair, home: string, context: CommandContext): Pro
   )
   if (advice.lines.length > 0) sayAdvice(context, '', ...advice.lines)
   if (!plan.ok) return refuse(advice)
-  const steps = stepTexts(plan, story)
+  const steps = stepTexts(plan, found)
   const result = { ok: true, ...report, steps, ...adviceFields(advice) }
   const what =
     `\nTo be done:\n${indent(steps.join('\n'))}\n` +

@@ -149,7 +149,7 @@ export const READERS: Readonly<Record<string, string>> = {
     "the browser's own files, which it checks; what is in them, openLightStore",
   'node/chain/migration.ts openStoredChain': 'openChainStore, decodeBlock, decodeTransaction',
   'node/home/home.ts openHome': 'readHome, openKey',
-  'node/repair/repair.ts openRepair': 'checkChain, signedAccordingTo, readLastSigned',
+  'node/repair/repair.ts openRepair': 'checkChain, deriveLastSigned, readLastSigned',
   'apps/cli/operating/observe.ts openObserver': 'parseGenesis',
   'apps/cli/founding/testnet-opening.ts openSample': 'opens an election, by the commands that draft and vote',
   'apps/cli/governance/decisions.ts readGovernanceState': 'readGovernance, readValidators',

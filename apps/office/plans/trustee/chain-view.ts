@@ -1,7 +1,7 @@
 /** Shows a trustee's commands all elections of the network, from a validator's own chain or from peers. */
 import type { Client, ElectionWithCeremony, TrustRoot } from '../../../../client/index.ts'
 import { electionCeremony, elections, protocolVersionAt } from '../../../../core/ledger/index.ts'
-import { checkedState, openStoredChain } from '../../../../node/repair/index.ts'
+import { loadCheckedState, openStoredChain } from '../../../../node/repair/index.ts'
 import type { Database } from '../../../../storage/index.ts'
 import { type Reporter, slowProgress } from '../../diagnostics/reporter.ts'
 
@@ -18,7 +18,7 @@ export interface ChainView {
 export async function viewOfDatabase(database: Database, trust: TrustRoot): Promise<ChainView | undefined> {
   const store = await openStoredChain(database, trust.networkId)
   if (store.height() === 0) return undefined
-  const state = await checkedState(store, trust)
+  const state = await loadCheckedState(store, trust)
   const { height, time } = state.head
   return {
     height,

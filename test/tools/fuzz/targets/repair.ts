@@ -8,7 +8,7 @@ import { openStoredChain } from '../../../../node/chain/migration.ts'
 import { encodeRecord } from '../../../../node/consensus/wal-record.ts'
 import { NodeError } from '../../../../node/error.ts'
 import { checkChain } from '../../../../node/repair/check-chain.ts'
-import { signedAccordingTo } from '../../../../node/repair/signed-slots.ts'
+import { deriveLastSigned } from '../../../../node/repair/signed-slots.ts'
 import { memoryFiles, openChainStore, openGuards, StorageError } from '../../../../storage/index.ts'
 import { decodeWal, encodeFrame, encodeHeader, FRAME_HEADER_BYTES } from '../../../../storage/wal-format.ts'
 import { aGenesis, keyOf } from '../../../support/ledger/ledger-builders.ts'
@@ -94,12 +94,12 @@ function impliedByJournal(): FuzzTarget {
   }
   return {
     name: 'journal that a repair steps through',
-    covers: ['node/repair/signed-slots.ts signedAccordingTo', 'node/consensus/wal-record.ts decodeRecord'],
+    covers: ['node/repair/signed-slots.ts deriveLastSigned', 'node/consensus/wal-record.ts decodeRecord'],
     form: 'ssz',
     samples: [packed([]), packed(records()), packed(records().slice(1))],
     take: (input) => {
       const all = [...unpackedEntries(input)].map(([, record]) => record)
-      return signedAccordingTo({ height: HEIGHT, records: all }, signatory) === undefined
+      return deriveLastSigned({ height: HEIGHT, records: all }, signatory) === undefined
         ? { isTaken: false, why: 'a record that no runner writes' }
         : { isTaken: true }
     },

@@ -11,7 +11,7 @@ const BUGS: readonly PlantedBug[] = [
   {
     name: 'start-without-copy',
     rule: 'the only validator signs nothing until its live copy has answered',
-    edits: [{ file: GATE, find: 'this.#unconfirmed().some(isAwaited)', replace: 'false' }],
+    edits: [{ file: GATE, find: 'this.#listUnconfirmedCopies().some(isAwaited)', replace: 'false' }],
     convictedBy: ['one-chain'],
     profile: 'copy-late',
     seeds: FIRST,
@@ -21,7 +21,7 @@ const BUGS: readonly PlantedBug[] = [
     rule: 'its trustee decrypts only a tally that the live copy has, and asks after a consent',
     edits: [
       { file: 'node/repair/live-copies.ts', find: 'height >= awaited.height', replace: 'true' },
-      { file: GATE, find: 'if (hasConsent) await this.#markTrustee(', replace: 'void (' },
+      { file: GATE, find: 'if (hasConsent) await this.#markTrusteeRestored(', replace: 'void (' },
     ],
     convictedBy: ['one-tally'],
     profile: 'copy-lost',

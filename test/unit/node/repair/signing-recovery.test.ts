@@ -5,7 +5,11 @@ import { sign } from '../../../../core/crypto/index.ts'
 import { genesisFile, networkIdOf } from '../../../../core/ledger/index.ts'
 import { decodeReachedRequest, encodeReached, type Transport } from '../../../../network/index.ts'
 import { SILENT } from '../../../../node/index.ts'
-import { mayReportHeight, resumeAfter, SigningRecovery } from '../../../../node/repair/signing-recovery.ts'
+import {
+  mayReportHeight,
+  SigningRecovery,
+  startAfterBlock,
+} from '../../../../node/repair/signing-recovery.ts'
 import { fixedValidatorSets } from '../../../support/consensus/fixed-validator-sets.ts'
 import { aCertificate } from '../../../support/ledger/forged-blocks.ts'
 import { aGenesis, privateKeyOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
@@ -61,7 +65,7 @@ async function aScene(goesFirst = false): Promise<Scene> {
         yield encoded(answer, asked.value.nonce)
       })
       await peer.start()
-      await recovery.ask(peer.self, new AbortController().signal)
+      await recovery.askHeight(peer.self, new AbortController().signal)
     },
   }
 }
@@ -114,14 +118,14 @@ describe('the recovery of a restored validator', () => {
     await answer({ validator: 0, height: 9 })
     assert.equal(recovery.findStart([]), undefined)
     await answer({ validator: 1, height: 7 })
-    assert.deepEqual(recovery.findStart([]), resumeAfter(9, []))
+    assert.deepEqual(recovery.findStart([]), startAfterBlock(9, []))
     assert.equal(recovery.findStart([{ height: 11, round: 0, step: 1 }]), undefined)
     assert.equal(recovery.findStart([{ height: 10, round: MAX_ROUND, step: 3 }]), undefined)
   })
 
   it('T31 resumes after a confirmed block, above every round in which it was heard', () => {
     const slotAfter = (...signed: readonly (readonly [number, number])[]): unknown =>
-      resumeAfter(
+      startAfterBlock(
         9,
         signed.map(([height, round]) => ({ height, round, step: 2 })),
       ).recorded.slot

@@ -25,7 +25,7 @@ import { checkHome, listDamageOfCopy } from '../repair/check-home.ts'
 import type { ComparedHistory } from '../repair/verified-history.ts'
 import { createDirectory } from '../system/files/durable-writes.ts'
 import { nodeError } from '../system/process/lifetime.ts'
-import { inventoryOf } from './inventory.ts'
+import { takeInventory } from './inventory.ts'
 import { MAX_NOTED_REASON_LENGTH } from './limits.ts'
 import {
   type BackupManifest,
@@ -34,11 +34,11 @@ import {
   hashIn,
   loadManifest,
   requireRoom,
-  settleFiles,
-  settleKnownTables,
+  syncAndHashFiles,
+  syncKnownTables,
 } from './manifest.ts'
 import { loadDirectoryIds } from './presence.ts'
-import { rotate } from './rotation.ts'
+import { deleteOldBackups } from './rotation.ts'
 
 interface BackupOptions {
   readonly home: string
@@ -76,20 +76,22 @@ const DAMAGE: readonly NodeErrorCode[] = ['storage-damaged', 'settings-invalid',
 export async function backupHome(options: BackupOptions): Promise<Backup> {
   const { home, out, now: at, keep } = options
   await refuseBackup(home)
+
   try {
     const made = await copyHome(options)
     const place = resolve(out)
     const noted = { at, height: made.manifest.height, place, directoryIds: await loadDirectoryIds(place) }
-    await note(home, async (before) => ({
-      ...(await noteAfter(before, made, noted)),
+    await updateBackupNote(home, async (before) => ({
+      ...(await addBackupToNote(before, made, noted)),
       verified: made.history?.present,
     }))
+
     const rotates = keep !== undefined && made.missingKeys.length === 0
-    return { ...made, deleted: rotates ? await rotate(dirname(out), made.manifest, keep) : [] }
+    return { ...made, deleted: rotates ? await deleteOldBackups(dirname(out), made.manifest, keep) : [] }
   } catch (error) {
     const failure = nodeError(error)
     const reason = failure.message.slice(0, MAX_NOTED_REASON_LENGTH)
-    await note(home, async (before) => ({
+    await updateBackupNote(home, async (before) => ({
       ...before,
       failed: { at, isDamage: DAMAGE.includes(failure.code), reason },
     }))
@@ -97,23 +99,24 @@ export async function backupHome(options: BackupOptions): Promise<Backup> {
   }
 }
 
-async function noteAfter(
+async function addBackupToNote(
   { good, keyless }: HomeNotes['backup'],
   { manifest, missingKeys }: Omit<Backup, 'deleted'>,
   made: NotedBackup,
 ): Promise<HomeNotes['backup']> {
   // If the home has lost its chain, only the older note shows `repair` that the home is not new.
-  const inPlaceOf = (old?: NotedBackup): NotedBackup => (made.height === 0 && old?.height ? old : made)
+  const chooseNoted = (old?: NotedBackup): NotedBackup => (made.height === 0 && old?.height ? old : made)
+
   const older = good && (await loadManifest(good.place).catch(() => undefined))
   const hasLostKey =
     missingKeys.length > 0 &&
     older?.files.some(({ path }) => path.startsWith('keys/') && hashIn(manifest, path) === undefined)
-  if (hasLostKey) return { good, keyless: inPlaceOf(keyless) }
-  return { good: inPlaceOf(good), keyless: made.height === 0 ? keyless : undefined }
+  if (hasLostKey) return { good, keyless: chooseNoted(keyless) }
+  return { good: chooseNoted(good), keyless: made.height === 0 ? keyless : undefined }
 }
 
-/** Updates the note of a home. A home that cannot be written can still be backed up. */
-async function note(
+/** A home that cannot be written can still be backed up. */
+async function updateBackupNote(
   home: string,
   update: (before: HomeNotes['backup']) => Promise<HomeNotes['backup']>,
 ): Promise<void> {
@@ -124,7 +127,8 @@ async function note(
 async function copyHome(options: BackupOptions): Promise<Omit<Backup, 'deleted'>> {
   const { out, passphrase, onHeight } = options
   const home = await readAnyHome(options.home)
-  const { paths, skipped } = await inventoryOf(home, passphrase?.file ? [out, passphrase.file] : [out])
+  const { paths, skipped } = await takeInventory(home, passphrase?.file ? [out, passphrase.file] : [out])
+
   return createDirectory(out, 'file-exists', async (draft) => {
     for (const path of paths)
       await copyInto(draft, home.directory, path).catch(async (error: unknown) => {
@@ -132,9 +136,10 @@ async function copyHome(options: BackupOptions): Promise<Omit<Backup, 'deleted'>
         if (await exists(join(home.directory, path))) throw error
       })
     await copyChain(draft, options)
+
     const { verified, good } = (await loadNote(home.directory, 'backup')) ?? {}
     const older = good && (await loadManifest(good.place).catch(() => undefined))
-    const tables = older ? await settleKnownTables(draft, older) : []
+    const tables = older ? await syncKnownTables(draft, older) : []
     const since = {
       verified,
       soundTables: new Set(tables.map(({ path }) => basename(path))),
@@ -146,21 +151,25 @@ async function copyHome(options: BackupOptions): Promise<Omit<Backup, 'deleted'>
       since,
       original: home.directory,
     })
+
     // Release 0.7 can restore only a copy without turnouts.
     const { store, count, close } = checked.chain
     await (store && count === 0 ? mergeStoredTurnouts(store).finally(close) : close())
-    const inHome = (what: string): string => what.replaceAll(draft, home.directory)
+
+    const withHomePaths = (what: string): string => what.replaceAll(draft, home.directory)
     const [damage] = listDamageOfCopy(checked)
-    if (damage !== undefined) throw damagedCopy(inHome(damage), options)
+    if (damage !== undefined) throw damagedCopyError(withHomePaths(damage), options)
     const { isLocked, faults, trust } = checked.files
     if (isLocked && options.keep !== undefined)
       throw new NodeError(
         'passphrase-missing',
         '--keep deletes older backups, so it must check the encrypted keys: give --passphrase-file FILE',
       )
+
     // Remove LevelDB's lock file and its text logs, which reveal this machine's directory names.
     for (const name of ['LOG', 'LOG.old', 'LOCK'])
       await rm(join(dataPaths(draft).database, name), { force: true })
+
     const network = trust === undefined ? null : toHex(trust.networkId)
     const head = checked.chain.state?.head
     const manifest: BackupManifest = {
@@ -172,15 +181,21 @@ async function copyHome(options: BackupOptions): Promise<Omit<Backup, 'deleted'>
       blockId: head === undefined ? network : toHex(head.id),
       madeAt: new Date(options.now).toISOString(),
       release: options.release,
-      files: await settleFiles(draft, undefined, tables),
+      files: await syncAndHashFiles(draft, undefined, tables),
     }
     await systemFiles.replace(join(draft, BACKUP_MANIFEST), encodeManifest(manifest))
     const { history } = checked.chain
-    return { manifest, history, isLocked, skipped, missingKeys: faults.map(({ what }) => inHome(what)) }
+    return {
+      manifest,
+      history,
+      isLocked,
+      skipped,
+      missingKeys: faults.map(({ what }) => withHomePaths(what)),
+    }
   })
 }
 
-function damagedCopy(what: string, { home, out }: BackupOptions): NodeError {
+function damagedCopyError(what: string, { home, out }: BackupOptions): NodeError {
   return new NodeError(
     'storage-damaged',
     `no backup was made, because the copy is damaged: ${what}. Keep your older backups. ` +
@@ -192,8 +207,9 @@ function damagedCopy(what: string, { home, out }: BackupOptions): NodeError {
 async function copyChain(draft: string, options: BackupOptions): Promise<void> {
   const paths = dataPaths(options.home)
   if (await isEmptyDirectory(paths.database)) return
+
   let total = 0
-  await removeStale(paths.data)
+  await removeStaleStaging(paths.data)
   await copyLevelDatabase({
     from: paths.database,
     staging: join(paths.data, `${STAGING}${process.pid}`),
@@ -206,7 +222,7 @@ async function copyChain(draft: string, options: BackupOptions): Promise<void> {
   }).catch((error: unknown) => {
     const isHeadless = error instanceof StorageError && error.code === 'missing'
     const what = isHeadless ? `${join(paths.database, 'CURRENT')} is missing` : damageOf(error)
-    throw what === undefined ? error : damagedCopy(what, options)
+    throw what === undefined ? error : damagedCopyError(what, options)
   })
 }
 
@@ -216,7 +232,7 @@ const STAGING = 'backup-'
  * Removes the staging directories that were left behind when a backup process was killed. Otherwise their
  * links to LevelDB's table files would take up disk space after LevelDB has deleted those files.
  */
-async function removeStale(data: string): Promise<void> {
+async function removeStaleStaging(data: string): Promise<void> {
   for (const name of await readdir(data).catch(() => [])) {
     const pid = name.startsWith(STAGING) ? Number(name.slice(STAGING.length)) : Number.NaN
     if (Number.isSafeInteger(pid) && !isRunning(pid))

@@ -39,23 +39,24 @@ export interface DatabaseFigures {
 const DAY_MS = 86_400_000
 const GROWTH_DAYS = 30
 
-export function databaseFigures(home: PublicHome): Promise<DatabaseFigures> {
+export function measureDatabase(home: PublicHome): Promise<DatabaseFigures> {
   return withDatabase(home, async (database) => {
     const store = await openStoredChain(database, home.networkId)
     const state = await loadLiveState(home.genesis, home.networkId, (range) => store.stateEntries(range))
     if (!state.ok) throw new NodeError('storage-damaged', `the stored state: ${state.error.detail}`)
+
     const records = elections(state.value)
-    const bytes = await sizeOnDisk(home)
+    const bytes = await measureSizeOnDisk(home)
     const kinds = await sizesByKind(database)
-    const growth = await growthOf(database, store, bytes, kinds.blocks)
-    return {
+    const growth = await estimateGrowth(database, store, bytes, kinds.blocks)
+    const figures = {
       bytes,
       kinds,
       height: store.height(),
       elections: records.length,
       ballots: records.reduce((sum, { ballots }) => sum + ballots, 0),
-      ...(growth === undefined ? {} : { growth }),
     }
+    return growth === undefined ? figures : { ...figures, growth }
   })
 }
 
@@ -67,12 +68,12 @@ export function databaseFigures(home: PublicHome): Promise<DatabaseFigures> {
 export async function compactDatabase(
   home: PublicHome,
 ): Promise<{ readonly before: number; readonly after: number }> {
-  const before = await sizeOnDisk(home)
+  const before = await measureSizeOnDisk(home)
   await withDatabase(home, async (database) => {
     await mergeStoredTurnouts(await openStoredChain(database, home.networkId))
     await database.compact()
   })
-  return { before, after: await sizeOnDisk(home) }
+  return { before, after: await measureSizeOnDisk(home) }
 }
 
 async function withDatabase<T>(
@@ -96,7 +97,7 @@ async function withDatabase<T>(
 }
 
 /** Adds up the database's files. A missing file counts as 0, because an open LevelDB deletes merged files. */
-async function sizeOnDisk({ directory }: PublicHome): Promise<number> {
+async function measureSizeOnDisk({ directory }: PublicHome): Promise<number> {
   const path = dataPaths(directory).database
   try {
     if (!(await exists(path))) return 0
@@ -117,30 +118,32 @@ async function sizeOnDisk({ directory }: PublicHome): Promise<number> {
  * Estimates how fast the database grows, assuming that its total size is proportional to the size of the
  * blocks.
  */
-async function growthOf(
+async function estimateGrowth(
   database: DatabaseMaintenance,
   store: ChainStore,
   bytes: number,
-  blocks: number,
+  blockBytes: number,
 ): Promise<DatabaseFigures['growth']> {
   const height = store.height()
-  if (height < 2 || blocks === 0) return undefined
-  const end = await timeOf(store, height)
+  if (height < 2 || blockBytes === 0) return undefined
+  const lastTime = await loadBlockTime(store, height)
+
   // Find the first block within the last GROWTH_DAYS days. Binary search works because block times increase
   // with the height.
   let [low, high] = [1, height]
   while (low < high) {
     const middle = Math.floor((low + high) / 2)
-    if ((await timeOf(store, middle)) < end - GROWTH_DAYS * DAY_MS) low = middle + 1
+    if ((await loadBlockTime(store, middle)) < lastTime - GROWTH_DAYS * DAY_MS) low = middle + 1
     else high = middle
   }
-  const days = (end - (await timeOf(store, low))) / DAY_MS
+
+  const days = (lastTime - (await loadBlockTime(store, low))) / DAY_MS
   if (days === 0) return undefined
-  const share = (await sizeOfHeights(database, low, height + 1)) / blocks
+  const share = (await sizeOfHeights(database, low, height + 1)) / blockBytes
   return { days, bytesPerDay: Math.round((bytes * share) / days) }
 }
 
-async function timeOf(store: ChainStore, height: number): Promise<number> {
+async function loadBlockTime(store: ChainStore, height: number): Promise<number> {
   const stored = await store.block(height)
   const header = stored && decodeHeaderOf(stored.block)
   if (header === undefined || !header.ok)

@@ -12,7 +12,7 @@ import { TEMPORARY_NAME } from '../system/files/durable-writes.ts'
 import { isInside } from './manifest.ts'
 
 /** Files that are true only for the present run. A restored trustee must ask its operator again. */
-const PASSING = ['data', 'node.log', 'node.pid', WAITING_PATH, ALLOWED_PATH, ...Object.values(NOTE_FILES)]
+const TRANSIENT = ['data', 'node.log', 'node.pid', WAITING_PATH, ALLOWED_PATH, ...Object.values(NOTE_FILES)]
 /** Matches passphrases, and temporary or replaced files. */
 const LEFT_OUT = /\.passphrase$|\.new(?:-\w{6})?$|\.set-aside-/
 /** Matches what a node cannot do without. It is copied even through a link, and must be readable. */
@@ -33,26 +33,28 @@ export function namedFiles({ httpTokenFile, pages }: NodeSettings): readonly str
 }
 
 /** Lists a home's files, without those in `excluded`, which may also name directories. */
-export async function inventoryOf(
+export async function takeInventory(
   { directory, settings }: HomeOfNoNetwork,
   excluded: readonly string[],
 ): Promise<BackupInventory> {
-  const inHome = (path: string): string => relative(directory, resolve(path))
-  const named = namedFiles(settings).map((file) => inHome(resolve(directory, file)))
-  const omitted = new Set([...PASSING, ...excluded.map(inHome)])
+  const relativeToHome = (path: string): string => relative(directory, resolve(path))
+  const named = namedFiles(settings).map((file) => relativeToHome(resolve(directory, file)))
+  const omitted = new Set([...TRANSIENT, ...excluded.map(relativeToHome)])
   const owner = (await stat(directory)).uid
   const [paths, skipped] = [new Set<string>(), new Set<string>()]
+
   const visit = async (path: string, isLinked: boolean): Promise<void> => {
     const [full, isNeeded] = [join(directory, path), ESSENTIAL.test(path) || named.includes(path)]
-    const about = await stat(full).catch(() => undefined)
+    const stats = await stat(full).catch(() => undefined)
     // Otherwise the home's owner could make root copy any file into the backup.
-    const mayFollow = isNeeded && (process.geteuid?.() !== 0 || about?.uid === owner)
+    const mayFollow = isNeeded && (process.geteuid?.() !== 0 || stats?.uid === owner)
     const isUsable =
       isInside(path) && (!isLinked || mayFollow) && (ESSENTIAL.test(path) || (await canRead(full)))
-    if (isUsable && about?.isFile()) paths.add(path)
-    else if (!isUsable || !about?.isDirectory()) skipped.add(path)
+    if (isUsable && stats?.isFile()) paths.add(path)
+    else if (!isUsable || !stats?.isDirectory()) skipped.add(path)
     else if (!(await exists(join(full, BACKUP_MANIFEST)))) await visitFolder(path, isLinked)
   }
+
   const visitFolder = async (folder: string, isLinked: boolean): Promise<void> => {
     for (const entry of await readdir(join(directory, folder), { withFileTypes: true })) {
       const path = folder === '' ? entry.name : `${folder}/${entry.name}`
@@ -60,6 +62,7 @@ export async function inventoryOf(
       if (!isLeftOut) await visit(path, isLinked || entry.isSymbolicLink())
     }
   }
+
   await visitFolder('', false)
   // A named file may lie elsewhere, or below a link that was not followed.
   for (const path of named) if (!paths.has(path) && !omitted.has(path)) await visit(path, true)

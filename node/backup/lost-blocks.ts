@@ -4,7 +4,7 @@
  */
 import { mkdtemp, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { equalBytes } from '../../core/base/index.ts'
+import { assert, equalBytes } from '../../core/base/index.ts'
 import type { CertifiedBlock } from '../../network/index.ts'
 import type { ChainStore } from '../../storage/index.ts'
 import { proveBlock } from '../chain/block-import.ts'
@@ -36,16 +36,19 @@ export async function takeLostBlocks({
 }: Options): Promise<readonly number[]> {
   const manifest = await loadManifest(backup)
   const { chain } = await checkHome(home, { onHeight }).catch(throwNodeError)
+
   let draft: string | undefined
   let saved: CheckedDatabase | undefined
   try {
     if (chain.store === undefined || chain.count === 0) return []
+
     draft = await mkdtemp(join(dataPaths(home).data, 'unpacked-'))
-    saved = (await unpackBackup(manifest, draft, { backup, ...(onHeight && { onHeight }) })).chain
-    const heights = await findLost(chain.store, saved)
+    const options = onHeight === undefined ? { backup } : { backup, onHeight }
+    saved = (await unpackBackup(manifest, draft, options)).chain
+    const heights = await findLostHeights(chain.store, saved)
     if (heights.length === 0 || !(await agrees(heights))) return []
 
-    for (const height of heights) await chain.store.replace(height, (await saved.store!.block(height))!)
+    for (const height of heights) await chain.store.replace(height, await loadSavedBlock(saved.store, height))
     return heights
   } finally {
     await saved?.close()
@@ -55,13 +58,17 @@ export async function takeLostBlocks({
 }
 
 /** Lists the heights at which only the backup has a sound block. Lists none if the chains differ. */
-async function findLost(own: ChainStore, { store, sets }: CheckedDatabase): Promise<readonly number[]> {
+async function findLostHeights(
+  homeStore: ChainStore,
+  { store, sets }: CheckedDatabase,
+): Promise<readonly number[]> {
   if (store === undefined || sets === undefined) return []
+
   const lost: number[] = []
   let shared = 0
-  for (let height = 1; height <= Math.min(own.height(), store.height()); height++) {
-    const saved = (await store.block(height))!
-    const stored = await loadUnlessDamaged(own, height)
+  for (let height = 1; height <= Math.min(homeStore.height(), store.height()); height++) {
+    const saved = await loadSavedBlock(store, height)
+    const stored = await loadUnlessDamaged(homeStore, height)
     const isSame = stored !== undefined && equalBytes(stored.block, saved.block)
     if (isSame) shared++
     if (isSame && equalBytes(stored.certificate, saved.certificate)) continue
@@ -71,6 +78,12 @@ async function findLost(own: ChainStore, { store, sets }: CheckedDatabase): Prom
     else if (!isSame) return []
   }
   return shared === 0 ? [] : lost
+}
+
+async function loadSavedBlock(store: ChainStore | undefined, height: number): Promise<CertifiedBlock> {
+  const block = await store?.block(height)
+  assert(block !== undefined, 'a checked backup has every block')
+  return block
 }
 
 function loadUnlessDamaged(store: ChainStore, height: number): Promise<CertifiedBlock | undefined> {

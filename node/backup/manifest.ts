@@ -76,9 +76,9 @@ const MANIFEST: z.ZodType<BackupManifest> = z.strictObject({
     .refine((files) => new Set(files.map(({ path }) => path)).size === files.length),
 })
 
-export function encodeManifest({ files, ...about }: BackupManifest): Uint8Array {
+export function encodeManifest({ files, ...fields }: BackupManifest): Uint8Array {
   const lines = files.map((file) => `    ${JSON.stringify(file)}`).join(',\n')
-  const head = JSON.stringify(about, null, 2).replace(/\n\}$/, '')
+  const head = JSON.stringify(fields, null, 2).replace(/\n\}$/, '')
   return utf8(`${head},\n  "files": [\n${lines}\n  ]\n}\n`)
 }
 
@@ -104,6 +104,7 @@ export async function loadManifest(backup: string): Promise<BackupManifest> {
   const file = await asCaller(path, () => open(path, 'r')).catch((error: unknown) => {
     throw invalidBackup(`there is no ${path}: a backup is the directory that psephos backup made`, error)
   })
+
   try {
     if ((await file.stat()).size > MAX_BACKUP_MANIFEST_BYTES)
       throw invalidBackup(`${path} has more than ${MAX_BACKUP_MANIFEST_BYTES} bytes`)
@@ -150,7 +151,7 @@ export async function copyInto(to: string, from: string, path: string): Promise<
  * Syncs the database's tables that an older backup also has, and returns those that are unchanged. LevelDB
  * never rewrites a table.
  */
-export async function settleKnownTables(
+export async function syncKnownTables(
   directory: string,
   older: BackupManifest,
 ): Promise<readonly BackupFile[]> {
@@ -158,36 +159,38 @@ export async function settleKnownTables(
   for (const file of older.files) {
     const path = join(directory, file.path)
     if (!/^data\/chain\/\d+\.ldb$/.test(file.path) || !(await exists(path))) continue
-    if ((await settled(path, undefined)).sha256 === file.sha256) unchanged.push(file)
+    if ((await syncAndHashFile(path, undefined)).sha256 === file.sha256) unchanged.push(file)
   }
   return unchanged
 }
 
 /**
  * Syncs a directory and everything in it to the disk, and returns the length and SHA-256 of each file. It
- * does not read the files again that are `known` to be settled.
+ * does not read the files again that are `known` to be synced.
  */
-export async function settleFiles(
+export async function syncAndHashFiles(
   directory: string,
   onRead?: (bytes: number) => void,
   known: readonly BackupFile[] = [],
 ): Promise<readonly BackupFile[]> {
   const byPath = new Map(known.map((file) => [file.path, file]))
   const files: BackupFile[] = []
-  const visit = async (below: string): Promise<void> => {
-    const entries = await readdir(join(directory, below), { withFileTypes: true })
+
+  const visit = async (folder: string): Promise<void> => {
+    const entries = await readdir(join(directory, folder), { withFileTypes: true })
     for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
-      const path = below === '' ? entry.name : `${below}/${entry.name}`
+      const path = folder === '' ? entry.name : `${folder}/${entry.name}`
       if (entry.isDirectory()) await visit(path)
-      else files.push(byPath.get(path) ?? { path, ...(await settled(join(directory, path), onRead)) })
+      else files.push(byPath.get(path) ?? { path, ...(await syncAndHashFile(join(directory, path), onRead)) })
     }
-    await syncDirectory(join(directory, below))
+    await syncDirectory(join(directory, folder))
   }
+
   await visit('')
   return files
 }
 
-async function settled(
+async function syncAndHashFile(
   path: string,
   onRead: ((bytes: number) => void) | undefined,
 ): Promise<Omit<BackupFile, 'path'>> {

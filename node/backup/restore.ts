@@ -7,7 +7,7 @@
  * only with the operator's permission (`../home/trustee-decryptions.ts`).
  */
 import { dirname, join, resolve } from 'node:path'
-import { toHex } from '../../core/base/index.ts'
+import { assert, toHex } from '../../core/base/index.ts'
 import { NodeError } from '../error.ts'
 import { BACKUP_MANIFEST, dataPaths, exists, homeKeyFiles } from '../home/home.ts'
 import type { NodeSettings } from '../home/settings.ts'
@@ -26,9 +26,9 @@ import {
   invalidBackup,
   loadManifest,
   requireRoom,
-  settleFiles,
+  syncAndHashFiles,
 } from './manifest.ts'
-import { backupsIn, datedIn } from './rotation.ts'
+import { listBackups, listDatedPaths } from './rotation.ts'
 
 interface UnpackOptions {
   readonly backup: string
@@ -65,15 +65,16 @@ export interface RestoredHome {
  */
 export async function restoreHome(options: RestoreOptions): Promise<RestoredHome> {
   const listed = await loadManifest(options.backup).catch(async (error: unknown) => {
-    const [newest] = await datedIn(options.backup)
+    const [newest] = await listDatedPaths(options.backup)
     if (newest === undefined) throw error
     const text = `${options.backup} is a folder of backups: name one of them. The newest is ${newest}`
     throw new NodeError('backup-invalid', text, error)
   })
+
   const manifest = options.withoutChain ? withoutChain(listed) : listed
   return createDirectory(options.home, 'file-exists', async (draft) => {
     const checked = await unpackBackup(manifest, draft, options)
-    return settleHome(manifest, checked, options).finally(checked.chain.close)
+    return finishRestoredHome(manifest, checked, options).finally(checked.chain.close)
   }).catch(throwNodeError)
 }
 
@@ -95,16 +96,19 @@ export async function unpackBackup(
 ): Promise<CheckedHome> {
   const total = manifest.files.reduce((sum, { bytes }) => sum + bytes, 0)
   await requireRoom(draft, total)
+
   for (const { path } of manifest.files)
     await copyInto(draft, backup, path).catch((error: NodeJS.ErrnoException) => {
       // An unreadable file is reported below, with the changed ones.
       if (error.code === 'ENOSPC') throw error
     })
-  let read = 0
-  const found = await settleFiles(draft, (bytes) => {
-    read += bytes
-    onProgress?.(read, total)
+
+  let readBytes = 0
+  const found = await syncAndHashFiles(draft, (bytes) => {
+    readBytes += bytes
+    onProgress?.(readBytes, total)
   })
+
   const hashes = new Map(found.map(({ path, sha256 }) => [path, sha256]))
   const wrong = manifest.files
     .filter(({ path, sha256 }) => hashes.get(path) !== sha256)
@@ -114,9 +118,10 @@ export async function unpackBackup(
     const what = hashes.has(first) ? 'was changed after the backup' : 'is missing or cannot be read'
     throw restoreError(`${join(backup, first)} ${what}`, isOfChain(first))
   }
+
   const checked = await checkHome(draft, { onHeight })
   const [damage, ...more] = listDamageOfCopy(checked)
-  const what = damage?.replaceAll(draft, backup) ?? contradiction(manifest, checked)
+  const what = damage?.replaceAll(draft, backup) ?? findContradiction(manifest, checked)
   if (what === undefined) return checked
   await checked.chain.close()
   throw restoreError(what, checked.chain.count > 0 && more.length === 0)
@@ -128,7 +133,7 @@ function restoreError(what: string, isOnlyChain: boolean): NodeError {
   return new NodeError(code, isOnlyChain ? `${message}${keys}` : message)
 }
 
-function contradiction(manifest: BackupManifest, { files, chain }: CheckedHome): string | undefined {
+function findContradiction(manifest: BackupManifest, { files, chain }: CheckedHome): string | undefined {
   const network = files.trust === undefined ? null : toHex(files.trust.networkId)
   const blockId = chain.state === undefined ? network : toHex(chain.state.head.id)
   if (network !== manifest.network)
@@ -137,7 +142,7 @@ function contradiction(manifest: BackupManifest, { files, chain }: CheckedHome):
   return `its chain ends with block ${chain.height}, and ${BACKUP_MANIFEST} names another last block`
 }
 
-async function settleHome(
+async function finishRestoredHome(
   manifest: BackupManifest,
   checked: CheckedHome,
   options: RestoreOptions,
@@ -152,21 +157,26 @@ async function settleHome(
       dataPaths(draft),
       `Restored from a backup of ${manifest.madeAt}, height ${manifest.height}.`,
     )
+
   const missingKeys = files.faults.map(({ what }) => what.replaceAll(draft, options.home))
-  const restored = { manifest, settings: files.settings!, missingKeys }
+  assert(files.settings !== undefined, 'a checked backup has sound settings')
+  const restored = { manifest, settings: files.settings, missingKeys }
   if (files.trust === undefined)
     return { ...restored, vote: files.hasValidatorKey ? 'joins' : 'observes', advice: undefined }
+
   const source = resolve(options.backup)
-  const backup = (await backupsIn(dirname(source), manifest)).find(
+  const backup = (await listBackups(dirname(source), manifest)).find(
     ({ place, height }) => place !== source && height > manifest.height,
   )
+
   const findings = { ...checked.findings, faults: [], isRestored: files.hasValidatorKey }
   // The old node may still run, because a restore is also the way to look at a running node's database.
-  const story = await gatherRepairContext(
+  const context = await gatherRepairContext(
     { ...checked, findings },
     { ...options, backup, asksOwnAddress: false },
   )
-  const canAsk = (findNodeAhead(story)?.validators.length ?? members.count) > 1
+
+  const canAsk = (findNodeAhead(context)?.validators.length ?? members.count) > 1
   const vote = files.hasValidatorKey ? (canAsk ? 'waits' : 'alone') : 'observes'
-  return { ...restored, vote, advice: adviceFor(planRepair(story), story) }
+  return { ...restored, vote, advice: adviceFor(planRepair(context), context) }
 }

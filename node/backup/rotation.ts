@@ -12,7 +12,7 @@ export function datedName(time: number): string {
 }
 
 /** Lists the paths in a folder that have dated names, the newest first. */
-export async function datedIn(folder: string): Promise<readonly string[]> {
+export async function listDatedPaths(folder: string): Promise<readonly string[]> {
   const names = (await readdir(folder).catch(() => [])).filter((name) => DATED.test(name))
   return names
     .sort()
@@ -20,14 +20,14 @@ export async function datedIn(folder: string): Promise<readonly string[]> {
     .map((name) => join(folder, name))
 }
 
-/** Lists the dated backups in a folder that are of the same home as `own`, the newest first. */
-export async function backupsIn(
+/** Lists the dated backups in a folder that are of the same home as `sample`, the newest first. */
+export async function listBackups(
   folder: string,
-  own: BackupManifest,
+  sample: BackupManifest,
 ): Promise<readonly { readonly place: string; readonly height: number }[]> {
-  const peerId = hashIn(own, 'peer-id')
+  const peerId = hashIn(sample, 'peer-id')
   const backups = []
-  for (const place of await datedIn(folder)) {
+  for (const place of await listDatedPaths(folder)) {
     const manifest = await loadManifest(place).catch(() => undefined)
     const isOwn = manifest !== undefined && peerId !== undefined && hashIn(manifest, 'peer-id') === peerId
     if (isOwn) backups.push({ place, height: manifest.height })
@@ -39,15 +39,22 @@ export async function backupsIn(
  * Deletes all but the newest `keep` backups of a home, and returns their paths. It keeps the one just made,
  * and each with a longer chain. It also deletes what killed backups have left.
  */
-export async function rotate(folder: string, made: BackupManifest, keep: number): Promise<readonly string[]> {
+export async function deleteOldBackups(
+  folder: string,
+  made: BackupManifest,
+  keep: number,
+): Promise<readonly string[]> {
   const now = Date.parse(made.madeAt)
-  const others = (await backupsIn(folder, made)).filter(({ place }) => place !== join(folder, datedName(now)))
+  const others = (await listBackups(folder, made)).filter(
+    ({ place }) => place !== join(folder, datedName(now)),
+  )
   const old = others.slice(keep - 1).filter(({ height }) => height <= made.height)
   for (const { place } of old) {
     // Rename it first, so that a crash leaves no half of a backup under a backup's name.
     await rename(place, `${place}.new-delete`)
     await rm(`${place}.new-delete`, { recursive: true })
   }
+
   for (const name of await readdir(folder)) {
     const [date = '', rest] = name.split('.new-')
     if (rest !== undefined && DATED.test(date) && date < datedName(now - MAX_BACKUP_MS))

@@ -1,7 +1,7 @@
 /** Exports the work on a home's data: backups, checks, repairs, and the database's maintenance. */
 
 export { type Backup, backupHome } from '../backup/backup.ts'
-export { compactDatabase, type DatabaseFigures, databaseFigures } from '../backup/database-maintenance.ts'
+export { compactDatabase, type DatabaseFigures, measureDatabase } from '../backup/database-maintenance.ts'
 export { namedFiles } from '../backup/inventory.ts'
 export { takeLostBlocks } from '../backup/lost-blocks.ts'
 export { type BackupManifest, loadManifest } from '../backup/manifest.ts'

@@ -7,9 +7,9 @@ import {
   checkHome,
   compactDatabase,
   type DatabaseFigures,
-  databaseFigures,
   finalHeight,
   isNewHome,
+  measureDatabase,
 } from '../../../node/repair/index.ts'
 import { throwNodeError } from '../../../node/system/index.ts'
 import { slowProgress } from '../../office/diagnostics/reporter.ts'
@@ -72,7 +72,7 @@ const KIND_NAMES: Readonly<Record<keyof DatabaseFigures['kinds'], string>> = {
 }
 
 export async function runDbStat(options: DbOptions, context: CommandContext): Promise<void> {
-  const figures = await databaseFigures(await readHome(options.home))
+  const figures = await measureDatabase(await readHome(options.home))
   const { bytes, kinds, height, elections, ballots, growth } = figures
   const rows: (readonly [string, string])[] = [
     ['height', String(height)],

@@ -20,7 +20,7 @@ import { basename, dirname, join } from 'node:path'
 import type { CommandContext } from '../../../apps/cli/context.ts'
 import { checkBackup, checkHomeFiles } from '../../../apps/cli/doctor/files.ts'
 import { backupHome } from '../../../node/backup/backup.ts'
-import { encodeManifest, loadManifest, settleFiles } from '../../../node/backup/manifest.ts'
+import { encodeManifest, loadManifest, syncAndHashFiles } from '../../../node/backup/manifest.ts'
 import { datedName } from '../../../node/backup/rotation.ts'
 import { loadHomeFacts } from '../../../node/health/home-facts.ts'
 import { tasksOf } from '../../../node/health/operator-tasks.ts'
@@ -103,7 +103,7 @@ describe('the check of a home', () => {
       cpSync(at('good'), at('bad'), { recursive: true })
       rmSync(at('bad/backup.json'))
       for (const home of ['home', 'bad']) await rot(at(home))
-      const manifest = { ...(await loadManifest(at('good'))), files: await settleFiles(at('bad')) }
+      const manifest = { ...(await loadManifest(at('good'))), files: await syncAndHashFiles(at('bad')) }
       writeFileSync(at('bad/backup.json'), encodeManifest(manifest))
 
       const why = /no quorum signed block 2/

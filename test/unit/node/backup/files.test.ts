@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { requireRoom, settleFiles } from '../../../../node/backup/manifest.ts'
+import { requireRoom, syncAndHashFiles } from '../../../../node/backup/manifest.ts'
 import { createDirectory } from '../../../../node/system/files/durable-writes.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
@@ -37,7 +37,7 @@ describe('a directory that is made whole or not at all', () => {
       writeFileSync(join(directory, 'a'), 'abc')
       const empty = 'e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855'
       const abc = 'ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad'
-      assert.deepEqual(await settleFiles(directory), [
+      assert.deepEqual(await syncAndHashFiles(directory), [
         { path: 'a', bytes: 3, sha256: abc },
         { path: 'b/empty', bytes: 0, sha256: empty },
       ])

@@ -37,7 +37,7 @@ import { PeerReleases } from './health/peer-releases.ts'
 import { dataPaths, genesisPath, type Home } from './home/home.ts'
 import { createDamageNote, loadNote } from './home/notes.ts'
 import { createReload } from './home/reload.ts'
-import { inForce } from './home/settings.ts'
+import { withDefaults } from './home/settings.ts'
 import { openDecryptions } from './home/trustee-decryptions.ts'
 import { readHttpToken } from './keys/keys.ts'
 import type { RunningHistory } from './metrics/history.ts'
@@ -318,7 +318,7 @@ async function openPorts(
       ...metrics?.host,
     })
     const { transport, answer } = withHttpResponder(libp2p)
-    const { verifierThreads: threads } = inForce(home.settings)
+    const { verifierThreads: threads } = withDefaults(home.settings)
     const meter = metrics?.meter ?? NO_METER
     const verifier = createVerifierPool({ threads, logger, onFailure, meter })
     const machine = await watchMachine(home.directory, clock, isResting)

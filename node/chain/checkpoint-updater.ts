@@ -17,7 +17,7 @@ import {
 } from '../../client/index.ts'
 import { equalBytes, Mutex, reasonOf, unwrap } from '../../core/base/index.ts'
 import { genesisAt, setEnds } from '../../core/ledger/index.ts'
-import { saveCheckpoint, trustIn } from '../home/checkpoint.ts'
+import { loadTrustRoot, saveCheckpoint } from '../home/checkpoint.ts'
 import type { PublicHome } from '../home/home.ts'
 import type { RunningNode } from '../node.ts'
 import type { Logger } from '../system/log/logger.ts'
@@ -44,7 +44,7 @@ export class CheckpointUpdater {
    * Loads the home's checkpoint. A damaged file does not stop the node, which writes it again from its chain.
    */
   static async open(home: PublicHome, logger: Logger): Promise<CheckpointUpdater> {
-    const trust = await trustIn(home.directory, home).catch((error: unknown): Partial<TrustRoot> => {
+    const trust = await loadTrustRoot(home.directory, home).catch((error: unknown): Partial<TrustRoot> => {
       logger.warn('the checkpoint is damaged, and is written again from the chain', {
         reason: reasonOf(error),
       })

@@ -3,7 +3,7 @@ import { stat } from 'node:fs/promises'
 import { isBackupGone } from '../backup/presence.ts'
 import { checkpointPath } from '../home/checkpoint.ts'
 import { homeKeyFiles, type PublicHome } from '../home/home.ts'
-import { chosenBackupFolder, loadNote } from '../home/notes.ts'
+import { loadBackupFolder, loadNote } from '../home/notes.ts'
 import { serviceCommands } from '../home/service.ts'
 import { openDecryptions, type WaitingDecryption } from '../home/trustee-decryptions.ts'
 import { MAX_TASKS_OF_A_KIND } from './limits.ts'
@@ -22,7 +22,7 @@ export async function loadHomeFacts({
     unansweredIn(directory).catch(() => []),
     loadNote(directory, 'damage'),
     loadNote(directory, 'backup'),
-    chosenBackupFolder(directory),
+    loadBackupFolder(directory),
     genesis.practice === true ? undefined : lastChangeIn(directory),
     hasCertificate ? loadNote(directory, 'certificate') : undefined,
   ])
@@ -46,7 +46,7 @@ export async function loadHomeFacts({
 async function unansweredIn(directory: string): Promise<readonly WaitingDecryption[]> {
   const decryptions = openDecryptions(directory)
   const unanswered: WaitingDecryption[] = []
-  for (const one of await decryptions.waiting())
+  for (const one of await decryptions.loadWaiting())
     if (unanswered.length < MAX_TASKS_OF_A_KIND && !(await decryptions.isAllowed(one, one.hash)))
       unanswered.push(one)
   return unanswered

@@ -80,18 +80,19 @@ export interface TrusteeCard {
   readonly publicKey: string
 }
 
-const hex = (bytes: number): z.ZodType<string> => z.string().regex(new RegExp(`^[0-9a-f]{${2 * bytes}}$`))
+const hexSchema = (bytes: number): z.ZodType<string> =>
+  z.string().regex(new RegExp(`^[0-9a-f]{${2 * bytes}}$`))
 const NAME_RULE = `a name has 1 to ${MAX_NAME_LENGTH} characters, none of them a control character`
 const FIELDS = {
   name: z.string().refine(isPartyName, NAME_RULE),
-  publicKey: hex(PUBLIC_KEY_BYTES),
+  publicKey: hexSchema(PUBLIC_KEY_BYTES),
   made: z.string().refine(isTime, 'not a time in UTC'),
 }
 const CARD = z.discriminatedUnion('office', [
   z.strictObject({
     office: z.literal('validator'),
     ...FIELDS,
-    trustee: hex(PUBLIC_KEY_BYTES),
+    trustee: hexSchema(PUBLIC_KEY_BYTES),
     addresses: z
       .array(z.string().max(MAX_ADDRESS_LENGTH))
       .min(1)
@@ -99,12 +100,12 @@ const CARD = z.discriminatedUnion('office', [
       .refine(areOfOnePeer, {
         error: 'not addresses of one peer, each ending in /p2p/PEER',
       }),
-    signatures: z.array(hex(SIGNATURE_BYTES)).length(2),
+    signatures: z.array(hexSchema(SIGNATURE_BYTES)).length(2),
   }),
   z.strictObject({
     office: z.enum(['administrator', 'registrar']),
     ...FIELDS,
-    signatures: z.array(hex(SIGNATURE_BYTES)).length(1),
+    signatures: z.array(hexSchema(SIGNATURE_BYTES)).length(1),
   }),
 ])
 const TRUSTEE_CARD = z.strictObject({ name: FIELDS.name, publicKey: FIELDS.publicKey })
@@ -127,6 +128,7 @@ export function signCard<F extends ValidatorFields | OfficeFields>(
     keysOf(fields).join() === privateKeys.map((key) => toHex(publicKeyOf(key))).join(),
     'a card is signed by the keys in it',
   )
+
   const message = signedBytes(fields)
   return { ...fields, signatures: privateKeys.map((key) => toHex(sign(message, key))) }
 }
@@ -134,13 +136,16 @@ export function signCard<F extends ValidatorFields | OfficeFields>(
 export function verifyCard(value: unknown): Result<Card, CodedError<'card-invalid' | 'card-forged'>> {
   const parsed = CARD.safeParse(value)
   if (!parsed.success) {
-    const { path, message } = parsed.error.issues[0]!
+    const [issue] = parsed.error.issues
+    assert(issue !== undefined, 'a failed parse has an issue')
+    const { path, message } = issue
     return refuse('card-invalid', `not a card: ${[...path, message].join(': ')}`)
   }
+
   const card = parsed.data
   const message = signedBytes(card)
   const isSigned = keysOf(card).every((key, i) =>
-    verifySignature(message, bytesOf(card.signatures[i]), bytesOf(key)),
+    verifySignature(message, fromHexOrEmpty(card.signatures[i]), fromHexOrEmpty(key)),
   )
   return isSigned
     ? ok(card)
@@ -154,7 +159,7 @@ export function encodeCard(card: Card | TrusteeCard): Uint8Array {
   return utf8(`${JSON.stringify(card, null, 2)}\n`)
 }
 
-const bytesOf = (hex = ''): Uint8Array => fromHex(hex) ?? new Uint8Array(0)
+const fromHexOrEmpty = (hex = ''): Uint8Array => fromHex(hex) ?? new Uint8Array(0)
 
 export function decodeCard(file: Uint8Array): ReturnType<typeof verifyCard> {
   if (file.length > MAX_CARD_BYTES)
@@ -187,8 +192,8 @@ export function trusteeOf(value: unknown): TrusteeCard | undefined {
 
 export function decodeTrusteeCard(file: Uint8Array): TrusteeCard | undefined {
   const value = unicodeJson(file)
-  const short = TRUSTEE_CARD.safeParse(value)
-  return short.success ? short.data : trusteeOf(value)
+  const shortCard = TRUSTEE_CARD.safeParse(value)
+  return shortCard.success ? shortCard.data : trusteeOf(value)
 }
 
 /**

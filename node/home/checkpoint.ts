@@ -17,24 +17,25 @@ export const checkpointPath = (directory: string): string => join(directory, CHE
 
 /** Loads a checkpoint's file, and verifies it from the genesis. Fails with `checkpoint-invalid`. */
 export async function loadCheckpoint(path: string, trust: TrustRoot): Promise<Checkpoint> {
-  const invalid = (detail: string, cause?: unknown): NodeError =>
+  const invalidError = (detail: string, cause?: unknown): NodeError =>
     new NodeError(
       'checkpoint-invalid',
       `${path}: ${detail}; get it again from an institution of the network`,
       cause,
     )
-  const unreadable = (error: unknown): never => {
-    throw invalid('the file cannot be read', error)
+  const throwUnreadable = (error: unknown): never => {
+    throw invalidError('the file cannot be read', error)
   }
-  if ((await stat(path).catch(unreadable)).size > CHECKPOINT_BYTES_MAX)
-    throw invalid(`the file has more than ${CHECKPOINT_BYTES_MAX} bytes`)
-  const checkpoint = parseCheckpoint(new Uint8Array(await readFile(path).catch(unreadable)), trust)
-  if (!checkpoint.ok) throw invalid(checkpoint.error.detail)
+
+  if ((await stat(path).catch(throwUnreadable)).size > CHECKPOINT_BYTES_MAX)
+    throw invalidError(`the file has more than ${CHECKPOINT_BYTES_MAX} bytes`)
+  const checkpoint = parseCheckpoint(new Uint8Array(await readFile(path).catch(throwUnreadable)), trust)
+  if (!checkpoint.ok) throw invalidError(checkpoint.error.detail)
   return checkpoint.value
 }
 
 /** Returns a network's genesis with the checkpoint in a directory, if there is one. */
-export async function trustIn(directory: string, root: TrustRoot): Promise<TrustRoot> {
+export async function loadTrustRoot(directory: string, root: TrustRoot): Promise<TrustRoot> {
   const [path, trust] = [checkpointPath(directory), foundingTrust(root)]
   return (await exists(path)) ? { ...trust, checkpoint: await loadCheckpoint(path, trust) } : trust
 }

@@ -32,7 +32,7 @@ import type { KeyProtection, KeyPurpose } from '../keys/keystore.ts'
 import { joinTrusteeKeys, splitTrusteeKeys } from '../keys/trustee-months.ts'
 import { createDirectory, createFile } from '../system/files/durable-writes.ts'
 import { encodeCard, trusteeCard } from './card.ts'
-import { type NodeSettings, parseSettings, settingsFile } from './settings.ts'
+import { formatSettings, type NodeSettings, parseSettings } from './settings.ts'
 
 export interface HomeOfNoNetwork {
   readonly directory: string
@@ -170,8 +170,9 @@ export async function createHomeOfNoNetwork(
   { settings: wanted, keys, card }: HomeContent,
   protection?: KeyProtection,
 ): Promise<{ readonly settings: NodeSettings; readonly peerId: string }> {
-  const text = settingsFile(wanted)
+  const text = formatSettings(wanted)
   const settings = parseSettings(text, SETTINGS_NAME)
+
   await mkdir(join(directory, 'keys'), { recursive: true, mode: 0o700 })
   const { trusteeSeed: seed, trusteeMonths: months } = keys
   const secrets = { ...keys, trusteeSeed: seed && joinTrusteeKeys({ seed, months }) }
@@ -179,9 +180,10 @@ export async function createHomeOfNoNetwork(
     const secret = secrets[name as keyof NodeKeys]
     if (secret !== undefined) await saveKey(path, secret, purpose, protection)
   }
+
   const peerId = await savePeerId(directory, keys.network)
-  const written = card ?? (keys.trusteeSeed && encodeCard(trusteeCard(settings.name, keys.trusteeSeed)))
-  if (written !== undefined) await createFile(cardPath(directory), written, 0o644)
+  const cardFile = card ?? (keys.trusteeSeed && encodeCard(trusteeCard(settings.name, keys.trusteeSeed)))
+  if (cardFile !== undefined) await createFile(cardPath(directory), cardFile, 0o644)
   await createFile(settingsPath(directory), utf8(text), 0o644)
   return { settings, peerId }
 }
@@ -215,7 +217,7 @@ export async function savePeerId(directory: string, networkKey: Uint8Array): Pro
 
 export async function readSettings(directory: string): Promise<NodeSettings> {
   const path = settingsPath(directory)
-  return parseSettings(await read(path), path)
+  return parseSettings(await readHomeFile(path), path)
 }
 
 export async function readHome(directory: string): Promise<PublicHome> {
@@ -230,12 +232,13 @@ export async function readHome(directory: string): Promise<PublicHome> {
 
 export async function readAnyHome(directory: string): Promise<PublicHome | HomeOfNoNetwork> {
   await stat(directory).catch((error: unknown) => {
-    throw unreadable(directory, `there is no home directory at ${directory}`, error)
+    throw unreadableError(directory, `there is no home directory at ${directory}`, error)
   })
+
   await refuseBackup(directory)
-  if (await isOfNoNetwork(directory)) return readOwn(directory)
+  if (await isOfNoNetwork(directory)) return readSettingsAndPeerId(directory)
   const path = genesisPath(directory)
-  return { ...requireGenesis(await read(path), path), ...(await readOwn(directory)) }
+  return { ...requireGenesis(await readHomeFile(path), path), ...(await readSettingsAndPeerId(directory)) }
 }
 
 /**
@@ -247,10 +250,10 @@ export async function refuseBackup(directory: string): Promise<void> {
     throw new NodeError('home-missing', `${directory} is a backup: psephos restore makes a home of it`)
 }
 
-async function readOwn(directory: string): Promise<HomeOfNoNetwork> {
+async function readSettingsAndPeerId(directory: string): Promise<HomeOfNoNetwork> {
   const settings = await readSettings(directory)
   const idPath = peerIdPath(directory)
-  const peerId = (await exists(idPath)) ? parsePeerId(await read(idPath), idPath) : undefined
+  const peerId = (await exists(idPath)) ? parsePeerId(await readHomeFile(idPath), idPath) : undefined
   return present({ directory, settings, peerId })
 }
 
@@ -264,15 +267,17 @@ export async function openHome(
   which: 'all keys' | 'network key' = 'all keys',
 ): Promise<Home> {
   const home = await readHome(directory)
-  const askOnce = ask && once(ask)
+  const askOnce = ask && askOnlyOnce(ask)
   const files = homeKeyFiles(directory)
   const load = ({ path, purpose }: KeyFile): Promise<Uint8Array> => loadKey(path, purpose, askOnce)
   const loadOptional = async (file: KeyFile): Promise<Uint8Array | undefined> =>
     which === 'all keys' && (await exists(file.path)) ? load(file) : undefined
+
   const network = await load(files.network)
   const validator = await loadOptional(files.validator)
   const secret = await loadOptional(files.trusteeSeed)
   const { seed: trusteeSeed, months: trusteeMonths } = secret ? splitTrusteeKeys(secret) : {}
+
   const peerId = peerNameOf(network)
   if (home.peerId !== undefined && home.peerId !== peerId)
     throw new NodeError(
@@ -292,7 +297,7 @@ function parsePeerId(file: Uint8Array, path: string): string {
   return text
 }
 
-export function once(ask: PassphraseProvider): PassphraseProvider {
+export function askOnlyOnce(ask: PassphraseProvider): PassphraseProvider {
   let answer: Promise<string> | undefined
   return () => {
     answer ??= ask()
@@ -308,16 +313,16 @@ export async function exists(path: string): Promise<boolean> {
   return (await stat(path).catch(() => undefined)) !== undefined
 }
 
-async function read(path: string): Promise<Uint8Array> {
+async function readHomeFile(path: string): Promise<Uint8Array> {
   const file = await readFile(path).catch((error: unknown) => {
-    throw unreadable(path, `${path} cannot be read; is this a psephos home?`, error)
+    throw unreadableError(path, `${path} cannot be read; is this a psephos home?`, error)
   })
   return new Uint8Array(file)
 }
 
-function unreadable(path: string, missing: string, cause: unknown): NodeError {
+function unreadableError(path: string, messageIfMissing: string, cause: unknown): NodeError {
   if (!(cause instanceof Error && 'code' in cause && cause.code === 'EACCES'))
-    return new NodeError('home-missing', missing, cause)
+    return new NodeError('home-missing', messageIfMissing, cause)
   return new NodeError(
     'wrong-user',
     `only the user of the node may read ${path}: run this command as that user, or as root`,

@@ -50,8 +50,9 @@ export {
   type ValidatorCard,
   verifyCard,
 } from './card.ts'
-export { checkpointPath, foundingTrust, loadCheckpoint, saveCheckpoint, trustIn } from './checkpoint.ts'
+export { checkpointPath, foundingTrust, loadCheckpoint, loadTrustRoot, saveCheckpoint } from './checkpoint.ts'
 export {
+  askOnlyOnce,
   cardPath,
   createHome,
   createHomeOfNoNetwork,
@@ -63,7 +64,6 @@ export {
   homeKeyFiles,
   isOfNoNetwork,
   OTHER_LINE_ENDS,
-  once,
   openHome,
   type PublicHome,
   peerIdPath,
@@ -101,20 +101,20 @@ export {
   type CheckedSettings,
   checkSettings,
   describeSetting,
-  inForce,
+  formatSettings,
   type NodeSettings,
   SETTING_NAMES,
   type SettingError,
   settingErrorText,
-  settingsFile,
+  withDefaults,
 } from './settings.ts'
 export { causeText, SECOND_COUNT_WARNING } from './trustee-advice.ts'
 export { openDecryptions, type WaitingDecryption } from './trustee-decryptions.ts'
 export {
-  beginRecord,
+  beginForgettingRecord,
   type ForgettingRecord,
   forgettingPath,
-  loadRecord,
-  settleRecords,
+  loadForgettingRecord,
+  settleForgettingRecords,
 } from './trustee-forgotten.ts'
 export { parseYaml } from './yaml-file.ts'

@@ -116,7 +116,7 @@ export async function loadNote<K extends keyof HomeNotes>(
 }
 
 /** Returns the folder for backups that the operator has given to `psephos setup`. Never rejects. */
-export async function chosenBackupFolder(home: string): Promise<string | undefined> {
+export async function loadBackupFolder(home: string): Promise<string | undefined> {
   const bytes = await systemFiles.read(join(home, 'setup.json'), MAX_NOTE_BYTES).catch(() => undefined)
   return bytes && z.object({ backup: z.string().refine(isAbsolute) }).safeParse(fromJson(bytes)).data?.backup
 }
@@ -129,6 +129,7 @@ export async function saveNote<K extends keyof HomeNotes>(
 ): Promise<void> {
   const path = join(home, NOTE_FILES[kind])
   await replaceFile(path, utf8(`${JSON.stringify(note)}\n`), 0o644)
+
   if (process.geteuid?.() !== 0) return
   const { uid, gid } = await stat(home)
   await lchown(path, uid, gid)
@@ -152,20 +153,22 @@ export async function createDamageNote(home: string, clock: { now(): number }): 
   const writes = new Mutex()
   let note = await loadNote(home, 'damage')
   let saved = note
+
   const save = async (): Promise<void> => {
     if (saved === note) return
     saved = note
     await (note === undefined ? removeNote(home, 'damage') : saveNote(home, 'damage', note))
   }
-  const change = (fields: Omit<HomeNotes['damage'], 'at'>): void => {
+  const updateNote = (fields: Omit<HomeNotes['damage'], 'at'>): void => {
     const next = { ...note, ...fields, at: note?.at ?? clock.now() }
     note = next.uuid === undefined && next.blocks?.length === 0 ? undefined : next
     writes.runExclusive(save).catch(() => undefined)
   }
+
   return {
     damagedBlocks: note?.blocks ?? [],
-    onDamage: ({ uuid, name }) => change({ uuid, name }),
-    onDamagedBlocks: (blocks) => change({ blocks }),
+    onDamage: ({ uuid, name }) => updateNote({ uuid, name }),
+    onDamagedBlocks: (blocks) => updateNote({ blocks }),
     close: () => writes.runExclusive(async () => {}),
   }
 }

@@ -5,6 +5,7 @@
  * The user is a state of the whole process. So a command must do nothing else during {@link asCaller}.
  */
 import { join, resolve, sep } from 'node:path'
+import { assert } from '../../core/base/index.ts'
 
 export interface HomeOwner {
   readonly uid: number
@@ -13,6 +14,23 @@ export interface HomeOwner {
 
 /** Set while root works as an owner. `named` are the paths that keep root's rights. */
 let acting: (HomeOwner & { readonly named: readonly string[] }) | undefined
+
+type IdCalls =
+  | 'getuid'
+  | 'geteuid'
+  | 'getegid'
+  | 'getgroups'
+  | 'setuid'
+  | 'seteuid'
+  | 'setgid'
+  | 'setegid'
+  | 'setgroups'
+type PosixProcess = Required<Pick<NodeJS.Process, IdCalls>> & { initgroups(uid: number, gid: number): void }
+
+function posixProcess(): PosixProcess {
+  assert(process.seteuid !== undefined, 'only a system with user ids has a root')
+  return process as unknown as PosixProcess
+}
 
 /** Whether a path is this folder, or lies in it. Does not follow links. */
 export function isWithin(path: string, folder: string): boolean {
@@ -25,24 +43,26 @@ export async function asOwner<T>(
   named: readonly string[],
   act: () => Promise<T>,
 ): Promise<T> {
-  const [groups, gid] = [process.getgroups!(), process.getegid!()]
+  const posix = posixProcess()
+  const [groups, gid] = [posix.getgroups(), posix.getegid()]
   try {
-    ;(process as unknown as { initgroups(uid: number, gid: number): void }).initgroups(owner.uid, owner.gid)
+    posix.initgroups(owner.uid, owner.gid)
   } catch {
     // The owner of a container's volume may be no user of this machine.
-    process.setgroups!([owner.gid])
+    posix.setgroups([owner.gid])
   }
-  process.setegid!(owner.gid)
-  process.seteuid!(owner.uid)
+  posix.setegid(owner.gid)
+  posix.seteuid(owner.uid)
   acting = { uid: owner.uid, gid: owner.gid, named }
+
   try {
     return await act()
   } finally {
     acting = undefined
-    if (process.getuid!() === 0) {
-      process.seteuid!(0)
-      process.setegid!(gid)
-      process.setgroups!(groups)
+    if (posix.getuid() === 0) {
+      posix.seteuid(0)
+      posix.setegid(gid)
+      posix.setgroups(groups)
     }
   }
 }
@@ -50,20 +70,24 @@ export async function asOwner<T>(
 /** Runs `act`, which uses `path`. If root has named that path, `act` has root's rights. */
 export async function asCaller<T>(path: string, act: () => Promise<T>): Promise<T> {
   const owner = acting
-  if (!owner?.named.some((named) => isWithin(path, named)) || process.geteuid!() === 0) return act()
-  process.seteuid!(0)
+  if (!owner?.named.some((named) => isWithin(path, named))) return act()
+  const posix = posixProcess()
+  if (posix.geteuid() === 0) return act()
+
+  posix.seteuid(0)
   try {
     return await act()
   } finally {
-    process.seteuid!(owner.uid)
+    posix.seteuid(owner.uid)
   }
 }
 
 /** Gives up root's rights for good, if root works as an owner. */
 export function stayOwner(): void {
   if (acting === undefined) return
-  process.seteuid!(0)
-  process.setgid!(acting.gid)
-  process.setuid!(acting.uid)
+  const posix = posixProcess()
+  posix.seteuid(0)
+  posix.setgid(acting.gid)
+  posix.setuid(acting.uid)
   acting = undefined
 }

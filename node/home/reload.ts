@@ -35,17 +35,22 @@ export function createReload(
       logger.error('the settings have an error, nothing changes', { reason: reasonOf(error) })
       return
     }
+
     const changed = SETTING_NAMES.filter((name) => !isDeepStrictEqual(current[name], next[name]))
-    const isTaken = (name: keyof NodeSettings): boolean =>
+    const appliesAtOnce = (name: keyof NodeSettings): boolean =>
       name === 'logLevel' || (name === 'peers' && keepPeers !== undefined)
-    const taken = changed.filter(isTaken)
-    const needRestart = changed.filter((name) => !isTaken(name))
+    const taken = changed.filter(appliesAtOnce)
+    const needRestart = changed.filter((name) => !appliesAtOnce(name))
+
     if (taken.includes('logLevel')) logger.setLevel(next.logLevel)
     if (taken.includes('peers')) keepPeers?.(next.peers)
     if (needRestart.length === 0) logger.info('new settings are in use', { taken })
     else logger.warn('some new settings are in use, the others need a restart', { taken, needRestart })
-    current = { ...current, logLevel: next.logLevel, ...(taken.includes('peers') && { peers: next.peers }) }
+
+    current = { ...current, logLevel: next.logLevel }
+    if (taken.includes('peers')) current = { ...current, peers: next.peers }
   }
+
   const reloads = new Mutex()
   return () => reloads.runExclusive(reload)
 }

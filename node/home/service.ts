@@ -40,11 +40,12 @@ export function hasUnit(home: string): boolean {
 export function serviceCommands(home: string, files: string = home): ServiceCommands {
   if (hasUnit(home))
     return { start: shell`systemctl start ${unitOf(home)}`, stop: shell`systemctl stop ${unitOf(home)}` }
-  if (existsSync(choicesPath(files)))
-    return {
-      start: shell`psephos setup --home ${home}`,
-      ...(existsSync(pidPath(files)) && { stop: shell`kill $(cat ${pidPath(home)})` }),
-    }
+
+  if (existsSync(choicesPath(files))) {
+    const start = shell`psephos setup --home ${home}`
+    return existsSync(pidPath(files)) ? { start, stop: shell`kill $(cat ${pidPath(home)})` } : { start }
+  }
+
   const { validator, trusteeSeed } = homeKeyFiles(files)
   const isTrustee = !existsSync(validator.path) && existsSync(trusteeSeed.path)
   return { start: shell`psephos ${isTrustee ? ['trustee', 'run'] : 'start'} --home ${home}` }

@@ -111,7 +111,7 @@ export const NODE_SETTINGS = z.strictObject({
  * Fills in the defaults for `logFormat` and `verifierThreads`. Other optional settings stay absent, because
  * an absent setting means that its feature is off.
  */
-export function inForce(
+export function withDefaults(
   settings: NodeSettings,
 ): NodeSettings & Required<Pick<NodeSettings, 'logFormat' | 'verifierThreads'>> {
   return { logFormat: 'auto', verifierThreads: Math.max(1, availableParallelism() - 1), ...settings }
@@ -140,29 +140,32 @@ export interface CheckedSettings {
 
 /** Checks the text or the bytes of `node.yaml`. Returns all errors, or the settings if there are none. */
 export function checkSettings(file: string | Uint8Array): CheckedSettings {
-  const unread = (fault: YamlError): CheckedSettings => ({ faults: [fault], lineOf: () => undefined })
+  const refuseFile = (fault: YamlError): CheckedSettings => ({ faults: [fault], lineOf: () => undefined })
   const text = typeof file === 'string' ? file : unicodeText(file)?.text
-  if (text === undefined) return unread({ reason: 'the file is not in UTF-8; save it in that encoding' })
-  if (text.trim() === '') return unread({ reason: 'the file is empty' })
+  if (text === undefined) return refuseFile({ reason: 'the file is not in UTF-8; save it in that encoding' })
+  if (text.trim() === '') return refuseFile({ reason: 'the file is empty' })
   if (text.length > MAX_SETTINGS_CHARACTERS)
-    return unread({ reason: `${text.length} characters, at most ${MAX_SETTINGS_CHARACTERS}` })
+    return refuseFile({ reason: `${text.length} characters, at most ${MAX_SETTINGS_CHARACTERS}` })
+
   const { value, fault, lineOf } = readYaml(withoutReplacedPages(text))
-  if (fault !== undefined) return unread(fault)
-  const at = (path: readonly PropertyKey[], reason: string): SettingError =>
+  if (fault !== undefined) return refuseFile(fault)
+
+  const errorAt = (path: readonly PropertyKey[], reason: string): SettingError =>
     present({ setting: path.join('.') || undefined, line: lineOf(path), reason })
   const parsed = NODE_SETTINGS.safeParse(value)
   if (!parsed.success) {
     const faults = parsed.error.issues.flatMap((issue) => {
       if (issue.code === 'unrecognized_keys')
-        return issue.keys.map((key) => at([...issue.path, key], 'there is no such setting'))
+        return issue.keys.map((key) => errorAt([...issue.path, key], 'there is no such setting'))
       const isMissing = issue.path.length === 1 && lineOf(issue.path) === undefined
-      return [at(issue.path, isMissing ? 'is missing' : issue.message.replace(/^Invalid \w+: /, ''))]
+      return [errorAt(issue.path, isMissing ? 'is missing' : issue.message.replace(/^Invalid \w+: /, ''))]
     })
     return { faults: faults.toSorted((a, b) => (a.line ?? 0) - (b.line ?? 0)), lineOf }
   }
+
   const settings: NodeSettings = present(parsed.data)
-  const faults = [...contradictionsIn(settings)].map(([path, reason]) => at(path, reason))
-  return { ...(faults.length === 0 && { settings }), faults, lineOf }
+  const faults = [...findContradictions(settings)].map(([path, reason]) => errorAt(path, reason))
+  return faults.length === 0 ? { settings, faults, lineOf } : { faults, lineOf }
 }
 
 /** Matches the unedited setting `pages` of `psephos testnet`. */
@@ -174,9 +177,9 @@ const TESTNET_PAGES =
  * keep their numbers, and any other repeated key stays an error.
  */
 function withoutReplacedPages(text: string): string {
-  return text.replace(TESTNET_PAGES, (written, at: number) => {
+  return text.replace(TESTNET_PAGES, (written, offset: number) => {
     const later = text
-      .slice(at + written.length)
+      .slice(offset + written.length)
       .split(/\r?\n/)
       .filter((line) => !/^\s*(?:#|$)/.test(line))
     const isExtended = /^\s/.test(later[0] ?? '')
@@ -187,23 +190,26 @@ function withoutReplacedPages(text: string): string {
 
 /**
  * Parses the text or the bytes of `node.yaml`. Fails with `settings-invalid` if the file has errors. The
- * message names the file's location (`place`) and the first invalid setting.
+ * message names the file and the first invalid setting.
  */
-export function parseSettings(file: string | Uint8Array, place: string): NodeSettings {
+export function parseSettings(file: string | Uint8Array, fileName: string): NodeSettings {
   const { settings, faults } = checkSettings(file)
   if (settings !== undefined) return settings
+
   const [first = { reason: 'malformed' }, ...others] = faults
   const more =
-    others.length === 0 ? '' : shell`. To see this and ${others.length} more: psephos config check ${place}`
-  throw new NodeError('settings-invalid', `${settingErrorText(first, place)}${more}`)
+    others.length === 0
+      ? ''
+      : shell`. To see this and ${others.length} more: psephos config check ${fileName}`
+  throw new NodeError('settings-invalid', `${settingErrorText(first, fileName)}${more}`)
 }
 
-export function settingErrorText({ line, setting, reason }: SettingError, place: string): string {
-  const where = line === undefined ? place : `${place}:${line}`
+export function settingErrorText({ line, setting, reason }: SettingError, fileName: string): string {
+  const where = line === undefined ? fileName : `${fileName}:${line}`
   return setting === undefined ? `${where}: ${reason}` : `${where}: ${setting}: ${reason}`
 }
 
-function* contradictionsIn({
+function* findContradictions({
   listen,
   httpListen,
   httpTokenFile,
@@ -217,24 +223,25 @@ function* contradictionsIn({
     ]
   for (const [path, reason] of pages === undefined ? [] : pagesSettingErrors(pages))
     yield [['pages', ...path], reason]
-  const places = [
+
+  const listeners = [
     ...listen.map((address, i) => ({ path: ['listen', i], sockets: [listenSocket(address)] })),
     { path: ['httpListen'], sockets: httpSockets(httpListen) },
     { path: ['pages', 'listen'], sockets: httpSockets(pages?.listen) },
     { path: ['pages', 'acme', 'listen'], sockets: httpSockets(pages && challengeAddress(pages)) },
   ]
-  for (const [i, { path, sockets }] of places.entries()) {
-    const isTaken = (earlier: (typeof places)[number]): boolean =>
-      sockets.some((one) => earlier.sockets.some((another) => areSame(one, another)))
-    const other = places.slice(0, i).find(isTaken)
-    if (other) yield [path, `port ${sockets[0]?.port} is also used by ${other.path.join('.')}`]
+  for (const [i, { path, sockets }] of listeners.entries()) {
+    const isTaken = (earlier: (typeof listeners)[number]): boolean =>
+      sockets.some((socket) => earlier.sockets.some((other) => doSocketsClash(socket, other)))
+    const clashing = listeners.slice(0, i).find(isTaken)
+    if (clashing) yield [path, `port ${sockets[0]?.port} is also used by ${clashing.path.join('.')}`]
   }
 }
 
-function areSame(a: SocketAddress | undefined, b: SocketAddress | undefined): boolean {
+function doSocketsClash(a: SocketAddress | undefined, b: SocketAddress | undefined): boolean {
   if (a === undefined || b === undefined || a.port !== b.port || a.port === 0) return false
-  const all = isIP(a.host) === 6 ? '::' : '0.0.0.0'
-  return a.host === b.host || (isIP(a.host) === isIP(b.host) && [a.host, b.host].includes(all))
+  const wildcard = isIP(a.host) === 6 ? '::' : '0.0.0.0'
+  return a.host === b.host || (isIP(a.host) === isIP(b.host) && [a.host, b.host].includes(wildcard))
 }
 
 function isPeerAddress(text: string): boolean {
@@ -249,7 +256,7 @@ function isPeerAddress(text: string): boolean {
  * Generates the text of `node.yaml`. Each setting appears below its description. A setting without a value is
  * commented out.
  */
-export function settingsFile(settings: NodeSettings): string {
+export function formatSettings(settings: NodeSettings): string {
   const parts = SETTING_NAMES.map((name) => {
     const value = settings[name]
     const line = value === undefined ? `#${name}:\n` : stringify({ [name]: value }, { lineWidth: 0 })

@@ -24,7 +24,7 @@
  */
 import { join } from 'node:path'
 import * as z from 'zod'
-import { equalBytes, fromJson, Mutex, toHex, utf8 } from '../../core/base/index.ts'
+import { assert, equalBytes, fromJson, Mutex, toHex, utf8 } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
 import { type DurableFiles, memoryFiles, systemFiles } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'
@@ -135,6 +135,12 @@ export const CEREMONY_PATHS: readonly string[] = Array.from(
   (_, file) => `trustee/ceremonies/${file}.json`,
 )
 
+function ceremonyPath(file: number): string {
+  const path = CEREMONY_PATHS[file]
+  assert(path !== undefined, 'a file of ceremonies has a number from 0 to 255')
+  return path
+}
+
 /**
  * Whether a file of a home records what the trustee has decrypted or answered. Such a file is never deleted.
  */
@@ -190,56 +196,59 @@ export class DecryptionRecords {
     this.#files = files
   }
 
-  async recorded(of: DecryptionOf): Promise<RecordedDecryption | undefined> {
-    return (await this.#allOf(of))[0]
+  async loadDecryption(subject: DecryptionOf): Promise<RecordedDecryption | undefined> {
+    return (await this.#loadAllDecryptions(subject))[0]
   }
 
   /** Records a decryption durably. Rejects if another tally of the election is already recorded. */
   async record(decryption: RecordedDecryption): Promise<void> {
-    const known = await this.recorded(decryption)
+    const known = await this.loadDecryption(decryption)
     if (known?.hash === decryption.hash) return
     if (known !== undefined)
       throw new NodeError(
         'failed',
         `election ${decryption.election}: tally ${known.hash} was decrypted, so ${decryption.hash} is refused`,
       )
+
     await this.#changes.runExclusive(() => this.#add(decryption))
   }
 
   /** Records a batch of tickets durably. Rejects if one of its tickets is recorded in another batch. */
   async recordTickets(batch: TicketDecryption): Promise<void> {
-    const before = (await this.#allOf(batch)) as readonly TicketDecryption[]
-    if (before.some(({ hash }) => hash === batch.hash)) return
-    const opened = new Set(before.flatMap(({ tickets }) => tickets))
-    const again = batch.tickets.find((ticket) => opened.has(ticket))
-    if (again !== undefined)
+    const earlierBatches = (await this.#loadAllDecryptions(batch)) as readonly TicketDecryption[]
+    if (earlierBatches.some(({ hash }) => hash === batch.hash)) return
+
+    const opened = new Set(earlierBatches.flatMap(({ tickets }) => tickets))
+    const repeated = batch.tickets.find((ticket) => opened.has(ticket))
+    if (repeated !== undefined)
       throw new NodeError(
         'failed',
-        `election ${batch.election}: ticket ${again} was decrypted in another batch, so this one is refused`,
+        `election ${batch.election}: ticket ${repeated} was decrypted in another batch, so this one is refused`,
       )
+
     await this.#changes.runExclusive(() => this.#add(batch))
   }
 
   /** Reads the record of an election's key ceremony from the file `CEREMONY_PATHS[file]`. */
-  async answers(file: number, of: ElectionOf): Promise<CeremonyRecord | undefined> {
-    const content = await this.#read(CEREMONY_PATHS[file]!, CEREMONIES)
-    return content?.elections.find((one) => isSameElection(one, of))
+  async loadAnswers(file: number, subject: ElectionOf): Promise<CeremonyRecord | undefined> {
+    const content = await this.#read(ceremonyPath(file), CEREMONIES)
+    return content?.elections.find((entry) => isSameElection(entry, subject))
   }
 
   /** Returns the uuids of all elections whose key ceremony this trustee has recorded. */
-  async ceremonies(of: Omit<ElectionOf, 'election'>): Promise<readonly string[]> {
+  async listCeremonies(subject: Omit<ElectionOf, 'election'>): Promise<readonly string[]> {
     const uuids: string[] = []
     for (const path of CEREMONY_PATHS)
-      for (const one of (await this.#read(path, CEREMONIES))?.elections ?? [])
-        if (one.network === of.network && one.trustee === of.trustee) uuids.push(one.election)
+      for (const entry of (await this.#read(path, CEREMONIES))?.elections ?? [])
+        if (entry.network === subject.network && entry.trustee === subject.trustee) uuids.push(entry.election)
     return uuids
   }
 
   /** Replaces the record of an election's key ceremony. Resolves when the new record is durable. */
   async recordAnswers(file: number, answers: CeremonyRecord): Promise<void> {
-    const path = CEREMONY_PATHS[file]!
+    const path = ceremonyPath(file)
     const content = (await this.#read(path, CEREMONIES)) ?? { version: 1, elections: [] }
-    const others = content.elections.filter((one) => !isSameElection(one, answers))
+    const others = content.elections.filter((entry) => !isSameElection(entry, answers))
     await this.#write(path, { ...content, elections: [...others, answers] })
   }
 
@@ -247,12 +256,12 @@ export class DecryptionRecords {
    * Returns when this home was restored from a backup, in milliseconds since 1970. Returns undefined if it
    * was never restored.
    */
-  async restoredAt(): Promise<number | undefined> {
-    return (await this.mark())?.at
+  async loadRestoredAt(): Promise<number | undefined> {
+    return (await this.loadMark())?.at
   }
 
-  async mark(): Promise<TrusteeMark | undefined> {
-    const { restoredAt, cause } = await this.#decrypted()
+  async loadMark(): Promise<TrusteeMark | undefined> {
+    const { restoredAt, cause } = await this.#loadDecrypted()
     if (restoredAt === undefined) return undefined
     return { at: Date.parse(restoredAt), cause: cause as MarkCause | undefined }
   }
@@ -261,27 +270,32 @@ export class DecryptionRecords {
    * Returns the mark for a node that believes its clock. A mark is written before the clock is checked, and
    * a time that is too early would allow a second count. So the first call after it raises its time to `now`.
    */
-  datedMark(now: number): Promise<TrusteeMark | undefined> {
+  loadDatedMark(now: number): Promise<TrusteeMark | undefined> {
     return this.#changes.runExclusive(async () => {
-      const { isUndated, ...file } = await this.#decrypted()
+      const { isUndated, ...file } = await this.#loadDecrypted()
       if (isUndated && file.restoredAt !== undefined) {
         const restoredAt = new Date(Math.max(now, Date.parse(file.restoredAt))).toISOString()
         await this.#write(DECRYPTED_PATH, { ...file, restoredAt })
       }
-      return this.mark()
+      return this.loadMark()
     })
   }
 
   /** Marks the home. The time grows even if the clock is old, so that earlier early permissions lapse. */
   markRestored(now: number, cause: MarkCause = 'restored'): Promise<void> {
     return this.#changes.runExclusive(async () => {
-      const restoredAt = new Date(Math.max(now, ((await this.restoredAt()) ?? -1) + 1)).toISOString()
-      await this.#write(DECRYPTED_PATH, { ...(await this.#decrypted()), restoredAt, cause, isUndated: true })
+      const restoredAt = new Date(Math.max(now, ((await this.loadRestoredAt()) ?? -1) + 1)).toISOString()
+      await this.#write(DECRYPTED_PATH, {
+        ...(await this.#loadDecrypted()),
+        restoredAt,
+        cause,
+        isUndated: true,
+      })
     })
   }
 
   /** Replaces a damaged `decrypted.json` with the record of a restored home that knows no decryption. */
-  async beginAnew(now: number): Promise<void> {
+  async resetAsRestored(now: number): Promise<void> {
     await this.#write(DECRYPTED_PATH, {
       version: 1,
       decryptions: [],
@@ -293,76 +307,80 @@ export class DecryptionRecords {
 
   /** Rejects with `storage-damaged` if this file of the home is a damaged record. Ignores other files. */
   async check(name: string): Promise<void> {
-    if (name === WAITING_PATH) await this.waiting()
-    else if (name === ALLOWED_PATH) await this.#allowed()
+    if (name === WAITING_PATH) await this.loadWaiting()
+    else if (name === ALLOWED_PATH) await this.#loadAllowed()
     else if (CEREMONY_PATHS.includes(name)) await this.#read(name, CEREMONIES)
-    else if (isLastingRecord(name)) await this.#decrypted(name)
+    else if (isLastingRecord(name)) await this.#loadDecrypted(name)
   }
 
-  async waiting(): Promise<readonly WaitingDecryption[]> {
+  async loadWaiting(): Promise<readonly WaitingDecryption[]> {
     const content = await this.#read(WAITING_PATH, WAITING)
     return (content?.waiting ?? []) as unknown as readonly WaitingDecryption[]
   }
 
-  async showWaiting(waiting: readonly WaitingDecryption[]): Promise<void> {
-    if (JSON.stringify(await this.waiting()) === JSON.stringify(waiting)) return
+  async saveWaiting(waiting: readonly WaitingDecryption[]): Promise<void> {
+    if (JSON.stringify(await this.loadWaiting()) === JSON.stringify(waiting)) return
     await this.#write(WAITING_PATH, { version: 1, waiting })
   }
 
-  async isAllowed(of: DecryptionOf, hash: string): Promise<boolean> {
-    return (await this.#allowed()).some((one) => isSame(one, of) && one.hash === hash)
+  async isAllowed(subject: DecryptionOf, hash: string): Promise<boolean> {
+    return (await this.#loadAllowed()).some((entry) => isSameSubject(entry, subject) && entry.hash === hash)
   }
 
   async allow({ network, election, trustee, kind }: DecryptionOf, hash: string): Promise<void> {
-    const one = { network, election, trustee, kind, hash }
-    if (await this.isAllowed(one, hash)) return
-    await this.#write(ALLOWED_PATH, { version: 1, allowed: [...(await this.#allowed()), one] })
+    const permission = { network, election, trustee, kind, hash }
+    if (await this.isAllowed(permission, hash)) return
+    await this.#write(ALLOWED_PATH, { version: 1, allowed: [...(await this.#loadAllowed()), permission] })
   }
 
-  async #allOf(of: DecryptionOf): Promise<readonly RecordedDecryption[]> {
-    const [shared, own] = [await this.#decrypted(), await this.#decrypted(ownPath(of))]
-    return [...shared.decryptions, ...own.decryptions].filter((one) =>
-      isSame(one, of),
-    ) as RecordedDecryption[]
+  async #loadAllDecryptions(subject: DecryptionOf): Promise<readonly RecordedDecryption[]> {
+    const [shared, separate] = [
+      await this.#loadDecrypted(),
+      await this.#loadDecrypted(electionFilePath(subject)),
+    ]
+    const entries = [...shared.decryptions, ...separate.decryptions]
+    return entries.filter((entry) => isSameSubject(entry, subject)) as RecordedDecryption[]
   }
 
   /** Adds a decryption to `decrypted.json` or, once that file is full, to the election's own file. */
   async #add(decryption: RecordedDecryption): Promise<void> {
-    const shared = await this.#decrypted()
+    const shared = await this.#loadDecrypted()
     if (shared.version === 1) {
       const longer = { ...shared, decryptions: [...shared.decryptions, { ...decryption }] }
-      const bytes = encode(longer)
+      const bytes = encodeRecord(longer)
       this.#shared = { bytes, content: longer }
       if (bytes.length <= MAX_SHARED_RECORD_BYTES) return await this.#replace(DECRYPTED_PATH, bytes)
       await this.#write(DECRYPTED_PATH, { ...shared, version: 2 })
     }
-    const path = ownPath(decryption)
-    const own = await this.#decrypted(path)
-    await this.#write(path, { ...own, decryptions: [...own.decryptions, decryption] })
+
+    const path = electionFilePath(decryption)
+    const separate = await this.#loadDecrypted(path)
+    await this.#write(path, { ...separate, decryptions: [...separate.decryptions, decryption] })
   }
 
-  async #decrypted(name = DECRYPTED_PATH): Promise<DecryptedFile> {
+  async #loadDecrypted(name = DECRYPTED_PATH): Promise<DecryptedFile> {
     const path = join(this.home, name)
     const bytes = await this.#files.read(path, MAX_DECRYPTIONS_BYTES)
     if (bytes === undefined) return { version: 1, decryptions: [] }
+
     if (this.#shared !== undefined && equalBytes(bytes, this.#shared.bytes)) return this.#shared.content
-    const content = decode(path, bytes, DECRYPTED)
+    const content = decodeRecord(path, bytes, DECRYPTED)
     if (name === DECRYPTED_PATH) this.#shared = { bytes, content }
     return content
   }
 
-  async #allowed(): Promise<z.infer<typeof ALLOWED>['allowed']> {
+  async #loadAllowed(): Promise<z.infer<typeof ALLOWED>['allowed']> {
     return (await this.#read(ALLOWED_PATH, ALLOWED))?.allowed ?? []
   }
 
   async #read<T>(name: string, schema: z.ZodType<T>): Promise<T | undefined> {
     const path = join(this.home, name)
     const bytes = await this.#files.read(path, MAX_DECRYPTIONS_BYTES)
-    return bytes && decode(path, bytes, schema)
+    return bytes && decodeRecord(path, bytes, schema)
   }
 
   #write(name: string, content: object): Promise<void> {
-    return this.#replace(name, encode(content))
+    return this.#replace(name, encodeRecord(content))
   }
 
   async #replace(name: string, bytes: Uint8Array): Promise<void> {
@@ -372,7 +390,7 @@ export class DecryptionRecords {
   }
 }
 
-function decode<T>(path: string, bytes: Uint8Array, schema: z.ZodType<T>): T {
+function decodeRecord<T>(path: string, bytes: Uint8Array, schema: z.ZodType<T>): T {
   const parsed = schema.safeParse(fromJson(bytes))
   if (parsed.success) return parsed.data
   throw new NodeError(
@@ -381,7 +399,7 @@ function decode<T>(path: string, bytes: Uint8Array, schema: z.ZodType<T>): T {
   )
 }
 
-function encode(content: object): Uint8Array {
+function encodeRecord(content: object): Uint8Array {
   return utf8(`${JSON.stringify(content, null, 2)}\n`)
 }
 
@@ -389,13 +407,13 @@ function encode(content: object): Uint8Array {
  * Returns the path of the file that holds one election's decryptions. The file name is a hash of the uuid,
  * because uuids are case-sensitive and some file systems are not.
  */
-function ownPath({ election }: ElectionOf): string {
+function electionFilePath({ election }: ElectionOf): string {
   return `${DECRYPTED_FOLDER}/${toHex(sha256(election))}.json`
 }
 
 type StoredOf = Readonly<Record<keyof DecryptionOf, string>>
 
-function isSame(a: StoredOf, b: StoredOf): boolean {
+function isSameSubject(a: StoredOf, b: StoredOf): boolean {
   return isSameElection(a, b) && a.kind === b.kind
 }
 

@@ -71,14 +71,14 @@ export function forgettingPath(home: string, before: string): string {
 }
 
 /** Saves a record durably, as begun. */
-export async function beginRecord(home: string, record: ForgettingRecord): Promise<void> {
+export async function beginForgettingRecord(home: string, record: ForgettingRecord): Promise<void> {
   const path = join(home, FORGOTTEN_FOLDER, `${record.before}${BEGUN}`)
   await systemFiles.prepare(path)
   await systemFiles.replace(path, utf8(`${JSON.stringify(record, null, 2)}\n`))
 }
 
 /** Completes a begun record if the stored key has its month, and deletes any other begun record. */
-export async function settleRecords(home: string, storedMonth: number): Promise<void> {
+export async function settleForgettingRecords(home: string, storedMonth: number): Promise<void> {
   const [folder, before] = [join(home, FORGOTTEN_FOLDER), monthText(storedMonth)]
   for (const name of (await exists(folder)) ? await readdir(folder) : []) {
     if (name === `${before}${BEGUN}`) await moveDurably(join(folder, name), forgettingPath(home, before))
@@ -87,10 +87,14 @@ export async function settleRecords(home: string, storedMonth: number): Promise<
 }
 
 /** Loads the completed record that names this month; undefined if there is none. */
-export async function loadRecord(home: string, before: string): Promise<ForgettingRecord | undefined> {
+export async function loadForgettingRecord(
+  home: string,
+  before: string,
+): Promise<ForgettingRecord | undefined> {
   const path = forgettingPath(home, before)
   const bytes = await systemFiles.read(path, MAX_DECRYPTIONS_BYTES)
   if (bytes === undefined) return undefined
+
   const { data } = RECORD.safeParse(fromJson(bytes))
   if (data !== undefined) return data
   throw new NodeError('storage-damaged', `${path} is damaged or of a later release: restore it from a backup`)

@@ -24,6 +24,7 @@ export function parseYaml(typed: string): YamlDocument {
   const lines = new LineCounter()
   const document = parseDocument(text, { version: '1.2', prettyErrors: false, lineCounter: lines })
   const lineAt = (offset: number): number => lines.linePos(offset).line
+
   const [error] = document.errors
   if (error === undefined) return { document, lineAt }
   const line = lineAt(error.pos[0])
@@ -31,11 +32,11 @@ export function parseYaml(typed: string): YamlDocument {
   return { document, lineAt, fault: { line, reason } }
 }
 
-const noField = (line: string): string =>
+const explainNoField = (line: string): string =>
   `"${line.slice(0, 60)}" is not a field; write it as "name: value", and a comment after #`
 const EXPLAINED: Readonly<Record<string, (line: string) => string>> = {
-  MULTILINE_IMPLICIT_KEY: noField,
-  BLOCK_AS_IMPLICIT_KEY: noField,
+  MULTILINE_IMPLICIT_KEY: explainNoField,
+  BLOCK_AS_IMPLICIT_KEY: explainNoField,
   TAB_AS_INDENT: () => 'the line begins with a tab, others with blanks; use blanks',
 }
 

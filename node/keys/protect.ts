@@ -4,7 +4,7 @@
  * Copies of the old key files may remain on the disk or in backups.
  */
 
-import { exists, homeKeyFiles, type KeyFile, once, readAnyHome, savePeerId } from '../home/home.ts'
+import { askOnlyOnce, exists, homeKeyFiles, type KeyFile, readAnyHome, savePeerId } from '../home/home.ts'
 import { replaceFile } from '../system/files/durable-writes.ts'
 import { sweepKeyDrafts, withKeyLock } from './key-lock.ts'
 import { keyFile, openKey, type PassphraseProvider, readKeyFile } from './keys.ts'
@@ -59,7 +59,7 @@ async function openAll(
   protection: KeyProtection | undefined,
   ask: PassphraseProvider | undefined,
 ): Promise<readonly OpenedFile[]> {
-  const askOnce = ask && once(ask)
+  const askOnce = ask && askOnlyOnce(ask)
   const opened: OpenedFile[] = []
   for (const { path, purpose } of files) {
     const file = await readKeyFile(path)

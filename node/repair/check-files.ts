@@ -12,14 +12,14 @@ import { peerAt } from '../../network/multiaddrs.ts'
 import { isInside } from '../backup/manifest.ts'
 import { NodeError, type NodeErrorCode } from '../error.ts'
 import { decodeCard, decodeTrusteeCard } from '../home/card.ts'
-import { checkpointPath, trustIn } from '../home/checkpoint.ts'
+import { checkpointPath, loadTrustRoot } from '../home/checkpoint.ts'
 import {
+  askOnlyOnce,
   cardPath,
   dataPaths,
   exists,
   genesisPath,
   homeKeyFiles,
-  once,
   peerIdPath,
   readAnyHome,
   readSettings,
@@ -29,7 +29,7 @@ import {
 } from '../home/home.ts'
 import type { NodeSettings } from '../home/settings.ts'
 import { isLastingRecord, openDecryptions } from '../home/trustee-decryptions.ts'
-import { FORGOTTEN_FOLDER, loadRecord } from '../home/trustee-forgotten.ts'
+import { FORGOTTEN_FOLDER, loadForgettingRecord } from '../home/trustee-forgotten.ts'
 import { readHttpToken } from '../keys/keys.ts'
 import { damageOf } from './check-chain.ts'
 import {
@@ -91,7 +91,10 @@ export async function checkFiles(directory: string, options: FileCheckOptions = 
   const peerId = unicodeText((await readIfExists(peerIdPath(directory))) ?? new Uint8Array())?.text.trim()
   const card = await tryRead(cardPath(directory), () => loadCardClaims(directory))
   const claims = { ...claimsWithoutCard(peerId, network), ...card }
-  const keys = await checkKeys(directory, claims, { ...options, ask: options.ask && once(options.ask) })
+  const keys = await checkKeys(directory, claims, {
+    ...options,
+    ask: options.ask && askOnlyOnce(options.ask),
+  })
   faults.push(...keys.faults)
   if (peerId && keys.peerId !== peerId)
     faults.push({ path: 'peer-id', kind: 'file', what: `${peerIdPath(directory)} is not ${keys.peerId}` })
@@ -102,7 +105,7 @@ export async function checkFiles(directory: string, options: FileCheckOptions = 
   faults.push(...compared.filter(({ path }) => !options.replaced?.paths.includes(path)))
 
   const hasValidatorKey = await exists(homeKeyFiles(directory).validator.path)
-  const trust = network && (await tryRead(checkpointPath(directory), () => trustIn(directory, network)))
+  const trust = network && (await tryRead(checkpointPath(directory), () => loadTrustRoot(directory, network)))
   const checkpointFault = network && trust === undefined && hasValidatorKey ? faults.pop() : undefined
 
   const distinct = faults.filter(
@@ -171,7 +174,9 @@ async function checkTrusteeRecords(directory: string): Promise<readonly FileDama
   for (const path of paths)
     try {
       const isForgetting = path.startsWith(FORGOTTEN_FOLDER) && /\/\d+-\d+\.json$/.test(path)
-      await (isForgetting ? loadRecord(directory, basename(path, '.json')) : decryptions.check(path))
+      await (isForgetting
+        ? loadForgettingRecord(directory, basename(path, '.json'))
+        : decryptions.check(path))
     } catch (error) {
       if (damageOf(error) === undefined) throw error
       const what = `${join(directory, path)} is damaged or of a later release`

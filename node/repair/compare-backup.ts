@@ -31,7 +31,7 @@ export async function findDamageAgainstBackup(home: string): Promise<readonly Fi
 
   // A later mark as restored covers a missing record.
   const restoredAt = await openDecryptions(home)
-    .restoredAt()
+    .loadRestoredAt()
     .catch(() => undefined)
   const isCovered = (restoredAt ?? 0) > good.at
 

@@ -5,7 +5,7 @@ import { shell, toHex } from '../../core/base/index.ts'
 import { peerAt } from '../../network/multiaddrs.ts'
 import { hashIn, loadManifest } from '../backup/manifest.ts'
 import { BACKUP_MANIFEST, exists } from '../home/home.ts'
-import { chosenBackupFolder, loadNote } from '../home/notes.ts'
+import { loadBackupFolder, loadNote } from '../home/notes.ts'
 import { serviceCommands } from '../home/service.ts'
 import type { RepairContext } from './advice.ts'
 import type { CheckedHome } from './check-home.ts'
@@ -45,7 +45,7 @@ export async function gatherRepairContext(
   const { home } = options
   const { good, keyless } = (await loadNote(directory, 'backup')) ?? {}
   const noted = (keyless?.height ?? 0) > (good?.height ?? 0) ? keyless : good
-  const folder = good === undefined ? await chosenBackupFolder(directory) : dirname(good.place)
+  const folder = good === undefined ? await loadBackupFolder(directory) : dirname(good.place)
   const ceremonies = await readdir(join(directory, 'trustee', 'ceremonies')).catch(() => [])
   const isNotedThere = noted !== undefined && (await exists(join(noted.place, BACKUP_MANIFEST)))
   const lastId = chain.state?.head.id ?? files.trust?.networkId

@@ -21,7 +21,7 @@ import {
 import { loadManifest } from '../backup/manifest.ts'
 import { SILENCE } from '../consensus/wal-record.ts'
 import { NodeError } from '../error.ts'
-import { dataPaths, exists, once, readHome } from '../home/home.ts'
+import { askOnlyOnce, dataPaths, exists, readHome } from '../home/home.ts'
 import { loadNote, removeNote, saveNote } from '../home/notes.ts'
 import { DECRYPTED_PATH, openDecryptions } from '../home/trustee-decryptions.ts'
 import type { PassphraseProvider } from '../keys/keys.ts'
@@ -85,7 +85,7 @@ export function requireBlock(confirmed: string, last: string | undefined): void 
 
 /** Checks a home and plans. Rejects with a `NodeError`, such as `home-in-use` if a daemon is running. */
 export function openRepair(options: RepairOptions): Promise<Repair> {
-  return checkAndPlan({ ...options, ask: once(options.ask) }).catch((error: unknown) => {
+  return checkAndPlan({ ...options, ask: askOnlyOnce(options.ask) }).catch((error: unknown) => {
     const isRunning = error instanceof StorageError && error.code === 'locked'
     if (!isRunning || options.confirmBlock === undefined) return throwNodeError(error)
     throw new NodeError('not-waiting', 'the running node needs no confirmation now: see psephos status')
@@ -194,7 +194,7 @@ async function carryOutStep(step: RepairStep, keepAside: KeepAside, work: Work):
       const [path, decryptions] = [join(home, step.path), openDecryptions(home)]
       const isMainLost = context.faults.some((fault) => fault.path === DECRYPTED_PATH)
       if (step.path === DECRYPTED_PATH)
-        await keepAside(path, copyAside).then(() => decryptions.beginAnew(now))
+        await keepAside(path, copyAside).then(() => decryptions.resetAsRestored(now))
       else if (step.isLasting && !isMainLost) await decryptions.markRestored(now)
       return step.path === DECRYPTED_PATH ? undefined : keepAside(path, moveAside)
     }

@@ -184,8 +184,8 @@ export class DecryptionGate {
   /** Only a node checks its clock, so a trustee that runs alone keeps the time of its restore. */
   #loadMark(): Promise<TrusteeMark | undefined> {
     const { decryptions, clock, board } = this.#dependencies
-    if (!board.isExecuted) return decryptions.mark()
-    return decryptions.datedMark(Math.max(clock.wall?.() ?? 0, clock.now()))
+    if (!board.isExecuted) return decryptions.loadMark()
+    return decryptions.loadDatedMark(Math.max(clock.wall?.() ?? 0, clock.now()))
   }
 
   /** Whether a count of the election may have begun before the mark, and the operator has not denied that. */
@@ -211,7 +211,7 @@ export class DecryptionGate {
     if (text === this.#savedWaitingJson) return
 
     try {
-      await this.#dependencies.decryptions.showWaiting(waiting)
+      await this.#dependencies.decryptions.saveWaiting(waiting)
       this.#savedWaitingJson = text
     } catch (error) {
       const reason = reasonOf(error)
@@ -267,7 +267,7 @@ export class DecryptionGate {
 
     const decryption = this.#describeDecryption(election, shuffledRows)
     try {
-      const known = await decryptions.recorded(decryption)
+      const known = await decryptions.loadDecryption(decryption)
       if (known !== undefined) return this.#checkSameTally(known, decryption) ? shuffledRows : undefined
       if (this.pollCheckedRows(election) === undefined || !(await this.#allowsTally(election, decryption)))
         return undefined

@@ -114,8 +114,8 @@ export class DkgGuard {
     next: CeremonyRecord,
   ): Promise<Result<CeremonyRecord, DutyRejection>> {
     const { board, decryptions, gate } = this.#dependencies
-    if ((await decryptions.recorded({ ...next, kind: 'tally' })) !== undefined) return ENDED
-    const isOwnChain = board.isExecuted === true && (await decryptions.restoredAt()) === undefined
+    if ((await decryptions.loadDecryption({ ...next, kind: 'tally' })) !== undefined) return ENDED
+    const isOwnChain = board.isExecuted === true && (await decryptions.loadRestoredAt()) === undefined
     return isOwnChain || (await gate.allowsEarlierSecrets(record, view)) ? ok(next) : WAITS
   }
 
@@ -137,7 +137,7 @@ export class DkgGuard {
 
     try {
       return await this.#files.run(String(file), async () => {
-        const known = (await decryptions.answers(file, subject)) ?? {
+        const known = (await decryptions.loadAnswers(file, subject)) ?? {
           ...subject,
           draft,
           attempt: 0,

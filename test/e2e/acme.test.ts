@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { readSettings, settingsPath } from '../../node/home/home.ts'
 import { loadNote } from '../../node/home/notes.ts'
-import { settingsFile } from '../../node/home/settings.ts'
+import { formatSettings } from '../../node/home/settings.ts'
 import { RENEWAL_INFO_MS, RETRY_MS } from '../../node/web/acme/limits.ts'
 import { renewalIdOf } from '../../node/web/acme/renewal-info.ts'
 import { AcmeStore } from '../../node/web/acme/store.ts'
@@ -41,7 +41,7 @@ async function startWith(
   executable: string,
 ): Promise<NodeProcess> {
   const pages = { listen: `127.0.0.1:${port}`, address: `https://${NAME}/`, acme }
-  writeFileSync(settingsPath(home), settingsFile({ ...(await readSettings(home)), pages }))
+  writeFileSync(settingsPath(home), formatSettings({ ...(await readSettings(home)), pages }))
   return startNode(home, [], executable)
 }
 

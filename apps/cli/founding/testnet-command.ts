@@ -2,7 +2,14 @@
 import { join, relative, resolve } from 'node:path'
 import { shell, toHex } from '../../../core/base/index.ts'
 import { applies, type ElectionRecord, NEWEST_VERSION, takesBallots } from '../../../core/ledger/index.ts'
-import { exists, genesisPath, homeKeyFiles, loadKey, once, settingsPath } from '../../../node/home/index.ts'
+import {
+  askOnlyOnce,
+  exists,
+  genesisPath,
+  homeKeyFiles,
+  loadKey,
+  settingsPath,
+} from '../../../node/home/index.ts'
 import { isFailure, OfficeError, usageError } from '../../office/error.ts'
 import { count, table } from '../../office/format/text.ts'
 import { withClient } from '../../office/network/connection.ts'
@@ -96,7 +103,7 @@ async function reopen(directory: string, options: CommandOptions, context: Comma
   if (options.pages === true && !first.pages) throw contradiction('serves no pages', '--pages')
   if (options.pages === false && first.pages) throw contradiction('serves pages', '--no-pages')
   let passphrase: string | undefined
-  const ask = once(async () => {
+  const ask = askOnlyOnce(async () => {
     passphrase = await context.passphrase(`the keys in ${directory}`)()
     return passphrase
   })

@@ -4,13 +4,13 @@ import {
   type CheckedSettings,
   checkSettings,
   describeSetting,
-  inForce,
   MAX_SETTINGS_CHARACTERS,
   readHttpToken,
   SETTING_NAMES,
   type SettingError,
   settingErrorText,
   settingsPath,
+  withDefaults,
 } from '../../../node/home/index.ts'
 import { NodeError } from '../../../node/system/index.ts'
 import { loadRoots, readCertificate } from '../../../node/web/index.ts'
@@ -86,7 +86,7 @@ export async function runConfigShow(
       'settings-invalid',
       `${faults.map((fault) => settingErrorText(fault, file)).join('; ')}: correct the file`,
     )
-  const values = inForce(settings)
+  const values = withDefaults(settings)
   const shown = SETTING_NAMES.map((name) => ({
     name,
     value: values[name] ?? null,

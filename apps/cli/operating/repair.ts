@@ -5,7 +5,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { usableAddresses } from '../../../network/multiaddrs.ts'
-import { MAX_PEER_ADDRESSES, once } from '../../../node/home/index.ts'
+import { askOnlyOnce, MAX_PEER_ADDRESSES } from '../../../node/home/index.ts'
 import {
   CONSENT_EFFECT_MS,
   type ConsentWait,
@@ -65,7 +65,7 @@ export async function runRepair(options: Options, context: CommandContext): Prom
       home,
       choices: options,
       confirmBlock,
-      ask: once(ask),
+      ask: askOnlyOnce(ask),
       opensKeys,
       lacksPassphrase,
       ...asking,

@@ -3,7 +3,13 @@
  * does not vote on blocks.
  */
 import { toHex } from '../../../core/base/index.ts'
-import { type Home, inForce, openHome, type PassphraseProvider, stayOwner } from '../../../node/home/index.ts'
+import {
+  type Home,
+  openHome,
+  type PassphraseProvider,
+  stayOwner,
+  withDefaults,
+} from '../../../node/home/index.ts'
 import { startDaemon } from '../../../node/index.ts'
 import {
   createLogger,
@@ -99,7 +105,7 @@ export async function prepareDaemon(
   const { settings } = home
   const logger = createLogger(
     options.logLevel ?? settings.logLevel,
-    await daemonLog(inForce(settings).logFormat, context, home.genesis.validators),
+    await daemonLog(withDefaults(settings).logFormat, context, home.genesis.validators),
   )
   const stop = new AbortController()
   if (input) void atEnd(input).then(() => stop.abort())

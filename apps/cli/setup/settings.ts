@@ -4,10 +4,10 @@ import { resolve } from 'node:path'
 import { shell } from '../../../core/base/index.ts'
 import {
   checkSettings,
+  formatSettings,
   isPartyName,
   MAX_NAME_LENGTH,
   type NodeSettings,
-  settingsFile,
 } from '../../../node/home/index.ts'
 import { type AcmeSettings, hostOf, LETS_ENCRYPT, type PagesSettings } from '../../../node/web/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
@@ -82,7 +82,7 @@ export async function promptSettings(
   const hadSentry = !isCopy && choices.address !== undefined
   const { pages: _, ...kept } = before ?? { name, peers: [], logLevel: 'info' as const, pages }
   const { settings, faults } = checkSettings(
-    settingsFile({
+    formatSettings({
       ...kept,
       listen:
         before && hasSentry === hadSentry

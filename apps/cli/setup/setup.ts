@@ -13,10 +13,10 @@ import {
   type Card,
   cardPath,
   createHome,
+  formatSettings,
   isOfNoNetwork,
   type KeyProtection,
   readHome,
-  settingsFile,
   settingsPath,
   type ValidatorCard,
 } from '../../../node/home/index.ts'
@@ -88,7 +88,7 @@ export async function runSetup(
 }
 
 function hasNewSettings({ before, settings }: SetupPlan): boolean {
-  return before === undefined || settingsFile(before) !== settingsFile(settings)
+  return before === undefined || formatSettings(before) !== formatSettings(settings)
 }
 
 function asOwner<T>({ home }: SetupPlan, act: () => Promise<T>): Promise<T> {
@@ -107,7 +107,7 @@ async function writeHome(plan: SetupPlan, options: SetupOptions, context: Comman
     if (choices.way === 'copy') await asOwner(plan, () => createCopyHome(plan, protection))
     else await asOwner(plan, () => createFounderHome(home, founder, protection))
   } else if (hasNewSettings(plan))
-    await asOwner(plan, () => replaceFile(settingsPath(home), settingsFile(settings)))
+    await asOwner(plan, () => replaceFile(settingsPath(home), formatSettings(settings)))
 }
 
 function createCopyHome(
@@ -130,7 +130,7 @@ async function tryAsService(plan: SetupPlan, context: CommandContext): Promise<v
   } catch (error) {
     // Otherwise the next run would find no new settings, and would not restart the node.
     if (before !== undefined && hasNewSettings(plan))
-      await asOwner(plan, () => replaceFile(settingsPath(home), settingsFile(before)))
+      await asOwner(plan, () => replaceFile(settingsPath(home), formatSettings(before)))
     throw error
   }
 }

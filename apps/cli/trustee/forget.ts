@@ -8,7 +8,7 @@ import {
   type ForgettingRecord,
   forgettingPath,
   type Home,
-  loadRecord,
+  loadForgettingRecord,
   type MonthKey,
   monthIn,
   monthText,
@@ -98,7 +98,7 @@ export async function runForget(options: ForgetOptions, context: CommandContext)
     const { home, database } = stopped
     const first = requireMonths(home).month
     if (before <= first)
-      return tell(await loadRecord(directory, monthText(before)), first, directory, context)
+      return tell(await loadForgettingRecord(directory, monthText(before)), first, directory, context)
     const plan = await planOf(home, database, { ...options, month: before }, context)
     const [obstacle] = plan.obstacles
     if (obstacle !== undefined) {
@@ -140,7 +140,7 @@ async function planOf(
 ): Promise<ForgetPlan> {
   const holder = { networkId: home.networkId, seed: requireSeed(home), months: requireMonths(home) }
   const of = { network: toHex(home.networkId), trustee: toHex(trusteePublicKey(holder.seed)) }
-  const recorded = await openDecryptions(home.directory).ceremonies(of)
+  const recorded = await openDecryptions(home.directory).listCeremonies(of)
   const wish = { before: options.month, giveUp: options.giveUp ?? [], now: systemClock.now(), recorded }
   return withView(home, database, options, context, (view) => planForgetting(holder, view, wish))
 }

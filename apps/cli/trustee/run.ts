@@ -53,7 +53,7 @@ export async function runAllow(
 ): Promise<void> {
   await readAnyHome(home)
   const decryptions = openDecryptions(home)
-  const all = await decryptions.waiting()
+  const all = await decryptions.loadWaiting()
   const { isForPerson, time } = wordingOf(context)
   const textOf = (one: WaitingDecryption): string =>
     waitingText(

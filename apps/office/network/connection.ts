@@ -19,10 +19,10 @@ import {
   asCaller,
   foundingTrust,
   loadCheckpoint,
+  loadTrustRoot,
   OTHER_LINE_ENDS,
   readHome,
   requireGenesis,
-  trustIn,
 } from '../../../node/home/index.ts'
 import type { Reporter } from '../diagnostics/reporter.ts'
 import { interrupted, isFailure, OfficeError, usageError } from '../error.ts'
@@ -61,7 +61,7 @@ export async function readTrust(path: string, checkpoint?: string): Promise<Trus
 async function withCheckpoint(root: TrustRoot, directory: string, named?: string): Promise<TrustRoot> {
   const trust = foundingTrust(root)
   return named === undefined
-    ? trustIn(directory, trust)
+    ? loadTrustRoot(directory, trust)
     : { ...trust, checkpoint: await asCaller(named, () => loadCheckpoint(named, trust)) }
 }
 

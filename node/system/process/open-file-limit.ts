@@ -5,7 +5,7 @@
 import { readFile } from 'node:fs/promises'
 import { MAX_WEBSOCKET_SOCKETS } from '../../../network/index.ts'
 import { isWebSocket } from '../../../network/multiaddrs.ts'
-import { inForce, type NodeSettings } from '../../home/settings.ts'
+import { type NodeSettings, withDefaults } from '../../home/settings.ts'
 import { FILES_PER_THREAD, MIN_SHARED_FILES, RESERVED_FILES } from '../../limits.ts'
 import { MAX_HTTP_CONNECTIONS } from '../../operator-api/limits.ts'
 import { MAX_CHALLENGE_CONNECTIONS, MAX_CONNECTIONS } from '../../web/limits.ts'
@@ -26,7 +26,7 @@ export async function readFileLimit(): Promise<number> {
 /** If files are short, the ports for peers get up to half of them, and the pages get the others. */
 export function socketShares(fileLimit: number, settings: NodeSettings): SocketShares {
   const { listen, pages, httpListen } = settings
-  const threads = FILES_PER_THREAD * inForce(settings).verifierThreads
+  const threads = FILES_PER_THREAD * withDefaults(settings).verifierThreads
   const metrics = MAX_HTTP_CONNECTIONS * httpSockets(httpListen).length
   const free = Math.max(MIN_SHARED_FILES, fileLimit - RESERVED_FILES - threads - metrics)
   // libp2p holds as many sockets as one port for WebSockets holds before libp2p sees them.

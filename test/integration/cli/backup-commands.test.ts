@@ -120,11 +120,11 @@ describe('psephos restore', () => {
       const run = await runCommand(['restore', copy, '--home', restored])
       assert.equal(run.exitCode, 0, run.stderr)
       const decryptions = openDecryptions(restored)
-      assert.equal((await decryptions.recorded(one))?.hash, 'cc')
-      assert.equal((await decryptions.recorded(later))?.voters, 7)
-      assert.deepEqual(await decryptions.answers(255, one), answers)
-      assert.ok(((await decryptions.restoredAt()) ?? 0) >= before)
-      assert.equal(await openDecryptions(home).restoredAt(), undefined)
+      assert.equal((await decryptions.loadDecryption(one))?.hash, 'cc')
+      assert.equal((await decryptions.loadDecryption(later))?.voters, 7)
+      assert.deepEqual(await decryptions.loadAnswers(255, one), answers)
+      assert.ok(((await decryptions.loadRestoredAt()) ?? 0) >= before)
+      assert.equal(await openDecryptions(home).loadRestoredAt(), undefined)
     }))
 
   it('T31 makes a home of a backup, with the chain as it was and a validator that has no vote yet', () =>

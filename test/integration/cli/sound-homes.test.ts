@@ -267,7 +267,7 @@ describe('the check of a home', () => {
         /home\/trustee\/decrypted\.json is missing/,
       )
       await done('repair --home ./home --yes')
-      assert.notEqual(await openDecryptions(at('home')).restoredAt(), undefined)
+      assert.notEqual(await openDecryptions(at('home')).loadRestoredAt(), undefined)
       await done('backup --home ./home --out ./next')
     }))
 

@@ -181,7 +181,7 @@ describe('psephos trustee allow', () => {
       const home = ['--home', stage.at('notary')]
       const decryptions = openDecryptions(stage.at('notary'))
       assert.match((await runCommand(['trustee', 'allow', ...home])).stdout, /^No election waits/)
-      await decryptions.showWaiting([waiting])
+      await decryptions.saveWaiting([waiting])
       const shown = /The bridge \(xVDErXArD7asnG\).*voters whose votes are in the sum: 2\n/s
       assert.match((await runCommand(['trustee', 'allow', ...home])).stdout, shown)
       const allow = ['trustee', 'allow', of.election, ...home]
@@ -198,7 +198,7 @@ describe('psephos trustee allow', () => {
       await done(init(stage, ...stage.home))
       const marked = { ...waiting, reason: 'restored', cause: 'copy-behind' } as const
       for (const one of [marked, { ...marked, isEarly: true }, { ...waiting, reason: 'no-copy' }] as const) {
-        await openDecryptions(stage.at('notary')).showWaiting([one])
+        await openDecryptions(stage.at('notary')).saveWaiting([one])
         const { stdout } = await runCommand(['trustee', 'allow', '--home', stage.at('notary')])
         assert.match(
           stdout,
@@ -214,7 +214,7 @@ describe('psephos trustee allow', () => {
       await done(init(stage, ...stage.home))
       const successors = [{ name: 'Court', publicKey: 'dd' }]
       for (const reason of ['successors', 'restored'] as const) {
-        await openDecryptions(stage.at('notary')).showWaiting([
+        await openDecryptions(stage.at('notary')).saveWaiting([
           { ...waiting, kind: 'tickets', reason, successors },
         ])
         const { stdout } = await runCommand(['trustee', 'allow', '--home', stage.at('notary')])
@@ -242,7 +242,7 @@ describe('psephos trustee restore', () => {
       const start = Date.now()
       const restored = await done([...args, '--old-is-stopped', ...stage.home, ...stage.safe])
       assert.deepEqual(restored.card, card)
-      const restoredAt = await openDecryptions(stage.at('new')).restoredAt()
+      const restoredAt = await openDecryptions(stage.at('new')).loadRestoredAt()
       assert.ok((restoredAt ?? 0) >= start, 'it asks about elections that have closed already')
       const [before, after] = await Promise.all(
         ['notary', 'new'].map((name) => openHome(stage.at(name), async () => HOME)),

@@ -128,7 +128,7 @@ async function search(original: Original, place: string, seed: number): Promise<
     if (home === undefined) return verdict
     const isSame = (name: string): boolean =>
       readFileSync(join(home, name)).equals(readFileSync(join(original.home, name)))
-    const isRecordSafe = isSame(RECORD) || (await openDecryptions(home).restoredAt()) !== undefined
+    const isRecordSafe = isSame(RECORD) || (await openDecryptions(home).loadRestoredAt()) !== undefined
     assert.ok(isRecordSafe && isSame('node.yaml'), 'a change was not seen')
     return verdict
   } catch (error) {

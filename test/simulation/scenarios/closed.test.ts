@@ -205,7 +205,7 @@ describe('a trustee that is shown a count with too few ballots', () => {
       adversary: ({ board }) => ({ ...board, elections: counted }),
     })
     await on.clock.advance(TRUSTEE_RETRY_MS)
-    const waiting = (await decryptions.waiting()).map(({ reason, voters }) => [reason, voters])
+    const waiting = (await decryptions.loadWaiting()).map(({ reason, voters }) => [reason, voters])
     assert.deepEqual(waiting, [['few-voters', 1]])
   })
 })

@@ -36,7 +36,7 @@ function inWorld(
 const waitingOf = ({ node }: RollbackMachine): string => node?.diagnostics().waiting ?? ''
 
 async function reasonsOf({ files }: RollbackMachine): Promise<readonly string[]> {
-  return (await openDecryptions(HOME, files).waiting()).map(({ reason }) => reason)
+  return (await openDecryptions(HOME, files).loadWaiting()).map(({ reason }) => reason)
 }
 
 async function shutDown(world: RollbackWorld, machine: RollbackMachine): Promise<void> {
@@ -187,7 +187,7 @@ describe('the only validator, whose clock is wrong at the start', () => {
       for (const machine of [copy, validator]) machine.start()
       await world.run(10_000)
       const markedAt = async (): Promise<number> =>
-        (await openDecryptions(HOME, validator.files).restoredAt())!
+        (await openDecryptions(HOME, validator.files).loadRestoredAt())!
       assert.ok((await markedAt()) < closesAt)
 
       correct(validator)
@@ -244,7 +244,7 @@ describe('T22 the only validator, whose live copy is off', () => {
         await shutDown(world, validator)
         for (const machine of [validator, copy]) machine.start()
         await world.until(() => validator.election?.phase === 'tallied')
-        assert.equal(await openDecryptions(HOME, validator.files).restoredAt(), undefined)
+        assert.equal(await openDecryptions(HOME, validator.files).loadRestoredAt(), undefined)
       }),
     )
 
@@ -259,7 +259,7 @@ describe('T22 the only validator, whose live copy is off', () => {
       const { height } = validator
       second.start()
       await world.until(() => validator.height > height)
-      assert.equal(await openDecryptions(HOME, validator.files).restoredAt(), undefined)
+      assert.equal(await openDecryptions(HOME, validator.files).loadRestoredAt(), undefined)
     }),
   )
 
@@ -277,7 +277,7 @@ describe('T22 the only validator, whose live copy is off', () => {
       validator.writes = snapshot
       validator.start()
       await world.until(() => validator.height > height + 2)
-      assert.ok(await openDecryptions(HOME, validator.files).restoredAt())
+      assert.ok(await openDecryptions(HOME, validator.files).loadRestoredAt())
     }),
   )
 
@@ -337,7 +337,7 @@ describe('T22 the only validator, whose live copy is off', () => {
       await consent.give((await consent.loadWait())!)
       const snapshot = [...validator.writes]
       await world.until(() => validator.height > height)
-      assert.ok(await openDecryptions(HOME, validator.files).restoredAt())
+      assert.ok(await openDecryptions(HOME, validator.files).loadRestoredAt())
       validator.kill()
       validator.writes = snapshot
       validator.start()

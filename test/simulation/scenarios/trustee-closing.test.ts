@@ -78,14 +78,14 @@ describe('a trustee whose home is marked during the voting', () => {
     const [inside, alone, unaffected] = [memoryDecryptions(), memoryDecryptions(), memoryDecryptions()]
     for (const home of [inside, alone]) await home.markRestored(EARLIEST, 'copy-behind')
     await unaffected.markRestored(EARLIEST - 1)
-    await unaffected.datedMark(EARLIEST - 1)
+    await unaffected.loadDatedMark(EARLIEST - 1)
     const trustee = startTrusteeOn(on, 'City', { decryptions: inside })
     await on.clock.settle()
     await trustee.stop()
     for (const decryptions of [alone, unaffected]) await decryptsAt(on, EARLIEST, { decryptions })
-    assert.deepEqual(await unaffected.waiting(), [])
+    assert.deepEqual(await unaffected.loadWaiting(), [])
     for (const home of [inside, alone]) {
-      const [{ election, cause, isEarly, hash, ...of }] = (await home.waiting()) as [WaitingDecryption]
+      const [{ election, cause, isEarly, hash, ...of }] = (await home.loadWaiting()) as [WaitingDecryption]
       assert.deepEqual([election, cause, isEarly], [uuid, 'copy-behind', true])
       await home.allow({ ...of, election }, hash)
     }
@@ -96,7 +96,7 @@ describe('a trustee whose home is marked during the voting', () => {
     // The clock is as old as the disk.
     await inside.markRestored(EARLIEST, 'rolled-back')
     assert.equal(await decryptsAt(on, LATE, { decryptions: inside }), false)
-    const waiting = (await inside.waiting()).map(({ cause, voters }) => [cause, voters])
+    const waiting = (await inside.loadWaiting()).map(({ cause, voters }) => [cause, voters])
     assert.deepEqual(waiting, [['rolled-back', 3]])
   })
 })
@@ -135,7 +135,7 @@ describe('a trustee of an election whose closing has moved', () => {
     assert.match(waitingText(read) ?? '', new RegExp(`City .*; it has 2 of the 3 .*trustee allow ${uuid} `))
     const decryptions = memoryDecryptions()
     assert.equal(await decryptsAt(on, LATE, { decryptions }), false)
-    const [waiting] = await decryptions.waiting()
+    const [waiting] = await decryptions.loadWaiting()
     assert.ok(waiting)
     assert.deepEqual([waiting.election, waiting.voters, waiting.reason], [uuid, 2, 'few-voters'])
     await decryptions.allow(waiting, waiting.hash)

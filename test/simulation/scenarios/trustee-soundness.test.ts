@@ -208,7 +208,7 @@ describe('trustees that run alone', () => {
         line,
         new RegExp(`"voters":2,"minVoters":3,"command":"psephos trustee allow ${uuid} --home memory"`),
       )
-    const [waiting, ...others] = await decryptions.waiting()
+    const [waiting, ...others] = await decryptions.loadWaiting()
     assert.ok(waiting && others.length === 0)
     assert.deepEqual([waiting.election, waiting.voters, waiting.reason], [uuid, 2, 'few-voters'])
     await decryptions.allow(waiting, waiting.hash)

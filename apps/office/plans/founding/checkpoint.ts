@@ -21,7 +21,7 @@ import {
 import { fromHex, toHex, utf8 } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import { type Genesis, validatorsRoot } from '../../../../core/ledger/index.ts'
-import { checkpointPath, trustIn } from '../../../../node/home/index.ts'
+import { checkpointPath, loadTrustRoot } from '../../../../node/home/index.ts'
 import { NodeError } from '../../../../node/system/index.ts'
 import { changeFile } from '../../files/change-file.ts'
 import { idText, indent } from '../../format/text.ts'
@@ -108,7 +108,7 @@ export async function giveCheckpoint(home: string, trust: TrustRoot): Promise<vo
   const { networkId, checkpoint } = trust
   if (checkpoint === undefined || checkpoint.changes.length === 0) return
   const ifNewer = async (): Promise<Uint8Array | undefined> => {
-    const own = await trustIn(home, trust).catch(() => undefined)
+    const own = await loadTrustRoot(home, trust).catch(() => undefined)
     const relation = compareCheckpoints(checkpoint, own?.checkpoint ?? NO_CHANGES)
     if (relation === 'conflicting')
       throw new NodeError(

@@ -14,7 +14,8 @@ import { assert, equalBytes, isoTime, toHex } from '../../../../core/base/index.
 import { PRIVATE_KEY_BYTES } from '../../../../core/crypto/index.ts'
 import {
   asCaller,
-  beginRecord,
+  askOnlyOnce,
+  beginForgettingRecord,
   dataPaths,
   decodeBackup,
   decodeKeystore,
@@ -29,13 +30,12 @@ import {
   type MonthKey,
   monthOf,
   monthText,
-  once,
   openBackup,
   openHome,
   type PassphraseProvider,
   readHome,
   readKeyFile,
-  settleRecords,
+  settleForgettingRecords,
   sweepKeyDrafts,
   type TrusteeCard,
   withKeyLock,
@@ -82,7 +82,7 @@ export async function withStoppedHome<T>(
       throw error.code === 'home-in-use' ? new NodeError(error.code, stopFirst(directory), cause) : error
     })
     try {
-      const askOnce = once(ask)
+      const askOnce = askOnlyOnce(ask)
       const home = await openHome(directory, askOnce)
       const seed = requireSeed(home)
       const { path, purpose } = homeKeyFiles(directory).trusteeSeed
@@ -91,7 +91,7 @@ export async function withStoppedHome<T>(
         ? { passphrase: await askOnce(), scryptN: keystore.value.kdf.n }
         : undefined
       await sweepKeyDrafts(directory)
-      if (home.keys.trusteeMonths) await settleRecords(directory, home.keys.trusteeMonths.month)
+      if (home.keys.trusteeMonths) await settleForgettingRecords(directory, home.keys.trusteeMonths.month)
       const store = async (months: MonthKey): Promise<void> =>
         replaceFile(path, await keyFile(joinTrusteeKeys({ seed, months }), purpose, protection), 0o600)
       return await use({ home, database, store })
@@ -156,9 +156,9 @@ export async function forget(
     keptBySeed: named('seed'),
     givenUp: plan.givenUp,
   }
-  await beginRecord(directory, record)
+  await beginForgettingRecord(directory, record)
   await store(months)
-  await settleRecords(directory, plan.before)
+  await settleForgettingRecords(directory, plan.before)
   return record
 }
 

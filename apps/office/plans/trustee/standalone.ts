@@ -29,10 +29,10 @@ import {
   dataPaths,
   type Home,
   homeKeyFiles,
-  inForce,
+  loadTrustRoot,
   openDecryptions,
   trusteePublicKey,
-  trustIn,
+  withDefaults,
 } from '../../../../node/home/index.ts'
 import { createVerifierPool } from '../../../../node/index.ts'
 import {
@@ -78,7 +78,7 @@ export async function startTrustee(given: Options): Promise<TrusteeProcess> {
       'key-missing',
       `there is no ${homeKeyFiles(home.directory).trusteeSeed.path}: this is not the home of a trustee`,
     )
-  const trust = await trustIn(home.directory, home)
+  const trust = await loadTrustRoot(home.directory, home)
   const names = new Set(peers.map((address) => /\/p2p\/([^/]+)$/.exec(address)?.[1] ?? address))
   // A trustee that was set up with a lone founder's address must still start after it has saved a checkpoint.
   if (names.size < Math.min(2, trust.genesis.validators.length, trustedStart(trust).validators.length)) {
@@ -152,7 +152,7 @@ async function run(
   const lifetime = createLifetime('trustee', closeOnce, { logger })
   const onFailure = lifetime.fail
   const client = wrapReader(reader)
-  const { verifierThreads: threads, trusteeMinVoters: minVoters = 0 } = inForce(home.settings)
+  const { verifierThreads: threads, trusteeMinVoters: minVoters = 0 } = withDefaults(home.settings)
   const startVerifier = () => createVerifierPool({ threads, logger, onFailure })
   const board = createClientBoard(publicKey, {
     client,

@@ -88,7 +88,7 @@ export class Operators {
   /** Runs `trustee allow`, unless a count may have begun in blocks that are lost. */
   async #allow(machine: RollbackMachine): Promise<void> {
     const decryptions = openDecryptions(HOME, machine.files)
-    const [waiting] = await decryptions.waiting()
+    const [waiting] = await decryptions.loadWaiting()
     if (waiting === undefined || machine.election?.phase === 'tallied' || blockToConfirm(machine)) return
     const { hasLostCount } = this.#world.checkers
     this.notes.add(hasLostCount ? 'refused a second count' : 'trustee allow')

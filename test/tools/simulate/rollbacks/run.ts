@@ -82,7 +82,7 @@ async function judge(
   let hasMarkedDecrypted = false
   for (const [seat, { publicKey }] of genesis.trustees.entries())
     if (secondDecryptors.has(toHex(publicKey)))
-      hasMarkedDecrypted ||= (await openDecryptions(HOME, machines[seat]!.files).mark()) !== undefined
+      hasMarkedDecrypted ||= (await openDecryptions(HOME, machines[seat]!.files).loadMark()) !== undefined
   const isClockUnchecked = broken === 'a wrong clock has neither NTP nor a witness'
   const excused: Readonly<Record<string, boolean>> = {
     'one-chain': true,

@@ -51,7 +51,7 @@ describe('the files of a home', () => {
     withHome(false, async (home) => {
       const decryptions = openDecryptions(home.directory)
       const all = Array.from({ length: MAX_TASKS_OF_A_KIND + 2 }, (_, i) => aWaitingTally(`election${i}`))
-      await decryptions.showWaiting(all)
+      await decryptions.saveWaiting(all)
       await decryptions.allow(all[0]!, all[0]!.hash)
       assert.deepEqual((await loadHomeFacts(home)).waiting, all.slice(1, -1))
       for (const file of ['trustee/waiting.json', NOTE_FILES.backup])

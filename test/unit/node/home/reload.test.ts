@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createReload } from '../../../../node/home/reload.ts'
-import { settingsFile } from '../../../../node/home/settings.ts'
+import { formatSettings } from '../../../../node/home/settings.ts'
 import { createLogger, type NodeSettings } from '../../../../node/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 
@@ -40,7 +40,7 @@ function withHome(use: (stage: Stage) => Promise<void>, keepsPeers = true): Prom
     }
     await use({
       write,
-      change: (changes) => write(settingsFile({ ...SETTINGS, ...changes })),
+      change: (changes) => write(formatSettings({ ...SETTINGS, ...changes })),
       kept,
       writes,
     })
@@ -77,7 +77,7 @@ describe('settings that change while a node runs', () => {
   it('change nothing where the file is broken, which is one error', () =>
     withHome(async ({ write, kept, writes }) => {
       const [line, ...others] = await write(
-        `${settingsFile({ ...SETTINGS, peers: [PEER], logLevel: 'debug' })}oops: 1`,
+        `${formatSettings({ ...SETTINGS, peers: [PEER], logLevel: 'debug' })}oops: 1`,
       )
       assert.equal(line?.level, 'error')
       assert.match(String(line?.reason), /node\.yaml:\d+: oops: /)

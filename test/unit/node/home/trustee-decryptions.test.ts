@@ -24,9 +24,9 @@ describe('the record of what a trustee has decrypted', () => {
     const files = memoryFiles()
     await openDecryptions('home', files).record(ONE)
     const again = openDecryptions('home', files)
-    assert.deepEqual(await again.recorded(ONE), ONE)
+    assert.deepEqual(await again.loadDecryption(ONE), ONE)
     for (const other of [{ network: 'dd' }, { election: 'other' }, { trustee: 'dd' }])
-      assert.equal(await again.recorded({ ...ONE, ...other }), undefined)
+      assert.equal(await again.loadDecryption({ ...ONE, ...other }), undefined)
   })
 
   it('T22 takes the same tally again, and never a second one', async () => {
@@ -37,7 +37,7 @@ describe('the record of what a trustee has decrypted', () => {
       decryptions.record({ ...ONE, hash: 'dd' }),
       /tally cc was decrypted, so dd is refused/,
     )
-    assert.deepEqual(await decryptions.recorded(ONE), ONE)
+    assert.deepEqual(await decryptions.loadDecryption(ONE), ONE)
   })
 
   it('T22 follows the disk after a failed write, the write of another process, and damage', async () => {
@@ -46,11 +46,11 @@ describe('the record of what a trustee has decrypted', () => {
     const own = openDecryptions('home', { ...files, replace: () => Promise.reject(new Error('full')) })
     await other.record({ ...ONE, election: 'earlier' })
     await assert.rejects(own.record(ONE), /full/)
-    assert.equal(await own.recorded(ONE), undefined)
+    assert.equal(await own.loadDecryption(ONE), undefined)
     await other.record({ ...ONE, hash: 'dd' })
     await assert.rejects(own.record(ONE), /tally dd was decrypted/)
     await files.replace(`home/${DECRYPTED_PATH}`, utf8('{'))
-    await assert.rejects(own.recorded(ONE), /damaged/)
+    await assert.rejects(own.loadDecryption(ONE), /damaged/)
   })
 
   it('keeps the kinds and fields of later releases', async () => {
@@ -68,7 +68,7 @@ describe('the record of what a trustee has decrypted', () => {
     const files = memoryFiles()
     await files.replace(`home/${DECRYPTED_PATH}`, utf8('{"version":1,"decr'))
     const decryptions = openDecryptions('home', files)
-    await assert.rejects(decryptions.recorded(ONE), /decrypted\.json is damaged.*psephos repair/)
+    await assert.rejects(decryptions.loadDecryption(ONE), /decrypted\.json is damaged.*psephos repair/)
     await assert.rejects(decryptions.record(ONE), /damaged/)
   })
 
@@ -76,8 +76,8 @@ describe('the record of what a trustee has decrypted', () => {
     const decryptions = memoryDecryptions()
     const { at: _, ...rest } = ONE
     const waiting: WaitingDecryption = { ...rest, name: 'The bridge', closedAt: ONE.at, reason: 'few-voters' }
-    await decryptions.showWaiting([waiting])
-    assert.deepEqual(await decryptions.waiting(), [waiting])
+    await decryptions.saveWaiting([waiting])
+    assert.deepEqual(await decryptions.loadWaiting(), [waiting])
     assert.equal(await decryptions.isAllowed(ONE, 'cc'), false)
     await decryptions.allow(waiting, waiting.hash)
     assert.deepEqual(

@@ -84,7 +84,7 @@ describe('the minimum of voters: a trustee that wants ten voters', () => {
     const { on, view } = await aClosedElection(false)
     const decryptions = memoryDecryptions()
     await responsesTo(on, 'A', [withVoters(view, 9)], { minVoters: 10, decryptions, board: recounting(on) })
-    assert.deepEqual(await decryptions.waiting(), [])
+    assert.deepEqual(await decryptions.loadWaiting(), [])
   })
 })
 

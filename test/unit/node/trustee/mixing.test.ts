@@ -128,12 +128,12 @@ describe('trustees of an election with rankings', () => {
     const { on, draft } = mixed
     for (let shuffles = 0; shuffles < 2; shuffles++) await finaliseWaiting(on)
     assert.deepEqual(waitingParts(on, draft).toSorted(), ['mixingPart by A', 'mixingPart by B'])
-    const [waiting] = await decryptions.waiting()
+    const [waiting] = await decryptions.loadWaiting()
     assert.deepEqual([waiting?.reason, waiting?.voters], ['few-voters', 2])
     await decryptions.allow(waiting!, waiting!.hash)
     await on.clock.advance(5000)
     assert.ok(waitingParts(on, draft).includes('mixingPart by C'))
-    assert.equal((await decryptions.recorded(waiting!))?.hash, waiting!.hash)
+    assert.equal((await decryptions.loadDecryption(waiting!))?.hash, waiting!.hash)
   })
 
   it('T22 names the restore of its home also if few voters have voted', async () => {
@@ -141,7 +141,7 @@ describe('trustees of an election with rankings', () => {
     const { on } = await aClosedElection({ C: { minVoters: 3, decryptions } })
     await decryptions.markRestored(on.clock.now())
     for (let shuffles = 0; shuffles < 2; shuffles++) await finaliseWaiting(on)
-    const [waiting] = await decryptions.waiting()
+    const [waiting] = await decryptions.loadWaiting()
     assert.deepEqual([waiting?.reason, waiting?.voters], ['restored', 2])
   })
 
@@ -181,7 +181,7 @@ describe('trustees of an election with rankings', () => {
       assert.match(refusal ?? '', reason)
       const trustee = toHex(trusteeNamed('C').publicKey)
       const of = { network: toHex(networkId), election: draft.uuid, trustee, kind: 'tally' } as const
-      assert.equal(await decryptions.recorded(of), undefined)
+      assert.equal(await decryptions.loadDecryption(of), undefined)
     })
 
   it('are passed over by name while their shuffle does not come', async () => {

@@ -138,7 +138,7 @@ describe('the trustees of an exchange', () => {
     await decryptions.markRestored(on.clock.now())
     await callLast(on)
     for (let block = 0; block < 5; block++) await finaliseOne(on)
-    const [waiting] = await decryptions.waiting()
+    const [waiting] = await decryptions.loadWaiting()
     assert.deepEqual([waiting?.kind, waiting?.reason, waiting?.election], ['tickets', 'restored', ELECTION])
     assert.equal(recordOn(on, ELECTION).tickets?.waiting, 1)
 
@@ -147,7 +147,7 @@ describe('the trustees of an exchange', () => {
     await decryptions.allow(waiting!, waiting!.hash)
     for (let block = 0; block < 5; block++) await finaliseOne(on)
     assert.equal(recordOn(on, ELECTION).tickets?.waiting, 1)
-    const [again] = await decryptions.waiting()
+    const [again] = await decryptions.loadWaiting()
     await decryptions.allow(again!, again!.hash)
     await openAll(on)
     assert.equal(recordOn(on, ELECTION).paper?.struck, 1)
@@ -194,7 +194,7 @@ describe('the trustees of an exchange', () => {
     await trustees.B.stop()
     await callLast(on)
     for (let block = 0; block < 5; block++) await finaliseOne(on)
-    const [waiting] = await decryptions.waiting()
+    const [waiting] = await decryptions.loadWaiting()
     assert.deepEqual(
       [waiting?.reason, waiting?.successors, openBatch(on).decryptions.length],
       ['successors', [{ name: 'Invented', publicKey: toHex(keys.joining) }], 1],

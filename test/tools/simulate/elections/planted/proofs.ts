@@ -12,7 +12,11 @@ const UNBOUND_SECRETS: readonly Edit[] = [
     find: 'const value = derive(isEarlier)',
     replace: 'const value = derive(true)',
   },
-  { file: 'node/trustee/dkg-guard.ts', find: '(await decryptions.answers(file, subject)) ?? ', replace: '' },
+  {
+    file: 'node/trustee/dkg-guard.ts',
+    find: '(await decryptions.loadAnswers(file, subject)) ?? ',
+    replace: '',
+  },
 ]
 
 export const PROOFS: readonly PlantedBug[] = [

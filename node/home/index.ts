@@ -3,7 +3,7 @@
 export { sweepKeyDrafts, withKeyLock } from '../keys/key-lock.ts'
 export {
   createKeys,
-  keyFile,
+  encodeKeyFile,
   loadKey,
   openKey,
   type PassphraseProvider,
@@ -23,10 +23,10 @@ export { createPracticeKey, refusePracticeKey } from '../keys/practice.ts'
 export { type ProtectedKeys, protectHome, protectKey } from '../keys/protect.ts'
 export { decodeBackup, encodeBackup, openBackup, type TrusteeBackup } from '../keys/trustee-backup.ts'
 export {
+  deriveMonthKey,
   joinTrusteeKeys,
-  keyOfMonth,
   type MonthKey,
-  monthIn,
+  monthFromText,
   monthOf,
   monthText,
   splitTrusteeKeys,

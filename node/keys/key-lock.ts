@@ -19,16 +19,16 @@ const held = new Set<string>()
 export async function withKeyLock<T>(directory: string, change: () => Promise<T>): Promise<T> {
   const { data, keyLock } = dataPaths(directory)
   await mkdir(data, { recursive: true, mode: 0o700 })
-  const inUse = (cause?: unknown): NodeError =>
+  const inUseError = (cause?: unknown): NodeError =>
     new NodeError('home-in-use', `another command changes the keys in ${directory}: wait for it`, cause)
-  const place = await realpath(data)
-  if (held.has(place)) throw inUse()
+  const realPath = await realpath(data)
+  if (held.has(realPath)) throw inUseError()
 
-  held.add(place)
+  held.add(realPath)
   try {
     const lock = await openLevelDatabase(keyLock).catch((error: unknown) => {
       throw error instanceof StorageError && error.code === 'locked'
-        ? inUse(error)
+        ? inUseError(error)
         : new NodeError(
             'storage-failed',
             `${keyLock} cannot be locked; it holds no data, so delete it`,
@@ -41,7 +41,7 @@ export async function withKeyLock<T>(directory: string, change: () => Promise<T>
       await lock.close()
     }
   } finally {
-    held.delete(place)
+    held.delete(realPath)
   }
 }
 

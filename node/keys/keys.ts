@@ -50,7 +50,7 @@ export function createKeys(random: Random): Required<NodeKeys> {
   }
 }
 
-export async function keyFile(
+export async function encodeKeyFile(
   key: Uint8Array,
   purpose: KeyPurpose,
   protection?: KeyProtection,
@@ -67,7 +67,7 @@ export async function saveKey(
   purpose: KeyPurpose,
   protection?: KeyProtection,
 ): Promise<void> {
-  await createFile(path, await keyFile(key, purpose, protection), 0o600)
+  await createFile(path, await encodeKeyFile(key, purpose, protection), 0o600)
 }
 
 /**
@@ -93,10 +93,12 @@ export async function openKey(
       throw new NodeError('key-invalid', `${path} is neither a key (64 hexadecimal digits) nor a keystore`)
     return key
   }
+
   const keystore = decodeKeystore(file)
   if (!keystore.ok) throw new NodeError('key-invalid', `${path}: ${keystore.error.detail}`)
   if (ask === undefined)
     throw new NodeError('passphrase-missing', `${path} is encrypted: give --passphrase-file FILE`)
+
   const key = await decryptKey(keystore.value, purpose, await ask())
   if (!key.ok) throw new NodeError(key.error.code, `${path}: ${key.error.detail}`)
   return key.value
@@ -106,16 +108,17 @@ export async function readKeyFile(path: string): Promise<Uint8Array> {
   let file: FileHandle | undefined
   try {
     file = await open(path, 'r')
-    const about = await file.stat()
+    const stats = await file.stat()
     // Skip the permission check for pipes and devices. Also skip it on Windows, which has no Unix file modes.
-    const others = about.isFile() && process.platform !== 'win32' ? about.mode & 0o077 : 0
-    if (others !== 0) {
-      const mode = (about.mode & 0o777).toString(8)
+    const othersRights = stats.isFile() && process.platform !== 'win32' ? stats.mode & 0o077 : 0
+    if (othersRights !== 0) {
+      const mode = (stats.mode & 0o777).toString(8)
       throw new NodeError(
         'key-exposed',
         `${path} is open to group or others (mode ${mode}): ${shell`chmod 600 ${path}`}`,
       )
     }
+
     const bytes = await readUpTo(file, MAX_KEY_FILE_BYTES)
     if (bytes === undefined)
       throw new NodeError('key-invalid', `${path} has more than ${MAX_KEY_FILE_BYTES} bytes: it is no key`)
@@ -140,6 +143,7 @@ export async function readHttpToken({
   readonly settings: { readonly httpTokenFile?: string }
 }): Promise<string | undefined> {
   if (settings.httpTokenFile === undefined) return undefined
+
   const path = resolve(directory, settings.httpTokenFile)
   const token = unicodeText(await readKeyFile(path))?.text.trim() ?? ''
   if (
@@ -155,13 +159,13 @@ export async function readHttpToken({
   return token
 }
 
-async function readUpTo(file: FileHandle, bytesMax: number): Promise<Uint8Array | undefined> {
-  const bytes = new Uint8Array(bytesMax + 1)
+async function readUpTo(file: FileHandle, maxBytes: number): Promise<Uint8Array | undefined> {
+  const bytes = new Uint8Array(maxBytes + 1)
   let length = 0
   while (length < bytes.length) {
     const { bytesRead } = await file.read(bytes, length, bytes.length - length)
     if (bytesRead === 0) break
     length += bytesRead
   }
-  return length > bytesMax ? undefined : bytes.subarray(0, length)
+  return length > maxBytes ? undefined : bytes.subarray(0, length)
 }

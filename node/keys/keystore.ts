@@ -50,7 +50,7 @@ const TAG_BYTES = 16
 const KEY_BYTES = 32
 const SCRYPT_R = 8
 const SCRYPT_P = 1
-const derive = promisify<Uint8Array, Uint8Array, number, ScryptOptions, Uint8Array>(scrypt)
+const runScrypt = promisify<Uint8Array, Uint8Array, number, ScryptOptions, Uint8Array>(scrypt)
 
 /**
  * The passphrase to encrypt with, and scrypt's parameter n. n is a power of two that sets the cost of each
@@ -74,7 +74,8 @@ export interface SealedSecret {
   readonly secret: string
 }
 
-const hex = (bytes: number): z.ZodType<string> => z.string().regex(new RegExp(`^[0-9a-f]{${2 * bytes}}$`))
+const hexSchema = (bytes: number): z.ZodType<string> =>
+  z.string().regex(new RegExp(`^[0-9a-f]{${2 * bytes}}$`))
 
 /** The schemas of an encrypted secret's fields, in file order. Keystores and backups add their own fields. */
 export const SEALED_FIELDS: { readonly [K in keyof SealedSecret]: z.ZodType<SealedSecret[K]> } = {
@@ -83,10 +84,14 @@ export const SEALED_FIELDS: { readonly [K in keyof SealedSecret]: z.ZodType<Seal
     n: z.int().refine(isScryptN),
     r: z.literal(SCRYPT_R),
     p: z.literal(SCRYPT_P),
-    salt: hex(SALT_BYTES),
+    salt: hexSchema(SALT_BYTES),
   }),
-  cipher: z.strictObject({ name: z.literal('aes-256-gcm'), iv: hex(IV_BYTES), tag: hex(TAG_BYTES) }),
-  secret: z.union([hex(SECRET_BYTES), hex(SEED_WITH_MONTHS_BYTES)]),
+  cipher: z.strictObject({
+    name: z.literal('aes-256-gcm'),
+    iv: hexSchema(IV_BYTES),
+    tag: hexSchema(TAG_BYTES),
+  }),
+  secret: z.union([hexSchema(SECRET_BYTES), hexSchema(SEED_WITH_MONTHS_BYTES)]),
 }
 
 /**
@@ -101,13 +106,15 @@ export async function seal(
 ): Promise<SealedSecret> {
   assert(isKeyFor('trustee', secret), 'a secret has 32 bytes, unless it has a month key')
   assert(isScryptN(scryptN), "scrypt's n is a power of two that can be read again")
+
   const salt = toHex(random(SALT_BYTES))
   const kdf = { name: 'scrypt', n: scryptN, r: SCRYPT_R, p: SCRYPT_P, salt } as const
   const nonce = random(IV_BYTES)
   const iv = toHex(nonce)
-  const key = await keyOf(passphrase, kdf)
+  const key = await deriveAesKey(passphrase, kdf)
+
   const cipher = createCipheriv('aes-256-gcm', key, nonce, { authTagLength: TAG_BYTES })
-  cipher.setAAD(authenticated(kdf, iv, about))
+  cipher.setAAD(encodeAuthenticatedData(kdf, iv, about))
   const encrypted = toHex(concat(cipher.update(secret), cipher.final()))
   return { kdf, cipher: { name: 'aes-256-gcm', iv, tag: toHex(cipher.getAuthTag()) }, secret: encrypted }
 }
@@ -122,11 +129,15 @@ export async function unseal(
   passphrase: string,
 ): Promise<Uint8Array | undefined> {
   const { kdf, cipher, secret } = sealed
-  const key = await keyOf(passphrase, kdf)
-  const decipher = createDecipheriv('aes-256-gcm', key, bytes(cipher.iv), { authTagLength: TAG_BYTES })
-  decipher.setAAD(authenticated(kdf, cipher.iv, about))
-  decipher.setAuthTag(bytes(cipher.tag))
-  const decrypted = decipher.update(bytes(secret))
+  const key = await deriveAesKey(passphrase, kdf)
+
+  const decipher = createDecipheriv('aes-256-gcm', key, fromStoredHex(cipher.iv), {
+    authTagLength: TAG_BYTES,
+  })
+  decipher.setAAD(encodeAuthenticatedData(kdf, cipher.iv, about))
+  decipher.setAuthTag(fromStoredHex(cipher.tag))
+
+  const decrypted = decipher.update(fromStoredHex(secret))
   try {
     return concat(decrypted, decipher.final())
   } catch {
@@ -168,7 +179,7 @@ export async function encryptKey(
   protection: KeyProtection,
   random: Random,
 ): Promise<Uint8Array> {
-  return encodeFile({ version: 1, ...(await seal(key, aboutOf(purpose), protection, random)) })
+  return encodeFile({ version: 1, ...(await seal(key, purposeTagOf(purpose), protection, random)) })
 }
 
 /** Whether a key file looks like a keystore. A plain key begins with a hexadecimal digit. */
@@ -189,7 +200,7 @@ export async function decryptKey(
   purpose: KeyPurpose,
   passphrase: string,
 ): Promise<Result<Uint8Array, CodedError<'passphrase-wrong'>>> {
-  const key = await unseal(keystore, aboutOf(purpose), passphrase)
+  const key = await unseal(keystore, purposeTagOf(purpose), passphrase)
   return key === undefined || !isKeyFor(purpose, key)
     ? refuse(
         'passphrase-wrong',
@@ -199,7 +210,7 @@ export async function decryptKey(
     : ok(key)
 }
 
-const aboutOf = (purpose: KeyPurpose): string => `psephos/keystore/1|${purpose}`
+const purposeTagOf = (purpose: KeyPurpose): string => `psephos/keystore/1|${purpose}`
 
 export function normalisePassphrase(text: string): string {
   return text.replace(/\r?\n$/, '').normalize('NFKC')
@@ -217,22 +228,26 @@ function isScryptN(n: number): boolean {
   return n >= MIN_SCRYPT_N && n <= MAX_SCRYPT_N && Number.isInteger(Math.log2(n))
 }
 
-function keyOf(passphrase: string, { n, r, p, salt }: SealedSecret['kdf']): Promise<Uint8Array> {
+function deriveAesKey(passphrase: string, { n, r, p, salt }: SealedSecret['kdf']): Promise<Uint8Array> {
   // Set Node.js's memory limit just above the 128 · r · (n + p) bytes that scrypt needs.
   const maxmem = 128 * r * (n + p + 2)
-  return derive(utf8(passphrase), bytes(salt), KEY_BYTES, { N: n, r, p, maxmem })
+  return runScrypt(utf8(passphrase), fromStoredHex(salt), KEY_BYTES, { N: n, r, p, maxmem })
 }
 
 /**
  * Joins the fields that AES-GCM authenticates into one text. The text is unambiguous, because only the last
  * field, `about`, can contain the separator.
  */
-function authenticated({ name, n, r, p, salt }: SealedSecret['kdf'], iv: string, about: string): Uint8Array {
+function encodeAuthenticatedData(
+  { name, n, r, p, salt }: SealedSecret['kdf'],
+  iv: string,
+  about: string,
+): Uint8Array {
   return utf8([name, n, r, p, salt, 'aes-256-gcm', iv, about].join('|'))
 }
 
-function bytes(text: string): Uint8Array {
-  const read = fromHex(text)
-  assert(read !== undefined, 'the fields of a sealed secret are hexadecimal')
-  return read
+function fromStoredHex(text: string): Uint8Array {
+  const bytes = fromHex(text)
+  assert(bytes !== undefined, 'the fields of a sealed secret are hexadecimal')
+  return bytes
 }

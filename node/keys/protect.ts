@@ -7,7 +7,7 @@
 import { askOnlyOnce, exists, homeKeyFiles, type KeyFile, readAnyHome, savePeerId } from '../home/home.ts'
 import { replaceFile } from '../system/files/durable-writes.ts'
 import { sweepKeyDrafts, withKeyLock } from './key-lock.ts'
-import { keyFile, openKey, type PassphraseProvider, readKeyFile } from './keys.ts'
+import { encodeKeyFile, openKey, type PassphraseProvider, readKeyFile } from './keys.ts'
 import { isKeystore, type KeyProtection, type KeyPurpose } from './keystore.ts'
 
 export interface ProtectedKeys {
@@ -29,13 +29,15 @@ export async function protectHome(
     const files: KeyFile[] = []
     for (const file of Object.values(homeKeyFiles(directory)))
       if (file.purpose === 'network' || (await exists(file.path))) files.push(file)
-    const opened = await openAll(files, protection, ask)
+
+    const opened = await openKeyFiles(files, protection, ask)
     const network = opened.find(({ purpose }) => purpose === 'network')
     // Homes created by release 0.1 have no `peer-id` file, so add it. Without that file, a client on this
     // machine would need the passphrase just to learn the node's address.
     if (peerId === undefined && network !== undefined) await savePeerId(directory, network.key)
+
     await sweepKeyDrafts(directory)
-    return writeAll(opened, protection)
+    return rewriteKeyFiles(opened, protection)
   })
 }
 
@@ -46,7 +48,7 @@ export async function protectKey(
   protection: KeyProtection | undefined,
   ask?: PassphraseProvider,
 ): Promise<ProtectedKeys> {
-  return writeAll(await openAll([{ path, purpose }], protection, ask), protection)
+  return rewriteKeyFiles(await openKeyFiles([{ path, purpose }], protection, ask), protection)
 }
 
 interface OpenedFile extends KeyFile {
@@ -54,7 +56,7 @@ interface OpenedFile extends KeyFile {
   readonly isDone: boolean
 }
 
-async function openAll(
+async function openKeyFiles(
   files: readonly KeyFile[],
   protection: KeyProtection | undefined,
   ask: PassphraseProvider | undefined,
@@ -64,24 +66,32 @@ async function openAll(
   for (const { path, purpose } of files) {
     const file = await readKeyFile(path)
     const isPlain = !isKeystore(file)
-    const done =
+    const keyByNewPassphrase =
       protection === undefined || isPlain
         ? undefined
         : await openKey(path, file, purpose, async () => protection.passphrase).catch(() => undefined)
-    const key = done ?? (await openKey(path, file, purpose, askOnce))
-    opened.push({ path, purpose, key, isDone: done !== undefined || (protection === undefined && isPlain) })
+    const key = keyByNewPassphrase ?? (await openKey(path, file, purpose, askOnce))
+    opened.push({
+      path,
+      purpose,
+      key,
+      isDone: keyByNewPassphrase !== undefined || (protection === undefined && isPlain),
+    })
   }
   return opened
 }
 
-async function writeAll(
+async function rewriteKeyFiles(
   files: readonly OpenedFile[],
   protection: KeyProtection | undefined,
 ): Promise<ProtectedKeys> {
   const [changed, unchanged]: [string[], string[]] = [[], []]
   for (const { path, purpose, key, isDone } of files) {
-    if (!isDone) await replaceFile(path, await keyFile(key, purpose, protection), 0o600)
-    ;(isDone ? unchanged : changed).push(path)
+    if (isDone) unchanged.push(path)
+    else {
+      await replaceFile(path, await encodeKeyFile(key, purpose, protection), 0o600)
+      changed.push(path)
+    }
   }
   return { changed, unchanged }
 }

@@ -24,7 +24,13 @@ import {
   seal,
   unseal,
 } from './keystore.ts'
-import { joinTrusteeKeys, monthIn, monthText, splitTrusteeKeys, type TrusteeKeys } from './trustee-months.ts'
+import {
+  joinTrusteeKeys,
+  monthFromText,
+  monthText,
+  splitTrusteeKeys,
+  type TrusteeKeys,
+} from './trustee-months.ts'
 
 const NETWORK_ID_BYTES = 32
 
@@ -48,7 +54,7 @@ const BACKUP: z.ZodType<TrusteeBackup> = z
     publicKey: z.string().refine((text) => fromHex(text, PUBLIC_KEY_BYTES) !== undefined),
     firstMonth: z
       .string()
-      .refine((text) => monthIn(text) !== undefined)
+      .refine((text) => monthFromText(text) !== undefined)
       .optional(),
     ...SEALED_FIELDS,
   })
@@ -66,10 +72,11 @@ export async function encodeBackup(
   const { seed, months } = trustee
   const { name, publicKey } = trusteeCard(trustee.name, seed)
   const firstMonth = months && monthText(months.month)
-  const about = { name, network: toHex(trustee.networkId), publicKey, firstMonth }
+  const fields = { name, network: toHex(trustee.networkId), publicKey, firstMonth }
+
   const secret = joinTrusteeKeys({ seed, months: months && { ...months, isBackedUp: true } })
-  const sealed = await seal(secret, aboutOf(about), protection, random)
-  return encodeFile({ version: versionOf(firstMonth), backup: 'trustee', ...about, ...sealed })
+  const sealed = await seal(secret, purposeTagOf(fields), protection, random)
+  return encodeFile({ version: versionOf(firstMonth), backup: 'trustee', ...fields, ...sealed })
 }
 
 export function decodeBackup(file: Uint8Array): Result<TrusteeBackup, CodedError<'backup-invalid'>> {
@@ -90,12 +97,13 @@ export async function openBackup(
   backup: TrusteeBackup,
   passphrase: string,
 ): Promise<Result<Uint8Array, CodedError<'passphrase-wrong' | 'backup-invalid'>>> {
-  const secret = await unseal(backup, aboutOf(backup), passphrase)
+  const secret = await unseal(backup, purposeTagOf(backup), passphrase)
   if (secret === undefined)
     return refuse(
       'passphrase-wrong',
       'the passphrase does not open it: give the right passphrase. If it is right, the file is damaged: use another copy',
     )
+
   const { seed, months } = splitTrusteeKeys(secret)
   if (trusteeCard(backup.name, seed).publicKey !== backup.publicKey)
     return refuse('backup-invalid', 'the seed in it is not the one of the public key that it names')
@@ -108,7 +116,7 @@ function versionOf(firstMonth: string | undefined): TrusteeBackup['version'] {
   return firstMonth === undefined ? 1 : 2
 }
 
-function aboutOf(of: Pick<TrusteeBackup, 'name' | 'network' | 'publicKey' | 'firstMonth'>): string {
-  const version = of.firstMonth === undefined ? '1' : `2|${of.firstMonth}`
-  return `psephos/trustee-backup/${version}|${of.network}|${of.publicKey}|${JSON.stringify(of.name)}`
+function purposeTagOf(fields: Pick<TrusteeBackup, 'name' | 'network' | 'publicKey' | 'firstMonth'>): string {
+  const version = fields.firstMonth === undefined ? '1' : `2|${fields.firstMonth}`
+  return `psephos/trustee-backup/${version}|${fields.network}|${fields.publicKey}|${JSON.stringify(fields.name)}`
 }

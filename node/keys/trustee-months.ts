@@ -13,8 +13,6 @@
  * Remaining risks (docs/security/risks.md):
  * - A thief of one month's key can compute the keys of all later months.
  * - Elections that use no month key stay readable as long as the trustees keep their seeds.
- *
- * The month key shares the seed's file, so that no backup, restore or change of passphrase separates them.
  */
 import { assert, bigEndian, concat, memoize, toBigEndian } from '../../core/base/index.ts'
 import { deriveBytes, PRIVATE_KEY_BYTES } from '../../core/crypto/index.ts'
@@ -49,21 +47,25 @@ export function monthText(month: number): string {
 }
 
 /** Returns the month that {@link monthText} wrote; undefined for any other text. */
-export function monthIn(text: string): number | undefined {
+export function monthFromText(text: string): number | undefined {
   const match = /^(\d{4})-(0[1-9]|1[0-2])$/.exec(text)
   return match === null ? undefined : 12 * Number(match[1]) + Number(match[2]) - 1
 }
 
 /** Caches the keys that follow from a stored key, because each step of a ceremony needs one several times. */
-const keysFrom = memoize(({ key }: MonthKey) => [key])
+const cachedKeysOf = memoize(({ key }: MonthKey) => [key])
 
 /** Derives the key of a month. Returns undefined if the month is forgotten, or too far ahead. */
-export function keyOfMonth(first: MonthKey, month: number): Uint8Array | undefined {
+export function deriveMonthKey(first: MonthKey, month: number): Uint8Array | undefined {
   const steps = month - first.month
   if (!(steps >= 0 && steps <= MAX_MONTHS_AHEAD)) return undefined
-  const keys = keysFrom(first)
-  while (keys.length <= steps)
-    keys.push(deriveBytes(keys.at(-1)!, 'psephos/trustee/month/1', PRIVATE_KEY_BYTES))
+
+  const keys = cachedKeysOf(first)
+  while (keys.length <= steps) {
+    const latest = keys.at(-1)
+    assert(latest !== undefined, 'the cache begins with the stored key')
+    keys.push(deriveBytes(latest, 'psephos/trustee/month/1', PRIVATE_KEY_BYTES))
+  }
   return keys[steps]
 }
 
@@ -78,7 +80,9 @@ export function joinTrusteeKeys({ seed, months }: TrusteeKeys): Uint8Array {
 export function splitTrusteeKeys(secret: Uint8Array): TrusteeKeys {
   if (secret.length === PRIVATE_KEY_BYTES) return { seed: secret }
   assert(secret.length === SEED_WITH_MONTHS_BYTES, "a trustee's secret has one of two lengths")
-  const [seed, key] = [0, PRIVATE_KEY_BYTES].map((from) => secret.slice(from, from + PRIVATE_KEY_BYTES))
+
+  const seed = secret.slice(0, PRIVATE_KEY_BYTES)
+  const key = secret.slice(PRIVATE_KEY_BYTES, 2 * PRIVATE_KEY_BYTES)
   const month = Number(bigEndian(secret.subarray(2 * PRIVATE_KEY_BYTES, -1)))
-  return { seed: seed!, months: { month, key: key!, isBackedUp: secret.at(-1) === 1 } }
+  return { seed, months: { month, key, isBackedUp: secret.at(-1) === 1 } }
 }

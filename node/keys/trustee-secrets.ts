@@ -11,7 +11,7 @@
  * Older releases derived secrets from only the seed, the network, the uuid and the attempt number. That
  * derivation (version 1) is still used for the elections whose keys were made with it.
  */
-import { concat, toHex } from '../../core/base/index.ts'
+import { assert, concat, toHex } from '../../core/base/index.ts'
 import { deriveBytes, deriveScalar, PRIVATE_KEY_BYTES, publicKeyOf, sha256 } from '../../core/crypto/index.ts'
 import { trusteeSeedOf } from '../../core/election/index.ts'
 
@@ -52,7 +52,7 @@ function contextText(context: ElectionKeyContext | CeremonyKeyContext | DealingK
 }
 
 /** Derives the private key of a mandatory trustee (Belenios' `Single`) for one attempt at a key ceremony. */
-export function mandatoryPrivateKey(
+export function deriveMandatoryKey(
   seed: Uint8Array,
   context: CeremonyKeyContext | ElectionKeyContext,
   attempt: number,
@@ -64,7 +64,7 @@ export function mandatoryPrivateKey(
  * Derives the 22-character seed that Belenios defines for a trustee (specification 4.6.1), for one attempt at
  * a key ceremony.
  */
-export function ceremonySeed(
+export function deriveCeremonySeed(
   seed: Uint8Array,
   context: CeremonyKeyContext | ElectionKeyContext,
   attempt: number,
@@ -76,7 +76,7 @@ export function ceremonySeed(
  * Derives the secret polynomial for one attempt. Returns `threshold` coefficients, starting with the constant
  * term.
  */
-export function ceremonyPolynomial(
+export function derivePolynomial(
   seed: Uint8Array,
   context: DealingKeyContext | ElectionKeyContext,
   attempt: number,
@@ -90,6 +90,8 @@ export function ceremonyPolynomial(
  * Derives the number (0 to 255) of the file in which the trustee records an election's key ceremony. The
  * number is secret, so that an administrator cannot fill up one file by choosing uuids that all map to it.
  */
-export function recordNumber(seed: Uint8Array, uuid: string): number {
-  return deriveBytes(seed, `psephos/trustee/record/1|${uuid}`, 1)[0]!
+export function deriveRecordNumber(seed: Uint8Array, uuid: string): number {
+  const [number] = deriveBytes(seed, `psephos/trustee/record/1|${uuid}`, 1)
+  assert(number !== undefined, 'one byte was derived')
+  return number
 }

@@ -18,7 +18,7 @@ import type { ElectionWithCeremony } from '../../client/index.ts'
 import { LruMap, ok, type Result, reasonOf, refuse, toHex } from '../../core/base/index.ts'
 import { type ElectionRecord, isDraft, type Transaction } from '../../core/ledger/index.ts'
 import type { CeremonyRecord, DecryptionRecords } from '../home/trustee-decryptions.ts'
-import { recordNumber, trusteePublicKey } from '../keys/trustee-secrets.ts'
+import { deriveRecordNumber, trusteePublicKey } from '../keys/trustee-secrets.ts'
 import type { Clock } from '../system/time/clock.ts'
 import type { TrusteeBoard } from './board.ts'
 import type { DecryptionGate } from './decryption-gate.ts'
@@ -133,7 +133,7 @@ export class DkgGuard {
     const { networkId, seed } = this.#actor
     const { uuid } = record.draft
     const subject = { network: toHex(networkId), election: uuid, trustee: toHex(this.#publicKey) }
-    const [file, draft] = [recordNumber(seed, uuid), toHex(draftHash(networkId, record))]
+    const [file, draft] = [deriveRecordNumber(seed, uuid), toHex(draftHash(networkId, record))]
 
     try {
       return await this.#files.run(String(file), async () => {

@@ -13,13 +13,13 @@ import {
   coefficientPoints,
 } from '../../core/election/index.ts'
 import { commitmentTo } from '../../core/ledger/index.ts'
-import { keyOfMonth, monthOf, monthText, type TrusteeKeys } from '../keys/trustee-months.ts'
+import { deriveMonthKey, monthOf, monthText, type TrusteeKeys } from '../keys/trustee-months.ts'
 import {
   type CeremonyKeyContext,
-  ceremonyPolynomial,
-  ceremonySeed,
   type DealingKeyContext,
-  mandatoryPrivateKey,
+  deriveCeremonySeed,
+  deriveMandatoryKey,
+  derivePolynomial,
   trusteePublicKey,
 } from '../keys/trustee-secrets.ts'
 import { draftHash } from './view-hashes.ts'
@@ -84,7 +84,7 @@ export function deriveAttemptSecrets(
   const { seed, months } = holder
   // Use the drafted closing, which never changes. The registrars can move the real one.
   const month = monthOf(election.record.draft.closesAt)
-  const roots = { seed, month: months && keyOfMonth(months, month) }
+  const roots = { seed, month: months && deriveMonthKey(months, month) }
 
   const firstSource = months?.isBackedUp ? 'month' : 'seed'
   const sources = hasPublished(election, index) ? (['month', 'seed'] as const) : ([firstSource] as const)
@@ -130,20 +130,20 @@ function deriveSecretsFrom(
   const [bound, earlier] = [ceremonyKeyContext(networkId, election), { networkId, uuid }]
 
   const keys = deriveMatching(
-    (isEarlier) => ceremonyKeys(ceremonySeed(root, isEarlier ? earlier : bound, attempt)),
+    (isEarlier) => ceremonyKeys(deriveCeremonySeed(root, isEarlier ? earlier : bound, attempt)),
     ({ signing, decryption }) => beginsWithKeys(member?.certificate, [signing, decryption]),
   )
   if (keys === undefined) return undefined
 
   const deriveSecret = (isEarlier: boolean): readonly bigint[] =>
     mandatory === undefined
-      ? ceremonyPolynomial(
+      ? derivePolynomial(
           root,
           isEarlier ? earlier : dealingKeyContext(networkId, election),
           attempt,
           trusteeThreshold,
         )
-      : [mandatoryPrivateKey(root, isEarlier ? earlier : bound, attempt)]
+      : [deriveMandatoryKey(root, isEarlier ? earlier : bound, attempt)]
   const secret = deriveMatching(
     deriveSecret,
     (candidate) =>

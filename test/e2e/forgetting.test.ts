@@ -14,7 +14,7 @@ import { unwrap } from '../../core/base/index.ts'
 import { auditArchive } from '../../core/election/index.ts'
 import { decodeBackup, openBackup } from '../../node/keys/trustee-backup.ts'
 import {
-  keyOfMonth,
+  deriveMonthKey,
   monthOf,
   monthText,
   splitTrusteeKeys,
@@ -134,7 +134,7 @@ describe('a kill before each change of a file', () => {
       await reachMonth(on, '2025-02')
       const { seed, months } = await keysIn(at('A'))
       const month = months!.month + 1
-      const wanted = { seed, months: { month, key: keyOfMonth(months!, month), isBackedUp: true } }
+      const wanted = { seed, months: { month, key: deriveMonthKey(months!, month), isBackedUp: true } }
       const states = await killAtEachStep(scene, ['forget', '--before', '2025-02', '--yes'], {
         afterKill: async (home, out) => {
           const stored = await keysIn(home)

@@ -10,7 +10,7 @@ import {
   type Home,
   loadForgettingRecord,
   type MonthKey,
-  monthIn,
+  monthFromText,
   monthText,
   openDecryptions,
   openHome,
@@ -90,7 +90,7 @@ export interface ForgetOptions extends HomeOptions {
 export async function runForget(options: ForgetOptions, context: CommandContext): Promise<void> {
   const { home: directory, out } = options
   if (options.before === undefined) return preview(options, context)
-  const before = monthIn(options.before)
+  const before = monthFromText(options.before)
   if (before === undefined) throw usageError('--before takes a month such as 2031-03')
   if (out === undefined)
     throw usageError('give --out FILE for a new backup, because the old backups must be destroyed')

@@ -25,9 +25,9 @@ import {
   type Unsigned,
 } from '../../../core/ledger/index.ts'
 import {
-  ceremonyPolynomial,
-  ceremonySeed,
-  mandatoryPrivateKey,
+  deriveCeremonySeed,
+  deriveMandatoryKey,
+  derivePolynomial,
   trusteeSigningKey,
 } from '../../../node/keys/trustee-secrets.ts'
 import { dutyOf } from '../../../node/trustee/duty.ts'
@@ -48,11 +48,11 @@ export function earlierPart(on: NodeChain, uuid: string, name: string): readonly
   const sign = (body: Unsigned<Transaction>) => [signTransaction(networkId, body, trusteeSigningKey(seed))]
   const context = contextOf(record.draft, ceremony)
   const index = (memberNumber(ceremony, duty.index) ?? -1) + 1
-  const keys = ceremonyKeys(ceremonySeed(seed, at, attempt))
+  const keys = ceremonyKeys(deriveCeremonySeed(seed, at, attempt))
   const secret =
     index === 0
-      ? [mandatoryPrivateKey(seed, at, attempt)]
-      : ceremonyPolynomial(seed, at, attempt, context.threshold)
+      ? [deriveMandatoryKey(seed, at, attempt)]
+      : derivePolynomial(seed, at, attempt, context.threshold)
   if (duty.kind === 'certificate') {
     const certificate = encodeTrusteeCertificate(createCertificate(context, index, keys, random))
     return sign({ kind: 'ceremonyCertificate', ...step, certificate })

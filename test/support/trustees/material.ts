@@ -13,10 +13,10 @@ import {
 import type { Ceremony, ElectionDraft, ElectionRecord, Party } from '../../../core/ledger/index.ts'
 import {
   type CeremonyKeyContext,
-  ceremonyPolynomial,
-  ceremonySeed,
   type DealingKeyContext,
-  mandatoryPrivateKey,
+  deriveCeremonySeed,
+  deriveMandatoryKey,
+  derivePolynomial,
   trusteePublicKey,
 } from '../../../node/keys/trustee-secrets.ts'
 import { draftHash } from '../../../node/trustee/view-hashes.ts'
@@ -74,7 +74,7 @@ export function contextsOf(
     members: members.map((name) => names.indexOf(name)),
   }
   const memberKeys = members.map((name) => {
-    const { signing, decryption } = ceremonyKeys(ceremonySeed(seed(name), place, attempt))
+    const { signing, decryption } = ceremonyKeys(deriveCeremonySeed(seed(name), place, attempt))
     return concat(...[signing, decryption].map((key) => encodePoint(multiplySecret(GENERATOR, key))))
   })
   return { place, dealing: { ...place, memberKeys } }
@@ -90,11 +90,11 @@ export function materialFromSeeds(
   administrator?: Uint8Array,
 ): KeyMaterial {
   const { place, dealing } = contextsOf(networkId, draft, attempt, members, seed, administrator)
-  const keys = members.map((name) => ceremonyKeys(ceremonySeed(seed(name), place, attempt)))
+  const keys = members.map((name) => ceremonyKeys(deriveCeremonySeed(seed(name), place, attempt)))
   const points = members.map((name) =>
-    coefficientPoints(ceremonyPolynomial(seed(name), dealing, attempt, draft.trusteeThreshold)),
+    coefficientPoints(derivePolynomial(seed(name), dealing, attempt, draft.trusteeThreshold)),
   )
-  const singles = draft.mandatoryTrustees.map(({ name }) => mandatoryPrivateKey(seed(name), place, attempt))
+  const singles = draft.mandatoryTrustees.map(({ name }) => deriveMandatoryKey(seed(name), place, attempt))
   const combined = combinedCoefficients(points)
   const all = singles.map((secret) => multiplySecret(GENERATOR, secret))
   return {

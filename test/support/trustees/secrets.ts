@@ -4,9 +4,9 @@ import { modOrder } from '../../../core/crypto/index.ts'
 import { ceremonyKeys, polynomialAt } from '../../../core/election/index.ts'
 import type { ElectionDraft } from '../../../core/ledger/index.ts'
 import {
-  ceremonyPolynomial,
-  ceremonySeed,
-  mandatoryPrivateKey,
+  deriveCeremonySeed,
+  deriveMandatoryKey,
+  derivePolynomial,
   trusteeSigningKey,
 } from '../../../node/keys/trustee-secrets.ts'
 import { contextsOf, seedOf } from './material.ts'
@@ -29,11 +29,11 @@ export function secretsOf(
     ...attempts.flatMap(({ attempt, members }) => {
       const { place, dealing } = contextsOf(networkId, draft, attempt, members)
       const singles = draft.mandatoryTrustees.map(({ name }) =>
-        mandatoryPrivateKey(seedOf(name), place, attempt),
+        deriveMandatoryKey(seedOf(name), place, attempt),
       )
-      const seeds = members.map((name) => ceremonySeed(seedOf(name), place, attempt))
+      const seeds = members.map((name) => deriveCeremonySeed(seedOf(name), place, attempt))
       const polynomials = members.map((name) =>
-        ceremonyPolynomial(seedOf(name), dealing, attempt, draft.trusteeThreshold),
+        derivePolynomial(seedOf(name), dealing, attempt, draft.trusteeThreshold),
       )
       const shares = members.map((_, j) => polynomials.map((one) => polynomialAt(one, j + 1)))
       const sums = shares.map((list) => modOrder(list.reduce((sum, share) => sum + share, 0n)))

@@ -14,7 +14,7 @@ import {
   type Unsigned,
 } from '../../../core/ledger/index.ts'
 import type { SubmitOutcome } from '../../../network/index.ts'
-import { ceremonySeed, trusteeSigningKey } from '../../../node/keys/trustee-secrets.ts'
+import { deriveCeremonySeed, trusteeSigningKey } from '../../../node/keys/trustee-secrets.ts'
 import type { TrusteeBoard } from '../../../node/trustee/board.ts'
 import { ceremonyKeyContext } from '../../../node/trustee/dkg-secrets.ts'
 import { seedOf } from './material.ts'
@@ -79,7 +79,7 @@ export function stolenKeys(
   election: ElectionWithCeremony,
 ): CeremonyKeys {
   return ceremonyKeys(
-    ceremonySeed(seedOf(name), ceremonyKeyContext(networkId, election), election.ceremony.attempt),
+    deriveCeremonySeed(seedOf(name), ceremonyKeyContext(networkId, election), election.ceremony.attempt),
   )
 }
 

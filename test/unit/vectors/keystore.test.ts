@@ -11,7 +11,7 @@ import { hkdf } from '@noble/hashes/hkdf.js'
 import { scryptAsync } from '@noble/hashes/scrypt.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { concat, fromHex, fromUtf8, unwrap, utf8 } from '../../../core/base/index.ts'
-import { keyFile, openKey } from '../../../node/keys/keys.ts'
+import { encodeKeyFile, openKey } from '../../../node/keys/keys.ts'
 import {
   decodeKeystore,
   decryptKey,
@@ -22,7 +22,7 @@ import {
 } from '../../../node/keys/keystore.ts'
 import { MIN_SCRYPT_N, SCRYPT_N } from '../../../node/keys/limits.ts'
 import { decodeBackup, encodeBackup, openBackup } from '../../../node/keys/trustee-backup.ts'
-import { joinTrusteeKeys, keyOfMonth } from '../../../node/keys/trustee-months.ts'
+import { deriveMonthKey, joinTrusteeKeys } from '../../../node/keys/trustee-months.ts'
 import { privateKeyOf, seededRandom } from '../../support/ledger/ledger-builders.ts'
 
 const FILE = new URL('../../vectors/node/keystore.json', import.meta.url)
@@ -54,7 +54,7 @@ async function vectors(): Promise<Vectors> {
   const secret = joinTrusteeKeys({ seed: KEY, months: MONTHS })
   const files = {
     'trustee with a month key': await encryptKey(secret, 'trustee', protection, seededRandom('months')),
-    'trustee with a month key, unencrypted': await keyFile(secret, 'trustee'),
+    'trustee with a month key, unencrypted': await encodeKeyFile(secret, 'trustee'),
     'backup with a month key': await encodeBackup(
       { ...trustee, months: MONTHS },
       protection,
@@ -120,6 +120,6 @@ describe('keystores and backups', () => {
     assert.equal((await openBackup(changed, PASSPHRASE)).ok, false)
     assert.equal(decodeBackup(utf8(text.replace('"version":2', '"version":1'))).ok, false)
     const next = (key: Uint8Array) => hkdf(sha256, key, undefined, utf8('psephos/trustee/month/1'), 32)
-    assert.deepEqual(keyOfMonth(MONTHS, MONTHS.month + 2), next(next(MONTHS.key)))
+    assert.deepEqual(deriveMonthKey(MONTHS, MONTHS.month + 2), next(next(MONTHS.key)))
   })
 })

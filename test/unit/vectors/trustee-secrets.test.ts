@@ -9,9 +9,9 @@ import { createHash, hkdfSync } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { toHex } from '../../../core/base/index.ts'
 import {
-  ceremonyPolynomial,
-  ceremonySeed,
-  mandatoryPrivateKey,
+  deriveCeremonySeed,
+  deriveMandatoryKey,
+  derivePolynomial,
   trusteePublicKey,
   trusteeSigningKey,
 } from '../../../node/keys/trustee-secrets.ts'
@@ -31,12 +31,12 @@ function computed(): Vectors {
   return {
     'signing key': toHex(trusteeSigningKey(SEED)),
     'public key': toHex(trusteePublicKey(SEED)),
-    'mandatory key, attempt 1': String(mandatoryPrivateKey(SEED, PLACE, 1)),
-    'mandatory key, attempt 12': String(mandatoryPrivateKey(SEED, PLACE, 12)),
-    'ceremony seed, attempt 1': ceremonySeed(SEED, PLACE, 1),
-    'ceremony seed, attempt 12': ceremonySeed(SEED, PLACE, 12),
-    'polynomial, attempt 1': ceremonyPolynomial(SEED, PLACE, 1, 2).join(),
-    'polynomial, attempt 12': ceremonyPolynomial(SEED, PLACE, 12, 3).join(),
+    'mandatory key, attempt 1': String(deriveMandatoryKey(SEED, PLACE, 1)),
+    'mandatory key, attempt 12': String(deriveMandatoryKey(SEED, PLACE, 12)),
+    'ceremony seed, attempt 1': deriveCeremonySeed(SEED, PLACE, 1),
+    'ceremony seed, attempt 12': deriveCeremonySeed(SEED, PLACE, 12),
+    'polynomial, attempt 1': derivePolynomial(SEED, PLACE, 1, 2).join(),
+    'polynomial, attempt 12': derivePolynomial(SEED, PLACE, 12, 3).join(),
   }
 }
 
@@ -87,10 +87,13 @@ describe("a trustee's secrets", () => {
     const memberKeys = [new Uint8Array(64).fill(1), new Uint8Array(64).fill(2)]
     const bound = `2|${toHex(place.draftHash)}|1,3`
     const keys = createHash('sha256').update(Buffer.concat(memberKeys)).digest('hex')
-    assert.equal(mandatoryPrivateKey(SEED, place, 7), scalar(`psephos/trustee/single/${bound}|7`))
-    assert.equal(ceremonySeed(SEED, place, 7), lowDigits(derive(`psephos/trustee/ceremony/${bound}|7`, 64)))
+    assert.equal(deriveMandatoryKey(SEED, place, 7), scalar(`psephos/trustee/single/${bound}|7`))
+    assert.equal(
+      deriveCeremonySeed(SEED, place, 7),
+      lowDigits(derive(`psephos/trustee/ceremony/${bound}|7`, 64)),
+    )
     assert.deepEqual(
-      ceremonyPolynomial(SEED, { ...place, memberKeys }, 7, 2),
+      derivePolynomial(SEED, { ...place, memberKeys }, 7, 2),
       [0, 1].map((k) => scalar(`psephos/trustee/polynomial/${bound}|${keys}|7|${k}`)),
     )
   })
@@ -111,9 +114,9 @@ describe("a trustee's secrets", () => {
     ]
     const all = places.flatMap((place) =>
       [1, 2, 11].flatMap((attempt) => [
-        String(mandatoryPrivateKey(SEED, place, attempt)),
-        ceremonySeed(SEED, place, attempt),
-        ...ceremonyPolynomial(SEED, place, attempt, 3).map(String),
+        String(deriveMandatoryKey(SEED, place, attempt)),
+        deriveCeremonySeed(SEED, place, attempt),
+        ...derivePolynomial(SEED, place, attempt, 3).map(String),
       ]),
     )
     assert.equal(new Set(all).size, all.length)

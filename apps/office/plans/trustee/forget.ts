@@ -19,13 +19,13 @@ import {
   dataPaths,
   decodeBackup,
   decodeKeystore,
+  deriveMonthKey,
+  encodeKeyFile,
   type ForgettingRecord,
   type Home,
   homeKeyFiles,
   joinTrusteeKeys,
   type KeyProtection,
-  keyFile,
-  keyOfMonth,
   MAX_KEY_FILE_BYTES,
   type MonthKey,
   monthOf,
@@ -93,7 +93,7 @@ export async function withStoppedHome<T>(
       await sweepKeyDrafts(directory)
       if (home.keys.trusteeMonths) await settleForgettingRecords(directory, home.keys.trusteeMonths.month)
       const store = async (months: MonthKey): Promise<void> =>
-        replaceFile(path, await keyFile(joinTrusteeKeys({ seed, months }), purpose, protection), 0o600)
+        replaceFile(path, await encodeKeyFile(joinTrusteeKeys({ seed, months }), purpose, protection), 0o600)
       return await use({ home, database, store })
     } finally {
       await database.close()
@@ -134,7 +134,7 @@ export async function forget(
   now: number,
 ): Promise<ForgettingRecord> {
   const { directory, keys } = home
-  const key = keys.trusteeMonths && keyOfMonth(keys.trusteeMonths, plan.before)
+  const key = keys.trusteeMonths && deriveMonthKey(keys.trusteeMonths, plan.before)
   assert(key !== undefined && plan.obstacles.length === 0, 'the plan is for this key, and is allowed')
   const months = { month: plan.before, key, isBackedUp: true }
   const { name, publicKey } = await asCaller(target.out, () => saveBackup(home, months, target))

@@ -5,7 +5,7 @@
 import { assert, unwrap } from '../../../../core/base/index.ts'
 import { modOrder } from '../../../../core/crypto/index.ts'
 import { createShare, decodeTrusteeCertificate, polynomialAt } from '../../../../core/election/index.ts'
-import { ceremonyPolynomial } from '../../../../node/keys/trustee-secrets.ts'
+import { derivePolynomial } from '../../../../node/keys/trustee-secrets.ts'
 import { dealingKeyContext } from '../../../../node/trustee/dkg-secrets.ts'
 import { seededRandom } from '../../basics/parties.ts'
 import { seedOf } from '../material.ts'
@@ -22,7 +22,7 @@ export function badDealer(victim: number): TrusteeAdversary {
       assert(certificate !== undefined, 'the victim is a member')
       const { encryption } = unwrap(decodeTrusteeCertificate(certificate))
       const { networkId, name } = corrupted
-      const polynomial = ceremonyPolynomial(
+      const polynomial = derivePolynomial(
         seedOf(name),
         dealingKeyContext(networkId, { record, ceremony }),
         attempt,

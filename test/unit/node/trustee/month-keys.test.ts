@@ -5,8 +5,8 @@ import { verifyShare } from '../../../../core/election/return-codes/index.ts'
 import { type ElectionDraft, returnKeyBody } from '../../../../core/ledger/index.ts'
 import { MAX_MONTHS_AHEAD } from '../../../../node/keys/limits.ts'
 import {
-  keyOfMonth,
-  monthIn,
+  deriveMonthKey,
+  monthFromText,
   monthOf,
   monthText,
   type TrusteeKeys,
@@ -38,7 +38,7 @@ const JANUARY = monthOf(GENESIS_TIME)
 function keysOf(name: string, forgotten = 0, isBackedUp = true): TrusteeKeys {
   const first = { month: JANUARY, key: privateKeyOf(`months of ${name}`), isBackedUp }
   const month = JANUARY + forgotten
-  return { seed: seedOf(name), months: { month, key: keyOfMonth(first, month)!, isBackedUp } }
+  return { seed: seedOf(name), months: { month, key: deriveMonthKey(first, month)!, isBackedUp } }
 }
 
 /** Returns the source of a trustee's secrets, or the code of the refusal. */
@@ -54,9 +54,9 @@ function sourceOf(on: NodeChain, { uuid }: ElectionDraft, place: number, keys: T
 describe('months', () => {
   it('are counted in UTC, and written in one way', () => {
     assert.deepEqual([GENESIS_TIME - 1, GENESIS_TIME].map(monthOf).map(monthText), ['2024-12', '2025-01'])
-    assert.equal(monthIn('2025-01'), JANUARY)
+    assert.equal(monthFromText('2025-01'), JANUARY)
     for (const text of ['2025-1', '2025-00', '2025-13', '25-01', '2025-01-01', ' 2025-01', ''])
-      assert.equal(monthIn(text), undefined, text)
+      assert.equal(monthFromText(text), undefined, text)
   })
 })
 

@@ -18,13 +18,13 @@ import type { ElectionDraft } from '../../../../core/ledger/index.ts'
 import { pollDrafts } from '../../../../core/ledger/record/poll.ts'
 import { seriesId } from '../../../../core/ledger/record/series.ts'
 import { seal } from '../../../../node/keys/keystore.ts'
-import { keyOfMonth } from '../../../../node/keys/trustee-months.ts'
+import { deriveMonthKey } from '../../../../node/keys/trustee-months.ts'
 import {
   type CeremonyKeyContext,
-  ceremonyPolynomial,
-  ceremonySeed,
-  mandatoryPrivateKey,
-  recordNumber,
+  deriveCeremonySeed,
+  deriveMandatoryKey,
+  derivePolynomial,
+  deriveRecordNumber,
   trusteeSigningKey,
 } from '../../../../node/keys/trustee-secrets.ts'
 import { draftHash } from '../../../../node/trustee/view-hashes.ts'
@@ -71,25 +71,25 @@ export const SECRETS: Readonly<Record<string, ChallengeRow>> = {
     return draftHash(the.bytes('network'), { draft, administrator: the.bytes('administrator') })
   },
   "a mandatory trustee's key": (the) =>
-    mandatoryPrivateKey(the.bytes('seed'), placeOf(the), the.number('attempt')),
-  "a member's seed": (the) => ceremonySeed(the.bytes('seed'), placeOf(the), the.number('attempt')),
+    deriveMandatoryKey(the.bytes('seed'), placeOf(the), the.number('attempt')),
+  "a member's seed": (the) => deriveCeremonySeed(the.bytes('seed'), placeOf(the), the.number('attempt')),
   "a member's two keys": (the) => ceremonyKeys(the.text("member's seed")),
   "a member's polynomial": (the) => {
     const place = { ...placeOf(the), memberKeys: [the.bytes("members' keys")] }
-    return ceremonyPolynomial(the.bytes('seed'), place, the.number('attempt'), 4)[the.number('index')]
+    return derivePolynomial(the.bytes('seed'), place, the.number('attempt'), 4)[the.number('index')]
   },
   "a trustee's secrets by the first derivation": (the) => {
     const [seed, attempt] = [the.bytes('seed'), the.number('attempt')]
     const place = { networkId: the.bytes('network'), uuid: the.text('uuid') }
     const [key, polynomial] = [
-      mandatoryPrivateKey(seed, place, attempt),
-      ceremonyPolynomial(seed, place, attempt, 1),
+      deriveMandatoryKey(seed, place, attempt),
+      derivePolynomial(seed, place, attempt, 1),
     ]
-    return { key, polynomial, seed: ceremonySeed(seed, place, attempt) }
+    return { key, polynomial, seed: deriveCeremonySeed(seed, place, attempt) }
   },
   "a trustee's key of the next month": (the) =>
-    keyOfMonth({ month: 0, key: the.bytes('the key of a month'), isBackedUp: true }, 1),
-  "the number of a trustee's file": (the) => recordNumber(the.bytes('seed'), the.text('uuid')),
+    deriveMonthKey({ month: 0, key: the.bytes('the key of a month'), isBackedUp: true }, 1),
+  "the number of a trustee's file": (the) => deriveRecordNumber(the.bytes('seed'), the.text('uuid')),
   'the key and nonce of a share': (the) =>
     sendMessage(1n, GENERATOR, '', the.random('randomness')).data.subarray(0, 8),
   'the commitment to coefficients': (the) => {

@@ -53,9 +53,9 @@ import { portableFiles } from './system/files/portable-files.ts'
 import { fileScratch } from './system/files/scratch.ts'
 import type { RootLogger } from './system/log/logger.ts'
 import { fitHeapTo } from './system/process/garbage-collection.ts'
-import { createLifetime, nodeError, type ServiceLifetime, stopWith } from './system/process/lifetime.ts'
+import { createLifetime, nodeError, type ServiceLifetime, stopOnAbort } from './system/process/lifetime.ts'
 import { hashNatively } from './system/process/native-hasher.ts'
-import { readFileLimit, socketShares } from './system/process/open-file-limit.ts'
+import { computeSocketShares, readFileLimit } from './system/process/open-file-limit.ts'
 import { systemRandom } from './system/random.ts'
 import { startThread } from './system/threads/start-thread.ts'
 import { type Clock, systemClock } from './system/time/clock.ts'
@@ -110,7 +110,7 @@ export async function startDaemon(options: {
   let history: RunningHistory | undefined
   let web: RunningWeb | undefined
   const clock = systemClock
-  const shares = socketShares(await readFileLimit(), settings)
+  const shares = computeSocketShares(await readFileLimit(), settings)
   const opener = new PortOpener({ clock, log: (level, message, fields) => logger[level](message, fields) })
   const { close: closeNote, ...damage } = await createDamageNote(directory, clock)
   const close = async (hasFailed: boolean): Promise<void> => {
@@ -213,7 +213,7 @@ export async function startDaemon(options: {
     settings = { ...settings, peers }
     keepConnected()
   }
-  await stopWith(signal, lifetime)
+  await stopOnAbort(signal, lifetime)
   return {
     addresses: () => ports.transport.addresses(),
     ...(http === undefined ? {} : { httpUrl: http.url }),

@@ -1,6 +1,6 @@
 /** Chooses where the log of a daemon goes, and how it looks at a terminal. */
 import type { GenesisValidator } from '../../core/ledger/index.ts'
-import { type LogFormat, type LogStream, logStream } from '../../node/system/index.ts'
+import { createLogStream, type LogFormat, type LogStream } from '../../node/system/index.ts'
 import type { CommandContext } from './context.ts'
 import { wrapLine } from './layout/wrap.ts'
 import { peerName } from './peer-names.ts'
@@ -12,8 +12,8 @@ export async function daemonLog(
   validators: readonly GenesisValidator[] = [],
 ): Promise<LogStream> {
   if (context.log !== undefined) return context.log
-  if (context.columns('stderr') === undefined) return logStream(format)
-  return logStream(format, {
+  if (context.columns('stderr') === undefined) return createLogStream(format)
+  return createLogStream(format, {
     hasColours: context.hasColours === true,
     wrap: (line) => wrapLine(line, context.columns('stderr')!),
     nameOf: (peer) => peerName(validators, peer),

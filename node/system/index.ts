@@ -17,9 +17,9 @@ export {
 export { LOG_FORMATS, type LogFormat, type LogLevel } from './log/levels.ts'
 export {
   createLogger,
+  createLogStream,
   type Logger,
   type LogStream,
-  logStream,
   type RootLogger,
   SILENT,
 } from './log/logger.ts'
@@ -29,14 +29,14 @@ export {
   createLifetime,
   nodeError,
   type ServiceLifetime,
-  stopWith,
+  stopOnAbort,
   throwNodeError,
 } from './process/lifetime.ts'
 export { hashNatively } from './process/native-hasher.ts'
 export { runtimeWarnings } from './process/runtime-warnings.ts'
 export { systemRandom } from './random.ts'
 export { startThread } from './threads/start-thread.ts'
-export { onThreads } from './threads/thread-pool.ts'
+export { runOnThreads } from './threads/thread-pool.ts'
 export { type Clock, sleep, systemClock, type Timer } from './time/clock.ts'
 export { fetchNtpState, hasSystemd, type NtpState } from './time/machine-time.ts'
 export { builtInOffsetAt, zoneData } from './time/time-zones.ts'

@@ -7,7 +7,7 @@ import { shell } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import { type ElectionRecord, encodeRecord } from '../../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'
-import { onThreads, startThread } from '../../../node/system/index.ts'
+import { runOnThreads, startThread } from '../../../node/system/index.ts'
 import { OfficeError } from '../../office/error.ts'
 import { readBytesAs, writeNewFileOf } from '../../office/files/read-write.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../office/limits.ts'
@@ -117,7 +117,7 @@ export function makeBallots(
   credentials: readonly string[],
 ): AsyncGenerator<BallotBatch> {
   const encoded = encodeRecord(record)
-  return onThreads(() => startThread('ballot-worker', import.meta.url, encoded), ordersOf(credentials))
+  return runOnThreads(() => startThread('ballot-worker', import.meta.url, encoded), ordersOf(credentials))
 }
 
 function* ordersOf(credentials: readonly string[]): Generator<CredentialBatch> {

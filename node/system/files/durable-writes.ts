@@ -57,7 +57,7 @@ const SYSTEM: FileSystem = {
   link,
   rename,
   rmdir,
-  sync,
+  sync: syncPath,
 }
 
 /** Maximum number of attempts to rename a file on Windows, where a virus scanner often has the file open. */
@@ -97,6 +97,7 @@ export async function writeAtomically<T>(
   const { place = moveOver, failed } = options
   const draft = join(dirname(path), `.${randomUUID()}`)
   const value = await writeAndSync(draft, options, write)
+
   try {
     await place(draft, path).catch(failed)
   } finally {
@@ -234,15 +235,17 @@ export async function createDirectory<T>(
   fill: (draft: string) => Promise<T>,
 ): Promise<T> {
   const directory = resolve(path)
-  const taken = (cause?: unknown): NodeError =>
+  const notEmptyError = (cause?: unknown): NodeError =>
     new NodeError(
       code,
       `${directory} exists and is not empty: name another directory, or move its files away`,
       cause,
     )
-  if ((await readdir(directory).catch(() => [])).length > 0) throw taken()
-  const made = await mkdir(dirname(directory), { recursive: true, mode: 0o700 })
-  if (made !== undefined) await syncDirectory(dirname(made))
+  if ((await readdir(directory).catch(() => [])).length > 0) throw notEmptyError()
+
+  const firstCreated = await mkdir(dirname(directory), { recursive: true, mode: 0o700 })
+  if (firstCreated !== undefined) await syncDirectory(dirname(firstCreated))
+
   const draft = await mkdtemp(`${directory}.new-`)
   try {
     const value = await fill(draft)
@@ -251,7 +254,7 @@ export async function createDirectory<T>(
     return value
   } catch (error) {
     await rm(draft, { recursive: true, force: true })
-    throw hasCode(error, 'ENOTEMPTY', 'EEXIST') ? taken(error) : error
+    throw hasCode(error, 'ENOTEMPTY', 'EEXIST') ? notEmptyError(error) : error
   }
 }
 
@@ -266,7 +269,7 @@ export async function syncDirectory(path: string, system: FileSystem = SYSTEM): 
   })
 }
 
-async function sync(path: string, flags: 'r' | 'r+'): Promise<void> {
+async function syncPath(path: string, flags: 'r' | 'r+'): Promise<void> {
   const file = await open(path, flags)
   await file.sync().finally(() => file.close())
 }

@@ -14,9 +14,9 @@ export type ScratchSpace = <T>(
 ) => Promise<T>
 
 export const memoryScratch: ScratchSpace = async (parts, use) => {
-  const all: Uint8Array[] = []
-  for await (const part of parts) all.push(part)
-  return use(concatAll(all))
+  const collected: Uint8Array[] = []
+  for await (const part of parts) collected.push(part)
+  return use(concatAll(collected))
 }
 
 /** Serves one call at a time. The file loses its name at once, so a crash leaves no data behind. */

@@ -38,12 +38,12 @@ export function createLogger(level: LogLevel, destination: LogStream): RootLogge
     timestamp: pino.stdTimeFunctions.isoTime,
     formatters: { level: (name: string) => ({ level: name }) },
   }
-  const volume = { most: level }
+  const threshold = { level: level }
   return {
-    ...adapt(pino(options, destination), volume),
+    ...wrapPino(pino(options, destination), threshold),
     droppedLines: () => destination.droppedLines?.() ?? 0,
     setLevel: (next) => {
-      volume.most = next
+      threshold.level = next
     },
   }
 }
@@ -59,10 +59,11 @@ export interface LogTerminal {
 const BLOCK_ID_DIGITS = 8
 
 /** Returns a log stream that writes to stderr, because commands print their results to stdout. */
-export async function logStream(format: LogFormat, terminal?: LogTerminal): Promise<LogStream> {
+export async function createLogStream(format: LogFormat, terminal?: LogTerminal): Promise<LogStream> {
   const stream = openStderr()
   if (format === 'json' || (format === 'auto' && terminal === undefined)) return stream
-  const pretty = await prettyLine(terminal)
+
+  const pretty = await createLineFormatter(terminal)
   return { write: (line) => stream.write(pretty(line)), droppedLines: () => stream.droppedLines() }
 }
 
@@ -70,13 +71,14 @@ export async function logStream(format: LogFormat, terminal?: LogTerminal): Prom
  * Returns a function that makes a JSON log line human-readable. The function replaces control characters,
  * because they may come from a peer and must not reach the terminal.
  */
-export async function prettyLine(terminal?: LogTerminal): Promise<(line: string) => string> {
+export async function createLineFormatter(terminal?: LogTerminal): Promise<(line: string) => string> {
   // Loaded on demand, because most commands never log.
   const { prettyFactory } = (await import('pino-pretty')).default
   if (terminal === undefined) {
     const pretty = prettyFactory({ colorize: false, singleLine: true, translateTime: false })
     return (line) => pretty(withoutControls(line.trimEnd()))
   }
+
   const pretty = prettyFactory({
     colorize: terminal.hasColours,
     customColors: 'error:red,warn:yellow,info:green,debug:blue,message:reset',
@@ -120,17 +122,17 @@ export const SILENT: Logger = {
   child: () => SILENT,
 }
 
-function adapt(logger: PinoLogger, volume: { readonly most: LogLevel }): Logger {
+function wrapPino(logger: PinoLogger, threshold: { readonly level: LogLevel }): Logger {
   const write =
     (level: Exclude<LogLevel, 'silent'>) =>
     (message: string, fields: LogFields = {}): void => {
-      if (LOG_LEVELS.indexOf(level) <= LOG_LEVELS.indexOf(volume.most)) logger[level](fields, message)
+      if (LOG_LEVELS.indexOf(level) <= LOG_LEVELS.indexOf(threshold.level)) logger[level](fields, message)
     }
   return {
     error: write('error'),
     warn: write('warn'),
     info: write('info'),
     debug: write('debug'),
-    child: (fields) => adapt(logger.child(fields), volume),
+    child: (fields) => wrapPino(logger.child(fields), threshold),
   }
 }

@@ -66,7 +66,7 @@ export class LogWriter {
 
 /** Opens a writer to stderr, which gets a last chance when the process exits. */
 export function openStderr(): LogWriter {
-  const fd = nonBlockingStderr()
+  const fd = reopenStderrNonBlocking()
   const writer = new LogWriter((bytes) => writeSync(fd, bytes), systemClock)
   process.once('exit', () => writer.flush())
   return writer
@@ -76,7 +76,7 @@ export function openStderr(): LogWriter {
  * Node.js makes pipes and sockets non-blocking when it creates `process.stderr`, but not terminals. Another
  * process that shares a pipe can also undo that. So both are opened anew if the system allows it.
  */
-function nonBlockingStderr(): number {
+function reopenStderrNonBlocking(): number {
   const { fd, isTTY } = process.stderr
   const { O_WRONLY, O_NONBLOCK, O_NOCTTY } = constants
   try {

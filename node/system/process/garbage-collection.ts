@@ -44,14 +44,14 @@ export async function collectGarbageFor(count: number): Promise<void> {
 }
 
 async function collectGarbage(): Promise<void> {
-  session ??= ownInspector()
+  session ??= connectInspector()
   // The collection only saves memory, so the work goes on if Node.js has no inspector or forbids its use.
-  await session.then((own) => own.post('HeapProfiler.collectGarbage')).catch(() => undefined)
+  await session.then((inspector) => inspector.post('HeapProfiler.collectGarbage')).catch(() => undefined)
 }
 
 /** Connects to this thread's inspector, which opens no port. Unlike `gc()`, it can make the heap shrink. */
-async function ownInspector(): Promise<Session> {
-  const own = new (await import('node:inspector/promises')).Session()
-  own.connect()
-  return own
+async function connectInspector(): Promise<Session> {
+  const inspector = new (await import('node:inspector/promises')).Session()
+  inspector.connect()
+  return inspector
 }

@@ -31,6 +31,7 @@ export function createLifetime(
   })
   // Prevents an unhandled rejection if the caller does not use `done`.
   done.catch(() => undefined)
+
   return {
     done,
     stop: async () => {
@@ -53,7 +54,7 @@ export function createLifetime(
   }
 }
 
-export async function stopWith(signal: AbortSignal | undefined, { stop }: ServiceLifetime): Promise<void> {
+export async function stopOnAbort(signal: AbortSignal | undefined, { stop }: ServiceLifetime): Promise<void> {
   if (signal?.aborted === true) await stop()
   else signal?.addEventListener('abort', () => void stop().catch(() => undefined), { once: true })
 }
@@ -63,7 +64,7 @@ export async function stopWith(signal: AbortSignal | undefined, { stop }: Servic
  * names that command.
  */
 export function nodeError(error: unknown, directory?: string): NodeError {
-  const failure = codedError(error)
+  const failure = withErrorCode(error)
   if (directory === undefined || !REPAIRABLE.has(failure.code)) return failure
   const advice = shell`to see what is wrong and repair it, run psephos repair --home ${directory}`
   return new NodeError(failure.code, `${failure.message}; ${advice}`, error)
@@ -75,7 +76,7 @@ export function throwNodeError(error: unknown): never {
 
 const REPAIRABLE: ReadonlySet<NodeErrorCode> = new Set(['storage-damaged', 'storage-missing', 'key-in-use'])
 
-function codedError(error: unknown): NodeError {
+function withErrorCode(error: unknown): NodeError {
   if (error instanceof NodeError) return error
   if (error instanceof StorageError) return new NodeError(STORAGE_CODES[error.code], error.message, error)
   if (error instanceof NetworkError)

@@ -21,7 +21,8 @@ const SAMPLE: Uint8Array = Uint8Array.from({ length: 64 * 37 }, (_, i) => (i * 1
 export async function hashNatively(): Promise<boolean> {
   try {
     const native = await import('@chainsafe/hashtree')
-    if (!equalBytes(hashesBy(native.hashInto), hashesBy(portable.hashInto))) return false
+    if (!equalBytes(hashSample(native.hashInto), hashSample(portable.hashInto))) return false
+
     const { hasher } = await import('@chainsafe/persistent-merkle-tree/hasher/hashtree')
     // Load the SSZ module first. When that module loads, it installs the portable hasher, which would undo
     // our `setHasher`.
@@ -33,7 +34,7 @@ export async function hashNatively(): Promise<boolean> {
   }
 }
 
-function hashesBy(hashInto: (pairs: Uint8Array, hashes: Uint8Array) => void): Uint8Array {
+function hashSample(hashInto: (pairs: Uint8Array, hashes: Uint8Array) => void): Uint8Array {
   const hashes = new Uint8Array(SAMPLE.length / 2)
   hashInto(SAMPLE, hashes)
   return hashes

@@ -24,11 +24,12 @@ export async function readFileLimit(): Promise<number> {
 }
 
 /** If files are short, the ports for peers get up to half of them, and the pages get the others. */
-export function socketShares(fileLimit: number, settings: NodeSettings): SocketShares {
+export function computeSocketShares(fileLimit: number, settings: NodeSettings): SocketShares {
   const { listen, pages, httpListen } = settings
   const threads = FILES_PER_THREAD * withDefaults(settings).verifierThreads
   const metrics = MAX_HTTP_CONNECTIONS * httpSockets(httpListen).length
   const free = Math.max(MIN_SHARED_FILES, fileLimit - RESERVED_FILES - threads - metrics)
+
   // libp2p holds as many sockets as one port for WebSockets holds before libp2p sees them.
   const peersWant = MAX_WEBSOCKET_SOCKETS * (1 + listen.filter(isWebSocket).length)
   const pagesWant = MAX_CONNECTIONS + (pages?.acme === undefined ? 0 : MAX_CHALLENGE_CONNECTIONS)

@@ -33,15 +33,20 @@ export function runtimeWarnings(
 ): readonly RuntimeWarning[] {
   const warnings: RuntimeWarning[] = []
   const hasEnded = (day: string): boolean => now > Date.parse(`${day}T23:59:59.999Z`)
+
   const end = END_OF_LIFE[Number.parseInt(node, 10)]
   if (end !== undefined && hasEnded(end)) {
-    const [next] = [24, 26].filter((major) => !hasEnded(END_OF_LIFE[major]!))
+    const next = [24, 26].find((major) => {
+      const day = END_OF_LIFE[major]
+      return day !== undefined && !hasEnded(day)
+    })
     warnings.push({
       code: 'old-node',
       message: `Node.js ${node} has had no security updates since ${end}`,
       advice: next === undefined ? 'install a newer psephos and Node.js' : `install Node.js ${next}`,
     })
   }
+
   // IANA publishes a year's first release by April, and systems need some weeks to pass it on.
   if (hasEnded(`${Number(zones.slice(0, 4)) + 1}-06-30`))
     warnings.push({

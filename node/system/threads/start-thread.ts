@@ -15,6 +15,7 @@ export function startThread(
 ): Worker {
   const url = typeof program === 'string' ? new URL(`./${program}.${IS_SOURCE ? 'ts' : 'js'}`, from) : program
   if (!IS_SOURCE) return new Worker(url, { ...options, workerData })
+
   const loader = JSON.stringify(new URL('../../../scripts/import-bundled.js', import.meta.url))
   const start = `import(${loader}).then(({ importBundled }) => importBundled(${JSON.stringify(url)}))`
   // The thread needs none of the command-line options, which import the hooks for TypeScript.

@@ -10,15 +10,16 @@ import type { Worker } from 'node:worker_threads'
  * from `tasks` only when a thread is free. All threads end when the tasks are done, a thread fails, or the
  * caller stops reading.
  */
-export async function* onThreads<Answer>(
+export async function* runOnThreads<Answer>(
   start: () => Worker,
   tasks: Iterator<unknown>,
 ): AsyncGenerator<Answer> {
   const workers: Worker[] = []
   const underWay = new Map<Worker, Promise<readonly [Worker, Answer]>>()
-  const assign = (free?: Worker): void => {
+  const assignNextTask = (free?: Worker): void => {
     const task = tasks.next()
     if (task.done) return
+
     const worker = free ?? start()
     if (free === undefined) workers.push(worker)
     const answered = runTask<Answer>(worker, task.value).then((answer) => [worker, answer] as const)
@@ -26,12 +27,13 @@ export async function* onThreads<Answer>(
     answered.catch(() => {})
     underWay.set(worker, answered)
   }
+
   try {
-    for (let core = availableParallelism(); core > 0; core--) assign()
+    for (let core = availableParallelism(); core > 0; core--) assignNextTask()
     while (underWay.size > 0) {
       const [worker, answer] = await Promise.race(underWay.values())
       underWay.delete(worker)
-      assign(worker)
+      assignNextTask(worker)
       yield answer
     }
   } finally {

@@ -27,6 +27,7 @@
  * - The pause of a virtual machine may look like a jump. The only validator of a network then dates its
  *   blocks in the past during the hold, and takes ballots although the closing may have passed.
  */
+import { assert } from '../../../core/base/index.ts'
 import { MAX_CLOCK_STEP_MS, MAX_WITNESS_DIFFERENCE_MS } from '../../limits.ts'
 
 /** All times are in milliseconds since 1970. */
@@ -57,8 +58,11 @@ export function findDoubt(evidence: ClockEvidence): ClockDoubt | undefined {
   const differing = witnessTimes
     .filter((time) => Math.abs(time - wall) > MAX_WITNESS_DIFFERENCE_MS)
     .sort((a, b) => a - b)
-  if (2 * differing.length >= witnessTimes.length + 1)
-    return { reason: 'peers', aheadMs: wall - differing[Math.floor(differing.length / 2)]! }
+  if (2 * differing.length >= witnessTimes.length + 1) {
+    const median = differing[Math.floor(differing.length / 2)]
+    assert(median !== undefined, 'at least one witness differs')
+    return { reason: 'peers', aheadMs: wall - median }
+  }
 
   return awaitsNtp ? { reason: 'ntp', aheadMs: 0 } : undefined
 }

@@ -37,14 +37,17 @@ export function guardClock(system: Clock, uptimeMs: () => number = () => system.
     uptimeLead += sleptMs
     believed += sleptMs
   }
+
   const now = (): number => {
     const [wall, at] = [system.now(), system.monotonic()]
     if (!isGuarding) return wall
+
     const offset = wall - at
     const slewMs = (at - readAt) * MAX_CLOCK_SLEW
     readAt = at
     // Reading the uptime costs system calls.
     if (!isNear(offset, jump?.offset ?? believed) || at - uptimeReadAt > UPTIME_PRECISION_MS) countSleep()
+
     if (isNear(offset, believed)) {
       // Follow slowly, so that many small steps add up to a jump.
       believed += Math.max(-slewMs, Math.min(slewMs, offset - believed))
@@ -53,6 +56,7 @@ export function guardClock(system: Clock, uptimeMs: () => number = () => system.
     else if (at - jump.since >= CLOCK_HOLD_MS) [believed, jump] = [offset, undefined]
     return jump === undefined ? wall : Math.min(wall, Math.round(at + believed))
   }
+
   return {
     ...system,
     now,

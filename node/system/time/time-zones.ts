@@ -6,6 +6,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import BUNDLED from 'moment-timezone/data/packed/latest.json' with { type: 'json' }
+import { assert } from '../../../core/base/index.ts'
 
 /** Returns how many milliseconds a zone's clocks are ahead of UTC. */
 type Offsets = (ms: number) => number
@@ -22,26 +23,27 @@ export interface ZoneData {
   offsetAt(ms: number, timeZone: string): number
 }
 
-let ofMachine: ZoneData | undefined
+let machineData: ZoneData | undefined
 
 /** Returns this machine's data. The first call reads it. */
 export function zoneData(): ZoneData {
-  ofMachine ??= readZoneData('/usr/share/zoneinfo')
-  return ofMachine
+  machineData ??= readZoneData('/usr/share/zoneinfo')
+  return machineData
 }
 
 /** Combines all sources. `directory` has the system's files, and may be missing. */
 export function readZoneData(directory: string): ZoneData {
   const builtIn = process.versions.tz ?? ''
-  const newer = [systemSource(directory), { version: BUNDLED.version, offsetsOf: bundledOffsets }]
+  const newer = [loadSystemSource(directory), { version: BUNDLED.version, offsetsOf: unpackBundledOffsets }]
     .filter(({ version }) => version > builtIn)
-    .sort((one, other) => (one.version < other.version ? 1 : -1))
+    .sort((a, b) => (a.version < b.version ? 1 : -1))
+
   const zones = new Map<string, Offsets | undefined>()
   return {
     version: newer[0]?.version ?? builtIn,
     offsetAt: (ms, timeZone) => {
       // Node.js corrects the case of the name, and refuses a name that is a path.
-      const name = clockOf(timeZone).resolvedOptions().timeZone
+      const name = formatterOf(timeZone).resolvedOptions().timeZone
       if (!zones.has(name)) zones.set(name, newer.flatMap(({ offsetsOf }) => offsetsOf(name) ?? [])[0])
       // Sources differ about the years before 1970.
       return (ms < 0 ? undefined : zones.get(name)?.(ms)) ?? builtInOffsetAt(ms, timeZone)
@@ -51,60 +53,68 @@ export function readZoneData(directory: string): ZoneData {
 
 /** Returns the offset with which `Intl` and `Date` write a time. */
 export function builtInOffsetAt(ms: number, timeZone: string): number {
-  const parts = clockOf(timeZone).formatToParts(ms)
-  const offset = parts.find(({ type }) => type === 'timeZoneName')!.value
+  const parts = formatterOf(timeZone).formatToParts(ms)
+  const offset = parts.find(({ type }) => type === 'timeZoneName')?.value
+  assert(offset !== undefined, 'the format names the offset')
+
   const [, sign = '+', hours = 0, minutes = 0, seconds = 0] =
     /([+-])(\d\d):(\d\d)(?::(\d\d))?/.exec(offset) ?? []
   const amount = ((Number(hours) * 60 + Number(minutes)) * 60 + Number(seconds)) * 1000
   return sign === '+' ? amount : -amount
 }
 
-const clocks = new Map<string, Intl.DateTimeFormat>()
+const formatters = new Map<string, Intl.DateTimeFormat>()
 
-function clockOf(timeZone: string): Intl.DateTimeFormat {
+function formatterOf(timeZone: string): Intl.DateTimeFormat {
   // A name can be written in any case, so only the lower case keeps the map small.
   const key = timeZone.toLowerCase()
-  if (!clocks.has(key))
-    clocks.set(key, new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' }))
-  return clocks.get(key)!
+  const formatter =
+    formatters.get(key) ?? new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' })
+  formatters.set(key, formatter)
+  return formatter
 }
 
 /** Reads a zone in the format of https://momentjs.com/timezone/docs/#/data-formats/packed-format/. */
-function bundledOffsets(timeZone: string): Offsets | undefined {
+function unpackBundledOffsets(timeZone: string): Offsets | undefined {
   const name = BUNDLED.links.find((link) => link.endsWith(`|${timeZone}`))?.split('|')[0] ?? timeZone
   const fields = BUNDLED.zones.find((zone) => zone.startsWith(`${name}|`))?.split('|')
   if (fields === undefined) return undefined
+
   const [, , minutesWest = '', indices = '', steps = ''] = fields
-  const kinds = minutesWest.split(' ').map((text) => 0 - msOf(text))
+  const kinds = minutesWest.split(' ').map((text) => 0 - base60MinutesToMs(text))
   const offsets = [...indices].map((digit) => kinds[BASE_60.indexOf(digit)])
   let sum = 0
-  const changes = steps === '' ? [] : steps.split(' ').map((text) => (sum += msOf(text)))
-  return (ms) => offsets[changes.findLastIndex((change) => change <= ms) + 1]!
+  const changes = steps === '' ? [] : steps.split(' ').map((text) => (sum += base60MinutesToMs(text)))
+  return (ms) => {
+    const offset = offsets[changes.findLastIndex((change) => change <= ms) + 1]
+    assert(offset !== undefined, 'a packed zone has an offset for each period')
+    return offset
+  }
 }
 
 const BASE_60 = '0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWX'
 
 /** Converts minutes in base 60, such as `-1y.Q`, to milliseconds. */
-function msOf(text: string): number {
+function base60MinutesToMs(text: string): number {
   const [whole = '', fraction = ''] = text.replace('-', '').split('.')
   const digits = [...whole, ...fraction].reduce((value, digit) => value * 60 + BASE_60.indexOf(digit), 0)
   return (text.startsWith('-') ? -1 : 1) * Math.round((digits * 60_000) / 60 ** fraction.length)
 }
 
-function systemSource(directory: string): Source {
+function loadSystemSource(directory: string): Source {
   // Linux has the first file, and macOS the second.
-  const index = `${read(join(directory, 'tzdata.zi')) ?? read(join(directory, '+VERSION'))}`
+  const index = `${readIfPossible(join(directory, 'tzdata.zi')) ?? readIfPossible(join(directory, '+VERSION'))}`
   return {
     version: /^(?:# version )?(\d{4}[a-z])/.exec(index)?.[1] ?? '',
     offsetsOf: (timeZone) => {
       // Node.js uses former names such as Europe/Kiev, for which Debian 13 and Ubuntu 24.04 have no files.
       const link = index.split('\n').find((line) => line.startsWith('L ') && line.endsWith(` ${timeZone}`))
-      return tzifOffsets(read(join(directory, link?.split(' ')[1] ?? timeZone)))
+      return decodeTzifOffsets(readIfPossible(join(directory, link?.split(' ')[1] ?? timeZone)))
     },
   }
 }
 
-function read(path: string): Buffer | undefined {
+function readIfPossible(path: string): Buffer | undefined {
   try {
     return readFileSync(path)
   } catch {
@@ -118,21 +128,29 @@ const HEADER_BYTES = 44
  * Reads a TZif file, or returns undefined if it is cut off. The file lists changes, and its last line has the
  * rule for all later times. A "slim" file lists no change that this rule can tell.
  */
-function tzifOffsets(file: Buffer | undefined): Offsets | undefined {
+function decodeTzifOffsets(file: Buffer | undefined): Offsets | undefined {
   const text = file?.toString('latin1') ?? ''
-  const rule = ruleOffsets(/\n([ -~]+)\n$/.exec(text)?.[1] ?? '')
+
+  const rule = parseRuleOffsets(/\n([ -~]+)\n$/.exec(text)?.[1] ?? '')
   if (file === undefined || !/^TZif[2-9]/.test(text) || rule === undefined) return undefined
   try {
     // The data comes twice. The first block has times of 32 bits.
-    const first = [1, 1, 8, 5, 6, 1].reduce((sum, size, i) => sum + size * file.readUInt32BE(20 + 4 * i), 0)
-    const count = file.readUInt32BE(HEADER_BYTES + first + 32)
-    const start = 2 * HEADER_BYTES + first
+    const firstBlockBytes = [1, 1, 8, 5, 6, 1].reduce(
+      (sum, size, i) => sum + size * file.readUInt32BE(20 + 4 * i),
+      0,
+    )
+    const count = file.readUInt32BE(HEADER_BYTES + firstBlockBytes + 32)
+    const start = 2 * HEADER_BYTES + firstBlockBytes
+
     const changes = Array.from({ length: count }, (_, i) => 1000 * Number(file.readBigInt64BE(start + 8 * i)))
     const kinds = [0, ...file.subarray(start + 8 * count, start + 9 * count)]
     const offsets = kinds.map((kind) => 1000 * file.readInt32BE(start + 9 * count + 6 * kind))
     return (ms) => {
       const passed = changes.findLastIndex((change) => change <= ms) + 1
-      return passed === count ? rule(ms) : offsets[passed]!
+      if (passed === count) return rule(ms)
+      const offset = offsets[passed]
+      assert(offset !== undefined, 'a TZif file has an offset for each period')
+      return offset
     }
   } catch {
     return undefined
@@ -144,30 +162,30 @@ const CHANGE = ',M(\\d+\\.\\d\\.\\d)(?:/([-\\d:]+))?'
 const RULE = new RegExp(`^${NAME}([-\\d:]+)(?:${NAME}([-\\d:]+)?${CHANGE}${CHANGE})?$`)
 
 /** Reads a rule such as `EET-2EEST,M3.5.0/3,M10.5.0/4` (RFC 8536, 3.3), unless it counts days of the year. */
-function ruleOffsets(rule: string): Offsets | undefined {
+function parseRuleOffsets(rule: string): Offsets | undefined {
   const [, west, summerWest, firstDay, firstTime = '2', lastDay, lastTime = '2'] = RULE.exec(rule) ?? []
   if (west === undefined) return undefined
-  const standard = 0 - clockMs(west)
+  const standard = 0 - hoursToMs(west)
   if (firstDay === undefined || lastDay === undefined) return () => standard
-  const summer = summerWest === undefined ? standard + clockMs('1') : 0 - clockMs(summerWest)
+  const summer = summerWest === undefined ? standard + hoursToMs('1') : 0 - hoursToMs(summerWest)
   return (ms) => {
     const year = new Date(ms).getUTCFullYear()
-    const begin = dayIn(year, firstDay) + clockMs(firstTime) - standard
-    const end = dayIn(year, lastDay) + clockMs(lastTime) - summer
+    const begin = findRuleDay(year, firstDay) + hoursToMs(firstTime) - standard
+    const end = findRuleDay(year, lastDay) + hoursToMs(lastTime) - summer
     const isSummer = begin < end ? ms >= begin && ms < end : ms >= begin || ms < end
     return isSummer ? summer : standard
   }
 }
 
 /** Converts hours such as `-3:30` to milliseconds. */
-function clockMs(text: string): number {
+function hoursToMs(text: string): number {
   const [hours = 0, minutes = 0, seconds = 0] = text.replace('-', '').split(':').map(Number)
   return (text.startsWith('-') ? -1000 : 1000) * ((hours * 60 + minutes) * 60 + seconds)
 }
 
 /** Returns midnight (UTC) of a day such as `3.5.0`: in March, the fifth or else the last Sunday. */
-function dayIn(year: number, day: string): number {
+function findRuleDay(year: number, day: string): number {
   const [month = 1, week = 1, weekday = 0] = day.split('.').map(Number)
   const earliest = week === 5 ? Date.UTC(year, month, -6) : Date.UTC(year, month - 1, 7 * week - 6)
-  return earliest + ((weekday - new Date(earliest).getUTCDay() + 7) % 7) * clockMs('24')
+  return earliest + ((weekday - new Date(earliest).getUTCDay() + 7) % 7) * hoursToMs('24')
 }

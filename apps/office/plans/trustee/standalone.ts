@@ -41,7 +41,7 @@ import {
   NodeError,
   nodeError,
   type ServiceLifetime,
-  stopWith,
+  stopOnAbort,
   systemClock,
   systemRandom,
   type Timer,
@@ -189,7 +189,7 @@ async function run(
   follow()
   trustee.start()
   logger.info('started', { peers: peers.length })
-  await stopWith(signal, lifetime)
+  await stopOnAbort(signal, lifetime)
   return { publicKey, stop: lifetime.stop, done: lifetime.done }
 }
 

@@ -4,7 +4,7 @@ import type { Worker } from 'node:worker_threads'
 import type { Random } from '../../../../core/crypto/index.ts'
 import { createCredential, credentialSecret, publicCredentials } from '../../../../core/election/index.ts'
 import { groupOf } from '../../../../core/election/internal.ts'
-import { onThreads, startThread, systemRandom } from '../../../../node/system/index.ts'
+import { runOnThreads, startThread, systemRandom } from '../../../../node/system/index.ts'
 
 /**
  * A batch of new credentials. It uses flat arrays instead of one object per credential, because there can be
@@ -114,7 +114,7 @@ export async function issueOnThreads(
   }
   signal.throwIfAborted()
   const start = (): Worker => startThread('issue-worker', import.meta.url)
-  for await (const made of onThreads<NewCredentials>(start, batches())) {
+  for await (const made of runOnThreads<NewCredentials>(start, batches())) {
     take(made)
     signal.throwIfAborted()
     if (credentials.length === count) break

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { createLogger, type LogLevel } from '../../../../node/index.ts'
-import { prettyLine } from '../../../../node/system/log/logger.ts'
+import { createLineFormatter } from '../../../../node/system/log/logger.ts'
 
 /** A logger and the lines that it has written. */
 function aLogger(level: LogLevel) {
@@ -44,7 +44,7 @@ describe('the log', () => {
   it('is readable in a file, without control characters of a peer', async () => {
     const { logger, lines } = aLogger('info')
     logger.info('refused', { height: 7, reason: 'a\u001b[2J\n\u009b31mb\u202e' })
-    const text = (await prettyLine())(lines[0] ?? '')
+    const text = (await createLineFormatter())(lines[0] ?? '')
     assert.match(text, /^\[\d{4}-.*Z\] INFO: refused \{"height":7,"reason":"a.*b\ufffd"\}\n$/)
     assert.doesNotMatch(text.trimEnd(), /\p{C}/u)
   })
@@ -53,7 +53,7 @@ describe('the log', () => {
     const { logger, lines } = aLogger('info')
     logger.info('refused', { node: 'Athens', peer: '12D3', blockId: 'ab'.repeat(32), why: ['a\u001b[2J\nb'] })
     const shown = async (hasColours: boolean): Promise<string> =>
-      (await prettyLine({ hasColours, wrap: (line) => [line], nameOf: () => 'Sparta' }))(lines[0]!)
+      (await createLineFormatter({ hasColours, wrap: (line) => [line], nameOf: () => 'Sparta' }))(lines[0]!)
     assert.match(
       await shown(false),
       /^[\d:]{8} INFO: refused peer=Sparta blockId=abababab why=\["a\ufffd\[2J b"\]\n$/,

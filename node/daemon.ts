@@ -6,7 +6,7 @@
 import { readFile } from 'node:fs/promises'
 import os from 'node:os'
 import { pageAt, validatorAddresses } from '../client/index.ts'
-import { equalBytes } from '../core/base/index.ts'
+import { assert, equalBytes } from '../core/base/index.ts'
 import { publicKeyOf } from '../core/crypto/index.ts'
 import { genesisAt, type State } from '../core/ledger/index.ts'
 import {
@@ -98,13 +98,17 @@ export async function startDaemon(options: {
   const { home, logger, signal, releaseName } = options
   const { directory } = home
   let { settings, genesis } = home
-  const keeper = await CheckpointUpdater.open(home, logger)
-  const peersAt = (height: number): readonly string[] => {
-    const later = keeper.addressesAbove(height).map((own) => ({ addresses: usableAddresses(own) }))
+  const checkpoints = await CheckpointUpdater.open(home, logger)
+  const listPersistentPeers = (height: number): readonly string[] => {
+    const later = checkpoints.addressesAbove(height).map((listed) => ({ addresses: usableAddresses(listed) }))
     const others = validatorAddresses(later).filter((address) => !address.endsWith(`/p2p/${home.peerId}`))
-    return bootstrapOf({ ...home, settings, genesis }, logger, [...(options.peers ?? []), ...others])
+    return listBootstrapAddresses({ ...home, settings, genesis }, logger, [
+      ...(options.peers ?? []),
+      ...others,
+    ])
   }
-  let addresses = peersAt(0)
+  let addresses = listPersistentPeers(0)
+
   let node: RunningNode | undefined
   let http: HttpServer | undefined
   let history: RunningHistory | undefined
@@ -113,49 +117,54 @@ export async function startDaemon(options: {
   const shares = computeSocketShares(await readFileLimit(), settings)
   const opener = new PortOpener({ clock, log: (level, message, fields) => logger[level](message, fields) })
   const { close: closeNote, ...damage } = await createDamageNote(directory, clock)
+
   const close = async (hasFailed: boolean): Promise<void> => {
     history?.stop()
     await opener.stop()
     // A node that has failed must not go on signing while its clients wait for their responses.
     const graceMs = hasFailed ? 0 : STOP_GRACE_MS
     await Promise.all([web?.stop(graceMs), http?.stop(graceMs)])
-    await keeper.stop()
+    await checkpoints.stop()
     await node?.stop()
     await closeNote()
   }
   const lifetime = createLifetime('node', close, { logger, directory })
-  let ports: Awaited<ReturnType<typeof openPorts>>
+
+  let ports: DaemonPorts
   try {
-    let early: { readonly error: unknown } | undefined
+    let earlyFailure: { readonly error: unknown } | undefined
     const token = await readHttpToken(home)
     if (!(await hashNatively())) logger.debug('Merkle trees are hashed without a native library')
     const fail = (error: unknown): void => {
-      if (node === undefined) early ??= { error }
+      if (node === undefined) earlyFailure ??= { error }
       else lifetime.fail(error)
     }
+
     const address = settings.httpListen === undefined ? undefined : parseHttpListen(settings.httpListen)
     const metrics = address && createMetrics()
-    const current: Current = {
+    const daemonState: DaemonState = {
       clock,
       socketShare: shares.peers,
       addresses: () => addresses,
       validators: () => validatorsForGossip(genesis.validators),
       isResting: () => node?.isResting() === true,
     }
-    ports = await openPorts(home, current, logger, fail, metrics)
+    ports = await openPorts(home, daemonState, logger, fail, metrics)
+
     const machine = withReadings(
-      ports.machine!,
-      daemonReadings(shares.pages < 1, { clock, logger, opener, web: () => web }),
+      ports.machine,
+      createDaemonReadings(shares.pages < 1, { clock, logger, opener, web: () => web }),
     )
     const watching = { machine, releases: new PeerReleases(ports), ...damage }
     node = await startNode(
-      { ...home, ...settings, releaseName, pin: keeper.pin() },
-      { ...ports, peers: () => settings.peers, machineTime: machineTimeOf(home), ...watching },
+      { ...home, ...settings, releaseName, pin: checkpoints.pin() },
+      { ...ports, peers: () => settings.peers, machineTime: createMachineTime(home), ...watching },
       fail,
     )
-    await keeper.update(node)
-    if (early !== undefined) throw early.error
-    if (address !== undefined && metrics !== undefined) {
+    await checkpoints.update(node)
+    if (earlyFailure !== undefined) throw earlyFailure.error
+
+    if (settings.httpListen !== undefined && address !== undefined && metrics !== undefined) {
       const loadHome = (): Promise<HomeFacts> => loadHomeFacts(home)
       history = metrics.startHistory(node, clock)
       const endpoints = [
@@ -164,11 +173,12 @@ export async function startDaemon(options: {
         metrics.endpointOf(node, ports, loadHome),
         history.endpoint,
       ]
-      await opener.open('httpListen', settings.httpListen!, async () => {
+      await opener.open('httpListen', settings.httpListen, async () => {
         http = await startHttpServer({ address, token }, endpoints)
         logger.info('serving HTTP', { url: http.url })
       })
     }
+
     if (settings.pages !== undefined) {
       const pages = { ...settings.pages, hosts: otherHosts(settings.pages, genesis) }
       const file = await readFile(genesisPath(directory))
@@ -180,44 +190,55 @@ export async function startDaemon(options: {
         answer: refuseApiWhileBehind(ports.answer, node.isProvenBehind),
         settings: pages,
         genesis: file,
-        checkpoint: keeper.file(),
+        checkpoint: checkpoints.file(),
       })
     }
   } catch (error) {
     await close(true)
     throw nodeError(error, directory)
   }
+
   const running = node
   const { chain, diagnostics } = node
   const keepConnected = (): void => {
-    const next = peersAt(chain.height())
+    const next = listPersistentPeers(chain.height())
     ports.keep(next)
     // Update `addresses` only after `keep`, because the log lines about disconnected peers need the old
     // addresses.
     addresses = next
   }
+
   const followValidators = (state: State): void => {
     const next = genesisAt(state, state.head.height + 1)
     if (next === genesis) return
     genesis = next
     keepConnected()
-    const tellPages = (): void =>
-      web?.setValidators({ hosts: otherHosts(settings.pages!, genesis), checkpoint: keeper.file() })
-    keeper.update(running).then(tellPages, lifetime.fail)
+
+    const tellPages = (): void => {
+      if (web === undefined) return
+      assert(settings.pages !== undefined, 'only a node with the setting pages serves them')
+      web.setValidators({ hosts: otherHosts(settings.pages, genesis), checkpoint: checkpoints.file() })
+    }
+    checkpoints.update(running).then(tellPages, lifetime.fail)
   }
+
   followValidators(chain.state())
   chain.onCommit(({ state }) => followValidators(state))
   chain.onCommit(({ state }) => fitHeapTo(state))
   chain.onCommit(() => web?.afterCommit())
+
   const keepPeers = (peers: readonly string[]): void => {
     settings = { ...settings, peers }
     keepConnected()
   }
+
   await stopOnAbort(signal, lifetime)
+  const urls: { httpUrl?: string; pagesUrl?: string } = {}
+  if (http !== undefined) urls.httpUrl = http.url
+  if (web !== undefined) urls.pagesUrl = web.url
   return {
     addresses: () => ports.transport.addresses(),
-    ...(http === undefined ? {} : { httpUrl: http.url }),
-    ...(web === undefined ? {} : { pagesUrl: web.url }),
+    ...urls,
     diagnostics,
     onBlock: (listener) =>
       chain.onCommit(({ block }) => listener({ transactions: block.transactions.length })),
@@ -228,7 +249,7 @@ export async function startDaemon(options: {
 }
 
 /** A practice network has nothing to lose, so it believes its clock whatever that shows. */
-function machineTimeOf({ genesis, directory }: Home): MachineTime | undefined {
+function createMachineTime({ genesis, directory }: Home): MachineTime | undefined {
   if (genesis.practice === true) return undefined
   return {
     fetchNtpState,
@@ -238,7 +259,7 @@ function machineTimeOf({ genesis, directory }: Home): MachineTime | undefined {
 }
 
 /** Returns a function that reads the state of the daemon's parts outside the node. */
-function daemonReadings(
+function createDaemonReadings(
   isShortOfFiles: boolean,
   parts: {
     readonly clock: Clock
@@ -264,13 +285,17 @@ function daemonReadings(
 }
 
 /** What the ports need from the daemon. The functions read values that change while the ports are open. */
-interface Current {
+interface DaemonState {
   readonly clock: Clock
   readonly socketShare: number
   addresses(): readonly string[]
   validators(): GossipValidators
   isResting(): boolean
 }
+
+type DaemonPorts = NodePorts &
+  Required<Pick<NodePorts, 'machine'>> &
+  Pick<Libp2pTransport, 'keep'> & { readonly answer: HttpResponder }
 
 /**
  * Opens the node's I/O dependencies (the "ports"): the database, the transport and so on. If one of them
@@ -282,27 +307,29 @@ interface Current {
  */
 async function openPorts(
   home: Home,
-  { clock, socketShare, addresses, validators, isResting }: Current,
+  { clock, socketShare, addresses, validators, isResting }: DaemonState,
   logger: RootLogger,
   onFailure: (error: unknown) => void,
   metrics: Metrics | undefined,
-): Promise<NodePorts & Pick<Libp2pTransport, 'keep'> & { readonly answer: HttpResponder }> {
+): Promise<DaemonPorts> {
   const paths = dataPaths(home.directory)
   const isPractice = home.genesis.practice === true
   const files = isPractice ? portableFiles : systemFiles
   await files.prepare(paths.database)
+
   const opened: { close(): Promise<void> }[] = []
-  const keep = <T extends { close(): Promise<void> }>(port: T): T => {
+  const closeOnFailure = <T extends { close(): Promise<void> }>(port: T): T => {
     opened.push(port)
     return port
   }
   try {
-    const database = keep(await (isPractice ? openFileDatabase : openLevelDatabase)(paths.database))
-    const own =
+    const database = closeOnFailure(await (isPractice ? openFileDatabase : openLevelDatabase)(paths.database))
+    const homeGuards =
       home.keys.validator && (await HomeGuards.open(home.directory, await storedHeight(database), files))
-    const { wal, lastSigned } = own ?? { wal: memoryWal(), lastSigned: memoryLastSigned() }
-    keep(wal)
-    keep(lastSigned)
+    const { wal, lastSigned } = homeGuards ?? { wal: memoryWal(), lastSigned: memoryLastSigned() }
+    closeOnFailure(wal)
+    closeOnFailure(lastSigned)
+
     const libp2p = await createLibp2pTransport({
       networkId: home.networkId,
       privateKey: home.keys.network,
@@ -312,29 +339,29 @@ async function openPorts(
       tuning: { socketShare },
       validators,
       log: (message, fields, level) => {
-        const told = withoutClients(fields, addresses())
-        logger[told.peer === undefined ? 'debug' : level](message, told)
+        const loggedFields = withoutClients(fields, addresses())
+        logger[loggedFields.peer === undefined ? 'debug' : level](message, loggedFields)
       },
       ...metrics?.host,
     })
     const { transport, answer } = withHttpResponder(libp2p)
+
     const { verifierThreads: threads } = withDefaults(home.settings)
     const meter = metrics?.meter ?? NO_METER
     const verifier = createVerifierPool({ threads, logger, onFailure, meter })
     const machine = await watchMachine(home.directory, clock, isResting)
     const decryptions = openDecryptions(home.directory, files)
     const system = {
-      findRunning: (own: readonly string[]) => findRunning(home.networkId, own),
+      findRunning: (ownAddresses: readonly string[]) => findRunning(home.networkId, ownAddresses),
       clock,
       random: systemRandom,
       decryptions,
-      ...(!isPractice && {
-        scratch: fileScratch(paths.scratch),
-        startCache: startCacheFile(paths.startCache, systemFiles),
-      }),
     }
-    const guards = { wal, lastSigned, ...(own && { guards: own }) }
-    const ports = { ...system, ...guards, database, transport, logger, verifier, machine }
+    const diskCaches = isPractice
+      ? {}
+      : { scratch: fileScratch(paths.scratch), startCache: startCacheFile(paths.startCache, systemFiles) }
+    const guards = homeGuards === undefined ? { wal, lastSigned } : { wal, lastSigned, guards: homeGuards }
+    const ports = { ...system, ...diskCaches, ...guards, database, transport, logger, verifier, machine }
     return { ...ports, ...metrics?.over(ports), keep: (peers) => transport.keep(peers), answer }
   } catch (error) {
     for (const port of opened.reverse()) await port.close().catch(() => undefined)
@@ -346,18 +373,20 @@ async function openPorts(
  * Returns the addresses to stay connected to: first the peers that the operator configured, then the other
  * validators. Skips unusable validator addresses, because the ledger does not filter them out.
  */
-function bootstrapOf(
+function listBootstrapAddresses(
   { genesis, keys, settings }: Pick<Home, 'genesis' | 'keys' | 'settings'>,
   logger: RootLogger,
   more: readonly string[] = [],
 ): readonly string[] {
-  const own = keys.validator === undefined ? undefined : publicKeyOf(keys.validator)
+  const ownKey = keys.validator === undefined ? undefined : publicKeyOf(keys.validator)
   const others = genesis.validators.filter(
-    ({ publicKey }) => own === undefined || !equalBytes(publicKey, own),
+    ({ publicKey }) => ownKey === undefined || !equalBytes(publicKey, ownKey),
   )
+
   const usable = others.map(({ name, addresses: listed }) => {
     const addresses = usableAddresses(listed)
-    for (const address of listed.filter((one) => !addresses.includes(one) && pageAt(one) === undefined))
+    const unusable = listed.filter((address) => !addresses.includes(address) && pageAt(address) === undefined)
+    for (const address of unusable)
       logger.warn('unusable address of a validator is skipped', { validator: name, address })
     return { addresses }
   })
@@ -380,5 +409,6 @@ export function withoutClients(
     const { address: _, ...rest } = fields
     return rest
   }
-  return { ...(fields.topic === undefined ? {} : { topic: fields.topic }), points: fields.points }
+  const { topic, points } = fields
+  return topic === undefined ? { points } : { topic, points }
 }

@@ -162,8 +162,9 @@ export async function startNode(
       ports.guards?.markKeyInUse().catch(() => undefined)
     if (isStarted) onFailure(error)
   }
+
   try {
-    const node = await assemble(options, ports, fail)
+    const node = await assembleNode(options, ports, fail)
     if (failure !== undefined) {
       await node.stop()
       throw failure.error
@@ -180,19 +181,21 @@ export async function startNode(
   }
 }
 
-async function assemble(
+async function assembleNode(
   options: NodeOptions,
   ports: NodePorts,
   onFailure: (error: unknown) => void,
 ): Promise<RunningNode> {
   const parts = await createParts(options, ports, onFailure)
   const { clock, chain, mempool, logger } = parts
-  const vitals = (): Vitals => vitalsOf({ ...parts, ...presentOf(parts) })
+  const vitals = (): Vitals => vitalsOf({ ...parts, ...currentSeatsOf(parts) })
   const isTrustee = parts.trustee !== undefined
-  const diagnostics = (): Diagnostics => diagnose({ ...parts, ...presentOf(parts), isTrustee })
+  const diagnostics = (): Diagnostics => diagnose({ ...parts, ...currentSeatsOf(parts), isTrustee })
+
   registerRpcHandlers({ ...parts, diagnostics })
-  await start(parts)
+  await startParts(parts)
   const stopWatching = watchReadiness({ clock, logger }, vitals)
+
   let stopping: Promise<void> | undefined
   return {
     diagnostics,
@@ -202,10 +205,10 @@ async function assemble(
     chain,
     mempool,
     lightBlock: (height) => lightBlockAt(height, parts),
-    queues: () => queuesOf(parts),
+    queues: () => listQueues(parts),
     stop: () => {
       stopWatching()
-      stopping ??= stop(parts)
+      stopping ??= stopParts(parts)
       return stopping
     },
   }
@@ -228,22 +231,25 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     decryptions = memoryDecryptions(),
     peers = () => [],
   } = ports
-  const guarded = machineTime && guardClock(ports.clock, machineTime.uptimeMs)
-  const clock = guarded ?? ports.clock
+
+  const guardedClock = machineTime && guardClock(ports.clock, machineTime.uptimeMs)
+  const clock = guardedClock ?? ports.clock
   const logger = ports.logger.child({ node: name })
   const { store, ballots, chain, blocks, soundBlocks } = await openChain(options, ports, logger)
   const validatorSets = new ValidatorSets(keys.validator && createSigner(keys.validator), chain)
   const network = { networkId, validatorSets, pin }
   const upgrades = new UpgradeWatch(chain, logger)
+
   // A node that doubts its clock must not tell voters that an election has closed.
   const now = (): number => (clockCheck?.doubt === undefined ? clock.now() : chain.state().head.time)
   const mempool = new Mempool(
     {},
-    { chain, verifier, clock: guarded ? { ...guarded, now } : clock, meter, transport },
+    { chain, verifier, clock: guardedClock ? { ...guardedClock, now } : clock, meter, transport },
   )
   const common = { clock, chain, mempool, transport, logger, onFailure }
   const publish = createPublisher(transport, logger)
   const ownTransactions = new OwnTransactions({ clock, mempool, publish })
+
   const sync = new BlockSync(network, { ...common, blocks })
   const rest = new RestScheduler(network, { ...common, wal, publish, sync })
   const consensus = new ConsensusReactor(network, keys.validator, {
@@ -257,17 +263,24 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     meter,
     takeOver: (slot) => recovery.tryRecoverFrom(slot),
   })
+
   const lastStop = await ports.guards?.loadStop()
   const copies = new LiveCopies(validatorSets, { ...common, store: soundBlocks, peers, lastStop })
-  const { reviewer, trustee } = createCounting(options, ports, { ...common, ballots, decryptions, copies })
+  const { reviewer, trustee } = createCountingParts(options, ports, {
+    ...common,
+    ballots,
+    decryptions,
+    copies,
+  })
+
   const onMayAct = (mayAct: boolean): void => {
     for (const part of [rest, consensus, reviewer, trustee]) part?.allow(mayAct)
   }
   const clockCheck: ClockCheck | undefined =
-    guarded &&
+    guardedClock &&
     new ClockCheck(
       { hasKeys: (keys.validator ?? keys.trusteeSeed) !== undefined },
-      { ...common, clock: guarded, machineTime, validatorSets, peers, onMayAct },
+      { ...common, clock: guardedClock, machineTime, validatorSets, peers, onMayAct },
     )
   const recovery: DoubleSignGate = new DoubleSignGate(network, {
     ...common,
@@ -281,6 +294,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     onUnlocked: () => rest.callForBlocks(),
     onCopied: () => trustee?.refreshDuties(),
   })
+
   const recheck = new BallotRecheck({
     ...common,
     store,
@@ -288,6 +302,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     verifier,
     onDone: () => trustee?.refreshDuties(),
   })
+
   return {
     ...common,
     ...network,
@@ -337,6 +352,7 @@ async function openChain(
   const store = await openStoredChain(ports.database, networkId, { clock, logger })
   const ballots = createBallotArchive(store, { block: (height) => blocks.block(height) })
   const awaitMend = (height: number): Promise<boolean> => blocks.awaitMend(height)
+
   const onDamage = (damage: ListDamage): void => {
     const { uuid: election, reason } = damage
     logger.error('an ended election is damaged on disk: stop the node, and run psephos repair', {
@@ -345,10 +361,18 @@ async function openChain(
     })
     ports.onDamage?.(damage)
   }
-  const chain = await Chain.open(
-    { genesis, networkId, ...(release && { release }) },
-    { store, verifier, ballots, clock, pin, onDamage, awaitMend, startCache },
-  )
+
+  const chainOptions = release === undefined ? { genesis, networkId } : { genesis, networkId, release }
+  const chain = await Chain.open(chainOptions, {
+    store,
+    verifier,
+    ballots,
+    clock,
+    pin,
+    onDamage,
+    awaitMend,
+    startCache,
+  })
 
   const blocks: StoredBlocks = new StoredBlocks({
     store,
@@ -379,6 +403,7 @@ function afterCommit(parts: Parts, committed: CommittedBlock): void {
     round,
     transactions,
   })
+
   parts.clockCheck?.look()
   parts.upgrades.afterCommit()
   parts.mempool.afterCommit(committed)
@@ -396,27 +421,31 @@ function afterCommit(parts: Parts, committed: CommittedBlock): void {
   announceBlock(committed, parts, parts.publish)
 }
 
-async function start(parts: Parts): Promise<void> {
+async function startParts(parts: Parts): Promise<void> {
   const { chain, consensus, ownTransactions, sync, rest, recovery, trustee, recheck, transport } = parts
   const { clockCheck } = parts
   const needsAnswers = (): boolean => recovery.needsAnswers || clockCheck?.doubt !== undefined
+
   chain.onCommit((committed) => afterCommit(parts, committed))
   logChanges(chain, parts.logger)
   subscribeToGossip(parts, parts)
   ownTransactions.start()
+
   await clockCheck?.start()
   await recovery.start()
   await consensus.start(parts.soundBlocks)
   await transport.start()
   rest.start()
+
   parts.logger.info('started', {
     release: parts.releaseName,
     arithmetic: arithmetic().kind,
-    role: presentOf(parts).self === undefined ? 'observer' : 'validator',
+    role: currentSeatsOf(parts).self === undefined ? 'observer' : 'validator',
     height: chain.height(),
     networkId: toHex(parts.networkId),
     addresses: transport.addresses(),
   })
+
   sync.start({
     // Start `consensus`, `recheck` and `trustee` as soon as the node may vote. Do not wait until the node is
     // considered caught up, because a faulty validator could delay that moment.
@@ -439,7 +468,7 @@ async function start(parts: Parts): Promise<void> {
   trustee?.start()
 }
 
-async function stop(parts: Parts): Promise<void> {
+async function stopParts(parts: Parts): Promise<void> {
   parts.clockCheck?.stop()
   parts.rest.stop()
   parts.blocks.stop()
@@ -467,14 +496,14 @@ async function stop(parts: Parts): Promise<void> {
   parts.logger.info('stopped', { height: parts.chain.height() })
 }
 
-function presentOf({ validatorSets, chain }: Parts): {
+function currentSeatsOf({ validatorSets, chain }: Parts): {
   readonly genesis: Genesis
   readonly self: number | undefined
 } {
   return { genesis: validatorSets.genesis(), self: validatorSets.selfAt(chain.height() + 1)?.index }
 }
 
-function queuesOf({
+function listQueues({
   mempool,
   verifier,
   ownTransactions,
@@ -494,7 +523,7 @@ function queuesOf({
 }
 
 /** Creates the parts that count elections. A node has a trustee only if it has a trustee's seed. */
-function createCounting(
+function createCountingParts(
   { networkId, keys, trusteeMinVoters: minVoters = 0 }: NodeOptions,
   { random, mixer = mixOnThread, scratch = memoryScratch }: NodePorts,
   dependencies: CommonDependencies & {

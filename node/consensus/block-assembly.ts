@@ -24,7 +24,7 @@ import { decodeSparingWithId, MAX_BLOCK_BYTES, missingFrom, resolve } from '../.
 import { NetworkError, type PeerName } from '../../network/index.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
 import { MAX_PEER_RATE_LIMITERS } from '../limits.ts'
-import { fitting } from '../mempool/entry.ts'
+import { keepAcceleratorIfSizeFits } from '../mempool/entry.ts'
 import type { QueueFill } from '../metrics/meter.ts'
 import { linkAbort } from '../system/linked-abort.ts'
 import { sleep } from '../system/time/clock.ts'
@@ -261,7 +261,7 @@ export class BlockAssembly {
         // Stop reading if the peer sends a malformed or unrequested transaction, or more bytes than fit in a
         // block.
         if (!decoded.ok || !missing.has(decoded.value.id) || bytes > MAX_BLOCK_BYTES) return
-        const accelerator = fitting(decoded.value.transaction, offered.accelerator)
+        const accelerator = keepAcceleratorIfSizeFits(decoded.value.transaction, offered.accelerator)
         fetched.add(
           accelerator ? { ...decoded.value, accelerator: new Uint8Array(accelerator) } : decoded.value,
         )

@@ -48,14 +48,14 @@ export class Proposer {
     ownTransactions.flush()
 
     const time = Math.max(clock.now(), chain.state().head.time + 1)
-    const candidates = mempool.candidates(this.#maxTransactions(), MAX_BLOCK_BYTES)
+    const candidates = mempool.selectCandidates(this.#maxTransactions(), MAX_BLOCK_BYTES)
 
     const startedAt = clock.monotonic()
     const { block, rejected } = await chain.build(candidates, time)
     if (candidates.length >= MIN_PROPOSED_TRANSACTIONS)
       this.#transactionMs = (this.#transactionMs + (clock.monotonic() - startedAt) / candidates.length) / 2
 
-    mempool.drop(rejected)
+    mempool.dropRejected(rejected)
     return block
   }
 

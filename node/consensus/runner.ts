@@ -24,7 +24,7 @@ import type { ConsensusOptions } from './validator-sets.ts'
 import { isSilent } from './wal-record.ts'
 
 export interface ConsensusRunnerDependencies extends Omit<HeightRunDependencies, 'times' | 'enqueue'> {
-  readonly mempool: Pick<Mempool, 'dueAt' | 'onAdded'>
+  readonly mempool: Pick<Mempool, 'blockDueAt' | 'onAdded'>
   readonly rest: Pick<RestScheduler, 'isResting' | 'heartbeatMs' | 'onWake'>
   /** Called with a fatal error. The function must stop the node. */
   readonly onFailure: (error: unknown) => void
@@ -59,7 +59,7 @@ export class ConsensusRunner {
     this.#pacer = new BlockPacer(() => options.validatorSets.genesis().parameters, {
       clock,
       chain,
-      workDueAt: () => mempool.dueAt(),
+      workDueAt: () => mempool.blockDueAt(),
       idleMs: () => (rest.isResting ? undefined : rest.heartbeatMs),
       onWork: (height) => this.#announceWork(height),
     })
@@ -67,7 +67,7 @@ export class ConsensusRunner {
     rest.onWake(() => this.#pacer.scheduleHeight())
     mempool.onAdded((entry) => {
       const { workDueAt } = this.#pacer
-      if (workDueAt > 0 && mempool.dueAt([entry]) < workDueAt) this.#pacer.scheduleHeight()
+      if (workDueAt > 0 && mempool.blockDueAt([entry]) < workDueAt) this.#pacer.scheduleHeight()
     })
   }
 

@@ -61,7 +61,7 @@ async function receiveTransactions(
 
   // Wait until the verifier has space. Meanwhile further messages stay in the gossip queue, which has a limit
   // for each peer. So a node reads transactions no faster than it can verify them.
-  await mempool.room()
+  await mempool.waitForRoom()
   await transport.takeTurn?.(from, 'transactions')
   const outcomes = await mempool.addMany(batch.value, from, false)
 

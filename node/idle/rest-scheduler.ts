@@ -26,7 +26,7 @@ import { CLOCK_STEP_MS, MIN_AWAKE_BLOCKS, PULSE_INTERVAL_MS, REST_LOOK_MS } from
 import { Pulses, type PulsesDependencies } from './pulses.ts'
 
 export interface RestSchedulerDependencies extends PulsesDependencies {
-  readonly mempool: Pick<Mempool, 'dueAt' | 'onAdded'>
+  readonly mempool: Pick<Mempool, 'blockDueAt' | 'onAdded'>
   readonly wal: Pick<WriteAheadLog, 'height' | 'records'>
 }
 
@@ -151,7 +151,7 @@ export class RestScheduler {
     else if (this.#isSlow()) this.#idleSpan = { from: now, to: now + this.#slowdownMs }
     this.#pulseDueAt = now + REST_LOOK_MS + (this.isResting ? 0 : this.heartbeatMs)
 
-    if (this.isResting && Number.isFinite(mempool.dueAt())) this.callForBlocks()
+    if (this.isResting && Number.isFinite(mempool.blockDueAt())) this.callForBlocks()
     if ((this.isResting || this.#isSlow()) && isBarred(wal, chain.height())) this.callForBlocks()
     if (this.#timer === undefined && restTimesOf(chain.state()) !== undefined) this.#keepCheckingClocks()
   }
@@ -188,7 +188,7 @@ export class RestScheduler {
   /** Calls if a transaction has waited from one check to the next, because the others may not have it. */
   #callIfWaiting(): void {
     const { mempool, chain, clock } = this.#dependencies
-    if (clock.monotonic() - chain.committedAt() < REST_LOOK_MS || mempool.dueAt() > clock.now()) return
+    if (clock.monotonic() - chain.committedAt() < REST_LOOK_MS || mempool.blockDueAt() > clock.now()) return
     if (this.#waitingAt === chain.height()) this.#callForTransaction()
     this.#waitingAt = chain.height()
   }

@@ -11,7 +11,7 @@ import type { MempoolOutcome } from './entry.ts'
 
 export const MINUTE_MS = 60_000
 
-const TAKEN: MempoolOutcome = { code: 'accepted', detail: 'waiting for a block' }
+const ACCEPTED: MempoolOutcome = { code: 'accepted', detail: 'waiting for a block' }
 export const ON_BOARD: MempoolOutcome = { code: 'known', detail: 'on the board already' }
 
 /**
@@ -46,17 +46,20 @@ export const TOO_MANY: MempoolOutcome = {
 }
 
 /**
- * Runs the ledger's cheap checks on a transaction. Returns `TAKEN`, `EARLY`, or the reason to refuse the
+ * Runs the ledger's cheap checks on a transaction. Returns `ACCEPTED`, `EARLY`, or the reason to refuse the
  * transaction. A ballot that is already on the bulletin board gets the code `known`.
  */
-export function admissionOf({ transaction, hash }: Decoded, state: State, now: number): MempoolOutcome {
+export function checkAdmission({ transaction, hash }: Decoded, state: State, now: number): MempoolOutcome {
   const time = nextBlockTime(state, now)
   const checked = checkTransaction(state, transaction, time)
-  if (checked.ok) return TAKEN
+  if (checked.ok) return ACCEPTED
   if (transaction.kind !== 'ballot') return checked.error
+
   if (checked.error.code === 'too-often')
-    return checkTransaction(state, transaction, minuteAfter(time)).ok ? EARLY : TOO_MANY
-  const [{ uuid }, ballotId] = [transaction.ballot, innerBallotId({ transaction }) ?? hash]
+    return checkTransaction(state, transaction, startOfNextMinute(time)).ok ? EARLY : TOO_MANY
+
+  const { uuid } = transaction.ballot
+  const ballotId = innerBallotId({ transaction }) ?? hash
   if (isEvicted(state, uuid)) return { ...checked.error, unlessFinal: ballotId }
   return isOnBoard(state, uuid, ballotId) ? ON_BOARD : checked.error
 }
@@ -66,7 +69,6 @@ export function nextBlockTime({ head }: State, now: number): number {
   return Math.max(now, head.time + 1)
 }
 
-/** Returns the start of the next minute. */
-export function minuteAfter(time: number): number {
+export function startOfNextMinute(time: number): number {
   return time - (time % MINUTE_MS) + MINUTE_MS
 }

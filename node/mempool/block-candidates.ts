@@ -13,34 +13,36 @@ const NO_BYTES: Uint8Array = new Uint8Array(0)
  * Returns the transactions for a block, up to `maxTransactions` and `maxBytes`. The list ends with spare
  * transactions, which the block can take if the ledger rejects some of the chosen ones.
  */
-export function candidatesOf(
+export function selectCandidates(
   space: MempoolSpace,
   state: State,
   maxTransactions: number,
   maxBytes: number,
 ): readonly MempoolEntry[] {
-  const { shares } = space
-  const { withPoints, spares } = dividePoints(space, state)
+  const { selected: nonBallots, spares } = selectNonBallots(space, state)
+  // `lead` must come first in the block. The other nodes look at a block's first transaction to learn which
+  // party has had its turn (`transaction-store.ts`).
+  const [lead] = nonBallots
+
   // Charge each transaction at least this many bytes. Otherwise one party's tiny transactions could use up
   // the block's limit on the number of transactions.
   const minCost = Math.floor(maxBytes / maxTransactions)
-  const chosen: MempoolEntry[] = []
-  // `lead` must come first in the block. The other nodes look at a block's first transaction to learn which
-  // party has had its turn (`transaction-store.ts`).
-  const [lead] = withPoints
-  let left = maxBytes
-  const inTurn = shares.inTurn({
+  let freeBytes = maxBytes
+  const entries = space.shares.iterateFairly({
     costOf: ({ bytes }) => Math.max(minCost, bytes.length),
-    ends: ({ bytes }) => bytes.length > left,
-    wants: (entry) => entry.transaction.kind === 'ballot' || withPoints.has(entry),
+    endsShare: ({ bytes }) => bytes.length > freeBytes,
+    isWanted: (entry) => entry.transaction.kind === 'ballot' || nonBallots.has(entry),
   })
-  for (const entry of inTurn) {
+
+  const chosen: MempoolEntry[] = []
+  for (const entry of entries) {
     if (chosen.length >= maxTransactions) break
-    if (entry.bytes.length > left) continue
+    if (entry.bytes.length > freeBytes) continue
     if (entry === lead) chosen.unshift(entry)
     else chosen.push(entry)
-    left -= entry.bytes.length
+    freeBytes -= entry.bytes.length
   }
+
   return chosen.concat(spares.slice(0, maxTransactions - chosen.length))
 }
 
@@ -49,20 +51,23 @@ export function candidatesOf(
  * That limit bounds the time needed to verify the block, and ballots do not count towards it. The parties
  * (`shares.ts`) take turns, one transaction at a time.
  */
-function dividePoints(
+function selectNonBallots(
   { shares, waiting }: MempoolSpace,
   state: State,
 ): {
-  readonly withPoints: ReadonlySet<MempoolEntry>
+  readonly selected: ReadonlySet<MempoolEntry>
   readonly spares: readonly MempoolEntry[]
 } {
-  const withPoints = new Set<MempoolEntry>()
+  const selected = new Set<MempoolEntry>()
   const spares: MempoolEntry[] = []
-  if (waiting.count === waiting.ballots) return { withPoints, spares }
+  if (waiting.count === waiting.ballots) return { selected, spares }
+
   const [room, spareRoom] = [blockRoom(state), blockRoom(state)]
-  for (const entry of shares.inTurn({ ends: ({ transaction }) => transaction.kind === 'ballot' })) {
-    if (room.takes(entry.transaction, NO_BYTES)) withPoints.add(entry)
+  for (const entry of shares.iterateFairly({
+    endsShare: ({ transaction }) => transaction.kind === 'ballot',
+  })) {
+    if (room.takes(entry.transaction, NO_BYTES)) selected.add(entry)
     else if (spareRoom.takes(entry.transaction, entry.bytes)) spares.push(entry)
   }
-  return { withPoints, spares }
+  return { selected, spares }
 }

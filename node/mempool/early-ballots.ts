@@ -18,18 +18,20 @@ export class EarlyBallots {
 
   /** Counts the ballots of a group or share (`shares.ts`) that wait for the next minute. */
   countOf(name: string): number {
-    return this.#usage.of(name)?.count ?? 0
+    return this.#usage.usedBy(name)?.count ?? 0
   }
 
   add({ id, transaction, isRepeat }: MempoolEntry, shares: MempoolShares): void {
     const names = [shares.groupOf(transaction), shares.shareOf(transaction, isRepeat)]
     this.#names.set(id, names)
-    for (const name of names) this.#usage.note(name, 0, 1)
+    for (const name of names) this.#usage.adjust(name, 0, 1)
   }
 
   delete(id: string): void {
-    if (!this.has(id)) return
-    for (const name of this.#names.get(id)!) this.#usage.note(name, 0, -1)
+    const names = this.#names.size > 0 ? this.#names.get(id) : undefined
+    if (names === undefined) return
+
+    for (const name of names) this.#usage.adjust(name, 0, -1)
     this.#names.delete(id)
   }
 }

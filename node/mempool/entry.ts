@@ -60,7 +60,7 @@ export interface MempoolEntry extends Decoded {
  * accelerator of the right length is at most twice as long as its ballot, so the mempool's size limits for
  * transactions also bound the memory used by accelerators.
  */
-export function fitting(
+export function keepAcceleratorIfSizeFits(
   transaction: Transaction,
   accelerator: Uint8Array | undefined,
 ): Uint8Array | undefined {
@@ -78,44 +78,63 @@ export function fitting(
 export function mayShareMessage(entries: readonly MempoolEntry[]): boolean {
   const first = entries[0]?.transaction
   if (first?.kind !== 'ballot') return false
-  let used = 0
+
+  let usedBytes = 0
   for (const { transaction, bytes, accelerator } of entries) {
     if (transaction.kind !== 'ballot' || transaction.ballot.uuid !== first.ballot.uuid) return false
-    used += bytes.length + (fitting(transaction, accelerator)?.length ?? 0)
+    usedBytes += bytes.length + (keepAcceleratorIfSizeFits(transaction, accelerator)?.length ?? 0)
   }
-  const areDifferent = new Set(entries.map(({ slot }) => slot)).size === entries.length
-  return areDifferent && entries.every(({ bytes }) => bytes.buffer.byteLength <= 2 * used)
+
+  const areVotersDistinct = new Set(entries.map(({ slot }) => slot)).size === entries.length
+  return areVotersDistinct && entries.every(({ bytes }) => bytes.buffer.byteLength <= 2 * usedBytes)
 }
 
 /**
- * Returns the entry with a copy of `beside` as its accelerator. If `beside` already is its accelerator,
- * returns the entry unchanged. Do not pass an entry with `isRepeat` set, because the new entry would lose
- * that field.
+ * Returns the entry with a copy of this accelerator, or unchanged if it has the accelerator already. Do not
+ * pass an entry with `isRepeat` set, because the new entry would lose that field.
  */
-export function withAccelerator(entry: MempoolEntry, beside: Uint8Array | undefined): MempoolEntry {
-  if (beside === entry.accelerator) return entry
+export function withAccelerator(entry: MempoolEntry, accelerator: Uint8Array | undefined): MempoolEntry {
+  if (accelerator === entry.accelerator) return entry
+
   const { transaction, bytes, hash, id, isOurs, slot } = entry
-  return { transaction, bytes, hash, id, isOurs, slot, accelerator: beside && new Uint8Array(beside) }
+  return {
+    transaction,
+    bytes,
+    hash,
+    id,
+    isOurs,
+    slot,
+    accelerator: accelerator && new Uint8Array(accelerator),
+  }
 }
 
 /**
  * Returns an entry with its own copy of the bytes. A view into the network message would keep the whole
  * message in memory, and the mempool's limits do not count that memory.
  */
-export function detached(
+export function copyEntry(
   entry: MempoolEntry,
-  beside: Uint8Array | undefined,
-  electionBy: FindBelenios,
+  accelerator: Uint8Array | undefined,
+  findElection: FindBelenios,
 ): MempoolEntry {
   const { hash, id, isOurs, slot } = entry
   const bytes = new Uint8Array(entry.bytes)
+
   // Decode a ballot again from the copied bytes, because a decoded ballot keeps references into the bytes
   // that it was decoded from. Other transactions keep no such references.
   const transaction =
-    entry.transaction.kind === 'ballot' ? unwrap(decodeSparing(bytes, electionBy)) : entry.transaction
-  const accelerator = beside && new Uint8Array(beside)
-  const own = { transaction, bytes, hash, id, isOurs, slot, accelerator }
-  return entry.isRepeat ? { ...own, isRepeat: true } : own
+    entry.transaction.kind === 'ballot' ? unwrap(decodeSparing(bytes, findElection)) : entry.transaction
+
+  const copy = {
+    transaction,
+    bytes,
+    hash,
+    id,
+    isOurs,
+    slot,
+    accelerator: accelerator && new Uint8Array(accelerator),
+  }
+  return entry.isRepeat ? { ...copy, isRepeat: true } : copy
 }
 
 /**

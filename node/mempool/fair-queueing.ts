@@ -1,8 +1,10 @@
 /**
- * Merges queues ("lines" in the code) so that each queue gets an equal part of a resource, whatever the sizes
- * of its values. This is fair queueing (Demers, Keshav and Shenker, 1989). The next value always comes from
- * the queue that will have the lowest total cost after that value is taken.
+ * Merges queues so that each queue gets an equal part of a resource, whatever the sizes of its values. This
+ * is fair queueing (Demers, Keshav and Shenker, 1989). The next value always comes from the queue that will
+ * have the lowest total cost after that value is taken.
  */
+
+import { assert } from '../../core/base/index.ts'
 
 export interface FairQueueingRules<T> {
   costOf(value: T): number
@@ -14,48 +16,53 @@ export interface FairQueueingRules<T> {
 }
 
 interface QueueHead<T> {
-  readonly line: Iterator<T>
+  readonly queue: Iterator<T>
   readonly value: T
   /** The total cost of this value and all values before it in its queue. */
-  readonly used: number
+  readonly totalCost: number
   readonly rank: number
 }
 
 /**
- * Merges the values of all queues in fair order. If costs are equal, the queue that comes first in `lines`
+ * Merges the values of all queues in fair order. If costs are equal, the queue that comes first in `queues`
  * goes first. Reads one value ahead in each queue.
  */
-export function inFairOrder<T>(lines: readonly Generator<T>[], fairness: FairQueueingRules<T>): Generator<T> {
-  return lines.length === 1 ? lines[0]! : merged(lines, fairness)
+export function mergeFairly<T>(queues: readonly Generator<T>[], rules: FairQueueingRules<T>): Generator<T> {
+  const onlyQueue = queues.length === 1 ? queues[0] : undefined
+  return onlyQueue ?? mergeByCost(queues, rules)
 }
 
-function* merged<T>(lines: readonly Iterator<T>[], { costOf, lead }: FairQueueingRules<T>): Generator<T> {
-  const nextOf = (line: Iterator<T>, before: number): QueueHead<T> | undefined => {
-    const { done, value } = line.next()
+function* mergeByCost<T>(
+  queues: readonly Iterator<T>[],
+  { costOf, lead }: FairQueueingRules<T>,
+): Generator<T> {
+  const pullHead = (queue: Iterator<T>, costSoFar: number): QueueHead<T> | undefined => {
+    const { done, value } = queue.next()
     if (done === true) return undefined
-    const used = before + costOf(value)
-    return { line, value, used, rank: value === lead ? 0 : used }
+    const totalCost = costSoFar + costOf(value)
+    return { queue, value, totalCost, rank: value === lead ? 0 : totalCost }
   }
+
   // `heads` is sorted by descending rank, so the next turn is at its end.
-  const heads = lines.flatMap((line) => nextOf(line, 0) ?? [])
+  const heads = queues.flatMap((queue) => pullHead(queue, 0) ?? [])
   heads.sort((a, b) => a.rank - b.rank).reverse()
+
   for (let head = heads.pop(); head !== undefined; head = heads.pop()) {
     yield head.value
-    const next = nextOf(head.line, head.used)
-    if (next !== undefined) heads.splice(indexFor(next.rank, heads), 0, next)
+    const next = pullHead(head.queue, head.totalCost)
+    if (next !== undefined) heads.splice(findInsertionIndex(next.rank, heads), 0, next)
   }
 }
 
-/**
- * Returns the index at which to insert a turn with this rank into `heads`, which is sorted by descending
- * rank.
- */
-function indexFor(rank: number, heads: readonly QueueHead<unknown>[]): number {
-  let [from, to] = [0, heads.length]
-  while (from < to) {
-    const middle = (from + to) >>> 1
-    if (heads[middle]!.rank > rank) from = middle + 1
-    else to = middle
+/** Does a binary search in `heads`, which is sorted by descending rank. */
+function findInsertionIndex(rank: number, heads: readonly QueueHead<unknown>[]): number {
+  let [low, high] = [0, heads.length]
+  while (low < high) {
+    const middle = (low + high) >>> 1
+    const head = heads[middle]
+    assert(head !== undefined, 'the search stays within the list')
+    if (head.rank > rank) low = middle + 1
+    else high = middle
   }
-  return from
+  return low
 }

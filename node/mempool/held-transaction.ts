@@ -23,8 +23,8 @@ export interface HeldTransaction {
   /**
    * The name of the transaction's group, if the transaction uses that group's guaranteed space (`space.ts`).
    */
-  readonly minimumOf: string | undefined
-  isArriving: boolean
+  readonly minimumGroup: string | undefined
+  isVerifying: boolean
   /** Whether the transaction came by gossip first, and then also from a client or from this node. */
   isAdopted: boolean
   /** The transaction's place in its queue (`shares.ts`). Defined only while it waits for a block. */
@@ -39,9 +39,9 @@ export interface HeldTransaction {
  * The result of the cheap checks on an offered transaction. It is one of:
  * - the outcome, if no verification is needed;
  * - the record of a new transaction that is now being verified;
- * - the record of an identical transaction that arrived earlier (`repeats`).
+ * - the record of an identical transaction that arrived earlier (`duplicateOf`).
  */
-export type PrecheckResult = MempoolOutcome | HeldTransaction | { readonly repeats: HeldTransaction }
+export type PrecheckResult = MempoolOutcome | HeldTransaction | { readonly duplicateOf: HeldTransaction }
 
 export const KNOWN: MempoolOutcome = { code: 'known', detail: 'waiting for a block' }
 export const BUSY: MempoolOutcome = {
@@ -63,24 +63,34 @@ export const UNREAD: MempoolOutcome = {
 }
 export const RATE_LIMITED: MempoolOutcome = { code: 'busy', detail: 'too many transactions from this peer' }
 
-export async function outcomesOf(
-  received: readonly PrecheckResult[],
+/** Waits until the offered transactions are verified, and returns their outcomes in order. */
+export async function awaitOutcomes(
+  prechecks: readonly PrecheckResult[],
   chain: Pick<Chain, 'isFinal'>,
 ): Promise<readonly MempoolOutcome[]> {
-  const verifying = received.map((one) => ('repeats' in one ? one.repeats : 'entry' in one ? one : undefined))
-  await Promise.all(new Set(verifying.map((one) => one?.settled)))
-  const outcomes = received.map((one, i): MempoolOutcome => {
-    if ('code' in one) return one
-    const outcome = verifying[i]?.outcome
-    assert(outcome !== undefined, 'a verified transaction has an outcome')
-    if (!('repeats' in one)) return outcome
-    // Leave out `hasWrongAccelerator`. Only the first copy's accelerator was checked, and the duplicate may
-    // have come with a different one.
-    const { hasWrongAccelerator: _, ...repeated } = outcome
-    return outcome.code === 'accepted' ? KNOWN : repeated
-  })
+  await Promise.all(new Set(prechecks.map((precheck) => heldTransactionOf(precheck)?.settled)))
+  const outcomes = prechecks.map(settledOutcomeOf)
+
   for (const [i, { code, detail, unlessFinal }] of outcomes.entries())
     if (unlessFinal !== undefined)
       outcomes[i] = (await chain.isFinal(unlessFinal)) ? ON_BOARD : { code, detail }
   return outcomes
+}
+
+function heldTransactionOf(precheck: PrecheckResult): HeldTransaction | undefined {
+  if ('duplicateOf' in precheck) return precheck.duplicateOf
+  return 'entry' in precheck ? precheck : undefined
+}
+
+function settledOutcomeOf(precheck: PrecheckResult): MempoolOutcome {
+  if ('code' in precheck) return precheck
+
+  const outcome = heldTransactionOf(precheck)?.outcome
+  assert(outcome !== undefined, 'a verified transaction has an outcome')
+  if (!('duplicateOf' in precheck)) return outcome
+
+  // Leave out `hasWrongAccelerator`. Only the first copy's accelerator was checked, and the duplicate may
+  // have come with a different one.
+  const { hasWrongAccelerator: _, ...duplicateOutcome } = outcome
+  return outcome.code === 'accepted' ? KNOWN : duplicateOutcome
 }

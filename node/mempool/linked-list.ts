@@ -35,6 +35,7 @@ export class LinkedList<T> {
     else before.after = after
     if (after === undefined) this.#last = before
     else after.before = before
+
     // Clear the pointers. Otherwise a removed link in V8's old generation would keep its neighbours alive
     // until the next full garbage collection.
     link.before = undefined

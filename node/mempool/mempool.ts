@@ -13,11 +13,11 @@ import type { Chain, CommittedBlock } from '../chain/chain.ts'
 import type { Meter, QueueFill } from '../metrics/meter.ts'
 import { MAX_SUBMITTED_JOBS } from '../verifier/limits.ts'
 import { EARLY } from './admission.ts'
-import { candidatesOf } from './block-candidates.ts'
+import { selectCandidates } from './block-candidates.ts'
 import {
-  detached,
-  fitting,
+  copyEntry,
   isNeverValid,
+  keepAcceleratorIfSizeFits,
   type MempoolEntry,
   type MempoolOutcome,
   mayShareMessage,
@@ -26,10 +26,10 @@ import {
   withAccelerator,
 } from './entry.ts'
 import {
+  awaitOutcomes,
   BUSY,
   type HeldTransaction,
   KNOWN,
-  outcomesOf,
   type PrecheckResult,
   RATE_LIMITED,
   UNREAD,
@@ -70,18 +70,18 @@ export interface MempoolDependencies extends VerificationDependencies {
 export class Mempool {
   readonly #dependencies: MempoolDependencies
   readonly #chain: Chain
-  readonly #holdings: MempoolStore
+  readonly #store: MempoolStore
   readonly #space: MempoolSpace
   readonly #refused = new LruMap<MempoolOutcome>(MAX_REFUSED_IDS)
-  readonly #rates: TransactionRateLimits
-  readonly #electionBy: FindBelenios = (uuid) => beleniosElection(this.#chain.state(), uuid)
+  readonly #rateLimits: TransactionRateLimits
+  readonly #findElection: FindBelenios = (uuid) => beleniosElection(this.#chain.state(), uuid)
 
   constructor(options: MempoolOptions, dependencies: MempoolDependencies) {
     this.#chain = dependencies.chain
     this.#dependencies = dependencies
-    this.#holdings = new MempoolStore({ ...LIMITS, ...options }, dependencies)
-    this.#space = this.#holdings.space
-    this.#rates = new TransactionRateLimits(this.#space.minimum.count, dependencies.clock)
+    this.#store = new MempoolStore({ ...LIMITS, ...options }, dependencies)
+    this.#space = this.#store.space
+    this.#rateLimits = new TransactionRateLimits(this.#space.minimum.count, dependencies.clock)
     this.#chain.relyOn((id) => this.get(id)?.transaction.kind === 'ballot')
   }
 
@@ -99,21 +99,24 @@ export class Mempool {
   }
 
   get verifying(): number {
-    return this.#space.arrivals.count
+    return this.#space.unverified.count
   }
 
   /**
    * Returns the group and share (`shares.ts`) that a transaction would count towards, or undefined if the
    * transaction is malformed.
    */
-  claimOf(bytes: Uint8Array): QuotaClaim | undefined {
-    const form = decodeSparing(bytes, this.#electionBy)
-    if (!form.ok) return undefined
+  findQuotaClaim(bytes: Uint8Array): QuotaClaim | undefined {
+    const decoded = decodeSparing(bytes, this.#findElection)
+    if (!decoded.ok) return undefined
+
+    const transaction = decoded.value
     const { shares, slots } = this.#space
-    const group = shares.groupOf(form.value)
-    if (form.value.kind !== 'ballot') return { group, share: undefined }
-    const isRepeat = slots.wouldRepeat(slotOf(form.value, this.#chain.state()))
-    return { group, share: shares.shareOf(form.value, isRepeat) }
+    const group = shares.groupOf(transaction)
+    if (transaction.kind !== 'ballot') return { group, share: undefined }
+
+    const isRepeat = slots.wouldRepeat(slotOf(transaction, this.#chain.state()))
+    return { group, share: shares.shareOf(transaction, isRepeat) }
   }
 
   /**
@@ -121,19 +124,19 @@ export class Mempool {
    * mempool. Ballots that wait for the next minute are not counted. Returns infinity for a transaction that
    * is not a ballot.
    */
-  placesOf({ group, share }: QuotaClaim, max: number): number {
+  countFreePlaces({ group, share }: QuotaClaim, max: number): number {
     if (share === undefined) return Number.POSITIVE_INFINITY
-    return this.#space.shares.placesOf(share, group, max) + this.#holdings.earlyIn(share)
+    return this.#space.shares.countFreePlaces(share, group, max) + this.#store.countEarlyBallots(share)
   }
 
-  hasMinimum({ group }: QuotaClaim, from: TransactionSender): boolean {
-    return this.#space.mayArriveOnMinimum(group, from)
+  hasGuaranteedRoom({ group }: QuotaClaim, from: TransactionSender): boolean {
+    return this.#space.hasGuaranteedRoom(group, from)
   }
 
   queues(): readonly [QueueFill, QueueFill] {
-    const { waiting, arrivals, limits } = this.#space
-    const length = waiting.count + arrivals.count
-    const bytes = waiting.bytes + arrivals.bytes
+    const { waiting, unverified, limits } = this.#space
+    const length = waiting.count + unverified.count
+    const bytes = waiting.bytes + unverified.bytes
     return [
       { queue: 'pool transactions', length, limit: limits.maxTransactions },
       { queue: 'pool bytes', length: bytes, limit: limits.maxBytes },
@@ -141,7 +144,7 @@ export class Mempool {
   }
 
   onAdded(listener: (entry: MempoolEntry) => void): void {
-    this.#holdings.onAdded(listener)
+    this.#store.onAdded(listener)
   }
 
   /**
@@ -149,11 +152,11 @@ export class Mempool {
    * submitted by a client or by this node.
    */
   onAdopted(listener: (entry: MempoolEntry) => void): void {
-    this.#holdings.onAdopted(listener)
+    this.#store.onAdopted(listener)
   }
 
   get(id: string): MempoolEntry | undefined {
-    return this.#holdings.find(id)?.link?.value
+    return this.#store.find(id)?.link?.value
   }
 
   /**
@@ -161,39 +164,44 @@ export class Mempool {
    * being verified may be invalid.
    */
   find(id: string): Decoded | undefined {
-    const one = this.#holdings.find(id)
-    if (one === undefined || one.link !== undefined) return one?.entry
+    const held = this.#store.find(id)
+    if (held === undefined || held.link !== undefined) return held?.entry
+
     // Return a copy, because a block that held the original would keep the sender's whole message in memory.
     // The accelerator is not checked yet, so copy it only if its length fits the ballot.
-    const { entry } = one
-    one.copy ??= detached(entry, fitting(entry.transaction, entry.accelerator), this.#electionBy)
-    return one.copy
+    const { entry } = held
+    held.copy ??= copyEntry(
+      entry,
+      keepAcceleratorIfSizeFits(entry.transaction, entry.accelerator),
+      this.#findElection,
+    )
+    return held.copy
   }
 
   /** Returns the transactions that wait for a block, in the order of their arrival. */
   entries(): Iterable<MempoolEntry> {
-    return this.#holdings.entries()
+    return this.#store.entries()
   }
 
   /**
    * Returns the block time from which these waiting transactions (default: all) need a block; 0 means at
    * once. Returns infinity if the state must change first, as for the ballots of an election on hold.
    */
-  dueAt(entries?: Iterable<MempoolEntry>): number {
-    return this.#holdings.dueAt(entries)
+  blockDueAt(entries?: Iterable<MempoolEntry>): number {
+    return this.#store.blockDueAt(entries)
   }
 
-  /** Chooses the transactions for the next block; see {@link candidatesOf}. */
-  candidates(maxTransactions: number, maxBytes: number): readonly Decoded[] {
-    return candidatesOf(this.#space, this.#chain.state(), maxTransactions, maxBytes)
+  /** Chooses the transactions for the next block (`block-candidates.ts`). */
+  selectCandidates(maxTransactions: number, maxBytes: number): readonly Decoded[] {
+    return selectCandidates(this.#space, this.#chain.state(), maxTransactions, maxBytes)
   }
 
   /**
    * Removes transactions that the ledger rejected while building a block, unless the rejection may be
    * temporary (`MAY_BECOME_VALID`).
    */
-  drop(rejected: ReadonlyMap<string, Rejection>): void {
-    this.#holdings.drop(rejected)
+  dropRejected(rejected: ReadonlyMap<string, Rejection>): void {
+    this.#store.dropRejected(rejected)
   }
 
   async add(bytes: Uint8Array, from: string | undefined, isOurs: boolean): Promise<MempoolOutcome> {
@@ -207,153 +215,177 @@ export class Mempool {
    * towards the rate limit of the peer `from`. `from` is undefined for this node's own transactions.
    */
   addMany(
-    all: readonly OfferedTransaction[],
+    transactions: readonly OfferedTransaction[],
     from: string | undefined,
     isOurs: boolean,
   ): Promise<readonly MempoolOutcome[]> {
-    const outcomes = this.#offer(all, from, isOurs)
-    const count = (offered: readonly MempoolOutcome[]): void => {
-      for (const { code } of offered) this.#dependencies.meter.offered(code)
-    }
+    const outcomes = this.#checkAndVerify(transactions, from, isOurs)
+
     // Count the outcomes on a separate promise, so that the metrics neither delay the caller nor hide a
     // failure from it.
-    outcomes.then(count, () => undefined)
+    const countOutcomes = (settled: readonly MempoolOutcome[]): void => {
+      for (const { code } of settled) this.#dependencies.meter.offered(code)
+    }
+    outcomes.then(countOutcomes, () => undefined)
     return outcomes
   }
 
-  #offer(
-    all: readonly OfferedTransaction[],
+  #checkAndVerify(
+    transactions: readonly OfferedTransaction[],
     from: string | undefined,
     isOurs: boolean,
   ): Promise<readonly MempoolOutcome[]> {
-    const isPaid = this.#rates.take(from, all.length)
-    const arriving: HeldTransaction[] = []
+    const isWithinRate = this.#rateLimits.tryCharge(from, transactions.length)
+
     // Use a loop instead of `map`. V8 discards a callback's optimised code at each full garbage collection,
     // and recompiling this callback would be slow, because all checks are inlined into it.
-    const received: PrecheckResult[] = []
-    let malformed = 0
+    const prechecks: PrecheckResult[] = []
+    const toVerify: HeldTransaction[] = []
+    let malformedCount = 0
     try {
-      for (const offered of all) {
-        const form = malformed < MAX_MALFORMED ? decodeSparing(offered.bytes, this.#electionBy) : undefined
-        if (form === undefined) received.push(UNREAD)
-        else if (form.ok) received.push(this.#receive(form.value, offered, from, isOurs, isPaid, arriving))
-        else {
-          malformed += 1
-          received.push(isPaid ? form.error : RATE_LIMITED)
+      for (const offered of transactions) {
+        if (malformedCount >= MAX_MALFORMED) {
+          prechecks.push(UNREAD)
+          continue
+        }
+
+        const decoded = decodeSparing(offered.bytes, this.#findElection)
+        if (decoded.ok) {
+          prechecks.push(this.#precheck(decoded.value, offered, from, isOurs, isWithinRate, toVerify))
+        } else {
+          malformedCount += 1
+          prechecks.push(isWithinRate ? decoded.error : RATE_LIMITED)
         }
       }
     } catch (error) {
-      this.#holdings.leave(arriving, from)
+      this.#store.endVerification(toVerify, from)
       return Promise.reject(error)
     }
+
     // Use one promise for each batch, because a promise for each ballot would cost more time than processing
     // the ballot's result.
-    for (const { entries, done } of verifyEntries(arriving, from, this.#dependencies)) {
+    for (const { entries, done } of verifyEntries(toVerify, from, this.#dependencies)) {
       const settled = done
-        .then((results) => this.#settleAll(entries, results, from))
-        .finally(() => this.#holdings.leave(entries, from))
-      for (const one of entries) one.settled = settled
+        .then((results) => this.#admitBatch(entries, results, from))
+        .finally(() => this.#store.endVerification(entries, from))
+      for (const held of entries) held.settled = settled
     }
-    return outcomesOf(received, this.#chain)
+
+    return awaitOutcomes(prechecks, this.#chain)
   }
 
   /**
    * Resolves when the verifier has space for many more ballots. The gossip handler waits for this before each
    * batch.
    */
-  room(): Promise<void> {
+  waitForRoom(): Promise<void> {
     return this.#dependencies.verifier.room()
   }
 
   /**
    * Runs the cheap checks on a transaction. If no verification is needed, returns the outcome. Otherwise
-   * returns the mempool's record of the transaction. If that record is new, it is also added to `arriving`
-   * for verification.
+   * returns the mempool's record of the transaction. If that record is new, it is also added to `toVerify`.
    */
-  #receive(
+  #precheck(
     transaction: Transaction,
     { bytes, accelerator }: OfferedTransaction,
     from: TransactionSender,
     isOurs: boolean,
-    isPaid: boolean,
-    arriving: HeldTransaction[],
+    isWithinRate: boolean,
+    toVerify: HeldTransaction[],
   ): PrecheckResult {
     // Check capacity before costly work, because under overload most transactions are refused and sent again.
-    const hasRoom = isPaid && this.#space.mayArrive(transaction, bytes.length, from, isOurs)
-    const minimumOf = hasRoom ? undefined : this.#space.shares.groupOf(transaction)
-    if (minimumOf !== undefined) {
-      const hasMinimum = this.#space.mayArriveOnMinimum(minimumOf, from)
-      if (!isPaid && !(hasMinimum && this.#rates.takeMinimum(from, minimumOf))) return RATE_LIMITED
+    const hasRoom = isWithinRate && this.#space.hasRoomToVerify(transaction, bytes.length, from, isOurs)
+    const minimumGroup = hasRoom ? undefined : this.#space.shares.groupOf(transaction)
+    if (minimumGroup !== undefined) {
+      const hasMinimum = this.#space.hasGuaranteedRoom(minimumGroup, from)
+      const isCharged = isWithinRate || (hasMinimum && this.#rateLimits.tryChargeMinimum(from, minimumGroup))
+      if (!isCharged) return RATE_LIMITED
       if (!hasMinimum) {
         if (transaction.kind === 'ballot') this.#dependencies.meter.turnedAway(1)
         return BUSY
       }
     }
+
+    // Compute the id, and look for an earlier copy.
     const decoded = carried(transaction, bytes)
     const { id } = decoded
-    const earlier = this.#holdings.find(id)
-    if (isOurs && earlier !== undefined) this.#holdings.adopt(earlier)
-    const known = earlier?.link === undefined ? this.#refused.get(id) : KNOWN
-    if (known !== undefined) return known
-    if (earlier !== undefined) return { repeats: earlier }
-    const admission = this.#holdings.admission(decoded)
+    const earlier = this.#store.find(id)
+    if (isOurs && earlier !== undefined) this.#store.adoptForGossip(earlier)
+    const knownOutcome = earlier?.link === undefined ? this.#refused.get(id) : KNOWN
+    if (knownOutcome !== undefined) return knownOutcome
+    if (earlier !== undefined) return { duplicateOf: earlier }
+
+    const admission = this.#store.checkAdmission(decoded)
     if (admission.code !== 'accepted') return admission
+
     const slot = slotOf(transaction, this.#chain.state())
     // List each field instead of spreading `decoded`, because V8 is slow to add fields to a spread copy.
     const entry: MempoolEntry = { transaction, bytes, hash: decoded.hash, id, isOurs, slot, accelerator }
-    const sorted = this.#space.sorted(entry)
-    if (sorted.isRepeat && !this.#space.mayWait(sorted)) return BUSY
-    const crowded = this.#holdings.crowding(entry, admission)
-    if (crowded !== undefined) return crowded
-    const height = this.#chain.height()
-    const one: HeldTransaction = {
+    const marked = this.#space.markRepeat(entry)
+    if (marked.isRepeat && !this.#space.hasRoomToWait(marked)) return BUSY
+    const refusal = this.#store.checkSlotLimits(entry, admission)
+    if (refusal !== undefined) return refusal
+
+    const held: HeldTransaction = {
       entry,
-      height,
+      height: this.#chain.height(),
       admission,
-      minimumOf,
-      isArriving: true,
+      minimumGroup,
+      isVerifying: true,
       isAdopted: false,
       link: undefined,
       settled: undefined,
       outcome: undefined,
     }
-    this.#holdings.arrive(one, from)
-    arriving.push(one)
-    return one
+    this.#store.holdForVerification(held, from)
+    toVerify.push(held)
+    return held
   }
 
-  #settleAll(
-    entries: readonly HeldTransaction[],
+  #admitBatch(
+    batch: readonly HeldTransaction[],
     results: readonly TransactionVerification[],
     from: string | undefined,
   ): void {
-    const isShared =
+    const sharesMessage =
       results.every(({ fault, accelerator }) => fault === undefined && accelerator !== 'wrong') &&
-      entries.every(({ entry }) => !this.#space.slots.wouldRepeat(entry.slot)) &&
-      mayShareMessage(entries.map(({ entry }) => entry))
-    for (const [i, one] of entries.entries()) one.outcome = this.#settle(one, results[i]!, from, isShared)
+      batch.every(({ entry }) => !this.#space.slots.wouldRepeat(entry.slot)) &&
+      mayShareMessage(batch.map(({ entry }) => entry))
+
+    for (const [i, held] of batch.entries()) {
+      const result = results[i]
+      assert(result !== undefined, 'each transaction has a result')
+      held.outcome = this.#admitOrRefuse(held, result, from, sharesMessage)
+    }
   }
 
-  #settle(
-    one: HeldTransaction,
+  /** Lets a transaction wait for a block if it is valid and still fits. Returns its outcome. */
+  #admitOrRefuse(
+    held: HeldTransaction,
     verification: TransactionVerification,
     from: TransactionSender,
-    isShared: boolean,
+    sharesMessage: boolean,
   ): MempoolOutcome {
-    const { fault, accelerator, made } = verification
-    const entry = isShared ? one.entry : this.#space.sorted(one.entry)
+    const { fault } = verification
+    const entry = sharesMessage ? held.entry : this.#space.markRepeat(held.entry)
     if (fault !== undefined && isNeverValid(fault.code)) this.#refused.set(entry.id, fault)
-    const hasMoved = this.#chain.height() !== one.height
-    const admission = fault ?? (hasMoved ? this.#holdings.admission(entry) : one.admission)
-    const outcome = admission.code === 'accepted' ? this.#holdings.placed(entry, admission) : admission
-    if (outcome === EARLY) this.#holdings.defer(entry)
-    const beside = accelerator === 'right' ? entry.accelerator : made
+
+    const hasNewBlock = this.#chain.height() !== held.height
+    const admission = fault ?? (hasNewBlock ? this.#store.checkAdmission(entry) : held.admission)
+    const outcome = admission.code === 'accepted' ? this.#store.recheckCapacity(entry, admission) : admission
+    if (outcome === EARLY) this.#store.deferToNextMinute(entry)
+
     if (outcome.code === 'accepted') {
-      const kept = isShared ? withAccelerator(entry, beside) : detached(entry, beside, this.#electionBy)
-      this.#holdings.take(one, kept)
+      const accelerator = verification.accelerator === 'right' ? entry.accelerator : verification.made
+      const kept = sharesMessage
+        ? withAccelerator(entry, accelerator)
+        : copyEntry(entry, accelerator, this.#findElection)
+      this.#store.addVerified(held, kept)
     }
-    if (accelerator !== 'wrong') return outcome
-    this.#rates.take(from, WRONG_ACCELERATOR_TRANSACTIONS)
+
+    if (verification.accelerator !== 'wrong') return outcome
+    this.#rateLimits.tryCharge(from, WRONG_ACCELERATOR_TRANSACTIONS)
     return { ...outcome, hasWrongAccelerator: true }
   }
 
@@ -362,6 +394,6 @@ export class Mempool {
    * limit on ballots, defers that voter's waiting ballots.
    */
   afterCommit(committed: CommittedBlock): void {
-    this.#holdings.afterCommit(committed)
+    this.#store.afterCommit(committed)
   }
 }

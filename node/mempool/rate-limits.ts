@@ -11,31 +11,31 @@ import type { TransactionSender } from './unverified-quota.ts'
 
 export class TransactionRateLimits {
   readonly #clock: Clock
-  readonly #ofPeers = new RateLimiter({
+  readonly #peerLimiter = new RateLimiter({
     perSecond: PEER_TRANSACTIONS_PER_SECOND,
     burst: PEER_TRANSACTIONS_BURST,
     keys: MAX_PEER_RATE_LIMITERS,
   })
-  readonly #ofGroups: RateLimiter
+  readonly #groupLimiter: RateLimiter
 
   /**
    * `minimum` is how many transactions of one group a peer may send each second beyond its main rate limit.
    */
   constructor(minimum: number, clock: Clock) {
     this.#clock = clock
-    this.#ofGroups = new RateLimiter({ perSecond: minimum, burst: minimum, keys: MAX_PEER_RATE_LIMITERS })
+    this.#groupLimiter = new RateLimiter({ perSecond: minimum, burst: minimum, keys: MAX_PEER_RATE_LIMITERS })
   }
 
   /** Charges transactions to their sender. Returns false and charges nothing if its rate limit is reached. */
-  take(from: TransactionSender, count: number): boolean {
-    return from === undefined || this.#ofPeers.consume(from, count, this.#clock.monotonic())
+  tryCharge(from: TransactionSender, count: number): boolean {
+    return from === undefined || this.#peerLimiter.consume(from, count, this.#clock.monotonic())
   }
 
   /**
    * Charges one transaction to the sender's extra rate limit for a group. Returns false if that rate limit is
    * used up.
    */
-  takeMinimum(from: TransactionSender, group: string): boolean {
-    return this.#ofGroups.consume(`${from}${group}`, 1, this.#clock.monotonic())
+  tryChargeMinimum(from: TransactionSender, group: string): boolean {
+    return this.#groupLimiter.consume(`${from}${group}`, 1, this.#clock.monotonic())
   }
 }

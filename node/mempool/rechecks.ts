@@ -5,6 +5,7 @@
  * these kinds take turns, and only a few are checked after each block. An invalid transaction may therefore
  * stay in the mempool for a few more blocks, but the ledger rejects it if it is picked for a block.
  */
+import { assert } from '../../core/base/index.ts'
 import type { MempoolEntry } from './entry.ts'
 import { MAX_RECHECKS } from './limits.ts'
 
@@ -17,23 +18,31 @@ export class MempoolRechecks {
    * Picks the entries to check after this block. For the kinds in `MAX_RECHECKS`, the least recently checked
    * entries go first.
    */
-  due(entries: readonly MempoolEntry[]): readonly MempoolEntry[] {
-    const due = entries.filter((entry) => !MAX_RECHECKS.has(kindOf(entry)))
+  selectDue(entries: readonly MempoolEntry[]): readonly MempoolEntry[] {
+    const due = entries.filter((entry) => !MAX_RECHECKS.has(costKindOf(entry)))
+
     for (const [kind, max] of MAX_RECHECKS) {
-      const ofKind = entries.filter((entry) => kindOf(entry) === kind)
-      for (const entry of ofKind) if (!this.#turns.has(entry)) this.#turns.set(entry, this.#turn++)
-      ofKind.sort((a, b) => this.#turns.get(a)! - this.#turns.get(b)!)
-      for (const entry of ofKind.slice(0, max)) {
+      const costly = entries.filter((entry) => costKindOf(entry) === kind)
+      for (const entry of costly) if (!this.#turns.has(entry)) this.#turns.set(entry, this.#turn++)
+      costly.sort((a, b) => this.#lastTurnOf(a) - this.#lastTurnOf(b))
+
+      for (const entry of costly.slice(0, max)) {
         this.#turns.set(entry, this.#turn++)
         due.push(entry)
       }
     }
     return due
   }
+
+  #lastTurnOf(entry: MempoolEntry): number {
+    const turn = this.#turns.get(entry)
+    assert(turn !== undefined, 'an entry has a turn before it is sorted')
+    return turn
+  }
 }
 
 /** A list of tickets costs the same, whether it is a request or a transaction of its own kind. */
-function kindOf({ transaction }: MempoolEntry): string {
+function costKindOf({ transaction }: MempoolEntry): string {
   const isTickets =
     transaction.kind === 'request' && transaction.request.parts[0]?.act.kind === 'ticketStrike'
   return isTickets ? 'ticketStrike' : transaction.kind

@@ -26,7 +26,7 @@
 import { assert, toHex } from '../../core/base/index.ts'
 import type { Transaction } from '../../core/ledger/index.ts'
 import type { MempoolEntry } from './entry.ts'
-import { inFairOrder } from './fair-queueing.ts'
+import { mergeFairly } from './fair-queueing.ts'
 import { ROOM_SHARE } from './limits.ts'
 import { LinkedList, type LinkedListNode } from './linked-list.ts'
 import type { SpaceUsed } from './usage.ts'
@@ -41,26 +41,26 @@ export type IsDeferred = (entry: MempoolEntry) => boolean
 export interface MergeRules {
   readonly costOf?: (entry: MempoolEntry) => number
   /** Whether to leave out this transaction and all later transactions of its share. */
-  readonly ends?: (entry: MempoolEntry) => boolean
+  readonly endsShare?: (entry: MempoolEntry) => boolean
   /** Whether to include this transaction. A skipped transaction is not charged to its share. */
-  readonly wants?: (entry: MempoolEntry) => boolean
+  readonly isWanted?: (entry: MempoolEntry) => boolean
 }
 
 /**
  * Whether a transaction of this size fits into the free space and into its party's quota. The quota is the
- * free space multiplied by `times`. `own` is the space that the party already uses.
+ * free space multiplied by `quotaFactor`. `used` is the space that the party already uses.
  */
-export function fits(
-  own: SpaceUsed | undefined,
+export function fitsQuota(
+  used: SpaceUsed | undefined,
   size: number,
-  { count, bytes }: SpaceUsed,
-  times: number = ROOM_SHARE,
+  free: SpaceUsed,
+  quotaFactor: number = ROOM_SHARE,
 ): boolean {
   return (
-    count >= 1 &&
-    bytes >= size &&
-    (own?.count ?? 0) + 1 <= times * count &&
-    (own?.bytes ?? 0) + size <= times * bytes
+    free.count >= 1 &&
+    free.bytes >= size &&
+    (used?.count ?? 0) + 1 <= quotaFactor * free.count &&
+    (used?.bytes ?? 0) + size <= quotaFactor * free.bytes
   )
 }
 
@@ -81,7 +81,7 @@ interface Share {
   readonly waiting: LinkedList<MempoolEntry>
   /**
    * The names of the shares that have had a turn in a block while this share was first in its group. Each of
-   * them can send the group to the back of the queue only once (see `served`).
+   * them can send the group to the back of the queue only once (see `rotateServed`).
    */
   readonly passedBy: Set<string>
 }
@@ -102,39 +102,41 @@ export class MempoolShares {
   }
 
   /** Whether a transaction of this size fits into the quotas of its share and its group. */
-  hasRoom(transaction: Transaction, size: number, left: SpaceUsed, isRepeat = false): boolean {
+  hasRoom(transaction: Transaction, size: number, free: SpaceUsed, isRepeat = false): boolean {
     const share = this.#shares.get(this.shareOf(transaction, isRepeat))
-    const group = share?.group ?? this.#groups.get(this.#groupName(transaction))
-    return fits(share, size, left) && fits(group, size, left, 3 * ROOM_SHARE)
+    const group = share?.group ?? this.#groups.get(this.#buildGroupName(transaction))
+    return fitsQuota(share, size, free) && fitsQuota(group, size, free, 3 * ROOM_SHARE)
   }
 
   /** Returns the name of a transaction's group. */
   groupOf(transaction: Transaction): string {
-    return this.#shares.get(this.shareOf(transaction))?.group.name ?? this.#groupName(transaction)
+    return this.#shares.get(this.shareOf(transaction))?.group.name ?? this.#buildGroupName(transaction)
   }
 
   /** Returns the space that a group's waiting transactions use, or undefined if it has none. */
-  waitingOf(group: string): SpaceUsed | undefined {
+  spaceUsedBy(group: string): SpaceUsed | undefined {
     return this.#groups.get(group)
   }
 
   /**
-   * Returns how many more ballots of the share `name` may wait. The total, `places`, is divided equally among
-   * the groups that have ballots, and a group's part is divided equally among its shares.
+   * Returns how many more ballots of a share may wait. The total, `maxBallots`, is divided equally among the
+   * groups that have ballots, and a group's part is divided equally among its shares.
    */
-  placesOf(name: string, groupName: string, places: number): number {
-    const [share, group] = [this.#shares.get(name), this.#groups.get(groupName)]
-    const groups = this.#ballotGroups + (group === undefined ? 1 : 0)
-    const shares = (group?.shares.size ?? 0) + (share === undefined ? 1 : 0)
-    return places / groups / shares - (share?.count ?? 0)
+  countFreePlaces(shareName: string, groupName: string, maxBallots: number): number {
+    const share = this.#shares.get(shareName)
+    const group = this.#groups.get(groupName)
+    const groupCount = this.#ballotGroups + (group === undefined ? 1 : 0)
+    const shareCount = (group?.shares.size ?? 0) + (share === undefined ? 1 : 0)
+    return maxBallots / groupCount / shareCount - (share?.count ?? 0)
   }
 
   /** Adds a verified transaction to its share's queue. Returns the link that `remove` needs. */
   add(entry: MempoolEntry): LinkedListNode<MempoolEntry> {
     const name = this.shareOf(entry.transaction, entry.isRepeat)
-    const share = this.#shares.get(name) ?? this.#newShare(name, this.#groupName(entry.transaction))
+    const share = this.#shares.get(name) ?? this.#createShare(name, this.#buildGroupName(entry.transaction))
+
     if (share.group.count === 0 && entry.transaction.kind === 'ballot') this.#ballotGroups++
-    note(share, entry, 1)
+    adjustUsage(share, entry, 1)
     return share.waiting.add(entry)
   }
 
@@ -142,12 +144,15 @@ export class MempoolShares {
     const name = this.shareOf(link.value.transaction, link.value.isRepeat)
     const share = this.#shares.get(name)
     assert(share !== undefined, 'a transaction is counted while it waits')
-    note(share, link.value, -1)
+
+    adjustUsage(share, link.value, -1)
     share.waiting.remove(link)
     if (share.count > 0) return
+
     this.#shares.delete(name)
     share.group.shares.delete(share)
     if (share.group.count > 0) return
+
     this.#groups.delete(share.group.name)
     if (link.value.transaction.kind === 'ballot') this.#ballotGroups--
   }
@@ -156,7 +161,7 @@ export class MempoolShares {
    * Returns the waiting transactions that a block may have made invalid. These are all transactions except
    * the ballots of elections that still accept ballots.
    */
-  doubtful(mayGetBallots: (election: string) => boolean): readonly MempoolEntry[] {
+  listPossiblyInvalid(mayGetBallots: (election: string) => boolean): readonly MempoolEntry[] {
     const found: MempoolEntry[] = []
     for (const { waiting } of this.#shares.values()) {
       const oldest = waiting.first?.value.transaction
@@ -176,68 +181,79 @@ export class MempoolShares {
    * otherwise stay first forever.
    *
    * A party can send different transactions to each node. The nodes' mempools then disagree about which
-   * transaction is oldest in a share, and which share is first in a group. To handle this, `named` lists the
-   * shares that had a turn according to the block itself. These shares and their groups go to the back,
+   * transaction is oldest in a share, and which share is first in a group. So `blockShares` lists the shares
+   * that had a turn according to the block itself. These shares and their groups go to the back,
    * whatever this mempool holds. However, each listed share can send its group to the back only once, until
    * the group's first share has had its own turn. Otherwise a cheating proposer could keep the first share
    * waiting forever.
    */
-  served(ids: ReadonlySet<string>, named: ReadonlyMap<string, Transaction> = new Map()): void {
-    const moved = new Set<Group>()
-    for (const [name, transaction] of named) {
+  rotateServed(ids: ReadonlySet<string>, blockShares: ReadonlyMap<string, Transaction> = new Map()): void {
+    const servedGroups = new Set<Group>()
+    for (const [name, transaction] of blockShares) {
       const group = this.#groups.get(this.groupOf(transaction))
-      const [first] = group?.shares ?? []
-      if (first === undefined || first.passedBy.has(name)) continue
-      first.passedBy.add(name)
-      moved.add(first.group)
+      const [firstShare] = group?.shares ?? []
+      if (firstShare === undefined || firstShare.passedBy.has(name)) continue
+      firstShare.passedBy.add(name)
+      servedGroups.add(firstShare.group)
     }
+
     for (const group of [...this.#groups.values()]) {
-      for (const [place, share] of [...group.shares].entries()) {
-        const oldest = this.#oldestOf(share)
-        if (oldest !== undefined && !ids.has(oldest.id) && !named.has(share.name)) continue
-        if (place === 0) moved.add(group)
+      for (const [position, share] of [...group.shares].entries()) {
+        const oldest = this.#findOldestReady(share)
+        const isServed = oldest === undefined || ids.has(oldest.id) || blockShares.has(share.name)
+        if (!isServed) continue
+
+        if (position === 0) servedGroups.add(group)
         share.passedBy.clear()
         if (group.shares.delete(share)) group.shares.add(share)
       }
-      if (moved.has(group) && this.#groups.delete(group.name)) this.#groups.set(group.name, group)
+
+      if (servedGroups.has(group) && this.#groups.delete(group.name)) this.#groups.set(group.name, group)
     }
   }
 
   /** Yields each share's oldest transaction that is not deferred, or its oldest if all are deferred. */
-  *fronts(): Generator<MempoolEntry> {
-    for (const share of this.#shares.values()) yield this.#oldestOf(share) ?? share.waiting.first!.value
+  *iterateOldestPerShare(): Generator<MempoolEntry> {
+    for (const share of this.#shares.values()) {
+      const oldest = this.#findOldestReady(share) ?? share.waiting.first?.value
+      assert(oldest !== undefined, 'a share has a transaction')
+      yield oldest
+    }
   }
 
   /** Yields the waiting transactions in fair order. Skips ballots that must stay out of the next block. */
-  inTurn(rules: MergeRules = {}): Generator<MempoolEntry> {
+  iterateFairly(rules: MergeRules = {}): Generator<MempoolEntry> {
     const groups = [...this.#groups.values()].map(({ shares }) => [...shares])
-    const first = groups[0]?.[0]
-    const fairness = { costOf: rules.costOf ?? (() => 1), lead: first && this.#oldestOf(first) }
-    const lines = groups.map((shares) => shares.map((share) => this.#lineOf(share, rules)))
-    return inFairOrder(
-      lines.map((ofGroup) => inFairOrder(ofGroup, fairness)),
-      fairness,
-    )
+    const firstShare = groups[0]?.[0]
+    const fairness = {
+      costOf: rules.costOf ?? (() => 1),
+      lead: firstShare && this.#findOldestReady(firstShare),
+    }
+
+    const shareQueues = groups.map((shares) => shares.map((share) => this.#iterateShare(share, rules)))
+    const groupQueues = shareQueues.map((queues) => mergeFairly(queues, fairness))
+    return mergeFairly(groupQueues, fairness)
   }
 
-  *#lineOf({ waiting }: Share, { ends, wants }: MergeRules): Generator<MempoolEntry> {
+  *#iterateShare({ waiting }: Share, { endsShare, isWanted }: MergeRules): Generator<MempoolEntry> {
     for (let link = waiting.first; link !== undefined; link = link.after) {
-      const { value } = link
-      if (ends?.(value) === true) return
-      if (wants?.(value) !== false && !this.#isDeferred(value)) yield value
+      const entry = link.value
+      if (endsShare?.(entry) === true) return
+      if (isWanted?.(entry) !== false && !this.#isDeferred(entry)) yield entry
     }
   }
 
   /** Returns a share's oldest transaction, skipping ballots that must stay out of the next block. */
-  #oldestOf({ waiting }: Share): MempoolEntry | undefined {
+  #findOldestReady({ waiting }: Share): MempoolEntry | undefined {
     let link = waiting.first
     while (link !== undefined && this.#isDeferred(link.value)) link = link.after
     return link?.value
   }
 
-  #newShare(name: string, groupName: string): Share {
+  #createShare(name: string, groupName: string): Share {
     const group = this.#groups.get(groupName) ?? { name: groupName, count: 0, bytes: 0, shares: new Set() }
     const share: Share = { name, group, count: 0, bytes: 0, waiting: new LinkedList(), passedBy: new Set() }
+
     group.shares.add(share)
     this.#groups.set(groupName, group)
     this.#shares.set(name, share)
@@ -248,18 +264,20 @@ export class MempoolShares {
   shareOf(transaction: Transaction, isRepeat = false): string {
     if (transaction.kind === 'ballot')
       return isRepeat ? `${transaction.ballot.uuid}/repeats` : transaction.ballot.uuid
-    const group = this.#groupName(transaction)
+
+    const group = this.#buildGroupName(transaction)
     if (transaction.kind === 'mixingPiece') return `${group}/${transaction.uuid}/${transaction.owner}`
     return 'trustee' in transaction ? `${group}/${toHex(transaction.trustee)}` : group
   }
 
-  #groupName(transaction: Transaction): string {
+  #buildGroupName(transaction: Transaction): string {
     // All evidence forms one group, because the `validator` field of an evidence transaction names the
     // accused, not the author.
     if (transaction.kind === 'evidence') return '/evidence'
     if ('validator' in transaction) return `/validator/${toHex(transaction.validator)}`
     if ('administrator' in transaction) return `/administrator/${toHex(transaction.administrator)}`
     if ('registrar' in transaction) return `/registrar/${toHex(transaction.registrar)}`
+
     const isBallot = transaction.kind === 'ballot'
     const administrator = this.#administratorOf(isBallot ? transaction.ballot.uuid : transaction.uuid)
     return `/${isBallot ? 'ballots' : 'trustees'}/${toHex(administrator ?? new Uint8Array(0))}`
@@ -267,7 +285,7 @@ export class MempoolShares {
 }
 
 /** Counts a transaction that enters (`change` is 1) or leaves (-1) a share and its group. */
-function note(share: Share, { bytes }: MempoolEntry, change: 1 | -1): void {
+function adjustUsage(share: Share, { bytes }: MempoolEntry, change: 1 | -1): void {
   share.count += change
   share.bytes += change * bytes.length
   share.group.count += change

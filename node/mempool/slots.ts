@@ -18,13 +18,13 @@ export class MempoolSlots {
   #minute = 0
 
   /** The transactions that wait in a slot, the oldest first. */
-  of(slot: MempoolSlot | undefined): readonly MempoolEntry[] {
+  waitingIn(slot: MempoolSlot | undefined): readonly MempoolEntry[] {
     return (slot === undefined ? undefined : this.#waiting.get(slot)) ?? NONE
   }
 
   isFull({ transaction, slot }: MempoolEntry): boolean {
     const max = transaction.kind === 'evidence' ? MAX_MEMPOOL_EVIDENCE : MAX_MEMPOOL_PER_SLOT
-    return this.of(slot).length >= max
+    return this.waitingIn(slot).length >= max
   }
 
   /**
@@ -37,13 +37,14 @@ export class MempoolSlots {
   }
 
   /** Records the voters who have a ballot in a final block. `time` is the block's time. */
-  noteBlock(voters: readonly MempoolSlot[], time: number): void {
+  recordVoters(voters: readonly MempoolSlot[], time: number): void {
     const minute = Math.floor(time / MINUTE_MS)
     if (minute !== this.#minute) {
       this.#earlierVoters = minute === this.#minute + 1 ? this.#voters : new Set()
       this.#voters = new Set()
       this.#minute = minute
     }
+
     for (const voter of voters) this.#voters.add(voter)
   }
 

@@ -30,7 +30,7 @@ export type MempoolLimits = Readonly<
 >
 
 export class MempoolSpace {
-  readonly arrivals: UnverifiedQuota = new UnverifiedQuota()
+  readonly unverified: UnverifiedQuota = new UnverifiedQuota()
   readonly shares: MempoolShares
   readonly slots: MempoolSlots = new MempoolSlots()
   readonly limits: MempoolLimits
@@ -52,9 +52,9 @@ export class MempoolSpace {
   }
 
   /** Whether the common space has room to verify one more transaction from this sender. */
-  mayArrive(transaction: Transaction, size: number, from: TransactionSender, isOurs: boolean): boolean {
-    const left = this.#left(transaction)
-    let { count, bytes } = left
+  hasRoomToVerify(transaction: Transaction, size: number, from: TransactionSender, isOurs: boolean): boolean {
+    const free = this.#freeSpaceFor(transaction)
+    let { count, bytes } = free
     if (from !== undefined) {
       // The limit for ballots from this node's clients (`isOurs`) is lower than the limit for ballots from
       // other nodes. Otherwise this node would refuse ballots that other nodes have accepted, and would be
@@ -63,22 +63,23 @@ export class MempoolSpace {
       count = Math.min(count, isOurs ? this.limits.maxSubmitted : MAX_VERIFIER_JOBS)
       bytes = Math.min(bytes, MAX_VERIFYING_BYTES)
     }
-    const free = { count: count - this.arrivals.count, bytes: bytes - this.arrivals.bytes }
-    return this.arrivals.hasRoom(from, size, free) && this.shares.hasRoom(transaction, size, left)
+
+    const freeToVerify = { count: count - this.unverified.count, bytes: bytes - this.unverified.bytes }
+    return this.unverified.hasRoom(from, size, freeToVerify) && this.shares.hasRoom(transaction, size, free)
   }
 
   /**
    * Whether a transaction may be verified in its group's guaranteed space, even if the common space is full.
    */
-  mayArriveOnMinimum(group: string, from: TransactionSender): boolean {
-    return this.#hasLittle(group) && this.arrivals.hasMinimum(from, group, this.minimum)
+  hasGuaranteedRoom(group: string, from: TransactionSender): boolean {
+    return this.#isBelowMinimum(group) && this.unverified.hasMinimumLeft(from, group, this.minimum)
   }
 
   /**
    * Returns the entry, with `isRepeat` set if another of the voter's ballots is waiting in the mempool or has
    * recently become final.
    */
-  sorted(entry: MempoolEntry): MempoolEntry {
+  markRepeat(entry: MempoolEntry): MempoolEntry {
     const isRepeat = entry.transaction.kind === 'ballot' && this.slots.wouldRepeat(entry.slot)
     return isRepeat ? { ...entry, isRepeat } : entry
   }
@@ -86,20 +87,20 @@ export class MempoolSpace {
   /**
    * Whether a verified transaction fits into the mempool's common space or its group's guaranteed minimum.
    */
-  mayWait({ transaction, bytes, isRepeat }: MempoolEntry): boolean {
+  hasRoomToWait({ transaction, bytes, isRepeat }: MempoolEntry): boolean {
     const { shares } = this
     return (
-      shares.hasRoom(transaction, bytes.length, this.#left(transaction), isRepeat) ||
-      this.#hasLittle(shares.groupOf(transaction))
+      shares.hasRoom(transaction, bytes.length, this.#freeSpaceFor(transaction), isRepeat) ||
+      this.#isBelowMinimum(shares.groupOf(transaction))
     )
   }
 
-  #hasLittle(group: string): boolean {
-    return isBelow(this.shares.waitingOf(group), this.minimum)
+  #isBelowMinimum(group: string): boolean {
+    return isBelow(this.shares.spaceUsedBy(group), this.minimum)
   }
 
   /** Returns the free common space for a transaction of this kind. */
-  #left(transaction: Transaction): SpaceUsed {
+  #freeSpaceFor(transaction: Transaction): SpaceUsed {
     const usable = isAboutValidators(transaction) ? 1 : 1 - VALIDATORS_RESERVE
     return {
       count: Math.ceil(usable * this.limits.maxTransactions) - this.#waiting.count,
@@ -109,18 +110,18 @@ export class MempoolSpace {
 
   /** Adds a verified transaction to those that wait for a block. Returns the link that `remove` needs. */
   add(entry: MempoolEntry): LinkedListNode<MempoolEntry> {
-    this.#count(entry, 1)
+    this.#adjustTotals(entry, 1)
     this.slots.add(entry)
     return this.shares.add(entry)
   }
 
   remove(link: LinkedListNode<MempoolEntry>): void {
-    this.#count(link.value, -1)
+    this.#adjustTotals(link.value, -1)
     this.slots.remove(link.value)
     this.shares.remove(link)
   }
 
-  #count(entry: MempoolEntry, change: 1 | -1): void {
+  #adjustTotals(entry: MempoolEntry, change: 1 | -1): void {
     this.#waiting.count += change
     this.#waiting.bytes += change * entry.bytes.length
     if (entry.transaction.kind === 'ballot') this.#waiting.ballots += change

@@ -34,19 +34,23 @@ import type { Mempool } from './mempool.ts'
 export interface SubmissionQueueDependencies {
   readonly clock: Clock
   readonly chain: Pick<Chain, 'onCommit'>
-  readonly mempool: Pick<Mempool, 'ballots' | 'verifying' | 'addMany' | 'claimOf' | 'placesOf' | 'hasMinimum'>
+  readonly mempool: Pick<
+    Mempool,
+    'ballots' | 'verifying' | 'addMany' | 'findQuotaClaim' | 'countFreePlaces' | 'hasGuaranteedRoom'
+  >
   readonly transport?: Pick<Transport, 'takeTurn'>
 }
 
 /** A client's request in the queue. */
-interface Waiting {
+interface Submission {
   readonly from: PeerName
   readonly batch: readonly OfferedTransaction[]
   /** When the request times out, by the monotonic clock. */
-  readonly until: number
-  /** How many of the request's transactions were given to the mempool so far. `parts` has their outcomes. */
-  taken: number
-  readonly parts: Promise<readonly MempoolOutcome[]>[]
+  readonly deadline: number
+  /** How many of the request's transactions were given to the mempool so far. */
+  offered: number
+  /** The outcomes of each part that was given to the mempool. */
+  readonly partOutcomes: Promise<readonly MempoolOutcome[]>[]
   /** The group and share (`shares.ts`) of the request's next transaction. Computed only when needed. */
   claim: QuotaClaim | undefined
 }
@@ -64,18 +68,20 @@ export class SubmissionQueue {
   /** Number of requests in the queue. */
   #length = 0
   /** The requests that are waiting for space in the mempool. Each maps to the function that wakes it. */
-  readonly #sleeping = new Map<Waiting, () => void>()
+  readonly #sleeping = new Map<Submission, () => void>()
   /** Number of transactions in each recent block. */
-  #blocks: readonly number[] = []
-  /** Maximum number of ballots that wait for a block. */
-  #max = MIN_WAITING_TRANSACTIONS
+  #blockSizes: readonly number[] = []
+  #maxWaitingBallots = MIN_WAITING_TRANSACTIONS
   #timer: Timer | undefined
 
   constructor(dependencies: SubmissionQueueDependencies) {
     this.#dependencies = dependencies
     dependencies.chain.onCommit(({ block }) => {
-      this.#blocks = [...this.#blocks, block.transactions.length].slice(-WAITING_BLOCKS_MEMORY)
-      this.#max = Math.max(MIN_WAITING_TRANSACTIONS, WAITING_BLOCKS * Math.max(...this.#blocks))
+      this.#blockSizes = [...this.#blockSizes, block.transactions.length].slice(-WAITING_BLOCKS_MEMORY)
+      this.#maxWaitingBallots = Math.max(
+        MIN_WAITING_TRANSACTIONS,
+        WAITING_BLOCKS * Math.max(...this.#blockSizes),
+      )
     })
   }
 
@@ -83,33 +89,35 @@ export class SubmissionQueue {
    * Gives a client's transactions to the mempool as soon as the mempool has space. Returns their outcomes in
    * order. A transaction gets `busy` if no space becomes free within `SUBMISSION_PATIENCE_MS`.
    */
-  async take(
+  async submit(
     batch: readonly OfferedTransaction[],
     from: PeerName,
     signal?: AbortSignal,
   ): Promise<readonly MempoolOutcome[]> {
     const { clock } = this.#dependencies
-    const until = clock.monotonic() + SUBMISSION_PATIENCE_MS
-    const one: Waiting = { from, batch, until, taken: 0, parts: [], claim: undefined }
+    const deadline = clock.monotonic() + SUBMISSION_PATIENCE_MS
+    const submission: Submission = { from, batch, deadline, offered: 0, partOutcomes: [], claim: undefined }
+
     this.#length += 1
     try {
       // A running timer means that earlier requests are still waiting, and this request must not overtake
       // them.
-      let isServed = this.#timer === undefined && this.#serve(one)
-      while (one.taken < batch.length && clock.monotonic() < until) {
-        if (!isServed) await this.#sleep(one, signal)
-        if (!(await this.#getsTurn(from, signal))) break
-        isServed = this.#serve(one)
+      let isServed = this.#timer === undefined && this.#offerNextPart(submission)
+      while (submission.offered < batch.length && clock.monotonic() < deadline) {
+        if (!isServed) await this.#waitForPlace(submission, signal)
+        if (!(await this.#waitForTurn(from, signal))) break
+        isServed = this.#offerNextPart(submission)
       }
     } finally {
       this.#length -= 1
     }
-    const outcomes = (await Promise.all(one.parts)).flat()
+
+    const outcomes = (await Promise.all(submission.partOutcomes)).flat()
     return [...outcomes, ...batch.slice(outcomes.length).map(() => BUSY)]
   }
 
   /** Waits for the client's turn to use the main thread. Returns false if the request is cancelled first. */
-  async #getsTurn(from: PeerName, signal: AbortSignal | undefined): Promise<boolean> {
+  async #waitForTurn(from: PeerName, signal: AbortSignal | undefined): Promise<boolean> {
     await this.#dependencies.transport?.takeTurn?.(from, 'transactions', signal).catch(() => undefined)
     return signal?.aborted !== true
   }
@@ -118,9 +126,9 @@ export class SubmissionQueue {
    * Returns how many more transactions the mempool can take from clients. Waiting ballots count against the
    * limit, but other waiting transactions do not, so that drafts and rolls cannot keep voters out.
    */
-  #places(): number {
+  #countFreePlaces(): number {
     const { mempool } = this.#dependencies
-    return Math.min(this.#max - mempool.ballots, MAX_VERIFYING) - mempool.verifying
+    return Math.min(this.#maxWaitingBallots - mempool.ballots, MAX_VERIFYING) - mempool.verifying
   }
 
   /**
@@ -128,51 +136,57 @@ export class SubmissionQueue {
    * (`shares.ts`) holds less than a fair part of the places, or if it fits into guaranteed space
    * (`space.ts`).
    */
-  #mayPass({ claim, from }: Waiting): boolean {
-    const { mempool } = this.#dependencies
+  #mayEnterCrowdedMempool({ claim, from }: Submission): boolean {
     // An empty request or a malformed transaction needs no place.
     if (claim === undefined) return true
-    if (mempool.verifying < MAX_VERIFYING && mempool.verifying < mempool.placesOf(claim, this.#max))
-      return true
-    return mempool.hasMinimum(claim, from)
+
+    const { mempool } = this.#dependencies
+    const isBelowFairShare =
+      mempool.verifying < MAX_VERIFYING &&
+      mempool.verifying < mempool.countFreePlaces(claim, this.#maxWaitingBallots)
+    return isBelowFairShare || mempool.hasGuaranteedRoom(claim, from)
   }
 
   /** Gives the next part of a request to the mempool. Returns false if there is no place for it. */
-  #serve(one: Waiting): boolean {
+  #offerNextPart(submission: Submission): boolean {
     const { mempool } = this.#dependencies
-    const places = this.#places()
-    if (places <= 0) {
-      const next = one.batch[one.taken]
-      one.claim ??= next && mempool.claimOf(next.bytes)
-      if (!this.#mayPass(one)) return false
+    const { batch, offered, from } = submission
+    const freePlaces = this.#countFreePlaces()
+    if (freePlaces <= 0) {
+      const next = batch[offered]
+      submission.claim ??= next && mempool.findQuotaClaim(next.bytes)
+      if (!this.#mayEnterCrowdedMempool(submission)) return false
     }
+
     // Split a request into small parts only if other requests wait, because a large batch is cheaper to
     // verify per ballot.
-    const turn = this.#length === 1 ? one.batch.length : SUBMISSION_QUANTUM
-    const part = one.batch.slice(one.taken, one.taken + Math.max(1, Math.min(turn, places)))
-    one.taken += part.length
-    one.claim = undefined
-    const outcomes = mempool.addMany(part, one.from, true)
-    // Prevents an unhandled rejection: `take` awaits the outcomes only after the request has left the queue.
+    const maxPartLength = this.#length === 1 ? batch.length : SUBMISSION_QUANTUM
+    const part = batch.slice(offered, offered + Math.max(1, Math.min(maxPartLength, freePlaces)))
+    submission.offered += part.length
+    submission.claim = undefined
+
+    const outcomes = mempool.addMany(part, from, true)
+    // Prevents an unhandled rejection: `submit` awaits the outcomes only after the request leaves the queue.
     outcomes.catch(() => undefined)
-    one.parts.push(outcomes)
+    submission.partOutcomes.push(outcomes)
     return true
   }
 
   /**
    * Resolves when the mempool may have space for the request, or the request has timed out or is cancelled.
    */
-  #sleep(one: Waiting, signal: AbortSignal | undefined): Promise<void> {
+  #waitForPlace(submission: Submission, signal: AbortSignal | undefined): Promise<void> {
     return new Promise((resolve) => {
       if (signal?.aborted) return resolve()
+
       const wake = (): void => {
         signal?.removeEventListener('abort', wake)
-        this.#sleeping.delete(one)
+        this.#sleeping.delete(submission)
         resolve()
       }
       signal?.addEventListener('abort', wake, { once: true })
-      this.#sleeping.set(one, wake)
-      this.#lookSoon()
+      this.#sleeping.set(submission, wake)
+      this.#scheduleWakeUp()
     })
   }
 
@@ -180,16 +194,18 @@ export class SubmissionQueue {
    * Schedules a check for free space in the mempool. The timer only wakes the requests. Each request is
    * served later, when it is its client's turn to use the main thread.
    */
-  #lookSoon(): void {
+  #scheduleWakeUp(): void {
     const { clock } = this.#dependencies
     this.#timer ??= clock.setTimer(SUBMISSION_LOOK_MS, () => {
       this.#timer = undefined
+
       // Each request needs a place, so waking more of them would only cost turns.
-      let places = this.#places()
+      let freePlaces = this.#countFreePlaces()
       const now = clock.monotonic()
-      for (const [one, wake] of this.#sleeping)
-        if (places-- > 0 || one.until <= now || this.#mayPass(one)) wake()
-      if (this.#sleeping.size > 0) this.#lookSoon()
+      for (const [submission, wake] of this.#sleeping)
+        if (freePlaces-- > 0 || submission.deadline <= now || this.#mayEnterCrowdedMempool(submission)) wake()
+
+      if (this.#sleeping.size > 0) this.#scheduleWakeUp()
     })
   }
 }

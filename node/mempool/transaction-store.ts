@@ -12,11 +12,12 @@ import {
   isDraft,
   provisionsOf,
   type Rejection,
+  type State,
   type Transaction,
 } from '../../core/ledger/index.ts'
 import type { Chain, CommittedBlock } from '../chain/chain.ts'
 import type { Clock } from '../system/time/clock.ts'
-import { admissionOf, COME_LATER, EARLY, minuteAfter, nextBlockTime, TOO_MANY } from './admission.ts'
+import { COME_LATER, checkAdmission, EARLY, nextBlockTime, startOfNextMinute, TOO_MANY } from './admission.ts'
 import { EarlyBallots } from './early-ballots.ts'
 import {
   MAY_BECOME_VALID,
@@ -38,8 +39,8 @@ export class MempoolStore {
   readonly #held = new Map<string, HeldTransaction>()
   readonly #early = new EarlyBallots()
   readonly #rechecks = new MempoolRechecks()
-  readonly #listeners: ((entry: MempoolEntry) => void)[] = []
-  readonly #adopters: ((entry: MempoolEntry) => void)[] = []
+  readonly #addedListeners: ((entry: MempoolEntry) => void)[] = []
+  readonly #adoptedListeners: ((entry: MempoolEntry) => void)[] = []
 
   constructor(limits: MempoolLimits, { chain, clock }: { readonly chain: Chain; readonly clock: Clock }) {
     this.#chain = chain
@@ -52,11 +53,11 @@ export class MempoolStore {
   }
 
   onAdded(listener: (entry: MempoolEntry) => void): void {
-    this.#listeners.push(listener)
+    this.#addedListeners.push(listener)
   }
 
   onAdopted(listener: (entry: MempoolEntry) => void): void {
-    this.#adopters.push(listener)
+    this.#adoptedListeners.push(listener)
   }
 
   find(id: string): HeldTransaction | undefined {
@@ -68,27 +69,26 @@ export class MempoolStore {
   }
 
   /** Counts the ballots of a share (`shares.ts`) that wait for the next minute (`EARLY`). */
-  earlyIn(share: string): number {
+  countEarlyBallots(share: string): number {
     return this.#early.countOf(share)
   }
 
   /** Keeps a ballot out of blocks until its voter may cast again in the next minute (`EARLY`). */
-  defer(entry: MempoolEntry): void {
+  deferToNextMinute(entry: MempoolEntry): void {
     this.#early.add(entry, this.space.shares)
   }
 
-  /** Holds a transaction during its verification. */
-  arrive(one: HeldTransaction, from: TransactionSender): void {
-    this.#held.set(one.entry.id, one)
-    this.space.arrivals.note(from, one.minimumOf, one.entry.bytes.length, 1)
+  holdForVerification(held: HeldTransaction, from: TransactionSender): void {
+    this.#held.set(held.entry.id, held)
+    this.space.unverified.adjust(from, held.minimumGroup, held.entry.bytes.length, 1)
   }
 
   /** Ends the verification of these transactions, and forgets those that were not admitted to the mempool. */
-  leave(entries: readonly HeldTransaction[], from: TransactionSender): void {
-    for (const one of entries) {
-      one.isArriving = false
-      this.space.arrivals.note(from, one.minimumOf, one.entry.bytes.length, -1)
-      if (one.link === undefined) this.#held.delete(one.entry.id)
+  endVerification(batch: readonly HeldTransaction[], from: TransactionSender): void {
+    for (const held of batch) {
+      held.isVerifying = false
+      this.space.unverified.adjust(from, held.minimumGroup, held.entry.bytes.length, -1)
+      if (held.link === undefined) this.#held.delete(held.entry.id)
     }
   }
 
@@ -97,14 +97,15 @@ export class MempoolStore {
    * client. Other nodes may lack the transaction, because nodes do not forward a batch that also contains an
    * invalid transaction.
    */
-  adopt(one: HeldTransaction): void {
-    if (one.isAdopted || one.entry.isOurs) return
-    one.isAdopted = true
-    if (one.link !== undefined) for (const listener of this.#adopters) listener(one.entry)
+  adoptForGossip(held: HeldTransaction): void {
+    if (held.isAdopted || held.entry.isOurs) return
+
+    held.isAdopted = true
+    if (held.link !== undefined) for (const listener of this.#adoptedListeners) listener(held.entry)
   }
 
-  admission(decoded: Decoded): MempoolOutcome {
-    return admissionOf(decoded, this.#chain.state(), this.#clock.now())
+  checkAdmission(decoded: Decoded): MempoolOutcome {
+    return checkAdmission(decoded, this.#chain.state(), this.#clock.now())
   }
 
   /**
@@ -116,19 +117,19 @@ export class MempoolStore {
    * the voter's per-minute limit.
    */
   #isDeferred(entry: MempoolEntry): boolean {
-    if (entry.isRepeat && this.space.slots.of(entry.slot)[0] !== entry) return true
-    return this.#early.has(entry.id) && [EARLY, TOO_MANY].includes(this.admission(entry))
+    if (entry.isRepeat && this.space.slots.waitingIn(entry.slot)[0] !== entry) return true
+    return this.#early.has(entry.id) && [EARLY, TOO_MANY].includes(this.checkAdmission(entry))
   }
 
-  /** See {@link Mempool.dueAt}. */
-  dueAt(entries: Iterable<MempoolEntry> = this.space.shares.fronts()): number {
+  /** See {@link Mempool.blockDueAt}. */
+  blockDueAt(entries: Iterable<MempoolEntry> = this.space.shares.iterateOldestPerShare()): number {
     let due = Number.POSITIVE_INFINITY
     for (const entry of entries) {
       // Only ballots stay in the mempool while the ledger refuses them (`afterCommit`).
       if (entry.transaction.kind !== 'ballot') return 0
-      if (MAY_BECOME_VALID.has(this.admission(entry).code)) continue
+      if (MAY_BECOME_VALID.has(this.checkAdmission(entry).code)) continue
       if (!this.#isDeferred(entry)) return 0
-      due = minuteAfter(nextBlockTime(this.#chain.state(), this.#clock.now()))
+      due = startOfNextMinute(nextBlockTime(this.#chain.state(), this.#clock.now()))
     }
     return due
   }
@@ -138,13 +139,13 @@ export class MempoolStore {
    * next minute and too many ballots already do. Otherwise returns undefined. Called before and after the
    * verification.
    */
-  crowding(entry: MempoolEntry, admission: MempoolOutcome): MempoolOutcome | undefined {
+  checkSlotLimits(entry: MempoolEntry, admission: MempoolOutcome): MempoolOutcome | undefined {
     const isFull = this.space.slots.isFull(entry)
     if (admission !== EARLY) return isFull ? SLOT_FULL : undefined
-    return isFull || !this.#mayBeEarly(entry) ? COME_LATER : undefined
+    return isFull || !this.#hasRoomForEarly(entry) ? COME_LATER : undefined
   }
 
-  #mayBeEarly({ transaction }: MempoolEntry): boolean {
+  #hasRoomForEarly({ transaction }: MempoolEntry): boolean {
     return this.#early.countOf(this.space.shares.groupOf(transaction)) < this.space.limits.maxEarly
   }
 
@@ -152,46 +153,48 @@ export class MempoolStore {
    * Returns the outcome for a transaction that has passed verification. Checks again that there is space for
    * it, because other transactions may have taken the space during the verification.
    */
-  placed(entry: MempoolEntry, admission: MempoolOutcome): MempoolOutcome {
-    if (!this.space.mayWait(entry)) return BUSY
-    return this.crowding(entry, admission) ?? admission
+  recheckCapacity(entry: MempoolEntry, admission: MempoolOutcome): MempoolOutcome {
+    if (!this.space.hasRoomToWait(entry)) return BUSY
+    return this.checkSlotLimits(entry, admission) ?? admission
   }
 
   /** Adds a valid transaction to those that are waiting for a block. */
-  take(one: HeldTransaction, entry: MempoolEntry): void {
-    assert(one.link === undefined, 'a transaction waits once')
-    one.entry = entry
-    one.copy = undefined
-    one.link = this.space.add(entry)
-    for (const listener of this.#listeners) listener(entry)
-    if (one.isAdopted) for (const listener of this.#adopters) listener(entry)
+  addVerified(held: HeldTransaction, entry: MempoolEntry): void {
+    assert(held.link === undefined, 'a transaction waits once')
+    held.entry = entry
+    held.copy = undefined
+    held.link = this.space.add(entry)
+
+    for (const listener of this.#addedListeners) listener(entry)
+    if (held.isAdopted) for (const listener of this.#adoptedListeners) listener(entry)
   }
 
-  drop(rejected: ReadonlyMap<string, Rejection>): void {
+  dropRejected(rejected: ReadonlyMap<string, Rejection>): void {
     // Count a rejected transaction as its party's turn (`shares.ts`). Otherwise the party could stay first in
     // the queue by sending invalid transactions.
-    this.space.shares.served(new Set(rejected.keys()))
+    this.space.shares.rotateServed(new Set(rejected.keys()))
     for (const [id, { code }] of rejected) if (!MAY_BECOME_VALID.has(code)) this.#remove(id)
   }
 
   #remove(id: string): void {
-    const one = this.#held.get(id)
-    if (one?.link === undefined) return
-    this.space.remove(one.link)
-    one.link = undefined
+    const held = this.#held.get(id)
+    if (held?.link === undefined) return
+
+    this.space.remove(held.link)
+    held.link = undefined
     this.#early.delete(id)
-    if (!one.isArriving) this.#held.delete(id)
+    if (!held.isVerifying) this.#held.delete(id)
   }
 
   /**
    * Checks a voter's waiting ballots again. One of the voter's ballots has just become final, so the voter
    * may now have reached the per-minute limit on ballots.
    */
-  #checkAgain(voter: MempoolSlot): void {
-    for (const entry of [...this.space.slots.of(voter)]) {
-      const admission = this.admission(entry)
+  #recheckVoterBallots(voter: MempoolSlot): void {
+    for (const entry of [...this.space.slots.waitingIn(voter)]) {
+      const admission = this.checkAdmission(entry)
       this.#early.delete(entry.id)
-      if (admission === EARLY && this.#mayBeEarly(entry)) this.defer(entry)
+      if (admission === EARLY && this.#hasRoomForEarly(entry)) this.deferToNextMinute(entry)
       else if (admission === EARLY || admission.code !== 'accepted') this.#remove(entry.id)
     }
   }
@@ -200,31 +203,46 @@ export class MempoolStore {
    * Removes the transactions that the block made final or invalid. If a voter has now reached the per-minute
    * limit on ballots, defers that voter's waiting ballots.
    */
-  afterCommit(committed: CommittedBlock): void {
-    const { transactions } = committed.block
+  afterCommit({ block: { transactions }, state }: CommittedBlock): void {
     const { shares, slots } = this.space
+    const { blockShares, voters } = this.#findSharesAndVoters(transactions, state)
+
+    shares.rotateServed(new Set(transactions.map(({ id }) => id)), blockShares)
+    for (const { id } of transactions) this.#remove(id)
+
+    slots.recordVoters(voters, state.head.time)
+    for (const voter of voters) if (slots.waitingIn(voter).length > 0) this.#recheckVoterBallots(voter)
+
+    const possiblyInvalid = shares.listPossiblyInvalid((uuid) => mayGetBallots(electionRecord(state, uuid)))
+    for (const entry of this.#rechecks.selectDue(possiblyInvalid))
+      if (entry.transaction.kind === 'ballot' || this.checkAdmission(entry).code !== 'accepted')
+        this.#remove(entry.id)
+  }
+
+  /**
+   * Finds a block's voters, and the shares (`shares.ts`) that had a turn in it: the share of its first
+   * transaction (`block-candidates.ts`), and the shares of all its ballots. Every ballot counts, because a
+   * block sorts ballots by id, which hides the order in which the proposer chose them.
+   */
+  #findSharesAndVoters(
+    transactions: readonly Decoded[],
+    state: State,
+  ): { readonly blockShares: ReadonlyMap<string, Transaction>; readonly voters: readonly MempoolSlot[] } {
+    const { shares, slots } = this.space
+    const blockShares = new Map<string, Transaction>()
     const voters: MempoolSlot[] = []
-    // Find the shares (`shares.ts`) that had a turn in this block: the share of the block's first transaction
-    // (`block-candidates.ts`), and the shares of all its ballots. Every ballot counts, because a block sorts
-    // ballots by id, which hides the order in which the proposer chose them.
-    const named = new Map<string, Transaction>()
+
     for (const [i, { id, transaction }] of transactions.entries()) {
       if (i > 0 && transaction.kind !== 'ballot') continue
+
       const entry = this.#held.get(id)?.link?.value
-      const voter =
-        transaction.kind === 'ballot' ? (entry?.slot ?? slotOf(transaction, committed.state)) : undefined
+      const voter = transaction.kind === 'ballot' ? (entry?.slot ?? slotOf(transaction, state)) : undefined
       if (voter !== undefined) voters.push(voter)
+
       const isRepeat = entry === undefined ? slots.wouldRepeat(voter) : entry.isRepeat
-      named.set(shares.shareOf(transaction, isRepeat), transaction)
+      blockShares.set(shares.shareOf(transaction, isRepeat), transaction)
     }
-    shares.served(new Set(transactions.map(({ id }) => id)), named)
-    for (const { id } of transactions) this.#remove(id)
-    slots.noteBlock(voters, committed.state.head.time)
-    for (const voter of voters) if (slots.of(voter).length > 0) this.#checkAgain(voter)
-    const doubtful = shares.doubtful((uuid) => mayGetBallots(electionRecord(committed.state, uuid)))
-    for (const entry of this.#rechecks.due(doubtful))
-      if (entry.transaction.kind === 'ballot' || this.admission(entry).code !== 'accepted')
-        this.#remove(entry.id)
+    return { blockShares, voters }
   }
 }
 

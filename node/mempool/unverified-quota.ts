@@ -10,7 +10,7 @@
  */
 import { MAX_SUBMITTED_JOBS } from '../verifier/limits.ts'
 import { MAX_VERIFYING_BYTES } from './limits.ts'
-import { fits } from './shares.ts'
+import { fitsQuota } from './shares.ts'
 import { isBelow, MempoolUsage, type SpaceUsed } from './usage.ts'
 
 /** The peer that sent a transaction; undefined if this node made the transaction. */
@@ -19,7 +19,7 @@ export type TransactionSender = string | undefined
 const SENDERS_MINIMUMS: SpaceUsed = { count: MAX_SUBMITTED_JOBS, bytes: MAX_VERIFYING_BYTES }
 
 export class UnverifiedQuota {
-  readonly #all = new MempoolUsage<TransactionSender>()
+  readonly #total = new MempoolUsage<TransactionSender>()
   /**
    * How much guaranteed space (`space.ts`) is taken by transactions that are being verified, by group and by
    * sender.
@@ -28,32 +28,33 @@ export class UnverifiedQuota {
   readonly #bySender = new MempoolUsage<TransactionSender>()
 
   get count(): number {
-    return this.#all.count
+    return this.#total.count
   }
 
   get bytes(): number {
-    return this.#all.bytes
+    return this.#total.bytes
   }
 
-  /** Whether a transaction of this size fits into its sender's quota. `left` is the free space. */
-  hasRoom(from: TransactionSender, size: number, left: SpaceUsed): boolean {
-    return fits(this.#all.of(from), size, left)
+  /** Whether a transaction of this size fits into its sender's quota. */
+  hasRoom(from: TransactionSender, size: number, free: SpaceUsed): boolean {
+    return fitsQuota(this.#total.usedBy(from), size, free)
   }
 
   /** Whether the transaction's group (`shares.ts`) or its sender has guaranteed space left. */
-  hasMinimum(from: TransactionSender, group: string, minimum: SpaceUsed): boolean {
-    if (isBelow(this.#byGroup.of(group), minimum)) return true
-    return isBelow(this.#bySender.of(from), minimum) && isBelow(this.#bySender, SENDERS_MINIMUMS)
+  hasMinimumLeft(from: TransactionSender, group: string, minimum: SpaceUsed): boolean {
+    if (isBelow(this.#byGroup.usedBy(group), minimum)) return true
+    return isBelow(this.#bySender.usedBy(from), minimum) && isBelow(this.#bySender, SENDERS_MINIMUMS)
   }
 
   /**
    * Counts a transaction whose verification begins (`change` is 1) or ends (-1). If the transaction uses the
-   * space that is guaranteed to its group (`space.ts`), `minimumOf` names that group.
+   * space that is guaranteed to its group (`space.ts`), `minimumGroup` names that group.
    */
-  note(from: TransactionSender, minimumOf: string | undefined, size: number, change: 1 | -1): void {
-    this.#all.note(from, size, change)
-    if (minimumOf === undefined) return
-    this.#byGroup.note(minimumOf, size, change)
-    this.#bySender.note(from, size, change)
+  adjust(from: TransactionSender, minimumGroup: string | undefined, size: number, change: 1 | -1): void {
+    this.#total.adjust(from, size, change)
+    if (minimumGroup === undefined) return
+
+    this.#byGroup.adjust(minimumGroup, size, change)
+    this.#bySender.adjust(from, size, change)
   }
 }

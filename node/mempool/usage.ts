@@ -19,27 +19,29 @@ export class MempoolUsage<Party> {
     return this.#bytes
   }
 
-  /** Returns the space that a party uses, or undefined if it uses none. */
-  of(party: Party): SpaceUsed | undefined {
+  /** Returns undefined if the party uses no space. */
+  usedBy(party: Party): SpaceUsed | undefined {
     return this.#byParty.get(party)
   }
 
   /** Adds a transaction to a party's usage (`change` is 1) or removes it (-1). */
-  note(party: Party, size: number, change: 1 | -1): void {
-    let own = this.#byParty.get(party)
-    if (own === undefined) {
-      own = { count: 0, bytes: 0 }
-      this.#byParty.set(party, own)
+  adjust(party: Party, size: number, change: 1 | -1): void {
+    let used = this.#byParty.get(party)
+    if (used === undefined) {
+      used = { count: 0, bytes: 0 }
+      this.#byParty.set(party, used)
     }
-    own.count += change
-    own.bytes += change * size
+
+    used.count += change
+    used.bytes += change * size
     this.#count += change
     this.#bytes += change * size
-    if (own.count === 0) this.#byParty.delete(party)
+
+    if (used.count === 0) this.#byParty.delete(party)
   }
 }
 
-/** Whether the usage `own` is below `limit`, both in the number of transactions and in bytes. */
-export function isBelow(own: SpaceUsed | undefined, limit: SpaceUsed): boolean {
-  return (own?.count ?? 0) < limit.count && (own?.bytes ?? 0) < limit.bytes
+/** Whether `used` is below `limit`, both in the number of transactions and in bytes. */
+export function isBelow(used: SpaceUsed | undefined, limit: SpaceUsed): boolean {
+  return (used?.count ?? 0) < limit.count && (used?.bytes ?? 0) < limit.bytes
 }

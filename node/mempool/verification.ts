@@ -60,8 +60,8 @@ export interface VerificationBatch<T> {
  * other transactions one at a time. The chain is told about verified transactions, except for ballots, which
  * it looks up in the mempool.
  */
-export function verifyEntries<T extends Pick<HeldTransaction, 'entry' | 'minimumOf'>>(
-  all: readonly T[],
+export function verifyEntries<T extends Pick<HeldTransaction, 'entry' | 'minimumGroup'>>(
+  unverified: readonly T[],
   from: TransactionSender,
   dependencies: VerificationDependencies,
 ): readonly VerificationBatch<T>[] {
@@ -69,35 +69,38 @@ export function verifyEntries<T extends Pick<HeldTransaction, 'entry' | 'minimum
   const known: T[] = []
   const ballots: T[] = []
   const others: T[] = []
-  for (const one of all) {
-    const { transaction, id } = one.entry
+  for (const held of unverified) {
+    const { transaction, id, accelerator } = held.entry
     // Gossip forwards an accelerator with its ballot, so the accelerator must be checked even if the ballot
     // is known to be valid.
-    const isKnown = chain.isVerified(id) && one.entry.accelerator === undefined
-    if (isKnown && !REPEATABLE.has(transaction.kind)) known.push(one)
-    else if (transaction.kind === 'ballot') ballots.push(one)
-    else others.push(one)
+    const isKnown = chain.isVerified(id) && accelerator === undefined
+    if (isKnown && !REPEATABLE.has(transaction.kind)) known.push(held)
+    else if (transaction.kind === 'ballot') ballots.push(held)
+    else others.push(held)
   }
-  const groups: VerificationBatch<T>[] = []
-  if (known.length > 0) groups.push({ entries: known, done: Promise.resolve(known.map(() => VALID)) })
-  for (let at = 0; at < ballots.length; at += MAX_VERIFIER_BATCH) {
-    const entries = ballots.slice(at, at + MAX_VERIFIER_BATCH)
+
+  const batches: VerificationBatch<T>[] = []
+  if (known.length > 0) batches.push({ entries: known, done: Promise.resolve(known.map(() => VALID)) })
+
+  for (let start = 0; start < ballots.length; start += MAX_VERIFIER_BATCH) {
+    const entries = ballots.slice(start, start + MAX_VERIFIER_BATCH)
     const done = verifyBallots(
       entries.map(({ entry }) => entry),
-      entries.some(({ minimumOf }) => minimumOf !== undefined),
+      entries.some(({ minimumGroup }) => minimumGroup !== undefined),
       dependencies,
     )
-    groups.push({ entries, done })
+    batches.push({ entries, done })
   }
-  let last: Promise<readonly TransactionVerification[]> = Promise.resolve([])
-  for (const one of others) {
-    last = last.then(async () => [await verifyOther(one.entry, from, dependencies)])
-    groups.push({ entries: [one], done: last })
+
+  let done: Promise<readonly TransactionVerification[]> = Promise.resolve([])
+  for (const held of others) {
+    done = done.then(async () => [await verifyNonBallot(held.entry, from, dependencies)])
+    batches.push({ entries: [held], done })
   }
-  return groups
+  return batches
 }
 
-async function verifyOther(
+async function verifyNonBallot(
   entry: MempoolEntry,
   from: TransactionSender,
   { chain, clock, transport }: VerificationDependencies,
@@ -105,29 +108,33 @@ async function verifyOther(
   const { transaction, id } = entry
   if (!chain.isVerified(id)) {
     if (from !== undefined && transport !== undefined) await transport.takeTurn?.(from, 'transactions')
+
     // Repeat the cheap checks, because the verification relies on them and a new block may have changed the
     // state.
     const state = chain.state()
     const checked = checkTransaction(state, transaction, Math.max(clock.now(), state.head.time + 1))
     const verified = checked.ok ? verifyTransaction(state, transaction) : checked
     if (verified.ok && !dependsOnState(transaction.kind)) chain.rememberVerified(id)
+
     await clock.pause()
     if (!verified.ok) return { ...VALID, fault: verified.error }
   }
-  return (await isRepeated(entry, from, chain)) ? { ...VALID, fault: REPEATED } : VALID
+
+  return (await isReplay(entry, from, chain)) ? { ...VALID, fault: REPEATED } : VALID
 }
 
 /**
  * Whether a transaction is a replay of one that is already final. The check runs only under older protocol
  * versions, in which the ledger would accept the replay.
  */
-async function isRepeated(
+async function isReplay(
   { transaction: { kind }, hash }: MempoolEntry,
   from: TransactionSender,
   chain: Chain,
 ): Promise<boolean> {
   if (!REPEATABLE.has(kind) || applies('steps', protocolVersionAt(chain.state(), chain.height() + 1)))
     return false
+
   // Let this node's own trustee resend the parts of its shuffle or decryption. An attacker may have replayed
   // an old part through a node that runs an older release. The ledger then discards the trustee's parts, so
   // the trustee must send them again.
@@ -150,6 +157,7 @@ async function verifyBallots(
     // the ballot faster.
     jobs.push(ballotJob(election, entry, entry.accelerator, entry.isOurs))
   }
+
   let outcomes = await verifier.verify(jobs, 'normal')
   if (outcomes === 'busy' && usesMinimum) {
     // Some of these ballots use their group's guaranteed space (`space.ts`), so wait for the verifier instead
@@ -158,6 +166,7 @@ async function verifyBallots(
     outcomes = await verifier.verify(jobs, 'normal')
   }
   if (outcomes === 'busy') return entries.map(() => BUSY)
+
   return outcomes.map((outcome) => {
     const { verdict } = outcome
     if (verdict.ok) return outcome

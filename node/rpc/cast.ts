@@ -19,8 +19,8 @@ import { accepted, certified } from './election-queries.ts'
 import { CAST_LOOK_MS, PROOFS_AT_ONCE } from './limits.ts'
 
 export interface CastDependencies extends Pick<CommonDependencies, 'chain' | 'clock'> {
-  readonly mempool: Pick<Mempool, 'get' | 'dueAt'>
-  readonly submissions: Pick<SubmissionQueue, 'take'>
+  readonly mempool: Pick<Mempool, 'get' | 'blockDueAt'>
+  readonly submissions: Pick<SubmissionQueue, 'submit'>
   readonly slackMs: () => number
 }
 
@@ -33,14 +33,15 @@ export function createCastHandler(dependencies: CastDependencies): RequestHandle
     const { uuid, ballotId, credential } = cast
     const until = clock.monotonic() + Math.min(cast.waitMs, MAX_CAST_WAIT_MS)
     await nextBatch()
-    const outcomes = await submissions.take([cast], from, signal)
+    const outcomes = await submissions.submit([cast], from, signal)
     const id = toHex(replacingId(cast.bytes) ?? ballotId)
     const isOver = (): boolean =>
       mempool.get(id) === undefined || clock.monotonic() >= until || signal.aborted
     // Wait only if this request's ballot can go into the next block. Otherwise a stranger could occupy slots
     // by naming a ballot that stays in the mempool.
     const entry = mempool.get(id)
-    const isDue = entry !== undefined && equalBytes(entry.bytes, cast.bytes) && mempool.dueAt([entry]) === 0
+    const isDue =
+      entry !== undefined && equalBytes(entry.bytes, cast.bytes) && mempool.blockDueAt([entry]) === 0
     if (isDue && !isOver()) await waitUntil(isOver)
     yield encodeOutcomes(outcomes)
     // A refused ballot must not make the node load an ended election.

@@ -126,7 +126,7 @@ function serveChain(dependencies: RpcDependencies): void {
   })
   const submissions = new SubmissionQueue(dependencies)
   transport.handle('submit', async function* (from, request, signal) {
-    const outcomes = await submissions.take(accepted(decodeTransactionBatch(request)), from, signal)
+    const outcomes = await submissions.submit(accepted(decodeTransactionBatch(request)), from, signal)
     await transport.takeTurn?.(from, 'transactions', signal)
     yield encodeOutcomes(outcomes)
   })

@@ -116,7 +116,7 @@ export function waitingOf(on: NodeChain, name: string): Transaction {
 /** Empties the mempool, as a restart does. */
 export function forgetWaiting(on: NodeChain): void {
   const rejection = { code: 'malformed', detail: '' } as const
-  on.mempool.drop(new Map([...on.mempool.entries()].map(({ id }) => [id, rejection])))
+  on.mempool.dropRejected(new Map([...on.mempool.entries()].map(({ id }) => [id, rejection])))
 }
 
 /** Finalises the transactions in the mempool and the given ones, and lets the trustees react. */

@@ -140,9 +140,9 @@ describe("T32 the turns of web visitors' requests", () => {
     const mempool = {
       ballots: MIN_WAITING_TRANSACTIONS,
       verifying: 0,
-      claimOf: () => ({ group: 'group', share: 'election' }),
-      placesOf: () => 0,
-      hasMinimum: () => false,
+      findQuotaClaim: () => ({ group: 'group', share: 'election' }),
+      countFreePlaces: () => 0,
+      hasGuaranteedRoom: () => false,
       addMany: async (_: readonly OfferedTransaction[], from: string | undefined) => {
         done.push(from!)
         return []
@@ -155,7 +155,7 @@ describe("T32 the turns of web visitors' requests", () => {
       transport: { takeTurn },
     })
     const senders = [...Array<string>(64).fill('visitor'), 'voter']
-    const taking = senders.map((from) => line.take([{ bytes: Uint8Array.of(1) }], from))
+    const taking = senders.map((from) => line.submit([{ bytes: Uint8Array.of(1) }], from))
     mempool.ballots = 0
     await clock.advance(SUBMISSION_LOOK_MS)
     await Promise.all(taking)

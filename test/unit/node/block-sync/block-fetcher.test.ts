@@ -174,7 +174,7 @@ describe('T30 a faulty validator that serves old blocks and claims more', () => 
     await startKeepingAll(2)
     const { mempool } = network.running.get(2)!.node
     const hasAnswered = (): boolean =>
-      mempool.candidates(10, FAR).some(({ transaction }) => transaction.kind === 'ceremonyCertificate')
+      mempool.selectCandidates(10, FAR).some(({ transaction }) => transaction.kind === 'ceremonyCertificate')
     await network.runUntil(hasAnswered, 2 * BLOCKS_TIMEOUT_MS, 'its certificate')
   })
 })

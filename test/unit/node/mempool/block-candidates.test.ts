@@ -139,7 +139,7 @@ describe("a block's bytes", () => {
     }
     for (let voter = 0; voter < 8; voter++) await accept(on, ballotOn(on, uuid, voter).transaction)
     // Eight chunks use all points of a block. The bytes are enough for nine.
-    const candidates = on.mempool.candidates(100, 9 * encodeTransaction(chunks[0]!).length)
+    const candidates = on.mempool.selectCandidates(100, 9 * encodeTransaction(chunks[0]!).length)
     assert.equal(candidates.filter(({ transaction }) => transaction.kind === 'ballot').length, 8)
   })
 })
@@ -168,7 +168,7 @@ describe("a registrar's turn in blocks", () => {
       const older = aChunk(on.networkId, 'registrar 1', second.uuid)
       for (const one of [older, honest, ...(isHeld ? [final] : [])]) await accept(on, one)
       await on.extend([final])
-      const ids = on.mempool.candidates(10, MAX_BLOCK_BYTES).map(({ id }) => id)
+      const ids = on.mempool.selectCandidates(10, MAX_BLOCK_BYTES).map(({ id }) => id)
       assert.deepEqual(ids, [identified(honest).id, identified(older).id])
     })
 

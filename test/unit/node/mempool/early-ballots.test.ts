@@ -85,7 +85,7 @@ describe('a ballot beyond the limit of a minute', () => {
       assert.deepEqual(await offer([third]), ['busy'], 'only a few wait so long')
       assert.deepEqual(await block(99), [other.id])
       // A block with an earlier time refuses it.
-      on.mempool.drop(new Map([[first.id, { code: 'too-often', detail: '' }]]))
+      on.mempool.dropRejected(new Map([[first.id, { code: 'too-often', detail: '' }]]))
       await on.clock.advance(MINUTE_MS)
       assert.deepEqual(await offer([third]), ['accepted'])
       for (const { id } of [first, second, third]) assert.deepEqual(await block(99), [id])

@@ -158,7 +158,7 @@ describe('the mempool', () => {
     await offer(small!, 3)
     await offer(smallest!, 1)
     const uuidOf = (one: Decoded['transaction']): string => (one.kind === 'ballot' ? one.ballot.uuid : '')
-    const next = (count: number) => on.mempool.candidates(count, Number.MAX_SAFE_INTEGER)
+    const next = (count: number) => on.mempool.selectCandidates(count, Number.MAX_SAFE_INTEGER)
     const sizes = (count: number): readonly number[] => {
       const uuids = next(count).map(({ transaction }) => uuidOf(transaction))
       return [busy, small, smallest].map((uuid) => uuids.filter((one) => one === uuid).length)
@@ -441,10 +441,10 @@ describe('the mempool', () => {
     const encoded = (list: readonly Decoded[]): readonly Uint8Array[] => list.map(({ bytes }) => bytes)
     const bytes = all.map((one) => one.bytes)
     const size = bytes[0]!.length + bytes[1]!.length
-    assert.deepEqual(encoded(on.mempool.candidates(10, 1e9)), bytes)
-    assert.deepEqual(encoded(on.mempool.candidates(2, 1e9)), bytes.slice(0, 2))
-    assert.deepEqual(encoded(on.mempool.candidates(10, size)), bytes.slice(0, 2))
-    assert.deepEqual(encoded(on.mempool.candidates(10, size - 1)), bytes.slice(0, 1))
+    assert.deepEqual(encoded(on.mempool.selectCandidates(10, 1e9)), bytes)
+    assert.deepEqual(encoded(on.mempool.selectCandidates(2, 1e9)), bytes.slice(0, 2))
+    assert.deepEqual(encoded(on.mempool.selectCandidates(10, size)), bytes.slice(0, 2))
+    assert.deepEqual(encoded(on.mempool.selectCandidates(10, size - 1)), bytes.slice(0, 1))
   })
 
   it('keeps what a proposer could not take yet, and drops what it never can', async () => {
@@ -453,7 +453,7 @@ describe('the mempool', () => {
     const [early, wrong] = [ballotOn(on, uuid, 0), ballotOn(on, uuid, 1)]
     await on.mempool.add(early.bytes, 'a', false)
     await on.mempool.add(wrong.bytes, 'a', false)
-    on.mempool.drop(
+    on.mempool.dropRejected(
       new Map([
         [early.id, { code: 'not-open', detail: '' }],
         [wrong.id, { code: 'ballot-exists', detail: '' }],

@@ -132,7 +132,7 @@ function aNode({ chain, clock }: NodeChain, options: MempoolOptions = {}, maxJob
     /** Returns the answer to a client that does not wait for a place in the line. */
     submit: async (transaction: Transaction, from = 'client'): Promise<string> => {
       const leaving = new AbortController()
-      const answer = line.take(offered([transaction]), from, leaving.signal)
+      const answer = line.submit(offered([transaction]), from, leaving.signal)
       leaving.abort()
       const [outcome] = await answer
       await clock.advance(SUBMISSION_LOOK_MS)
@@ -235,7 +235,7 @@ describe('an election or office holder with little waiting', () => {
       assert.equal(await answer, 'accepted')
       await Promise.all(pending)
       const { id } = identified(honest[next])
-      assert.ok(mempool.candidates(64, MAX_BLOCK_BYTES).some((one) => one.id === id))
+      assert.ok(mempool.selectCandidates(64, MAX_BLOCK_BYTES).some((one) => one.id === id))
     })
     await fc.assert(holds, { seed: 1, numRuns: runsByDepth(25), endOnFailure: true })
   })

@@ -24,7 +24,7 @@ describe('the checks of waiting requests after a block', () => {
     it(`have the limit of a ${kind}, and begin with those that were left out`, () => {
       const most = MAX_RECHECKS.get(kind)!
       const [rechecks, entries] = [new MempoolRechecks(), requests(most + 1, act)]
-      assert.deepEqual(rechecks.due(entries), entries.slice(0, most))
-      assert.equal(rechecks.due(entries)[0], entries[most])
+      assert.deepEqual(rechecks.selectDue(entries), entries.slice(0, most))
+      assert.equal(rechecks.selectDue(entries)[0], entries[most])
     })
 })

@@ -51,9 +51,9 @@ describe('the shares of a mempool', () => {
       const [first] = Array.from({ length: 20 }, (_, i) => shares.add(crowding(i)))
       const honest = aTrusteesEntry('own victim', 'honest')
       shares.add(honest)
-      shares.served(new Set([first!.value.id]))
+      shares.rotateServed(new Set([first!.value.id]))
       shares.remove(first!)
-      assert.equal([...shares.inTurn()][0], honest)
+      assert.equal([...shares.iterateFairly()][0], honest)
     })
 
   it("T10 give one administrator's invented trustees one turn and one group's space together", () => {
@@ -61,7 +61,7 @@ describe('the shares of a mempool', () => {
     for (let i = 0; i < 24; i++) shares.add(aTrusteesEntry(`other ${i}`, `invented ${i}`))
     const honest = [anEntry(uuid, 1), anEntry(uuid, 2)]
     for (const entry of honest) shares.add(entry)
-    const order = [...shares.inTurn()]
+    const order = [...shares.iterateFairly()]
     assert.deepEqual([order.length, order[1], order[3]], [26, ...honest])
     const lastPlace = { count: 1, bytes: 1_000_000 }
     assert.equal(shares.hasRoom(aTrusteesEntry('other 24', 'invented 24').transaction, 1, lastPlace), false)
@@ -74,9 +74,9 @@ describe('the shares of a mempool', () => {
     shares.add(large)
     shares.add(aTrusteesEntry('other 1', 'cheat'))
     const small = shares.add(aTrusteesEntry('own 1', 'cheat'))
-    shares.served(new Set([small.value.id]))
+    shares.rotateServed(new Set([small.value.id]))
     shares.remove(small)
-    assert.equal([...shares.inTurn()][0], large)
+    assert.equal([...shares.iterateFairly()][0], large)
   })
 
   it('T10 do not keep the first place for a transaction that must wait', () => {
@@ -87,19 +87,19 @@ describe('the shares of a mempool', () => {
     shares.add(anEntry(uuid, 3))
     const large = aTrusteesEntry(uuid, 'honest')
     shares.add(large)
-    shares.served(new Set([later.id]))
+    shares.rotateServed(new Set([later.id]))
     shares.remove(taken)
-    assert.equal([...shares.inTurn({ costOf: (entry) => (entry === large ? 100 : 1) })][0], large)
+    assert.equal([...shares.iterateFairly({ costOf: (entry) => (entry === large ? 100 : 1) })][0], large)
   })
 
   it('have no place any more when nothing of theirs is left', () => {
     const shares = new MempoolShares(keyOf)
     const entry = anEntry(uuid, 1)
     const link = shares.add(entry)
-    assert.deepEqual([...shares.inTurn()], [entry])
-    shares.served(new Set([entry.id]))
+    assert.deepEqual([...shares.iterateFairly()], [entry])
+    shares.rotateServed(new Set([entry.id]))
     shares.remove(link)
-    assert.deepEqual([...shares.inTurn()], [])
+    assert.deepEqual([...shares.iterateFairly()], [])
     assert.ok(shares.hasRoom(share, 1, { count: nearlyFull, bytes: nearlyFull }))
   })
 })
@@ -111,8 +111,8 @@ describe('the turns of trustees, if a proposer begins each of its blocks with it
     for (const entry of [honest, other]) shares.add(entry)
     const cheat = aTrusteesEntry('own', 'cheat')
     const firsts = [cheat, other, cheat].map(({ id, transaction }) => {
-      shares.served(new Set([id]), new Map([[shares.shareOf(transaction), transaction]]))
-      return [...shares.inTurn()][0]
+      shares.rotateServed(new Set([id]), new Map([[shares.shareOf(transaction), transaction]]))
+      return [...shares.iterateFairly()][0]
     })
     assert.deepEqual(firsts, [other, honest, honest])
   })

@@ -23,9 +23,9 @@ function aLine() {
     ballots: 0,
     verifying: 0,
     // All transactions are ballots of one election.
-    claimOf: () => ({ group: 'group', share: 'election' }),
-    placesOf: (_: unknown, most: number): number => most - mempool.ballots,
-    hasMinimum: () => false,
+    findQuotaClaim: () => ({ group: 'group', share: 'election' }),
+    countFreePlaces: (_: unknown, most: number): number => most - mempool.ballots,
+    hasGuaranteedRoom: () => false,
     addMany: async (all: readonly OfferedTransaction[], from: string | undefined) => {
       mempool.ballots += all.length
       taken.push({ from, count: all.length })
@@ -57,7 +57,7 @@ describe('the line of clients', () => {
   it('passes a request on at once while few transactions wait', async () => {
     const { submissions, taken, clock } = aLine()
     const many = 3 * SUBMISSION_QUANTUM
-    assert.deepEqual(await submissions.take(batch(many), 'a'), Array(many).fill(TAKEN))
+    assert.deepEqual(await submissions.submit(batch(many), 'a'), Array(many).fill(TAKEN))
     assert.deepEqual(taken, [{ from: 'a', count: many }], 'all together')
     assert.equal(clock.nextTimer(), undefined)
   })
@@ -66,7 +66,7 @@ describe('the line of clients', () => {
     const { submissions, mempool, clock, block } = aLine()
     mempool.ballots = MIN_WAITING_TRANSACTIONS
     let outcomes: readonly MempoolOutcome[] | undefined
-    void submissions.take(batch(5), 'a').then((all) => {
+    void submissions.submit(batch(5), 'a').then((all) => {
       outcomes = all
     })
     await clock.advance(SUBMISSION_PATIENCE_MS / 2)
@@ -79,7 +79,7 @@ describe('the line of clients', () => {
   it('answers busy after a while for those that found no place', async () => {
     const { submissions, mempool, clock } = aLine()
     mempool.ballots = MIN_WAITING_TRANSACTIONS - 2
-    const answer = submissions.take(batch(4), 'a')
+    const answer = submissions.submit(batch(4), 'a')
     await clock.advance(SUBMISSION_PATIENCE_MS)
     assert.deepEqual(
       (await answer).map(({ code }) => code),
@@ -91,8 +91,8 @@ describe('the line of clients', () => {
   it('serves a voter before the rest of a large request', async () => {
     const { submissions, mempool, taken, clock, block } = aLine()
     mempool.ballots = MIN_WAITING_TRANSACTIONS
-    void submissions.take(batch(10 * SUBMISSION_QUANTUM), 'many')
-    void submissions.take(batch(1), 'voter')
+    void submissions.submit(batch(10 * SUBMISSION_QUANTUM), 'many')
+    void submissions.submit(batch(1), 'voter')
     block(SUBMISSION_QUANTUM + 1)
     await clock.advance(SUBMISSION_LOOK_MS)
     assert.deepEqual(taken, [
@@ -106,7 +106,7 @@ describe('the line of clients', () => {
     mempool.ballots = MIN_WAITING_TRANSACTIONS
     block(MIN_WAITING_TRANSACTIONS)
     mempool.ballots = WAITING_BLOCKS * MIN_WAITING_TRANSACTIONS - 1
-    void submissions.take(batch(2), 'a')
+    void submissions.submit(batch(2), 'a')
     assert.deepEqual(taken, [{ from: 'a', count: 1 }])
     for (let blocks = 0; blocks < WAITING_BLOCKS_MEMORY; blocks++) block(1)
     await clock.advance(SUBMISSION_LOOK_MS)
@@ -117,7 +117,7 @@ describe('the line of clients', () => {
     const { submissions, mempool, taken, clock, block } = aLine()
     mempool.ballots = MIN_WAITING_TRANSACTIONS
     const leaving = new AbortController()
-    const answer = submissions.take(batch(1), 'a', leaving.signal)
+    const answer = submissions.submit(batch(1), 'a', leaving.signal)
     leaving.abort()
     assert.deepEqual(codes(await answer), ['busy'])
     block(1)

@@ -117,10 +117,10 @@ export const LIMITS: readonly PlantedBug[] = [
       },
       {
         file: 'node/mempool/mempool.ts',
-        find: 'const crowded = this.#holdings.crowding(entry, admission)',
+        find: 'const refusal = this.#store.checkSlotLimits(entry, admission)',
         replace:
-          'const named = this.#holdings.all().filter((one) => slot !== undefined && one.entry.slot === slot)\n' +
-          'const crowded = named.length >= 3 ? BUSY : this.#holdings.crowding(entry, admission)',
+          'const named = this.#store.all().filter((one) => slot !== undefined && one.entry.slot === slot)\n' +
+          'const refusal = named.length >= 3 ? BUSY : this.#store.checkSlotLimits(entry, admission)',
       },
     ],
     convictedBy: ['inclusion'],

@@ -80,7 +80,7 @@ export async function openSite(
   const reading = readingOf({ genesis, networkId }, answer)
   const extend: SimulatedSite['extend'] = async (candidates, time) => {
     const { block, rejected } = await node.chain.build(candidates, time)
-    node.mempool.drop(rejected)
+    node.mempool.dropRejected(rejected)
     const { validators } = genesisAt(node.chain.state(), block.header.height)
     const signers = Array.from({ length: quorum(validators.length) }, (_, index) => index)
     for (const one of block.transactions) final.set(one.id, one)

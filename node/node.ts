@@ -48,7 +48,7 @@ import { DoubleSignGate } from './repair/double-sign-gate.ts'
 import { LiveCopies } from './repair/live-copies.ts'
 import type { HomeGuards } from './repair/restored-home.ts'
 import { registerRpcHandlers } from './rpc/handlers.ts'
-import { lightBlockAt } from './rpc/light-blocks.ts'
+import { loadLightBlock } from './rpc/light-blocks.ts'
 import { memoryScratch, type ScratchSpace } from './system/files/scratch.ts'
 import type { Logger } from './system/log/logger.ts'
 import type { Clock } from './system/time/clock.ts'
@@ -204,7 +204,7 @@ async function assembleNode(
     isProvenBehind: () => parts.sync.isProvenBehind,
     chain,
     mempool,
-    lightBlock: (height) => lightBlockAt(height, parts),
+    lightBlock: (height) => loadLightBlock(height, parts),
     queues: () => listQueues(parts),
     stop: () => {
       stopWatching()

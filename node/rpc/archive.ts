@@ -18,7 +18,7 @@ import {
 import { decodeUuid, displace, NetworkError, type SlotHolder } from '../../network/index.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
 import type { Clock } from '../system/time/clock.ts'
-import { accepted, certified, type QuerySource } from './election-queries.ts'
+import { encodeWithCertifiedHead, type QuerySource, requireWellFormed } from './election-queries.ts'
 import {
   ARCHIVE_CHUNK_BYTES,
   ARCHIVE_PATIENCE_MS,
@@ -50,32 +50,40 @@ export function createArchiveHandler(source: ArchiveSource): ArchiveHandler {
   const { clock } = source
   const readers = new Set<SlotHolder>()
   let refusedAt = Number.NEGATIVE_INFINITY
-  const isWanted = (): boolean => clock.monotonic() - refusedAt < ARCHIVE_PATIENCE_MS
-  return async function* (request, signal, host = '') {
-    const uuid = accepted(decodeUuid(request))
-    if (readers.size >= MAX_ARCHIVES_AT_ONCE) {
-      const freed = displace(readers, host)
-      if (freed === undefined) {
-        refusedAt = clock.monotonic()
-        throw new NetworkError('refused', 'busy: too many others are reading archives, try again later')
-      }
-      readers.delete(freed)
+  const areOthersWaiting = (): boolean => clock.monotonic() - refusedAt < ARCHIVE_PATIENCE_MS
+
+  const makeRoomOrRefuse = (host: string): void => {
+    if (readers.size < MAX_ARCHIVES_AT_ONCE) return
+
+    const displacedReader = displace(readers, host)
+    if (displacedReader === undefined) {
+      refusedAt = clock.monotonic()
+      throw new NetworkError('refused', 'busy: too many others are reading archives, try again later')
     }
+    readers.delete(displacedReader)
+  }
+
+  return async function* (request, signal, host = '') {
+    const uuid = requireWellFormed(decodeUuid(request))
+
+    makeRoomOrRefuse(host)
     const displaced = new AbortController()
     const reader: SlotHolder = { host, end: (reason) => displaced.abort(reason) }
     readers.add(reader)
+
     try {
-      let [taken, waitedMs] = [0, 0]
-      for await (const chunk of openArchive(source, uuid, host)) {
+      let [sentBytes, waitedMs] = [0, 0]
+      for await (const chunk of streamArchive(source, uuid, host)) {
         if (signal.aborted) return
         const offeredAt = clock.monotonic()
         yield chunk
         displaced.signal.throwIfAborted()
         await clock.pause()
+
         waitedMs += clock.monotonic() - offeredAt
-        taken += chunk.length
-        const leastBytes = ((waitedMs - ARCHIVE_PATIENCE_MS) / 1000) * MIN_ARCHIVE_BYTES_PER_SECOND
-        if (taken < leastBytes && isWanted())
+        sentBytes += chunk.length
+        const minBytes = ((waitedMs - ARCHIVE_PATIENCE_MS) / 1000) * MIN_ARCHIVE_BYTES_PER_SECOND
+        if (sentBytes < minBytes && areOthersWaiting())
           throw new NetworkError('refused', 'busy: others are waiting, and this archive is read too slowly')
       }
     } finally {
@@ -88,24 +96,27 @@ export function createArchiveHandler(source: ArchiveSource): ArchiveHandler {
  * Yields the certified proof of an election, then the election's archive. Both come from the state at the
  * time of the request, so blocks that become final during the download are not included.
  */
-async function* openArchive(
+async function* streamArchive(
   { chain, ballots, clock }: ArchiveSource,
   uuid: string,
   host: string,
 ): AsyncGenerator<Uint8Array> {
   const snapshot = await chain.snapshot(uuid, host)
   const state = snapshot.state()
+
   const unpin = chain.pinLists(uuid)
   try {
-    yield certified(snapshot, encodeElectionProof(proveElection(state, uuid)))
+    yield encodeWithCertifiedHead(snapshot, encodeElectionProof(proveElection(state, uuid)))
+
     const record = electionRecord(state, uuid)
     if (record?.board === undefined) return
-    const textOf = ballots.texts()
-    const text = async (id: Uint8Array): Promise<string> => {
+
+    const readText = ballots.texts()
+    const pauseAndReadText = async (id: Uint8Array): Promise<string> => {
       await clock.pause()
-      return textOf(id)
+      return readText(id)
     }
-    const entries = boardStream(state, uuid, text, ballots.piece)
+    const entries = boardStream(state, uuid, pauseAndReadText, ballots.piece)
     yield* archivePieces(archiveTimestamp(record), entries, ARCHIVE_CHUNK_BYTES)
   } finally {
     unpin()

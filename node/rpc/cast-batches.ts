@@ -18,29 +18,34 @@ export function createCastBatches({ chain, clock, slackMs }: CastBatchDependenci
   const held: (() => void)[] = []
   let timer: Timer | undefined
   let releaseAt = Number.POSITIVE_INFINITY
-  const release = (): void => {
+
+  const releaseBatch = (): void => {
     timer?.cancel()
     releaseAt = Number.POSITIVE_INFINITY
     for (const resolve of held.splice(0)) resolve()
   }
+
   // A release only moves forward, so that no ballot waits for two batches.
-  const schedule = (): void => {
+  const scheduleRelease = (): void => {
     if (held.length === 0) return
+
     const waitMs = held.length < MAX_HELD_CASTS ? slackMs() : 0
-    if (waitMs === 0) release()
+    if (waitMs === 0) releaseBatch()
     else if (clock.monotonic() + waitMs < releaseAt - 1) {
       releaseAt = clock.monotonic() + waitMs
       timer?.cancel()
-      timer = clock.setTimer(waitMs, release)
+      timer = clock.setTimer(waitMs, releaseBatch)
     }
   }
+
   // A block can announce a closing. The timer lets the pace see that block first.
   chain.onCommit(() => {
-    if (held.length > 0) clock.setTimer(0, schedule)
+    if (held.length > 0) clock.setTimer(0, scheduleRelease)
   })
+
   return () =>
     new Promise((resolve) => {
       held.push(resolve)
-      schedule()
+      scheduleRelease()
     })
 }

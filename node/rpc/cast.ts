@@ -15,7 +15,7 @@ import type { Mempool } from '../mempool/mempool.ts'
 import type { SubmissionQueue } from '../mempool/submission-queue.ts'
 import type { Timer } from '../system/time/clock.ts'
 import { createCastBatches } from './cast-batches.ts'
-import { accepted, certified } from './election-queries.ts'
+import { encodeWithCertifiedHead, requireWellFormed } from './election-queries.ts'
 import { CAST_LOOK_MS, PROOFS_AT_ONCE } from './limits.ts'
 
 export interface CastDependencies extends Pick<CommonDependencies, 'chain' | 'clock'> {
@@ -26,17 +26,20 @@ export interface CastDependencies extends Pick<CommonDependencies, 'chain' | 'cl
 
 export function createCastHandler(dependencies: CastDependencies): RequestHandler {
   const { chain, clock, mempool, submissions } = dependencies
-  const waitUntil = createWaits(dependencies)
-  const nextBatch = createCastBatches(dependencies)
+  const waitUntil = createConditionWaiter(dependencies)
+  const waitForBatch = createCastBatches(dependencies)
+
   return async function* (from, request, signal, host = from) {
-    const cast = accepted(decodeCastRequest(request))
+    const cast = requireWellFormed(decodeCastRequest(request))
     const { uuid, ballotId, credential } = cast
-    const until = clock.monotonic() + Math.min(cast.waitMs, MAX_CAST_WAIT_MS)
-    await nextBatch()
+    const deadline = clock.monotonic() + Math.min(cast.waitMs, MAX_CAST_WAIT_MS)
+
+    await waitForBatch()
     const outcomes = await submissions.submit([cast], from, signal)
+
     const id = toHex(replacingId(cast.bytes) ?? ballotId)
     const isOver = (): boolean =>
-      mempool.get(id) === undefined || clock.monotonic() >= until || signal.aborted
+      mempool.get(id) === undefined || clock.monotonic() >= deadline || signal.aborted
     // Wait only if this request's ballot can go into the next block. Otherwise a stranger could occupy slots
     // by naming a ballot that stays in the mempool.
     const entry = mempool.get(id)
@@ -44,13 +47,15 @@ export function createCastHandler(dependencies: CastDependencies): RequestHandle
       entry !== undefined && equalBytes(entry.bytes, cast.bytes) && mempool.blockDueAt([entry]) === 0
     if (isDue && !isOver()) await waitUntil(isOver)
     yield encodeOutcomes(outcomes)
+
     // A refused ballot must not make the node load an ended election.
     const isTaken = outcomes.some(({ code }) => code === 'accepted' || code === 'known')
     if (signal.aborted || (!isTaken && isEvicted(chain.state(), uuid))) return
+
     // Without a proof, the client asks again.
     const snapshot = await chain.snapshot(uuid, host).catch(() => undefined)
     if (snapshot === undefined || !isOnBoard(snapshot.state(), uuid, ballotId)) return
-    yield certified(
+    yield encodeWithCertifiedHead(
       snapshot,
       encodeBallotProof(proveBallot(snapshot.state(), { uuid, ballotId, credential })),
     )
@@ -61,27 +66,30 @@ export function createCastHandler(dependencies: CastDependencies): RequestHandle
  * Returns a function that waits for a condition, which is checked after each block and every `CAST_LOOK_MS`.
  * These voters take no further turn on the thread, so that ballots that were taken come before new visitors.
  */
-function createWaits({ chain, clock }: CastDependencies): (isOver: () => boolean) => Promise<void> {
+function createConditionWaiter({ chain, clock }: CastDependencies): (isOver: () => boolean) => Promise<void> {
   const waiting = new Map<() => boolean, () => void>()
   let timer: Timer | undefined
-  const lookIn = (afterMs: number): void => {
+
+  const scheduleCheck = (afterMs: number): void => {
     timer?.cancel()
-    timer = waiting.size > 0 ? clock.setTimer(afterMs, look) : undefined
+    timer = waiting.size > 0 ? clock.setTimer(afterMs, wakeFinished) : undefined
   }
-  const look = (): void => {
-    let left = PROOFS_AT_ONCE
+
+  const wakeFinished = (): void => {
+    let wakesLeft = PROOFS_AT_ONCE
     for (const [isOver, resolve] of waiting) {
       if (!isOver()) continue
       waiting.delete(isOver)
       resolve()
-      if (--left === 0) break
+      if (--wakesLeft === 0) break
     }
-    lookIn(left === 0 ? 0 : CAST_LOOK_MS)
+    scheduleCheck(wakesLeft === 0 ? 0 : CAST_LOOK_MS)
   }
-  chain.onCommit(() => lookIn(0))
+
+  chain.onCommit(() => scheduleCheck(0))
   return (isOver) =>
     new Promise((resolve) => {
       waiting.set(isOver, resolve)
-      if (timer === undefined) lookIn(CAST_LOOK_MS)
+      if (timer === undefined) scheduleCheck(CAST_LOOK_MS)
     })
 }

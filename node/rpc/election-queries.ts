@@ -42,56 +42,67 @@ export interface QuerySource {
 
 /** Serves all requests about elections except archives. */
 export function serveElectionQueries(transport: Pick<Transport, 'handle'>, source: QuerySource): void {
-  const serve = (protocol: Protocol, prove: (request: Uint8Array) => Uint8Array): void =>
+  const { chain } = source
+  const serveProof = (protocol: Protocol, prove: (request: Uint8Array) => Uint8Array): void =>
     transport.handle(protocol, async function* (_from, request) {
-      yield certified(source.chain, prove(request))
+      yield encodeWithCertifiedHead(chain, prove(request))
     })
-  const state = (): ReturnType<Chain['state']> => source.chain.state()
-  serve('election', (request) => electionProof(state(), accepted(decodeUuid(request))))
-  serve('summary', (request) => encodeSummaryProof(proveSummary(state(), accepted(decodeUuid(request)))))
+
+  serveProof('election', (request) => getElectionProof(chain.state(), requireWellFormed(decodeUuid(request))))
+  serveProof('summary', (request) =>
+    encodeSummaryProof(proveSummary(chain.state(), requireWellFormed(decodeUuid(request)))),
+  )
+
   transport.handle('ballot', async function* (from, request, _signal, host = from) {
-    const question = accepted(decodeBallotRequest(request))
-    const snapshot = await source.chain.snapshot(question.uuid, host)
-    yield certified(snapshot, encodeBallotProof(proveBallot(snapshot.state(), question)))
+    const question = requireWellFormed(decodeBallotRequest(request))
+    const snapshot = await chain.snapshot(question.uuid, host)
+    yield encodeWithCertifiedHead(snapshot, encodeBallotProof(proveBallot(snapshot.state(), question)))
   })
+
   transport.handle('growth', async function* (from, request, _signal, host = from) {
-    const { uuid, ballots } = accepted(decodeGrowthRequest(request))
-    const snapshot = await source.chain.snapshot(uuid, host)
-    yield certified(snapshot, encodeBoardGrowthProof(proveBoardGrowth(snapshot.state(), uuid, ballots)))
+    const { uuid, ballots } = requireWellFormed(decodeGrowthRequest(request))
+    const snapshot = await chain.snapshot(uuid, host)
+    const proof = encodeBoardGrowthProof(proveBoardGrowth(snapshot.state(), uuid, ballots))
+    yield encodeWithCertifiedHead(snapshot, proof)
   })
-  serve('validators', () => encodeValidatorsProof(proveValidators(state())))
-  serve('governance', () => governanceProof(state()))
-  transport.handle('elections', (_from, request) => electionsResponse(source, request))
+
+  serveProof('validators', () => encodeValidatorsProof(proveValidators(chain.state())))
+  serveProof('governance', () => getGovernanceProof(chain.state()))
+  transport.handle('elections', (_from, request) => streamElectionList(source, request))
+
   transport.handle('voter', async function* (from, request, _signal, host = from) {
-    const voter = accepted(decodeVoterRequest(request))
-    yield* voterResponse(await source.chain.snapshot(voter.uuid, host), voter)
+    const voter = requireWellFormed(decodeVoterRequest(request))
+    yield* buildVoterResponse(await chain.snapshot(voter.uuid, host), voter)
   })
 }
 
 /** Returns the chunks of the response to `voter`. They all come from one state. */
-export function voterResponse(
+export function buildVoterResponse(
   chain: ChainSnapshot,
   { uuid, credential, wantsOffices }: VoterRequest,
 ): readonly Uint8Array[] {
   const state = chain.state()
-  const standing = certified(chain, encodeBallotProof(proveBallot(state, { uuid, credential })))
-  const offices = wantsOffices ? [governanceProof(state)] : []
-  return [
-    standing,
-    electionProof(state, uuid),
-    ...offices.filter(({ length }) => length <= MAX_ENCLOSED_OFFICES_BYTES),
-  ]
+  const ballotProof = encodeWithCertifiedHead(
+    chain,
+    encodeBallotProof(proveBallot(state, { uuid, credential })),
+  )
+  const officesProof = wantsOffices ? getGovernanceProof(state) : undefined
+
+  const chunks = [ballotProof, getElectionProof(state, uuid)]
+  if (officesProof !== undefined && officesProof.length <= MAX_ENCLOSED_OFFICES_BYTES)
+    chunks.push(officesProof)
+  return chunks
 }
 
 // All voters get the following alike, so each is computed once a block.
-const encodedHeader = memoize(encodeHeader)
-const governanceProof = memoize((state: State) => encodeGovernanceProof(proveGovernance(state)))
-const electionProofs = memoize((_: State) => new LruMap<Uint8Array>(MAX_CACHED_ELECTION_PROOFS))
+const getEncodedHeader = memoize(encodeHeader)
+const getGovernanceProof = memoize((state: State) => encodeGovernanceProof(proveGovernance(state)))
+const getElectionProofCache = memoize((_: State) => new LruMap<Uint8Array>(MAX_CACHED_ELECTION_PROOFS))
 
-function electionProof(state: State, uuid: string): Uint8Array {
-  const known = electionProofs(state)
-  const proof = known.get(uuid) ?? encodeElectionProof(proveElection(state, uuid))
-  known.set(uuid, proof)
+function getElectionProof(state: State, uuid: string): Uint8Array {
+  const cache = getElectionProofCache(state)
+  const proof = cache.get(uuid) ?? encodeElectionProof(proveElection(state, uuid))
+  cache.set(uuid, proof)
   return proof
 }
 
@@ -99,31 +110,34 @@ function electionProof(state: State, uuid: string): Uint8Array {
  * Lists the elections, starting at the requested index. The first chunk also has the certified block header
  * against which all elections are proved.
  */
-async function* electionsResponse(
+async function* streamElectionList(
   { chain, clock }: QuerySource,
   request: Uint8Array,
 ): AsyncGenerator<Uint8Array> {
-  const { from } = accepted(decodeElectionsRequest(request))
+  const { from } = requireWellFormed(decodeElectionsRequest(request))
+
   let listed = 0
   // Use one snapshot of the state for the whole list, so that new blocks do not change the list midway.
   for (const proof of proveListing(chain.state(), from)) {
     const bytes = encodeSummaryProof(proof)
-    yield listed === 0 ? certified(chain, bytes) : bytes
+    yield listed === 0 ? encodeWithCertifiedHead(chain, bytes) : bytes
     listed += 1
     if (listed % LISTED_AT_ONCE === 0) await clock.pause()
   }
+
   if (listed === 0) throw new NetworkError('refused', `there are fewer than ${from + 1} elections`)
 }
 
-export function certified(chain: Pick<Chain, 'head'>, proof: Uint8Array): Uint8Array {
+export function encodeWithCertifiedHead(chain: Pick<Chain, 'head'>, proof: Uint8Array): Uint8Array {
   const head = chain.head()
   if (head === undefined) throw new NetworkError('refused', 'there is no block yet: try again in a moment')
+
   const { header, certificate } = head
-  return encodeCertifiedResponse({ head: { header: encodedHeader(header), certificate }, proof })
+  return encodeCertifiedResponse({ head: { header: getEncodedHeader(header), certificate }, proof })
 }
 
 /** Returns the decoded request. Throws `refused` if it is malformed. */
-export function accepted<T>(decoded: Result<T, CodedError<string>>): T {
+export function requireWellFormed<T>(decoded: Result<T, CodedError<string>>): T {
   if (!decoded.ok) throw new NetworkError('refused', `malformed request: ${decoded.error.detail}`)
   return decoded.value
 }

@@ -39,11 +39,11 @@ import { mayReportHeight } from '../repair/signing-recovery.ts'
 import type { EnvelopeHandler } from '../trustee/envelopes.ts'
 import { createArchiveHandler } from './archive.ts'
 import { createCastHandler } from './cast.ts'
-import { accepted, serveElectionQueries, voterResponse } from './election-queries.ts'
-import { leftOutResponse } from './left-out.ts'
-import { lightResponse } from './light-blocks.ts'
+import { buildVoterResponse, requireWellFormed, serveElectionQueries } from './election-queries.ts'
+import { streamLeftOutBallots } from './left-out.ts'
+import { streamLightBlocks } from './light-blocks.ts'
 import { MAX_BLOCKS_RESPONSE_BYTES } from './limits.ts'
-import { offeredResponse } from './offered.ts'
+import { streamTransactionBatches } from './offered.ts'
 import { createAroundHandler, createEnvelopesHandler, type RelayDependencies } from './relay.ts'
 import { createWatchHandler, type WatchDependencies } from './watch.ts'
 
@@ -68,65 +68,84 @@ export function registerRpcHandlers(dependencies: RpcDependencies): void {
   serveElectionQueries(transport, dependencies)
   serveChain(dependencies)
   serveNode(dependencies)
-  const lookUp: WatchDependencies['lookUp'] = (voter, host) =>
+
+  const loadVoterProofs: WatchDependencies['loadVoterProofs'] = (voter, host) =>
     chain.snapshot(voter.uuid, host).then(
-      (snapshot) => voterResponse(snapshot, voter),
+      (snapshot) => buildVoterResponse(snapshot, voter),
       () => [],
     )
-  transport.handle('watch', createWatchHandler({ ...dependencies, lookUp }))
-  const archive = createArchiveHandler(dependencies)
-  transport.handle('archive', (from, request, signal, host = from) => archive(request, signal, host))
+  transport.handle('watch', createWatchHandler({ ...dependencies, loadVoterProofs }))
+
+  const streamArchive = createArchiveHandler(dependencies)
+  transport.handle('archive', (from, request, signal, host = from) => streamArchive(request, signal, host))
+
   transport.handle('left-out', (from, request, signal, host = from) =>
-    leftOutResponse(request, dependencies, signal, host),
+    streamLeftOutBallots(request, dependencies, signal, host),
   )
+
   transport.handle(
     'envelopes',
     createEnvelopesHandler(dependencies, async function* (from, request, signal, host = from) {
-      yield await dependencies.envelopes.answer(accepted(decodeEnvelopesRequest(request)), host, signal)
+      yield await dependencies.envelopes.answer(
+        requireWellFormed(decodeEnvelopesRequest(request)),
+        host,
+        signal,
+      )
     }),
   )
+
   transport.handle('light', (from, request, signal) => {
     const takeTurn = () => transport.takeTurn?.(from, 'requests', signal)
-    return lightResponse(accepted(decodeLightRequest(request)), { chain, blocks, takeTurn })
+    return streamLightBlocks(requireWellFormed(decodeLightRequest(request)), { chain, blocks, takeTurn })
   })
 }
 
 /** Serves blocks and transactions, and accepts submitted transactions. */
 function serveChain(dependencies: RpcDependencies): void {
   const { transport, store, blocks, ballots, consensus } = dependencies
+
   transport.handle('blocks', async function* (peer, request, signal) {
-    const { from, count } = accepted(decodeBlocksRequest(request))
+    const { from, count } = requireWellFormed(decodeBlocksRequest(request))
     // A copy that asks for a single old block mends its disk, and is not behind.
     if (count > 1) dependencies.copies.noteMissing(peer, from)
-    let left = MAX_BLOCKS_RESPONSE_BYTES
+
+    let bytesLeft = MAX_BLOCKS_RESPONSE_BYTES
     for (let height = from; height < from + count; height++) {
       // A damaged block ends the response. The peer gets the refusal when it asks for the rest.
       const reading = blocks.block(height, () => transport.takeTurn?.(peer, 'requests', signal))
       const stored = await (height === from ? reading : unlessDamaged(reading))
       if (stored === undefined) return
+
       const chunk = encodeCertifiedBlock(stored)
-      left -= chunk.length
-      if (left < 0) return
+      bytesLeft -= chunk.length
+      if (bytesLeft < 0) return
       yield chunk
     }
   })
+
   transport.handle('transactions', async function* (_from, request, signal) {
-    for (const id of wantedIds(request, signal)) {
+    for (const id of iterateRequestedIds(request, signal)) {
       const found = consensus.findTransaction(toHex(id))?.bytes ?? (await ballots.transaction(id))
       if (found !== undefined) yield found
     }
   })
+
   transport.handle('offered', async function* (_from, request, signal) {
-    yield* offeredResponse(wantedIds(request, signal), async (id) => {
+    yield* streamTransactionBatches(iterateRequestedIds(request, signal), async (id) => {
       const waiting = consensus.findTransaction(toHex(id))
       if (waiting !== undefined) return waiting
       const bytes = await ballots.transaction(id)
       return bytes && { bytes }
     })
   })
+
   const submissions = new SubmissionQueue(dependencies)
   transport.handle('submit', async function* (from, request, signal) {
-    const outcomes = await submissions.submit(accepted(decodeTransactionBatch(request)), from, signal)
+    const outcomes = await submissions.submit(
+      requireWellFormed(decodeTransactionBatch(request)),
+      from,
+      signal,
+    )
     await transport.takeTurn?.(from, 'transactions', signal)
     yield encodeOutcomes(outcomes)
   })
@@ -134,9 +153,10 @@ function serveChain(dependencies: RpcDependencies): void {
     'cast',
     createCastHandler({ ...dependencies, submissions, slackMs: () => consensus.slackMs() }),
   )
+
   transport.handle('acts', async function* (_from, request) {
-    const { uuid, from } = accepted(decodeActsRequest(request))
-    yield encodeHeights(await actHeights(store, uuid, from))
+    const { uuid, from } = requireWellFormed(decodeActsRequest(request))
+    yield encodeHeights(await loadActHeights(store, uuid, from))
   })
 }
 
@@ -144,14 +164,15 @@ function serveChain(dependencies: RpcDependencies): void {
  * Answers the `acts` protocol. Returns the heights of the blocks that contain transactions about `subject`,
  * which may be an election, for example.
  */
-async function actHeights(
+async function loadActHeights(
   store: RpcDependencies['store'],
   subject: string,
   from: number,
 ): Promise<readonly number[]> {
-  const beginning = idInSubject(subject)
-  if (beginning === undefined) return store.heightsOf(subjectOf(subject), from, MAX_ACT_HEIGHTS)
-  const heights = await store.heightsWithId(beginning, MAX_ACT_HEIGHTS)
+  const idPrefix = idInSubject(subject)
+  if (idPrefix === undefined) return store.heightsOf(subjectOf(subject), from, MAX_ACT_HEIGHTS)
+
+  const heights = await store.heightsWithId(idPrefix, MAX_ACT_HEIGHTS)
   return [...new Set(heights)].filter((height) => height >= from)
 }
 
@@ -159,8 +180,8 @@ async function actHeights(
  * Yields the transaction ids in a request, and stops when the request is cancelled. A cancelled request no
  * longer counts towards the limit on running requests, so it must cause no further database reads.
  */
-function* wantedIds(request: Uint8Array, signal: AbortSignal): Generator<Uint8Array> {
-  for (const id of accepted(decodeIds(request))) {
+function* iterateRequestedIds(request: Uint8Array, signal: AbortSignal): Generator<Uint8Array> {
+  for (const id of requireWellFormed(decodeIds(request))) {
     if (signal.aborted) return
     yield id
   }
@@ -169,33 +190,40 @@ function* wantedIds(request: Uint8Array, signal: AbortSignal): Generator<Uint8Ar
 /** Serves this node's height, diagnostics, and the latest votes that it has heard. */
 function serveNode(dependencies: RpcDependencies): void {
   const { transport, chain, clock, consensus, validatorSets, lastSigned, sync, diagnostics } = dependencies
+
   transport.handle('status', async function* () {
     const { networkId, head } = chain.state()
     yield encodeStatus({ networkId, height: head.height, blockId: head.id, time: clock.now() })
   })
+
   transport.handle('statement', async function* (_from, request) {
-    const signed = consensus.latestVoteOf(accepted(decodeStatementRequest(request)).validator)
+    const signed = consensus.latestVoteOf(requireWellFormed(decodeStatementRequest(request)).validator)
     if (signed !== undefined) yield encodeSigned(signed)
   })
+
   transport.handle('prepared', async function* (_from, request) {
-    const whole = consensus.encodeWholeRoundChange(accepted(decodeSigned(request)))
-    if (whole !== undefined) yield whole
+    const roundChange = consensus.encodeWholeRoundChange(requireWellFormed(decodeSigned(request)))
+    if (roundChange !== undefined) yield roundChange
   })
+
   // A restored validator sends this request to learn our height (`repair/signing-recovery.ts`). Answer only
   // if this node is a validator, has caught up with its peers, and has signed nothing above the height of its
   // next block.
   transport.handle('reached', async function* (_from, request) {
-    const { nonce } = accepted(decodeReachedRequest(request))
+    const { nonce } = requireWellFormed(decodeReachedRequest(request))
     const { networkId, head } = chain.state()
     const self = validatorSets.selfAt(head.height + 1)
     const isCurrent = sync.isCaughtUp && dependencies.recovery.mayAct
     if (self === undefined || !isCurrent || !mayReportHeight(lastSigned.last(), head.height)) return
+
     // The certificate is missing while the last block is damaged.
     const certificate = head.height === 0 ? new Uint8Array(0) : chain.head()?.certificate
     if (certificate === undefined) return
+
     const signature = self.signer.sign(reachedBytes(networkId, nonce, head.height))
     yield encodeReached({ validator: self.index, signature, certificate })
   })
+
   transport.handle('around', createAroundHandler(dependencies))
   transport.handle('diagnostics', async function* () {
     yield new TextEncoder().encode(JSON.stringify(reportForPeers(diagnostics())))

@@ -7,7 +7,7 @@ import { decodeLeftOutRequest, encodeIndexedBallot, NetworkError } from '../../n
 import type { BoardArchive } from '../chain/ballot-archive.ts'
 import type { Chain } from '../chain/chain.ts'
 import type { Clock } from '../system/time/clock.ts'
-import { accepted } from './election-queries.ts'
+import { requireWellFormed } from './election-queries.ts'
 
 export interface LeftOutSource {
   readonly chain: Pick<Chain, 'state' | 'snapshot'>
@@ -22,23 +22,25 @@ const BALLOTS_AT_ONCE = 2048
  * Yields the left-out ballots, starting at the requested position. Each ballot comes with its
  * position among the election's ballots. A long search pauses now and then, so that other work can run.
  */
-export async function* leftOutResponse(
+export async function* streamLeftOutBallots(
   request: Uint8Array,
   { chain, ballots, clock }: LeftOutSource,
   signal: AbortSignal,
   host: string,
   ballotsAtOnce: number = BALLOTS_AT_ONCE,
 ): AsyncGenerator<Uint8Array> {
-  const { uuid, from } = accepted(decodeLeftOutRequest(request))
+  const { uuid, from } = requireWellFormed(decodeLeftOutRequest(request))
   const record = electionRecord(chain.state(), uuid)
   if (record === undefined || leftOutCount(record) === 0) return
+
   // Take a snapshot for each search, so that a slow reader keeps no lists in memory.
-  const search = async (start: number) => {
+  const findLeftOutFrom = async (start: number) => {
     const state = (await chain.snapshot(uuid, host)).state()
     return [...leftOutBallots(state, uuid, start, Math.min(start + ballotsAtOnce, sortedBallots(record)))]
   }
+
   for (let start = from; start < record.ballots; start += ballotsAtOnce) {
-    for (const { position, id } of await search(start)) {
+    for (const { position, id } of await findLeftOutFrom(start)) {
       if (signal.aborted) return
       const transaction = await ballots.transaction(id)
       if (transaction === undefined)

@@ -11,7 +11,7 @@ import { encodeLightBlock, MAX_LIGHT_BLOCKS, NetworkError } from '../../network/
 import type { Chain } from '../chain/chain.ts'
 import type { StoredBlocks, TakeTurn } from '../chain/stored-blocks.ts'
 
-interface Source {
+interface LightBlockSource {
   readonly chain: Pick<Chain, 'state' | 'head'>
   readonly blocks: Pick<StoredBlocks, 'block'>
   readonly takeTurn?: TakeTurn
@@ -21,34 +21,41 @@ interface Source {
  * Yields the certified headers in order of height. If the range has more changes of the validator set than
  * fit into one response, the client must request the rest.
  */
-export async function* lightResponse({ from, to }: LightRequest, source: Source): AsyncGenerator<Uint8Array> {
+export async function* streamLightBlocks(
+  { from, to }: LightRequest,
+  source: LightBlockSource,
+): AsyncGenerator<Uint8Array> {
   const newest = source.chain.state().head.height
   if (newest === 0) throw new NetworkError('refused', 'there is no block yet: try again in a moment')
   const target = to === 0 ? newest : to
   if (target > newest) throw new NetworkError('refused', `no block ${target} yet, the newest is ${newest}`)
-  for (const height of [...setEnds(source.chain.state(), from + 1, target - 1, MAX_LIGHT_BLOCKS - 1), target])
-    yield encodeLightBlock(await lightBlockAt(height, source))
+
+  const lastHeightsOfSets = setEnds(source.chain.state(), from + 1, target - 1, MAX_LIGHT_BLOCKS - 1)
+  for (const height of [...lastHeightsOfSets, target])
+    yield encodeLightBlock(await loadLightBlock(height, source))
 }
 
 /** Returns the light block at a height that the chain has reached. */
-export async function lightBlockAt(height: number, source: Source): Promise<SentLightBlock> {
+export async function loadLightBlock(height: number, source: LightBlockSource): Promise<SentLightBlock> {
   const { chain } = source
   const [state, head] = [chain.state(), chain.head()]
   const signed =
     height === head?.header.height
       ? { header: encodeHeader(head.header), certificate: head.certificate }
-      : await storedHeader(height, source)
-  const ends = setEnds(state, height, height, 1).length > 0
-  const nextValidators = ends ? validatorsAt(state, height + 1) : []
+      : await loadSignedHeader(height, source)
+
+  const isLastOfSet = setEnds(state, height, height, 1).length > 0
+  const nextValidators = isLastOfSet ? validatorsAt(state, height + 1) : []
   return { ...signed, validators: validatorsAt(state, height), nextValidators }
 }
 
-async function storedHeader(
+async function loadSignedHeader(
   height: number,
-  { blocks, takeTurn }: Source,
+  { blocks, takeTurn }: LightBlockSource,
 ): Promise<Pick<SentLightBlock, 'header' | 'certificate'>> {
   const found = await blocks.block(height, takeTurn)
   assert(found !== undefined, 'a chain has every block up to its head')
+
   const header = decodeHeaderOf(found.block)
   assert(header.ok, 'a stored block has a header')
   return { header: encodeHeader(header.value), certificate: found.certificate }

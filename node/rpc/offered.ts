@@ -6,23 +6,26 @@ import { encodeTransactionBatch, type OfferedTransaction } from '../../network/i
 import { MAX_GOSSIP_BATCH_BYTES } from './limits.ts'
 
 /** Yields batches of the requested transactions. Skips each id for which `find` returns undefined. */
-export async function* offeredResponse(
+export async function* streamTransactionBatches(
   ids: Iterable<Uint8Array>,
   find: (id: Uint8Array) => Promise<OfferedTransaction | undefined>,
 ): AsyncGenerator<Uint8Array> {
   let batch: OfferedTransaction[] = []
-  let bytes = 0
+  let batchBytes = 0
+
   for (const id of ids) {
     const found = await find(id)
     if (found === undefined) continue
+
     const size = found.bytes.length + (found.accelerator?.length ?? 0)
-    if (batch.length > 0 && bytes + size > MAX_GOSSIP_BATCH_BYTES) {
+    if (batch.length > 0 && batchBytes + size > MAX_GOSSIP_BATCH_BYTES) {
       yield encodeTransactionBatch(batch)
       batch = []
-      bytes = 0
+      batchBytes = 0
     }
     batch.push(found)
-    bytes += size
+    batchBytes += size
   }
+
   if (batch.length > 0) yield encodeTransactionBatch(batch)
 }

@@ -28,7 +28,7 @@ import { linkAbort } from '../system/linked-abort.ts'
 import type { Clock } from '../system/time/clock.ts'
 import { MAX_LATEST_REQUESTS, MAX_OLDER_HOST_REQUESTS } from '../trustee/limits.ts'
 import { RequestQueue } from '../web/request-queue.ts'
-import { accepted } from './election-queries.ts'
+import { requireWellFormed } from './election-queries.ts'
 import { MAX_RELAY_STRANGERS, RELAY_HOP_MS } from './limits.ts'
 
 export interface RelayDependencies {
@@ -45,50 +45,62 @@ export interface RelayDependencies {
 /** Answers `around`: asks this node's neighbours on behalf of a restored validator. */
 export function createAroundHandler({ clock, transport, sync }: RelayDependencies): RequestHandler {
   const isPersistent = (peer: PeerName): boolean => transport.isPersistent?.(peer) === true
+
   return async function* (from, request, signal) {
-    const asked = accepted(decodeAroundRequest(request))
-    const hops = Math.min(asked.hops, MAX_RELAY_HOPS)
-    const ends = linkAbort(signal)
-    const timer = clock.setTimer(hops * RELAY_HOP_MS, ends.abort)
-    const ask = async (peer: PeerName, protocol: Protocol, bytes: Uint8Array): Promise<Uint8Array[]> => {
+    const question = requireWellFormed(decodeAroundRequest(request))
+    const hops = Math.min(question.hops, MAX_RELAY_HOPS)
+    const relaying = linkAbort(signal)
+    const timer = clock.setTimer(hops * RELAY_HOP_MS, relaying.abort)
+
+    const fetchChunks = async (
+      peer: PeerName,
+      protocol: Protocol,
+      bytes: Uint8Array,
+    ): Promise<Uint8Array[]> => {
       const chunks: Uint8Array[] = []
-      for await (const chunk of transport.request(peer, protocol, bytes, ends.signal)) chunks.push(chunk)
+      for await (const chunk of transport.request(peer, protocol, bytes, relaying.signal)) chunks.push(chunk)
       return chunks
     }
-    const answersOf = async (peer: PeerName): Promise<readonly Uint8Array[]> => {
+
+    const fetchAnswers = async (peer: PeerName): Promise<readonly Uint8Array[]> => {
       const [[reached], [statement = new Uint8Array(0)]] = await Promise.all([
-        ask(peer, 'reached', encodeReachedRequest(asked)),
-        ask(peer, 'statement', encodeStatementRequest(asked)),
+        fetchChunks(peer, 'reached', encodeReachedRequest(question)),
+        fetchChunks(peer, 'statement', encodeStatementRequest(question)),
       ])
       if (reached !== undefined) return [encodeRelayed({ reached, statement })]
+
       // A peer of the settings that tells no height may be another validator's sentry.
       return hops > 1 && isPersistent(peer)
-        ? ask(peer, 'around', encodeAroundRequest({ ...asked, hops: 1 }))
+        ? fetchChunks(peer, 'around', encodeAroundRequest({ ...question, hops: 1 }))
         : []
     }
+
     const nodes = sync.nodes().filter((peer) => peer !== from)
     const strangers = nodes.filter((peer) => !isPersistent(peer)).slice(0, MAX_RELAY_STRANGERS)
     try {
       const asking = [...nodes.filter(isPersistent), ...strangers].map((peer) =>
-        answersOf(peer).catch(noResponse),
+        fetchAnswers(peer).catch(ignoreNetworkError),
       )
       // Short lists come first, so that one neighbour cannot crowd out the others.
       const answers = (await Promise.all(asking)).sort((a, b) => a.length - b.length)
       yield* answers.flat().slice(0, PROTOCOL_LIMITS.around.chunks)
     } finally {
       timer.cancel()
-      ends.letGo()
+      relaying.letGo()
     }
   }
 }
 
-function noResponse(error: unknown): readonly Uint8Array[] {
+function ignoreNetworkError(error: unknown): readonly Uint8Array[] {
   if (error instanceof NetworkError) return []
   throw error
 }
 
-/** Lets a sentry pass `envelopes` on to its validator. Every other node answers with `own`. */
-export function createEnvelopesHandler(dependencies: RelayDependencies, own: RequestHandler): RequestHandler {
+/** Lets a sentry pass `envelopes` on to its validator. Every other node calls `answerLocally`. */
+export function createEnvelopesHandler(
+  dependencies: RelayDependencies,
+  answerLocally: RequestHandler,
+): RequestHandler {
   // The validator sees all voters as one host. So they take turns here, within its limit for one host.
   const queue = new RequestQueue({
     atOnce: MAX_OLDER_HOST_REQUESTS,
@@ -96,11 +108,15 @@ export function createEnvelopesHandler(dependencies: RelayDependencies, own: Req
     waiting: MAX_LATEST_REQUESTS,
     waitingPerHost: MAX_LATEST_REQUESTS,
   })
+
   return async function* (from, request, signal, host = from) {
-    const validator = validatorBehind(dependencies)
-    if (validator === undefined || validator === from) return yield* own(from, request, signal, host)
+    const validator = findValidatorBehindSentry(dependencies)
+    if (validator === undefined || validator === from)
+      return yield* answerLocally(from, request, signal, host)
+
     const leave = await queue.enter(host, signal)
     if (leave === undefined) throw new NetworkError('refused', 'busy: try again later', undefined, 'busy')
+
     const chunks: Uint8Array[] = []
     try {
       const answer = dependencies.transport.request(validator, 'envelopes', request, signal)
@@ -114,7 +130,7 @@ export function createEnvelopesHandler(dependencies: RelayDependencies, own: Req
 }
 
 /** Finds the connected validator that has published this observer's pages. The settings decide a tie. */
-function validatorBehind({
+function findValidatorBehindSentry({
   validatorSets,
   pageAddress,
   sync,
@@ -122,7 +138,10 @@ function validatorBehind({
 }: RelayDependencies): PeerName | undefined {
   const page = pageAddress && webAddress(pageAddress)
   if (!page || validatorSets.signer !== undefined) return undefined
-  const named = validatorSets.genesis().validators.filter((one) => one.addresses.map(pageAt).includes(page))
-  const nodes = sync.nodes().filter((peer) => named.some((validator) => isPeerOf(validator, peer)))
+
+  const publishers = validatorSets
+    .genesis()
+    .validators.filter(({ addresses }) => addresses.map(pageAt).includes(page))
+  const nodes = sync.nodes().filter((peer) => publishers.some((validator) => isPeerOf(validator, peer)))
   return nodes.find((peer) => peers().map(peerAt).includes(peer)) ?? nodes[0]
 }

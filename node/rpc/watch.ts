@@ -16,47 +16,55 @@ import {
   type WatchResponse,
 } from '../../network/index.ts'
 import type { Clock } from '../system/time/clock.ts'
-import { accepted } from './election-queries.ts'
+import { requireWellFormed } from './election-queries.ts'
 import { HALL_LEAD_MS, MAX_RECENT_CHANGES, PROOFS_AT_ONCE } from './limits.ts'
 
 export interface WatchDependencies {
   readonly chain: { state(): State; onCommit(listener: () => void): void }
   readonly clock: Clock
   /** Returns the chunks of the response to `voter`, or none if the client must ask for them itself. */
-  readonly lookUp: (
+  readonly loadVoterProofs: (
     voter: VoterRequest,
     host: string,
   ) => readonly Uint8Array[] | Promise<readonly Uint8Array[]>
 }
 
-export function createWatchHandler({ chain, clock, lookUp }: WatchDependencies): RequestHandler {
+export function createWatchHandler({ chain, clock, loadVoterProofs }: WatchDependencies): RequestHandler {
   let state = chain.state()
   const scopes = {
     course: new RecentChanges(state.head.height),
     record: new RecentChanges(state.head.height),
   }
+
   chain.onCommit(() => {
-    const before = state
+    const previousState = state
     state = chain.state()
-    const due = changedElections(before, state).flatMap(({ uuid, isCourseChanged }) => [
-      ...scopes.record.note(uuid, state.head.height),
-      ...(isCourseChanged ? scopes.course.note(uuid, state.head.height) : []),
-    ])
-    wakeAll([...new Set(due)], clock)
+
+    const due = new Set<Waiter>()
+    for (const { uuid, isCourseChanged } of changedElections(previousState, state)) {
+      for (const waiter of scopes.record.recordChange(uuid, state.head.height)) due.add(waiter)
+      if (!isCourseChanged) continue
+      for (const waiter of scopes.course.recordChange(uuid, state.head.height)) due.add(waiter)
+    }
+    wakeVotersFirst([...due], clock)
   })
+
   return async function* (from, bytes, signal, host = from) {
-    const request = accepted(decodeWatchRequest(bytes))
+    const request = requireWellFormed(decodeWatchRequest(bytes))
     const recent = scopes[request.scope]
-    const { changed, isComplete } = recent.since(request)
+
+    const { changed, isComplete } = recent.listChanges(request)
     const isHeld = changed.length === 0 && isComplete
     // Send proofs only after rare changes. Otherwise a client could bypass its limits for `voter`.
     const voter = isHeld && request.scope === 'course' ? request.voter : undefined
-    if (isHeld) await recent.next({ ...request, voter }, clock, signal)
-    const changes = { height: state.head.height, ...recent.since(request) }
+    if (isHeld) await recent.waitForChange({ ...request, voter }, clock, signal)
+
+    const changes = { height: state.head.height, ...recent.listChanges(request) }
     yield encodeChanges(changes)
+
     if (signal.aborted || voter === undefined || !changes.changed.some(({ uuid }) => uuid === voter.uuid))
       return
-    const proofs = await lookUp(voter, host)
+    const proofs = await loadVoterProofs(voter, host)
     if (proofs.reduce((sum, { length }) => sum + length, 0) <= MAX_WATCHED_VOTER_BYTES) yield* proofs
   }
 }
@@ -69,11 +77,11 @@ interface Waiter {
 }
 
 /** Wakes the requests with a voter first. In a hall, the others are the same telephones' second requests. */
-function wakeAll(waiters: readonly Waiter[], clock: Clock): void {
-  const first = waiters.filter(({ hasVoter }) => hasVoter)
+function wakeVotersFirst(waiters: readonly Waiter[], clock: Clock): void {
+  const voters = waiters.filter(({ hasVoter }) => hasVoter)
   const others = waiters.filter(({ hasVoter }) => !hasVoter)
-  const isHall = first.length > PROOFS_AT_ONCE
-  wakeGradually(isHall ? first : [...first, ...others], clock)
+  const isHall = voters.length > PROOFS_AT_ONCE
+  wakeGradually(isHall ? voters : [...voters, ...others], clock)
   if (isHall) clock.setTimer(HALL_LEAD_MS, () => wakeGradually(others, clock))
 }
 
@@ -96,21 +104,25 @@ class RecentChanges {
   }
 
   /** Records a change, and returns the requests that wait for it. */
-  note(uuid: string, height: number): readonly Waiter[] {
+  recordChange(uuid: string, height: number): readonly Waiter[] {
     this.#heights.delete(uuid)
     this.#heights.set(uuid, height)
-    if (this.#heights.size > MAX_RECENT_CHANGES) {
-      const [oldest, itsHeight] = this.#heights.entries().next().value!
-      this.#heights.delete(oldest)
-      this.#completeAbove = itsHeight
+
+    for (const [oldestUuid, oldestHeight] of this.#heights) {
+      if (this.#heights.size <= MAX_RECENT_CHANGES) break
+      this.#heights.delete(oldestUuid)
+      this.#completeAbove = oldestHeight
     }
+
+    // A subject is any prefix of a uuid.
     const due: Waiter[] = []
     for (let length = 0; length <= uuid.length && this.#waiters.size > 0; length++)
-      for (const one of this.#waiters.get(uuid.slice(0, length)) ?? []) if (height > one.since) due.push(one)
+      for (const waiter of this.#waiters.get(uuid.slice(0, length)) ?? [])
+        if (height > waiter.since) due.push(waiter)
     return due
   }
 
-  since({ subjects, since }: WatchRequest): Omit<WatchResponse, 'height'> {
+  listChanges({ subjects, since }: WatchRequest): Omit<WatchResponse, 'height'> {
     const changed: WatchResponse['changed'][number][] = []
     for (const [uuid, height] of this.#heights) {
       if (height <= since || !subjects.some((subject) => uuid.startsWith(subject))) continue
@@ -121,9 +133,10 @@ class RecentChanges {
   }
 
   /** Waits for a change that the request asks for, but at most `WATCH_MS`, or until the signal aborts. */
-  next({ subjects, since, voter }: WatchRequest, clock: Clock, signal: AbortSignal): Promise<void> {
+  waitForChange({ subjects, since, voter }: WatchRequest, clock: Clock, signal: AbortSignal): Promise<void> {
     return new Promise((resolve) => {
       if (signal.aborted) return resolve()
+
       const wake = (): void => {
         timer.cancel()
         signal.removeEventListener('abort', wake)
@@ -134,6 +147,7 @@ class RecentChanges {
         }
         resolve()
       }
+
       const waiter = { since, hasVoter: voter !== undefined, wake }
       const timer = clock.setTimer(WATCH_MS, wake)
       signal.addEventListener('abort', wake)

@@ -11,7 +11,7 @@ import {
   type Transport,
   type VoterRequest,
 } from '../../../network/index.ts'
-import { voterResponse } from '../../../node/rpc/election-queries.ts'
+import { buildVoterResponse } from '../../../node/rpc/election-queries.ts'
 import { createWatchHandler, type WatchDependencies } from '../../../node/rpc/watch.ts'
 import { type Clock, sleep } from '../../../node/system/time/clock.ts'
 import { createManualClock, type ManualClock } from '../basics/manual-clock.ts'
@@ -28,13 +28,13 @@ export interface WatchedChain {
 export function aWatchedChain(
   chain: Pick<TestChain, 'state'>,
   clock: Clock,
-  lookUp: WatchDependencies['lookUp'] = () => [],
+  loadVoterProofs: WatchDependencies['loadVoterProofs'] = () => [],
 ): WatchedChain {
   let { state } = chain
   const listeners: (() => void)[] = []
   const onCommit = (listener: () => void): void => void listeners.push(listener)
   return {
-    answer: createWatchHandler({ chain: { state: () => state, onCommit }, clock, lookUp }),
+    answer: createWatchHandler({ chain: { state: () => state, onCommit }, clock, loadVoterProofs }),
     commit: (next = chain.state) => {
       state = next
       for (const listener of listeners) listener()
@@ -44,7 +44,7 @@ export function aWatchedChain(
 
 function voterChunks({ state, head }: PeerView, voter: VoterRequest): readonly Uint8Array[] {
   const certified = { header: unwrap(decodeHeader(head.header)), certificate: head.certificate }
-  return voterResponse({ state: () => state, head: () => certified }, voter)
+  return buildVoterResponse({ state: () => state, head: () => certified }, voter)
 }
 
 export interface WatchBehaviour {

@@ -25,8 +25,8 @@ import {
 import { type DecryptionRecords, memoryDecryptions } from '../../../node/home/trustee-decryptions.ts'
 import { type Logger, sleep, trusteePublicKey } from '../../../node/index.ts'
 import { createArchiveHandler } from '../../../node/rpc/archive.ts'
-import { accepted, serveElectionQueries } from '../../../node/rpc/election-queries.ts'
-import { lightResponse } from '../../../node/rpc/light-blocks.ts'
+import { requireWellFormed, serveElectionQueries } from '../../../node/rpc/election-queries.ts'
+import { streamLightBlocks } from '../../../node/rpc/light-blocks.ts'
 import { createShuffleVerifier } from '../../../node/trustee/mixer.ts'
 import { Trustee } from '../../../node/trustee/trustee.ts'
 import type { ManualClock } from '../basics/manual-clock.ts'
@@ -61,17 +61,17 @@ export async function showChain(on: NodeChain): Promise<ShownChain> {
     serveElectionQueries(transport, { chain, clock })
     const archive = createArchiveHandler({ chain, ballots, clock })
     transport.handle('light', (_from, request) =>
-      lightResponse(accepted(decodeLightRequest(request)), { chain, blocks }),
+      streamLightBlocks(requireWellFormed(decodeLightRequest(request)), { chain, blocks }),
     )
     transport.handle('transactions', async function* (_from, request) {
-      for (const id of accepted(decodeIds(request))) {
+      for (const id of requireWellFormed(decodeIds(request))) {
         const found = await ballots.transaction(id)
         if (found !== undefined) yield found
       }
     })
     transport.handle('archive', (_from, request, signal) => archive(request, signal))
     transport.handle('submit', async function* (_from, request) {
-      const batch = accepted(decodeTransactionBatch(request))
+      const batch = requireWellFormed(decodeTransactionBatch(request))
       for (const { bytes } of batch) {
         const transaction = unwrap(decodeTransaction(bytes))
         submitted.push(transaction)

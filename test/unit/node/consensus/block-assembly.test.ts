@@ -11,7 +11,7 @@ import {
   MAX_ASSEMBLIES_PER_PEER,
 } from '../../../../node/consensus/limits.ts'
 import { SILENT } from '../../../../node/index.ts'
-import { offeredResponse } from '../../../../node/rpc/offered.ts'
+import { streamTransactionBatches } from '../../../../node/rpc/offered.ts'
 import { createManualClock, type ManualClock } from '../../../support/basics/manual-clock.ts'
 import { aBlockOfBallots } from '../../../support/ledger/compact-blocks.ts'
 import { aDraft, aPreparation, aRoll } from '../../../support/ledger/ledger-builders.ts'
@@ -112,7 +112,7 @@ describe('the assembly of blocks', () => {
     const { assembly, peer } = await aStage(without(first!, second!), election)
     const accelerator = new Uint8Array(acceleratorBytes(election.questions))
     const offer: Answer = (ids) =>
-      offeredResponse(
+      streamTransactionBatches(
         ids.map((id) => fromHex(id)!),
         async (id) => {
           const known = find(toHex(id))!
@@ -348,7 +348,7 @@ describe('the assembly of blocks', () => {
     let isBusy = true
     const offer: Answer = async function* () {
       if (isBusy) throw new NetworkError('refused', 'busy: too many requests at once, try again later')
-      yield* offeredResponse([fromHex(first!.id)!], async () => ({ bytes: first!.bytes }))
+      yield* streamTransactionBatches([fromHex(first!.id)!], async () => ({ bytes: first!.bytes }))
     }
     await peer('bearer', offer, 'offered')
     assert.equal(await assembly.complete(referring, 'bearer'), undefined)

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { fromHex, unwrap } from '../../../../core/base/index.ts'
 import { encodeTransaction } from '../../../../core/ledger/index.ts'
 import { decodeIndexedBallot, encodeLeftOutRequest } from '../../../../network/index.ts'
-import { leftOutResponse } from '../../../../node/rpc/left-out.ts'
+import { streamLeftOutBallots } from '../../../../node/rpc/left-out.ts'
 import {
   aBallot,
   aChain,
@@ -47,7 +47,7 @@ function anElection() {
     signal = new AbortController().signal,
   ): Promise<readonly number[]> => {
     const found: number[] = []
-    for await (const chunk of leftOutResponse(
+    for await (const chunk of streamLeftOutBallots(
       encodeLeftOutRequest({ uuid, from }),
       source,
       signal,

@@ -5,7 +5,7 @@ import { verifyHeader } from '../../../../client/light/verify-header.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { blockId } from '../../../../core/ledger/index.ts'
 import { decodeLightBlock, type LightRequest } from '../../../../network/index.ts'
-import { lightResponse } from '../../../../node/rpc/light-blocks.ts'
+import { streamLightBlocks } from '../../../../node/rpc/light-blocks.ts'
 import { aNodeChain, type NodeChain } from '../../../support/node/node-chain.ts'
 
 const LENGTH = 5
@@ -18,7 +18,7 @@ async function aLongChain(): Promise<NodeChain> {
 
 async function answered(on: NodeChain, request: LightRequest) {
   const blocks = []
-  for await (const chunk of lightResponse(request, on))
+  for await (const chunk of streamLightBlocks(request, on))
     blocks.push(unwrap(decodeSentLightBlock(unwrap(decodeLightBlock(chunk)))))
   return blocks
 }
@@ -49,7 +49,7 @@ describe("a node's response to a light client", () => {
       },
     }
     const count = async (request: LightRequest): Promise<void> => {
-      for await (const _ of lightResponse(request, { chain: on.chain, blocks }));
+      for await (const _ of streamLightBlocks(request, { chain: on.chain, blocks }));
     }
     await count({ from: 0, to: 0 })
     assert.deepEqual(read, [])

@@ -2,7 +2,7 @@ import { strict as assert } from 'node:assert'
 import { unwrap } from '../../../../core/base/index.ts'
 import { decodeTransactionBatch, type OfferedTransaction } from '../../../../network/index.ts'
 import { MAX_GOSSIP_BATCH_BYTES } from '../../../../node/rpc/limits.ts'
-import { offeredResponse } from '../../../../node/rpc/offered.ts'
+import { streamTransactionBatches } from '../../../../node/rpc/offered.ts'
 
 const id = (number: number): Uint8Array => new Uint8Array(32).fill(number)
 
@@ -10,7 +10,7 @@ async function answerWith(known: readonly (OfferedTransaction | undefined)[]): P
   const sizes: number[] = []
   const found: OfferedTransaction[] = []
   const ids = known.map((_, number) => id(number))
-  for await (const chunk of offeredResponse(ids, async ([number = 0]) => known[number])) {
+  for await (const chunk of streamTransactionBatches(ids, async ([number = 0]) => known[number])) {
     const batch = unwrap(decodeTransactionBatch(chunk))
     sizes.push(batch.length)
     found.push(...batch)

@@ -514,7 +514,7 @@ function listQueues({
   const walBytes = wal.records().reduce((sum, record) => sum + record.length, 0)
   return [
     ...mempool.queues(),
-    { queue: 'verifier', length: verifier.pending(), limit: MAX_VERIFIER_JOBS },
+    { queue: 'verifier', length: verifier.countPending(), limit: MAX_VERIFIER_JOBS },
     ownTransactions.queue(),
     ...consensus.queues(),
     envelopes.queue(),

@@ -20,7 +20,7 @@ import {
 import type { ChainStore } from '../../storage/index.ts'
 import { SYNC_PROGRESS_MS } from '../block-sync/limits.ts'
 import { NodeError } from '../error.ts'
-import { type BallotJob, type BallotVerifier, ballotJob } from '../verifier/verifier.ts'
+import { type BallotJob, type BallotVerifier, createBallotJob } from '../verifier/verifier.ts'
 import type { CommonDependencies } from './chain.ts'
 import { unlessDamaged } from './damaged-block.ts'
 import { unproven } from './divergence.ts'
@@ -166,7 +166,7 @@ export class BallotRecheck {
       if (chain.isVerified(id)) continue
       const election = electionBy(ballot.uuid)
       if (election === undefined) throw unproven(height, id, 'unknown-election')
-      jobs.push(ballotJob(election, decoded.value))
+      jobs.push(createBallotJob(election, decoded.value))
     }
     return jobs
   }

@@ -51,7 +51,7 @@ import type { ChainStore, FinalisedHeight } from '../../storage/index.ts'
 import { NodeError } from '../error.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { Clock } from '../system/time/clock.ts'
-import { type BallotVerifier, ballotJob } from '../verifier/verifier.ts'
+import { type BallotVerifier, createBallotJob } from '../verifier/verifier.ts'
 import type { BallotArchive } from './ballot-archive.ts'
 import { DamagedBlockError, unlessDamaged } from './damaged-block.ts'
 import { fork, offCheckpoint } from './divergence.ts'
@@ -431,7 +431,7 @@ export class Chain {
     const jobs = ballots.flatMap((decoded) => {
       const { transaction } = decoded
       const election = transaction.kind === 'ballot' && beleniosElection(state, transaction.ballot.uuid)
-      return election ? [ballotJob(election, decoded, decoded.accelerator)] : []
+      return election ? [createBallotJob(election, decoded, decoded.accelerator)] : []
     })
     const outcomes = await this.#dependencies.verifier.verify(jobs, 'urgent')
     if (outcomes === 'busy') return refuse('rejected-transaction', 'the node is stopping')

@@ -279,7 +279,7 @@ export class Mempool {
    * batch.
    */
   waitForRoom(): Promise<void> {
-    return this.#dependencies.verifier.room()
+    return this.#dependencies.verifier.waitForRoom()
   }
 
   /**

@@ -13,7 +13,7 @@ import {
 import type { Transport } from '../../network/index.ts'
 import type { Chain, CommonDependencies } from '../chain/chain.ts'
 import { MAX_VERIFIER_BATCH } from '../verifier/limits.ts'
-import { type BallotJob, type BallotVerifier, ballotJob } from '../verifier/verifier.ts'
+import { type BallotJob, type BallotVerifier, createBallotJob } from '../verifier/verifier.ts'
 import type { MempoolEntry, MempoolOutcome } from './entry.ts'
 import type { HeldTransaction } from './held-transaction.ts'
 import type { TransactionSender } from './unverified-quota.ts'
@@ -155,14 +155,14 @@ async function verifyBallots(
     assert(election !== undefined, 'the mempool has checked that the election is open')
     // Ask for an accelerator if this node is the first to gossip the ballot, so that other nodes can verify
     // the ballot faster.
-    jobs.push(ballotJob(election, entry, entry.accelerator, entry.isOurs))
+    jobs.push(createBallotJob(election, entry, entry.accelerator, entry.isOurs))
   }
 
   let outcomes = await verifier.verify(jobs, 'normal')
   if (outcomes === 'busy' && usesMinimum) {
     // Some of these ballots use their group's guaranteed space (`space.ts`), so wait for the verifier instead
     // of refusing them. While they wait, they still count as under verification.
-    await verifier.room()
+    await verifier.waitForRoom()
     outcomes = await verifier.verify(jobs, 'normal')
   }
   if (outcomes === 'busy') return entries.map(() => BUSY)

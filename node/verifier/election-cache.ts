@@ -27,6 +27,7 @@ export class VerifierElectionCache<V> {
   get(hash: string): V | undefined {
     const entry = this.#entries.get(hash)
     if (entry === undefined) return undefined
+
     this.#entries.delete(hash)
     this.#entries.set(hash, entry)
     return entry.value
@@ -34,9 +35,10 @@ export class VerifierElectionCache<V> {
 
   /** Adds a new election. If the cache exceeds its capacity, evicts the least recently used elections. */
   add(hash: string, election: AnyElection, value: V): void {
-    const bytes = bytesOf(election)
+    const bytes = estimateMemoryBytes(election)
     this.#entries.set(hash, { value, bytes })
     this.#bytes += bytes
+
     for (const [oldest, entry] of this.#entries) {
       if (this.#bytes <= this.#capacity || oldest === hash) return
       this.#entries.delete(oldest)
@@ -45,7 +47,7 @@ export class VerifierElectionCache<V> {
   }
 }
 
-function bytesOf(election: AnyElection): number {
+function estimateMemoryBytes(election: AnyElection): number {
   const answers = isHomomorphic(election)
     ? election.questions.reduce((sum, question) => sum + question.answers.length, 0)
     : 0

@@ -58,8 +58,8 @@ type BallotResult = BallotOutcome | 'busy'
 
 /** A call to `verify` that is waiting for its results. */
 interface Call {
-  readonly given: BallotOutcome[]
-  missing: number
+  readonly outcomes: BallotOutcome[]
+  missingCount: number
   isBusy: boolean
   readonly resolve: (outcomes: readonly BallotOutcome[] | 'busy') => void
 }
@@ -76,27 +76,28 @@ interface Caller {
    * Whether the accelerator that this call passed is the one that the thread checks. Two calls can pass
    * different accelerators for the same ballot.
    */
-  readonly isChecked: boolean
+  readonly isAcceleratorChecked: boolean
 }
 
 /** A ballot that is queued or being verified. */
-interface Item {
+interface PendingBallot {
   readonly job: BallotJob
   urgency: VerificationPriority
-  isUnderWay: boolean
+  isOnThread: boolean
   tries: number
-  asker: Caller
+  lastCaller: Caller
   /** When the ballot's verification was first requested, by the monotonic clock. */
-  readonly since: number
+  readonly requestedAt: number
 }
 
 interface Thread {
   readonly worker: Worker
   /** The elections that the thread has cached, so that their JSON need not be sent again. */
-  readonly known: VerifierElectionCache<true>
+  readonly elections: VerifierElectionCache<true>
   /** The thread's batches by number, in the order in which it processes them. */
-  readonly batches: Map<number, readonly Item[]>
-  since: number
+  readonly batches: Map<number, readonly PendingBallot[]>
+  /** When the thread began its current batch, by the monotonic clock. */
+  batchStartedAt: number
 }
 
 const NO_ACCELERATOR = new Uint8Array()
@@ -113,15 +114,15 @@ class VerifierPool implements BallotVerifier {
   readonly #meter: Meter
   readonly #threads = new Set<Thread>()
   /** The waiting ballots by urgency, in order of arrival. */
-  readonly #queues: Readonly<Record<VerificationPriority, Item[]>> = {
+  readonly #queues: Readonly<Record<VerificationPriority, PendingBallot[]>> = {
     urgent: [],
     normal: [],
     background: [],
   }
   /** The ballots that are queued or being verified, by id. */
-  readonly #items = new Map<string, Item>()
-  #waiting: (() => void)[] = []
-  #numbers = 0
+  readonly #pending = new Map<string, PendingBallot>()
+  #roomWaiters: (() => void)[] = []
+  #nextBatchNumber = 0
   /** Average time to verify one ballot, in milliseconds. The initial value is a guess. */
   #ballotMs = 1
   /** Number of threads that have died since the last result arrived. */
@@ -129,8 +130,8 @@ class VerifierPool implements BallotVerifier {
   /** Number of consecutive batches that have overtaken the ballots in the `background` queue. */
   #overtaken = 0
   /** When a call last had few ballots, and the timer that runs while such ballots are gathered. */
-  #fewAt = Number.NEGATIVE_INFINITY
-  #gathering: NodeJS.Timeout | undefined
+  #lastSmallCallAt = Number.NEGATIVE_INFINITY
+  #gatherTimer: NodeJS.Timeout | undefined
   #isStopped = false
 
   constructor(options: VerifierPoolOptions) {
@@ -138,7 +139,7 @@ class VerifierPool implements BallotVerifier {
     this.#options = options
     this.#maxJobs = options.maxJobs ?? MAX_VERIFIER_JOBS
     this.#meter = options.meter ?? NO_METER
-    for (let count = 0; count < options.threads; count++) this.#start()
+    for (let count = 0; count < options.threads; count++) this.#startThread()
   }
 
   verify(
@@ -149,77 +150,99 @@ class VerifierPool implements BallotVerifier {
     if (isFull) this.#meter.turnedAway(jobs.length)
     if (this.#isStopped || isFull) return Promise.resolve('busy')
     if (jobs.length === 0) return Promise.resolve([])
+
     // One promise for the whole call, because a promise for each ballot would cost several objects.
     return new Promise((resolve) =>
-      this.#enqueueAll(jobs, urgency, { given: [], missing: jobs.length, isBusy: false, resolve }),
+      this.#enqueueAll(jobs, urgency, { outcomes: [], missingCount: jobs.length, isBusy: false, resolve }),
     )
   }
 
-  pending(): number {
-    return [...this.#items.values()].filter(({ urgency }) => urgency !== 'background').length
+  countPending(): number {
+    return [...this.#pending.values()].filter(({ urgency }) => urgency !== 'background').length
   }
 
-  room(): Promise<void> {
+  waitForRoom(): Promise<void> {
     if (this.#isStopped || this.#hasRoom()) return Promise.resolve()
-    return new Promise((resolve) => this.#waiting.push(resolve))
+    return new Promise((resolve) => this.#roomWaiters.push(resolve))
   }
 
   async stop(): Promise<void> {
     this.#isStopped = true
-    clearTimeout(this.#gathering)
+    clearTimeout(this.#gatherTimer)
+
     const threads = [...this.#threads]
     this.#threads.clear()
     await Promise.all(threads.map(({ worker }) => worker.terminate()))
-    const items = [...this.#items.values()]
+
+    const ballots = [...this.#pending.values()]
     for (const queue of Object.values(this.#queues)) queue.length = 0
-    this.#items.clear()
-    for (const item of items) deliverResult(item, 'busy')
-    this.#tellWaiting()
+    this.#pending.clear()
+    for (const ballot of ballots) deliverResult(ballot, 'busy')
+    this.#wakeRoomWaiters()
   }
 
   #hasRoom(): boolean {
     return this.#queues.normal.length < this.#maxJobs / 2
   }
 
-  #tellWaiting(): void {
+  #wakeRoomWaiters(): void {
     if (!this.#isStopped && !this.#hasRoom()) return
-    const waiting = this.#waiting
-    this.#waiting = []
-    for (const tell of waiting) tell()
+
+    const waiters = this.#roomWaiters
+    this.#roomWaiters = []
+    for (const wake of waiters) wake()
   }
 
   #enqueueAll(jobs: readonly BallotJob[], urgency: VerificationPriority, call: Call): void {
-    const since = performance.now()
-    for (const [index, job] of jobs.entries()) this.#enqueue(job, urgency, since, call, index)
-    // Separate voters come a few at a time. If they keep coming, wait a moment, because a batch costs less.
+    const now = performance.now()
+    for (const [index, job] of jobs.entries()) this.#enqueueBallot(job, urgency, now, call, index)
+
     const areFew = urgency === 'normal' && this.#queues.normal.length <= FEW_BALLOTS
-    const isCrowd = areFew && since - this.#fewAt < CROWD_GAP_MS
-    if (areFew) this.#fewAt = since
-    if (!areFew) this.#dispatch()
-    // The ballots that `cast-batches.ts` has held arrive one by one in this turn of the event loop.
-    else if (!isCrowd) setImmediate(() => this.#dispatch())
-    else
-      this.#gathering ??= setTimeout(() => {
-        this.#gathering = undefined
-        this.#dispatch()
-      }, VERIFIER_GATHER_MS)
+    if (areFew) this.#gatherSmallBatch(now)
+    else this.#dispatchBatches()
   }
 
-  #enqueue(job: BallotJob, urgency: VerificationPriority, since: number, call: Call, index: number): void {
-    const known = this.#items.get(job.id)
-    const isChecked =
-      known === undefined ||
-      equalBytes(known.job.accelerator ?? NO_ACCELERATOR, job.accelerator ?? NO_ACCELERATOR)
-    const asker: Caller = { call, index, earlier: known?.asker, isChecked }
-    if (known === undefined) {
-      const item: Item = { job, urgency, isUnderWay: false, tries: 0, asker, since }
-      this.#items.set(job.id, item)
-      this.#queues[urgency].push(item)
+  /** Separate voters come a few at a time. If they keep coming, waits a moment, because a batch costs less. */
+  #gatherSmallBatch(now: number): void {
+    const isCrowd = now - this.#lastSmallCallAt < CROWD_GAP_MS
+    this.#lastSmallCallAt = now
+    if (!isCrowd) {
+      // The ballots that `cast-batches.ts` has held arrive one by one in this turn of the event loop.
+      setImmediate(() => this.#dispatchBatches())
       return
     }
-    known.asker = asker
-    if (URGENCIES.indexOf(urgency) >= URGENCIES.indexOf(known.urgency)) return
-    if (!known.isUnderWay) {
+
+    this.#gatherTimer ??= setTimeout(() => {
+      this.#gatherTimer = undefined
+      this.#dispatchBatches()
+    }, VERIFIER_GATHER_MS)
+  }
+
+  #enqueueBallot(
+    job: BallotJob,
+    urgency: VerificationPriority,
+    requestedAt: number,
+    call: Call,
+    index: number,
+  ): void {
+    const known = this.#pending.get(job.id)
+    const isAcceleratorChecked =
+      known === undefined ||
+      equalBytes(known.job.accelerator ?? NO_ACCELERATOR, job.accelerator ?? NO_ACCELERATOR)
+    const lastCaller: Caller = { call, index, earlier: known?.lastCaller, isAcceleratorChecked }
+
+    if (known === undefined) {
+      const ballot: PendingBallot = { job, urgency, isOnThread: false, tries: 0, lastCaller, requestedAt }
+      this.#pending.set(job.id, ballot)
+      this.#queues[urgency].push(ballot)
+      return
+    }
+
+    known.lastCaller = lastCaller
+    const isMoreUrgent = URGENCIES.indexOf(urgency) < URGENCIES.indexOf(known.urgency)
+    if (!isMoreUrgent) return
+
+    if (!known.isOnThread) {
       const queue = this.#queues[known.urgency]
       this.#queues[urgency].push(...queue.splice(queue.indexOf(known), 1))
     }
@@ -230,139 +253,164 @@ class VerifierPool implements BallotVerifier {
    * Gives batches to the threads that have space, starting with the thread that has the fewest batches. This
    * makes room in the queues.
    */
-  #dispatch(): void {
+  #dispatchBatches(): void {
     for (;;) {
       const [thread] = [...this.#threads].sort((a, b) => a.batches.size - b.batches.size)
       if (thread === undefined || thread.batches.size >= WORKER_BATCHES) break
-      const items = this.#nextItems(thread.batches.size > 0)
-      if (items.length === 0) break
-      this.#hand(thread, byElection(items))
+
+      const ballots = this.#takeNextBatch(thread.batches.size > 0)
+      if (ballots.length === 0) break
+      this.#sendBatch(thread, groupByElection(ballots))
     }
-    this.#tellWaiting()
+
+    this.#wakeRoomWaiters()
   }
 
   /**
    * Takes the next batch of the most urgent ballots. A busy thread normally gets a batch only if the batch is
    * full or urgent, because a partly filled batch can keep growing until the thread is free.
    */
-  #nextItems(isBusy: boolean): readonly Item[] {
-    const first = URGENCIES.find((one) => this.#queues[one].length > 0)
-    if (first === undefined) return []
-    const isOverdue = first !== 'urgent' && this.#overtaken >= MAX_OVERTAKING_BATCHES
-    const urgency = isOverdue && this.#queues.background.length > 0 ? 'background' : first
+  #takeNextBatch(isThreadBusy: boolean): readonly PendingBallot[] {
+    const highestUrgency = URGENCIES.find((urgency) => this.#queues[urgency].length > 0)
+    if (highestUrgency === undefined) return []
+
+    const isOverdue = highestUrgency !== 'urgent' && this.#overtaken >= MAX_OVERTAKING_BATCHES
+    const urgency = isOverdue && this.#queues.background.length > 0 ? 'background' : highestUrgency
     const queue = this.#queues[urgency]
-    const { count, isFull } = batchOf(queue, Math.floor(VERIFIER_BATCH_MS / this.#ballotMs))
-    if (isBusy && !isFull && urgency !== 'urgent' && !isOverdue) return []
+    const { count, isFull } = chooseBatchSize(queue, Math.floor(VERIFIER_BATCH_MS / this.#ballotMs))
+    if (isThreadBusy && !isFull && urgency !== 'urgent' && !isOverdue) return []
+
     if (urgency === 'background' || this.#queues.background.length === 0) this.#overtaken = 0
     else this.#overtaken++
-    const items = queue.splice(0, count)
-    for (const item of items) item.isUnderWay = true
-    return items
+
+    const ballots = queue.splice(0, count)
+    for (const ballot of ballots) ballot.isOnThread = true
+    return ballots
   }
 
-  #hand(thread: Thread, groups: ReadonlyMap<AnyElection, readonly Item[]>): void {
-    const number = this.#numbers++
+  #sendBatch(thread: Thread, groups: ReadonlyMap<AnyElection, readonly PendingBallot[]>): void {
+    const number = this.#nextBatchNumber++
     const elections = [...groups].map(([election, { length }]): BatchElection => {
       const hash = toHex(election.hash)
-      if (thread.known.get(hash) === true) return { hash, ballots: length }
-      thread.known.add(hash, election, true)
+      if (thread.elections.get(hash) === true) return { hash, ballots: length }
+      thread.elections.add(hash, election, true)
       return { hash, json: election.json, ballots: length }
     })
-    const items = ([] as Item[]).concat(...groups.values())
+
+    const ballots = ([] as PendingBallot[]).concat(...groups.values())
     const parts: Uint8Array[] = []
-    for (const { job } of items) parts.push(job.encoded, job.accelerator ?? NO_ACCELERATOR)
+    for (const { job } of ballots) parts.push(job.encoded, job.accelerator ?? NO_ACCELERATOR)
     const bytes = concatAll(parts)
     const lengths = parts.map(({ length }) => length)
+
     const replacements = new Map<number, BallotReplacement>()
-    for (const [index, { job }] of items.entries())
+    for (const [index, { job }] of ballots.entries())
       if (job.replacement) replacements.set(index, job.replacement)
-    const batch: VerifierBatch = {
-      number,
-      elections,
-      bytes,
-      lengths,
-      wanted: items.map(({ job }) => job.wantsAccelerator === true),
-      replacements,
-    }
-    if (thread.batches.size === 0) thread.since = performance.now()
-    thread.batches.set(number, items)
+
+    const wantsAccelerator = ballots.map(({ job }) => job.wantsAccelerator === true)
+    const batch: VerifierBatch = { number, elections, bytes, lengths, wantsAccelerator, replacements }
+
+    if (thread.batches.size === 0) thread.batchStartedAt = performance.now()
+    thread.batches.set(number, ballots)
     thread.worker.postMessage(batch, [bytes.buffer as ArrayBuffer])
   }
 
-  #start(): void {
+  #startThread(): void {
     const worker = startThread(this.#options.program ?? 'verifier-worker', import.meta.url, undefined, {
       resourceLimits: { maxYoungGenerationSizeMb: WORKER_YOUNG_MIB },
     })
-    const thread: Thread = { worker, known: new VerifierElectionCache(), batches: new Map(), since: 0 }
+    const thread: Thread = {
+      worker,
+      elections: new VerifierElectionCache(),
+      batches: new Map(),
+      batchStartedAt: 0,
+    }
     this.#threads.add(thread)
-    worker.on('message', (results: BatchResults) => this.#take(thread, results))
-    worker.on('error', (error) => this.#replace(thread, error.message))
-    worker.on('exit', (code) => this.#replace(thread, `it ended with code ${code}`))
+
+    worker.on('message', (results: BatchResults) => this.#receiveResults(thread, results))
+    worker.on('error', (error) => this.#replaceThread(thread, error.message))
+    worker.on('exit', (code) => this.#replaceThread(thread, `it ended with code ${code}`))
   }
 
-  #take(thread: Thread, { number, faults, accelerators, made }: BatchResults): void {
-    const items = thread.batches.get(number)
-    if (items === undefined) return
-    assert(items.length === faults.length, 'a verdict comes for each ballot')
+  #receiveResults(thread: Thread, { number, faults, accelerators, made }: BatchResults): void {
+    const ballots = thread.batches.get(number)
+    if (ballots === undefined) return
+
+    assert(ballots.length === faults.length, 'a verdict comes for each ballot')
     thread.batches.delete(number)
     this.#deaths = 0
-    const now = performance.now()
-    // Average this batch's time per ballot with the previous estimate.
-    this.#ballotMs = Math.max(0.01, (this.#ballotMs + (now - thread.since) / items.length) / 2)
-    const { urgency, since } = items[0]!
-    const [waitedMs, tookMs] = [thread.since - since, now - thread.since]
-    this.#meter.verified({ ballots: items.length, urgency, waitedMs, tookMs })
-    thread.since = now
-    for (const [index, item] of items.entries()) {
-      this.#items.delete(item.job.id)
+    this.#recordBatchTime(thread, ballots)
+
+    for (const [index, ballot] of ballots.entries()) {
+      this.#pending.delete(ballot.job.id)
       deliverResult(
-        item,
-        outcomeOf(faults[index] ?? null, accelerators[index] ?? 'none', made[index] ?? null),
+        ballot,
+        buildOutcome(faults[index] ?? null, accelerators[index] ?? 'none', made[index] ?? null),
       )
     }
-    this.#dispatch()
+
+    this.#dispatchBatches()
+  }
+
+  #recordBatchTime(thread: Thread, ballots: readonly PendingBallot[]): void {
+    const now = performance.now()
+    const tookMs = now - thread.batchStartedAt
+    // Average this batch's time per ballot with the previous estimate.
+    this.#ballotMs = Math.max(0.01, (this.#ballotMs + tookMs / ballots.length) / 2)
+
+    const [first] = ballots
+    assert(first !== undefined, 'a batch has a ballot')
+    const waitedMs = thread.batchStartedAt - first.requestedAt
+    this.#meter.verified({ ballots: ballots.length, urgency: first.urgency, waitedMs, tookMs })
+    thread.batchStartedAt = now
   }
 
   /** Replaces a thread that died, and puts its ballots at the front of their queues. */
-  #replace(thread: Thread, reason: string): void {
+  #replaceThread(thread: Thread, reason: string): void {
     if (!this.#threads.delete(thread)) return
     const { logger, onFailure } = this.#options
     logger.warn('a thread that verifies ballots died', { reason })
-    const items = [...thread.batches.values()].flat()
-    for (const urgency of URGENCIES) this.#putBack(urgency, items)
+
+    const ballots = [...thread.batches.values()].flat()
+    for (const urgency of URGENCIES) this.#requeueBallots(urgency, ballots)
+
     this.#deaths++
     if (this.#deaths >= MAX_THREAD_DEATHS) {
       onFailure(new NodeError('failed', `threads that verify ballots die one after the other: ${reason}`))
       return
     }
-    this.#start()
-    this.#dispatch()
+
+    this.#startThread()
+    this.#dispatchBatches()
   }
 
-  #putBack(urgency: VerificationPriority, items: readonly Item[]): void {
-    const again: Item[] = []
-    for (const item of items.filter((one) => one.urgency === urgency)) {
-      item.tries++
-      item.isUnderWay = false
-      if (item.tries < MAX_BALLOT_TRIES) {
-        again.push(item)
-        continue
+  #requeueBallots(urgency: VerificationPriority, ballots: readonly PendingBallot[]): void {
+    const toRetry: PendingBallot[] = []
+    for (const ballot of ballots) {
+      if (ballot.urgency !== urgency) continue
+
+      ballot.tries++
+      ballot.isOnThread = false
+      if (ballot.tries < MAX_BALLOT_TRIES) {
+        toRetry.push(ballot)
+      } else {
+        this.#pending.delete(ballot.job.id)
+        deliverResult(ballot, 'busy')
       }
-      this.#items.delete(item.job.id)
-      deliverResult(item, 'busy')
     }
-    this.#queues[urgency].unshift(...again)
+    this.#queues[urgency].unshift(...toRetry)
   }
 }
 
 /** Gives a ballot's result to all calls that asked for it. */
-function deliverResult(item: Item, verdict: BallotResult): void {
-  for (let asker: Caller | undefined = item.asker; asker !== undefined; asker = asker.earlier) {
-    const { call, index, isChecked } = asker
-    if (verdict === 'busy') call.isBusy = true
-    else call.given[index] = isChecked ? verdict : { ...verdict, accelerator: 'none' }
-    call.missing--
-    if (call.missing === 0) call.resolve(call.isBusy ? 'busy' : call.given)
+function deliverResult(ballot: PendingBallot, result: BallotResult): void {
+  for (let caller: Caller | undefined = ballot.lastCaller; caller !== undefined; caller = caller.earlier) {
+    const { call, index, isAcceleratorChecked } = caller
+    if (result === 'busy') call.isBusy = true
+    else call.outcomes[index] = isAcceleratorChecked ? result : { ...result, accelerator: 'none' }
+
+    call.missingCount--
+    if (call.missingCount === 0) call.resolve(call.isBusy ? 'busy' : call.outcomes)
   }
 }
 
@@ -372,23 +420,24 @@ function deliverResult(item: Item, verdict: BallotResult): void {
  * size in bytes is also limited, because `inTime` might have been measured with much smaller ballots. A
  * ballot that was on a thread that died gets a batch of its own.
  */
-function batchOf(
-  queue: readonly Item[],
+function chooseBatchSize(
+  queue: readonly PendingBallot[],
   inTime: number,
 ): { readonly count: number; readonly isFull: boolean } {
-  let bytes = 0
+  let acceleratedBytes = 0
   let ballotBytes = 0
   for (const [count, { job, tries }] of queue.entries()) {
     if (tries > 0) return { count: Math.max(1, count), isFull: true }
-    bytes += job.encoded.length + (job.accelerator?.length ?? Number.POSITIVE_INFINITY)
+
+    acceleratedBytes += job.encoded.length + (job.accelerator?.length ?? Number.POSITIVE_INFINITY)
     ballotBytes += job.encoded.length
-    const fits = count === 0 || (count < inTime ? ballotBytes : bytes) <= ACCELERATED_BATCH_BYTES
+    const fits = count === 0 || (count < inTime ? ballotBytes : acceleratedBytes) <= ACCELERATED_BATCH_BYTES
     if (!fits || count === MAX_VERIFIER_BATCH) return { count, isFull: true }
   }
   return { count: queue.length, isFull: queue.length === MAX_VERIFIER_BATCH }
 }
 
-function outcomeOf(
+function buildOutcome(
   fault: BallotRefusal | null,
   accelerator: BallotOutcome['accelerator'],
   made: Uint8Array | null,
@@ -398,12 +447,14 @@ function outcomeOf(
 }
 
 /** Groups ballots by election, because a batch names each election only once. */
-function byElection(items: readonly Item[]): ReadonlyMap<AnyElection, readonly Item[]> {
-  const groups = new Map<AnyElection, Item[]>()
-  for (const item of items) {
-    const group = groups.get(item.job.election)
-    if (group === undefined) groups.set(item.job.election, [item])
-    else group.push(item)
+function groupByElection(
+  ballots: readonly PendingBallot[],
+): ReadonlyMap<AnyElection, readonly PendingBallot[]> {
+  const groups = new Map<AnyElection, PendingBallot[]>()
+  for (const ballot of ballots) {
+    const group = groups.get(ballot.job.election)
+    if (group === undefined) groups.set(ballot.job.election, [ballot])
+    else group.push(ballot)
   }
   return groups
 }

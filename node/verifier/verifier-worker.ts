@@ -50,7 +50,7 @@ export interface VerifierBatch {
    * For each ballot, whether the thread should compute an accelerator, so that other nodes can verify the
    * ballot faster.
    */
-  readonly wanted: readonly boolean[]
+  readonly wantsAccelerator: readonly boolean[]
   /** The replacements of those ballots that have one, by the ballot's index. */
   readonly replacements: ReadonlyMap<number, BallotReplacement>
 }
@@ -67,49 +67,36 @@ export interface BatchResults {
 if (process.platform === 'linux') setPriority(Math.min(getPriority() + WORKER_NICENESS, 19))
 
 const TOOLS = { withBatch: arithmetic().withBatch, random: systemRandom }
-const known = new VerifierElectionCache<AnyElection>()
+const electionCache = new VerifierElectionCache<AnyElection>()
 
 parentPort?.on('message', (batch: VerifierBatch) => {
   parentPort?.postMessage(verifyBatch(batch))
 })
 
-function electionOf({ hash, json }: BatchElection): AnyElection {
-  const election = known.get(hash)
-  if (election !== undefined) return election
+function getOrParseElection({ hash, json }: BatchElection): AnyElection {
+  const cached = electionCache.get(hash)
+  if (cached !== undefined) return cached
+
   assert(json !== undefined, 'an election comes with its first ballots')
   const parsed = unwrap(parseAnyElection(json))
-  known.add(hash, parsed, parsed)
+  electionCache.add(hash, parsed, parsed)
   return parsed
 }
 
-function verifyBatch({
-  number,
-  elections,
-  bytes,
-  lengths,
-  wanted,
-  replacements,
-}: VerifierBatch): BatchResults {
-  const electionOfEach = elections.flatMap((one) => Array<AnyElection>(one.ballots).fill(electionOf(one)))
-  let at = 0
-  const sent: AnySentBallot[] = []
-  for (let i = 0; i < lengths.length; i += 2) {
-    const middle = at + lengths[i]!
-    const end = middle + lengths[i + 1]!
-    const beside = end === middle ? {} : { accelerator: bytes.subarray(middle, end) }
-    const wantsAccelerator = wanted[i / 2] === true
-    const election = electionOfEach[i / 2]!
-    sent.push({ election, encoded: bytes.subarray(at, middle), wantsAccelerator, ...beside })
-    at = end
+function verifyBatch(batch: VerifierBatch): BatchResults {
+  const ballots = unpackBallots(batch)
+  const outcomes = verifyBallots(ballots)
+
+  for (const [index, replacement] of batch.replacements) {
+    const [ballot, outcome] = [ballots[index], outcomes[index]]
+    assert(ballot !== undefined && outcome !== undefined, 'a replacement belongs to a ballot of the batch')
+    if (!outcome.verdict.ok) continue
+    const verdict = verifyReplacement(unwrap(decodeAnyBallot(ballot.encoded)), replacement)
+    outcomes[index] = { ...outcome, verdict }
   }
-  const outcomes = outcomesOf(sent)
-  for (const [index, replacement] of replacements) {
-    if (!outcomes[index]!.verdict.ok) continue
-    const verdict = verifyReplacement(unwrap(decodeAnyBallot(sent[index]!.encoded)), replacement)
-    outcomes[index] = { ...outcomes[index]!, verdict }
-  }
+
   return {
-    number,
+    number: batch.number,
     faults: outcomes.map(({ verdict }) => (verdict.ok ? null : verdict.error)),
     accelerators: outcomes.map(({ accelerator }) => accelerator),
     made: outcomes.map((outcome) => outcome.made ?? null),
@@ -118,28 +105,62 @@ function verifyBatch({
 
 type AnySentBallot = Omit<SentBallot, 'election'> & { readonly election: AnyElection }
 
+function unpackBallots(batch: VerifierBatch): readonly AnySentBallot[] {
+  const { bytes, lengths } = batch
+  const elections = batch.elections.flatMap((listed) =>
+    Array<AnyElection>(listed.ballots).fill(getOrParseElection(listed)),
+  )
+
+  const ballots: AnySentBallot[] = []
+  let start = 0
+  for (let index = 0; 2 * index < lengths.length; index++) {
+    const election = elections[index]
+    const ballotLength = lengths[2 * index]
+    const acceleratorLength = lengths[2 * index + 1]
+    assert(election !== undefined, 'a ballot has an election')
+    assert(ballotLength !== undefined && acceleratorLength !== undefined, 'a ballot has two lengths')
+
+    const ballotEnd = start + ballotLength
+    const end = ballotEnd + acceleratorLength
+    const encoded = bytes.subarray(start, ballotEnd)
+    const wantsAccelerator = batch.wantsAccelerator[index] === true
+    if (acceleratorLength === 0) ballots.push({ election, encoded, wantsAccelerator })
+    else ballots.push({ election, encoded, wantsAccelerator, accelerator: bytes.subarray(ballotEnd, end) })
+    start = end
+  }
+  return ballots
+}
+
 /**
  * Verifies ballots. Only ballots with homomorphic answers can have accelerators. The other ballots are
  * verified exactly, in one call for each election, because the kernel checks two proofs at a time.
  */
-function outcomesOf(sent: readonly AnySentBallot[]): BallotOutcome[] {
-  const plain = sent.filter(isPlain)
-  const others = sent.filter((one) => !isPlain(one))
-  const outcomes = new Map<AnySentBallot, BallotOutcome>()
-  for (const [i, outcome] of verifySentBallots(plain, TOOLS).entries()) outcomes.set(plain[i]!, outcome)
-  for (const election of new Set(others.map((one) => one.election))) {
-    const own = others.filter((one) => one.election === election)
-    const ballots = own.map(({ encoded }) => unwrap(decodeAnyBallot(encoded)))
-    for (const [i, verdict] of verifyAnyBallots(election, ballots).entries())
-      outcomes.set(own[i]!, { verdict, accelerator: 'none' })
+function verifyBallots(ballots: readonly AnySentBallot[]): BallotOutcome[] {
+  const outcomes = new Map<AnySentBallot | undefined, BallotOutcome>()
+
+  const accelerable = ballots.filter(canBeAccelerated)
+  for (const [i, outcome] of verifySentBallots(accelerable, TOOLS).entries())
+    outcomes.set(accelerable[i], outcome)
+
+  const others = ballots.filter((ballot) => !canBeAccelerated(ballot))
+  for (const election of new Set(others.map((ballot) => ballot.election))) {
+    const electionBallots = others.filter((ballot) => ballot.election === election)
+    const decoded = electionBallots.map(({ encoded }) => unwrap(decodeAnyBallot(encoded)))
+    for (const [i, verdict] of verifyAnyBallots(election, decoded).entries())
+      outcomes.set(electionBallots[i], { verdict, accelerator: 'none' })
   }
-  return sent.map((one) => outcomes.get(one)!)
+
+  return ballots.map((ballot) => {
+    const outcome = outcomes.get(ballot)
+    assert(outcome !== undefined, 'each ballot has an outcome')
+    return outcome
+  })
 }
 
 /**
  * Whether a ballot can be verified by an accelerator: its election must be homomorphic, and the sender
  * must not have encoded it as JSON.
  */
-function isPlain(sent: AnySentBallot): sent is SentBallot {
+function canBeAccelerated(sent: AnySentBallot): sent is SentBallot {
   return isHomomorphic(sent.election) && !isJsonBallot(sent.encoded)
 }

@@ -24,7 +24,7 @@ export interface BallotJob {
   readonly wantsAccelerator?: boolean
 }
 
-export function ballotJob(
+export function createBallotJob(
   election: AnyElection,
   { transaction, bytes, id }: Decoded,
   accelerator?: Uint8Array,
@@ -53,8 +53,8 @@ export interface BallotVerifier {
     urgency: VerificationPriority,
   ): Promise<readonly BallotOutcome[] | 'busy'>
   /** Returns the number of ballots that are queued or being verified, not counting `background` jobs. */
-  pending(): number
+  countPending(): number
   /** Resolves when the `normal` queue is less than half full. Await it before submitting many ballots. */
-  room(): Promise<void>
+  waitForRoom(): Promise<void>
   stop(): Promise<void>
 }

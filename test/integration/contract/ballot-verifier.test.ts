@@ -53,8 +53,8 @@ describe('threads that verify ballots', () => {
     const pool = createVerifierPool({ threads: 2, logger, onFailure, maxJobs: 2, program })
     const election = anElectionNamed('gathered')
     const calls = jobsOf(election, ballotsOf(election, 2)).map((job) => pool.verify([job], 'normal'))
-    await pool.room()
-    assert.equal(pool.pending(), 2)
+    await pool.waitForRoom()
+    assert.equal(pool.countPending(), 2)
     await Promise.all([pool.stop(), ...calls])
   })
 
@@ -65,7 +65,7 @@ describe('threads that verify ballots', () => {
     const order: string[] = []
     const normal = jobs.map((job) => pool.verify([job], 'normal').then(() => order.push('normal')))
     const urgent = pool.verify(jobs.slice(5), 'urgent').then(() => order.push('urgent'))
-    assert.equal(pool.pending(), 6)
+    assert.equal(pool.countPending(), 6)
     await Promise.all([...normal, urgent])
     assert.ok(order.indexOf('urgent') < order.length - 2, 'the ones before it were overtaken')
     await pool.stop()
@@ -230,7 +230,7 @@ describe('threads that verify ballots', () => {
       outcomes.map(({ verdict }) => verdict.ok),
       [true, false, true, true],
     )
-    assert.equal(pool.pending(), 0)
+    assert.equal(pool.countPending(), 0)
     await pool.stop()
   })
 
@@ -262,6 +262,6 @@ describe('threads that verify ballots', () => {
     const work = pool.verify(jobsOf(election, ballotsOf(election, 8)), 'urgent')
     await pool.stop()
     assert.equal(await work, 'busy')
-    assert.equal(pool.pending(), 0)
+    assert.equal(pool.countPending(), 0)
   })
 })

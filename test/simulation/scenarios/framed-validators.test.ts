@@ -36,8 +36,8 @@ const VERIFIER: BallotVerifier = {
       withBatch: arithmetic().withBatch,
       random: systemRandom,
     }),
-  pending: () => 0,
-  room: async () => {},
+  countPending: () => 0,
+  waitForRoom: async () => {},
   stop: async () => {},
 }
 

@@ -49,8 +49,8 @@ function aWatchedVerifier(
   const seen: { id: string; urgency: string; height: number }[] = []
   return {
     seen,
-    room: async () => {},
-    pending: () => below.pending(),
+    waitForRoom: async () => {},
+    countPending: () => below.countPending(),
     stop: () => below.stop(),
     verify: (jobs, urgency) => {
       for (const { ballot } of jobs) seen.push({ id: toHex(ballotId(ballot)), urgency, height: height() })
@@ -163,8 +163,8 @@ describe('the proofs of ballots that came with a certificate', () => {
     const never: BallotVerifier = createInlineVerifier({ clock: network.clock })
     const seen: string[] = []
     const verifier: BallotVerifier = {
-      room: async () => {},
-      pending: () => never.pending(),
+      waitForRoom: async () => {},
+      countPending: () => never.countPending(),
       stop: () => never.stop(),
       // The background never comes to an end.
       verify: (jobs, urgency) => {
@@ -202,8 +202,8 @@ describe('the proofs of ballots that came with a certificate', () => {
     })
     const below = createInlineVerifier({ clock: network.clock })
     const verifier: BallotVerifier = {
-      room: async () => {},
-      pending: () => below.pending(),
+      waitForRoom: async () => {},
+      countPending: () => below.countPending(),
       stop: () => below.stop(),
       verify: (jobs, urgency) =>
         urgency === 'background' ? gate.then(() => below.verify(jobs, urgency)) : below.verify(jobs, urgency),

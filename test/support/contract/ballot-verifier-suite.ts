@@ -78,7 +78,7 @@ export function testBallotVerifier(name: string, create: (maxJobs: number) => Ba
 
     it('is busy beyond its limit, and takes all of a request or nothing', async () => {
       assert.equal(await verify(0, 17, 'normal'), 'busy')
-      assert.equal(verifier.pending(), 0)
+      assert.equal(verifier.countPending(), 0)
       assert.notEqual(await verify(0, 16, 'normal'), 'busy')
     })
 
@@ -102,22 +102,22 @@ export function testBallotVerifier(name: string, create: (maxJobs: number) => Ba
 
     it('counts what waits, the background apart', async () => {
       const past = verify(0, 3, 'background')
-      assert.equal(verifier.pending(), 0)
+      assert.equal(verifier.countPending(), 0)
       const now = verify(3, 6, 'normal')
-      assert.equal(verifier.pending(), 3)
+      assert.equal(verifier.countPending(), 3)
       await Promise.all([past, now])
-      assert.equal(verifier.pending(), 0)
+      assert.equal(verifier.countPending(), 0)
       assert.equal(await verify(0, 17, 'background'), 'busy')
     })
 
     it('says when there is room again', async () => {
-      await verifier.room()
+      await verifier.waitForRoom()
       const work = verify(0, 16, 'normal')
       let isOver = false
       void work.then(() => {
         isOver = true
       })
-      await verifier.room()
+      await verifier.waitForRoom()
       assert.equal(isOver, false)
       assert.notEqual(await verify(16, 20, 'normal'), 'busy')
       await work
@@ -156,7 +156,7 @@ export function testBallotVerifier(name: string, create: (maxJobs: number) => Ba
       const stopped = create(16)
       await stopped.stop()
       assert.equal(await stopped.verify(jobsOf(election, all.slice(0, 1)), 'urgent'), 'busy')
-      await stopped.room()
+      await stopped.waitForRoom()
     })
   })
 }

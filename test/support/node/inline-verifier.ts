@@ -49,7 +49,7 @@ export function createInlineVerifier(options: InlineVerifierOptions): BallotVeri
     }
     isRunning = false
   }
-  const pending = (): number => queues.urgent.length + queues.normal.length
+  const countPending = (): number => queues.urgent.length + queues.normal.length
   return {
     verify: (jobs, urgency) => {
       if (isStopped) return Promise.resolve('busy')
@@ -65,8 +65,8 @@ export function createInlineVerifier(options: InlineVerifierOptions): BallotVeri
       void run()
       return Promise.all(outcomes)
     },
-    pending,
-    room: async () => {
+    countPending,
+    waitForRoom: async () => {
       while (!isStopped && queues.normal.length > maxJobs / 2) await options.clock.pause()
     },
     stop: async () => {

@@ -40,7 +40,7 @@ function withReplacement(job: BallotJob): BallotOutcome {
 
 export const VERIFIER: BallotVerifier = {
   verify: async (jobs) => jobs.map(withReplacement),
-  pending: () => 0,
-  room: async () => undefined,
+  countPending: () => 0,
+  waitForRoom: async () => undefined,
   stop: async () => undefined,
 }

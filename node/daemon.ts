@@ -18,11 +18,11 @@ import {
 } from '../network/index.ts'
 import { usableAddresses } from '../network/multiaddrs.ts'
 import {
+  loadLastHeight,
   memoryLastSigned,
   memoryWal,
   openFileDatabase,
   openLevelDatabase,
-  storedHeight,
   systemFiles,
 } from '../storage/index.ts'
 import { CheckpointUpdater } from './chain/checkpoint-updater.ts'
@@ -325,7 +325,7 @@ async function openPorts(
   try {
     const database = closeOnFailure(await (isPractice ? openFileDatabase : openLevelDatabase)(paths.database))
     const homeGuards =
-      home.keys.validator && (await HomeGuards.open(home.directory, await storedHeight(database), files))
+      home.keys.validator && (await HomeGuards.open(home.directory, await loadLastHeight(database), files))
     const { wal, lastSigned } = homeGuards ?? { wal: memoryWal(), lastSigned: memoryLastSigned() }
     closeOnFailure(wal)
     closeOnFailure(lastSigned)

@@ -32,6 +32,7 @@ export function unpack(packed: Uint8Array, maxBytes: number = MAX_VALUE_BYTES): 
   const content = packed.subarray(1)
   if (packed[0] === PLAIN) return content.length > maxBytes ? undefined : content.slice()
   if (packed[0] !== DEFLATED) return undefined
+
   try {
     return new Uint8Array(inflateRawSync(content, { maxOutputLength: maxBytes }))
   } catch {

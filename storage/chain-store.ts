@@ -24,7 +24,7 @@ import {
   uint64,
 } from './buckets.ts'
 import { damaged, StorageError } from './errors.ts'
-import { type MigrationHooks, migrate, OLDEST_SCHEMA, schemaOf } from './migrations.ts'
+import { loadSchemaVersion, type MigrationHooks, migrate, OLDEST_SCHEMA } from './migrations.ts'
 import type {
   BatchOperation,
   ChainStore,
@@ -43,7 +43,7 @@ const ID_BYTES = 32
  */
 const INDEXED_BYTES = 8
 /** Greater than every encoded height, because no height begins with the byte 255. */
-const LAST: Uint8Array = Uint8Array.of(255)
+const AFTER_ALL_HEIGHTS: Uint8Array = Uint8Array.of(255)
 
 /**
  * Opens the chain store, which takes ownership of the database. If `upgrade` is given, a database from an
@@ -55,6 +55,7 @@ export async function openChainStore(
   upgrade?: MigrationHooks,
 ): Promise<ChainStore> {
   assert(networkId.length === ID_BYTES, 'a network id has 32 bytes')
+
   if (await isEmpty(database)) {
     await database.write([
       { type: 'put', key: keyIn(BUCKET.schemaVersion), value: uint32(SCHEMA_VERSION) },
@@ -64,16 +65,23 @@ export async function openChainStore(
     ])
     return new DatabaseChainStore(database, 0, 0)
   }
+
   const version = await checkSchema(database, upgrade)
   await checkNetwork(database, networkId)
   if (upgrade !== undefined && version < SCHEMA_VERSION) await migrate(database, version, upgrade)
-  const height = await heightIn(database, BUCKET.lastHeight, 'the height of the last block')
-  const verifiedTo = await heightIn(database, BUCKET.proofsVerified, 'the height of the last verified proofs')
+
+  const height = await loadHeight(database, BUCKET.lastHeight, 'the height of the last block')
+  const verifiedTo = await loadHeight(
+    database,
+    BUCKET.proofsVerified,
+    'the height of the last verified proofs',
+  )
   if (verifiedTo > height) {
     throw damaged(
       `proofs are marked as verified up to height ${verifiedTo}, but the last height is ${height}`,
     )
   }
+
   const store = new DatabaseChainStore(database, height, verifiedTo)
   // Check that there is a block at the recorded height, and none above it.
   if (height > 0) await store.block(height)
@@ -84,8 +92,9 @@ export async function openChainStore(
 }
 
 /** Returns the height of the last block in a database, or 0 if it is empty. Checks nothing else. */
-export async function storedHeight(database: Database): Promise<number> {
-  return (await isEmpty(database)) ? 0 : heightIn(database, BUCKET.lastHeight, 'the height of the last block')
+export async function loadLastHeight(database: Database): Promise<number> {
+  if (await isEmpty(database)) return 0
+  return loadHeight(database, BUCKET.lastHeight, 'the height of the last block')
 }
 
 class DatabaseChainStore implements ChainStore {
@@ -106,19 +115,21 @@ class DatabaseChainStore implements ChainStore {
 
   async append(...heights: readonly FinalisedHeight[]): Promise<void> {
     assert(!this.#isAppending, 'heights are appended one after the other')
-    let [last, verifiedTo] = [this.#height, this.#verifiedTo]
+
+    let [lastHeight, verifiedTo] = [this.#height, this.#verifiedTo]
     for (const { height, areProofsDeferred = false } of heights) {
-      assert(height === last + 1, 'a height is appended directly after the last one')
-      if (!areProofsDeferred && verifiedTo === last) verifiedTo = height
-      last = height
+      assert(height === lastHeight + 1, 'a height is appended directly after the last one')
+      if (!areProofsDeferred && verifiedTo === lastHeight) verifiedTo = height
+      lastHeight = height
     }
     const isVerifiedFurther = verifiedTo > this.#verifiedTo
+
     this.#isAppending = true
     try {
-      const operations = heights.flatMap(operationsOf)
-      if (isVerifiedFurther) operations.push(verifiedUpTo(verifiedTo))
+      const operations = heights.flatMap(buildHeightOperations)
+      if (isVerifiedFurther) operations.push(buildVerifiedMark(verifiedTo))
       await this.#database.write(operations)
-      this.#height = last
+      this.#height = lastHeight
       if (isVerifiedFurther) this.#verifiedTo = verifiedTo
     } finally {
       this.#isAppending = false
@@ -132,7 +143,8 @@ class DatabaseChainStore implements ChainStore {
   async markProofsVerified(height: number): Promise<void> {
     assert(height <= this.#height, 'only stored blocks have verified proofs')
     if (height <= this.#verifiedTo) return
-    await this.#database.write([verifiedUpTo(height)])
+
+    await this.#database.write([buildVerifiedMark(height)])
     this.#verifiedTo = height
   }
 
@@ -140,12 +152,14 @@ class DatabaseChainStore implements ChainStore {
     height: number,
   ): Promise<{ readonly block: Uint8Array; readonly certificate: Uint8Array } | undefined> {
     if (!Number.isSafeInteger(height) || height < 1 || height > this.#height) return undefined
+
     const [block, certificate] = await Promise.all([
       this.#database.get(keyIn(BUCKET.block, uint64(height))),
       this.#database.get(keyIn(BUCKET.certificate, uint64(height))),
     ])
     if (block === undefined) throw damaged(`the block of height ${height} is missing`)
     if (certificate === undefined) throw damaged(`the certificate of height ${height} is missing`)
+
     const unpacked = unpack(block)
     if (unpacked === undefined) throw damaged(`the block of height ${height} cannot be unpacked`)
     return { block: unpacked, certificate }
@@ -153,27 +167,28 @@ class DatabaseChainStore implements ChainStore {
 
   async replace(height: number, stored: Pick<FinalisedHeight, 'block' | 'certificate'>): Promise<void> {
     assert(height >= 1 && height <= this.#height, 'only a stored block is replaced')
-    await this.#database.write(blockOperations(uint64(height), stored))
+    await this.#database.write(buildBlockOperations(uint64(height), stored))
   }
 
   async rewriteState(changes: FinalisedHeight['changes']): Promise<void> {
     assert(!this.#isAppending, 'the state is rewritten between blocks')
-    await this.#database.write(changes.map(stateOperation))
+    await this.#database.write(changes.map(buildStateOperation))
   }
 
-  async locations(id: Uint8Array): Promise<readonly TransactionLocation[]> {
-    return id.length === ID_BYTES ? this.#locationsIn(locationsOf(id), id) : []
+  async findLocations(id: Uint8Array): Promise<readonly TransactionLocation[]> {
+    return id.length === ID_BYTES ? this.#readLocations(indexRangeOf(id), id) : []
   }
 
-  async heightsWithId(beginning: Uint8Array, limit: number): Promise<readonly number[]> {
-    assert(beginning.length <= INDEXED_BYTES, 'the index has only the first bytes of an id')
-    const from = keyIn(BUCKET.transaction, beginning)
+  async findHeightsByIdPrefix(prefix: Uint8Array, limit: number): Promise<readonly number[]> {
+    assert(prefix.length <= INDEXED_BYTES, 'the index has only the first bytes of an id')
+    const from = keyIn(BUCKET.transaction, prefix)
     const to = concat(from, new Uint8Array(INDEXED_BYTES + 1).fill(255))
-    const locations = await this.#locationsIn({ from, to, limit }, beginning)
+
+    const locations = await this.#readLocations({ from, to, limit }, prefix)
     return locations.map(({ height }) => height).sort((a, b) => a - b)
   }
 
-  async #locationsIn(range: DatabaseRange, id: Uint8Array): Promise<readonly TransactionLocation[]> {
+  async #readLocations(range: DatabaseRange, id: Uint8Array): Promise<readonly TransactionLocation[]> {
     const locations: TransactionLocation[] = []
     for await (const [key] of this.#database.entries(range)) {
       const location = key.subarray(1 + INDEXED_BYTES)
@@ -187,13 +202,14 @@ class DatabaseChainStore implements ChainStore {
     return locations
   }
 
-  async heightsOf(subject: Uint8Array, from: number, limit: number): Promise<readonly number[]> {
+  async findHeightsBySubject(subject: Uint8Array, from: number, limit: number): Promise<readonly number[]> {
     if (subject.length !== ID_BYTES) return []
     const range = {
       from: keyIn(BUCKET.subject, subject, uint64(from)),
-      to: keyIn(BUCKET.subject, subject, LAST),
+      to: keyIn(BUCKET.subject, subject, AFTER_ALL_HEIGHTS),
       limit,
     }
+
     const heights: number[] = []
     for await (const [key] of this.#database.entries(range)) {
       const height = fromUint64(key.subarray(1 + ID_BYTES))
@@ -204,10 +220,10 @@ class DatabaseChainStore implements ChainStore {
   }
 
   async *stateEntries({ from, to }: StateRange = {}): AsyncIterable<readonly [Uint8Array, Uint8Array]> {
-    const all = rangeOf(BUCKET.state)
+    const wholeState = rangeOf(BUCKET.state)
     const range = {
-      from: from ? keyIn(BUCKET.state, from) : all.from,
-      to: to ? keyIn(BUCKET.state, to) : all.to,
+      from: from ? keyIn(BUCKET.state, from) : wholeState.from,
+      to: to ? keyIn(BUCKET.state, to) : wholeState.to,
     }
     for await (const [key, value] of this.#database.entries(range)) {
       yield [key.subarray(1), value]
@@ -221,7 +237,7 @@ class DatabaseChainStore implements ChainStore {
 
 const NO_VALUE = new Uint8Array(0)
 
-function blockOperations(
+function buildBlockOperations(
   height: Uint8Array,
   { block, certificate }: Pick<FinalisedHeight, 'block' | 'certificate'>,
 ): BatchOperation[] {
@@ -231,56 +247,60 @@ function blockOperations(
   ]
 }
 
-function operationsOf(finalised: FinalisedHeight): BatchOperation[] {
+function buildHeightOperations(finalised: FinalisedHeight): BatchOperation[] {
   const height = uint64(finalised.height)
   const operations: BatchOperation[] = [
     { type: 'put', key: keyIn(BUCKET.lastHeight), value: height },
-    ...blockOperations(height, finalised),
+    ...buildBlockOperations(height, finalised),
   ]
-  for (const key of locationKeys(finalised.transactionIds, height))
+
+  for (const key of buildLocationKeys(finalised.transactionIds, height))
     operations.push({ type: 'put', key, value: NO_VALUE })
   for (const [index, id] of finalised.otherIds ?? []) {
     assert(id.length === ID_BYTES, 'a transaction id has 32 bytes')
     const key = keyIn(BUCKET.transaction, id.subarray(0, INDEXED_BYTES), height, uint32(index))
     operations.push({ type: 'put', key, value: NO_VALUE })
   }
+
   for (const subject of finalised.subjects) {
     assert(subject.length === ID_BYTES, 'a subject has 32 bytes')
     operations.push({ type: 'put', key: keyIn(BUCKET.subject, subject, height), value: NO_VALUE })
   }
-  for (const change of finalised.changes) operations.push(stateOperation(change))
+
+  for (const change of finalised.changes) operations.push(buildStateOperation(change))
   return operations
 }
 
-function stateOperation({ key, value }: FinalisedHeight['changes'][number]): BatchOperation {
-  const stored = keyIn(BUCKET.state, key)
-  return value === undefined ? { type: 'remove', key: stored } : { type: 'put', key: stored, value }
+function buildStateOperation({ key, value }: FinalisedHeight['changes'][number]): BatchOperation {
+  const storedKey = keyIn(BUCKET.state, key)
+  return value === undefined ? { type: 'remove', key: storedKey } : { type: 'put', key: storedKey, value }
 }
 
 /**
  * Returns the index keys of a block's transactions. The keys are views into one shared buffer. Separate
  * arrays would each need their own buffer allocated when they are passed to LevelDB.
  */
-function locationKeys(ids: readonly Uint8Array[], height: Uint8Array): readonly Uint8Array[] {
-  const blank = keyIn(BUCKET.transaction, new Uint8Array(INDEXED_BYTES), height, uint32(0))
-  const keys = new Uint8Array(ids.length * blank.length)
+function buildLocationKeys(ids: readonly Uint8Array[], height: Uint8Array): readonly Uint8Array[] {
+  const template = keyIn(BUCKET.transaction, new Uint8Array(INDEXED_BYTES), height, uint32(0))
+  const keys = new Uint8Array(ids.length * template.length)
   const view = new DataView(keys.buffer)
+
   return ids.map((id, index) => {
     assert(id.length === ID_BYTES, 'a transaction id has 32 bytes')
-    const [from, to] = [index * blank.length, (index + 1) * blank.length]
-    keys.set(blank, from)
+    const [from, to] = [index * template.length, (index + 1) * template.length]
+    keys.set(template, from)
     for (let i = 0; i < INDEXED_BYTES; i++) keys[from + 1 + i] = id[i]!
     view.setUint32(to - 4, index)
     return keys.subarray(from, to)
   })
 }
 
-function locationsOf(id: Uint8Array): DatabaseRange {
+function indexRangeOf(id: Uint8Array): DatabaseRange {
   const from = keyIn(BUCKET.transaction, id.subarray(0, INDEXED_BYTES))
-  return { from, to: concat(from, LAST) }
+  return { from, to: concat(from, AFTER_ALL_HEIGHTS) }
 }
 
-function verifiedUpTo(height: number): BatchOperation {
+function buildVerifiedMark(height: number): BatchOperation {
   return { type: 'put', key: keyIn(BUCKET.proofsVerified), value: uint64(height) }
 }
 
@@ -295,9 +315,10 @@ async function isEmpty(database: Database): Promise<boolean> {
  * Returns the database's schema version. Throws if this release can neither read nor upgrade that version.
  */
 async function checkSchema(database: Database, upgrade: MigrationHooks | undefined): Promise<number> {
-  const version = await schemaOf(database)
+  const version = await loadSchemaVersion(database)
   const oldest = upgrade === undefined ? SCHEMA_VERSION : OLDEST_SCHEMA
   if (version !== undefined && version >= oldest && version <= SCHEMA_VERSION) return version
+
   throw new StorageError(
     'wrong-schema',
     version === undefined
@@ -311,6 +332,7 @@ async function checkNetwork(database: Database, networkId: Uint8Array): Promise<
   const stored = await database.get(keyIn(BUCKET.networkId))
   if (stored === undefined) throw damaged('the network id is missing')
   if (equalBytes(stored, networkId)) return
+
   throw new StorageError(
     'wrong-network',
     `the database belongs to network ${toHex(stored)}, the genesis file to ${toHex(networkId)}; use ` +
@@ -318,7 +340,7 @@ async function checkNetwork(database: Database, networkId: Uint8Array): Promise<
   )
 }
 
-async function heightIn(database: Database, bucket: KeyBucket, what: string): Promise<number> {
+async function loadHeight(database: Database, bucket: KeyBucket, what: string): Promise<number> {
   const stored = await database.get(keyIn(bucket))
   const height = stored === undefined ? undefined : fromUint64(stored)
   if (height === undefined) throw damaged(`${what} is missing`)

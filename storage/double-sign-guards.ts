@@ -32,18 +32,24 @@ export async function openGuards(
   files: DurableFiles = systemFiles,
 ): Promise<{ readonly wal: WriteAheadLog; readonly lastSigned: LastSigned }> {
   const record = await readLastSigned(paths.lastSigned, files)
-  const content = await readWal(paths.journal, files)
-  const journalHeight = content === undefined ? 0 : content.height
-  const isNew = chainHeight === 0 && record?.recorded === undefined && journalHeight === 0
-  if (!isNew && record === undefined) throw missing(paths.lastSigned, '', 'what this validator signed last')
-  if (!isNew && content === undefined)
-    throw missing(paths.journal, '', 'what this validator knew when it signed last')
-  const signedAt = record?.recorded?.slot.height ?? 0
+  const journal = await readWal(paths.journal, files)
+
+  const journalHeight = journal === undefined ? 0 : journal.height
+  const isNewHome = chainHeight === 0 && record?.recorded === undefined && journalHeight === 0
+  if (!isNewHome && record === undefined)
+    throw createMissingError(paths.lastSigned, 'what this validator signed last')
+  if (!isNewHome && journal === undefined)
+    throw createMissingError(paths.journal, 'what this validator knew when it signed last')
+
   // The WAL advances to a height before the validator signs anything at that height. So if the last
   // signature is at a greater height than the WAL, the WAL is outdated. A damaged WAL is reported
   // later, by `openWal`.
-  if (content?.ok && signedAt > content.height)
-    throw missing(paths.journal, `of height ${signedAt}`, 'what this validator knew when it signed last')
+  const signedHeight = record?.recorded?.slot.height ?? 0
+  if (journal?.ok && signedHeight > journal.height) {
+    const file = `${paths.journal} of height ${signedHeight}`
+    throw createMissingError(file, 'what this validator knew when it signed last')
+  }
+
   if (record === undefined) await saveLastSigned(paths.lastSigned, undefined, files)
   const wal = await openWal(paths.journal, files)
   try {
@@ -54,10 +60,10 @@ export async function openGuards(
   }
 }
 
-function missing(path: string, which: string, what: string): StorageError {
+function createMissingError(file: string, purpose: string): StorageError {
   return new StorageError(
     'missing',
-    `${path}${which && ` ${which}`} is missing. It records ${what}; without it, this validator could ` +
+    `${file} is missing. It records ${purpose}; without it, this validator could ` +
       'sign contradicting statements',
   )
 }

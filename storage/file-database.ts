@@ -11,45 +11,48 @@ import { dirname } from 'node:path'
 import { Mutex } from '../core/base/index.ts'
 import { checkBatch } from './argument-checks.ts'
 import { StorageError } from './errors.ts'
-import { systemFiles, withFailure } from './files.ts'
+import { systemFiles, withStorageErrors } from './files.ts'
 import { MAX_FILE_DATABASE_BYTES } from './limits.ts'
 import { memoryDatabase } from './memory-database.ts'
 import type { BatchOperation, Database, OpenFile } from './types.ts'
 import { decodeWal, encodeFrame, encodeHeader } from './wal-format.ts'
 
-const KEY_AT = 5
+const KEY_OFFSET = 5
 
 /** Opens the database in a file, or creates it. Drops a last batch that a crash left incomplete. */
 export async function openFileDatabase(
   path: string,
-  bytesMax: number = MAX_FILE_DATABASE_BYTES,
+  maxBytes: number = MAX_FILE_DATABASE_BYTES,
 ): Promise<Database> {
   const memory = memoryDatabase()
-  const stored = await systemFiles.read(path, bytesMax)
+  const stored = await systemFiles.read(path, maxBytes)
   const content = decodeWal(stored?.length ? stored : encodeHeader(0))
   if (!content.ok) throw new StorageError('damaged', `${path}: ${content.what}`)
-  for (const record of content.records) await memory.write([operationOf(record)])
+  for (const record of content.records) await memory.write([decodeOperation(record)])
+
   let length = content.intactBytes
-  const file = await withFailure(path, () => openAt(path, length))
+  const file = await withStorageErrors(path, () => openAndTruncate(path, length))
   const mutex = new Mutex()
   let isOpen = true
-  const append = async (frame: Uint8Array): Promise<void> => {
-    if (length + frame.length > bytesMax)
-      throw new StorageError('full', `${path} cannot grow beyond ${bytesMax} bytes`)
+
+  const appendFrame = async (frame: Uint8Array): Promise<void> => {
+    if (length + frame.length > maxBytes)
+      throw new StorageError('full', `${path} cannot grow beyond ${maxBytes} bytes`)
     await file.write(frame, length)
     await file.sync()
     length += frame.length
   }
+
   return {
     get: (key) => memory.get(key),
     entries: (range) => memory.entries(range),
     write: async (batch) => {
       checkBatch(batch)
-      const records = batch.map(recordOf)
+      const records = batch.map(encodeOperation)
       await mutex.runExclusive(async () => {
         if (!isOpen) throw new StorageError('closed', `${path} is closed`)
-        if (records.length > 0) await withFailure(path, () => append(encodeFrame(records)))
-        await memory.write(records.map(operationOf))
+        if (records.length > 0) await withStorageErrors(path, () => appendFrame(encodeFrame(records)))
+        await memory.write(records.map(decodeOperation))
       })
     },
     close: () =>
@@ -62,28 +65,30 @@ export async function openFileDatabase(
 }
 
 /** Opens the file, creating it if necessary, and cuts off everything after `length` bytes. */
-async function openAt(path: string, length: number): Promise<OpenFile> {
+async function openAndTruncate(path: string, length: number): Promise<OpenFile> {
   await mkdir(dirname(path), { recursive: true, mode: 0o700 })
   await (await open(path, 'a', 0o600)).close()
+
   const file = await systemFiles.open(path)
   await file.write(encodeHeader(0), 0)
   await file.truncate(length)
   return file
 }
 
-function recordOf(operation: BatchOperation): Uint8Array {
+function encodeOperation(operation: BatchOperation): Uint8Array {
   const { key } = operation
   const value = operation.type === 'put' ? operation.value : new Uint8Array()
-  const record = new Uint8Array(KEY_AT + key.length + value.length)
+
+  const record = new Uint8Array(KEY_OFFSET + key.length + value.length)
   record[0] = Number(operation.type === 'put')
   new DataView(record.buffer).setUint32(1, key.length, true)
-  record.set(key, KEY_AT)
-  record.set(value, KEY_AT + key.length)
+  record.set(key, KEY_OFFSET)
+  record.set(value, KEY_OFFSET + key.length)
   return record
 }
 
-function operationOf(record: Uint8Array): BatchOperation {
-  const valueAt = KEY_AT + new DataView(record.buffer, record.byteOffset).getUint32(1, true)
-  const key = record.subarray(KEY_AT, valueAt)
-  return record[0] === 1 ? { type: 'put', key, value: record.subarray(valueAt) } : { type: 'remove', key }
+function decodeOperation(record: Uint8Array): BatchOperation {
+  const valueOffset = KEY_OFFSET + new DataView(record.buffer, record.byteOffset).getUint32(1, true)
+  const key = record.subarray(KEY_OFFSET, valueOffset)
+  return record[0] === 1 ? { type: 'put', key, value: record.subarray(valueOffset) } : { type: 'remove', key }
 }

@@ -22,11 +22,11 @@ import { StorageError } from './errors.ts'
 import type { DurableFiles, OpenFile } from './types.ts'
 
 export const systemFiles: DurableFiles = {
-  read,
-  prepare,
-  replace,
-  remove,
-  open: async (path) => opened(await open(path, 'r+')),
+  read: readIfPresent,
+  prepare: prepareDirectory,
+  replace: replaceDurably,
+  remove: removeDurably,
+  open: async (path) => wrapFileHandle(await open(path, 'r+')),
 }
 
 /** A file that discards all writes. The in-memory WAL and last-signed record use it. */
@@ -44,23 +44,24 @@ export const NO_FILES: DurableFiles = {
   open: async () => NO_FILE,
 }
 
-async function prepare(path: string): Promise<void> {
+async function prepareDirectory(path: string): Promise<void> {
   const directory = dirname(path)
-  const made = await mkdir(directory, { recursive: true, mode: 0o700 })
-  if (made !== undefined) await syncDirectory(dirname(made))
+  const firstCreated = await mkdir(directory, { recursive: true, mode: 0o700 })
+  if (firstCreated !== undefined) await syncDirectory(dirname(firstCreated))
+
   // An earlier process may have been killed between renaming a file and syncing the directory. Sync now, or a
   // power cut could still undo that rename.
   await syncDirectory(directory)
 }
 
-async function replace(path: string, bytes: Uint8Array): Promise<void> {
-  const fresh = `${path}.new`
-  await syncFile(fresh, 'w', bytes)
-  await rename(fresh, path)
+async function replaceDurably(path: string, bytes: Uint8Array): Promise<void> {
+  const newPath = `${path}.new`
+  await syncFile(newPath, 'w', bytes)
+  await rename(newPath, path)
   await syncDirectory(dirname(path))
 }
 
-async function remove(path: string): Promise<void> {
+async function removeDurably(path: string): Promise<void> {
   await rm(path, { force: true })
   await syncDirectory(dirname(path))
 }
@@ -82,7 +83,7 @@ async function syncFile(path: string, flags: string, bytes?: Uint8Array): Promis
   }
 }
 
-async function read(path: string, maxBytes: number): Promise<Uint8Array | undefined> {
+async function readIfPresent(path: string, maxBytes: number): Promise<Uint8Array | undefined> {
   try {
     const { size } = await stat(path)
     if (size > maxBytes) {
@@ -91,15 +92,16 @@ async function read(path: string, maxBytes: number): Promise<Uint8Array | undefi
         `${path}: the file has ${size} bytes, but psephos writes at most ${maxBytes}`,
       )
     }
+
     const bytes = await readFile(path)
     return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length)
   } catch (error) {
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return undefined
-    throw failure(path, error)
+    throw toStorageError(path, error)
   }
 }
 
-function opened(file: FileHandle): OpenFile {
+function wrapFileHandle(file: FileHandle): OpenFile {
   return {
     write: (bytes, position) => writeWhole(file, bytes, position),
     truncate: (length) => file.truncate(length),
@@ -118,16 +120,16 @@ export async function writeWhole(file: FileHandle, bytes: Uint8Array, position: 
 }
 
 /** Runs `work` on a file, and converts any error to a `StorageError`. */
-export async function withFailure<T>(path: string, work: () => Promise<T>): Promise<T> {
+export async function withStorageErrors<T>(path: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work()
   } catch (error) {
-    throw failure(path, error)
+    throw toStorageError(path, error)
   }
 }
 
 /** Wraps an operating system error in a `StorageError`. An existing `StorageError` is returned unchanged. */
-export function failure(path: string, error: unknown): StorageError {
+export function toStorageError(path: string, error: unknown): StorageError {
   if (error instanceof StorageError) return error
   return new StorageError(
     'failed',
@@ -146,7 +148,7 @@ export function syncDirectory(path: string): Promise<void> {
  * before the caller replaces the original.
  */
 export function copyAside(path: string, aside: string): Promise<void> {
-  return withFailure(aside, async () => {
+  return withStorageErrors(aside, async () => {
     await copyFile(path, aside, constants.COPYFILE_EXCL)
     await syncFile(aside, 'r+')
     await syncDirectory(dirname(path))
@@ -155,7 +157,7 @@ export function copyAside(path: string, aside: string): Promise<void> {
 
 /** Moves a directory durably. */
 export function moveAside(path: string, aside: string): Promise<void> {
-  return withFailure(aside, async () => {
+  return withStorageErrors(aside, async () => {
     await rename(path, aside)
     await syncDirectory(dirname(path))
   })

@@ -70,16 +70,23 @@ export async function digestBlocks(
       from = to
     }
   }
-  const hashes = heights.map(() => new EntryHash())
+
+  // The indexes are not sorted by height, so each height needs its own hash.
+  const indexHashes = heights.map((maxHeight) => ({ maxHeight, hash: new EntryHash() }))
   for (const [bucket, fromEnd] of HEIGHT_FROM_END)
     await database.scan(rangeOf(bucket), (key, value) => {
-      let height = 0
-      for (let at = key.length - fromEnd; at < key.length - fromEnd + 8; at++)
-        height = 256 * height + (key[at] ?? 0)
-      for (let index = 0; index < heights.length; index++)
-        if (height <= heights[index]!) hashes[index]!.add(key, value)
+      const height = readHeightAt(key, key.length - fromEnd)
+      for (const { maxHeight, hash } of indexHashes) if (height <= maxHeight) hash.add(key, value)
     })
-  return digests.map((digest, index) => digest + hashes[index]!.digest())
+
+  return indexHashes.map(({ hash }, index) => digests[index] + hash.digest())
+}
+
+/** Reads a big-endian height. Bytes outside the key count as zeros. */
+function readHeightAt(key: Uint8Array, offset: number): number {
+  let height = 0
+  for (let at = offset; at < offset + 8; at++) height = 256 * height + (key[at] ?? 0)
+  return height
 }
 
 /**
@@ -94,8 +101,10 @@ export async function digestState(
   const digests = new Map<number, string>()
   for (const { from, to } of ranges) {
     let run: { readonly group: number; readonly hash: EntryHash } | undefined
-    const endRun = (): unknown =>
-      run && digests.set(run.group, (digests.get(run.group) ?? '') + run.hash.digest())
+    const endRun = (): void => {
+      if (run !== undefined) digests.set(run.group, (digests.get(run.group) ?? '') + run.hash.digest())
+    }
+
     await database.scan({ from: keyIn(BUCKET.state, from), to: keyIn(BUCKET.state, to) }, (key, value) => {
       const group = groupOf(key.subarray(1))
       if (run?.group !== group) {

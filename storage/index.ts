@@ -3,7 +3,7 @@
  * last-signed record.
  */
 
-export { openChainStore, storedHeight } from './chain-store.ts'
+export { loadLastHeight, openChainStore } from './chain-store.ts'
 export { type GuardPaths, openGuards } from './double-sign-guards.ts'
 export { StorageError, type StorageErrorCode } from './errors.ts'
 export { openFileDatabase } from './file-database.ts'
@@ -29,7 +29,7 @@ export {
 } from './limits.ts'
 export { memoryFiles } from './memory-files.ts'
 export type { MigrationHooks } from './migrations.ts'
-export { type DataKind, sizeOfHeights, sizesByKind } from './sizes.ts'
+export { type DataKind, measureBlockSizes, measureSizesByKind } from './sizes.ts'
 export type {
   BatchOperation,
   ChainStore,

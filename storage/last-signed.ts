@@ -27,7 +27,7 @@ import {
   utf8,
 } from '../core/base/index.ts'
 import { StorageError } from './errors.ts'
-import { failure, NO_FILES, systemFiles, withFailure } from './files.ts'
+import { NO_FILES, systemFiles, toStorageError, withStorageErrors } from './files.ts'
 import { MAX_LAST_SIGNED_BYTES } from './limits.ts'
 import type { DurableFiles, LastSigned, SigningSlot } from './types.ts'
 
@@ -52,7 +52,7 @@ export function readLastSigned(
   path: string,
   files: DurableFiles = systemFiles,
 ): Promise<LastSignedContent | undefined> {
-  return withFailure(path, async () => {
+  return withStorageErrors(path, async () => {
     const bytes = await files.read(path, MAX_LAST_SIGNED_BYTES)
     return bytes && decodeRecord(bytes, path)
   })
@@ -64,7 +64,7 @@ export function saveLastSigned(
   recorded: SignedSlot | undefined,
   files: DurableFiles = systemFiles,
 ): Promise<void> {
-  return withFailure(path, async () => {
+  return withStorageErrors(path, async () => {
     await files.prepare(path)
     await files.replace(path, encodeRecord(recorded))
   })
@@ -75,7 +75,7 @@ export function saveLastSigned(
  * (`double-sign-guards.ts` detects lost files). Rejects with `damaged` if the file is not a valid record.
  */
 export function openLastSigned(path: string, files: DurableFiles = systemFiles): Promise<LastSigned> {
-  return withFailure(path, async () => {
+  return withStorageErrors(path, async () => {
     await files.prepare(path)
     return new FileLastSigned(path, files, (await readLastSigned(path, files))?.recorded)
   })
@@ -106,25 +106,29 @@ class FileLastSigned implements LastSigned {
     sign: (bytes: Uint8Array) => Uint8Array,
   ): Promise<Result<Uint8Array, CodedError<'slot-regression' | 'conflicting-statement'>>> {
     assertSlot(slot)
-    const own = bytes.slice()
+    const statement = bytes.slice()
+
     return this.#mutex.runExclusive(async () => {
       if (this.#refusal !== undefined) throw this.#refusal
-      const hash = sha256(own)
-      const order = this.#recorded === undefined ? 1 : compareSlots(slot, this.#recorded.slot)
-      if (order < 0) {
+
+      const hash = sha256(statement)
+      const last = this.#recorded
+      const order = last === undefined ? 1 : compareSlots(slot, last.slot)
+      if (last !== undefined && order < 0) {
         return refuse(
           'slot-regression',
-          `${describeSlot(slot)} is below ${describeSlot(this.#recorded!.slot)}, the last one signed`,
+          `${describeSlot(slot)} is below ${describeSlot(last.slot)}, the last one signed`,
         )
       }
-      if (order === 0 && !equalBytes(hash, this.#recorded!.hash)) {
+      if (last !== undefined && order === 0 && !equalBytes(hash, last.hash)) {
         return refuse(
           'conflicting-statement',
           `another statement was already signed for ${describeSlot(slot)}`,
         )
       }
-      if (order > 0) await this.#record({ slot: { ...slot }, hash })
-      this.#signature ??= sign(own).slice()
+
+      if (order > 0) await this.#saveSlot({ slot: { ...slot }, hash })
+      this.#signature ??= sign(statement).slice()
       return ok(this.#signature.slice())
     })
   }
@@ -146,13 +150,14 @@ class FileLastSigned implements LastSigned {
     })
   }
 
-  async #record(next: SignedSlot): Promise<void> {
+  async #saveSlot(next: SignedSlot): Promise<void> {
     try {
       await this.#files.replace(this.#path, encodeRecord(next))
     } catch (error) {
-      this.#refusal = failure(this.#path, error)
+      this.#refusal = toStorageError(this.#path, error)
       throw this.#refusal
     }
+
     this.#recorded = next
     this.#signature = undefined
   }
@@ -201,6 +206,7 @@ function parseRecord(bytes: Uint8Array): SignedSlot | undefined {
     return undefined
   }
   if (typeof value !== 'object' || value === null) return undefined
+
   const { height, round, step, hash } = value as Readonly<Record<string, unknown>>
   const digest = typeof hash === 'string' ? fromHex(hash, 32) : undefined
   if (!isCount(height) || !isCount(round) || !isCount(step) || digest === undefined) return undefined

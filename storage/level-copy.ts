@@ -19,7 +19,7 @@
 import * as fs from 'node:fs/promises'
 import { join } from 'node:path'
 import { StorageError } from './errors.ts'
-import { failure } from './files.ts'
+import { toStorageError } from './files.ts'
 import { MAX_COPY_TRIES } from './limits.ts'
 
 export interface LevelCopy {
@@ -42,32 +42,38 @@ export interface LevelCopy {
  */
 export async function copyLevelDatabase({ from, staging, to, onSize, onCopied }: LevelCopy): Promise<void> {
   try {
-    await stage(from, staging)
+    await stageFiles(from, staging)
+
     const names = await fs.readdir(staging)
-    const sizes = await Promise.all(names.map(async (name) => (await fs.stat(join(staging, name))).size))
-    await onSize?.(sizes.reduce((sum, size) => sum + size, 0))
+    const files = await Promise.all(
+      names.map(async (name) => ({ name, size: (await fs.stat(join(staging, name))).size })),
+    )
+    await onSize?.(files.reduce((sum, { size }) => sum + size, 0))
+
     await fs.mkdir(to, { recursive: true, mode: 0o700 })
-    let copied = 0
-    for (const [index, name] of names.entries()) {
+    let copiedBytes = 0
+    for (const { name, size } of files) {
       // Copy-on-write, if the file system supports it.
       await fs.copyFile(join(staging, name), join(to, name), fs.constants.COPYFILE_FICLONE)
-      copied += sizes[index]!
-      onCopied?.(copied)
+      copiedBytes += size
+      onCopied?.(copiedBytes)
     }
   } catch (error) {
-    throw error instanceof Error && 'syscall' in error ? failure(from, error) : error
+    throw error instanceof Error && 'syscall' in error ? toStorageError(from, error) : error
   } finally {
     await fs.rm(staging, { recursive: true, force: true })
   }
 }
 
-async function stage(from: string, staging: string): Promise<void> {
-  await indexOf(from)
+async function stageFiles(from: string, staging: string): Promise<void> {
+  await findCurrentManifest(from)
+
   for (let tries = 0; tries < MAX_COPY_TRIES; tries++) {
     await fs.rm(staging, { recursive: true, force: true })
     await fs.mkdir(staging, { mode: 0o700 })
-    if (await isStaged(from, staging)) return
+    if (await tryStaging(from, staging)) return
   }
+
   throw new StorageError(
     'failed',
     `${from}: the database was reorganised during each of ${MAX_COPY_TRIES} attempts to copy it; try ` +
@@ -76,45 +82,49 @@ async function stage(from: string, staging: string): Promise<void> {
 }
 
 /** Makes one attempt at a copy. Returns false if LevelDB reorganised the database meanwhile. */
-async function isStaged(from: string, staging: string): Promise<boolean> {
-  const before = await indexOf(from)
+async function tryStaging(from: string, staging: string): Promise<boolean> {
+  const before = await findCurrentManifest(from)
+
   try {
     for (const name of await fs.readdir(from)) {
       if (/^\d+\.(?:ldb|sst)$/.test(name)) await linkOrCopy(join(from, name), join(staging, name))
       if (/^\d+\.log$/.test(name)) await fs.copyFile(join(from, name), join(staging, name))
     }
-    const manifest = await firstBytes(join(from, before.manifest), before.size)
+
+    const manifest = await readFirstBytes(join(from, before.manifest), before.size)
     await fs.writeFile(join(staging, before.manifest), manifest, { mode: 0o600 })
     await fs.writeFile(join(staging, 'CURRENT'), `${before.manifest}\n`, { mode: 0o600 })
   } catch (error) {
-    if (isGone(error)) return false
+    if (isMissingFile(error)) return false
     throw error
   }
-  const after = await indexOf(from)
+
+  const after = await findCurrentManifest(from)
   return after.manifest === before.manifest && after.size === before.size
 }
 
-interface Index {
+interface ManifestState {
   readonly manifest: string
   readonly size: number
 }
 
-async function indexOf(path: string): Promise<Index> {
+async function findCurrentManifest(path: string): Promise<ManifestState> {
   for (let tries = 0; tries < MAX_COPY_TRIES; tries++) {
     const current = await fs.readFile(join(path, 'CURRENT'), 'utf8').catch((error: unknown) => {
-      throw isGone(error)
+      throw isMissingFile(error)
         ? new StorageError('missing', `${path}: there is no database yet: start the node first`, error)
         : error
     })
     const manifest = current.trim()
     if (!/^MANIFEST-\d+$/.test(manifest))
       throw new StorageError('damaged', `${path}: the file CURRENT does not name a MANIFEST`)
+
     try {
       return { manifest, size: (await fs.stat(join(path, manifest))).size }
     } catch (error) {
       // The MANIFEST is gone if the database was reopened after CURRENT was read. Try again to find the new
       // MANIFEST.
-      if (!isGone(error)) throw error
+      if (!isMissingFile(error)) throw error
     }
   }
   throw new StorageError('damaged', `${path}: the MANIFEST that the file CURRENT names is missing`)
@@ -123,12 +133,12 @@ async function indexOf(path: string): Promise<Index> {
 /** Hard-links a file, or copies it if the file system has no hard links. */
 async function linkOrCopy(from: string, to: string): Promise<void> {
   await fs.link(from, to).catch((error: unknown) => {
-    if (isGone(error)) throw error
+    if (isMissingFile(error)) throw error
     return fs.copyFile(from, to)
   })
 }
 
-async function firstBytes(path: string, size: number): Promise<Uint8Array> {
+async function readFirstBytes(path: string, size: number): Promise<Uint8Array> {
   const file = await fs.open(path, 'r')
   try {
     const bytes = new Uint8Array(size)
@@ -141,6 +151,6 @@ async function firstBytes(path: string, size: number): Promise<Uint8Array> {
   }
 }
 
-function isGone(error: unknown): boolean {
+function isMissingFile(error: unknown): boolean {
   return error instanceof Error && 'code' in error && error.code === 'ENOENT'
 }

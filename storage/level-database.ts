@@ -14,20 +14,21 @@ import type { ClassicLevel } from 'classic-level'
 import { reasonOf } from '../core/base/index.ts'
 import { checkBatch, checkKey, checkRange } from './argument-checks.ts'
 import { StorageError, type StorageErrorCode } from './errors.ts'
-import { damagedTables } from './level-tables.ts'
+import { findDamagedTables } from './level-tables.ts'
 import { MAX_OPEN_FILES, SCAN_BYTES, SCAN_ENTRIES } from './limits.ts'
 import type { BatchOperation, Database, DatabaseMaintenance, DatabaseRange } from './types.ts'
 
 /** Opens the database in a directory, or creates one there. Rejects with `locked`, `damaged` or `failed`. */
 export async function openLevelDatabase(path: string): Promise<Database & DatabaseMaintenance> {
-  await refuseHeadless(path)
+  await requireCurrentFile(path)
+
   const { ClassicLevel } = await import('classic-level')
   const level = new ClassicLevel<Uint8Array, Uint8Array>(path, {
     keyEncoding: 'view',
     valueEncoding: 'view',
     maxOpenFiles: MAX_OPEN_FILES,
   })
-  await level.open().catch(failAt(path))
+  await level.open().catch(createErrorHandler(path))
   return new LevelDatabase(level, path)
 }
 
@@ -38,7 +39,7 @@ export async function openLevelDatabase(path: string): Promise<Database & Databa
  */
 export async function checkLevelTables(path: string, sound?: ReadonlySet<string>): Promise<void> {
   await requireUnlocked(path)
-  const [name] = await damagedTables(path, sound)
+  const [name] = await findDamagedTables(path, sound)
   if (name !== undefined) throw new StorageError('damaged', `${path}: the table ${name} is malformed`)
 }
 
@@ -47,7 +48,7 @@ export async function requireUnlocked(path: string): Promise<void> {
   const { ClassicLevel } = await import('classic-level')
   // One of these two options always makes the attempt fail.
   await new ClassicLevel(path, { createIfMissing: false, errorIfExists: true }).open().catch((cause) => {
-    const error = storageError(cause, path)
+    const error = translateLevelError(cause, path)
     if (error.code === 'locked') throw error
   })
 }
@@ -58,11 +59,14 @@ export async function requireUnlocked(path: string): Promise<void> {
  */
 export async function mendLevelDatabase(path: string): Promise<void> {
   const { ClassicLevel } = await import('classic-level')
-  for (const name of await damagedTables(path)) {
-    await mkdir(join(path, 'lost'), { recursive: true }).catch(failAt(path))
-    await rename(join(path, name), join(path, 'lost', name)).catch(failAt(path))
+  const fail = createErrorHandler(path)
+
+  for (const name of await findDamagedTables(path)) {
+    await mkdir(join(path, 'lost'), { recursive: true }).catch(fail)
+    await rename(join(path, name), join(path, 'lost', name)).catch(fail)
   }
-  await ClassicLevel.repair(path).catch(failAt(path))
+
+  await ClassicLevel.repair(path).catch(fail)
 }
 
 class LevelDatabase implements Database, DatabaseMaintenance {
@@ -71,13 +75,13 @@ class LevelDatabase implements Database, DatabaseMaintenance {
 
   constructor(level: ClassicLevel<Uint8Array, Uint8Array>, path: string) {
     this.#level = level
-    this.#fail = failAt(path)
+    this.#fail = createErrorHandler(path)
   }
 
   async get(key: Uint8Array): Promise<Uint8Array | undefined> {
     checkKey(key)
     const value = await this.#level.get(key).catch(this.#fail)
-    return value === undefined ? undefined : plain(value)
+    return value === undefined ? undefined : toPlainBytes(value)
   }
 
   async write(batch: readonly BatchOperation[]): Promise<void> {
@@ -99,13 +103,13 @@ class LevelDatabase implements Database, DatabaseMaintenance {
   async *entries(range: DatabaseRange): AsyncIterable<readonly [Uint8Array, Uint8Array]> {
     checkRange(range)
     try {
-      const found = this.#level.iterator({
+      const iterator = this.#level.iterator({
         gte: range.from,
         lt: range.to,
         reverse: range.reverse ?? false,
         limit: range.limit ?? -1,
       })
-      for await (const [key, value] of found) yield [plain(key), plain(value)]
+      for await (const [key, value] of iterator) yield [toPlainBytes(key), toPlainBytes(value)]
     } catch (error) {
       this.#fail(error)
     }
@@ -115,13 +119,15 @@ class LevelDatabase implements Database, DatabaseMaintenance {
     { from, to }: Pick<DatabaseRange, 'from' | 'to'>,
     visit: (key: Uint8Array, value: Uint8Array) => void,
   ): Promise<void> {
-    const found = this.#level.iterator({ gte: from, lt: to, highWaterMarkBytes: SCAN_BYTES })
-    const next = (): Promise<[Uint8Array, Uint8Array][]> => found.nextv(SCAN_ENTRIES).catch(this.#fail)
+    const iterator = this.#level.iterator({ gte: from, lt: to, highWaterMarkBytes: SCAN_BYTES })
+    const readBatch = (): Promise<[Uint8Array, Uint8Array][]> =>
+      iterator.nextv(SCAN_ENTRIES).catch(this.#fail)
+
     try {
-      for (let batch = await next(); batch.length > 0; batch = await next())
+      for (let batch = await readBatch(); batch.length > 0; batch = await readBatch())
         for (const entry of batch) visit(entry[0], entry[1])
     } finally {
-      await found.close()
+      await iterator.close()
     }
   }
 
@@ -141,7 +147,7 @@ class LevelDatabase implements Database, DatabaseMaintenance {
 /**
  * Returns the bytes as a plain `Uint8Array`, because methods of `Buffer` such as `slice` behave differently.
  */
-function plain(bytes: Uint8Array): Uint8Array {
+function toPlainBytes(bytes: Uint8Array): Uint8Array {
   return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length)
 }
 
@@ -149,7 +155,7 @@ function plain(bytes: Uint8Array): Uint8Array {
  * Throws if the directory has tables or logs but no file `CURRENT`. LevelDB would delete these tables and
  * logs and start with an empty database.
  */
-async function refuseHeadless(path: string): Promise<void> {
+async function requireCurrentFile(path: string): Promise<void> {
   let names: readonly string[]
   try {
     names = await readdir(path)
@@ -157,7 +163,9 @@ async function refuseHeadless(path: string): Promise<void> {
     if (codeOf(error) === 'ENOENT') return
     throw new StorageError('failed', `${path}: cannot be read: ${reasonOf(error)}`, error)
   }
-  if (names.includes('CURRENT') || !names.some((name) => /^\d+\.(?:ldb|sst|log)$/.test(name))) return
+
+  const hasDataFiles = names.some((name) => /^\d+\.(?:ldb|sst|log)$/.test(name))
+  if (names.includes('CURRENT') || !hasDataFiles) return
   throw new StorageError('damaged', `${path}: the file CURRENT is missing although there are data files`)
 }
 
@@ -170,31 +178,34 @@ const LOST_FILE = /\/(?!LOCK:|LOG:)[^/]+: No such file or directory/
 /** Matches LevelDB's message about a read beyond the end of a table, which was cut short. */
 const CUT_TABLE = /\.(?:ldb|sst): Invalid argument/
 
-function failAt(path: string): (error: unknown) => never {
+function createErrorHandler(path: string): (error: unknown) => never {
   return (error) => {
-    throw storageError(error, path)
+    throw translateLevelError(error, path)
   }
 }
 
-function storageError(error: unknown, path: string): StorageError {
+function translateLevelError(error: unknown, path: string): StorageError {
   if (error instanceof StorageError) return error
+
   // If an operation fails because the database could not be opened, the error's `cause` holds the real
   // reason.
   const cause = error instanceof Error && error.cause instanceof Error ? error.cause : error
   const reason = reasonOf(cause)
-  const failed = (code: StorageErrorCode, what: string) => new StorageError(code, `${path}: ${what}`, error)
+  const createError = (code: StorageErrorCode, what: string) =>
+    new StorageError(code, `${path}: ${what}`, error)
+
   switch (codeOf(cause)) {
     case 'LEVEL_LOCKED':
-      return failed('locked', 'in use by another process; stop its node first, or use another home')
+      return createError('locked', 'in use by another process; stop its node first, or use another home')
     case 'LEVEL_DATABASE_NOT_OPEN':
     case 'LEVEL_ITERATOR_NOT_OPEN':
-      return failed('closed', 'the database is closed')
+      return createError('closed', 'the database is closed')
     case 'LEVEL_CORRUPTION':
-      return failed('damaged', reason)
+      return createError('damaged', reason)
     default:
       return LOST_FILE.test(reason) || CUT_TABLE.test(reason)
-        ? failed('damaged', reason)
-        : failed('failed', `${reason}; check the disk's free space, health and permissions`)
+        ? createError('damaged', reason)
+        : createError('failed', `${reason}; check the disk's free space, health and permissions`)
   }
 }
 

@@ -9,7 +9,7 @@
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { compareBytes } from '../core/base/index.ts'
-import { failure } from './files.ts'
+import { toStorageError } from './files.ts'
 
 const FOOTER_BYTES = 48
 const MAGIC = 0xdb4775248b80fb57n
@@ -28,18 +28,19 @@ interface BlockHandle {
 type BlockEntry = readonly [key: Buffer, value: Buffer]
 
 /** Returns the names of the damaged tables in a closed database. Skips those that are known to be `sound`. */
-export async function damagedTables(path: string, sound?: ReadonlySet<string>): Promise<readonly string[]> {
+export async function findDamagedTables(
+  path: string,
+  sound?: ReadonlySet<string>,
+): Promise<readonly string[]> {
   const damaged: string[] = []
   try {
-    for (const name of await readdir(path))
-      if (
-        /^\d+\.(?:ldb|sst)$/.test(name) &&
-        !sound?.has(name) &&
-        isDamagedTable(await readFile(join(path, name)))
-      )
-        damaged.push(name)
+    for (const name of await readdir(path)) {
+      const isTable = /^\d+\.(?:ldb|sst)$/.test(name)
+      if (!isTable || sound?.has(name)) continue
+      if (isDamagedTable(await readFile(join(path, name)))) damaged.push(name)
+    }
   } catch (error) {
-    throw failure(path, error)
+    throw toStorageError(path, error)
   }
   return damaged
 }
@@ -47,20 +48,9 @@ export async function damagedTables(path: string, sound?: ReadonlySet<string>): 
 /** Whether a table's structure is broken. A file without a footer is not: LevelDB refuses or deletes it. */
 export function isDamagedTable(file: Buffer): boolean {
   if (file.length < FOOTER_BYTES || file.readBigUInt64LE(file.length - 8) !== MAGIC) return false
+
   try {
-    const footer = new Cursor(file.subarray(-FOOTER_BYTES))
-    const [filters, index] = [footer.handle(file), footer.handle(file)]
-    for (const [, value] of entriesOf(file, filters)) new Cursor(value).handle(file)
-    const blocks = entriesOf(file, index)
-    requireOrder(blocks.map(([key]) => key))
-    for (const [i, [limit, value]] of blocks.entries()) {
-      const handle = new Cursor(value).handle(file)
-      if (hasChecksum(file, handle)) continue
-      const keys = entriesOf(file, handle).map(([key]) => key)
-      // The index has a key between each two blocks, which may equal the last key of the first.
-      const after = keys.at(-1)?.equals(limit) ? [] : [limit]
-      requireOrder([...(i > 0 ? [blocks[i - 1]![0]] : []), ...keys, ...after])
-    }
+    checkTableStructure(file)
     return false
   } catch (error) {
     if (error instanceof RangeError) return true
@@ -68,8 +58,29 @@ export function isDamagedTable(file: Buffer): boolean {
   }
 }
 
+function checkTableStructure(file: Buffer): void {
+  const footer = new Cursor(file.subarray(-FOOTER_BYTES))
+  const [filtersHandle, indexHandle] = [footer.readHandle(file), footer.readHandle(file)]
+  for (const [, value] of decodeTableBlock(file, filtersHandle)) new Cursor(value).readHandle(file)
+
+  const index = decodeTableBlock(file, indexHandle)
+  requireAscendingKeys(index.map(([key]) => key))
+
+  for (const [i, [upperLimit, value]] of index.entries()) {
+    const handle = new Cursor(value).readHandle(file)
+    if (hasValidChecksum(file, handle)) continue
+
+    // The index has a key between each two blocks, which may equal the last key of the first.
+    const keys = decodeTableBlock(file, handle).map(([key]) => key)
+    if (!keys.at(-1)?.equals(upperLimit)) keys.push(upperLimit)
+    const lowerLimit = index[i - 1]?.[0]
+    if (lowerLimit !== undefined) keys.unshift(lowerLimit)
+    requireAscendingKeys(keys)
+  }
+}
+
 /** Like the methods of `Buffer`, all readers in this file report a broken structure as a `RangeError`. */
-function demand(isMet: boolean): void {
+function requireWellFormed(isMet: boolean): void {
   if (!isMet) throw new RangeError('the table is malformed')
 }
 
@@ -85,94 +96,108 @@ class Cursor {
     return this.offset === this.#bytes.length
   }
 
-  take(length: number): Buffer {
-    demand(this.offset + length <= this.#bytes.length)
+  readBytes(length: number): Buffer {
+    requireWellFormed(this.offset + length <= this.#bytes.length)
     this.offset += length
     return this.#bytes.subarray(this.offset - length, this.offset)
   }
 
-  uint(length: number): number {
+  readUint(length: number): number {
     this.offset += length
     return this.#bytes.readUIntLE(this.offset - length, length)
   }
 
-  varint(): number {
+  readVarint(): number {
     for (let value = 0, unit = 1; ; unit *= 128) {
-      demand(unit < 2 ** 35)
-      const byte = this.uint(1)
+      requireWellFormed(unit < 2 ** 35)
+      const byte = this.readUint(1)
       value += (byte & 127) * unit
       if (byte < 128) return value
     }
   }
 
-  handle(file: Buffer): BlockHandle {
-    const [offset, size] = [this.varint(), this.varint()]
-    demand(offset + size + TRAILER_BYTES <= file.length)
+  readHandle(file: Buffer): BlockHandle {
+    const [offset, size] = [this.readVarint(), this.readVarint()]
+    requireWellFormed(offset + size + TRAILER_BYTES <= file.length)
     return { offset, size }
   }
 }
 
 /** Decodes a block. A search begins at its *restart points*, so each must be an entry with a whole key. */
-function entriesOf(file: Buffer, { offset, size }: BlockHandle): readonly BlockEntry[] {
-  const [stored, compression] = [file.subarray(offset, offset + size), file[offset + size]!]
-  demand(compression <= 1)
-  const block = compression === 0 ? stored : uncompress(stored)
-  const end = block.length - 4 - 4 * block.readUInt32LE(block.length - 4)
-  demand(end >= 0)
-  const cursor = new Cursor(block.subarray(0, end))
+function decodeTableBlock(file: Buffer, { offset, size }: BlockHandle): readonly BlockEntry[] {
+  const stored = file.subarray(offset, offset + size)
+  const compression = file.readUInt8(offset + size)
+  requireWellFormed(compression <= 1)
+  const block = compression === 0 ? stored : uncompressSnappy(stored)
+
+  const entriesEnd = block.length - 4 - 4 * block.readUInt32LE(block.length - 4)
+  requireWellFormed(entriesEnd >= 0)
+
+  const cursor = new Cursor(block.subarray(0, entriesEnd))
   const entries: BlockEntry[] = []
-  const starts = new Set([0])
+  const wholeKeyOffsets = new Set([0])
   for (let key = Buffer.alloc(0); !cursor.isAtEnd; ) {
     const start = cursor.offset
-    const [shared, own, valueBytes] = [cursor.varint(), cursor.varint(), cursor.varint()]
-    demand(shared <= key.length)
-    if (shared === 0) starts.add(start)
-    key = Buffer.concat([key.subarray(0, shared), cursor.take(own)])
-    entries.push([key, cursor.take(valueBytes)])
+    const [sharedBytes, unsharedBytes, valueBytes] = [
+      cursor.readVarint(),
+      cursor.readVarint(),
+      cursor.readVarint(),
+    ]
+    requireWellFormed(sharedBytes <= key.length)
+    if (sharedBytes === 0) wholeKeyOffsets.add(start)
+    key = Buffer.concat([key.subarray(0, sharedBytes), cursor.readBytes(unsharedBytes)])
+    entries.push([key, cursor.readBytes(valueBytes)])
   }
-  for (let at = end; at < block.length - 4; at += 4) demand(starts.has(block.readUInt32LE(at)))
+
+  for (let at = entriesEnd; at < block.length - 4; at += 4)
+    requireWellFormed(wholeKeyOffsets.has(block.readUInt32LE(at)))
   return entries
 }
 
-/** Demands ascending keys. Of two entries with one key, the newer comes first. */
-function requireOrder(keys: readonly Buffer[]): void {
+/** Of two entries with one key, the newer comes first. */
+function requireAscendingKeys(keys: readonly Buffer[]): void {
   const tagOf = (key: Buffer): bigint => key.readBigUInt64LE(key.length - TAG_BYTES)
   for (const [i, key] of keys.entries()) {
-    demand(key.length >= TAG_BYTES)
-    const before = keys[i - 1]
-    if (before === undefined) continue
-    const order = compareBytes(before.subarray(0, -TAG_BYTES), key.subarray(0, -TAG_BYTES))
-    demand(order < 0 || (order === 0 && tagOf(before) > tagOf(key)))
+    requireWellFormed(key.length >= TAG_BYTES)
+    const previous = keys[i - 1]
+    if (previous === undefined) continue
+
+    const order = compareBytes(previous.subarray(0, -TAG_BYTES), key.subarray(0, -TAG_BYTES))
+    requireWellFormed(order < 0 || (order === 0 && tagOf(previous) > tagOf(key)))
   }
 }
 
-/** Undoes Snappy's compression (Snappy, format_description.txt). */
-function uncompress(bytes: Buffer): Buffer {
+/** Follows Snappy's format_description.txt. */
+function uncompressSnappy(bytes: Buffer): Buffer {
   const cursor = new Cursor(bytes)
-  const total = cursor.varint()
-  demand(total <= MAX_EXPANSION * bytes.length)
+  const total = cursor.readVarint()
+  requireWellFormed(total <= MAX_EXPANSION * bytes.length)
+
   const plain = Buffer.alloc(total)
   let filled = 0
   while (!cursor.isAtEnd) {
-    const tag = cursor.uint(1)
+    const tag = cursor.readUint(1)
     const [kind, rest] = [tag & 3, tag >> 2]
     if (kind === 0) {
-      const literal = cursor.take(1 + (rest < 60 ? rest : cursor.uint(rest - 59)))
+      const literal = cursor.readBytes(1 + (rest < 60 ? rest : cursor.readUint(rest - 59)))
       plain.set(literal, filled)
       filled += literal.length
       continue
     }
+
+    // The other kinds copy earlier output.
     const length = kind === 1 ? 4 + (rest & 7) : 1 + rest
-    const distance = kind === 1 ? 256 * (rest >> 3) + cursor.uint(1) : cursor.uint(kind === 2 ? 2 : 4)
-    demand(distance > 0 && distance <= filled)
-    for (const until = filled + length; filled < until; filled++) plain[filled] = plain[filled - distance]!
+    const distance = kind === 1 ? 256 * (rest >> 3) + cursor.readUint(1) : cursor.readUint(kind === 2 ? 2 : 4)
+    requireWellFormed(distance > 0 && distance <= filled)
+    for (const end = filled + length; filled < end; filled++) plain[filled] = plain[filled - distance]!
   }
-  demand(filled === total)
+
+  requireWellFormed(filled === total)
   return plain
 }
 
 /** Compares a block's CRC-32C, which LevelDB stores rotated and shifted. */
-function hasChecksum(file: Buffer, { offset, size }: BlockHandle): boolean {
+function hasValidChecksum(file: Buffer, { offset, size }: BlockHandle): boolean {
   const crc = crc32c(new DataView(file.buffer, file.byteOffset + offset, size + 1))
   return (((crc >>> 15) | (crc << 17)) + 0xa282ead8) >>> 0 === file.readUInt32LE(offset + size + 1)
 }
@@ -191,6 +216,7 @@ export function crc32c(view: DataView): number {
   const length = view.byteLength
   let crc = -1
   let at = 0
+
   for (; at + 8 <= length; at += 8) {
     const low = crc ^ view.getInt32(at, true)
     const high = view.getInt32(at + 4, true)
@@ -204,6 +230,7 @@ export function crc32c(view: DataView): number {
       table[256 + ((high >>> 16) & 255)]! ^
       table[high >>> 24]!
   }
+
   for (; at < length; at++) crc = (crc >>> 8) ^ table[(crc ^ view.getUint8(at)) & 255]!
   return ~crc >>> 0
 }

@@ -3,7 +3,7 @@
  * keys and a map of values. Inserting a key moves the keys after it, which is fast enough for some hundred
  * thousand entries.
  */
-import { compareBytes, toHex } from '../core/base/index.ts'
+import { assert, compareBytes, toHex } from '../core/base/index.ts'
 import { checkBatch, checkKey, checkRange } from './argument-checks.ts'
 import { StorageError } from './errors.ts'
 import type { BatchOperation, Database, DatabaseRange } from './types.ts'
@@ -36,12 +36,16 @@ class MemoryDatabase implements Database {
   async *entries(range: DatabaseRange): AsyncIterable<readonly [Uint8Array, Uint8Array]> {
     this.#assertOpen()
     checkRange(range)
-    const keys = this.#keys.slice(this.#position(range.from), this.#position(range.to))
+
+    const keys = this.#keys.slice(this.#findLowerBound(range.from), this.#findLowerBound(range.to))
     if (range.reverse === true) keys.reverse()
-    const found = keys
-      .slice(0, range.limit)
-      .map((key): readonly [Uint8Array, Uint8Array] => [key.slice(), this.#values.get(toHex(key))!])
-    for (const [key, value] of found) {
+    const snapshot = keys.slice(0, range.limit).map((key): readonly [Uint8Array, Uint8Array] => {
+      const value = this.#values.get(toHex(key))
+      assert(value !== undefined, 'a listed key has a value')
+      return [key.slice(), value]
+    })
+
+    for (const [key, value] of snapshot) {
       this.#assertOpen()
       yield [key, value.slice()]
     }
@@ -52,22 +56,24 @@ class MemoryDatabase implements Database {
   }
 
   #put(key: Uint8Array, value: Uint8Array): void {
-    const text = toHex(key)
-    if (!this.#values.has(text)) this.#keys.splice(this.#position(key), 0, key.slice())
-    this.#values.set(text, value.slice())
+    const hexKey = toHex(key)
+    if (!this.#values.has(hexKey)) this.#keys.splice(this.#findLowerBound(key), 0, key.slice())
+    this.#values.set(hexKey, value.slice())
   }
 
   #remove(key: Uint8Array): void {
-    if (this.#values.delete(toHex(key))) this.#keys.splice(this.#position(key), 1)
+    if (this.#values.delete(toHex(key))) this.#keys.splice(this.#findLowerBound(key), 1)
   }
 
-  /** The index of the first key that is not less than `key`. */
-  #position(key: Uint8Array): number {
+  /** Returns the index of the first key that is not less than `key`. */
+  #findLowerBound(key: Uint8Array): number {
     let low = 0
     let high = this.#keys.length
     while (low < high) {
       const middle = (low + high) >>> 1
-      if (compareBytes(this.#keys[middle]!, key) < 0) low = middle + 1
+      const middleKey = this.#keys[middle]
+      assert(middleKey !== undefined, 'the search stays within the list')
+      if (compareBytes(middleKey, key) < 0) low = middle + 1
       else high = middle
     }
     return low

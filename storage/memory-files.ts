@@ -9,11 +9,12 @@ import type { DurableFiles } from './types.ts'
 /** Creates an empty set of files in memory. */
 export function memoryFiles(): DurableFiles {
   const files = new Map<string, Uint8Array>()
-  const bytesOf = (path: string): Uint8Array => {
+  const requireFile = (path: string): Uint8Array => {
     const bytes = files.get(path)
     if (bytes === undefined) throw Object.assign(new Error(`${path}: no such file`), { code: 'ENOENT' })
     return bytes
   }
+
   return {
     read: async (path, maxBytes) => {
       const bytes = files.get(path)
@@ -25,20 +26,21 @@ export function memoryFiles(): DurableFiles {
     replace: async (path, bytes) => void files.set(path, bytes.slice()),
     remove: async (path) => void files.delete(path),
     open: async (path) => {
-      bytesOf(path)
+      requireFile(path)
       let isOpen = true
-      const change = (next: (bytes: Uint8Array) => Uint8Array): void => {
+      const changeFile = (change: (bytes: Uint8Array) => Uint8Array): void => {
         assert(isOpen, 'a file is changed while it is open')
-        files.set(path, next(bytesOf(path)))
+        files.set(path, change(requireFile(path)))
       }
+
       return {
         write: async (bytes, position) =>
-          change((before) => {
-            const after = resized(before, Math.max(before.length, position + bytes.length))
+          changeFile((before) => {
+            const after = copyWithLength(before, Math.max(before.length, position + bytes.length))
             after.set(bytes, position)
             return after
           }),
-        truncate: async (length) => change((before) => resized(before, length)),
+        truncate: async (length) => changeFile((before) => copyWithLength(before, length)),
         sync: async () => {},
         close: async () => {
           isOpen = false
@@ -48,7 +50,7 @@ export function memoryFiles(): DurableFiles {
   }
 }
 
-function resized(bytes: Uint8Array, length: number): Uint8Array {
+function copyWithLength(bytes: Uint8Array, length: number): Uint8Array {
   const copy = new Uint8Array(length)
   copy.set(bytes.subarray(0, length))
   return copy

@@ -33,12 +33,12 @@ export interface MigrationProgress {
 }
 
 /**
- * An upgrade from schema version `from` to the next. `piece` returns the changes for the heights above
+ * An upgrade from schema version `from` to the next. `convertChunk` returns the changes for the heights above
  * `done`, up to `upTo`.
  */
 interface Step {
   readonly from: number
-  readonly piece: (
+  readonly convertChunk: (
     database: Database,
     heights: { readonly done: number; readonly upTo: number },
     upgrade: MigrationHooks,
@@ -46,10 +46,10 @@ interface Step {
 }
 
 /** The steps in order, without a gap; the last one leads to `SCHEMA_VERSION`. */
-const STEPS: readonly Step[] = [{ from: 5, piece: indexSubjects }]
+const STEPS: readonly [Step, ...Step[]] = [{ from: 5, convertChunk: indexSubjects }]
 
 /** The oldest schema version from which an upgrade is possible. */
-export const OLDEST_SCHEMA: number = STEPS[0]!.from
+export const OLDEST_SCHEMA: number = STEPS[0].from
 
 /**
  * Upgrades a database from `version` to `SCHEMA_VERSION`. `version` must be at least `OLDEST_SCHEMA`. Rejects
@@ -57,16 +57,18 @@ export const OLDEST_SCHEMA: number = STEPS[0]!.from
  */
 export async function migrate(database: Database, version: number, upgrade: MigrationHooks): Promise<void> {
   assert(version >= OLDEST_SCHEMA && version <= SCHEMA_VERSION, 'there is a way from this version')
-  const total = (await count(database, keyIn(BUCKET.lastHeight))) ?? 0
+  const total = (await loadCount(database, keyIn(BUCKET.lastHeight))) ?? 0
+
   for (const step of STEPS.slice(version - OLDEST_SCHEMA)) {
-    let done = (await count(database, keyIn(BUCKET.migrated))) ?? 0
+    let done = (await loadCount(database, keyIn(BUCKET.migrated))) ?? 0
     while (done < total) {
       const upTo = Math.min(total, done + BLOCKS_PER_MIGRATION_CHUNK)
-      const operations = await step.piece(database, { done, upTo }, upgrade)
+      const operations = await step.convertChunk(database, { done, upTo }, upgrade)
       await database.write([...operations, { type: 'put', key: keyIn(BUCKET.migrated), value: uint64(upTo) }])
       done = upTo
       upgrade.onProgress?.({ version: step.from + 1, done, total })
     }
+
     await database.write([
       { type: 'remove', key: keyIn(BUCKET.migrated) },
       { type: 'put', key: keyIn(BUCKET.schemaVersion), value: uint32(step.from + 1) },
@@ -74,7 +76,7 @@ export async function migrate(database: Database, version: number, upgrade: Migr
   }
 }
 
-export async function schemaOf(database: Database): Promise<number | undefined> {
+export async function loadSchemaVersion(database: Database): Promise<number | undefined> {
   const stored = await database.get(keyIn(BUCKET.schemaVersion))
   return stored === undefined ? undefined : fromUint32(stored)
 }
@@ -91,6 +93,7 @@ async function indexSubjects(
     const block = stored && unpack(stored)
     const subjects = block && subjectsOf(block)
     if (subjects === undefined) throw damaged(`the block of height ${height} cannot be read`)
+
     for (const subject of subjects) {
       const key = keyIn(BUCKET.subject, subject, uint64(height))
       operations.push({ type: 'put', key, value: new Uint8Array(0) })
@@ -99,7 +102,7 @@ async function indexSubjects(
   return operations
 }
 
-async function count(database: Database, key: Uint8Array): Promise<number | undefined> {
+async function loadCount(database: Database, key: Uint8Array): Promise<number | undefined> {
   const stored = await database.get(key)
   return stored === undefined ? undefined : fromUint64(stored)
 }

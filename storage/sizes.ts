@@ -13,7 +13,7 @@ const KINDS: Readonly<Record<DataKind, KeyBucket>> = {
   state: BUCKET.state,
 }
 
-export async function sizesByKind(
+export async function measureSizesByKind(
   database: DatabaseMaintenance,
 ): Promise<Readonly<Record<DataKind, number>>> {
   const sizes = Object.entries(KINDS).map(
@@ -26,6 +26,6 @@ export async function sizesByKind(
  * Returns the approximate number of bytes on disk used by the blocks from height `from` (inclusive) to `to`
  * (exclusive).
  */
-export function sizeOfHeights(database: DatabaseMaintenance, from: number, to: number): Promise<number> {
+export function measureBlockSizes(database: DatabaseMaintenance, from: number, to: number): Promise<number> {
   return database.sizeOf({ from: keyIn(BUCKET.block, uint64(from)), to: keyIn(BUCKET.block, uint64(to)) })
 }

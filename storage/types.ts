@@ -70,14 +70,14 @@ export interface FinalisedHeight {
   readonly certificate: Uint8Array
   /**
    * The ids (32 bytes each) of the block's transactions, in order. They are indexed for
-   * `ChainStore.locations`.
+   * `ChainStore.findLocations`.
    */
   readonly transactionIds: readonly Uint8Array[]
   /** Further ids under which transactions are indexed, each after its transaction's index in the block. */
   readonly otherIds?: readonly (readonly [index: number, id: Uint8Array])[]
   /**
    * The ids (32 bytes each) of the subjects that the block is about, such as elections. They are indexed for
-   * `ChainStore.heightsOf`.
+   * `ChainStore.findHeightsBySubject`.
    */
   readonly subjects: readonly Uint8Array[]
   /** Changes to the saved state. A `value` of undefined removes the key. */
@@ -129,17 +129,17 @@ export interface ChainStore {
    * one. The caller must check the full id of the transaction at each position, because the index stores only
    * a prefix of each id.
    */
-  locations(id: Uint8Array): Promise<readonly TransactionLocation[]>
+  findLocations(id: Uint8Array): Promise<readonly TransactionLocation[]>
   /**
    * Finds up to `limit` transactions whose ids begin with these bytes (8 at most), and returns their heights
    * in ascending order.
    */
-  heightsWithId(beginning: Uint8Array, limit: number): Promise<readonly number[]>
+  findHeightsByIdPrefix(prefix: Uint8Array, limit: number): Promise<readonly number[]>
   /**
    * Returns the heights of up to `limit` blocks that are about a subject, such as an election. The heights
    * are in ascending order, starting at `from`.
    */
-  heightsOf(subject: Uint8Array, from: number, limit: number): Promise<readonly number[]>
+  findHeightsBySubject(subject: Uint8Array, from: number, limit: number): Promise<readonly number[]>
   /** Iterates over the saved state, or over a range of it, in the order of its keys. */
   stateEntries(range?: StateRange): AsyncIterable<readonly [Uint8Array, Uint8Array]>
   close(): Promise<void>

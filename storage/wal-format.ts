@@ -62,12 +62,14 @@ export function encodeFrame(records: readonly Uint8Array[]): Uint8Array {
   const bodyBytes = records.reduce((sum, record) => sum + RECORD_HEADER_BYTES + record.length, 0)
   const bytes = new Uint8Array(FRAME_HEADER_BYTES + bodyBytes)
   const view = viewOf(bytes)
+
   let at = FRAME_HEADER_BYTES
   for (const record of records) {
     view.setUint32(at, record.length, true)
     bytes.set(record, at + RECORD_HEADER_BYTES)
     at += RECORD_HEADER_BYTES + record.length
   }
+
   view.setUint32(0, bodyBytes, true)
   view.setUint32(4, crc32(bytes.subarray(0, 4)), true)
   view.setUint32(8, crc32(bytes.subarray(FRAME_HEADER_BYTES)), true)
@@ -78,6 +80,7 @@ export function decodeWal(bytes: Uint8Array): WalContent {
   const height = decodeHeader(bytes)
   if (height === undefined)
     return { ok: false, height, offset: 0, what: 'the header is not that of a journal' }
+
   const records: Uint8Array[] = []
   let at = HEADER_BYTES
   while (at < bytes.length) {
@@ -97,20 +100,24 @@ type Frame =
 
 function decodeFrame(bytes: Uint8Array, at: number): Frame {
   if (bytes.length - at < FRAME_HEADER_BYTES) return { type: 'torn' }
+
   const view = viewOf(bytes)
   if (view.getUint32(at + 4, true) !== crc32(bytes.subarray(at, at + 4))) {
     return isHeaderTorn(bytes, at)
       ? { type: 'torn' }
       : { type: 'damaged', what: 'the length of a frame does not fit its checksum' }
   }
+
   const end = at + FRAME_HEADER_BYTES + view.getUint32(at, true)
   if (end > bytes.length) return { type: 'torn' }
+
   const body = bytes.subarray(at + FRAME_HEADER_BYTES, end)
   if (view.getUint32(at + 8, true) !== crc32(body)) {
     return end === bytes.length
       ? { type: 'torn' }
       : { type: 'damaged', what: 'a frame does not fit its checksum, and more follows it' }
   }
+
   const records = decodeBody(body)
   if (records === undefined) return { type: 'damaged', what: 'the records of a frame do not fill it' }
   return { type: 'intact', records, end }
@@ -121,15 +128,16 @@ function decodeFrame(bytes: Uint8Array, at: number): Frame {
  * written, and no intact frame follows.
  */
 function isHeaderTorn(bytes: Uint8Array, at: number): boolean {
-  const next = at - (at % SECTOR_BYTES) + SECTOR_BYTES
-  const isMissing =
-    isZero(bytes.subarray(at, next)) ||
-    (next < at + FRAME_HEADER_BYTES && isZero(bytes.subarray(next, next + SECTOR_BYTES)))
-  return isMissing && !hasFrame(bytes, at + 1)
+  const nextSector = at - (at % SECTOR_BYTES) + SECTOR_BYTES
+  const spansTwoSectors = nextSector < at + FRAME_HEADER_BYTES
+  const isSectorUnwritten =
+    isAllZeros(bytes.subarray(at, nextSector)) ||
+    (spansTwoSectors && isAllZeros(bytes.subarray(nextSector, nextSector + SECTOR_BYTES)))
+  return isSectorUnwritten && !hasIntactFrame(bytes, at + 1)
 }
 
 /** Whether an intact frame begins at position `from` or later. */
-function hasFrame(bytes: Uint8Array, from: number): boolean {
+function hasIntactFrame(bytes: Uint8Array, from: number): boolean {
   const view = viewOf(bytes)
   for (let at = from; at + FRAME_HEADER_BYTES <= bytes.length; at++) {
     const end = at + FRAME_HEADER_BYTES + view.getUint32(at, true)
@@ -158,11 +166,12 @@ function decodeHeader(bytes: Uint8Array): number | undefined {
   const view = viewOf(bytes)
   if (view.getUint32(20, true) !== crc32(bytes.subarray(0, 20))) return undefined
   if (view.getUint32(8, true) !== VERSION) return undefined
+
   const height = view.getBigUint64(12, true)
   return height <= BigInt(Number.MAX_SAFE_INTEGER) ? Number(height) : undefined
 }
 
-function isZero(bytes: Uint8Array): boolean {
+function isAllZeros(bytes: Uint8Array): boolean {
   return bytes.every((byte) => byte === 0)
 }
 

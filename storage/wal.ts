@@ -13,7 +13,7 @@
  */
 import { assert, concat, Mutex } from '../core/base/index.ts'
 import { StorageError } from './errors.ts'
-import { failure, NO_FILE, NO_FILES, systemFiles, withFailure } from './files.ts'
+import { NO_FILE, NO_FILES, systemFiles, toStorageError, withStorageErrors } from './files.ts'
 import { MAX_WAL_BYTES, MAX_WAL_RECORD_BYTES } from './limits.ts'
 import type { DurableFiles, OpenFile, WriteAheadLog } from './types.ts'
 import {
@@ -31,13 +31,15 @@ import {
  * incomplete. Rejects with `damaged` for any other inconsistency.
  */
 export function openWal(path: string, files: DurableFiles = systemFiles): Promise<WriteAheadLog> {
-  return withFailure(path, async () => {
+  return withStorageErrors(path, async () => {
     await files.prepare(path)
-    const found = await files.read(path, MAX_WAL_BYTES)
-    const bytes = found ?? encodeHeader(0)
-    if (found === undefined) await files.replace(path, bytes)
+    const stored = await files.read(path, MAX_WAL_BYTES)
+    const bytes = stored ?? encodeHeader(0)
+    if (stored === undefined) await files.replace(path, bytes)
+
     const content = decodeWal(bytes)
     if (!content.ok) throw new StorageError('damaged', `${path}: at byte ${content.offset}: ${content.what}`)
+
     const file = await files.open(path)
     try {
       if (content.intactBytes < bytes.length) await file.truncate(content.intactBytes)
@@ -48,6 +50,7 @@ export function openWal(path: string, files: DurableFiles = systemFiles): Promis
       await file.close().catch(() => undefined)
       throw error
     }
+
     return new FileWal(path, files, file, content)
   })
 }
@@ -59,7 +62,7 @@ export function memoryWal(): WriteAheadLog {
 
 /** Reads a WAL file without changing it; undefined if the file is missing. */
 export function readWal(path: string, files: DurableFiles = systemFiles): Promise<WalContent | undefined> {
-  return withFailure(path, async () => {
+  return withStorageErrors(path, async () => {
     const bytes = await files.read(path, MAX_WAL_BYTES)
     return bytes && decodeWal(bytes)
   })
@@ -76,7 +79,7 @@ export async function saveWal(
   files: DurableFiles = systemFiles,
 ): Promise<void> {
   const header = encodeHeader(height)
-  await withFailure(path, async () => {
+  await withStorageErrors(path, async () => {
     await files.prepare(path)
     await files.replace(path, records.length === 0 ? header : concat(header, encodeFrame(records)))
   })
@@ -94,7 +97,7 @@ export class FileWal implements WriteAheadLog {
   /**
    * An upper bound for the file's length after the next sync. It assumes one frame for each appended record.
    */
-  #bytes: number
+  #projectedBytes: number
   #pending: Uint8Array[] = []
   /** Set once the WAL is closed or a write has failed. All further calls fail with this error. */
   #refusal: StorageError | undefined
@@ -111,7 +114,7 @@ export class FileWal implements WriteAheadLog {
     this.#height = height
     this.#records = [...records]
     this.#end = intactBytes
-    this.#bytes = intactBytes
+    this.#projectedBytes = intactBytes
   }
 
   height(): number {
@@ -123,44 +126,47 @@ export class FileWal implements WriteAheadLog {
   }
 
   append(record: Uint8Array): Promise<void> {
-    return this.#take(async () => {
+    return this.#runWhileUsable(async () => {
       assert(
         record.length <= MAX_WAL_RECORD_BYTES,
         `a journal record has at most ${MAX_WAL_RECORD_BYTES} bytes`,
       )
-      const bytes = this.#bytes + FRAME_HEADER_BYTES + RECORD_HEADER_BYTES + record.length
-      if (bytes > MAX_WAL_BYTES)
+
+      const projectedBytes = this.#projectedBytes + FRAME_HEADER_BYTES + RECORD_HEADER_BYTES + record.length
+      if (projectedBytes > MAX_WAL_BYTES)
         throw new StorageError(
           'full',
           `${this.#path}: the journal of height ${this.#height} has reached ${MAX_WAL_BYTES} ` +
             'bytes, so this validator can no longer vote at this height. Run psephos repair to let it ' +
             'vote at the next height',
         )
+
       const copy = record.slice()
       this.#records.push(copy)
       this.#pending.push(copy)
-      this.#bytes = bytes
+      this.#projectedBytes = projectedBytes
     })
   }
 
   sync(): Promise<void> {
-    return this.#take(() => this.#flush())
+    return this.#runWhileUsable(() => this.#flush())
   }
 
   reset(height: number): Promise<void> {
-    return this.#take(async () => {
+    return this.#runWhileUsable(async () => {
       const header = encodeHeader(height)
-      await this.#guarded(async () => {
+      await this.#writeOrDisable(async () => {
         // Close first, because Windows cannot replace an open file.
         await this.#file.close()
         await this.#files.replace(this.#path, header)
         this.#file = await this.#files.open(this.#path)
       })
+
       this.#height = height
       this.#records = []
       this.#pending = []
       this.#end = HEADER_BYTES
-      this.#bytes = HEADER_BYTES
+      this.#projectedBytes = HEADER_BYTES
     })
   }
 
@@ -176,7 +182,7 @@ export class FileWal implements WriteAheadLog {
     })
   }
 
-  #take(work: () => Promise<void>): Promise<void> {
+  #runWhileUsable(work: () => Promise<void>): Promise<void> {
     return this.#mutex.runExclusive(() => {
       if (this.#refusal !== undefined) throw this.#refusal
       return work()
@@ -185,9 +191,10 @@ export class FileWal implements WriteAheadLog {
 
   async #flush(): Promise<void> {
     if (this.#pending.length === 0) return
+
     const frame = encodeFrame(this.#pending)
     this.#pending = []
-    await this.#guarded(async () => {
+    await this.#writeOrDisable(async () => {
       await this.#file.write(frame, this.#end)
       await this.#file.sync()
     })
@@ -195,11 +202,11 @@ export class FileWal implements WriteAheadLog {
   }
 
   /** Runs `work` on the file. If `work` fails, the WAL accepts no more records. */
-  async #guarded(work: () => Promise<void>): Promise<void> {
+  async #writeOrDisable(work: () => Promise<void>): Promise<void> {
     try {
       await work()
     } catch (error) {
-      this.#refusal = failure(this.#path, error)
+      this.#refusal = toStorageError(this.#path, error)
       throw this.#refusal
     }
   }

@@ -13,9 +13,9 @@ import {
   type Database,
   type DatabaseMaintenance,
   type DataKind,
+  measureBlockSizes,
+  measureSizesByKind,
   openLevelDatabase,
-  sizeOfHeights,
-  sizesByKind,
 } from '../../storage/index.ts'
 import { mergeStoredTurnouts, openStoredChain } from '../chain/migration.ts'
 import { NodeError } from '../error.ts'
@@ -47,7 +47,7 @@ export function measureDatabase(home: PublicHome): Promise<DatabaseFigures> {
 
     const records = elections(state.value)
     const bytes = await measureSizeOnDisk(home)
-    const kinds = await sizesByKind(database)
+    const kinds = await measureSizesByKind(database)
     const growth = await estimateGrowth(database, store, bytes, kinds.blocks)
     const figures = {
       bytes,
@@ -139,7 +139,7 @@ async function estimateGrowth(
 
   const days = (lastTime - (await loadBlockTime(store, low))) / DAY_MS
   if (days === 0) return undefined
-  const share = (await sizeOfHeights(database, low, height + 1)) / blockBytes
+  const share = (await measureBlockSizes(database, low, height + 1)) / blockBytes
   return { days, bytesPerDay: Math.round((bytes * share) / days) }
 }
 

@@ -48,7 +48,7 @@ interface Found {
 
 /** `checked` reads the blocks of `store`, and rejects if one is damaged. */
 export function createBallotArchive(
-  store: Pick<ChainStore, 'block' | 'locations'>,
+  store: Pick<ChainStore, 'block' | 'findLocations'>,
   checked: Pick<ChainStore, 'block'> = store,
 ): BoardArchive {
   const blocks = new LruMap<Block>(MAX_CACHED_BLOCKS)
@@ -69,7 +69,7 @@ export function createBallotArchive(
       throw error
     })
   const find = async (id: Uint8Array): Promise<Found | undefined> => {
-    for (const { height, index } of await store.locations(id)) {
+    for (const { height, index } of await store.findLocations(id)) {
       const block = blocks.get(String(height)) ?? (await loadUnchecked(height))
       const isSound = block !== undefined && sound.has(block)
       const found =

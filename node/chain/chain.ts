@@ -278,7 +278,7 @@ export class Chain {
    * match is possible. Only the transaction mempool may rely on the answer.
    */
   async isFinal(id: Uint8Array): Promise<boolean> {
-    return (await this.#dependencies.store.locations(id)).length > 0
+    return (await this.#dependencies.store.findLocations(id)).length > 0
   }
 
   /**

@@ -177,14 +177,14 @@ async function checkCertificateAndIndexes(
     ...innerBallotIds(transactions),
   ])
     await tryCheck(async () => {
-      const locations = await store.locations(hash)
+      const locations = await store.findLocations(hash)
       if (!locations.some((location) => location.height === height && location.index === index))
         throw damageError(`the index does not have transaction ${toHex(hash)} of block ${height}`)
     })
 
   for (const subject of subjectsOf(transactions.map(({ transaction }) => transaction)))
     await tryCheck(async () => {
-      if ((await store.heightsOf(subject, height, 1))[0] !== height)
+      if ((await store.findHeightsBySubject(subject, height, 1))[0] !== height)
         throw damageError(`the index of elections does not have block ${height}`)
     })
 }

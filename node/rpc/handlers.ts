@@ -48,7 +48,7 @@ import { createAroundHandler, createEnvelopesHandler, type RelayDependencies } f
 import { createWatchHandler, type WatchDependencies } from './watch.ts'
 
 export interface RpcDependencies extends Omit<CommonDependencies, 'logger' | 'onFailure'>, RelayDependencies {
-  readonly store: Pick<ChainStore, 'heightsOf' | 'heightsWithId'>
+  readonly store: Pick<ChainStore, 'findHeightsBySubject' | 'findHeightsByIdPrefix'>
   readonly blocks: StoredBlocks
   readonly ballots: BoardArchive
   readonly mempool: Mempool
@@ -170,9 +170,9 @@ async function loadActHeights(
   from: number,
 ): Promise<readonly number[]> {
   const idPrefix = idInSubject(subject)
-  if (idPrefix === undefined) return store.heightsOf(subjectOf(subject), from, MAX_ACT_HEIGHTS)
+  if (idPrefix === undefined) return store.findHeightsBySubject(subjectOf(subject), from, MAX_ACT_HEIGHTS)
 
-  const heights = await store.heightsWithId(idPrefix, MAX_ACT_HEIGHTS)
+  const heights = await store.findHeightsByIdPrefix(idPrefix, MAX_ACT_HEIGHTS)
   return [...new Set(heights)].filter((height) => height >= from)
 }
 

@@ -36,10 +36,10 @@ describe('the chain store', () => {
     assert.deepEqual(await store.block(1), { block: bytes(1, 1), certificate: bytes(2, 1) })
     assert.deepEqual(await store.block(2), { block: bytes(1, 2), certificate: bytes(2, 2) })
     assert.equal(await store.block(3), undefined)
-    assert.deepEqual(await store.locations(id(2)), [{ height: 1, index: 1 }])
-    assert.deepEqual(await store.locations(id(3)), [{ height: 2, index: 0 }])
-    assert.deepEqual(await store.locations(id(4)), [])
-    assert.deepEqual(await store.locations(bytes(1)), [])
+    assert.deepEqual(await store.findLocations(id(2)), [{ height: 1, index: 1 }])
+    assert.deepEqual(await store.findLocations(id(3)), [{ height: 2, index: 0 }])
+    assert.deepEqual(await store.findLocations(id(4)), [])
+    assert.deepEqual(await store.findLocations(bytes(1)), [])
     assert.deepEqual(await stateOf(store), ['b=1', 'c=3'])
   })
 
@@ -52,29 +52,29 @@ describe('the chain store', () => {
       { height: 1, index: 0 },
       { height: 2, index: 0 },
     ]
-    assert.deepEqual(await store.locations(one), both)
-    assert.deepEqual(await store.locations(twin), both)
-    assert.deepEqual(await store.locations(other), [{ height: 1, index: 1 }])
+    assert.deepEqual(await store.findLocations(one), both)
+    assert.deepEqual(await store.findLocations(twin), both)
+    assert.deepEqual(await store.findLocations(other), [{ height: 1, index: 1 }])
   })
 
   it('names the heights of transactions by the first bytes of their ids', async () => {
     const store = await openChainStore(memoryDatabase(), NETWORK)
     const ids = [id(1).with(4, 255).with(5, 255), id(1).with(3, 9), id(1).with(4, 0)]
     for (const [i, one] of ids.entries()) await store.append(aHeight(i + 1, { transactionIds: [one] }))
-    assert.deepEqual(await store.heightsWithId(id(1).subarray(0, 4), 10), [1, 3])
-    assert.deepEqual(await store.heightsWithId(id(1).subarray(0, 4), 1), [3])
+    assert.deepEqual(await store.findHeightsByIdPrefix(id(1).subarray(0, 4), 10), [1, 3])
+    assert.deepEqual(await store.findHeightsByIdPrefix(id(1).subarray(0, 4), 1), [3])
   })
 
   it('names the heights of blocks about a subject, in order and in chunks', async () => {
     const store = await openChainStore(memoryDatabase(), NETWORK)
     for (const [index, subjects] of [[id(1), id(2)], [], [id(1)], [id(2)], [id(1)]].entries())
       await store.append(aHeight(index + 1, { subjects }))
-    assert.deepEqual(await store.heightsOf(id(1), 0, 10), [1, 3, 5])
-    assert.deepEqual(await store.heightsOf(id(1), 1, 2), [1, 3])
-    assert.deepEqual(await store.heightsOf(id(1), 4, 2), [5])
-    assert.deepEqual(await store.heightsOf(id(2), 0, 10), [1, 4])
-    assert.deepEqual(await store.heightsOf(id(3), 0, 10), [])
-    assert.deepEqual(await store.heightsOf(bytes(1), 0, 10), [])
+    assert.deepEqual(await store.findHeightsBySubject(id(1), 0, 10), [1, 3, 5])
+    assert.deepEqual(await store.findHeightsBySubject(id(1), 1, 2), [1, 3])
+    assert.deepEqual(await store.findHeightsBySubject(id(1), 4, 2), [5])
+    assert.deepEqual(await store.findHeightsBySubject(id(2), 0, 10), [1, 4])
+    assert.deepEqual(await store.findHeightsBySubject(id(3), 0, 10), [])
+    assert.deepEqual(await store.findHeightsBySubject(bytes(1), 0, 10), [])
     await assert.rejects(store.append(aHeight(6, { subjects: [bytes(1)] })), AssertionFailure)
   })
 
@@ -87,7 +87,7 @@ describe('the chain store', () => {
       const second = await openChainStore(await openLevelDatabase(path), NETWORK)
       assert.equal(second.height(), 1)
       assert.deepEqual(await second.block(1), { block: bytes(1, 1), certificate: bytes(2, 1) })
-      assert.deepEqual(await second.locations(id(1)), [{ height: 1, index: 0 }])
+      assert.deepEqual(await second.findLocations(id(1)), [{ height: 1, index: 0 }])
       assert.deepEqual(await stateOf(second), ['a=1'])
       await second.append(aHeight(2))
       await second.close()
@@ -236,8 +236,8 @@ describe('opening a chain store', () => {
     ])
     await assert.rejects(store.block(2), { code: 'damaged' })
     await assert.rejects(store.block(3), { code: 'damaged', message: /unpacked/ })
-    await assert.rejects(store.locations(id(1)), { code: 'damaged' })
-    await assert.rejects(store.heightsOf(id(1), 0, 10), { code: 'damaged' })
+    await assert.rejects(store.findLocations(id(1)), { code: 'damaged' })
+    await assert.rejects(store.findHeightsBySubject(id(1), 0, 10), { code: 'damaged' })
   })
 })
 

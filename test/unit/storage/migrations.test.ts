@@ -48,7 +48,7 @@ describe('a database of an older release', () => {
         assert.equal(toHex(chain.state().head.id), toHex(blockId(made.chain.blocks.at(-1)!.header)))
         assert.equal(toHex(stateRoot(chain.state())), toHex(stateRoot(made.chain.state)))
         assert.deepEqual(
-          await store.heightsOf(subjectOf(made.uuid), 0, 100),
+          await store.findHeightsBySubject(subjectOf(made.uuid), 0, 100),
           await heightsWithActs(store, made.uuid),
         )
         await store.close()
@@ -66,7 +66,11 @@ describe('a database of an older release', () => {
         () => false,
       )
       const store = await opened(database)
-      assert.equal((await store.heightsOf(SUBJECT, 0, height)).length, height, `killed at write ${at}`)
+      assert.equal(
+        (await store.findHeightsBySubject(SUBJECT, 0, height)).length,
+        height,
+        `killed at write ${at}`,
+      )
       assert.equal(await database.get(keyIn(BUCKET.migrated)), undefined)
       writes = at
     }

@@ -191,7 +191,7 @@ async function chainStore(): Promise<FuzzTarget> {
       declaredLater(StorageError, async () => {
         const read = await openChainStore(await databaseOf(unpackedEntries(input)), networkId)
         await read.block(read.height())
-        await read.locations(id)
+        await read.findLocations(id)
         for await (const _ of read.stateEntries());
         await read.close()
         return undefined

@@ -16,7 +16,7 @@ import { openDecryptions } from '../../../../node/home/trustee-decryptions.ts'
 import { type Logger, type RunningNode, startNode } from '../../../../node/index.ts'
 import { HomeGuards } from '../../../../node/repair/restored-home.ts'
 import type { NtpState } from '../../../../node/system/index.ts'
-import { type DurableFiles, memoryLastSigned, memoryWal, storedHeight } from '../../../../storage/index.ts'
+import { type DurableFiles, loadLastHeight, memoryLastSigned, memoryWal } from '../../../../storage/index.ts'
 import { memoizeByKey } from '../../../support/basics/memoized-arithmetic.ts'
 import { memoizeSignatures } from '../../../support/consensus/memoized-signatures.ts'
 import {
@@ -101,7 +101,7 @@ export class RollbackMachine {
   }
 
   async heightOnDisk(): Promise<number> {
-    return storedHeight((await this.atRest()).database)
+    return loadLastHeight((await this.atRest()).database)
   }
 
   /** Begins to start the node. It runs once the world's clock does. */
@@ -154,7 +154,7 @@ export class RollbackMachine {
     const { files, database } = await openDisk(this.writes, () => wait(8))
     this.files = files
     const guards =
-      seat === undefined ? undefined : await HomeGuards.open(HOME, await storedHeight(database), files)
+      seat === undefined ? undefined : await HomeGuards.open(HOME, await loadLastHeight(database), files)
     this.guards = guards
     const transport: Transport = {
       ...withFaults(life.transport, {

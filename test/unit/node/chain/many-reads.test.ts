@@ -47,7 +47,7 @@ describe('the checked reads of stored blocks', () => {
       return { block: encodeBlock(made.blocks[0]!), certificate: new Uint8Array() }
     }
     const archive = createBallotArchive(
-      { block, locations: async () => [{ height: 1, index: 0 }] },
+      { block, findLocations: async () => [{ height: 1, index: 0 }] },
       { block },
     )
     for (let byte = 0; byte < 20; byte++) await archive.transaction(new Uint8Array(32).fill(byte))

@@ -33,7 +33,7 @@ async function aServedElection(blocks = BLOCKS): Promise<Served> {
     read.push(height)
     return on.store.block(height)
   }
-  const store = { ...on.store, block, locations: (id: Uint8Array) => on.store.locations(id) }
+  const store = { ...on.store, block, findLocations: (id: Uint8Array) => on.store.findLocations(id) }
   const handlers = new Map<string, RequestHandler>()
   const transport = { handle: (protocol: string, handler: RequestHandler) => handlers.set(protocol, handler) }
   const source = { ...on, ballots: createBallotArchive(store), transport }

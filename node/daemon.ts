@@ -26,7 +26,7 @@ import {
   systemFiles,
 } from '../storage/index.ts'
 import { CheckpointUpdater } from './chain/checkpoint-updater.ts'
-import { startCacheFile } from './chain/start-cache-file.ts'
+import { createStartCacheFile } from './chain/start-cache-file.ts'
 import { validatorsForGossip } from './gossip/validator-peers.ts'
 import type { Diagnostics } from './health/diagnostics.ts'
 import { loadHomeFacts } from './health/home-facts.ts'
@@ -359,7 +359,7 @@ async function openPorts(
     }
     const diskCaches = isPractice
       ? {}
-      : { scratch: fileScratch(paths.scratch), startCache: startCacheFile(paths.startCache, systemFiles) }
+      : { scratch: fileScratch(paths.scratch), startCache: createStartCacheFile(paths.startCache, systemFiles) }
     const guards = homeGuards === undefined ? { wal, lastSigned } : { wal, lastSigned, guards: homeGuards }
     const ports = { ...system, ...diskCaches, ...guards, database, transport, logger, verifier, machine }
     return { ...ports, ...metrics?.over(ports), keep: (peers) => transport.keep(peers), answer }

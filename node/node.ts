@@ -350,7 +350,7 @@ async function openChain(
 ) {
   const { clock, verifier, startCache } = ports
   const store = await openStoredChain(ports.database, networkId, { clock, logger })
-  const ballots = createBallotArchive(store, { block: (height) => blocks.block(height) })
+  const ballots = createBallotArchive(store, { loadBlock: (height) => blocks.loadBlock(height) })
   const awaitMend = (height: number): Promise<boolean> => blocks.awaitMend(height)
 
   const onDamage = (damage: ListDamage): void => {
@@ -385,9 +385,9 @@ async function openChain(
   /** For the parts to which a damaged block is the same as a missing one. */
   const soundBlocks = {
     height: () => chain.height(),
-    block: (height: number) => unlessDamaged(blocks.block(height)),
+    loadBlock: (height: number) => unlessDamaged(blocks.loadBlock(height)),
   }
-  return { store: store as Omit<ChainStore, 'block'>, ballots, chain, blocks, soundBlocks }
+  return { store: store as Omit<ChainStore, 'loadBlock'>, ballots, chain, blocks, soundBlocks }
 }
 
 /**
@@ -415,7 +415,7 @@ function afterCommit(parts: Parts, committed: CommittedBlock): void {
   parts.consensus.afterCommit(committed)
   parts.sync.afterCommit()
   parts.recheck.afterCommit()
-  parts.reviewer.look()
+  parts.reviewer.advanceReviews()
   parts.trustee?.refreshDuties()
   parts.envelopes.afterCommit(committed)
   announceBlock(committed, parts, parts.publish)

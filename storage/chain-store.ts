@@ -84,7 +84,7 @@ export async function openChainStore(
 
   const store = new DatabaseChainStore(database, height, verifiedTo)
   // Check that there is a block at the recorded height, and none above it.
-  if (height > 0) await store.block(height)
+  if (height > 0) await store.loadBlock(height)
   if ((await database.get(keyIn(BUCKET.block, uint64(height + 1)))) !== undefined) {
     throw damaged(`there is a block above the recorded height ${height}`)
   }
@@ -148,7 +148,7 @@ class DatabaseChainStore implements ChainStore {
     this.#verifiedTo = height
   }
 
-  async block(
+  async loadBlock(
     height: number,
   ): Promise<{ readonly block: Uint8Array; readonly certificate: Uint8Array } | undefined> {
     if (!Number.isSafeInteger(height) || height < 1 || height > this.#height) return undefined

@@ -119,7 +119,9 @@ export interface ChainStore {
   /**
    * Returns a finalised block with its certificate; undefined if the height is above `height()` or below 1.
    */
-  block(height: number): Promise<{ readonly block: Uint8Array; readonly certificate: Uint8Array } | undefined>
+  loadBlock(
+    height: number,
+  ): Promise<{ readonly block: Uint8Array; readonly certificate: Uint8Array } | undefined>
   /** Changes entries of the saved state durably, all or none. They must still describe the same state. */
   rewriteState(changes: FinalisedHeight['changes']): Promise<void>
   /** Overwrites the block and certificate of a stored height durably, to mend damage. */

@@ -14,7 +14,7 @@ import { basename, dirname, join, resolve } from 'node:path'
 import { shell, toHex } from '../../core/base/index.ts'
 import { copyLevelDatabase, StorageError, systemFiles } from '../../storage/index.ts'
 import { mergeStoredTurnouts } from '../chain/migration.ts'
-import { startCacheFile } from '../chain/start-cache-file.ts'
+import { createStartCacheFile } from '../chain/start-cache-file.ts'
 import { NodeError, type NodeErrorCode } from '../error.ts'
 import { BACKUP_MANIFEST, dataPaths, exists, readAnyHome, refuseBackup } from '../home/home.ts'
 import { type HomeNotes, loadNote, type NotedBackup, saveNote } from '../home/notes.ts'
@@ -143,7 +143,7 @@ async function copyHome(options: BackupOptions): Promise<Omit<Backup, 'deleted'>
     const since = {
       verified,
       soundTables: new Set(tables.map(({ path }) => basename(path))),
-      cache: await startCacheFile(dataPaths(home.directory).startCache, systemFiles).load(),
+      cache: await createStartCacheFile(dataPaths(home.directory).startCache, systemFiles).load(),
     }
     const checked = await checkHome(draft, {
       ask: passphrase?.ask,

@@ -144,7 +144,7 @@ async function estimateGrowth(
 }
 
 async function loadBlockTime(store: ChainStore, height: number): Promise<number> {
-  const stored = await store.block(height)
+  const stored = await store.loadBlock(height)
   const header = stored && decodeHeaderOf(stored.block)
   if (header === undefined || !header.ok)
     throw new NodeError('storage-damaged', `block ${height} cannot be read`)

@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { assert, equalBytes } from '../../core/base/index.ts'
 import type { CertifiedBlock } from '../../network/index.ts'
 import type { ChainStore } from '../../storage/index.ts'
-import { proveBlock } from '../chain/block-import.ts'
+import { verifyCertifiedBlock } from '../chain/block-import.ts'
 import { dataPaths } from '../home/home.ts'
 import { damageOf, type OnHeight } from '../repair/check-chain.ts'
 import type { CheckedDatabase } from '../repair/check-data.ts'
@@ -73,7 +73,7 @@ async function findLostHeights(
     if (isSame) shared++
     if (isSame && equalBytes(stored.certificate, saved.certificate)) continue
 
-    const proven = stored && proveBlock(stored, sets.rules)
+    const proven = stored && verifyCertifiedBlock(stored, sets.rules)
     if (!proven?.ok || proven.value.height !== height) lost.push(height)
     else if (!isSame) return []
   }
@@ -81,13 +81,13 @@ async function findLostHeights(
 }
 
 async function loadSavedBlock(store: ChainStore | undefined, height: number): Promise<CertifiedBlock> {
-  const block = await store?.block(height)
+  const block = await store?.loadBlock(height)
   assert(block !== undefined, 'a checked backup has every block')
   return block
 }
 
 function loadUnlessDamaged(store: ChainStore, height: number): Promise<CertifiedBlock | undefined> {
-  return store.block(height).catch((error: unknown) => {
+  return store.loadBlock(height).catch((error: unknown) => {
     if (damageOf(error) === undefined) throw error
     return undefined
   })

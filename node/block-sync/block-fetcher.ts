@@ -22,10 +22,10 @@ import {
 } from '../../network/index.ts'
 import {
   type BlockImportOptions,
-  commitFetched,
-  commitProven,
+  commitFetchedBlocks,
+  commitProvenBlock,
   type ProvenBlock,
-  proveBlock,
+  verifyCertifiedBlock,
 } from '../chain/block-import.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
 import { linkAbort } from '../system/linked-abort.ts'
@@ -142,7 +142,7 @@ export class BlockFetcher {
 
         const blocks = this.#importableBlocks()
         if (blocks[0] !== undefined) {
-          await commitFetched(blocks, this.#dependencies)
+          await commitFetchedBlocks(blocks, this.#dependencies)
           this.#noteProgress(blocks[0].height)
           onChange()
           logProgress()
@@ -212,7 +212,7 @@ export class BlockFetcher {
 
     const found: ProvenBlock[] = []
     await this.#receiveBlocks(range, (block) => found.push(block), signal)
-    for (const block of found) await commitProven(block, 'certificate', this.#dependencies)
+    for (const block of found) await commitProvenBlock(block, 'certificate', this.#dependencies)
   }
 
   #planRanges(): readonly FetchRange[] {
@@ -316,7 +316,7 @@ export class BlockFetcher {
   #proveChunk(chunk: Uint8Array, height: number): Result<ProvenBlock, CodedError<string>> {
     const certified = decodeCertifiedBlock(chunk)
     if (!certified.ok) return certified
-    const proven = proveBlock(certified.value, this.#options)
+    const proven = verifyCertifiedBlock(certified.value, this.#options)
     if (!proven.ok || proven.value.height === height) return proven
     return refuse('wrong-range', `height ${proven.value.height} instead of ${height}`)
   }
@@ -343,7 +343,7 @@ export class BlockFetcher {
       if (height > chain.height()) continue
       this.#arrived.delete(height)
       this.#heldBytes -= block.bytes.length
-      await commitProven(block, 'certificate', this.#dependencies)
+      await commitProvenBlock(block, 'certificate', this.#dependencies)
     }
     this.#cancelOvertakenRequests()
   }

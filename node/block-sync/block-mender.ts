@@ -12,7 +12,7 @@ import {
   NetworkError,
   type PeerName,
 } from '../../network/index.ts'
-import { type BlockImportOptions, proveBlock } from '../chain/block-import.ts'
+import { type BlockImportOptions, verifyCertifiedBlock } from '../chain/block-import.ts'
 import type { CommonDependencies } from '../chain/chain.ts'
 import type { StoredBlocks } from '../chain/stored-blocks.ts'
 import { linkAbort } from '../system/linked-abort.ts'
@@ -34,7 +34,7 @@ export async function keepMending(
   const { blocks, clock } = dependencies
   while (!signal.aborted) {
     const changed = blocks.nextChange()
-    if (blocks.damaged().length === 0) await waitForAbort(changed, signal)
+    if (blocks.listDamaged().length === 0) await waitForAbort(changed, signal)
     else {
       await mendDamagedBlocks(options, dependencies, signal)
       await sleep(clock, MEND_RETRY_MS, changed, signal)
@@ -50,7 +50,7 @@ async function mendDamagedBlocks(
 ): Promise<void> {
   const { blocks, peerHeights } = dependencies
   const silentPeers = new Set<PeerName>()
-  for (const height of blocks.damaged().toReversed()) {
+  for (const height of blocks.listDamaged().toReversed()) {
     const peers = peerHeights.listPeersAbove(height - 1).filter(({ peer }) => !silentPeers.has(peer))
     if (peers.length === 0 || signal.aborted) continue
     const id = await blocks.readId(height)
@@ -61,7 +61,7 @@ async function mendDamagedBlocks(
       if (response === 'silent') silentPeers.add(peer)
       if (typeof response === 'string') continue
       // A wrong block gets no penalty, because an older release sends its own damaged blocks unchecked.
-      const proven = proveBlock(response, options)
+      const proven = verifyCertifiedBlock(response, options)
       if (!proven.ok || proven.value.id !== id) continue
       await blocks.replace(proven.value)
       break

@@ -20,9 +20,9 @@ export interface BallotArchive {
    * Reads a finalised ballot. The caller must know that the ballot exists, because a missing ballot is
    * reported as damaged storage.
    */
-  ballot(id: Uint8Array): Promise<AnyBallot>
+  loadBallot(id: Uint8Array): Promise<AnyBallot>
   /** Reads a transaction. For a ballot's id it leaves out any replacement, so that the answer has that id. */
-  transaction(id: Uint8Array): Promise<Uint8Array | undefined>
+  loadTransaction(id: Uint8Array): Promise<Uint8Array | undefined>
 }
 
 /** A ballot archive that can also read the ballots of a whole bulletin board quickly. */
@@ -31,79 +31,88 @@ export interface BoardArchive extends BallotArchive {
    * Returns a function that reads a ballot's JSON by id. The function is fastest if ballots are read in the
    * order of the bulletin board, because it first looks right after the ballot that it read last.
    */
-  texts(): (id: Uint8Array) => Promise<string>
+  createTextReader(): (id: Uint8Array) => Promise<string>
   /** Reads the content of a `mixingPiece` that an election's record lists as final. */
-  readonly piece: (id: Uint8Array) => Promise<Uint8Array>
+  readonly loadPiece: (id: Uint8Array) => Promise<Uint8Array>
 }
 
 /** Maximum number of ballots that a sequential read skips before it uses the database's index instead. */
-const PASSED_OVER = 4
+const MAX_SKIPPED_BALLOTS = 4
 
-interface Found {
+interface FoundTransaction {
   readonly encoded: Uint8Array
   readonly transaction: Transaction
   readonly block: Block
   readonly index: number
 }
 
-/** `checked` reads the blocks of `store`, and rejects if one is damaged. */
-export function createBallotArchive(
-  store: Pick<ChainStore, 'block' | 'findLocations'>,
-  checked: Pick<ChainStore, 'block'> = store,
-): BoardArchive {
-  const blocks = new LruMap<Block>(MAX_CACHED_BLOCKS)
-  /** The cached blocks that have passed the check, so that wrong ids do not cause further reads. */
-  const sound = new WeakSet<Block>()
+type BlockPosition = Pick<FoundTransaction, 'block' | 'index'>
 
-  const load = async (height: number, from: typeof checked): Promise<Block | undefined> => {
-    const stored = await from.block(height)
+/** `checkedStore` reads the blocks of `store`, and rejects if one is damaged. */
+export function createBallotArchive(
+  store: Pick<ChainStore, 'loadBlock' | 'findLocations'>,
+  checkedStore: Pick<ChainStore, 'loadBlock'> = store,
+): BoardArchive {
+  const cachedBlocks = new LruMap<Block>(MAX_CACHED_BLOCKS)
+  /** The cached blocks that have passed the check, so that wrong ids do not cause further reads. */
+  const soundBlocks = new WeakSet<Block>()
+
+  const loadAndCacheBlock = async (height: number, from: typeof checkedStore): Promise<Block | undefined> => {
+    const stored = await from.loadBlock(height)
     const decoded = stored && decodeBlock(stored.block)
     if (!decoded?.ok) return undefined
-    blocks.set(String(height), decoded.value)
-    if (from === checked) sound.add(decoded.value)
+
+    cachedBlocks.set(String(height), decoded.value)
+    if (from === checkedStore) soundBlocks.add(decoded.value)
     return decoded.value
   }
-  const loadUnchecked = (height: number): Promise<Block | undefined> =>
-    load(height, store).catch((error: unknown) => {
+
+  const loadUncheckedBlock = (height: number): Promise<Block | undefined> =>
+    loadAndCacheBlock(height, store).catch((error: unknown) => {
       if (error instanceof StorageError && error.code === 'damaged') return undefined
       throw error
     })
-  const find = async (id: Uint8Array): Promise<Found | undefined> => {
+
+  const findTransaction = async (id: Uint8Array): Promise<FoundTransaction | undefined> => {
     for (const { height, index } of await store.findLocations(id)) {
-      const block = blocks.get(String(height)) ?? (await loadUnchecked(height))
-      const isSound = block !== undefined && sound.has(block)
-      const found =
-        foundIn(block, index, id) ?? (isSound ? undefined : foundIn(await load(height, checked), index, id))
+      const block = cachedBlocks.get(String(height)) ?? (await loadUncheckedBlock(height))
+      const isSound = block !== undefined && soundBlocks.has(block)
+      let found = matchTransactionAt(block, index, id)
+      if (found === undefined && !isSound)
+        found = matchTransactionAt(await loadAndCacheBlock(height, checkedStore), index, id)
       if (found !== undefined) return found
     }
     return undefined
   }
-  const findBallot = async (id: Uint8Array): Promise<Found & { readonly ballot: AnyBallot }> => {
-    const found = await find(id)
+
+  const findBallot = async (id: Uint8Array): Promise<FoundTransaction & { readonly ballot: AnyBallot }> => {
+    const found = await findTransaction(id)
     if (found === undefined) {
       throw new NodeError('storage-damaged', `ballot ${toHex(id)} is on the board and not in the database`)
     }
     assert(found.transaction.kind === 'ballot', 'an id on the board is that of a ballot')
     return { ...found, ballot: found.transaction.ballot }
   }
+
   return {
-    transaction: async (id) => (await find(id))?.encoded,
-    ballot: async (id) => (await findBallot(id)).ballot,
-    piece: async (id) => {
-      const transaction = (await find(id))?.transaction
+    loadTransaction: async (id) => (await findTransaction(id))?.encoded,
+    loadBallot: async (id) => (await findBallot(id)).ballot,
+    loadPiece: async (id) => {
+      const transaction = (await findTransaction(id))?.transaction
       if (transaction?.kind === 'mixingPiece') return transaction.content
       throw new NodeError('storage-damaged', `piece ${toHex(id)} of a count is not in the database`)
     },
-    texts: () => {
-      let last: Pick<Found, 'block' | 'index'> | undefined
+    createTextReader: () => {
+      let lastPosition: BlockPosition | undefined
       return async (id) => {
-        const next = last && textBehind(last, id)
+        const next = lastPosition && findTextAfter(lastPosition, id)
         if (next !== undefined) {
-          last = next
+          lastPosition = next
           return next.text
         }
+
         const { ballot, block, index } = await findBallot(id)
-        last = { block, index }
+        lastPosition = { block, index }
         return anyBallotJson(ballot)
       }
     },
@@ -111,24 +120,30 @@ export function createBallotArchive(
 }
 
 /** Returns the transaction at this index of a block, if it or its ballot has this id. */
-function foundIn(block: Block | undefined, index: number, id: Uint8Array): Found | undefined {
+function matchTransactionAt(
+  block: Block | undefined,
+  index: number,
+  id: Uint8Array,
+): FoundTransaction | undefined {
   const encoded = block?.transactions[index]
   if (block === undefined || encoded === undefined) return undefined
+
   const decoded = decodeTransaction(encoded)
   if (!decoded.ok) return undefined
   if (equalBytes(transactionId(decoded.value), id))
     return { encoded, transaction: decoded.value, block, index }
+
   if (decoded.value.kind !== 'ballot' || !equalBytes(ballotId(decoded.value.ballot), id)) return undefined
   const transaction = { kind: 'ballot', ballot: decoded.value.ballot } as const
   return { encoded: encodeTransaction(transaction), transaction, block, index }
 }
 
 /** Returns the JSON and position of the ballot with this id, if it closely follows `index` in the block. */
-function textBehind(
-  { block, index }: Pick<Found, 'block' | 'index'>,
+function findTextAfter(
+  { block, index }: BlockPosition,
   id: Uint8Array,
-): (Pick<Found, 'block' | 'index'> & { readonly text: string }) | undefined {
-  for (let next = index + 1; next <= index + 1 + PASSED_OVER; next++) {
+): (BlockPosition & { readonly text: string }) | undefined {
+  for (let next = index + 1; next <= index + 1 + MAX_SKIPPED_BALLOTS; next++) {
     const decoded = decodeTransaction(block.transactions[next] ?? new Uint8Array())
     if (!decoded.ok || decoded.value.kind !== 'ballot') return undefined
     const text = anyBallotJson(decoded.value.ballot)

@@ -23,7 +23,7 @@ import { NodeError } from '../error.ts'
 import { type BallotJob, type BallotVerifier, createBallotJob } from '../verifier/verifier.ts'
 import type { CommonDependencies } from './chain.ts'
 import { unlessDamaged } from './damaged-block.ts'
-import { unproven } from './divergence.ts'
+import { createInvalidProofError } from './divergence.ts'
 import { RECHECK_BALLOTS, RECHECK_BLOCKS } from './limits.ts'
 import type { StoredBlocks } from './stored-blocks.ts'
 
@@ -73,7 +73,8 @@ export class BallotRecheck {
 
   #startIfBehind(): void {
     if (this.#work !== undefined || !this.#mayWork() || !this.#isBehind()) return
-    this.#work = this.#run()
+
+    this.#work = this.#verifyRemainingBlocks()
       .catch((error: unknown) => {
         if (this.#stopping.signal.aborted) return
         this.#stopping.abort()
@@ -94,23 +95,27 @@ export class BallotRecheck {
     return store.proofsVerifiedTo() < store.height()
   }
 
-  async #run(): Promise<void> {
+  async #verifyRemainingBlocks(): Promise<void> {
     const { clock, store, logger, onDone } = this.#dependencies
     logger.info('verifying proofs', { from: store.proofsVerifiedTo() + 1, to: store.height() })
-    let saidAt = clock.monotonic()
+
+    let loggedAt = clock.monotonic()
     let height = store.proofsVerifiedTo()
     while (this.#mayWork() && height < store.height()) {
-      const verified = await this.#verifyBlock(height + 1)
-      if (verified === undefined) return
+      const verifiedCount = await this.#verifyBlock(height + 1)
+      if (verifiedCount === undefined) return
       height++
-      const isEnough = verified > 0 || height - store.proofsVerifiedTo() >= RECHECK_BLOCKS
-      if (isEnough || height === store.height()) await store.markProofsVerified(height)
-      if (clock.monotonic() - saidAt >= SYNC_PROGRESS_MS) {
-        saidAt = clock.monotonic()
+
+      const isWorthSaving = verifiedCount > 0 || height - store.proofsVerifiedTo() >= RECHECK_BLOCKS
+      if (isWorthSaving || height === store.height()) await store.markProofsVerified(height)
+
+      if (clock.monotonic() - loggedAt >= SYNC_PROGRESS_MS) {
+        loggedAt = clock.monotonic()
         logger.info('verifying proofs', { from: height + 1, to: store.height() })
       }
       await clock.pause()
     }
+
     if (this.#isBehind()) return
     logger.info('proofs verified', { height })
     onDone()
@@ -123,24 +128,25 @@ export class BallotRecheck {
   async #verifyBlock(height: number): Promise<number | undefined> {
     const { blocks, verifier } = this.#dependencies
     const { signal } = this.#stopping
-    let stored = await unlessDamaged(blocks.block(height))
+    let stored = await unlessDamaged(blocks.loadBlock(height))
     while (stored === undefined) {
       await blocks.awaitMend(height, signal)
       if (signal.aborted) return undefined
-      stored = await unlessDamaged(blocks.block(height))
+      stored = await unlessDamaged(blocks.loadBlock(height))
     }
 
-    const jobs = this.#jobsOf(height, stored.block)
+    const jobs = this.#createJobs(height, stored.block)
     if (jobs === undefined)
       throw new NodeError('storage-damaged', `the stored block of height ${height} cannot be read`)
-    for (let at = 0; at < jobs.length; at += RECHECK_BALLOTS) {
-      const some = jobs.slice(at, at + RECHECK_BALLOTS)
-      const outcomes = await Promise.race([verifier.verify(some, 'background'), this.#stopped])
+
+    for (let start = 0; start < jobs.length; start += RECHECK_BALLOTS) {
+      const batch = jobs.slice(start, start + RECHECK_BALLOTS)
+      const outcomes = await Promise.race([verifier.verify(batch, 'background'), this.#stopped])
       if (outcomes === 'stopped' || outcomes === 'busy') return undefined
       for (const [index, { verdict }] of outcomes.entries()) {
-        const job = some[index]
+        const job = batch[index]
         assert(job !== undefined, 'an outcome is that of a job')
-        if (!verdict.ok) throw unproven(height, job.id, verdict.error.code)
+        if (!verdict.ok) throw createInvalidProofError(height, job.id, verdict.error.code)
       }
     }
     return jobs.length
@@ -149,23 +155,23 @@ export class BallotRecheck {
   /**
    * Returns a verification job for each unverified ballot of a block; undefined if the block is unreadable.
    */
-  #jobsOf(height: number, bytes: Uint8Array): readonly BallotJob[] | undefined {
+  #createJobs(height: number, bytes: Uint8Array): readonly BallotJob[] | undefined {
     const { chain } = this.#dependencies
     const block = decodeBlock(bytes)
     if (!block.ok) return undefined
+
     const jobs: BallotJob[] = []
     // An election's keys and rules are fixed when it opens, so the current state gives the same result as the
     // state at the block's height.
-    const electionBy: FindBelenios = (uuid) => beleniosElection(chain.state(), uuid)
+    const findElection: FindBelenios = (uuid) => beleniosElection(chain.state(), uuid)
     for (const encoded of block.value.transactions) {
-      const decoded = decodeSparingWithId(encoded, electionBy)
+      const decoded = decodeSparingWithId(encoded, findElection)
       if (!decoded.ok) return undefined
       const { transaction, id } = decoded.value
-      if (transaction.kind !== 'ballot') continue
-      const { ballot } = transaction
-      if (chain.isVerified(id)) continue
-      const election = electionBy(ballot.uuid)
-      if (election === undefined) throw unproven(height, id, 'unknown-election')
+      if (transaction.kind !== 'ballot' || chain.isVerified(id)) continue
+
+      const election = findElection(transaction.ballot.uuid)
+      if (election === undefined) throw createInvalidProofError(height, id, 'unknown-election')
       jobs.push(createBallotJob(election, decoded.value))
     }
     return jobs

@@ -1,7 +1,7 @@
 /** Checks and imports certified blocks from peers. */
 
 import { type Certificate, decodeCertificate, verifyCertificate } from '../../consensus/index.ts'
-import { type CodedError, equalBytes, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
+import { assert, type CodedError, equalBytes, ok, type Result, refuse, toHex } from '../../core/base/index.ts'
 import type {
   BlockHeader,
   BlockRejection,
@@ -23,8 +23,14 @@ import {
 import type { CertifiedBlock } from '../../network/index.ts'
 import type { ValidatorSets } from '../consensus/validator-sets.ts'
 import type { Logger } from '../system/log/logger.ts'
-import { type Chain, type CheckpointPin, type FinalBlock, isWhole, type ProofsBy } from './chain.ts'
-import { divergence, fork, offCheckpoint } from './divergence.ts'
+import {
+  type Chain,
+  type CheckpointPin,
+  type FinalBlock,
+  matchesTransactionsRoot,
+  type ProofsBy,
+} from './chain.ts'
+import { createCheckpointConflictError, createDivergenceError, createForkError } from './divergence.ts'
 import { knowsNextVersion } from './protocol-upgrade.ts'
 
 /**
@@ -56,39 +62,45 @@ export interface ProvenBlock {
  * Checks that a block is well-formed, that its transactions match its header, and that a quorum of this
  * network's validators signed it. Does not execute the block.
  */
-export function proveBlock(
+export function verifyCertifiedBlock(
   certified: CertifiedBlock,
   options: BlockImportOptions,
 ): Result<ProvenBlock, BlockProofRejection> {
   const header = decodeHeaderOf(certified.block)
   if (!header.ok) return header
-  const certificate = proveHeader(header.value, certified.certificate, options)
+  const certificate = verifyCertifiedHeader(header.value, certified.certificate, options)
   if (!certificate.ok) return certificate
+
   const block = decodeBlock(certified.block)
   if (!block.ok) return block
-  if (!isWhole(block.value)) return refuse('malformed', 'the transactions do not match the header')
+  if (!matchesTransactionsRoot(block.value))
+    return refuse('malformed', 'the transactions do not match the header')
+
   const { height, blockId: id } = certificate.value
   const isEmpty = block.value.transactions.length === 0
   return ok({ height, id, bytes: certified.block, certificate: certificate.value, isEmpty })
 }
 
-function proveHeader(
+function verifyCertifiedHeader(
   header: BlockHeader,
   encoded: Uint8Array,
   { validatorSets, networkId, pin }: BlockImportOptions,
 ): Result<Certificate, BlockProofRejection> {
   const certificate = decodeCertificate(encoded)
   if (!certificate.ok) return certificate
+
   const { height } = header
   if (height === 0 || !equalBytes(header.networkId, networkId)) {
     return refuse('malformed', 'not a block of this network')
   }
+
   const id = toHex(blockId(header))
   if (certificate.value.height !== height || certificate.value.blockId !== id) {
     return refuse('bad-certificate', 'the certificate is for another block')
   }
   if (pin?.fits({ header, id }) === false)
     return refuse('bad-certificate', 'the block contradicts the checkpoint')
+
   const validators = validatorSets.at(height)
   if (!validatorSets.isCertain(height) && !equalBytes(header.validatorsRoot, validatorsRoot(validators.keys)))
     return refuse('unknown-set', `the validators of height ${height} are not known yet`)
@@ -101,31 +113,35 @@ function proveHeader(
  * Executes and commits a certified block if it directly follows this node's last block. Rejects with a
  * `NodeError` if the block conflicts with the chain or its execution fails.
  */
-export async function commitProven(
+export async function commitProvenBlock(
   { height, id, bytes, certificate }: ProvenBlock,
   proofsBy: ProofsBy,
   dependencies: { readonly chain: Chain; readonly logger: Logger },
 ): Promise<void> {
   const { chain } = dependencies
-  if (height === chain.height() && id !== toHex(chain.state().head.id)) throw fork(height)
+  if (height === chain.height() && id !== toHex(chain.state().head.id)) throw createForkError(height)
   if (height !== chain.height() + 1) return
+
   const block = decodeWholeBlock(bytes, (uuid) => beleniosElection(chain.state(), uuid), decodeSparingWithId)
-  await commitNext(block, certificate, proofsBy, dependencies)
+  await executeAndCommit(block, certificate, proofsBy, dependencies)
 }
 
 /**
  * Commits at least the first of these consecutive blocks, which directly follow this node's last block. Empty
  * blocks share one write, because a write takes longer than executing an empty block. Rejects like
- * {@link commitProven}.
+ * {@link commitProvenBlock}.
  */
-export async function commitFetched(
+export async function commitFetchedBlocks(
   blocks: readonly ProvenBlock[],
   dependencies: { readonly chain: Chain; readonly logger: Logger },
 ): Promise<void> {
   const { chain } = dependencies
-  const empty = executeEmpty(chain.state(), blocks)
-  if (empty.length > 0) await chain.commitAll(empty)
-  else await commitProven(blocks[0]!, 'certificate', dependencies)
+  const [first] = blocks
+  assert(first !== undefined, 'there is a block to commit')
+
+  const emptyBlocks = executeLeadingEmptyBlocks(chain.state(), blocks)
+  if (emptyBlocks.length > 0) await chain.commitAll(emptyBlocks)
+  else await commitProvenBlock(first, 'certificate', dependencies)
 }
 
 const NO_INPUTS = { isVerified: () => false, ballots: new Map() }
@@ -134,7 +150,7 @@ const NO_INPUTS = { isVerified: () => false, ballots: new Map() }
  * Executes blocks until one has transactions or cannot be executed. Also stops after a block that changes
  * more than the head, because such a block can take long.
  */
-function executeEmpty(parent: State, blocks: readonly ProvenBlock[]): readonly FinalBlock[] {
+function executeLeadingEmptyBlocks(parent: State, blocks: readonly ProvenBlock[]): readonly FinalBlock[] {
   const executed: FinalBlock[] = []
   let state = parent
   for (const { bytes, certificate, isEmpty } of blocks) {
@@ -143,6 +159,7 @@ function executeEmpty(parent: State, blocks: readonly ProvenBlock[]): readonly F
     if (!whole.ok) break
     const execution = executeWholeBlock(state, whole.value, NO_INPUTS)
     if (!execution.ok) break
+
     executed.push({
       block: { ...whole.value, execution: execution.value, areProofsDeferred: false },
       certificate,
@@ -153,7 +170,7 @@ function executeEmpty(parent: State, blocks: readonly ProvenBlock[]): readonly F
   return executed
 }
 
-async function commitNext(
+async function executeAndCommit(
   block: Result<WholeBlock, BlockRejection>,
   certificate: Certificate,
   proofsBy: ProofsBy,
@@ -163,10 +180,11 @@ async function commitNext(
   const executed = block.ok ? await chain.execute(block.value, proofsBy) : block
   // Consensus may have committed this height while the block was being executed.
   if (chain.height() >= height) return
+
   if (!executed.ok) {
     const { code, detail } = executed.error
     logger.error('a certified block does not execute', { height, blockId, code, detail })
-    throw chain.isBelowPin() ? offCheckpoint(height) : divergence(height, code)
+    throw chain.isBelowPin() ? createCheckpointConflictError(height) : createDivergenceError(height, code)
   }
   await chain.commit(executed.value, certificate)
 }
@@ -176,10 +194,10 @@ async function commitNext(
  * transactions are not read until the certificate is verified. Rejects with a `NodeError` if the block
  * conflicts with the chain or its execution fails.
  */
-export async function importAnnounced(
+export async function importAnnouncedBlock(
   header: BlockHeader,
   certified: CertifiedBlock,
-  complete: (block: ReferringBlock) => Promise<WholeBlock | false | undefined>,
+  completeBlock: (block: ReferringBlock) => Promise<WholeBlock | false | undefined>,
   options: BlockImportOptions,
   dependencies: { readonly chain: Chain; readonly logger: Logger },
 ): Promise<Result<void, ImportRejection>> {
@@ -191,15 +209,18 @@ export async function importAnnounced(
   const isHead = height === chain.height()
   if (isHead && equalBytes(blockId(header), chain.state().head.id))
     return refuse('not-next', 'this node has the block already')
-  const certificate = proveHeader(header, certified.certificate, options)
+
+  const certificate = verifyCertifiedHeader(header, certified.certificate, options)
   if (!certificate.ok) return certificate
-  if (isHead) throw fork(height)
+  if (isHead) throw createForkError(height)
+
   const block = decodeReferring(certified.block)
   if (!block.ok) return block
-  const whole = await complete(block.value)
+  const whole = await completeBlock(block.value)
   if (whole === false) return refuse('malformed', 'the transactions do not match the header')
   if (whole === undefined || height !== chain.height() + 1)
     return refuse('not-next', 'transactions of the block are missing')
-  await commitNext(ok(whole), certificate.value, 'verification', dependencies)
+
+  await executeAndCommit(ok(whole), certificate.value, 'verification', dependencies)
   return ok(undefined)
 }

@@ -54,10 +54,10 @@ import type { Clock } from '../system/time/clock.ts'
 import { type BallotVerifier, createBallotJob } from '../verifier/verifier.ts'
 import type { BallotArchive } from './ballot-archive.ts'
 import { DamagedBlockError, unlessDamaged } from './damaged-block.ts'
-import { fork, offCheckpoint } from './divergence.ts'
+import { createCheckpointConflictError, createForkError } from './divergence.ts'
 import { MAX_EXECUTED_BLOCKS, MAX_VERIFIED_IDS } from './limits.ts'
 import { ListLoader, type ListLoaderDependencies } from './list-loader.ts'
-import { demandKnownVersion } from './protocol-upgrade.ts'
+import { requireKnownVersion } from './protocol-upgrade.ts'
 import type { StartCacheFile } from './start-cache-file.ts'
 
 /** A block and the result of executing it on top of its parent. */
@@ -133,13 +133,13 @@ export interface CommonDependencies {
   readonly onFailure: (error: unknown) => void
 }
 
-interface Inputs {
+interface ExecutionInputs {
   readonly isVerified: (id: string) => boolean
   readonly ballots: ReadonlyMap<string, AnyBallot>
 }
 
 /** Returns the same object until the next block, because answers cache their proofs by state. */
-const joined = memoize((state: State) => memoize((lists: ElectionState) => withLists(state, lists)))
+const attachLists = memoize((state: State) => memoize((lists: ElectionState) => withLists(state, lists)))
 
 /** The chain of one node. Commits run one after the other. Executions may overlap. */
 export class Chain {
@@ -173,6 +173,7 @@ export class Chain {
   ): Promise<Chain> {
     const { store, startCache } = dependencies
     const { genesis, networkId, release } = options
+
     const cache = await startCache?.load()
     const state = await loadLiveState(
       genesis,
@@ -187,7 +188,8 @@ export class Chain {
       throw new NodeError('storage-damaged', `the stored state is not that of height ${height}`)
     }
     if (height === 0) return new Chain(state.value, undefined, dependencies)
-    const stored = await store.block(height)
+
+    const stored = await store.loadBlock(height)
     const block = stored === undefined ? undefined : decodeBlock(stored.block)
     if (stored === undefined || block === undefined || !block.ok) {
       throw new NodeError('storage-damaged', `the stored block of height ${height} cannot be read`)
@@ -195,13 +197,14 @@ export class Chain {
     if (!equalBytes(block.value.header.stateRoot, stateRoot(state.value))) {
       throw new NodeError('storage-damaged', `the stored state does not have the root of block ${height}`)
     }
-    demandKnownVersion(state.value)
+
+    requireKnownVersion(state.value)
     await startCache?.update(state.value)
     const head = { header: block.value.header, certificate: stored.certificate }
     return new Chain(state.value, head, dependencies)
   }
 
-  /** Returns the state after the last block. It lacks the lists of ended elections; see {@link snapshot}. */
+  /** Returns the state after the last block. It lacks the lists of ended elections; see {@link loadSnapshot}. */
   state(): State {
     return this.#state
   }
@@ -211,9 +214,11 @@ export class Chain {
    * client that asks. Rejects with a `NetworkError` if the node is too busy to load them, or they are
    * damaged.
    */
-  async snapshot(uuid: string, host = ''): Promise<ChainSnapshot> {
-    const lists = isEvicted(this.#state, uuid) ? await this.#lists.get(this.#state, uuid, host) : undefined
-    const [state, head] = [lists ? joined(this.#state)(lists) : this.#state, this.#head]
+  async loadSnapshot(uuid: string, host = ''): Promise<ChainSnapshot> {
+    const lists = isEvicted(this.#state, uuid)
+      ? await this.#lists.loadOrRefuse(this.#state, uuid, host)
+      : undefined
+    const [state, head] = [lists ? attachLists(this.#state)(lists) : this.#state, this.#head]
     return { state: () => state, head: () => head }
   }
 
@@ -265,7 +270,7 @@ export class Chain {
    * Registers a second way to check whether a transaction is already verified. The transaction mempool passes
    * its own look-up function, because copying all its verified ids into the chain's cache would cost time.
    */
-  relyOn(isVerified: (id: string) => boolean): void {
+  setVerifiedLookup(isVerified: (id: string) => boolean): void {
     this.#isVerifiedElsewhere = isVerified
   }
 
@@ -290,17 +295,22 @@ export class Chain {
     time: number,
   ): Promise<{ readonly block: ExecutedBlock; readonly rejected: ReadonlyMap<string, Rejection> }> {
     const state = this.#state
-    demandKnownVersion(state)
-    const { usable, inputs } = await this.#usableInputs(state, candidates)
+    requireKnownVersion(state)
+
+    const { usable, inputs } = await this.#loadUsableInputs(state, candidates)
     const built = buildWholeBlock(state, usable, time, inputs)
-    const { execution } = built
-    const remembered = this.#remember({ ...built.block, execution, areProofsDeferred: false })
+
+    const block = this.#cacheExecuted({
+      ...built.block,
+      execution: built.execution,
+      areProofsDeferred: false,
+    })
     const rejected = new Map(built.rejected.map(({ id, rejection }) => [toHex(id), rejection] as const))
-    return { block: remembered, rejected }
+    return { block, rejected }
   }
 
   /** Returns the cached execution of a block, if that block directly follows the last final block. */
-  executed(id: string): ExecutedBlock | undefined {
+  findExecuted(id: string): ExecutedBlock | undefined {
     const block = this.#executed.get(id)
     return block !== undefined && block.header.height === this.height() + 1 ? block : undefined
   }
@@ -316,28 +326,33 @@ export class Chain {
     block: WholeBlock,
     proofsBy: ProofsBy = 'verification',
   ): Promise<Result<ExecutedBlock, BlockRejection>> {
-    const known = this.executed(block.id)
-    if (known !== undefined) return ok(known)
+    const cached = this.findExecuted(block.id)
+    if (cached !== undefined) return ok(cached)
+
     const state = this.#state
-    demandKnownVersion(state)
+    requireKnownVersion(state)
+
     // Check the header and the number, size and order of the transactions first, so that no time is spent on
     // verifying and loading the ballots of an invalid block. The ledger repeats these checks.
     const header = checkHeader(state, block.header)
     if (!header.ok) return header
     const arranged = checkArrangement(state, block.transactions)
     if (!arranged.ok) return arranged
+
     const unverified = block.transactions.filter(
       ({ transaction, id }) => transaction.kind === 'ballot' && !this.isVerified(id),
     )
     const deferred = new Set(proofsBy === 'certificate' ? unverified.map(({ id }) => id) : [])
     const proofs = proofsBy === 'certificate' ? ok(undefined) : await this.#verifyBallots(state, unverified)
     if (!proofs.ok) return proofs
-    const inputs = await this.#awaitInputs(state, block.transactions, deferred)
+
+    const inputs = await this.#loadInputsAwaitingMends(state, block.transactions, deferred)
     const execution = executeWholeBlock(state, block, inputs)
     if (!execution.ok) return execution
+
     const areProofsDeferred = deferred.size > 0
     const executed = { ...block, execution: execution.value, areProofsDeferred }
-    return ok(areProofsDeferred ? executed : this.#remember(executed))
+    return ok(areProofsDeferred ? executed : this.#cacheExecuted(executed))
   }
 
   /**
@@ -358,7 +373,7 @@ export class Chain {
 
   /** Like `commit`, for consecutive blocks. Stores all in one write, then makes each the head in turn. */
   commitAll(blocks: readonly FinalBlock[]): Promise<boolean> {
-    return this.#commits.runExclusive(() => this.#commit(blocks))
+    return this.#commits.runExclusive(() => this.#storeAndAdvance(blocks))
   }
 
   /** Waits for the running commit to end, and refuses further commits. */
@@ -369,18 +384,21 @@ export class Chain {
     await this.#dependencies.startCache?.update(this.#state)
   }
 
-  async #commit(blocks: readonly FinalBlock[]): Promise<boolean> {
+  async #storeAndAdvance(blocks: readonly FinalBlock[]): Promise<boolean> {
     if (this.#isStopped) return false
+
     const added: CommittedBlock[] = []
     let { head } = this.#state
     for (const { block, certificate } of blocks) {
       assert(certificate.blockId === block.id, 'a block is committed under its own certificate')
       const { height, parent } = block.header
-      if (height === head.height && toHex(head.id) !== block.id) throw fork(height)
+      if (height === head.height && toHex(head.id) !== block.id) throw createForkError(height)
       if (height <= head.height) continue
+
       assert(height === head.height + 1, 'blocks are committed in order')
       assert(equalBytes(parent, head.id), 'a committed block extends the head')
-      if (this.#dependencies.pin?.fits(block) === false) throw offCheckpoint(height)
+      if (this.#dependencies.pin?.fits(block) === false) throw createCheckpointConflictError(height)
+
       const { state } = block.execution
       added.push({
         height,
@@ -392,16 +410,18 @@ export class Chain {
       head = state.head
     }
     if (added.length === 0) return false
-    await this.#dependencies.store.append(...added.map(finalisedHeight))
-    for (const committed of added) this.#advance(committed)
+
+    await this.#dependencies.store.append(...added.map(toFinalisedHeight))
+    for (const committed of added) this.#advanceHead(committed)
     return true
   }
 
   /** Makes a stored block the head, and tells the listeners. */
-  #advance(stored: CommittedBlock): void {
+  #advanceHead(stored: CommittedBlock): void {
     const { height, block, certificate } = stored
     const { state, evicted } = evictEnded(this.#state, stored.state)
     const committed = { ...stored, state }
+
     this.#state = state
     for (const lists of evicted) this.#lists.cache.add(lists)
     this.#lists.cache.dropIdle()
@@ -409,16 +429,18 @@ export class Chain {
     this.#head = { header: block.header, certificate }
     this.#committedAt = this.#dependencies.clock.monotonic()
     this.#executed.clear()
+
     // Forget that these transactions are verified, because no later block can contain them. But keep the ids
     // while `ballot-recheck.ts` has blocks left to verify, so that it does not verify these ballots again.
-    const isChecked = this.proofsVerifiedTo() >= height
+    const areProofsVerified = this.proofsVerifiedTo() >= height
     for (const { id } of block.transactions)
-      if (isChecked) this.#verified.delete(id)
+      if (areProofsVerified) this.#verified.delete(id)
       else if (this.isVerified(id)) this.rememberVerified(id)
+
     for (const listener of this.#listeners) listener(committed)
   }
 
-  #remember(executed: ExecutedBlock): ExecutedBlock {
+  #cacheExecuted(executed: ExecutedBlock): ExecutedBlock {
     this.#executed.set(executed.id, executed)
     return executed
   }
@@ -433,10 +455,13 @@ export class Chain {
       const election = transaction.kind === 'ballot' && beleniosElection(state, transaction.ballot.uuid)
       return election ? [createBallotJob(election, decoded, decoded.accelerator)] : []
     })
+
     const outcomes = await this.#dependencies.verifier.verify(jobs, 'urgent')
     if (outcomes === 'busy') return refuse('rejected-transaction', 'the node is stopping')
+
     for (const [index, { verdict }] of outcomes.entries()) {
-      const { id } = jobs[index]!
+      const id = jobs[index]?.id
+      assert(id !== undefined, 'an outcome is that of a job')
       if (!verdict.ok) return refuse('rejected-transaction', `ballot ${id}: ${verdict.error.code}`)
       this.rememberVerified(id)
     }
@@ -444,28 +469,28 @@ export class Chain {
   }
 
   /** Loads the inputs of all candidates, apart from those that need a damaged ballot. */
-  async #usableInputs(
+  async #loadUsableInputs(
     state: State,
     candidates: readonly Decoded[],
-  ): Promise<{ readonly usable: readonly Decoded[]; readonly inputs: Inputs }> {
-    const inputs = await unlessDamaged(this.#inputs(state, candidates))
+  ): Promise<{ readonly usable: readonly Decoded[]; readonly inputs: ExecutionInputs }> {
+    const inputs = await unlessDamaged(this.#loadInputs(state, candidates))
     if (inputs !== undefined) return { usable: candidates, inputs }
 
     const usable: Decoded[] = []
     for (const candidate of candidates)
-      if (await unlessDamaged(this.#inputs(state, [candidate]))) usable.push(candidate)
-    return this.#usableInputs(state, usable)
+      if (await unlessDamaged(this.#loadInputs(state, [candidate]))) usable.push(candidate)
+    return this.#loadUsableInputs(state, usable)
   }
 
   /** Loads the inputs of a block. Rejects with `storage-damaged` if no peer mends a block that it needs. */
-  async #awaitInputs(
+  async #loadInputsAwaitingMends(
     state: State,
     transactions: readonly Decoded[],
     deferred: ReadonlySet<string>,
-  ): Promise<Inputs> {
+  ): Promise<ExecutionInputs> {
     for (;;) {
       try {
-        return await this.#inputs(state, transactions, deferred)
+        return await this.#loadInputs(state, transactions, deferred)
       } catch (error) {
         if (!(error instanceof DamagedBlockError)) throw error
         if (await this.#dependencies.awaitMend?.(error.height)) continue
@@ -475,21 +500,21 @@ export class Chain {
     }
   }
 
-  async #inputs(
+  async #loadInputs(
     state: State,
     transactions: readonly Decoded[],
     deferred: ReadonlySet<string> = new Set(),
-  ): Promise<Inputs> {
+  ): Promise<ExecutionInputs> {
     const ballots = new Map<string, AnyBallot>()
-    const plain = transactions.map(({ transaction }) => transaction)
-    for (const id of neededBallots(state, plain)) {
-      ballots.set(toHex(id), await this.#dependencies.ballots.ballot(id))
+    const bodies = transactions.map(({ transaction }) => transaction)
+    for (const id of neededBallots(state, bodies)) {
+      ballots.set(toHex(id), await this.#dependencies.ballots.loadBallot(id))
     }
     return { isVerified: (id) => this.isVerified(id) || deferred.has(id), ballots }
   }
 }
 
-function finalisedHeight({ height, block, certificate }: CommittedBlock): FinalisedHeight {
+function toFinalisedHeight({ height, block, certificate }: CommittedBlock): FinalisedHeight {
   return {
     height,
     block: block.bytes,
@@ -506,6 +531,6 @@ function finalisedHeight({ height, block, certificate }: CommittedBlock): Finali
  * Whether a block's transactions match the `transactionsRoot` in its header. If so, the block's id determines
  * its bytes.
  */
-export function isWhole(block: Block): boolean {
+export function matchesTransactionsRoot(block: Block): boolean {
   return equalBytes(block.header.transactionsRoot, transactionsRoot(block.transactions))
 }

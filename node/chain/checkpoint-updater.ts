@@ -16,14 +16,14 @@ import {
   verifyAgainstCheckpoint,
 } from '../../client/index.ts'
 import { equalBytes, Mutex, reasonOf, unwrap } from '../../core/base/index.ts'
-import { genesisAt, setEnds } from '../../core/ledger/index.ts'
+import { genesisAt, type State, setEnds } from '../../core/ledger/index.ts'
 import { loadTrustRoot, saveCheckpoint } from '../home/checkpoint.ts'
 import type { PublicHome } from '../home/home.ts'
 import type { RunningNode } from '../node.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { CheckpointPin } from './chain.ts'
 import { unlessDamaged } from './damaged-block.ts'
-import { offCheckpoint } from './divergence.ts'
+import { createCheckpointConflictError } from './divergence.ts'
 
 export class CheckpointUpdater {
   readonly #home: PublicHome
@@ -32,7 +32,7 @@ export class CheckpointUpdater {
   #checkpoint: Checkpoint
   #isStopped = false
   /** The changes in the node's own chain that have been read so far. */
-  readonly #own: LightBlock[] = []
+  readonly #chainChanges: LightBlock[] = []
 
   private constructor(home: PublicHome, checkpoint: Checkpoint, logger: Logger) {
     this.#home = home
@@ -66,10 +66,10 @@ export class CheckpointUpdater {
 
   /** Returns the rule by which the node refuses blocks that contradict the checkpoint. */
   pin(): CheckpointPin {
-    const given = { checkpoint: this.#checkpoint }
+    const trust = { checkpoint: this.#checkpoint }
     return {
-      height: floorOf(given)?.header.height ?? 0,
-      fits: (block) => verifyAgainstCheckpoint(given, block).ok,
+      height: floorOf(trust)?.header.height ?? 0,
+      fits: (block) => verifyAgainstCheckpoint(trust, block).ok,
     }
   }
 
@@ -80,26 +80,27 @@ export class CheckpointUpdater {
   update(node: Pick<RunningNode, 'chain' | 'lightBlock'>): Promise<void> {
     return this.#mutex.runExclusive(async () => {
       if (this.#isStopped) return
+
       const state = node.chain.state()
       const heights = setEnds(state, 1, state.head.height, CHECKPOINT_CHANGES_MAX)
-      for (const height of heights.slice(this.#own.length)) {
+      for (const height of heights.slice(this.#chainChanges.length)) {
         const stored = await unlessDamaged(node.lightBlock(height))
         // The file stands in for a damaged block, because the node must start to fetch that block again.
         const change = stored
           ? unwrap(decodeSentLightBlock(stored))
-          : this.#checkpoint.changes[this.#own.length]
+          : this.#checkpoint.changes[this.#chainChanges.length]
         if (change?.header.height !== height) break
-        this.#own.push(change)
+        this.#chainChanges.push(change)
       }
-      const present = genesisAt(state, state.head.height + 1).validators
-      const addresses = genesisAt(state, (this.#own.at(-1)?.header.height ?? 0) + 1).validators.map(
-        (one) => (present.find(({ publicKey }) => equalBytes(publicKey, one.publicKey)) ?? one).addresses,
-      )
-      const own = { changes: [...this.#own], addresses }
-      const relation = compareCheckpoints(own, this.#checkpoint)
-      const missing = this.#checkpoint.changes[own.changes.length]?.header.height ?? Number.POSITIVE_INFINITY
-      if (relation === 'conflicting' || missing <= state.head.height) throw offCheckpoint(state.head.height)
-      if (relation !== 'older' && own.changes.length > 0) await this.#replace(own)
+
+      const fromChain = this.#buildCheckpoint(state)
+      const relation = compareCheckpoints(fromChain, this.#checkpoint)
+      const missingChange = this.#checkpoint.changes[fromChain.changes.length]
+      const hasMissedChange = missingChange !== undefined && missingChange.header.height <= state.head.height
+      if (relation === 'conflicting' || hasMissedChange)
+        throw createCheckpointConflictError(state.head.height)
+
+      if (relation !== 'older' && fromChain.changes.length > 0) await this.#replaceCheckpoint(fromChain)
     })
   }
 
@@ -109,11 +110,23 @@ export class CheckpointUpdater {
     await this.#mutex.waitForUnlock()
   }
 
-  async #replace(checkpoint: Checkpoint): Promise<void> {
+  /** Builds a checkpoint from the changes that have been read, with the validators' present addresses. */
+  #buildCheckpoint(state: State): Checkpoint {
+    const presentValidators = genesisAt(state, state.head.height + 1).validators
+    const lastChangeHeight = this.#chainChanges.at(-1)?.header.height ?? 0
+    const addresses = genesisAt(state, lastChangeHeight + 1).validators.map((validator) => {
+      const present = presentValidators.find(({ publicKey }) => equalBytes(publicKey, validator.publicKey))
+      return (present ?? validator).addresses
+    })
+    return { changes: [...this.#chainChanges], addresses }
+  }
+
+  async #replaceCheckpoint(checkpoint: Checkpoint): Promise<void> {
     const { directory, networkId } = this.#home
-    const before = this.file()
+    const oldFile = this.file()
     this.#checkpoint = checkpoint
-    if (before !== undefined && equalBytes(before, checkpointFile(networkId, checkpoint))) return
+    if (oldFile !== undefined && equalBytes(oldFile, checkpointFile(networkId, checkpoint))) return
+
     await saveCheckpoint(directory, networkId, checkpoint).then(
       () => this.#logger.info('checkpoint written', { height: this.pin().height }),
       (error: unknown) => this.#logger.error('the checkpoint cannot be written', { reason: reasonOf(error) }),

@@ -12,7 +12,7 @@
  * - A quorum can certify a false result of a large count, which an audit exposes. An honest node may serve
  *   that result before it finds the error, or miss the error after a restart.
  */
-import { equalBytes, present, reasonOf } from '../../core/base/index.ts'
+import { assert, equalBytes, present, reasonOf } from '../../core/base/index.ts'
 import { publicKeyOf } from '../../core/crypto/index.ts'
 import {
   activeElections,
@@ -40,15 +40,15 @@ import type { Timer } from '../system/time/clock.ts'
 import type { Mixer } from '../trustee/mixer.ts'
 import type { BoardArchive } from './ballot-archive.ts'
 import type { CommonDependencies } from './chain.ts'
-import { misjudged } from './divergence.ts'
+import { createWrongCountError } from './divergence.ts'
 import { PIECES_AT_ONCE, REVIEW_RETRY_MS } from './limits.ts'
 
 interface Dependencies extends Omit<CommonDependencies, 'transport'> {
   readonly mempool: { add(...offer: Parameters<Mempool['add']>): Promise<unknown> }
-  readonly ballots: Pick<BoardArchive, 'piece'>
+  readonly ballots: Pick<BoardArchive, 'loadPiece'>
   readonly mixer: Mixer
   readonly scratch: ScratchSpace
-  /** Called when {@link CountReviewer.rows} may have a new answer. */
+  /** Called when {@link CountReviewer.findVerifiedRows} may have a new answer. */
   readonly onChange: () => void
 }
 
@@ -80,7 +80,7 @@ export class CountReviewer {
 
   allow(isAllowed: boolean): void {
     this.#isAllowed = isAllowed
-    this.look()
+    this.advanceReviews()
   }
 
   async stop(): Promise<void> {
@@ -90,114 +90,144 @@ export class CountReviewer {
   }
 
   /** Returns the ciphertexts after the record's shuffles; undefined until this node has verified them. */
-  rows({ draft, mixing }: ElectionRecord): FlatRows | undefined {
-    const count = this.#counts.get(draft.uuid)
-    return count !== undefined && count.verified > mixing!.shuffles.length ? count.rows : undefined
+  findVerifiedRows({ draft, mixing }: ElectionRecord): FlatRows | undefined {
+    const progress = this.#counts.get(draft.uuid)
+    if (progress === undefined) return undefined
+
+    assert(mixing !== undefined, 'a reviewed count has shuffles')
+    return progress.verified > mixing.shuffles.length ? progress.rows : undefined
   }
 
   /** Sends the transactions that are due, and starts the next job. Call it after each block. */
-  look(): void {
+  advanceReviews(): void {
     const { chain, clock } = this.#dependencies
     for (const { record } of activeElections(chain.state()))
       if (record.review !== undefined && !this.#counts.has(record.draft.uuid))
         this.#counts.set(record.draft.uuid, { verified: 0, rows: [], latest: undefined })
     if (!this.#isAllowed || this.#abort.signal.aborted || this.#counts.size === 0) return
-    const due = [...this.#counts].flatMap(([uuid, count]) => {
-      const record = electionRecord(chain.state(), uuid)!
-      const work = this.#advance(record, count)
-      return work === undefined ? [] : [{ record, count, work }]
+
+    const due = [...this.#counts].flatMap(([uuid, progress]) => {
+      const record = electionRecord(chain.state(), uuid)
+      assert(record !== undefined, 'a reviewed election has a record')
+      const work = this.#advanceReview(record, progress)
+      return work === undefined ? [] : [{ record, progress, work }]
     })
     if (this.#abort.signal.aborted) return
+
     this.#timer?.cancel()
-    this.#timer = clock.setTimer(REVIEW_RETRY_MS, () => this.look())
+    this.#timer = clock.setTimer(REVIEW_RETRY_MS, () => this.advanceReviews())
+
     const next = due.find(({ record }) => statusOf(record) === 'decrypting') ?? due[0]
     if (next === undefined || this.#job !== undefined || clock.monotonic() < this.#retryAt) return
-    this.#job = this.#verify(next.record, next.count, next.work).then(() => {
+    this.#job = this.#verifyWork(next.record, next.progress, next.work).then(() => {
       this.#job = undefined
-      this.look()
+      this.advanceReviews()
     })
   }
 
   /** Compares this node's latest outcome with the chain. Returns the work to verify next, if there is any. */
-  #advance(record: ElectionRecord, count: Progress): ReviewedWork | undefined {
-    const { accepted, waiting, arriving } = record.review!
+  #advanceReview(record: ElectionRecord, progress: Progress): ReviewedWork | undefined {
+    assert(record.review !== undefined, 'only a count with a review is tracked')
+    const { accepted, waiting, arriving } = record.review
     const isCounting = statusOf(record) === 'decrypting'
     // A count that has failed keeps the work that was never accepted, but takes no findings on it.
-    const open = isCounting ? (waiting[0] ?? arriving.find(({ kind }) => kind === 'result')) : undefined
-    const work = accepted[count.verified] ?? open
-    const { latest } = count
+    const openWork = isCounting ? (waiting[0] ?? arriving.find(({ kind }) => kind === 'result')) : undefined
+    const work = accepted[progress.verified] ?? openWork
+
+    const { latest } = progress
     if (work === undefined && !isCounting) this.#counts.delete(record.draft.uuid)
     if (work === undefined || latest === undefined || !isSameWork(latest.work, work)) return work
-    if (work.outcome === undefined) this.#stateFinding(record, latest)
-    else if (!equalBytes(outcomeRoot(work.outcome), outcomeRoot(latest.outcome)))
-      this.#fail(misjudged(record.draft.uuid, work.kind))
-    else if (work.missing.length > 0) {
-      const pieces = mixingPieces(record.draft.uuid, work, latest.output[0]!)
-      for (const index of work.missing.slice(0, PIECES_AT_ONCE)) this.#submit(pieces[index]!)
-    } else {
-      if (work.kind === 'tally' || work.kind === 'shuffle') count.rows = latest.output
-      count.verified += 1
-      count.latest = undefined
-      this.#dependencies.onChange()
-      return this.#advance(record, count)
+
+    if (work.outcome === undefined) {
+      this.#submitFinding(record, latest)
+      return undefined
     }
-    return undefined
+    if (!equalBytes(outcomeRoot(work.outcome), outcomeRoot(latest.outcome))) {
+      this.#stopNode(createWrongCountError(record.draft.uuid, work.kind))
+      return undefined
+    }
+    if (work.missing.length > 0) {
+      this.#submitMissingPieces(record, work, latest)
+      return undefined
+    }
+
+    if (work.kind === 'tally' || work.kind === 'shuffle') progress.rows = latest.output
+    progress.verified += 1
+    progress.latest = undefined
+    this.#dependencies.onChange()
+    return this.#advanceReview(record, progress)
   }
 
-  #stateFinding(record: ElectionRecord, { outcome }: Reviewed): void {
+  #submitMissingPieces({ draft }: ElectionRecord, work: ReviewedWork, { output }: Reviewed): void {
+    const [content] = output
+    assert(content !== undefined, 'a work with missing pieces has an output')
+    const pieces = mixingPieces(draft.uuid, work, content)
+
+    for (const index of work.missing.slice(0, PIECES_AT_ONCE)) {
+      const piece = pieces[index]
+      assert(piece !== undefined, 'a missing piece is a part of the output')
+      this.#submitTransaction(piece)
+    }
+  }
+
+  #submitFinding(record: ElectionRecord, { outcome }: Reviewed): void {
     if (this.#key === undefined) return
+
     const state = this.#dependencies.chain.state()
-    const about = {
-      uuid: record.draft.uuid,
-      subject: findingSubject(state, record)!,
-      ...present({ outcome }),
-    }
+    const subject = findingSubject(state, record)
+    assert(subject !== undefined, 'open work has a subject')
+    const about = { uuid: record.draft.uuid, subject, ...present({ outcome }) }
     const body = { kind: 'finding', validator: publicKeyOf(this.#key), ...about } as const
+
     const finding = signTransaction(state.networkId, body, this.#key)
-    if (checkTransaction(state, finding, state.head.time + 1).ok) this.#submit(finding)
+    if (checkTransaction(state, finding, state.head.time + 1).ok) this.#submitTransaction(finding)
   }
 
-  #submit(transaction: Transaction): void {
+  #submitTransaction(transaction: Transaction): void {
     const { mempool, onFailure } = this.#dependencies
     mempool.add(encodeTransaction(transaction), undefined, true).catch(onFailure)
   }
 
-  async #verify(record: ElectionRecord, count: Progress, work: ReviewedWork): Promise<void> {
+  async #verifyWork(record: ElectionRecord, progress: Progress, work: ReviewedWork): Promise<void> {
     const { draft, voted } = record
     const { chain, clock, ballots, mixer, scratch, logger } = this.#dependencies
     const { signal } = this.#abort
     const fields = { election: draft.uuid, work: work.kind, owner: work.owner, ballots: voted }
-    const began = clock.monotonic()
+    const startedAt = clock.monotonic()
+
+    // Move this count to the end of the turns.
     this.#counts.delete(draft.uuid)
-    this.#counts.set(draft.uuid, count)
+    this.#counts.set(draft.uuid, progress)
+
     try {
-      const state = (await chain.snapshot(draft.uuid)).state()
+      const state = (await chain.loadSnapshot(draft.uuid)).state()
       await clock.pause()
-      const answer = await scratch(reviewInput(record, work, ballots.piece), (input) =>
-        mixer(reviewJob(state, draft.uuid, work, count.rows, input), signal),
+      const answer = await scratch(reviewInput(record, work, ballots.loadPiece), (input) =>
+        mixer(reviewJob(state, draft.uuid, work, progress.rows, input), signal),
       )
-      count.latest = { work, ...reviewedBy(answer) }
-      const isValid = count.latest.outcome !== undefined
+      progress.latest = { work, ...reviewedBy(answer) }
+
+      const isValid = progress.latest.outcome !== undefined
       logger.info('verified a step of a count', {
         ...fields,
         isValid,
-        tookMs: Math.round(clock.monotonic() - began),
+        tookMs: Math.round(clock.monotonic() - startedAt),
       })
     } catch (error) {
       if (signal.aborted) return
-      if (error instanceof NodeError) return this.#fail(error)
+      if (error instanceof NodeError) return this.#stopNode(error)
       this.#retryAt = clock.monotonic() + REVIEW_RETRY_MS
       logger.error('cannot verify a step of a count; tries again', { ...fields, reason: reasonOf(error) })
     }
   }
 
-  #fail(error: NodeError): void {
+  #stopNode(error: NodeError): void {
     this.#abort.abort()
     this.#dependencies.onFailure(error)
   }
 }
 
 /** Compares two works of one election. A trustee uses each of its steps only once. */
-function isSameWork(one: ReviewedWork, other: ReviewedWork): boolean {
-  return one.kind === other.kind && one.owner === other.owner && one.step === other.step
+function isSameWork(a: ReviewedWork, b: ReviewedWork): boolean {
+  return a.kind === b.kind && a.owner === b.owner && a.step === b.step
 }

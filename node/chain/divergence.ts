@@ -5,7 +5,7 @@
  */
 import { NodeError } from '../error.ts'
 
-export function fork(height: number): NodeError {
+export function createForkError(height: number): NodeError {
   return new NodeError(
     'fork',
     `two different blocks of height ${height} are certified: more than a third of the validators is ` +
@@ -13,7 +13,7 @@ export function fork(height: number): NodeError {
   )
 }
 
-export function offCheckpoint(height: number): NodeError {
+export function createCheckpointConflictError(height: number): NodeError {
   return new NodeError(
     'checkpoint-conflict',
     `the chain up to height ${height} contradicts checkpoint.json: former validators have signed one of ` +
@@ -22,7 +22,7 @@ export function offCheckpoint(height: number): NodeError {
   )
 }
 
-export function divergence(height: number, code: string): NodeError {
+export function createDivergenceError(height: number, code: string): NodeError {
   return new NodeError(
     'divergence',
     `the certified block of height ${height} does not execute here (${code}); this node stops: ` +
@@ -30,7 +30,7 @@ export function divergence(height: number, code: string): NodeError {
   )
 }
 
-export function unproven(height: number, ballotId: string, code: string): NodeError {
+export function createInvalidProofError(height: number, ballotId: string, code: string): NodeError {
   return new NodeError(
     'divergence',
     `ballot ${ballotId} in the certified block of height ${height} has invalid proofs (${code}): ` +
@@ -39,7 +39,7 @@ export function unproven(height: number, ballotId: string, code: string): NodeEr
   )
 }
 
-export function misjudged(uuid: string, work: string): NodeError {
+export function createWrongCountError(uuid: string, work: string): NodeError {
   return new NodeError(
     'divergence',
     `a quorum accepted a ${work} of election ${uuid} that this node finds wrong; this node stops: keep its ` +

@@ -29,6 +29,7 @@ export class ListCache {
     const cached = this.#cached.get(uuid)
     if (cached === undefined)
       return [...this.#pinned].find(({ lists }) => lists.record.draft.uuid === uuid)?.lists
+
     this.#cached.delete(uuid)
     this.#cached.set(uuid, { ...cached, usedAt: this.#clock.monotonic() })
     return cached.lists
@@ -41,8 +42,9 @@ export class ListCache {
       bytes: listBytesOf(record),
       usedAt: this.#clock.monotonic(),
     })
+
     for (const uuid of this.#cached.keys()) {
-      if (this.#limitedBytes() <= MAX_CACHED_LIST_BYTES) return
+      if (this.#sumBytesExceptLargestGroup() <= MAX_CACHED_LIST_BYTES) return
       this.#cached.delete(uuid)
     }
   }
@@ -63,15 +65,15 @@ export class ListCache {
     }
   }
 
-  #limitedBytes(): number {
+  #sumBytesExceptLargestGroup(): number {
     const byClosing = new Map<number, number>()
     let [total, largest] = [0, 0]
     for (const { lists, bytes } of this.#cached.values()) {
       const { closesAt } = lists.record.draft
-      const ofGroup = bytes + (byClosing.get(closesAt) ?? 0)
-      byClosing.set(closesAt, ofGroup)
+      const groupBytes = bytes + (byClosing.get(closesAt) ?? 0)
+      byClosing.set(closesAt, groupBytes)
       total += bytes
-      largest = Math.max(largest, ofGroup)
+      largest = Math.max(largest, groupBytes)
     }
     return total - largest
   }

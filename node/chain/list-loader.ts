@@ -8,8 +8,9 @@
  *
  * Damaged lists are refused, so that the client asks another node. The node keeps running.
  */
-import { refuse } from '../../core/base/index.ts'
+import { assert, refuse } from '../../core/base/index.ts'
 import {
+  type ElectionRecord,
   type ElectionState,
   electionRecord,
   listBytesOf,
@@ -57,15 +58,19 @@ export class ListLoader {
   }
 
   /** Returns the lists of an election that `state` has evicted. Refuses with a `NetworkError`. */
-  async get(state: State, uuid: string, host: string): Promise<ElectionState> {
+  async loadOrRefuse(state: State, uuid: string, host: string): Promise<ElectionState> {
     const cached = this.cache.get(uuid)
     if (cached !== undefined) return cached
-    if (this.#damaged.has(uuid)) throw damaged()
+    if (this.#damaged.has(uuid)) throw createDamagedError()
+
     // A host gets half as many slots as stay free, so that there is room for the next host.
-    const own = [...this.#waiters].filter((one) => one.host === host).length
-    if (this.#isStopped || 2 * own >= MAX_LIST_WAITERS - this.#waiters.size) throw busy()
+    const hostWaiters = [...this.#waiters].filter((waiter) => waiter.host === host).length
+    if (this.#isStopped || 2 * hostWaiters >= MAX_LIST_WAITERS - this.#waiters.size) throw createBusyError()
+
     return new Promise((resolve) => {
-      const timer = this.#dependencies.clock.setTimer(LIST_WAIT_MS, () => settle(Promise.reject(busy())))
+      const timer = this.#dependencies.clock.setTimer(LIST_WAIT_MS, () =>
+        settle(Promise.reject(createBusyError())),
+      )
       const settle: Waiter['settle'] = (outcome) => {
         timer.cancel()
         this.#waiters.delete(waiter)
@@ -73,34 +78,36 @@ export class ListLoader {
       }
       const waiter = { uuid, host, settle }
       this.#waiters.add(waiter)
-      const size = listBytesOf(electionRecord(state, uuid)!) <= SMALL_LIST_BYTES ? 'small' : 'large'
-      void this.#lanes[size].run(host, () => this.#serve(waiter, state))
+
+      const size = listBytesOf(requireRecord(state, uuid)) <= SMALL_LIST_BYTES ? 'small' : 'large'
+      void this.#lanes[size].run(host, () => this.#serveWaiter(waiter, state))
     })
   }
 
   /** Refuses all waiting requests. A running load ends after its slice. */
   stop(): void {
     this.#isStopped = true
-    for (const { settle } of this.#waiters) settle(Promise.reject(busy()))
+    for (const { settle } of this.#waiters) settle(Promise.reject(createBusyError()))
   }
 
-  async #serve(waiter: Waiter, state: State): Promise<void> {
+  async #serveWaiter(waiter: Waiter, state: State): Promise<void> {
     if (!this.#waiters.has(waiter)) return
-    const outcome = this.#load(state, waiter.uuid)
+    const outcome = this.#loadAndCache(state, waiter.uuid)
     await outcome.catch(() => undefined)
     for (const { uuid, settle } of this.#waiters) if (uuid === waiter.uuid) settle(outcome)
   }
 
-  async #load(state: State, uuid: string): Promise<ElectionState> {
+  async #loadAndCache(state: State, uuid: string): Promise<ElectionState> {
     const { store, clock, onDamage } = this.#dependencies
     let pausedAt = Number.NEGATIVE_INFINITY
     const pause = async (): Promise<void> => {
-      if (this.#isStopped) throw busy()
+      if (this.#isStopped) throw createBusyError()
       // Many slices are nearly empty, and on a busy node each pause is long.
       if (clock.monotonic() === pausedAt) return
       await clock.pause()
       pausedAt = clock.monotonic()
     }
+
     const loaded = await loadLists(state, uuid, (range) => store.stateEntries(range), pause).catch(
       (error) => {
         if (error instanceof StorageError && error.code === 'damaged')
@@ -112,16 +119,23 @@ export class ListLoader {
       this.cache.add(loaded.value)
       return loaded.value
     }
+
     this.#damaged.add(uuid)
-    onDamage?.({ uuid, name: electionRecord(state, uuid)!.draft.name, reason: loaded.error.detail })
-    throw damaged()
+    onDamage?.({ uuid, name: requireRecord(state, uuid).draft.name, reason: loaded.error.detail })
+    throw createDamagedError()
   }
 }
 
-function busy(): NetworkError {
+function requireRecord(state: State, uuid: string): ElectionRecord {
+  const record = electionRecord(state, uuid)
+  assert(record !== undefined, 'an evicted election keeps its record')
+  return record
+}
+
+function createBusyError(): NetworkError {
   return new NetworkError('refused', `${BUSY_LOADING} from its disk, try again later`)
 }
 
-function damaged(): NetworkError {
+function createDamagedError(): NetworkError {
   return new NetworkError('refused', "this node's copy of the election is damaged; ask another node")
 }

@@ -14,15 +14,16 @@ export function openStoredChain(
   log?: { readonly clock: Clock; readonly logger: Logger },
 ): Promise<ChainStore> {
   const { clock, logger } = log ?? { clock: { monotonic: () => 0 }, logger: SILENT }
-  let toldAt = Number.NEGATIVE_INFINITY
+  let loggedAt = Number.NEGATIVE_INFINITY
+
   return openChainStore(database, networkId, {
     subjectsOf: (block) => {
       const subjects = subjectsOfBlock(block)
       return subjects.ok ? subjects.value : undefined
     },
     onProgress: ({ version, done, total }) => {
-      if (done < total && clock.monotonic() - toldAt < PROGRESS_INTERVAL_MS) return
-      toldAt = clock.monotonic()
+      if (done < total && clock.monotonic() - loggedAt < PROGRESS_INTERVAL_MS) return
+      loggedAt = clock.monotonic()
       logger.info('the database is brought to the layout of this release', { version, done, total })
     },
   })

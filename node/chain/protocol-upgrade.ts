@@ -55,12 +55,13 @@ export class UpgradeWatch {
 
   status(): ProtocolStatus {
     const state = this.#chain.state()
-    const next = state.head.height + 1
-    const common = { version: protocolVersionAt(state, next), knownTo: newestOf(state.release) }
+    const nextHeight = state.head.height + 1
+    const common = { version: protocolVersionAt(state, nextHeight), knownTo: newestOf(state.release) }
     const { upgrade } = governance(state)
-    if (upgrade === undefined || upgrade.from <= next) return common
+    if (upgrade === undefined || upgrade.from <= nextHeight) return common
+
     const { version, from } = upgrade
-    const blocksLeft = from - next
+    const blocksLeft = from - nextHeight
     const isKnown = rulesOf(state.release, version) !== undefined
     const aboutMs = Math.round(blocksLeft * this.#blockMs)
     return { ...common, upgrade: { version, from, blocksLeft, aboutMs, isKnown } }
@@ -73,10 +74,12 @@ export class UpgradeWatch {
   #logUpgrade(): void {
     const { upgrade, knownTo } = this.status()
     if (upgrade === undefined) return
+
     const { version, from, blocksLeft, isKnown } = upgrade
-    const said = this.#logged
-    const isNews = said?.version !== version || said.from !== from
-    if (!isNews && (isKnown || blocksLeft > said.blocksLeft / 2)) return
+    const logged = this.#logged
+    const isNews = logged?.version !== version || logged.from !== from
+    if (!isNews && (isKnown || blocksLeft > logged.blocksLeft / 2)) return
+
     this.#logged = { version, from, blocksLeft }
     if (isKnown) this.#logger.info('the validators have decided on a protocol upgrade', { ...upgrade })
     else
@@ -93,8 +96,9 @@ export function knowsNextVersion(state: State): boolean {
 }
 
 /** Throws `upgrade-needed` if this release does not know the protocol version of the next block. */
-export function demandKnownVersion(state: State): void {
+export function requireKnownVersion(state: State): void {
   if (knowsNextVersion(state)) return
+
   const height = state.head.height + 1
   const version = protocolVersionAt(state, height)
   const { oldest } = state.release
@@ -105,11 +109,11 @@ export function demandKnownVersion(state: State): void {
   throw new NodeError(
     'upgrade-needed',
     `protocol version ${version} holds from height ${height} on, and this release knows ` +
-      `${knownText(state.release)}: ${advice}, and start again; the home stays as it is`,
+      `${describeKnownVersions(state.release)}: ${advice}, and start again; the home stays as it is`,
   )
 }
 
-function knownText(release: Release): string {
+function describeKnownVersions(release: Release): string {
   const [oldest, newest] = [release.oldest, newestOf(release)]
   return oldest === newest ? `version ${oldest} only` : `versions ${oldest} to ${newest}`
 }

@@ -19,7 +19,10 @@ export interface StartCacheFile {
   update(state: State): Promise<void>
 }
 
-export function startCacheFile(path: string, files: Pick<DurableFiles, 'read' | 'replace'>): StartCacheFile {
+export function createStartCacheFile(
+  path: string,
+  files: Pick<DurableFiles, 'read' | 'replace'>,
+): StartCacheFile {
   let saved = new Set<StartCacheItem>()
   return {
     load: async () => {

@@ -15,13 +15,13 @@ import type { CertifiedBlock } from '../../network/index.ts'
 import { type ChainStore, StorageError } from '../../storage/index.ts'
 import { ValidatorSets } from '../consensus/validator-sets.ts'
 import { sleep } from '../system/time/clock.ts'
-import { type ProvenBlock, proveBlock } from './block-import.ts'
+import { type ProvenBlock, verifyCertifiedBlock } from './block-import.ts'
 import type { CommonDependencies } from './chain.ts'
 import { DamagedBlockError, unlessDamaged } from './damaged-block.ts'
 import { MAX_CHECKED_BLOCKS, MAX_DAMAGED_BLOCKS, MAX_FRESH_BLOCKS, MEND_WAIT_MS } from './limits.ts'
 
 export interface StoredBlocksDependencies extends Pick<CommonDependencies, 'chain' | 'clock' | 'logger'> {
-  readonly store: Pick<ChainStore, 'block' | 'replace'>
+  readonly store: Pick<ChainStore, 'loadBlock' | 'replace'>
   /** Is called with the heights of all damaged blocks whenever they change. */
   readonly onChange?: ((heights: readonly number[]) => void) | undefined
 }
@@ -32,7 +32,7 @@ export type TakeTurn = () => Promise<void> | undefined
 export class StoredBlocks {
   readonly #dependencies: StoredBlocksDependencies
   readonly #validatorSets: ValidatorSets
-  readonly #fresh = new Map<number, CertifiedBlock>()
+  readonly #newest = new Map<number, CertifiedBlock>()
   /** The hashes of the blocks and certificates that have passed the check, by height. */
   readonly #checked = new LruMap<string>(MAX_CHECKED_BLOCKS)
   readonly #damaged = new Set<number>()
@@ -44,20 +44,20 @@ export class StoredBlocks {
     this.#dependencies = dependencies
     this.#validatorSets = new ValidatorSets(undefined, chain)
     chain.onCommit(({ height, block, certificate }) => {
-      this.#fresh.set(height, { block: block.bytes, certificate })
-      this.#fresh.delete(height - MAX_FRESH_BLOCKS)
+      this.#newest.set(height, { block: block.bytes, certificate })
+      this.#newest.delete(height - MAX_FRESH_BLOCKS)
     })
   }
 
   /** Checks the last block, and those that an earlier run has found damaged. Call it before serving. */
-  async start(noted: readonly number[] = []): Promise<void> {
+  async start(damagedEarlier: readonly number[] = []): Promise<void> {
     const { chain, onChange } = this.#dependencies
-    const head = await unlessDamaged(this.block(chain.height()))
+    const head = await unlessDamaged(this.loadBlock(chain.height()))
     if (head === undefined) chain.replaceHead(undefined)
-    else this.#fresh.set(chain.height(), head)
+    else this.#newest.set(chain.height(), head)
 
-    for (const height of noted) await unlessDamaged(this.block(height))
-    if (noted.length > 0) onChange?.(this.damaged())
+    for (const height of damagedEarlier) await unlessDamaged(this.loadBlock(height))
+    if (damagedEarlier.length > 0) onChange?.(this.listDamaged())
   }
 
   /** Ends the waits for damaged blocks. */
@@ -69,24 +69,24 @@ export class StoredBlocks {
    * Reads a final block with its certificate; undefined if the chain has no such height. Rejects with a
    * {@link DamagedBlockError}. A read for a peer passes `takeTurn`, which precedes the costly checks.
    */
-  async block(height: number, takeTurn?: TakeTurn): Promise<CertifiedBlock | undefined> {
+  async loadBlock(height: number, takeTurn?: TakeTurn): Promise<CertifiedBlock | undefined> {
     if (height < 1 || height > this.#dependencies.chain.height()) return undefined
     if (this.#damaged.has(height)) throw new DamagedBlockError(height)
-    const fresh = this.#fresh.get(height)
-    if (fresh !== undefined) return fresh
+    const inMemory = this.#newest.get(height)
+    if (inMemory !== undefined) return inMemory
 
-    const loaded = await this.#load(height, takeTurn)
+    const loaded = await this.#loadAndVerify(height, takeTurn)
     if (loaded.ok) return loaded.value
     this.#noteDamage(height, loaded.error.detail)
     throw new DamagedBlockError(height)
   }
 
   /** Lists the heights of the blocks that are known to be damaged, in ascending order. */
-  damaged(): readonly number[] {
+  listDamaged(): readonly number[] {
     return [...this.#damaged].sort((a, b) => a - b)
   }
 
-  /** Returns a signal that is aborted at the next change of {@link damaged}. */
+  /** Returns a signal that is aborted at the next change of {@link listDamaged}. */
   nextChange(): AbortSignal {
     return this.#changed.signal
   }
@@ -94,10 +94,11 @@ export class StoredBlocks {
   /** Waits up to `MEND_WAIT_MS` for a damaged block to be replaced. Returns whether to read it again. */
   async awaitMend(height: number, signal: AbortSignal = this.#stopping.signal): Promise<boolean> {
     const { clock } = this.#dependencies
-    const until = clock.monotonic() + MEND_WAIT_MS
+    const deadline = clock.monotonic() + MEND_WAIT_MS
     const isPending = (): boolean => this.#damaged.has(height) || this.#damaged.size >= MAX_DAMAGED_BLOCKS
-    while (isPending() && clock.monotonic() < until && !signal.aborted)
-      await sleep(clock, until - clock.monotonic(), this.nextChange(), signal)
+
+    while (isPending() && clock.monotonic() < deadline && !signal.aborted)
+      await sleep(clock, deadline - clock.monotonic(), this.nextChange(), signal)
     return !isPending()
   }
 
@@ -105,7 +106,7 @@ export class StoredBlocks {
   async readId(height: number): Promise<string | undefined> {
     const { head } = this.#dependencies.chain.state()
     if (height === head.height) return toHex(head.id)
-    const next = await unlessDamaged(this.block(height + 1))
+    const next = await unlessDamaged(this.loadBlock(height + 1))
     return next && toHex(unwrap(decodeHeaderOf(next.block)).parent)
   }
 
@@ -122,15 +123,15 @@ export class StoredBlocks {
       chain.replaceHead({ header: unwrap(decodeHeaderOf(bytes)), certificate: certified.certificate })
     logger.warn('a damaged block was fetched again: check the disk', { height })
     this.#damaged.delete(height)
-    await unlessDamaged(this.block(height - 1))
-    this.#tellChange()
+    await unlessDamaged(this.loadBlock(height - 1))
+    this.#notifyChange()
   }
 
-  async #load(height: number, takeTurn?: TakeTurn): Promise<Result<CertifiedBlock, CodedError>> {
+  async #loadAndVerify(height: number, takeTurn?: TakeTurn): Promise<Result<CertifiedBlock, CodedError>> {
     const { store, chain } = this.#dependencies
     let stored: CertifiedBlock | undefined
     try {
-      stored = await store.block(height)
+      stored = await store.loadBlock(height)
     } catch (error) {
       if (error instanceof StorageError && error.code === 'damaged') return refuse(error.code, error.message)
       throw error
@@ -143,7 +144,7 @@ export class StoredBlocks {
     if (isChecked()) return ok(stored)
 
     const { networkId } = chain.state()
-    const proven = proveBlock(stored, { networkId, validatorSets: this.#validatorSets })
+    const proven = verifyCertifiedBlock(stored, { networkId, validatorSets: this.#validatorSets })
     if (!proven.ok) return proven
     if (proven.value.height !== height) return refuse('damaged', `it has height ${proven.value.height}`)
     this.#checked.set(String(height), hash)
@@ -152,24 +153,26 @@ export class StoredBlocks {
 
   #noteDamage(height: number, reason: string): void {
     if (this.#damaged.has(height)) return
+
     // A run of damaged blocks is mended from its top, so the highest ones stay.
     if (this.#damaged.size >= MAX_DAMAGED_BLOCKS) {
       const lowest = Math.min(...this.#damaged)
       if (height < lowest) return
       this.#damaged.delete(lowest)
     }
+
     this.#dependencies.logger.error('a block is damaged on disk: the node asks its peers for it', {
       height,
       reason,
     })
     this.#damaged.add(height)
-    this.#tellChange()
+    this.#notifyChange()
   }
 
-  #tellChange(): void {
+  #notifyChange(): void {
     const changed = this.#changed
     this.#changed = new AbortController()
     changed.abort()
-    this.#dependencies.onChange?.(this.damaged())
+    this.#dependencies.onChange?.(this.listDamaged())
   }
 }

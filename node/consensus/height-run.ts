@@ -38,7 +38,7 @@ import { type Decoded, decodeWholeBlock, transactionIn, type WholeBlock } from '
 import type { WriteAheadLog } from '../../storage/index.ts'
 import type { BlockSync } from '../block-sync/block-sync.ts'
 import type { Chain } from '../chain/chain.ts'
-import { divergence } from '../chain/divergence.ts'
+import { createDivergenceError } from '../chain/divergence.ts'
 import { NodeError } from '../error.ts'
 import type { Meter, QueueFill } from '../metrics/meter.ts'
 import type { Timer } from '../system/time/clock.ts'
@@ -349,13 +349,13 @@ export class HeightRun {
   async #finalise(certificate: Certificate): Promise<void> {
     const { chain, sync, times } = this.#dependencies
     const block = this.#blocks.get(certificate.blockId)
-    let executed = chain.executed(certificate.blockId)
+    let executed = chain.findExecuted(certificate.blockId)
     if (executed === undefined) {
       if (block === undefined) return sync.wantBlock(this.height)
       const outcome = await chain.execute(block)
       if (!outcome.ok) {
         if (chain.height() >= this.height) return
-        throw divergence(this.height, outcome.error.code)
+        throw createDivergenceError(this.height, outcome.error.code)
       }
       executed = outcome.value
     }

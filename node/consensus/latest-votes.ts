@@ -86,7 +86,7 @@ export class LatestVotes {
    * Older statements are not needed, because a validator that restarts could only contradict its recent
    * votes.
    */
-  async loadRecentVotes(store: Pick<ChainStore, 'height' | 'block'>, wal: WriteAheadLog): Promise<void> {
+  async loadRecentVotes(store: Pick<ChainStore, 'height' | 'loadBlock'>, wal: WriteAheadLog): Promise<void> {
     for (const record of wal.records()) {
       const decoded = decodeRecord(record)
       if (decoded.ok && decoded.value.input.type === 'message') this.noteMessage(decoded.value.input.message)
@@ -94,7 +94,7 @@ export class LatestVotes {
 
     const head = store.height()
     for (let height = Math.max(1, head - RECALLED_CERTIFICATES + 1); height <= head; height++) {
-      const stored = await store.block(height)
+      const stored = await store.loadBlock(height)
       if (stored !== undefined) this.noteCertificate(stored.certificate)
     }
   }

@@ -109,7 +109,7 @@ export class ConsensusReactor {
   }
 
   /** Recovers the current height from the WAL. The node sends no vote until `allow(true)` is called. */
-  async start(store: Pick<ChainStore, 'height' | 'block'>): Promise<void> {
+  async start(store: Pick<ChainStore, 'height' | 'loadBlock'>): Promise<void> {
     await this.#latestVotes.loadRecentVotes(store, this.#dependencies.wal)
     await this.#runner.start()
   }

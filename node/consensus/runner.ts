@@ -9,7 +9,7 @@ import { MAX_HEIGHT, preparesFor, type Signed } from '../../consensus/index.ts'
 import { assert, Mutex } from '../../core/base/index.ts'
 import type { Decoded, WholeBlock } from '../../core/ledger/index.ts'
 import type { CommittedBlock } from '../chain/chain.ts'
-import { demandKnownVersion } from '../chain/protocol-upgrade.ts'
+import { requireKnownVersion } from '../chain/protocol-upgrade.ts'
 import type { RestScheduler } from '../idle/rest-scheduler.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import type { QueueFill } from '../metrics/meter.ts'
@@ -227,7 +227,7 @@ export class ConsensusRunner {
 
     this.#run?.end()
     this.#run = undefined
-    demandKnownVersion(chain.state())
+    requireKnownVersion(chain.state())
 
     if (wal.height() > height) {
       // The WAL is ahead of the chain if the database was lost and its blocks are being fetched again. Do

@@ -10,7 +10,7 @@ import { decodeHeaderOf, encodeReferring, type ReferringBlock } from '../../core
 import type { GossipHandler, PeerName, Topic, ValidationResult } from '../../network/index.ts'
 import { decodeCertifiedBlock, decodeTransactionBatch, encodeCertifiedBlock } from '../../network/index.ts'
 import type { BlockSync } from '../block-sync/block-sync.ts'
-import { importAnnounced } from '../chain/block-import.ts'
+import { importAnnouncedBlock } from '../chain/block-import.ts'
 import type { CommittedBlock, CommonDependencies } from '../chain/chain.ts'
 import type { ConsensusReactor } from '../consensus/reactor.ts'
 import type { ConsensusOptions } from '../consensus/validator-sets.ts'
@@ -98,7 +98,7 @@ async function receiveBlock(
   try {
     const complete = (block: ReferringBlock): ReturnType<ConsensusReactor['completeBlock']> =>
       consensus.completeBlock(block, from)
-    const imported = await importAnnounced(header.value, certified.value, complete, options, {
+    const imported = await importAnnouncedBlock(header.value, certified.value, complete, options, {
       chain,
       logger,
     })

@@ -82,7 +82,7 @@ export class Mempool {
     this.#store = new MempoolStore({ ...LIMITS, ...options }, dependencies)
     this.#space = this.#store.space
     this.#rateLimits = new TransactionRateLimits(this.#space.minimum.count, dependencies.clock)
-    this.#chain.relyOn((id) => this.get(id)?.transaction.kind === 'ballot')
+    this.#chain.setVerifiedLookup((id) => this.get(id)?.transaction.kind === 'ballot')
   }
 
   get size(): number {

@@ -33,8 +33,8 @@ import {
   validatorsRoot,
 } from '../../core/ledger/index.ts'
 import { type ChainStore, StorageError } from '../../storage/index.ts'
-import { type BlockImportOptions, proveBlock } from '../chain/block-import.ts'
-import { isWhole } from '../chain/chain.ts'
+import { type BlockImportOptions, verifyCertifiedBlock } from '../chain/block-import.ts'
+import { matchesTransactionsRoot } from '../chain/chain.ts'
 import { NodeError } from '../error.ts'
 import { MAX_REPORTED_ERRORS } from './limits.ts'
 import { type ComparedHistory, coversLists } from './verified-history.ts'
@@ -144,9 +144,9 @@ async function checkEndedLists(
 }
 
 async function loadWholeBlock(store: ChainStore, height: number): Promise<Block> {
-  const stored = await store.block(height)
+  const stored = await store.loadBlock(height)
   const block = stored === undefined ? undefined : decodeBlock(stored.block)
-  if (block === undefined || !block.ok || !isWhole(block.value))
+  if (block === undefined || !block.ok || !matchesTransactionsRoot(block.value))
     throw damageError(`block ${height} cannot be read`)
   return block.value
 }
@@ -157,11 +157,11 @@ async function checkCertificateAndIndexes(
   rules: BlockImportOptions | undefined,
   tryCheck: TryCheck,
 ): Promise<void> {
-  const stored = await store.block(height)
+  const stored = await store.loadBlock(height)
   await tryCheck(async () => {
     // Skip the signature check if the validator sets could not be loaded. `checkChain` has already reported
     // that fault.
-    if (stored === undefined || (rules !== undefined && !proveBlock(stored, rules).ok))
+    if (stored === undefined || (rules !== undefined && !verifyCertifiedBlock(stored, rules).ok))
       throw unsignedError(height)
   })
 
@@ -255,9 +255,10 @@ async function loadStoredSets(
   }
 
   for (const height of setEnds(amended, 1, store.height(), amendments.value.length)) {
-    const stored = await store.block(height)
+    const stored = await store.loadBlock(height)
     const block = stored && decodeBlock(stored.block)
-    if (stored === undefined || block?.ok !== true || !proveBlock(stored, rules).ok) return undefined
+    if (stored === undefined || block?.ok !== true || !verifyCertifiedBlock(stored, rules).ok)
+      return undefined
     const announced = validatorsRoot(validatorKeysOf(genesisOf(height + 1)))
     if (!equalBytes(block.value.header.nextValidatorsRoot, announced)) return undefined
   }

@@ -47,7 +47,7 @@ interface CopyState {
 interface Dependencies {
   readonly clock: Clock
   readonly chain: Pick<Chain, 'height' | 'state'>
-  readonly store: Pick<ChainStore, 'block'>
+  readonly store: Pick<ChainStore, 'loadBlock'>
   readonly transport: { readonly self: PeerName }
   /** Returns the peers of the settings, which can change while the node runs. */
   readonly peers: () => readonly string[]
@@ -169,7 +169,7 @@ export class LiveCopies {
     const { chain, store } = this.#dependencies
     if (height === chain.height()) return equalBytes(id, chain.state().head.id)
     if (height === 0) return true
-    const stored = await store.block(height)
+    const stored = await store.loadBlock(height)
     return stored !== undefined && equalBytes(id, blockId(unwrap(decodeHeaderOf(stored.block))))
   }
 

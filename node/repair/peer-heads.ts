@@ -93,7 +93,7 @@ async function fetchHead(
   const answer = { address, height, time, validators }
 
   const shared = Math.min(height, store?.height() ?? 0)
-  const ownBlock = await store?.block(shared)
+  const ownBlock = await store?.loadBlock(shared)
   if (ownBlock === undefined) return { ...answer, is: 'same-chain' }
 
   const { value: theirBlock } = await readOldBlocks(reader, { from: shared, count: 1 }).next()

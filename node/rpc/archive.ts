@@ -27,7 +27,7 @@ import {
 } from './limits.ts'
 
 export interface ArchiveSource extends QuerySource {
-  readonly ballots: Pick<BoardArchive, 'texts' | 'piece'>
+  readonly ballots: Pick<BoardArchive, 'createTextReader' | 'loadPiece'>
   readonly clock: Pick<Clock, 'pause' | 'monotonic'>
 }
 
@@ -101,7 +101,7 @@ async function* streamArchive(
   uuid: string,
   host: string,
 ): AsyncGenerator<Uint8Array> {
-  const snapshot = await chain.snapshot(uuid, host)
+  const snapshot = await chain.loadSnapshot(uuid, host)
   const state = snapshot.state()
 
   const unpin = chain.pinLists(uuid)
@@ -111,12 +111,12 @@ async function* streamArchive(
     const record = electionRecord(state, uuid)
     if (record?.board === undefined) return
 
-    const readText = ballots.texts()
+    const readText = ballots.createTextReader()
     const pauseAndReadText = async (id: Uint8Array): Promise<string> => {
       await clock.pause()
       return readText(id)
     }
-    const entries = boardStream(state, uuid, pauseAndReadText, ballots.piece)
+    const entries = boardStream(state, uuid, pauseAndReadText, ballots.loadPiece)
     yield* archivePieces(archiveTimestamp(record), entries, ARCHIVE_CHUNK_BYTES)
   } finally {
     unpin()

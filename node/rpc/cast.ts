@@ -53,7 +53,7 @@ export function createCastHandler(dependencies: CastDependencies): RequestHandle
     if (signal.aborted || (!isTaken && isEvicted(chain.state(), uuid))) return
 
     // Without a proof, the client asks again.
-    const snapshot = await chain.snapshot(uuid, host).catch(() => undefined)
+    const snapshot = await chain.loadSnapshot(uuid, host).catch(() => undefined)
     if (snapshot === undefined || !isOnBoard(snapshot.state(), uuid, ballotId)) return
     yield encodeWithCertifiedHead(
       snapshot,

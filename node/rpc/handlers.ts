@@ -70,7 +70,7 @@ export function registerRpcHandlers(dependencies: RpcDependencies): void {
   serveNode(dependencies)
 
   const loadVoterProofs: WatchDependencies['loadVoterProofs'] = (voter, host) =>
-    chain.snapshot(voter.uuid, host).then(
+    chain.loadSnapshot(voter.uuid, host).then(
       (snapshot) => buildVoterResponse(snapshot, voter),
       () => [],
     )
@@ -112,7 +112,7 @@ function serveChain(dependencies: RpcDependencies): void {
     let bytesLeft = MAX_BLOCKS_RESPONSE_BYTES
     for (let height = from; height < from + count; height++) {
       // A damaged block ends the response. The peer gets the refusal when it asks for the rest.
-      const reading = blocks.block(height, () => transport.takeTurn?.(peer, 'requests', signal))
+      const reading = blocks.loadBlock(height, () => transport.takeTurn?.(peer, 'requests', signal))
       const stored = await (height === from ? reading : unlessDamaged(reading))
       if (stored === undefined) return
 
@@ -125,7 +125,7 @@ function serveChain(dependencies: RpcDependencies): void {
 
   transport.handle('transactions', async function* (_from, request, signal) {
     for (const id of iterateRequestedIds(request, signal)) {
-      const found = consensus.findTransaction(toHex(id))?.bytes ?? (await ballots.transaction(id))
+      const found = consensus.findTransaction(toHex(id))?.bytes ?? (await ballots.loadTransaction(id))
       if (found !== undefined) yield found
     }
   })
@@ -134,7 +134,7 @@ function serveChain(dependencies: RpcDependencies): void {
     yield* streamTransactionBatches(iterateRequestedIds(request, signal), async (id) => {
       const waiting = consensus.findTransaction(toHex(id))
       if (waiting !== undefined) return waiting
-      const bytes = await ballots.transaction(id)
+      const bytes = await ballots.loadTransaction(id)
       return bytes && { bytes }
     })
   })

@@ -10,8 +10,8 @@ import type { Clock } from '../system/time/clock.ts'
 import { requireWellFormed } from './election-queries.ts'
 
 export interface LeftOutSource {
-  readonly chain: Pick<Chain, 'state' | 'snapshot'>
-  readonly ballots: Pick<BoardArchive, 'transaction'>
+  readonly chain: Pick<Chain, 'state' | 'loadSnapshot'>
+  readonly ballots: Pick<BoardArchive, 'loadTransaction'>
   readonly clock: Pick<Clock, 'pause'>
 }
 
@@ -35,14 +35,14 @@ export async function* streamLeftOutBallots(
 
   // Take a snapshot for each search, so that a slow reader keeps no lists in memory.
   const findLeftOutFrom = async (start: number) => {
-    const state = (await chain.snapshot(uuid, host)).state()
+    const state = (await chain.loadSnapshot(uuid, host)).state()
     return [...leftOutBallots(state, uuid, start, Math.min(start + ballotsAtOnce, sortedBallots(record)))]
   }
 
   for (let start = from; start < record.ballots; start += ballotsAtOnce) {
     for (const { position, id } of await findLeftOutFrom(start)) {
       if (signal.aborted) return
-      const transaction = await ballots.transaction(id)
+      const transaction = await ballots.loadTransaction(id)
       if (transaction === undefined)
         throw new NetworkError('refused', 'this node does not have a ballot of the board')
       yield encodeIndexedBallot({ position, transaction })

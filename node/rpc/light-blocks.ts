@@ -13,7 +13,7 @@ import type { StoredBlocks, TakeTurn } from '../chain/stored-blocks.ts'
 
 interface LightBlockSource {
   readonly chain: Pick<Chain, 'state' | 'head'>
-  readonly blocks: Pick<StoredBlocks, 'block'>
+  readonly blocks: Pick<StoredBlocks, 'loadBlock'>
   readonly takeTurn?: TakeTurn
 }
 
@@ -53,7 +53,7 @@ async function loadSignedHeader(
   height: number,
   { blocks, takeTurn }: LightBlockSource,
 ): Promise<Pick<SentLightBlock, 'header' | 'certificate'>> {
-  const found = await blocks.block(height, takeTurn)
+  const found = await blocks.loadBlock(height, takeTurn)
   assert(found !== undefined, 'a chain has every block up to its head')
 
   const header = decodeHeaderOf(found.block)

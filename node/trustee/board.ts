@@ -102,7 +102,7 @@ export function createChainBoard({
   readonly mempool: Mempool
   readonly ballots: BallotArchive
   /** Without it, the trustee takes no part in a count that validators review. */
-  readonly reviewer?: Pick<CountReviewer, 'rows'>
+  readonly reviewer?: Pick<CountReviewer, 'findVerifiedRows'>
 }): TrusteeBoard {
   const areProofsVerified = (): boolean => chain.proofsVerifiedTo() >= chain.state().head.height
   const listByStatus = (statuses: readonly ElectionStatus[]): readonly ElectionWithCeremony[] =>
@@ -114,7 +114,7 @@ export function createChainBoard({
     isExecuted: true,
     elections: async () =>
       listByStatus(areProofsVerified() ? ['draft', 'decrypting'] : ['draft']).filter(
-        ({ record }) => record.review === undefined || reviewer?.rows(record) !== undefined,
+        ({ record }) => record.review === undefined || reviewer?.findVerifiedRows(record) !== undefined,
       ),
     live: () => liveElections(chain.state()),
     decrypting: () => listByStatus(['decrypting']),
@@ -150,11 +150,13 @@ export function createChainBoard({
         return refuse('later', 'the ballots were shuffled again')
       if (hasEnded(electionRecord(state, uuid))) return refuse('later', 'the count has ended')
 
-      const rows = record.review ? reviewer?.rows(record) : flatRows(rowsToShuffle(state, uuid) ?? [])
+      const rows = record.review
+        ? reviewer?.findVerifiedRows(record)
+        : flatRows(rowsToShuffle(state, uuid) ?? [])
       return rows === undefined ? refuse('later', 'not all shuffles are verified yet') : ok(rows)
     },
     transaction: async (id) => {
-      const bytes = await unlessDamaged(ballots.transaction(id))
+      const bytes = await unlessDamaged(ballots.loadTransaction(id))
       const decoded = bytes && decodeTransaction(bytes)
       return decoded?.ok === true ? decoded.value : undefined
     },

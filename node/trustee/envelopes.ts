@@ -51,8 +51,8 @@ interface Options {
 }
 
 export interface EnvelopesDependencies {
-  readonly chain: Pick<Chain, 'state' | 'snapshot'>
-  readonly ballots: Pick<BallotArchive, 'ballot'>
+  readonly chain: Pick<Chain, 'state' | 'loadSnapshot'>
+  readonly ballots: Pick<BallotArchive, 'loadBallot'>
   readonly sealer: Sealer
   readonly random: Random
   readonly logger: Logger
@@ -142,7 +142,7 @@ export class EnvelopeHandler {
     if (member === 'none') throw refusalError('this node has no share of the key of the return codes')
     if (credential === undefined) return member.proof
 
-    if (isEvicted(state, uuid)) state = (await chain.snapshot(uuid, host)).state()
+    if (isEvicted(state, uuid)) state = (await chain.loadSnapshot(uuid, host)).state()
     const id = ballotThatCounts(state, uuid, credential)
     if (id === undefined) throw refusalError('no ballot of this credential counts')
 
@@ -150,7 +150,7 @@ export class EnvelopeHandler {
       const { networkId } = this.#options
       const election = beleniosElection(state, uuid)?.json
       assert(election !== undefined, 'an election with a ballot was opened')
-      const ballot = encodeAnyBallot(await ballots.ballot(id))
+      const ballot = encodeAnyBallot(await ballots.loadBallot(id))
       return sealer.seal({ networkId, election, ballot, index: member.index, share: member.share })
     }
 

@@ -202,7 +202,7 @@ class VerifierPool implements BallotVerifier {
     else this.#dispatchBatches()
   }
 
-  /** Separate voters come a few at a time. If they keep coming, waits a moment, because a batch costs less. */
+  /** Separate voters come a few at a time. If they keep coming, waits a moment for a cheaper batch. */
   #gatherSmallBatch(now: number): void {
     const isCrowd = now - this.#lastSmallCallAt < CROWD_GAP_MS
     this.#lastSmallCallAt = now

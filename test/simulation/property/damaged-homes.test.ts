@@ -228,7 +228,7 @@ async function contentOf(home: string): Promise<Content> {
     if (existsSync(dataPaths(home).database)) cpSync(dataPaths(home).database, copy, { recursive: true })
     const store = await openChainStore(await openLevelDatabase(copy), networkId)
     for (let height = 1; height <= store.height(); height++) {
-      const { block, certificate } = (await store.block(height))!
+      const { block, certificate } = (await store.loadBlock(height))!
       blocks.push(`${toHex(block)} ${toHex(certificate)}`)
     }
     for await (const [key, value] of store.stateEntries()) state.push(`${toHex(key)} ${toHex(value)}`)

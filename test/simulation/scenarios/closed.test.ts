@@ -234,7 +234,7 @@ describe('a count that has failed', () => {
       clock,
       chain: { state: () => chain.state } as Chain,
       mempool: { add: async () => assert.fail('it sends nothing') },
-      ballots: { piece: pieceLoader(chain) },
+      ballots: { loadPiece: pieceLoader(chain) },
       scratch: memoryScratch,
       mixer: (job, signal) => {
         jobs++
@@ -244,7 +244,7 @@ describe('a count that has failed', () => {
       onChange: () => undefined,
       onFailure: (error) => assert.fail(String(error)),
     })
-    reviewer.look()
+    reviewer.advanceReviews()
     ledger.runUntil(chain, draft.closesAt + 2000)
     const record = ledger.recordOf(chain, uuid)
     assert.deepEqual([statusOf(record), record.review?.waiting.length], ['failed', 1])

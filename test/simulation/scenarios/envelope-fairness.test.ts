@@ -48,8 +48,8 @@ describe('an administrator who floods a trustee with ballots', () => {
     const answers = new EnvelopeHandler(
       { networkId: network.networkId, seed: seedOf(network.genesis.trustees[0]!.name) },
       {
-        chain: { state, snapshot: async () => ({ state, head: () => undefined }) },
-        ballots: { ballot: async () => (votes[0] as TransactionOf<'ballot'>).ballot },
+        chain: { state, loadSnapshot: async () => ({ state, head: () => undefined }) },
+        ballots: { loadBallot: async () => (votes[0] as TransactionOf<'ballot'>).ballot },
         sealer: {
           seal: ({ election }) =>
             new Promise((resolve) => jobs.push({ election, end: () => resolve(Uint8Array.of(1)) })),

@@ -59,7 +59,7 @@ async function vote(
 async function outcome(network: NodeNetwork, draft: ElectionDraft): Promise<object> {
   await untilPhase(network, draft, 'tallied', 120_000)
   const record = network.record(anyNode(network), draft.uuid)!
-  const { piece } = createBallotArchive(
+  const { loadPiece: piece } = createBallotArchive(
     await openChainStore(network.disks[anyNode(network)]!.database, network.networkId),
   )
   const review = record.review && {

@@ -64,7 +64,7 @@ async function chainOf(network: NodeNetwork, index: number): Promise<readonly st
   const store = await openStoredChain(network.disks[index]!.database, network.networkId)
   const ids: string[] = []
   for (let height = 1; height <= store.height(); height++) {
-    const stored = await store.block(height)
+    const stored = await store.loadBlock(height)
     const block = decodeBlock(stored!.block)
     assert.ok(block.ok)
     ids.push(`${block.value.header.version ?? 1} ${toHex(block.value.header.parent)}`)

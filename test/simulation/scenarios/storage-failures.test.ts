@@ -20,7 +20,7 @@ async function copyOf(
   const changes: { readonly key: Uint8Array; readonly value: Uint8Array }[] = []
   for await (const [key, value] of from.stateEntries()) changes.push({ key, value: alter(value) })
   for (let height = 1; height <= from.height(); height++) {
-    const stored = await from.block(height)
+    const stored = await from.loadBlock(height)
     assert.ok(stored)
     await to.append({
       height,

@@ -65,7 +65,7 @@ export async function showChain(on: NodeChain): Promise<ShownChain> {
     )
     transport.handle('transactions', async function* (_from, request) {
       for (const id of requireWellFormed(decodeIds(request))) {
-        const found = await ballots.transaction(id)
+        const found = await ballots.loadTransaction(id)
         if (found !== undefined) yield found
       }
     })

@@ -100,7 +100,7 @@ export function withHomes(
 async function copyOf(on: NodeChain, known: readonly Block[]): Promise<TestChain> {
   const blocks = [...known]
   while (blocks.length < on.chain.height())
-    blocks.push(unwrap(decodeBlock((await on.store.block(blocks.length + 1))!.block)))
+    blocks.push(unwrap(decodeBlock((await on.store.loadBlock(blocks.length + 1))!.block)))
   // The node's own state lacks the lists of ended elections.
   const state = unwrap(await loadStateFrom(on.genesis, on.networkId, on.store.stateEntries()))
   return { ...aChain(on.genesis), state, blocks }

@@ -140,7 +140,7 @@ export function attachTrustee(
   const { networkId, clock } = network
   // Open the store again, because a store reads its height only when it is opened.
   const transaction = async (id: Uint8Array): Promise<Uint8Array | undefined> =>
-    createBallotArchive(await openChainStore(network.disks[index]!.database, networkId)).transaction(id)
+    createBallotArchive(await openChainStore(network.disks[index]!.database, networkId)).loadTransaction(id)
   const ballots = { transaction, ballot: () => assert.fail('a trustee reads no ballots') }
   const board = createChainBoard({ chain, mempool, ballots })
   const trustee = new Trustee(

@@ -114,7 +114,7 @@ async function make(kept: string, halfYears: number): Promise<AgedNetwork> {
 type Extend = (transactions: readonly ledger.Transaction[], time?: number) => Promise<void>
 
 function extender(chain: Chain, certify: Certify): Extend {
-  chain.relyOn(() => true)
+  chain.setVerifiedLookup(() => true)
   return async (transactions, time) => {
     let left = transactions.map(ledger.identified)
     do {

@@ -84,7 +84,7 @@ async function reportMessages(
     trust.networkId,
   )
   try {
-    const { block, certificate } = (await store.block(head.height))!
+    const { block, certificate } = (await store.loadBlock(head.height))!
     const transactions = unwrap(decodeBlock(block)).transactions.map((bytes) => ({ bytes }))
     const count = transactions.length
     for (const [message, bytes, note] of [

@@ -40,7 +40,7 @@ export async function readChain(
   try {
     const blocks: BlockFact[] = []
     for (let height = 1; height <= store.height(); height++) {
-      const stored = await store.block(height)
+      const stored = await store.loadBlock(height)
       if (stored === undefined) throw new Error(`${home}: height ${height} is missing`)
       blocks.push(blockFact(stored.block, uuid))
       const { round, blockId: content, signatures } = unwrap(decodeCertificate(stored.certificate))

@@ -135,7 +135,7 @@ function proposedIn(payload: Uint8Array): string | undefined {
 }
 
 async function firstBlockId({ database }: NodeDisk, networkId: Uint8Array): Promise<string> {
-  const stored = await (await openChainStore(database, networkId)).block(1)
+  const stored = await (await openChainStore(database, networkId)).loadBlock(1)
   assert.ok(stored)
   return toHex(blockId(unwrap(decodeBlock(stored.block)).header))
 }

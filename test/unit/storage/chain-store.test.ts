@@ -19,8 +19,8 @@ describe('the chain store', () => {
   it('begins at height 0 with nothing in it', async () => {
     const store = await openChainStore(memoryDatabase(), NETWORK)
     assert.equal(store.height(), 0)
-    assert.equal(await store.block(0), undefined)
-    assert.equal(await store.block(1), undefined)
+    assert.equal(await store.loadBlock(0), undefined)
+    assert.equal(await store.loadBlock(1), undefined)
     assert.deepEqual(await stateOf(store), [])
   })
 
@@ -33,9 +33,9 @@ describe('the chain store', () => {
       aHeight(2, { transactionIds: [id(3)], changes: [change('a', undefined), change('c', 3)] }),
     )
     assert.equal(store.height(), 2)
-    assert.deepEqual(await store.block(1), { block: bytes(1, 1), certificate: bytes(2, 1) })
-    assert.deepEqual(await store.block(2), { block: bytes(1, 2), certificate: bytes(2, 2) })
-    assert.equal(await store.block(3), undefined)
+    assert.deepEqual(await store.loadBlock(1), { block: bytes(1, 1), certificate: bytes(2, 1) })
+    assert.deepEqual(await store.loadBlock(2), { block: bytes(1, 2), certificate: bytes(2, 2) })
+    assert.equal(await store.loadBlock(3), undefined)
     assert.deepEqual(await store.findLocations(id(2)), [{ height: 1, index: 1 }])
     assert.deepEqual(await store.findLocations(id(3)), [{ height: 2, index: 0 }])
     assert.deepEqual(await store.findLocations(id(4)), [])
@@ -86,7 +86,7 @@ describe('the chain store', () => {
       await first.close()
       const second = await openChainStore(await openLevelDatabase(path), NETWORK)
       assert.equal(second.height(), 1)
-      assert.deepEqual(await second.block(1), { block: bytes(1, 1), certificate: bytes(2, 1) })
+      assert.deepEqual(await second.loadBlock(1), { block: bytes(1, 1), certificate: bytes(2, 1) })
       assert.deepEqual(await second.findLocations(id(1)), [{ height: 1, index: 0 }])
       assert.deepEqual(await stateOf(second), ['a=1'])
       await second.append(aHeight(2))
@@ -234,8 +234,8 @@ describe('opening a chain store', () => {
       put(keyIn(BUCKET.subject, id(1), bytes(1)), bytes()),
       put(keyIn(BUCKET.block, uint64(3)), bytes(2)),
     ])
-    await assert.rejects(store.block(2), { code: 'damaged' })
-    await assert.rejects(store.block(3), { code: 'damaged', message: /unpacked/ })
+    await assert.rejects(store.loadBlock(2), { code: 'damaged' })
+    await assert.rejects(store.loadBlock(3), { code: 'damaged', message: /unpacked/ })
     await assert.rejects(store.findLocations(id(1)), { code: 'damaged' })
     await assert.rejects(store.findHeightsBySubject(id(1), 0, 10), { code: 'damaged' })
   })

@@ -110,7 +110,7 @@ describe('a database of an older release', () => {
 async function heightsWithActs(store: ChainStore, uuid: string): Promise<readonly number[]> {
   const heights: number[] = []
   for (let height = 1; height <= store.height(); height++) {
-    const subjects = unwrap(subjectsOfBlock((await store.block(height))!.block)).map(toHex)
+    const subjects = unwrap(subjectsOfBlock((await store.loadBlock(height))!.block)).map(toHex)
     if (subjects.includes(toHex(subjectOf(uuid)))) heights.push(height)
   }
   assert.ok(heights.length > 3)

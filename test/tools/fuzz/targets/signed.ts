@@ -19,7 +19,7 @@ import { verifyEvidence } from '../../../../core/ledger/governance/evidence.ts'
 import { encodeBlock } from '../../../../core/ledger/index.ts'
 import { decodeEquivocation, encodeEquivocation } from '../../../../core/ledger/state/evidence-ssz.ts'
 import { decodeCertifiedBlock, encodeCertifiedBlock } from '../../../../network/index.ts'
-import { proveBlock } from '../../../../node/chain/block-import.ts'
+import { verifyCertifiedBlock } from '../../../../node/chain/block-import.ts'
 import { certify } from '../../../support/client/certified-peers.ts'
 import { fixedValidatorSets } from '../../../support/consensus/fixed-validator-sets.ts'
 import { blockIdOf, CONTRADICTIONS, evidenceAgainst } from '../../../support/ledger/evidence-builders.ts'
@@ -96,7 +96,7 @@ export function signedThings(): readonly FuzzTarget[] {
     ofBytes(
       {
         name: 'block that was fetched',
-        covers: 'node/chain/block-import.ts proveBlock',
+        covers: 'node/chain/block-import.ts verifyCertifiedBlock',
         samples: blocks.map(({ header, block }) =>
           encodeCertifiedBlock({ block, certificate: certify(chain, header).certificate }),
         ),
@@ -104,7 +104,7 @@ export function signedThings(): readonly FuzzTarget[] {
       (bytes) => {
         const certified = decodeCertifiedBlock(bytes)
         if (!certified.ok) return certified
-        const proven = proveBlock(certified.value, {
+        const proven = verifyCertifiedBlock(certified.value, {
           validatorSets: fixedValidatorSets(chain.genesis),
           networkId,
         })

@@ -190,7 +190,7 @@ async function chainStore(): Promise<FuzzTarget> {
     take: (input) =>
       declaredLater(StorageError, async () => {
         const read = await openChainStore(await databaseOf(unpackedEntries(input)), networkId)
-        await read.block(read.height())
+        await read.loadBlock(read.height())
         await read.findLocations(id)
         for await (const _ of read.stateEntries());
         await read.close()

@@ -139,7 +139,7 @@ export const LEDGER: readonly PlantedBug[] = [
       },
       {
         file: 'node/chain/block-import.ts',
-        find: 'if (height === chain.height() && id !== toHex(chain.state().head.id)) throw fork(height)',
+        find: 'if (height === chain.height() && id !== toHex(chain.state().head.id)) throw createForkError(height)',
         replace: 'if (height === chain.height()) return',
       },
     ],

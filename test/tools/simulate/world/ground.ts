@@ -108,7 +108,7 @@ export function actorOf(
     seed: trusteeSeedAt(index),
     random: seededRandom(`trustee ${index}: ${work}`),
     transaction: async (id) => {
-      const decoded = decodeTransaction((await ballots.transaction(id)) ?? new Uint8Array(0))
+      const decoded = decodeTransaction((await ballots.loadTransaction(id)) ?? new Uint8Array(0))
       return decoded.ok ? decoded.value : undefined
     },
     pause: async () => {},

@@ -2,15 +2,22 @@ import { strict as assert } from 'node:assert'
 import { encodeCertificate } from '../../../../consensus/index.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { encodeBlock } from '../../../../core/ledger/index.ts'
-import { commitFetched, type ProvenBlock, proveBlock } from '../../../../node/chain/block-import.ts'
+import {
+  commitFetchedBlocks,
+  type ProvenBlock,
+  verifyCertifiedBlock,
+} from '../../../../node/chain/block-import.ts'
 import { ValidatorSets } from '../../../../node/consensus/validator-sets.ts'
 import { SILENT } from '../../../../node/system/log/logger.ts'
 import { aCertificate } from '../../../support/ledger/certificates.ts'
 import { aForgedBlock } from '../../../support/ledger/forged-blocks.ts'
 import { aNodeChain, type NodeChain } from '../../../support/node/node-chain.ts'
 
-const proven = ({ chain, networkId }: NodeChain, certified: Parameters<typeof proveBlock>[0]): ProvenBlock =>
-  unwrap(proveBlock(certified, { networkId, validatorSets: new ValidatorSets(undefined, chain) }))
+const proven = (
+  { chain, networkId }: NodeChain,
+  certified: Parameters<typeof verifyCertifiedBlock>[0],
+): ProvenBlock =>
+  unwrap(verifyCertifiedBlock(certified, { networkId, validatorSets: new ValidatorSets(undefined, chain) }))
 
 /** Returns a new node, and three empty blocks of another node. */
 async function aScene() {
@@ -18,7 +25,7 @@ async function aScene() {
   const blocks: ProvenBlock[] = []
   for (const height of [1, 2, 3]) {
     await source.extend([])
-    blocks.push(proven(source, (await source.store.block(height))!))
+    blocks.push(proven(source, (await source.store.loadBlock(height))!))
   }
   return { source, node, blocks, parts: { chain: node.chain, logger: SILENT } }
 }
@@ -28,7 +35,7 @@ describe('fetched empty blocks', () => {
     const { node, blocks, parts } = await aScene()
     const seen: number[][] = []
     node.chain.onCommit(({ height }) => seen.push([height, node.chain.height(), node.store.height()]))
-    await commitFetched(blocks, parts)
+    await commitFetchedBlocks(blocks, parts)
     assert.deepEqual(seen, [
       [1, 1, 3],
       [2, 2, 3],
@@ -41,7 +48,7 @@ describe('fetched empty blocks', () => {
     const { node, blocks, parts } = await aScene()
     const heights: number[] = []
     node.chain.onCommit(({ height }) => heights.push(height))
-    await Promise.all([commitFetched(blocks.slice(0, 2), parts), commitFetched(blocks, parts)])
+    await Promise.all([commitFetchedBlocks(blocks.slice(0, 2), parts), commitFetchedBlocks(blocks, parts)])
     assert.deepEqual(heights, [1, 2, 3])
   })
 
@@ -49,7 +56,7 @@ describe('fetched empty blocks', () => {
     const { node, blocks, parts } = await aScene()
     const { block } = await node.chain.build([], node.clock.now() + 7)
     const other = node.chain.commit(block, aCertificate(node.networkId, block, [0, 1]))
-    await assert.rejects(commitFetched(blocks, parts), { code: 'fork' })
+    await assert.rejects(commitFetchedBlocks(blocks, parts), { code: 'fork' })
     await other
   })
 
@@ -59,8 +66,8 @@ describe('fetched empty blocks', () => {
     const wrong = { header: { ...header, stateRoot: new Uint8Array(32) }, transactions: [] }
     const certificate = encodeCertificate(aCertificate(source.networkId, wrong, [0, 1]))
     const last = proven(source, { block: encodeBlock(wrong), certificate })
-    await commitFetched([...blocks, last], parts)
+    await commitFetchedBlocks([...blocks, last], parts)
     assert.equal(node.chain.height(), 3)
-    await assert.rejects(commitFetched([last], parts), { code: 'divergence' })
+    await assert.rejects(commitFetchedBlocks([last], parts), { code: 'divergence' })
   })
 })

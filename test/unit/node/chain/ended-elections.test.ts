@@ -125,7 +125,7 @@ describe('a node with ended elections', () => {
     const { on, uuid, cast } = await anOldChain()
     const { chain, stall } = await restarted(on)
     const resume = stall()
-    const loading = chain.snapshot(uuid)
+    const loading = chain.loadSnapshot(uuid)
     const figures = ledger.resultFigures(ledger.electionRecord(chain.state(), uuid)!)
     const acts = ['registrar 1', 'registrar 2'].map((name) =>
       anAct(chainViewOf(on), uuid, name, { kind: 'declare', figures, lots: [] }),
@@ -160,7 +160,7 @@ describe('a node with ended elections', () => {
       const node = await restarted(on, key)
       for (const one of requestsAbout(cast))
         await assert.rejects(node.request(...one), /damaged; ask another node/)
-      await node.chain.snapshot(uuids[1]!)
+      await node.chain.loadSnapshot(uuids[1]!)
       assert.deepEqual([node.loads, node.damages.map(({ uuid }) => uuid)], [[0, 1], [uuids[0]]])
       assert.match((await checkChain(node.store, on)).faults.join(), /the stored state: election 0/)
     })
@@ -185,7 +185,7 @@ describe('a node with ended elections', () => {
   it('lets hosts take turns', async () => {
     const { on, uuids } = await anOldChain(4)
     const { chain, loads } = await restarted(on)
-    await Promise.all(uuids.map((uuid, i) => chain.snapshot(uuid, i < 3 ? 'a collector' : 'a voter')))
+    await Promise.all(uuids.map((uuid, i) => chain.loadSnapshot(uuid, i < 3 ? 'a collector' : 'a voter')))
     assert.deepEqual(loads, [0, 3, 1, 2])
   })
 
@@ -196,7 +196,7 @@ describe('a node with ended elections', () => {
     let busy = 0
     const ask = async (hosts: readonly string[]): Promise<number> => {
       for (const host of hosts)
-        chain.snapshot(uuid, host).catch(({ message }) => /^busy/.test(message) && busy++)
+        chain.loadSnapshot(uuid, host).catch(({ message }) => /^busy/.test(message) && busy++)
       await on.clock.advance(0)
       return busy
     }
@@ -206,7 +206,7 @@ describe('a node with ended elections', () => {
     await on.clock.advance(limits.LIST_WAIT_MS)
     assert.equal(busy, 2 + limits.MAX_LIST_WAITERS)
     resume()
-    await chain.snapshot(uuid)
+    await chain.loadSnapshot(uuid)
     assert.deepEqual(loads, [0])
   })
 })

@@ -4,7 +4,7 @@ import { unwrap } from '../../../../core/base/index.ts'
 import { encodeBlock } from '../../../../core/ledger/index.ts'
 import type { CertifiedBlock } from '../../../../network/index.ts'
 import { createBallotArchive } from '../../../../node/chain/ballot-archive.ts'
-import { proveBlock } from '../../../../node/chain/block-import.ts'
+import { verifyCertifiedBlock } from '../../../../node/chain/block-import.ts'
 import type { Chain } from '../../../../node/chain/chain.ts'
 import { MAX_DAMAGED_BLOCKS } from '../../../../node/chain/limits.ts'
 import { StoredBlocks } from '../../../../node/chain/stored-blocks.ts'
@@ -22,18 +22,18 @@ describe('the checked reads of stored blocks', () => {
     const sound = viewOf(made).certified
     const disk = new Map<number, CertifiedBlock>([[height, sound[height - 1]!]])
     const store = {
-      block: async (at: number) => disk.get(at),
+      loadBlock: async (at: number) => disk.get(at),
       replace: async (at: number, block: CertifiedBlock) => void disk.set(at, block),
     }
     const chain = { state: () => made.state, height: () => height, onCommit: () => {} } as unknown as Chain
     const blocks = new StoredBlocks({ store, chain, logger: SILENT, clock: systemClock })
     const rules = { networkId: made.networkId, validatorSets: new ValidatorSets(undefined, chain) }
 
-    await assert.rejects(blocks.block(1))
-    for (let steps = 0; steps < 2 * height && blocks.damaged().length > 0; steps++) {
-      const top = blocks.damaged().at(-1)!
+    await assert.rejects(blocks.loadBlock(1))
+    for (let steps = 0; steps < 2 * height && blocks.listDamaged().length > 0; steps++) {
+      const top = blocks.listDamaged().at(-1)!
       if ((await blocks.readId(top)) !== undefined)
-        await blocks.replace(unwrap(proveBlock(sound[top - 1]!, rules)))
+        await blocks.replace(unwrap(verifyCertifiedBlock(sound[top - 1]!, rules)))
     }
     assert.equal(disk.size, height)
   })
@@ -42,15 +42,15 @@ describe('the checked reads of stored blocks', () => {
     const made = aChain()
     extend(made, [])
     let reads = 0
-    const block = async (): Promise<CertifiedBlock> => {
+    const loadBlock = async (): Promise<CertifiedBlock> => {
       reads++
       return { block: encodeBlock(made.blocks[0]!), certificate: new Uint8Array() }
     }
     const archive = createBallotArchive(
-      { block, findLocations: async () => [{ height: 1, index: 0 }] },
-      { block },
+      { loadBlock, findLocations: async () => [{ height: 1, index: 0 }] },
+      { loadBlock },
     )
-    for (let byte = 0; byte < 20; byte++) await archive.transaction(new Uint8Array(32).fill(byte))
+    for (let byte = 0; byte < 20; byte++) await archive.loadTransaction(new Uint8Array(32).fill(byte))
     assert.equal(reads, 2)
   })
 })

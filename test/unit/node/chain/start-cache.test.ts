@@ -5,7 +5,7 @@ import * as ledger from '../../../../core/ledger/index.ts'
 import { ceremonyKey, recordKey } from '../../../../core/ledger/state/image.ts'
 import { Chain } from '../../../../node/chain/chain.ts'
 import { MIN_UNCACHED_ELECTIONS } from '../../../../node/chain/limits.ts'
-import { startCacheFile } from '../../../../node/chain/start-cache-file.ts'
+import { createStartCacheFile } from '../../../../node/chain/start-cache-file.ts'
 import { aCertificate } from '../../../support/ledger/certificates.ts'
 import { aDraft, aPreparation, aRoll, seededRandom } from '../../../support/ledger/ledger-builders.ts'
 import { aNodeChain } from '../../../support/node/node-chain.ts'
@@ -20,7 +20,7 @@ async function aStoppedNode(count = MIN_UNCACHED_ELECTIONS) {
     read: async () => written.at(-1),
     replace: async (_: string, bytes: Uint8Array) => void written.push(bytes),
   }
-  const start = () => Chain.open(on, { ...on, startCache: startCacheFile('cache', files) })
+  const start = () => Chain.open(on, { ...on, startCache: createStartCacheFile('cache', files) })
   const chain = await start()
   const { block } = await chain.build([], drafts[0]!.opensAt)
   await chain.commit(block, aCertificate(on.networkId, block, [0, 1]))

@@ -199,7 +199,7 @@ describe('a damaged block', () => {
 
   it('is not replaced by another block that the validators of its height have signed', async () => {
     const { network, databases, height, head, noted, start, blocks } = await aScene()
-    const stored = await (await openChainStore(databases[VALIDATOR]!, network.networkId)).block(height)
+    const stored = await (await openChainStore(databases[VALIDATOR]!, network.networkId)).loadBlock(height)
     const forged = { ...unwrap(decodeBlock(stored!.block)) }
     forged.header = { ...forged.header, time: forged.header.time + 1 }
     const chunk = certified(forged, aCertificate(network.networkId, forged, [0]))

@@ -29,11 +29,11 @@ async function aServedElection(blocks = BLOCKS): Promise<Served> {
     await cast(on, uuid, voters)
   }
   const read: number[] = []
-  const block = (height: number): ReturnType<NodeChain['store']['block']> => {
+  const loadBlock = (height: number): ReturnType<NodeChain['store']['loadBlock']> => {
     read.push(height)
-    return on.store.block(height)
+    return on.store.loadBlock(height)
   }
-  const store = { ...on.store, block, findLocations: (id: Uint8Array) => on.store.findLocations(id) }
+  const store = { ...on.store, loadBlock, findLocations: (id: Uint8Array) => on.store.findLocations(id) }
   const handlers = new Map<string, RequestHandler>()
   const transport = { handle: (protocol: string, handler: RequestHandler) => handlers.set(protocol, handler) }
   const source = { ...on, ballots: createBallotArchive(store), transport }
@@ -53,7 +53,7 @@ async function cast(on: NodeChain, uuid: string, voters: readonly number[]): Pro
 async function wholeArchive(on: NodeChain, uuid: string): Promise<Uint8Array> {
   const state = on.chain.state()
   const entries: ArchiveEntry[] = []
-  for await (const entry of boardEntries(state, uuid, (id) => on.ballots.ballot(id))) entries.push(entry)
+  for await (const entry of boardEntries(state, uuid, (id) => on.ballots.loadBallot(id))) entries.push(entry)
   return writeArchive(archiveTimestamp(electionRecord(state, uuid)!), entries)
 }
 

@@ -33,7 +33,7 @@ function anElection() {
   const source = {
     chain: {
       state: () => chain.state,
-      snapshot: async () => ({ state: () => chain.state, head: () => undefined }),
+      loadSnapshot: async () => ({ state: () => chain.state, head: () => undefined }),
     },
     ballots: {
       transaction: async (id: Uint8Array) =>

@@ -43,9 +43,9 @@ describe("a node's response to a light client", () => {
     const on = await aLongChain()
     const read: number[] = []
     const blocks = {
-      block: (height: number) => {
+      loadBlock: (height: number) => {
         read.push(height)
-        return on.blocks.block(height)
+        return on.blocks.loadBlock(height)
       },
     }
     const count = async (request: LightRequest): Promise<void> => {

@@ -44,7 +44,7 @@ function startReviewer(world: ElectionWorld, name: string): CountReviewer {
     clock: { ...world.clock, setTimer: () => ({ cancel: () => undefined }) },
     chain: node.chain,
     mempool: { add: (bytes) => world.send(name, unwrap(decodeTransaction(bytes))) },
-    ballots: { piece },
+    ballots: { loadPiece: piece },
     scratch: memoryScratch,
     mixer: createInlineMixer(name),
     logger: SILENT,

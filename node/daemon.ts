@@ -359,7 +359,10 @@ async function openPorts(
     }
     const diskCaches = isPractice
       ? {}
-      : { scratch: fileScratch(paths.scratch), startCache: createStartCacheFile(paths.startCache, systemFiles) }
+      : {
+          scratch: fileScratch(paths.scratch),
+          startCache: createStartCacheFile(paths.startCache, systemFiles),
+        }
     const guards = homeGuards === undefined ? { wal, lastSigned } : { wal, lastSigned, guards: homeGuards }
     const ports = { ...system, ...diskCaches, ...guards, database, transport, logger, verifier, machine }
     return { ...ports, ...metrics?.over(ports), keep: (peers) => transport.keep(peers), answer }

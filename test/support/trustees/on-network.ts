@@ -139,9 +139,9 @@ export function attachTrustee(
   const { chain, mempool } = running.node
   const { networkId, clock } = network
   // Open the store again, because a store reads its height only when it is opened.
-  const transaction = async (id: Uint8Array): Promise<Uint8Array | undefined> =>
+  const loadTransaction = async (id: Uint8Array): Promise<Uint8Array | undefined> =>
     createBallotArchive(await openChainStore(network.disks[index]!.database, networkId)).loadTransaction(id)
-  const ballots = { transaction, ballot: () => assert.fail('a trustee reads no ballots') }
+  const ballots = { loadTransaction, loadBallot: () => assert.fail('a trustee reads no ballots') }
   const board = createChainBoard({ chain, mempool, ballots })
   const trustee = new Trustee(
     { networkId, seed: seedOf(name) },

@@ -36,7 +36,7 @@ function anElection() {
       loadSnapshot: async () => ({ state: () => chain.state, head: () => undefined }),
     },
     ballots: {
-      transaction: async (id: Uint8Array) =>
+      loadTransaction: async (id: Uint8Array) =>
         [...transactions].find(([hex]) => Buffer.from(id).equals(fromHex(hex)!))?.[1],
     },
     clock: { pause: async () => void pauses++ },

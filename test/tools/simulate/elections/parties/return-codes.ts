@@ -73,7 +73,7 @@ function startAnswering(
     {
       chain: node.chain,
       ballots: {
-        ballot: async (id) => (final.get(toHex(id))!.transaction as TransactionOf<'ballot'>).ballot,
+        loadBallot: async (id) => (final.get(toHex(id))!.transaction as TransactionOf<'ballot'>).ballot,
       },
       sealer: { seal, stop: async () => undefined },
       random: seededRandom(name),

@@ -98,8 +98,8 @@ export function boardOf(
   reviewer?: CountReviewer,
 ): TrusteeBoard {
   const ballots = {
-    transaction: async (id: Uint8Array) => final.get(Buffer.from(id).toString('hex'))?.bytes,
-    ballot: () => Promise.reject(new Error('a trustee loads no ballot')),
+    loadTransaction: async (id: Uint8Array) => final.get(Buffer.from(id).toString('hex'))?.bytes,
+    loadBallot: () => Promise.reject(new Error('a trustee loads no ballot')),
   }
   return createChainBoard({ chain, mempool, ballots, ...(reviewer && { reviewer }) })
 }

@@ -34,12 +34,18 @@ export async function openFileDatabase(
   const file = await withStorageErrors(path, () => openAndTruncate(path, length))
   const mutex = new Mutex()
   let isOpen = true
+  let isTorn = false
 
   const appendFrame = async (frame: Uint8Array): Promise<void> => {
     if (length + frame.length > maxBytes)
       throw new StorageError('full', `${path} cannot grow beyond ${maxBytes} bytes`)
+
+    // If the rest of a failed write stayed behind a shorter frame, the file would read as damaged.
+    if (isTorn) await file.truncate(length)
+    isTorn = true
     await file.write(frame, length)
     await file.sync()
+    isTorn = false
     length += frame.length
   }
 

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { readFileSync, statSync, truncateSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { type BatchOperation, openFileDatabase } from '../../../storage/index.ts'
+import { mock } from 'node:test'
+import { type BatchOperation, openFileDatabase, systemFiles } from '../../../storage/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
 const put = (key: number): BatchOperation => ({
@@ -32,6 +33,25 @@ describe('a database in one file', () => {
       const values = await Promise.all([1, 2, 3, 4].map((key) => database.get(Uint8Array.of(key))))
       await database.close()
       assert.deepEqual(values.map(Boolean), [true, false, false, true])
+    }))
+
+  it('takes a short batch after a long one that a full disk has cut off', () =>
+    withTwoBatches(async (path) => {
+      const file = await systemFiles.open(path)
+      const write = async (bytes: Uint8Array, position: number): Promise<void> => {
+        await file.write(bytes.subarray(0, 500), position)
+        if (bytes.length > 500) throw new Error('no space left on device')
+      }
+      const opening = mock.method(systemFiles, 'open', async () => ({ ...file, write }))
+      const full = await openFileDatabase(path).finally(() => opening.mock.restore())
+      await assert.rejects(full.write(Array.from({ length: 100 }, () => put(4))), { code: 'failed' })
+      await full.write([put(5)])
+      await full.close()
+
+      const database = await openFileDatabase(path)
+      const values = await Promise.all([3, 4, 5].map((key) => database.get(Uint8Array.of(key))))
+      await database.close()
+      assert.deepEqual(values.map(Boolean), [true, false, true])
     }))
 
   it('refuses a file that is damaged before its last batch', () =>

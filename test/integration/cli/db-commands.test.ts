@@ -2,6 +2,7 @@ import { strict as assert } from 'node:assert'
 import { existsSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { subjectOf } from '../../../core/ledger/index.ts'
+import { turnoutKey } from '../../../core/ledger/state/image.ts'
 import { dataPaths } from '../../../node/home/home.ts'
 import { BUCKET, keyIn, uint64 } from '../../../storage/buckets.ts'
 import { openLevelDatabase } from '../../../storage/index.ts'
@@ -25,6 +26,12 @@ async function db(command: string, home: string): Promise<Report> {
   const run = await runCommand(['db', command, '--home', home, '--json'])
   assert.equal(run.exitCode, 0, run.stderr)
   return JSON.parse(run.stdout) as Report
+}
+
+async function hasTurnout(home: string): Promise<boolean> {
+  const database = await openLevelDatabase(dataPaths(home).database)
+  const turnout = await database.get(keyIn(BUCKET.state, turnoutKey(0))).finally(() => database.close())
+  return turnout !== undefined
 }
 
 describe('psephos db', () => {
@@ -76,6 +83,29 @@ describe('psephos db', () => {
       assert.equal(Number(before) - Number(after), freed)
       assert.ok(Number(freed) > 100_000, `${freed} bytes`)
       await db('check', home)
+    }))
+
+  it('compact and each backup merge the turnouts of a killed node, which release 0.7 cannot read', () =>
+    inTemporaryDirectory(async (directory) => {
+      const home = join(directory, 'home')
+      // Without the closing and the two decryptions, the election is open.
+      const { height } = await aStoredHome(home, 4, 3)
+      const assertMerged = async (merged: string): Promise<void> => {
+        assert.equal(await hasTurnout(merged), false)
+        assert.deepEqual(await db('check', merged), { ok: true, height })
+      }
+
+      // The second backup checks only what is new.
+      for (const name of ['first', 'second']) {
+        const [backup, restored] = [join(directory, name), join(directory, `${name}-restored`)]
+        assert.equal((await runCommand(['backup', '--home', home, '--out', backup])).exitCode, 0)
+        assert.equal((await runCommand(['restore', backup, '--home', restored])).exitCode, 0)
+        await assertMerged(restored)
+      }
+
+      assert.equal(await hasTurnout(home), true)
+      await db('compact', home)
+      await assertMerged(home)
     }))
 
   for (const [what, keyOf, why] of [

@@ -30,11 +30,13 @@ const SETTINGS: NodeSettings = {
 
 /**
  * Creates the home of the first of `validators` validators. Its database contains an election from its draft
- * to its result. The last two blocks are in LevelDB's log, and the others in a table.
+ * to its result. The last two blocks are in LevelDB's log, and the others in a table. `omitted` is
+ * the number of blocks to leave out at the end.
  */
 export async function aStoredHome(
   directory: string,
   validators = 4,
+  omitted = 0,
 ): Promise<{ readonly height: number; readonly uuid: string; readonly networkId: Uint8Array }> {
   const genesis = aGenesis({ validators })
   await createHome(directory, {
@@ -49,12 +51,13 @@ export async function aStoredHome(
   const { wal, lastSigned } = await openGuards(paths, 0)
   await wal.close()
   await lastSigned.close()
-  for (const blocks of [chain.blocks.slice(0, -2), chain.blocks.slice(-2)]) {
+  const stored = chain.blocks.slice(0, chain.blocks.length - omitted)
+  for (const blocks of [stored.slice(0, -2), stored.slice(-2)]) {
     const store = await openChainStore(await openLevelDatabase(paths.database), chain.networkId)
     await storeBlocks(store, genesis, chain.networkId, blocks)
     await store.close()
   }
-  return { height: chain.blocks.length, uuid, networkId: chain.networkId }
+  return { height: stored.length, uuid, networkId: chain.networkId }
 }
 
 /**

@@ -9,6 +9,7 @@ import type { RunningNode } from '../node.ts'
 import { HISTORY_INTERVAL_MS, MAX_HISTORY_SAMPLES } from '../operator-api/limits.ts'
 import { jsonResponse, type OperatorEndpoint } from '../operator-api/server.ts'
 import type { HistorySample, MetricsHistory } from '../operator-api/types.ts'
+import { readResidentBytes } from '../system/process/resident-memory.ts'
 import type { Clock, Timer } from '../system/time/clock.ts'
 import { countBallots } from './readings.ts'
 
@@ -62,7 +63,7 @@ async function measure({ node, registry, hostRegistry }: Sources): Promise<Omit<
     isCatchingUp,
     ballots: ballotsIn(node.chain.state()),
     mempool: node.mempool.size,
-    ...present({ memoryBytes: readMemoryBytes(), diskFreeBytes }),
+    ...present({ memoryBytes: readResidentBytes(), diskFreeBytes }),
   }
 
   const [blocks, rounds, steps, traffic] = await Promise.all([
@@ -82,15 +83,6 @@ async function measure({ node, registry, hostRegistry }: Sources): Promise<Omit<
     consensusMs: Math.round(1000 * sumOf(working)),
     receivedBytes: sumOf(traffic.filter(({ labels }) => labels.protocol === 'global received')),
     sentBytes: sumOf(traffic.filter(({ labels }) => labels.protocol === 'global sent')),
-  }
-}
-
-/** Reads the resident memory. On Linux, that fails while the process has no file descriptor to spare. */
-function readMemoryBytes(): number | undefined {
-  try {
-    return process.memoryUsage.rss()
-  } catch {
-    return undefined
   }
 }
 

@@ -5,6 +5,7 @@
 import type { Session } from 'node:inspector/promises'
 import { setFlagsFromString } from 'node:v8'
 import { agendaOf, type State } from '../../../core/ledger/index.ts'
+import { readResidentBytes } from './resident-memory.ts'
 
 /** How much a small heap may grow beyond its live objects before V8 collects it. */
 const GROWTH_PERCENT = 50
@@ -31,11 +32,12 @@ export function fitHeapTo(state: State): void {
 }
 
 /**
- * Frees all garbage and compacts the heap, if the next step of a count is large and the process is large
+ * Frees all garbage and compacts the heap, if the next step of a count is large and the process may be large
  * already. After 200,000 ballots, this returns 100 MB and stops the thread for half a second.
  */
 export async function collectGarbageBefore(ciphertexts: number): Promise<void> {
-  if (process.memoryUsage.rss() > ROOMY_BYTES) await collectGarbageFor(ciphertexts)
+  const residentBytes = readResidentBytes()
+  if (residentBytes === undefined || residentBytes > ROOMY_BYTES) await collectGarbageFor(ciphertexts)
 }
 
 /** Frees all garbage and compacts the heap, if `count` is a large number of voters or ciphertexts. */

@@ -34,6 +34,15 @@ describe('the collection before a step of a count', () => {
     assert.equal(post.mock.callCount(), 0)
   })
 
+  it('takes place if the process has no file descriptor with which to read its size', async () => {
+    const post = mock.method(Session.prototype, 'post', async () => {})
+    mock.method(process.memoryUsage, 'rss', () => {
+      throw Object.assign(new Error('too many open files'), { code: 'EMFILE' })
+    })
+    await collectGarbageBefore(LARGE)
+    assert.equal(post.mock.callCount(), 1)
+  })
+
   it('lets the count go on if the inspector fails', async () => {
     const post = mock.method(Session.prototype, 'post', () => Promise.reject(new Error('no inspector')))
     pretendResident(ROOMY_BYTES + 1)

@@ -31,7 +31,7 @@ import { validatorsForGossip } from './gossip/validator-peers.ts'
 import type { Diagnostics } from './health/diagnostics.ts'
 import { loadHomeFacts } from './health/home-facts.ts'
 import { watchIncidents } from './health/incidents.ts'
-import { type MachineReadings, watchMachine, withReadings } from './health/machine.ts'
+import { addReadings, type MachineReadings, watchMachine } from './health/machine.ts'
 import type { HomeFacts } from './health/operator-tasks.ts'
 import { PeerReleases } from './health/peer-releases.ts'
 import { dataPaths, genesisPath, type Home } from './home/home.ts'
@@ -45,7 +45,7 @@ import { NO_METER } from './metrics/meter.ts'
 import { createMetrics, type Metrics } from './metrics/metrics.ts'
 import { type NodePorts, type RunningNode, startNode } from './node.ts'
 import { DASHBOARD } from './operator-api/dashboard.ts'
-import { endpointsOf } from './operator-api/endpoints.ts'
+import { createNodeEndpoints } from './operator-api/endpoints.ts'
 import { type HttpServer, startHttpServer } from './operator-api/server.ts'
 import { findRunning } from './repair/peer-heads.ts'
 import { HomeGuards } from './repair/restored-home.ts'
@@ -151,7 +151,7 @@ export async function startDaemon(options: {
     }
     ports = await openPorts(home, daemonState, logger, fail, metrics)
 
-    const machine = withReadings(
+    const machine = addReadings(
       ports.machine,
       createDaemonReadings(shares.pages < 1, { clock, logger, opener, web: () => web }),
     )
@@ -169,8 +169,8 @@ export async function startDaemon(options: {
       history = metrics.startHistory(node, clock)
       const endpoints = [
         DASHBOARD,
-        ...endpointsOf(node, loadHome),
-        metrics.endpointOf(node, ports, loadHome),
+        ...createNodeEndpoints(node, loadHome),
+        metrics.createEndpoint(node, ports, loadHome),
         history.endpoint,
       ]
       await opener.open('httpListen', settings.httpListen, async () => {
@@ -365,7 +365,7 @@ async function openPorts(
         }
     const guards = homeGuards === undefined ? { wal, lastSigned } : { wal, lastSigned, guards: homeGuards }
     const ports = { ...system, ...diskCaches, ...guards, database, transport, logger, verifier, machine }
-    return { ...ports, ...metrics?.over(ports), keep: (peers) => transport.keep(peers), answer }
+    return { ...ports, ...metrics?.instrumentPorts(ports), keep: (peers) => transport.keep(peers), answer }
   } catch (error) {
     for (const port of opened.reverse()) await port.close().catch(() => undefined)
     throw error

@@ -34,11 +34,11 @@ import { OwnTransactions } from './gossip/own-transactions.ts'
 import { createPublisher } from './gossip/publish.ts'
 import { watchReadiness } from './health/checks.ts'
 import { ClockCheck } from './health/clock-check.ts'
-import { type Diagnostics, diagnose } from './health/diagnostics.ts'
+import { buildDiagnostics, type Diagnostics } from './health/diagnostics.ts'
 import { watchHeights } from './health/heights.ts'
 import type { MachineMonitor } from './health/machine.ts'
 import type { PeerReleases } from './health/peer-releases.ts'
-import { type Vitals, vitalsOf } from './health/vitals.ts'
+import { measureVitals, type Vitals } from './health/vitals.ts'
 import { type DecryptionRecords, memoryDecryptions } from './home/trustee-decryptions.ts'
 import { RestScheduler } from './idle/rest-scheduler.ts'
 import type { HomeKeys } from './keys/keys.ts'
@@ -188,9 +188,9 @@ async function assembleNode(
 ): Promise<RunningNode> {
   const parts = await createParts(options, ports, onFailure)
   const { clock, chain, mempool, logger } = parts
-  const vitals = (): Vitals => vitalsOf({ ...parts, ...currentSeatsOf(parts) })
+  const vitals = (): Vitals => measureVitals({ ...parts, ...currentSeatsOf(parts) })
   const isTrustee = parts.trustee !== undefined
-  const diagnostics = (): Diagnostics => diagnose({ ...parts, ...currentSeatsOf(parts), isTrustee })
+  const diagnostics = (): Diagnostics => buildDiagnostics({ ...parts, ...currentSeatsOf(parts), isTrustee })
 
   registerRpcHandlers({ ...parts, diagnostics })
   await startParts(parts)
@@ -404,7 +404,7 @@ function afterCommit(parts: Parts, committed: CommittedBlock): void {
     transactions,
   })
 
-  parts.clockCheck?.look()
+  parts.clockCheck?.recheck()
   parts.upgrades.afterCommit()
   parts.mempool.afterCommit(committed)
   parts.rest.afterCommit(committed)
@@ -456,12 +456,12 @@ async function startParts(parts: Parts): Promise<void> {
     isResting: () => rest.isResting && !needsAnswers(),
     isFlowing: () => parts.clock.monotonic() - chain.committedAt() < 2 * rest.heartbeatMs && !needsAnswers(),
     onPoll: () => {
-      parts.releases?.look()
-      clockCheck?.look()
+      parts.releases?.queryNewPeers()
+      clockCheck?.recheck()
       recovery.applyRules()
     },
     onNode: (peer, status, signal) => {
-      clockCheck?.hear(peer, status.time)
+      clockCheck?.recordPeerTime(peer, status.time)
       return recovery.queryPeer(peer, status, signal)
     },
   })

@@ -146,14 +146,14 @@ export class HeightRun {
     if (this.isOver || this.#isActive) return
     this.#isActive = true
     this.#signer?.start()
-    this.#dependencies.meter.consensus(phaseOf(this.#state))
+    this.#dependencies.meter.enterConsensusStep(phaseOf(this.#state))
     await this.#carryOutEffects([])
   }
 
   /** Stops signing until the next call of `takePart`. */
   pause(): void {
     this.#isActive = false
-    this.#dependencies.meter.consensus(undefined)
+    this.#dependencies.meter.enterConsensusStep(undefined)
     this.#signer?.stop()
   }
 
@@ -247,7 +247,7 @@ export class HeightRun {
     if (next.fired.has('R23') && input.type === 'message') this.#logLateProposal(input.message)
 
     this.#state = next.state
-    if (this.#isActive) this.#dependencies.meter.consensus(phaseOf(next.state))
+    if (this.#isActive) this.#dependencies.meter.enterConsensusStep(phaseOf(next.state))
     if (phaseOf(next.state) !== 'waiting-for-work') this.begunAt ??= this.#dependencies.clock.monotonic()
 
     this.#pendingEffects.removeAnswered(input)

@@ -207,7 +207,7 @@ export class ConsensusReactor {
     const { validatorSets, networkId } = this.#options
     const { signed } = unverified
     const { height, kind } = signed.statement
-    meter.lateVote(kind)
+    meter.countLateVote(kind)
 
     const contradicted = this.#knownStatements.findContradicted(signed)
     const isUseful =

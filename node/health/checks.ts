@@ -2,7 +2,7 @@
  * Defines the health checks that decide whether a node is ready to serve clients. If a check warns, the
  * operator should act soon. If a check fails, clients should use another node.
  */
-import { durationText } from '../../core/base/index.ts'
+import { durationText, present } from '../../core/base/index.ts'
 import { MAX_CLOCK_LEAD_MS } from '../consensus/limits.ts'
 import type { Logger } from '../system/log/logger.ts'
 import type { Clock, Timer } from '../system/time/clock.ts'
@@ -50,7 +50,9 @@ interface Rule extends Pick<HealthCheck, 'name' | 'unit'> {
   readonly limits: (
     vitals: Vitals,
   ) => { readonly warn?: number; readonly fail: number } | { readonly warn: number; readonly fail?: never }
-  readonly isLeast?: true
+  /** Whether the thresholds are minimums. By default, they are maximums. */
+  readonly isMinimum?: true
+  /** Whether the check fails whatever its value is. */
   readonly fails?: (vitals: Vitals) => boolean
   readonly advice: string | ((vitals: Vitals) => string)
   /**
@@ -86,7 +88,7 @@ const RULES: readonly Rule[] = [
     unit: 'validators',
     value: ({ validators }) => validators.filter(({ isSilent }) => !isSilent).length,
     limits: ({ quorum, validators }) => ({ warn: validators.length, fail: quorum }),
-    isLeast: true,
+    isMinimum: true,
     advice: ({ validators }) =>
       `nothing is heard from ${namesText(validators.filter(({ isSilent }) => isSilent))}; call their operators`,
   },
@@ -95,7 +97,7 @@ const RULES: readonly Rule[] = [
     unit: 'nodes',
     value: ({ peers }) => peers,
     limits: ({ isValidator, validators }) => ({ fail: isValidator && validators.length === 1 ? 0 : 1 }),
-    isLeast: true,
+    isMinimum: true,
     advice: 'no other node is connected: check the network of this machine, and the addresses in node.yaml',
   },
   {
@@ -113,7 +115,7 @@ const RULES: readonly Rule[] = [
     unit: 'bytes',
     value: ({ diskFreeBytes }) => diskFreeBytes,
     limits: () => ({ warn: LOW_DISK_BYTES, fail: MIN_DISK_BYTES }),
-    isLeast: true,
+    isMinimum: true,
     advice: 'make room on the disk of the home; a node that cannot write stops',
     // The text omits the amount of free space, because every peer can request this text. The operator can
     // read the amount over HTTP.
@@ -128,8 +130,9 @@ const RULES: readonly Rule[] = [
     advice: ({ faults }) =>
       faults?.clockDoubt === undefined
         ? 'set the clock of this machine by NTP'
-        : doubtText(faults.clockDoubt),
-    problem: (ms) => `the clock of this machine differs by ${timeText(ms)} from those of the other nodes`,
+        : clockDoubtText(faults.clockDoubt),
+    problem: (ms) =>
+      `the clock of this machine differs by ${shortDurationText(ms)} from those of the other nodes`,
   },
   {
     name: 'chain-time',
@@ -149,7 +152,7 @@ const RULES: readonly Rule[] = [
     value: ({ eventLoopLagMs }) => eventLoopLagMs,
     limits: () => ({ warn: HIGH_LAG_MS, fail: MAX_LAG_MS }),
     advice: 'give the node more of a processor, or lower verifierThreads in node.yaml',
-    problem: (ms) => `the node stood still for ${timeText(ms)}`,
+    problem: (ms) => `the node stood still for ${shortDurationText(ms)}`,
   },
   {
     name: 'certificate',
@@ -162,50 +165,47 @@ const RULES: readonly Rule[] = [
   },
 ]
 
-export function checksOf(vitals: Vitals): readonly HealthCheck[] {
-  return RULES.map(({ name, unit, isLeast, advice, ...rule }) => {
-    const value = rule.value(vitals)
-    const { warn, fail } = rule.limits(vitals)
-    const isBeyond = (limit: number | undefined): boolean =>
-      limit !== undefined && value !== undefined && (isLeast ? value < limit : value > limit)
-    const isFailing = isBeyond(fail) || rule.fails?.(vitals) === true
-    const state = isFailing ? 'fail' : isBeyond(warn) ? 'warn' : 'ok'
-    return {
-      name,
-      ok: state !== 'fail',
-      state,
-      ...(value === undefined ? {} : { value }),
-      limit: (state === 'warn' ? warn : fail) ?? fail ?? warn ?? 0,
-      unit,
-      ...(state === 'ok' ? {} : { advice: typeof advice === 'string' ? advice : advice(vitals) }),
-    }
-  })
+export function runHealthChecks(vitals: Vitals): readonly HealthCheck[] {
+  return RULES.map((rule) => applyRule(rule, vitals))
+}
+
+function applyRule(rule: Rule, vitals: Vitals): HealthCheck {
+  const value = rule.value(vitals)
+  const { warn, fail } = rule.limits(vitals)
+  const isBeyond = (limit: number | undefined): boolean =>
+    limit !== undefined && value !== undefined && (rule.isMinimum ? value < limit : value > limit)
+  const isFailing = isBeyond(fail) || rule.fails?.(vitals) === true
+  const state: HealthCheck['state'] = isFailing ? 'fail' : isBeyond(warn) ? 'warn' : 'ok'
+
+  const limit = (state === 'warn' ? warn : fail) ?? fail ?? warn ?? 0
+  const check = present({ name: rule.name, ok: !isFailing, state, value, limit, unit: rule.unit })
+  if (state === 'ok') return check
+  return { ...check, advice: typeof rule.advice === 'string' ? rule.advice : rule.advice(vitals) }
 }
 
 export function isReady(checks: readonly HealthCheck[]): boolean {
   return checks.every(({ ok }) => ok)
 }
 
-export function machineWarnings(
+export function listMachineWarnings(
   vitals: Vitals,
 ): readonly { readonly name: HealthCheckName; readonly text: string }[] {
-  return checksOf(vitals).flatMap(({ name, value = 0, advice }, i) => {
-    const problem = RULES[i]?.problem
-    return advice === undefined || problem === undefined
-      ? []
-      : [{ name, text: `${problem(value)}: ${advice}` }]
+  return RULES.flatMap((rule) => {
+    const { name, value = 0, advice } = applyRule(rule, vitals)
+    if (advice === undefined || rule.problem === undefined) return []
+    return [{ name, text: `${rule.problem(value)}: ${advice}` }]
   })
 }
 
 /** Says why a node does not believe its clock. A reason of a later release counts as `peers`. */
-export function doubtText({ reason, aheadMs }: ClockDoubt): string {
-  const way = `${durationText(Math.abs(aheadMs))} ${aheadMs > 0 ? 'ahead of' : 'behind'}`
-  const what = reason === 'last-block' ? 'the last block' : 'the clock of another node'
-  const why = reason === 'ntp' ? 'has not been set by NTP yet' : `is ${way} ${what}`
-  return `the node signs nothing, because the clock of this machine ${why}`
+export function clockDoubtText({ reason, aheadMs }: ClockDoubt): string {
+  const offset = `${durationText(Math.abs(aheadMs))} ${aheadMs > 0 ? 'ahead of' : 'behind'}`
+  const reference = reason === 'last-block' ? 'the last block' : 'the clock of another node'
+  const cause = reason === 'ntp' ? 'has not been set by NTP yet' : `is ${offset} ${reference}`
+  return `the node signs nothing, because the clock of this machine ${cause}`
 }
 
-export function timeText(ms: number): string {
+export function shortDurationText(ms: number): string {
   return ms < 1000 ? `${ms} ms` : `${(ms / 1000).toFixed(1)} s`
 }
 
@@ -221,10 +221,10 @@ function namesText(validators: readonly ValidatorPresence[]): string {
 }
 
 /** The checks that fail while too few validators run. */
-const NEED_OTHERS: readonly HealthCheckName[] = ['sync', 'progress', 'validators', 'peers']
+const NETWORK_CHECKS: readonly HealthCheckName[] = ['sync', 'progress', 'validators', 'peers']
 
 /** Says which validators this validator waits for. Returns undefined if it has heard from a quorum. */
-function waitingAdvice({ isValidator, validators, quorum }: Vitals): string | undefined {
+function describeMissingQuorum({ isValidator, validators, quorum }: Vitals): string | undefined {
   const unheard = validators.filter(
     ({ isSelf, lastHeard, pulseAgoMs, standsAt }) =>
       !isSelf && (lastHeard ?? pulseAgoMs ?? standsAt) === undefined,
@@ -242,40 +242,47 @@ function waitingAdvice({ isValidator, validators, quorum }: Vitals): string | un
  */
 export function watchReadiness(
   { clock, logger }: { readonly clock: Clock; readonly logger: Logger },
-  vitals: () => Vitals,
+  readVitals: () => Vitals,
 ): () => void {
   let wasReady: boolean | undefined
   let waitedAt: number | undefined
-  let since = clock.monotonic()
+  let changedAt = clock.monotonic()
   let timer: Timer
-  const look = (): void => {
-    const measured = vitals()
-    const now = checksOf(measured)
-    const failing = now.filter(({ ok }) => !ok)
-    const waiting = wasReady === undefined ? waitingAdvice(measured) : undefined
-    const isMachineSound = failing.every(({ name }) => NEED_OTHERS.includes(name))
+
+  const logReadiness = (failing: readonly HealthCheck[]): void => {
+    const afterMs = clock.monotonic() - changedAt
+    wasReady = failing.length === 0
+    changedAt = clock.monotonic()
+    if (wasReady) logger.info('ready', { afterMs })
+    else
+      logger.warn('not ready', {
+        failing: failing.map(({ name }) => name),
+        advice: failing.map(({ advice }) => advice),
+      })
+  }
+
+  const poll = (): void => {
+    const vitals = readVitals()
+    const checks = runHealthChecks(vitals)
+    const failing = checks.filter(({ ok }) => !ok)
+    const isMachineSound = failing.every(({ name }) => NETWORK_CHECKS.includes(name))
+
+    const isStarting = wasReady === undefined
+    const missingQuorum = isStarting ? describeMissingQuorum(vitals) : undefined
     // Validators that have just met need time for their first block.
     const hasJustMet =
-      wasReady === undefined &&
-      waitedAt !== undefined &&
-      clock.monotonic() - waitedAt <= measured.progressLimitMs
+      isStarting && waitedAt !== undefined && clock.monotonic() - waitedAt <= vitals.progressLimitMs
     const isExcused = failing.length > 0 && isMachineSound && hasJustMet
-    if (waiting !== undefined && isMachineSound) {
-      if (waitedAt === undefined) logger.warn('waiting for other validators', { advice: waiting })
+
+    if (missingQuorum !== undefined && isMachineSound) {
+      if (waitedAt === undefined) logger.warn('waiting for other validators', { advice: missingQuorum })
       waitedAt = clock.monotonic()
-    } else if (isReady(now) !== wasReady && !isExcused) {
-      const afterMs = clock.monotonic() - since
-      wasReady = failing.length === 0
-      since = clock.monotonic()
-      if (wasReady) logger.info('ready', { afterMs })
-      else
-        logger.warn('not ready', {
-          failing: failing.map(({ name }) => name),
-          advice: failing.map(({ advice }) => advice),
-        })
+    } else if (isReady(checks) !== wasReady && !isExcused) {
+      logReadiness(failing)
     }
-    timer = clock.setTimer(measured.isResting ? RESTING_HEALTH_INTERVAL_MS : HEALTH_INTERVAL_MS, look)
+    timer = clock.setTimer(vitals.isResting ? RESTING_HEALTH_INTERVAL_MS : HEALTH_INTERVAL_MS, poll)
   }
-  timer = clock.setTimer(HEALTH_INTERVAL_MS, look)
+
+  timer = clock.setTimer(HEALTH_INTERVAL_MS, poll)
   return () => timer.cancel()
 }

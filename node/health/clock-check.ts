@@ -1,6 +1,6 @@
 /**
  * Collects the evidence for the rules of `../system/time/clock-rule.ts`, and keeps a starting node from
- * signing while they leave a doubt. It has no timer: the node calls `look` at each poll of its peers.
+ * signing while they leave a doubt. It has no timer: the node calls `recheck` at each poll of its peers.
  */
 import { present } from '../../core/base/index.ts'
 import type { PeerName } from '../../network/index.ts'
@@ -67,35 +67,35 @@ export class ClockCheck {
     const hasJustBooted = (machineTime.uptimeMs?.() ?? 0) < RECENT_BOOT_MS
     this.#ntpDeadline = clock.monotonic() + (hasJustBooted ? NTP_WAIT_MS : 0)
     this.#confirmedAt = await machineTime.loadConfirmation()
-    await this.#query()
+    await this.#queryNtpAndOperator()
   }
 
   stop(): void {
     this.#isStopped = true
   }
 
-  /** Takes the word of the node's other guards on whether it may sign. */
+  /** Records whether the node's other guards let it sign. */
   allow(isAllowed: boolean): void {
     this.#isAllowed = isAllowed
-    this.#update()
+    this.#applyRules()
   }
 
-  /** Records the time in a peer's status. Ignores a peer that is no witness. */
-  hear(peer: PeerName, time: number): void {
+  /** Ignores a peer that is no witness. */
+  recordPeerTime(peer: PeerName, time: number): void {
     if (!this.#isBelieved && this.#isWitness(peer))
       this.#witnesses.set(peer, time - this.#dependencies.clock.monotonic())
   }
 
   /** Applies the rules again. After a commit, call it before consensus begins the next height. */
-  look(): void {
+  recheck(): void {
     const { clock } = this.#dependencies
-    this.#update()
+    this.#applyRules()
 
     // Keep asking until the first synchronisation, so that a later jump is not mistaken for it.
     const slowMs = this.#ntp === 'synchronised' ? Number.POSITIVE_INFINITY : SLOW_CLOCK_QUERY_INTERVAL_MS
     const isUnsure = !this.#isBelieved || clock.jumpMs() > 0
     if (clock.monotonic() - this.#queriedAt >= (isUnsure ? CLOCK_QUERY_INTERVAL_MS : slowMs))
-      void this.#query()
+      void this.#queryNtpAndOperator()
   }
 
   /** Says why the node does not believe its clock yet. */
@@ -104,55 +104,59 @@ export class ClockCheck {
   }
 
   /** Returns the doubt or a recent jump, and logs a new jump. The health checks call it every few seconds. */
-  faults(): ClockFaults {
+  pollFaults(): ClockFaults {
     const { clock, logger } = this.#dependencies
-    const [byMs, at] = [clock.jumpMs(), clock.monotonic()]
-    this.#jumpSince = byMs === 0 ? undefined : (this.#jumpSince ?? at)
-    if (this.#jumpSince !== undefined && at - this.#jumpSince >= MIN_JUMP_DURATION_MS) {
+    const byMs = clock.jumpMs()
+    const now = clock.monotonic()
+    this.#jumpSince = byMs === 0 ? undefined : (this.#jumpSince ?? now)
+    if (this.#jumpSince !== undefined && now - this.#jumpSince >= MIN_JUMP_DURATION_MS) {
       if (this.#lastJump.at < this.#jumpSince)
         logger.error('the clock of this machine has jumped: check it', { byMs })
-      this.#lastJump = { byMs, at }
+      this.#lastJump = { byMs, at: now }
     }
 
     const last = this.#lastJump
-    const jump = { byMs: last.byMs, isHeld: last.at === at && byMs > 0 }
+    const jump = { byMs: last.byMs, isHeld: last.at === now && byMs > 0 }
     return present({
       clockDoubt: this.doubt,
-      clockJump: at - last.at > INCIDENT_MEMORY_MS ? undefined : jump,
+      clockJump: now - last.at > INCIDENT_MEMORY_MS ? undefined : jump,
     })
   }
 
   /** Applies rule 1. */
-  async #query(): Promise<void> {
+  async #queryNtpAndOperator(): Promise<void> {
     const { clock, machineTime } = this.#dependencies
     this.#queriedAt = Number.POSITIVE_INFINITY
+
     const confirmedAt = await machineTime.loadConfirmation()
     const isConfirmed =
       confirmedAt !== undefined &&
       confirmedAt !== this.#confirmedAt &&
       Math.abs(clock.wall() - confirmedAt) <= MAX_CONFIRMATION_AGE_MS
     this.#confirmedAt = confirmedAt
-    if (isConfirmed) this.#believe('the operator')
+    if (isConfirmed) this.#believeClock('the operator')
 
     if (this.#ntp !== 'synchronised') {
       const ntp = await machineTime.fetchNtpState()
       // One failed query must not end the wait for NTP.
       if (ntp !== 'unknown') this.#ntp = ntp
-      if (this.#ntp === 'synchronised') this.#believe('NTP')
+      if (this.#ntp === 'synchronised') this.#believeClock('NTP')
     }
+
     this.#queriedAt = clock.monotonic()
-    this.#update()
+    this.#applyRules()
   }
 
-  #update(): void {
+  #applyRules(): void {
     const { clock, chain, logger, onMayAct } = this.#dependencies
     if (this.#isStopped) return
+
     if (this.#isBelieved) {
       if (isJumpCertified(clock.wall(), clock.now(), chain.state().head.time)) clock.believe()
     } else if (this.#isAllowed) {
       // Judge no earlier, because the other guards wait for the answers that bring the witnesses' times.
       const doubt = this.#findDoubt()
-      if (doubt === undefined) this.#believe(undefined)
+      if (doubt === undefined) this.#believeClock(undefined)
       else if (this.#hasKeys && doubt.reason !== this.#loggedReason) {
         this.#loggedReason = doubt.reason
         logger.warn('the node signs nothing until its clock is checked: see psephos status', { ...doubt })
@@ -165,7 +169,7 @@ export class ClockCheck {
     onMayAct(mayAct)
   }
 
-  #believe(confirmedBy: string | undefined): void {
+  #believeClock(confirmedBy: string | undefined): void {
     const { clock, logger } = this.#dependencies
     if (this.#loggedReason !== undefined || clock.jumpMs() > 0)
       logger.info('the node believes its clock', present({ confirmedBy }))

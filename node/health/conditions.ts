@@ -8,7 +8,7 @@ import type { HeightReport } from '../../consensus/index.ts'
 import { durationText, listText } from '../../core/base/index.ts'
 import type { Parameters } from '../../core/ledger/index.ts'
 import { MAX_CLOCK_LEAD_MS } from '../consensus/limits.ts'
-import { doubtText, type HealthCheckName, machineWarnings, timeText } from './checks.ts'
+import { clockDoubtText, type HealthCheckName, listMachineWarnings, shortDurationText } from './checks.ts'
 import { type PastHeight, slowHeightText } from './heights.ts'
 import { SLOW_HEIGHT_MEMORY_MS, WAITING_AFTER_HEARTBEATS } from './limits.ts'
 import { silenceLimitMs, type ValidatorPresence, type Vitals } from './vitals.ts'
@@ -48,58 +48,62 @@ export interface NodeCondition {
   readonly text: string
 }
 
-interface Row extends Omit<NodeCondition, 'text'> {
-  readonly say: (scene: ConditionInputs) => string | undefined
+interface Rule extends Omit<NodeCondition, 'text'> {
+  readonly describe: (inputs: ConditionInputs) => string | undefined
 }
 
-const ROWS: readonly Row[] = [
-  { code: 'cut-off', isWaiting: true, say: cutOff },
-  { code: 'catching-up', isWaiting: true, say: catchingUp },
-  { code: 'restored', isWaiting: true, say: ({ restored }) => restored },
+const RULES: readonly Rule[] = [
+  { code: 'cut-off', isWaiting: true, describe: describeCutOff },
+  { code: 'catching-up', isWaiting: true, describe: describeCatchingUp },
+  { code: 'restored', isWaiting: true, describe: ({ restored }) => restored },
   {
     code: 'behind-journal',
     isWaiting: true,
-    say: ({ isBehindWal }) =>
+    describe: ({ isBehindWal }) =>
       isBehindWal ? 'the journal is ahead of the chain: waiting for the blocks in between' : undefined,
   },
   {
     code: 'doubtful-clock',
     isWaiting: true,
-    say: ({ vitals: { faults } }) => faults?.clockDoubt && doubtText(faults.clockDoubt),
+    describe: ({ vitals: { faults } }) => faults?.clockDoubt && clockDoubtText(faults.clockDoubt),
   },
-  { code: 'no-quorum', isWaiting: true, say: noQuorum },
-  { code: 'clocks-behind', isWaiting: true, say: clocksBehind },
-  { code: 'stalled', isWaiting: true, say: stalled },
-  { code: 'silent-validators', isWaiting: false, say: silentValidators },
-  { code: 'late-validators', isWaiting: false, say: lateValidators },
+  { code: 'no-quorum', isWaiting: true, describe: describeMissingQuorum },
+  { code: 'clocks-behind', isWaiting: true, describe: describeClocksBehind },
+  { code: 'stalled', isWaiting: true, describe: describeStall },
+  { code: 'silent-validators', isWaiting: false, describe: describeSilentValidators },
+  { code: 'late-validators', isWaiting: false, describe: describeLateValidators },
 ]
 
-export const CONDITION_CODES: readonly NodeConditionCode[] = [...ROWS.map(({ code }) => code), 'machine']
+export const CONDITION_CODES: readonly NodeConditionCode[] = [...RULES.map(({ code }) => code), 'machine']
 
 /**
  * Lists the current problems. First comes the problem that keeps this node from finalising blocks (at most
  * one is listed), then silent or late validators, then problems with the machine.
  */
-export function conditionsOf(scene: ConditionInputs): readonly NodeCondition[] {
-  const found: NodeCondition[] = []
-  for (const { code, isWaiting, say } of ROWS) {
-    if (isWaiting && found.length > 0) continue
-    const text = say(scene)
-    if (text !== undefined) found.push({ code, isWaiting, text })
+export function listConditions(inputs: ConditionInputs): readonly NodeCondition[] {
+  const conditions: NodeCondition[] = []
+  for (const { code, isWaiting, describe } of RULES) {
+    if (isWaiting && conditions.length > 0) continue
+    const text = describe(inputs)
+    if (text !== undefined) conditions.push({ code, isWaiting, text })
   }
-  const told = toldChecks(scene.vitals, found)
-  for (const { name, text } of machineWarnings(scene.vitals))
-    if (!told.includes(name)) found.push({ code: 'machine', isWaiting: false, text })
-  return found
+
+  const redundant = listRedundantChecks(inputs.vitals, conditions)
+  for (const { name, text } of listMachineWarnings(inputs.vitals))
+    if (!redundant.includes(name)) conditions.push({ code: 'machine', isWaiting: false, text })
+  return conditions
 }
 
 /** Lists the checks whose warnings would repeat or contradict a condition, or the task `clock`. */
-function toldChecks({ faults }: Vitals, found: readonly NodeCondition[]): readonly HealthCheckName[] {
+function listRedundantChecks(
+  { faults }: Vitals,
+  conditions: readonly NodeCondition[],
+): readonly HealthCheckName[] {
   if (faults?.clockDoubt !== undefined || faults?.clockJump?.isHeld) return ['clock', 'chain-time']
-  return found.some(({ code }) => code === 'clocks-behind') ? ['chain-time'] : []
+  return conditions.some(({ code }) => code === 'clocks-behind') ? ['chain-time'] : []
 }
 
-function cutOff({
+function describeCutOff({
   restored,
   vitals: { peers, validators, isCatchingUp },
 }: ConditionInputs): string | undefined {
@@ -109,15 +113,16 @@ function cutOff({
   if (others.length === 0 || !others.every(isUnheard)) return undefined
   // A connection proves little: a sentry stays connected, and a cut line takes long to time out.
   if (peers > 0 && (isCatchingUp || restored !== undefined)) return undefined
+
   const whom = others.length === 1 ? 'the other validator' : `any of the ${others.length} other validators`
-  const why = peers > 0 ? 'no other validator answers' : 'no other node is connected'
+  const symptom = peers > 0 ? 'no other validator answers' : 'no other node is connected'
   return (
-    `this node is cut off: ${why}, and nothing has been heard of ${whom} for ` +
-    `${silence(others)}. Look at the network of this machine first, then at the addresses in node.yaml`
+    `this node is cut off: ${symptom}, and nothing has been heard of ${whom} for ` +
+    `${shortestSilenceText(others)}. Look at the network of this machine first, then at the addresses in node.yaml`
   )
 }
 
-function catchingUp({
+function describeCatchingUp({
   vitals: { isCatchingUp, height, othersHeight = 0 },
 }: ConditionInputs): string | undefined {
   if (!isCatchingUp) return undefined
@@ -126,15 +131,16 @@ function catchingUp({
     : 'catching up: asking the peers where they stand and for what is missing'
 }
 
-function noQuorum({
+function describeMissingQuorum({
   timing,
   vitals: { validators, quorum, progressAgeMs },
 }: ConditionInputs): string | undefined {
   const silent = validators.filter(({ isSilent }) => isSilent)
   if (validators.length - silent.length >= quorum) return undefined
+
   const whom = silent.length === 1 ? 'it' : 'them'
   return (
-    `nothing was finalised for ${durationText(progressAgeMs)}: ${silentText(silent, timing)}; ` +
+    `nothing was finalised for ${durationText(progressAgeMs)}: ${silentValidatorsText(silent, timing)}; ` +
     `${presenceText(validators, silent, quorum)}. Call those who run ${whom}; where they do run, the ` +
     'connection to them is cut. If they are lost for good, see docs/guides/recovery.md'
   )
@@ -144,7 +150,7 @@ function noQuorum({
  * Explains a stall that occurs if the chain's time is ahead of the clocks. Validators of older releases then
  * refuse to vote until their clocks have caught up.
  */
-function clocksBehind({ timing, vitals }: ConditionInputs): string | undefined {
+function describeClocksBehind({ timing, vitals }: ConditionInputs): string | undefined {
   const { progressAgeMs, chainLeadMs } = vitals
   if (chainLeadMs <= MAX_CLOCK_LEAD_MS || !isOverdue(vitals, timing)) return undefined
   return (
@@ -159,31 +165,33 @@ function isOverdue({ progressAgeMs, restedMs }: Vitals, { heartbeatMs }: Conditi
   return progressAgeMs - restedMs >= WAITING_AFTER_HEARTBEATS * heartbeatMs
 }
 
-function stalled({ timing, report, vitals }: ConditionInputs): string | undefined {
+function describeStall({ timing, report, vitals }: ConditionInputs): string | undefined {
   const { progressAgeMs, validators, quorum } = vitals
   if (report === undefined || !isOverdue(vitals, timing)) return undefined
+
   const { height, round, proposer, phase } = report
-  const name = validators[proposer]?.name ?? `validator ${proposer}`
-  const votes = report.rounds.find((one) => one.round === round)
-  const count = (said: readonly number[] = [], what: string): string => {
-    const missing = validators.filter(({ index }) => !said.includes(index)).map((one) => one.name)
-    return `${said.length} of ${quorum} ${what}, without ${listText(missing)}`
+  const proposerName = validators[proposer]?.name ?? `validator ${proposer}`
+  const votes = report.rounds.find((reported) => reported.round === round)
+  const votesText = (senders: readonly number[] = [], kind: string): string => {
+    const missing = validators.filter(({ index }) => !senders.includes(index)).map(({ name }) => name)
+    return `${senders.length} of ${quorum} ${kind}, without ${listText(missing)}`
   }
-  const what: Readonly<Record<HeightReport['phase'], () => string>> = {
+
+  const describePhase: Readonly<Record<HeightReport['phase'], () => string>> = {
     'waiting-for-work': () => 'waiting for something to put into a block',
     'waiting-for-proposal': () => {
-      const waiting = `waiting for the proposal of ${name}`
-      return round === 0 ? waiting : `${waiting}; ${count(votes?.roundChanges, 'round changes')}`
+      const waiting = `waiting for the proposal of ${proposerName}`
+      return round === 0 ? waiting : `${waiting}; ${votesText(votes?.roundChanges, 'round changes')}`
     },
-    checking: () => `checking the proposal of ${name}`,
-    preparing: () => count(votes?.prepares, 'prepares'),
-    committing: () => count(votes?.commits, 'commits'),
+    checking: () => `checking the proposal of ${proposerName}`,
+    preparing: () => votesText(votes?.prepares, 'prepares'),
+    committing: () => votesText(votes?.commits, 'commits'),
     finalised: () => 'waiting for the bytes of the finalised block',
   }
-  return `nothing was finalised for ${durationText(progressAgeMs)}; height ${height}, round ${round}: ${what[phase]()}`
+  return `nothing was finalised for ${durationText(progressAgeMs)}; height ${height}, round ${round}: ${describePhase[phase]()}`
 }
 
-function silentValidators({
+function describeSilentValidators({
   timing,
   restored,
   vitals: { validators, quorum, faults },
@@ -194,28 +202,34 @@ function silentValidators({
   const silent = validators.filter(({ isSilent }) => isSilent)
   const spare = validators.length - silent.length - quorum
   if (silent.length === 0 || spare < 0) return undefined
-  const turn =
-    `a round of ${timeText(timing.roundTimeoutMs)} whenever it would be ` +
+
+  const loss =
+    `a round of ${shortDurationText(timing.roundTimeoutMs)} whenever it would be ` +
     `${silent.length === 1 ? 'its' : 'their'} turn to propose`
-  const left = spare === 0 ? 'not one more may be missing' : `${spare} more may be missing`
+  const margin = spare === 0 ? 'not one more may be missing' : `${spare} more may be missing`
   return (
-    `${silentText(silent, timing)}. The network goes on, and loses ${turn}; ` +
-    `${presenceText(validators, silent, quorum)}: ${left}`
+    `${silentValidatorsText(silent, timing)}. The network goes on, and loses ${loss}; ` +
+    `${presenceText(validators, silent, quorum)}: ${margin}`
   )
 }
 
-function lateValidators({ slow, vitals: { validators } }: ConditionInputs): string | undefined {
+function describeLateValidators({ slow, vitals: { validators } }: ConditionInputs): string | undefined {
   if (slow === undefined || slow.agoMs > SLOW_HEIGHT_MEMORY_MS) return undefined
-  const isSilent = (name: string): boolean => validators.some((one) => one.name === name && one.isSilent)
+  const isSilent = (name: string): boolean =>
+    validators.some((validator) => validator.name === name && validator.isSilent)
   if (slow.late.length > 0 && slow.late.every(isSilent)) return undefined
   return `${slowHeightText(slow)}, ${durationText(slow.agoMs)} ago`
 }
 
-function silentText(silent: readonly ValidatorPresence[], timing: ConditionInputs['timing']): string {
+function silentValidatorsText(
+  silent: readonly ValidatorPresence[],
+  timing: ConditionInputs['timing'],
+): string {
   const have = silent.length === 1 ? 'has' : 'have'
-  const text = `${listText(silent.map(({ name }) => name))} ${have} not been heard for ${silence(silent)}`
+  const text = `${listText(silent.map(({ name }) => name))} ${have} not been heard for ${shortestSilenceText(silent)}`
   const answering = silent.filter(({ answersForMs }) => answersForMs !== undefined)
   if (answering.length === 0) return text
+
   const notes = answering.map(({ name, standsAt, answersForMs = 0 }) =>
     answersForMs > silenceLimitMs(timing)
       ? `${name} answers at height ${standsAt}, but does not vote: psephos status of that node says why`
@@ -225,14 +239,14 @@ function silentText(silent: readonly ValidatorPresence[], timing: ConditionInput
 }
 
 function presenceText(
-  all: readonly ValidatorPresence[],
+  validators: readonly ValidatorPresence[],
   silent: readonly ValidatorPresence[],
   quorum: number,
 ): string {
-  const there = all.length - silent.length
-  return `${there} of ${all.length} validators ${there === 1 ? 'is' : 'are'} there, ${quorum} are needed`
+  const presentCount = validators.length - silent.length
+  return `${presentCount} of ${validators.length} validators ${presentCount === 1 ? 'is' : 'are'} there, ${quorum} are needed`
 }
 
-function silence(silent: readonly ValidatorPresence[]): string {
+function shortestSilenceText(silent: readonly ValidatorPresence[]): string {
   return durationText(Math.min(...silent.map(({ silentMs }) => silentMs)))
 }

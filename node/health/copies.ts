@@ -10,11 +10,13 @@ export interface CopyReport {
   readonly state: 'following' | 'silent' | 'behind' | 'other-chain'
 }
 
-export function copyReport(copy: LiveCopy, own: Pick<Vitals, 'height' | 'progressAgeMs'>): CopyReport {
-  const { peer: peerId, height = own.height } = copy
+export function assessCopy(copy: LiveCopy, original: Pick<Vitals, 'height' | 'progressAgeMs'>): CopyReport {
+  const { peer: peerId, height = original.height } = copy
   if (copy.hasOtherChain) return { peerId, state: 'other-chain' }
   if (copy.silentMs > COPY_DELAY_MS) return { peerId, state: 'silent' }
+
   // During a rest, a few missing blocks would stay few for hours.
-  const maxBehind = own.progressAgeMs > COPY_DELAY_MS ? 0 : MAX_BLOCKS_BEHIND
-  return { peerId, state: !copy.isAhead && own.height - height > maxBehind ? 'behind' : 'following' }
+  const maxBehind = original.progressAgeMs > COPY_DELAY_MS ? 0 : MAX_BLOCKS_BEHIND
+  const isBehind = !copy.isAhead && original.height - height > maxBehind
+  return { peerId, state: isBehind ? 'behind' : 'following' }
 }

@@ -5,7 +5,7 @@
 
 import { awaitedExchanges, missingNames, waitingText } from '../../client/index.ts'
 import type { HeightReport } from '../../consensus/index.ts'
-import { present, toHex } from '../../core/base/index.ts'
+import { assert, present, toHex } from '../../core/base/index.ts'
 import {
   type CountAwaits,
   convictionOf,
@@ -33,14 +33,14 @@ import type { ConsensusReactor } from '../consensus/reactor.ts'
 import { isPeerOf } from '../gossip/validator-peers.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import type { DoubleSignGate } from '../repair/double-sign-gate.ts'
-import { checksOf, type HealthCheck } from './checks.ts'
-import { conditionsOf, type NodeCondition } from './conditions.ts'
-import { type CopyReport, copyReport } from './copies.ts'
+import { type HealthCheck, runHealthChecks } from './checks.ts'
+import { listConditions, type NodeCondition } from './conditions.ts'
+import { assessCopy, type CopyReport } from './copies.ts'
 import type { PastHeight, PastHeights } from './heights.ts'
 import type { Incidents } from './incidents.ts'
 import { MAX_TASKS_OF_A_KIND, MAX_WAITING_ELECTIONS, NEAR_LIMIT_SHARE } from './limits.ts'
 import type { PeerRelease, PeerReleases } from './peer-releases.ts'
-import { type ValidatorPresence, type VitalsSources, vitalsOf } from './vitals.ts'
+import { measureVitals, type ValidatorPresence, type VitalsSources } from './vitals.ts'
 
 /**
  * An equivocation that is recorded on the chain: a validator signed two conflicting statements in the same
@@ -216,14 +216,15 @@ const NO_STATUSES: Readonly<Record<ElectionStatus, number>> = {
   failed: 0,
 }
 
-export function diagnose(sources: Sources): Diagnostics {
+export function buildDiagnostics(sources: Sources): Diagnostics {
   const { genesis, self, clock, chain, mempool, consensus, sync, transport, heights, wal, recovery } = sources
   const state = chain.state()
   const heightReport = consensus.reportHeight()?.report
-  const waitingElections = waitingElectionsOf(state)
-  const vitals = vitalsOf(sources)
+  const waitingElections = listWaitingElections(state)
+  const vitals = measureVitals(sources)
+
   const slow = heights.slow()
-  const situations = conditionsOf({
+  const situations = listConditions({
     timing: genesis.parameters,
     vitals,
     restored: recovery.waiting,
@@ -231,6 +232,7 @@ export function diagnose(sources: Sources): Diagnostics {
     isBehindWal: wal.height() > chain.height() + 1,
     slow: slow && { ...slow, agoMs: clock.monotonic() - slow.at },
   })
+
   const peers = transport.peers()
   const nodes = peers.filter(({ id }) => sync.isNode(id))
   return present({
@@ -247,59 +249,67 @@ export function diagnose(sources: Sources): Diagnostics {
     stateRoot: toHex(stateRoot(state)),
     blockTime: state.head.time,
     now: clock.now(),
-    peers: nodes.map(({ id, addresses }) => ({
-      ...present({ id, addresses, height: sync.heightOf(id) }),
-      ...present({ validator: genesis.validators.find((validator) => isPeerOf(validator, id))?.name }),
-      ...sources.releases?.of(id),
-    })),
+    peers: nodes.map((peer) => reportPeer(peer, sources)),
     clients: peers.length - nodes.length,
-    validators: vitals.validators.map((presence) => validatorReport(presence, nodes, sources)),
+    validators: vitals.validators.map((presence) => reportValidator(presence, nodes, sources)),
     quorum: vitals.quorum,
     protocol: sources.upgrades.status(),
-    motions: sync.isCaughtUp ? motionsReport(state, sources) : [],
+    motions: sync.isCaughtUp ? listWaitingMotions(state, sources) : [],
     isCatchingUp: !sync.isCaughtUp,
     isResting: vitals.isResting,
     proofsVerifiedTo: chain.proofsVerifiedTo(),
     consensus: heightReport,
     lastHeight: heights.last(),
-    checks: checksOf(vitals),
+    checks: runHealthChecks(vitals),
     situations,
     faults: vitals.faults,
-    liveCopies: recovery.copies().map((copy) => copyReport(copy, vitals)),
+    liveCopies: recovery.copies().map((copy) => assessCopy(copy, vitals)),
     awaitsConsent: recovery.awaitsConsent,
     nearLimits: lifetimeUsage(state).filter(({ used, max }) => used >= NEAR_LIMIT_SHARE * max),
     pool: { transactions: mempool.size, bytes: mempool.bytes, verifying: mempool.verifying },
-    ...electionsReport(state),
+    ...summariseElections(state),
     waitingElections,
-    waiting: situations.find(({ isWaiting }) => isWaiting)?.text ?? electionsWait(waitingElections),
+    waiting:
+      situations.find(({ isWaiting }) => isWaiting)?.text ?? describeWaitingElections(waitingElections),
   })
 }
 
-function validatorReport(
+function reportPeer(
+  { id, addresses }: Peer,
+  { genesis, sync, releases }: Sources,
+): Diagnostics['peers'][number] {
+  const validator = genesis.validators.find((candidate) => isPeerOf(candidate, id))?.name
+  return { ...present({ id, addresses, height: sync.heightOf(id), validator }), ...releases?.releaseOf(id) }
+}
+
+function reportValidator(
   presence: ValidatorPresence,
   nodes: readonly Peer[],
   { genesis, chain, releases, releaseName, upgrades }: Sources,
 ): Diagnostics['validators'][number] {
-  const validator = genesis.validators[presence.index]!
+  const validator = genesis.validators[presence.index]
+  assert(validator !== undefined, 'the vitals list the validators of the same genesis')
   const conviction = convictionOf(chain.state(), validator.publicKey)
   const contradiction: Contradiction | undefined = conviction && {
     ...conviction.slot,
     since: conviction.height,
     evidence: toHex(conviction.evidence),
   }
+
   const peer = nodes.find(({ id }) => isPeerOf(validator, id))
   const release = presence.isSelf
     ? { release: releaseName, knownTo: upgrades.status().knownTo }
-    : peer && releases?.of(peer.id)
+    : peer && releases?.releaseOf(peer.id)
   return { ...presence, ...release, ...present({ publicKey: toHex(validator.publicKey), contradiction }) }
 }
 
-function motionsReport(state: State, { genesis, self }: Sources): readonly WaitingMotion[] {
-  const mayApprove = self !== undefined && !convictionOf(state, genesis.validators[self]!.publicKey)
+function listWaitingMotions(state: State, { genesis, self }: Sources): readonly WaitingMotion[] {
+  const ownKey = self === undefined ? undefined : genesis.validators[self]?.publicKey
+  const mayApprove = self !== undefined && ownKey !== undefined && !convictionOf(state, ownKey)
   return governance(state)
     .motions.map(({ measure, approvals }) => ({
       kind: measure.kind,
-      proposer: genesis.validators[approvals[0]!]?.name ?? 'a validator',
+      proposer: genesis.validators[approvals[0] ?? -1]?.name ?? 'a validator',
       until: lastChance(genesis, measure),
       isAwaited: mayApprove && !approvals.includes(self),
     }))
@@ -307,17 +317,20 @@ function motionsReport(state: State, { genesis, self }: Sources): readonly Waiti
     .slice(0, MAX_TASKS_OF_A_KIND)
 }
 
-function electionsReport(
+function summariseElections(
   state: State,
 ): Required<Pick<Diagnostics, 'elections' | 'statuses' | 'closedElections'>> {
-  const [phases, statuses] = [{ ...NO_ELECTIONS }, { ...NO_STATUSES }]
-  const closedElections: ClosedElection[] = []
+  const phases = { ...NO_ELECTIONS }
+  const statuses = { ...NO_STATUSES }
   for (const { phase, status } of electionBriefs(state)) {
     phases[phase]++
     statuses[status]++
   }
+
+  const closedElections: ClosedElection[] = []
   for (const record of liveElections(state)) {
-    const [awaits, until] = [record.ending?.awaits, record.course?.heldUntil]
+    const awaits = record.ending?.awaits
+    const until = record.course?.heldUntil
     if (awaits !== undefined && until !== undefined && closedElections.length < MAX_WAITING_ELECTIONS)
       closedElections.push({ uuid: record.draft.uuid, name: record.draft.name, awaits, until })
   }
@@ -328,7 +341,7 @@ function electionsReport(
  * Removes the free disk space from a report for peers, because anyone can connect as a peer. The operator can
  * read the free space over HTTP.
  */
-export function reportForPeers(report: Diagnostics): Diagnostics {
+export function redactForPeers(report: Diagnostics): Diagnostics {
   const checks = report.checks.map((check) => {
     const { value: _, ...rest } = check
     return check.name === 'disk' ? rest : check
@@ -340,7 +353,7 @@ export function reportForPeers(report: Diagnostics): Diagnostics {
  * Lists the elections that wait for their trustees. Closed elections come before drafts, because voters are
  * waiting for their results.
  */
-export function waitingElectionsOf(state: State): readonly WaitingElection[] {
+export function listWaitingElections(state: State): readonly WaitingElection[] {
   const found: WaitingElection[] = []
   for (const status of ['decrypting', 'sorting', 'draft'] as const)
     for (const record of liveElections(state)) {
@@ -349,9 +362,10 @@ export function waitingElectionsOf(state: State): readonly WaitingElection[] {
       const { uuid, name } = record.draft
       const ceremony = electionCeremony(state, uuid)
       if (ceremony === undefined) continue
+
       const exchanges = awaitedExchanges(record).flatMap((exchange) => {
-        const held = electionCeremony(state, exchange.uuid)
-        return held === undefined ? [] : [{ number: exchange.number, ceremony: held }]
+        const exchangeCeremony = electionCeremony(state, exchange.uuid)
+        return exchangeCeremony === undefined ? [] : [{ number: exchange.number, ceremony: exchangeCeremony }]
       })
       const election = { record, ceremony, exchanges }
       const waiting = waitingText(election)
@@ -361,7 +375,7 @@ export function waitingElectionsOf(state: State): readonly WaitingElection[] {
   return found
 }
 
-function electionsWait([first, ...others]: readonly WaitingElection[]): string | undefined {
+function describeWaitingElections([first, ...others]: readonly WaitingElection[]): string | undefined {
   if (first === undefined) return undefined
   const more = others.length === 0 ? '' : ` (and ${others.length} more)`
   return `election ${first.uuid}: ${first.waiting}${more}`

@@ -32,26 +32,30 @@ export function watchHeights(
     logger,
   }: { readonly clock: Clock; readonly consensus: ConsensusReactor; readonly logger: Logger },
 ): PastHeights {
-  const telling = new SlowHeights(logger)
+  const slowLog = new SlowHeightLog(logger)
   let last: PastHeight | undefined
   let slow: (PastHeight & { readonly at: number }) | undefined
   // Remember the validators and parameters of the current height. When `afterCommit` runs, `validatorSets`
   // already returns the values of the following height.
-  let present = validatorSets.genesis()
+  let current = validatorSets.genesis()
+
   const afterCommit = ({ height, round }: CommittedBlock): void => {
-    const { parameters, validators } = present
+    const { parameters, validators } = current
     const n = validators.length
-    present = validatorSets.genesis()
+    current = validatorSets.genesis()
     const { report, begunAt } = consensus.reportHeight() ?? {}
     if (begunAt === undefined || report?.height !== height) return
+
     const at = clock.monotonic()
-    const late = lateIn(report, round, n).map((index) => validators[index]?.name ?? '')
+    const late = findLateValidators(report, round, n).map((index) => validators[index]?.name ?? '')
     last = { height, tookMs: at - begunAt, rounds: round + 1, late }
+
     const isSlow = last.tookMs >= SLOW_HEIGHT_ROUNDS * parameters.roundTimeoutMs
     const isTooSlow = last.tookMs > progressLimitMs(parameters, n)
     if (isSlow) slow = { ...last, at }
-    telling.take(last, isTooSlow ? 'warn' : isSlow ? 'info' : 'none', at)
+    slowLog.record(last, isTooSlow ? 'warn' : isSlow ? 'info' : 'none', at)
   }
+
   return { afterCommit, last: () => last, slow: () => slow }
 }
 
@@ -63,17 +67,18 @@ export function watchHeights(
  * was possible (more than f). A silent validator is one that neither voted nor asked for the next round. In
  * that case the silent validators are to blame.
  */
-export function lateIn(report: HeightReport, lastRound: number, n: number): readonly number[] {
+export function findLateValidators(report: HeightReport, lastRound: number, n: number): readonly number[] {
   const late = new Set<number>()
   const needed = quorum(n)
   for (let round = 0; round < lastRound; round++) {
-    const votes = report.rounds.find((one) => one.round === round)
-    const asking = report.rounds.find((one) => one.round === round + 1)?.roundChanges ?? []
+    const votes = report.rounds.find((reported) => reported.round === round)
+    const roundChanges = report.rounds.find((reported) => reported.round === round + 1)?.roundChanges ?? []
     const { prepares = [], commits = [] } = votes ?? {}
-    const heard = new Set([...(prepares.length < needed ? prepares : commits), ...asking])
-    const away = Array.from({ length: n }, (_, index) => index).filter((index) => !heard.has(index))
+    const heard = new Set([...(prepares.length < needed ? prepares : commits), ...roundChanges])
+    const silent = Array.from({ length: n }, (_, index) => index).filter((index) => !heard.has(index))
+
     const wasProposed = votes?.proposal !== undefined && prepares.length > maxFaulty(n)
-    if (wasProposed && away.length > maxFaulty(n)) for (const index of away) late.add(index)
+    if (wasProposed && silent.length > maxFaulty(n)) for (const index of silent) late.add(index)
     else late.add(proposerOf(report.height, round, n))
   }
   return [...late].sort((a, b) => a - b)
@@ -102,7 +107,7 @@ interface Series {
   readonly level: 'info' | 'warn'
   readonly begunAt: number
   readonly lastSlowAt: number
-  readonly toldAt: number
+  readonly loggedAt: number
 }
 
 /**
@@ -111,7 +116,7 @@ interface Series {
  * normal. It also logs a height if a validator is late that was not late before, or if the slowness reaches
  * the level `warn` for the first time.
  */
-export class SlowHeights {
+export class SlowHeightLog {
   readonly #logger: Logger
   #series: Series | undefined
 
@@ -119,37 +124,52 @@ export class SlowHeights {
     this.#logger = logger
   }
 
-  take(height: PastHeight, slowness: SlowHeightLevel, now: number): void {
+  record(height: PastHeight, slowness: SlowHeightLevel, now: number): void {
+    if (slowness === 'none') this.#endSeriesIfOver(now)
+    else this.#extendSeries(height, slowness, now)
+  }
+
+  #endSeriesIfOver(now: number): void {
     const series = this.#series
-    if (slowness === 'none') {
-      if (series === undefined || now - series.lastSlowAt < SLOW_HEIGHTS_OVER_MS) return
-      this.#series = undefined
-      // Omit the summary if only one height was slow, because that height has its own log line.
-      if (series.slow > 1)
-        this.#logger.info('heights are no longer slow', summaryOf(series, series.lastSlowAt))
-      return
+    if (series === undefined || now - series.lastSlowAt < SLOW_HEIGHTS_OVER_MS) return
+    this.#series = undefined
+    // Omit the summary if only one height was slow, because that height has its own log line.
+    if (series.slow > 1)
+      this.#logger.info('heights are no longer slow', summariseSeries(series, series.lastSlowAt))
+  }
+
+  #extendSeries(past: PastHeight, slowness: Series['level'], now: number): void {
+    const series = this.#series
+    const { height, late } = past
+    const times = { begunAt: now, lastSlowAt: now, loggedAt: now }
+    const before: Series = series ?? {
+      first: height,
+      last: height,
+      slow: 0,
+      late: [],
+      level: 'info',
+      ...times,
     }
-    const at = height.height
-    const times = { begunAt: now, lastSlowAt: now, toldAt: now }
-    const before: Series = series ?? { first: at, last: at, slow: 0, late: [], level: 'info', ...times }
     const isWorse = slowness === 'warn' && before.level === 'info'
-    const isNews = series === undefined || isWorse || height.late.some((name) => !before.late.includes(name))
-    const isReminder = !isNews && now - before.toldAt >= SLOW_HEIGHTS_REMINDER_MS
+    const isNews = series === undefined || isWorse || late.some((name) => !before.late.includes(name))
+    const isReminder = !isNews && now - before.loggedAt >= SLOW_HEIGHTS_REMINDER_MS
+
     this.#series = {
       ...before,
-      last: at,
+      last: height,
       slow: before.slow + 1,
-      late: [...new Set([...before.late, ...height.late])],
+      late: [...new Set([...before.late, ...late])],
       level: isWorse ? 'warn' : before.level,
       lastSlowAt: now,
-      toldAt: isReminder ? now : before.toldAt,
+      loggedAt: isReminder ? now : before.loggedAt,
     }
-    if (isNews) this.#logger[slowness]('a height was slow', { ...height, why: slowHeightText(height) })
-    if (isReminder) this.#logger[this.#series.level]('heights are slow', summaryOf(this.#series, now))
+
+    if (isNews) this.#logger[slowness]('a height was slow', { ...past, why: slowHeightText(past) })
+    if (isReminder) this.#logger[this.#series.level]('heights are slow', summariseSeries(this.#series, now))
   }
 }
 
-function summaryOf({ first, last, begunAt, late, slow }: Series, now: number): Record<string, unknown> {
+function summariseSeries({ first, last, begunAt, late, slow }: Series, now: number): Record<string, unknown> {
   const heights = last - first + 1
   const who = late.length === 0 ? '' : `, waiting for ${listText(late)}`
   const why = `${slow} of ${heights} heights within ${durationText(now - begunAt)} lost a round or more${who}`

@@ -1,5 +1,6 @@
 /** Reads the facts in a home from which its operator's tasks follow (`operator-tasks.ts`). */
 import { stat } from 'node:fs/promises'
+import { present } from '../../core/base/index.ts'
 import { isBackupGone } from '../backup/presence.ts'
 import { checkpointPath } from '../home/checkpoint.ts'
 import { homeKeyFiles, type PublicHome } from '../home/home.ts'
@@ -19,13 +20,14 @@ export async function loadHomeFacts({
   // The note stays in the home after the pages have given up their certificate.
   const hasCertificate = (settings.pages?.certificate ?? settings.pages?.acme) !== undefined
   const [waiting, damage, backup, backupFolder, changedAt, certificate] = await Promise.all([
-    unansweredIn(directory).catch(() => []),
+    loadUnansweredDecryptions(directory).catch(() => []),
     loadNote(directory, 'damage'),
     loadNote(directory, 'backup'),
     loadBackupFolder(directory),
-    genesis.practice === true ? undefined : lastChangeIn(directory),
+    genesis.practice === true ? undefined : readLastKeyChange(directory),
     hasCertificate ? loadNote(directory, 'certificate') : undefined,
   ])
+
   const { stop } = serviceCommands(directory)
   return {
     directory,
@@ -33,7 +35,7 @@ export async function loadHomeFacts({
     stop,
     peerId,
     waiting,
-    ...(damage && { damage }),
+    ...present({ damage }),
     backup,
     isBackupGone: backup?.good !== undefined && (await isBackupGone(backup.good)),
     backupFolder,
@@ -43,17 +45,20 @@ export async function loadHomeFacts({
 }
 
 /** Lists the decryptions that wait for the operator. A stopped trustee still lists those that are allowed. */
-async function unansweredIn(directory: string): Promise<readonly WaitingDecryption[]> {
+async function loadUnansweredDecryptions(directory: string): Promise<readonly WaitingDecryption[]> {
   const decryptions = openDecryptions(directory)
   const unanswered: WaitingDecryption[] = []
-  for (const one of await decryptions.loadWaiting())
-    if (unanswered.length < MAX_TASKS_OF_A_KIND && !(await decryptions.isAllowed(one, one.hash)))
-      unanswered.push(one)
+  for (const decryption of await decryptions.loadWaiting())
+    if (
+      unanswered.length < MAX_TASKS_OF_A_KIND &&
+      !(await decryptions.isAllowed(decryption, decryption.hash))
+    )
+      unanswered.push(decryption)
   return unanswered
 }
 
 /** Returns when a key or the checkpoint last changed, or undefined without a validator or a trustee. */
-async function lastChangeIn(directory: string): Promise<number | undefined> {
+async function readLastKeyChange(directory: string): Promise<number | undefined> {
   const { validator, trusteeSeed } = homeKeyFiles(directory)
   const [validatorAt, trusteeAt, checkpointAt] = await Promise.all(
     [validator.path, trusteeSeed.path, checkpointPath(directory)].map((path) =>

@@ -3,6 +3,7 @@
  * is remembered for a while, so that its alert fires and the operator still finds it.
  */
 
+import { present } from '../../core/base/index.ts'
 import type { Clock } from '../system/time/clock.ts'
 import type { ClockDoubt } from '../system/time/clock-rule.ts'
 import type { ClosedPort } from '../web/closed-port.ts'
@@ -39,26 +40,31 @@ export interface IncidentSources {
   refusedVisitors(): number
 }
 
-/** Returns a function that reads the faults, except those of `clock-check.ts`. The health checks call it every few seconds. */
+/**
+ * Returns a function that reads the faults, except those of `clock-check.ts`. The health checks call it every
+ * few seconds.
+ */
 export function watchIncidents(sources: IncidentSources): () => Incidents {
-  const readLog = watchLoss(sources.droppedLogLines, sources.clock)
-  const readVisitors = watchLoss(sources.refusedVisitors, sources.clock)
-  return () => {
-    const [droppedLogLines, refusedVisitors] = [readLog(), readVisitors()]
-    return {
+  const readLogLoss = watchLoss(sources.droppedLogLines, sources.clock)
+  const readVisitorLoss = watchLoss(sources.refusedVisitors, sources.clock)
+  return () =>
+    present({
       closedPorts: sources.closedPorts(),
       isShortOfFiles: sources.isShortOfFiles,
-      ...(droppedLogLines && { droppedLogLines }),
-      ...(refusedVisitors && { refusedVisitors }),
-    }
-  }
+      droppedLogLines: readLogLoss(),
+      refusedVisitors: readVisitorLoss(),
+    })
 }
 
-function watchLoss(read: () => number, clock: Pick<Clock, 'monotonic'>): () => Loss | undefined {
-  let [count, at] = [0, Number.NEGATIVE_INFINITY]
+function watchLoss(readCount: () => number, clock: Pick<Clock, 'monotonic'>): () => Loss | undefined {
+  let count = 0
+  let grownAt = Number.NEGATIVE_INFINITY
   return () => {
-    if (read() > count) [count, at] = [read(), clock.monotonic()]
-    const agoMs = clock.monotonic() - at
+    if (readCount() > count) {
+      count = readCount()
+      grownAt = clock.monotonic()
+    }
+    const agoMs = clock.monotonic() - grownAt
     return agoMs > INCIDENT_MEMORY_MS ? undefined : { count, agoMs }
   }
 }

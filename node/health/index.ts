@@ -2,15 +2,15 @@
 
 export { Instruments } from '../metrics/instruments.ts'
 export { type HttpServer, startHttpServer } from '../operator-api/server.ts'
-export { timeText } from './checks.ts'
+export { shortDurationText } from './checks.ts'
 export type { Diagnostics } from './diagnostics.ts'
 export { loadHomeFacts } from './home-facts.ts'
 export { BACKUP_AGE_MS, HIGH_CLOCK_OFFSET_MS } from './limits.ts'
 export {
-  certificateUrgency,
+  listOperatorTasks,
   type OperatorTask,
   type OperatorTaskCode,
-  tasksOf,
+  rateRenewalUrgency,
   URGENCIES,
 } from './operator-tasks.ts'
 export type { PeerRelease } from './peer-releases.ts'

@@ -31,31 +31,34 @@ export async function watchMachine(
   clock: Clock,
   isResting: () => boolean,
 ): Promise<MachineMonitor> {
-  let disk = await diskOf(directory)
+  let disk = await readDiskSpace(directory)
   // The longest delays in the current interval and in the one before it.
   let [lagMs, lastLagMs] = [0, 0]
   let isStopped = false
   let sampling: Timer | undefined
   let measuring: Timer | undefined
-  const sample = (): void => {
+
+  const sampleLag = (): void => {
     const afterMs = isResting() ? RESTING_LAG_SAMPLE_MS : LAG_SAMPLE_MS
     const dueAt = clock.monotonic() + afterMs
     sampling = clock.setTimer(afterMs, () => {
       lagMs = Math.max(lagMs, clock.monotonic() - dueAt)
-      sample()
+      sampleLag()
     })
   }
-  const measure = async (): Promise<void> => {
+
+  const endInterval = async (): Promise<void> => {
     lastLagMs = lagMs
     lagMs = 0
-    disk = await diskOf(directory)
-    next()
+    disk = await readDiskSpace(directory)
+    scheduleEndOfInterval()
   }
-  const next = (): void => {
-    if (!isStopped) measuring = clock.setTimer(MACHINE_INTERVAL_MS, () => void measure())
+  const scheduleEndOfInterval = (): void => {
+    if (!isStopped) measuring = clock.setTimer(MACHINE_INTERVAL_MS, () => void endInterval())
   }
-  sample()
-  next()
+
+  sampleLag()
+  scheduleEndOfInterval()
   return {
     readings: () => ({ ...disk, eventLoopLagMs: Math.max(lastLagMs, lagMs) }),
     stop: () => {
@@ -67,14 +70,16 @@ export async function watchMachine(
 }
 
 /** Adds what only the daemon knows to a machine's readings. */
-export function withReadings(machine: MachineMonitor, more: () => MachineReadings): MachineMonitor {
-  return { ...machine, readings: () => ({ ...machine.readings(), ...more() }) }
+export function addReadings(machine: MachineMonitor, readMore: () => MachineReadings): MachineMonitor {
+  return { ...machine, readings: () => ({ ...machine.readings(), ...readMore() }) }
 }
 
 /**
  * Measures the disk. If the file system does not report its space, the values are absent and raise no alarm.
  */
-async function diskOf(directory: string): Promise<Pick<MachineReadings, 'diskBytes' | 'diskFreeBytes'>> {
+async function readDiskSpace(
+  directory: string,
+): Promise<Pick<MachineReadings, 'diskBytes' | 'diskFreeBytes'>> {
   try {
     const { bavail, blocks, bsize } = await statfs(directory)
     return { diskFreeBytes: bavail * bsize, diskBytes: blocks * bsize }

@@ -16,7 +16,8 @@ import type { WaitingDecryption } from '../home/trustee-decryptions.ts'
 import { CLOCK_HOLD_MS } from '../limits.ts'
 import { blockName } from '../repair/consent.ts'
 import { closedPortText } from '../web/closed-port.ts'
-import { doubtText } from './checks.ts'
+import { clockDoubtText } from './checks.ts'
+import type { CopyReport } from './copies.ts'
 import type { Diagnostics } from './diagnostics.ts'
 import {
   BACKUP_AGE_MS,
@@ -109,27 +110,28 @@ interface Facts {
   readonly atHome: readonly string[]
 }
 
-type Rule = (facts: Facts) => readonly Omit<OperatorTask, 'code'>[]
+/** Tasks of one kind. `listOperatorTasks` adds their code. */
+type Tasks = readonly Omit<OperatorTask, 'code'>[]
 
-const RULES: Readonly<Record<OperatorTaskCode, Rule>> = {
-  decryption: decryptionTasks,
-  damage: damageTasks,
-  clock: clockTasks,
-  port: portTasks,
-  certificate: certificateTasks,
-  backup: backupTasks,
-  copy: copyTasks,
-  recovery: recoveryTasks,
-  release: releaseTasks,
-  motion: motionTasks,
-  protocol: protocolTasks,
-  limit: limitTasks,
-  log: logTasks,
-  visitors: visitorTasks,
+const RULES: Readonly<Record<OperatorTaskCode, (facts: Facts) => Tasks>> = {
+  decryption: listDecryptionTasks,
+  damage: listDamageTasks,
+  clock: listClockTasks,
+  port: listPortTasks,
+  certificate: listCertificateTasks,
+  backup: listBackupTasks,
+  copy: listCopyTasks,
+  recovery: listRecoveryTasks,
+  release: listReleaseTasks,
+  motion: listMotionTasks,
+  protocol: listProtocolTasks,
+  limit: listLimitTasks,
+  log: listLogTasks,
+  visitors: listVisitorTasks,
 }
 
 /** Lists the tasks. If the report is not of the home's own node, only its facts about the network count. */
-export function tasksOf(
+export function listOperatorTasks(
   report: NodeFacts | undefined,
   home: HomeFacts | undefined,
   now: number,
@@ -143,15 +145,21 @@ function isNodeOf({ peerId, name }: HomeFacts, report: NodeFacts): boolean {
   return peerId === undefined ? name === report.name : peerId === report.peerId
 }
 
-function decryptionTasks({ home, atHome }: Facts): ReturnType<Rule> {
+function listDecryptionTasks({ home, atHome }: Facts): Tasks {
   return (home?.waiting ?? []).map((waiting) => ({
     urgency: waiting.isEarly ? 'soon' : 'now',
-    text: decryptionText(waiting),
+    text: describeWaitingDecryption(waiting),
     command: shell`psephos trustee allow ${waiting.election} ${atHome}`,
   }))
 }
 
-function decryptionText({ name, kind, reason, cause, isEarly }: HomeFacts['waiting'][number]): string {
+function describeWaitingDecryption({
+  name,
+  kind,
+  reason,
+  cause,
+  isEarly,
+}: HomeFacts['waiting'][number]): string {
   if (kind === 'ceremony')
     return (
       `The key ceremony of "${name}" waits for your permission, because an earlier release began it. ` +
@@ -166,41 +174,48 @@ function decryptionText({ name, kind, reason, cause, isEarly }: HomeFacts['waiti
     const why = reason === 'restored' ? causeText(cause) : 'a registrar has a successor'
     return `Striking off the paper voters of "${name}" waits for your permission, because ${why}.`
   }
+
   const waits = `The result of "${name}" ${isEarly ? 'will wait' : 'waits'} for your permission, because`
   return reason === 'restored'
     ? `${waits} ${causeText(cause)}. ${SECOND_COUNT_WARNING}`
     : `${waits} few voters have voted.`
 }
 
-function stopFirst(home: HomeFacts | undefined): string {
+function stopFirstText(home: HomeFacts | undefined): string {
   return home?.stop === undefined ? 'Stop the node first.' : `Stop the node first: ${home.stop}`
 }
 
-function presentBackup(home: HomeFacts | undefined): NotedBackup | undefined {
+function usableBackupOf(home: HomeFacts | undefined): NotedBackup | undefined {
   return home?.isBackupGone ? undefined : home?.backup?.good
 }
 
-function damageTasks({ home, now, atHome }: Facts): ReturnType<Rule> {
-  const [failed, damage] = [home?.backup?.failed, home?.damage]
-  const task = (found: string, backup?: string): ReturnType<Rule> => {
+function listDamageTasks({ home, now, atHome }: Facts): Tasks {
+  const failed = home?.backup?.failed
+  const damage = home?.damage
+  const askForRepair = (found: string, backup?: string): Tasks => {
     const command = shell`psephos repair ${atHome} ${optionArgs('--backup', backup)}`
-    return [{ urgency: 'now', text: `${found} ${stopFirst(home)}`, command }]
+    return [{ urgency: 'now', text: `${found} ${stopFirstText(home)}`, command }]
   }
+
   const found = damage && `The node found damage ${durationText(now - damage.at)} ago in`
   const [first, ...others] = damage?.blocks ?? []
   if (first !== undefined) {
     const blocks = `block ${first}${others.length > 0 ? ` and ${others.length} more` : ''}`
     const advice = 'It asks its peers for a sound copy. Repair it only if this task stays for a minute.'
-    return task(`${found} ${blocks}. ${advice}`, presentBackup(home)?.place)
+    return askForRepair(`${found} ${blocks}. ${advice}`, usableBackupOf(home)?.place)
   }
+
   if (failed?.isDamage)
-    return task(`A backup found damage ${durationText(now - failed.at)} ago: ${sentence(failed.reason)}`)
+    return askForRepair(
+      `A backup found damage ${durationText(now - failed.at)} ago: ${endWithFullStop(failed.reason)}`,
+    )
+
   if (damage?.uuid === undefined) return []
   const election = `the ended election "${damage.name}" (${damage.uuid})`
-  return task(`${found} ${election}, and cannot serve its receipts or its archive.`)
+  return askForRepair(`${found} ${election}, and cannot serve its receipts or its archive.`)
 }
 
-function clockTasks({ node, atHome }: Facts): ReturnType<Rule> {
+function listClockTasks({ node, atHome }: Facts): Tasks {
   const { clockDoubt: doubt, clockJump: jump } = node?.faults ?? {}
   const confirm = shell`psephos confirm-clock ${atHome}`
   if (doubt !== undefined) {
@@ -208,13 +223,13 @@ function clockTasks({ node, atHome }: Facts): ReturnType<Rule> {
     const advice = isNtp
       ? `It waits for NTP for at most ${durationText(NTP_WAIT_MS)}.`
       : 'Correct the wrong clock (timedatectl set-ntp true), and the node goes on by itself.'
-    const text = `For now, ${doubtText(doubt)}. ${advice} Only if this machine's clock is right, confirm it:`
+    const text = `For now, ${clockDoubtText(doubt)}. ${advice} Only if this machine's clock is right, confirm it:`
     return [{ urgency: isNtp ? 'soon' : 'now', text, command: confirm }]
   }
 
   if (jump === undefined) return []
-  const way = `${durationText(Math.abs(jump.byMs))} ${jump.byMs > 0 ? 'forward' : 'back'}`
-  const jumped = `The clock of this machine has jumped ${way}.`
+  const distance = `${durationText(Math.abs(jump.byMs))} ${jump.byMs > 0 ? 'forward' : 'back'}`
+  const jumped = `The clock of this machine has jumped ${distance}.`
   if (!jump.isHeld) {
     const text = `${jumped} Check the time, and find out what has set it.`
     return [{ urgency: 'soon', text, command: 'timedatectl' }]
@@ -225,7 +240,7 @@ function clockTasks({ node, atHome }: Facts): ReturnType<Rule> {
   return [{ urgency: 'now', text, command: confirm }]
 }
 
-function portTasks({ node, atHome }: Facts): ReturnType<Rule> {
+function listPortTasks({ node, atHome }: Facts): Tasks {
   return (node?.faults?.closedPorts ?? []).slice(0, MAX_TASKS_OF_A_KIND).map((closed) => ({
     urgency: closed.setting === 'httpListen' ? 'soon' : 'now',
     text: `The node keeps trying, but ${closedPortText(closed)}.`,
@@ -236,7 +251,7 @@ function portTasks({ node, atHome }: Facts): ReturnType<Rule> {
   }))
 }
 
-function logTasks({ node }: Facts): ReturnType<Rule> {
+function listLogTasks({ node }: Facts): Tasks {
   const dropped = node?.faults?.droppedLogLines
   if (dropped === undefined) return []
   const text =
@@ -245,7 +260,7 @@ function logTasks({ node }: Facts): ReturnType<Rule> {
   return [{ urgency: 'soon', text, command: 'df -h' }]
 }
 
-function visitorTasks({ node, atHome }: Facts): ReturnType<Rule> {
+function listVisitorTasks({ node, atHome }: Facts): Tasks {
   const { refusedVisitors: refused, isShortOfFiles } = node?.faults ?? {}
   if (refused === undefined) return []
   const advice = isShortOfFiles
@@ -257,8 +272,8 @@ function visitorTasks({ node, atHome }: Facts): ReturnType<Rule> {
   return [{ urgency: 'soon', text, command: shell`psephos doctor ${atHome}` }]
 }
 
-/** Says how urgent the renewal of a certificate is. Returns undefined if it has enough time left. */
-export function certificateUrgency(
+/** Returns undefined if the certificate has enough time left. */
+export function rateRenewalUrgency(
   { beginsAt, expiresAt }: NonNullable<HomeNotes['certificate']['served']>,
   now: number,
 ): TaskUrgency | undefined {
@@ -268,15 +283,18 @@ export function certificateUrgency(
   })
 }
 
-function certificateTasks({ home, now, atHome }: Facts): ReturnType<Rule> {
+function listCertificateTasks({ home, now, atHome }: Facts): Tasks {
   const { served, problem } = home?.certificate ?? {}
   const command = shell`psephos doctor ${atHome}`
-  const cause = problem && `The node gets no new one: ${sentence(problem.reason)} ${advised(problem.advice)}`
+  const cause =
+    problem &&
+    `The node gets no new one: ${endWithFullStop(problem.reason)} What to do: ${endWithFullStop(problem.advice)}`
   if (served === undefined) {
     const text = `The pages have no certificate, so voters cannot open them. ${cause}`
     return cause === undefined ? [] : [{ urgency: 'now', text, command }]
   }
-  const urgency = certificateUrgency(served, now)
+
+  const urgency = rateRenewalUrgency(served, now)
   if (urgency === undefined && cause === undefined) return []
   const leftMs = served.expiresAt - now
   const state =
@@ -286,16 +304,13 @@ function certificateTasks({ home, now, atHome }: Facts): ReturnType<Rule> {
   return [{ urgency: urgency ?? 'soon', text: `${state} ${cause ?? 'Renew it.'}`, command }]
 }
 
-function sentence(text: string): string {
+function endWithFullStop(text: string): string {
   return text.endsWith('.') ? text : `${text}.`
 }
 
-function advised(advice: string): string {
-  return `What to do: ${sentence(advice)}`
-}
-
-function backupTasks({ home, now, atHome }: Facts): ReturnType<Rule> {
-  const [good, keyless] = [presentBackup(home), home?.backup?.keyless]
+function listBackupTasks({ home, now, atHome }: Facts): Tasks {
+  const good = usableBackupOf(home)
+  const keyless = home?.backup?.keyless
   // A key that has come back is newer than the backup without it.
   if (good !== undefined && keyless !== undefined && keyless.at > Math.max(good.at, home?.changedAt ?? 0)) {
     const text =
@@ -303,14 +318,15 @@ function backupTasks({ home, now, atHome }: Facts): ReturnType<Rule> {
       'If you have removed it on purpose, delete the backups that have it, and make a new one.'
     return [{ urgency: 'soon', text, command: shell`psephos repair ${atHome} --backup ${good.place}` }]
   }
+
   if (home?.changedAt === undefined) return []
-  const text = backupText(home, home.changedAt, now)
+  const text = describeBackupProblem(home, home.changedAt, now)
   if (text === undefined) return []
-  const known = home.backup?.good === undefined ? home.backupFolder : dirname(home.backup.good.place)
-  return [{ urgency: 'soon', text, command: shell`psephos backup ${atHome} --into ${known ?? 'FOLDER'}` }]
+  const folder = home.backup?.good === undefined ? home.backupFolder : dirname(home.backup.good.place)
+  return [{ urgency: 'soon', text, command: shell`psephos backup ${atHome} --into ${folder ?? 'FOLDER'}` }]
 }
 
-function backupText(
+function describeBackupProblem(
   { backup, backupFolder, isBackupGone }: HomeFacts,
   changedAt: number,
   now: number,
@@ -319,26 +335,22 @@ function backupText(
   // A damaged home must be repaired before it can have a backup.
   if (failed?.isDamage === true) return undefined
   if (failed !== undefined)
-    return `The last backup failed ${durationText(now - failed.at)} ago: ${sentence(failed.reason)}`
+    return `The last backup failed ${durationText(now - failed.at)} ago: ${endWithFullStop(failed.reason)}`
   if (good === undefined)
     return `This home has no checked backup.${backupFolder ? '' : ' Choose a FOLDER on another disk.'}`
   if (isBackupGone) return `The last checked backup is no longer in ${good.place}.`
   if (changedAt > good.at) return 'The validators or the keys have changed since the last backup.'
+
   const ageMs = now - good.at
   const age = `The last checked backup is ${durationText(ageMs)} old.`
   if (backupFolder === undefined) return ageMs > BACKUP_AGE_MS ? age : undefined
   return ageMs > NIGHTLY_BACKUP_AGE_MS ? `${age} Find out why last night's backup did not run.` : undefined
 }
 
-function copyTasks({ node, atHome }: Facts): ReturnType<Rule> {
+function listCopyTasks({ node, atHome }: Facts): Tasks {
   const failing = (node?.liveCopies ?? []).filter(({ state }) => state !== 'following')
   return failing.slice(0, MAX_TASKS_OF_A_KIND).map(({ peerId, state }) => {
-    const [fault, advice] =
-      state === 'other-chain'
-        ? ['has another chain', 'Keep both homes, and see docs/guides/recovery.md.']
-        : state === 'silent'
-          ? ['does not answer', 'Start it. If it is lost, replace it under peers in node.yaml.']
-          : ['lacks blocks', 'If it does not catch up, read its log.']
+    const [fault, advice] = describeCopyFault(state)
     const text =
       `The live copy ${peerId} ${fault}. New ballots would be lost with this disk, and results wait for ` +
       `the copy. ${advice} Then check it:`
@@ -346,7 +358,15 @@ function copyTasks({ node, atHome }: Facts): ReturnType<Rule> {
   })
 }
 
-function recoveryTasks({ node, atHome }: Facts): ReturnType<Rule> {
+function describeCopyFault(state: CopyReport['state']): readonly [fault: string, advice: string] {
+  if (state === 'other-chain')
+    return ['has another chain', 'Keep both homes, and see docs/guides/recovery.md.']
+  if (state === 'silent')
+    return ['does not answer', 'Start it. If it is lost, replace it under peers in node.yaml.']
+  return ['lacks blocks', 'If it does not catch up, read its log.']
+}
+
+function listRecoveryTasks({ node, atHome }: Facts): Tasks {
   if (node?.awaitsConsent === true) {
     const block = blockName(node.height, node.blockId)
     const text =
@@ -354,12 +374,13 @@ function recoveryTasks({ node, atHome }: Facts): ReturnType<Rule> {
       'other node that still has a disk, and compare the last blocks by telephone. Only if none has a later one:'
     return [{ urgency: 'now', text, command: shell`psephos repair ${atHome} --confirm-block ${block}` }]
   }
+
   if (!node?.situations.some(({ code }) => code === 'restored')) return []
   const text = 'The validator has no vote yet, because its home was restored. If this lasts, look again:'
   return [{ urgency: 'now', text, command: shell`psephos status ${atHome}` }]
 }
 
-function releaseTasks({ node }: Facts): ReturnType<Rule> {
+function listReleaseTasks({ node }: Facts): Tasks {
   const upgrade = node?.protocol.upgrade
   if (upgrade === undefined || upgrade.isKnown) return []
   const { version, from, aboutMs } = upgrade
@@ -370,7 +391,7 @@ function releaseTasks({ node }: Facts): ReturnType<Rule> {
   return [{ urgency, text, command: installCommand() }]
 }
 
-function motionTasks({ node, atHome }: Facts): ReturnType<Rule> {
+function listMotionTasks({ node, atHome }: Facts): Tasks {
   const awaited = (node?.motions ?? []).filter(({ isAwaited }) => isAwaited)
   return awaited.slice(0, MAX_TASKS_OF_A_KIND).map(({ proposer, until }) => ({
     urgency: 'soon',
@@ -379,21 +400,22 @@ function motionTasks({ node, atHome }: Facts): ReturnType<Rule> {
   }))
 }
 
-function limitTasks({ node, network, atHome }: Facts): ReturnType<Rule> {
+function listLimitTasks({ node, network, atHome }: Facts): Tasks {
   if (network === undefined || network.isCatchingUp) return []
   const { version, upgrade } = network.protocol
   const isUpgrading = upgrade !== undefined || network.motions?.some(({ kind }) => kind === 'upgrade')
-  const task = (text: string, motion: readonly string[] | undefined): Omit<OperatorTask, 'code'> => {
+  const askForMotion = (text: string, motion: readonly string[] | undefined): Tasks[number] => {
     const command = motion && node?.role === 'validator' ? ['propose', ...motion] : ['list']
     return { urgency: 'soon', text, command: shell`psephos governance ${command} ${atHome}` }
   }
+
   return (network.nearLimits ?? []).slice(0, MAX_TASKS_OF_A_KIND).map(({ limit, name, used, max }) => {
     if (limit === 'amendments')
-      return task(
+      return askForMotion(
         `The validators have made ${used} of ${max} possible amendments. Protocol version 6 allows more.`,
         isUpgrading ? undefined : ['upgrade', '--protocol', `${version + 1}`],
       )
-    return task(
+    return askForMotion(
       `The administrator ${name} has used ${Math.floor((100 * used) / max)}% of the room that one key has ` +
         'for elections. The validators must admit the card of a new key, between two elections.',
       ['join', 'CARD', ...optionArgs('--in-place-of', name)],
@@ -401,29 +423,34 @@ function limitTasks({ node, network, atHome }: Facts): ReturnType<Rule> {
   })
 }
 
-function protocolTasks({ node, network, atHome }: Facts): ReturnType<Rule> {
+function listProtocolTasks({ node, network, atHome }: Facts): Tasks {
   // A node that catches up reports a version of the past.
   if (network === undefined || network.isCatchingUp) return []
   const { version, upgrade, knownTo } = network.protocol
   const decided = upgrade?.version ?? version
   const hasRisks = !applies('factorProofs', decided)
   if (!hasRisks && (decided >= knownTo || node?.role !== 'validator')) return []
+
   const why = hasRisks
     ? 'has known risks, which psephos status lists'
     : `lacks the protections of version ${knownTo}, which docs/guides/upgrading.md lists`
-  const task = (advice: string, command = ['list']): ReturnType<Rule> => [
+  const advise = (advice: string, command = ['list']): Tasks => [
     {
       urgency: 'soon',
       text: `Protocol version ${version} ${why}. ${advice}`,
       command: shell`psephos governance ${command} ${atHome}`,
     },
   ]
+
   // The ledger takes a motion only for the version after the present one.
   if (upgrade !== undefined)
-    return task(`Version ${upgrade.version} begins at height ${upgrade.from}, and needs a further upgrade.`)
-  if (network.motions?.some(({ kind }) => kind === 'upgrade')) return task('An upgrade waits for approvals.')
-  if (node?.role !== 'validator') return task('Ask the validators to upgrade.')
-  const lacking = node.validators.filter((one) => (one.knownTo ?? knownTo) <= version).map(({ name }) => name)
-  if (lacking.length > 0) return task(`First ask ${listText(lacking)} to install a newer release.`)
-  return task('Propose the next version.', ['propose', 'upgrade', '--protocol', `${version + 1}`])
+    return advise(`Version ${upgrade.version} begins at height ${upgrade.from}, and needs a further upgrade.`)
+  if (network.motions?.some(({ kind }) => kind === 'upgrade'))
+    return advise('An upgrade waits for approvals.')
+  if (node?.role !== 'validator') return advise('Ask the validators to upgrade.')
+  const lacking = node.validators
+    .filter((validator) => (validator.knownTo ?? knownTo) <= version)
+    .map(({ name }) => name)
+  if (lacking.length > 0) return advise(`First ask ${listText(lacking)} to install a newer release.`)
+  return advise('Propose the next version.', ['propose', 'upgrade', '--protocol', `${version + 1}`])
 }

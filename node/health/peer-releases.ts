@@ -24,7 +24,7 @@ const REPORT = z.object({
   protocol: z.object({ knownTo: z.int().positive() }),
 })
 
-interface Asked {
+interface ReleaseQuery {
   readonly connectedAt: number | undefined
   answer: PeerRelease | undefined
   /** When a failed request may be repeated, by the monotonic clock. */
@@ -39,46 +39,48 @@ interface Dependencies {
 export class PeerReleases {
   readonly #dependencies: Dependencies
   readonly #mutex = new Mutex()
-  #asked = new Map<PeerName, Asked>()
+  #queries = new Map<PeerName, ReleaseQuery>()
 
   constructor(dependencies: Dependencies) {
     this.#dependencies = dependencies
   }
 
   /** Returns what a connected peer has told, or undefined. */
-  of(peer: PeerName): PeerRelease | undefined {
-    return this.#asked.get(peer)?.answer
+  releaseOf(peer: PeerName): PeerRelease | undefined {
+    return this.#queries.get(peer)?.answer
   }
 
-  /** Asks newly connected peers in the background, one at a time. */
-  look(): void {
+  /** Asks in the background, one peer at a time. */
+  queryNewPeers(): void {
     const { transport, clock } = this.#dependencies
     const now = clock.monotonic()
-    const before = this.#asked
-    this.#asked = new Map()
+    const before = this.#queries
+    this.#queries = new Map()
+
     for (const { id, connectedAt } of transport.peers()) {
       if (transport.isPersistent?.(id) !== true) continue
       const known = before.get(id)
       const isCurrent = known !== undefined && known.connectedAt === connectedAt
       const isSettled = isCurrent && (known.retryAt === undefined || now < known.retryAt)
       // The last answer holds until the request ends, because a peer can open a second connection.
-      const asked = isSettled ? known : { connectedAt, answer: known?.answer }
-      this.#asked.set(id, asked)
-      if (asked !== known) void this.#mutex.runExclusive(() => this.#ask(id, asked))
+      const query = isSettled ? known : { connectedAt, answer: known?.answer }
+      this.#queries.set(id, query)
+      if (query !== known) void this.#mutex.runExclusive(() => this.#fetchRelease(id, query))
     }
   }
 
-  async #ask(peer: PeerName, asked: Asked): Promise<void> {
+  async #fetchRelease(peer: PeerName, query: ReleaseQuery): Promise<void> {
     const { transport, clock } = this.#dependencies
-    if (this.#asked.get(peer) !== asked) return
+    if (this.#queries.get(peer) !== query) return
+
     try {
       for await (const chunk of transport.request(peer, 'diagnostics', new Uint8Array(0))) {
         const { data } = REPORT.safeParse(fromJson(chunk))
-        asked.answer = data && present({ release: data.release, knownTo: data.protocol.knownTo })
+        query.answer = data && present({ release: data.release, knownTo: data.protocol.knownTo })
       }
     } catch {
-      asked.answer = undefined
-      asked.retryAt = clock.monotonic() + RELEASE_RETRY_MS
+      query.answer = undefined
+      query.retryAt = clock.monotonic() + RELEASE_RETRY_MS
     }
   }
 }

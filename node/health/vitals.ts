@@ -99,24 +99,26 @@ export interface VitalsSources {
   readonly chain: Pick<Chain, 'height' | 'committedAt' | 'state'>
   readonly mempool: Pick<Mempool, 'verifying'>
   readonly machine?: MachineMonitor | undefined
-  readonly clockCheck?: Pick<ClockCheck, 'faults'> | undefined
+  readonly clockCheck?: Pick<ClockCheck, 'pollFaults'> | undefined
 }
 
-export function vitalsOf(sources: VitalsSources): Vitals {
+export function measureVitals(sources: VitalsSources): Vitals {
   const { genesis, self, clock, sync, chain, transport, mempool, rest } = sources
   const n = genesis.validators.length
   const nodes = transport.peers().flatMap(({ id }) => (sync.isNode(id) ? [id] : []))
-  const claims = claimsOf(sources, nodes)
+  const claims = collectPeerClaims(sources, nodes)
   const lead = medianTowardsZero(claims.map(({ clockLeadMs }) => clockLeadMs))
-  const validators = presencesOf(sources, nodes)
+
+  const validators = measurePresences(sources, nodes)
   // Without a quorum the network could not wake, so the rest no longer excuses the lack of blocks.
   const canWake = validators.filter(({ isSilent }) => !isSilent).length >= quorum(n)
   const restedMs = canWake ? rest.restedSince(chain.committedAt()) : 0
+
   return present({
     isValidator: self !== undefined,
     isCatchingUp: !sync.isCaughtUp,
     height: chain.height(),
-    othersHeight: honestHeight(claims, maxFaulty(n)),
+    othersHeight: findHonestHeight(claims, maxFaulty(n)),
     progressAgeMs: clock.monotonic() - chain.committedAt(),
     progressLimitMs: restedMs + progressLimitMs(genesis.parameters, n),
     isResting: rest.isResting && canWake && sync.isCaughtUp,
@@ -136,10 +138,10 @@ function readMachine({ machine, clockCheck }: VitalsSources): MachineReadings {
   const readings = machine?.readings() ?? {}
   if (clockCheck === undefined) return readings
   const { faults = { closedPorts: [], isShortOfFiles: false } } = readings
-  return { ...readings, faults: { ...faults, ...clockCheck.faults() } }
+  return { ...readings, faults: { ...faults, ...clockCheck.pollFaults() } }
 }
 
-function presencesOf(sources: VitalsSources, nodes: readonly PeerName[]): readonly ValidatorPresence[] {
+function measurePresences(sources: VitalsSources, nodes: readonly PeerName[]): readonly ValidatorPresence[] {
   const { genesis, self, startedAt, clock, consensus, sync, rest } = sources
   const now = clock.monotonic()
   const limitMs = silenceLimitMs(genesis.parameters)
@@ -151,6 +153,7 @@ function presencesOf(sources: VitalsSources, nodes: readonly PeerName[]): readon
     const silentMs = isSelf ? 0 : now - heardAt
     const peer = nodes.find((id) => isPeerOf({ addresses }, id))
     const answersSince = peer === undefined ? undefined : sync.answersSince(peer)
+
     return present({
       index,
       name,
@@ -188,7 +191,7 @@ interface Claim {
  * only if no validator is connected. Those reports are easy to fake, because anyone can run any number of
  * nodes.
  */
-function claimsOf({ genesis, sync }: VitalsSources, nodes: readonly PeerName[]): readonly Claim[] {
+function collectPeerClaims({ genesis, sync }: VitalsSources, nodes: readonly PeerName[]): readonly Claim[] {
   const validators = nodes.filter((id) => genesis.validators.some((validator) => isPeerOf(validator, id)))
   return (validators.length > 0 ? validators : nodes).flatMap((id) => {
     const clockLeadMs = sync.clockLeadMs(id)
@@ -201,7 +204,10 @@ function claimsOf({ genesis, sync }: VitalsSources, nodes: readonly PeerName[]):
  * nodes cannot make this node appear to be behind. If there are only `faulty` claims or fewer, returns the
  * lowest claim.
  */
-export function honestHeight(claims: readonly Pick<Claim, 'height'>[], faulty: number): number | undefined {
+export function findHonestHeight(
+  claims: readonly Pick<Claim, 'height'>[],
+  faulty: number,
+): number | undefined {
   const descending = claims.map(({ height }) => height).sort((a, b) => b - a)
   return descending[Math.min(faulty, descending.length - 1)]
 }

@@ -224,7 +224,7 @@ export class Mempool {
     // Count the outcomes on a separate promise, so that the metrics neither delay the caller nor hide a
     // failure from it.
     const countOutcomes = (settled: readonly MempoolOutcome[]): void => {
-      for (const { code } of settled) this.#dependencies.meter.offered(code)
+      for (const { code } of settled) this.#dependencies.meter.countOfferedTransaction(code)
     }
     outcomes.then(countOutcomes, () => undefined)
     return outcomes
@@ -302,7 +302,7 @@ export class Mempool {
       const isCharged = isWithinRate || (hasMinimum && this.#rateLimits.tryChargeMinimum(from, minimumGroup))
       if (!isCharged) return RATE_LIMITED
       if (!hasMinimum) {
-        if (transaction.kind === 'ballot') this.#dependencies.meter.turnedAway(1)
+        if (transaction.kind === 'ballot') this.#dependencies.meter.countRefusedBallots(1)
         return BUSY
       }
     }

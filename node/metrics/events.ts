@@ -5,7 +5,7 @@ import type { Chain } from '../chain/chain.ts'
 import { type Instruments, LONG_TIMES, SHORT_TIMES } from './instruments.ts'
 import type { ConsensusStep, Meter } from './meter.ts'
 
-const MS = 1000
+const MS_PER_SECOND = 1000
 
 export function createMeter(instruments: Instruments, now: () => number): Meter {
   const steps = instruments.histogram(
@@ -45,22 +45,23 @@ export function createMeter(instruments: Instruments, now: () => number): Meter 
       'that number is near verifierThreads.',
     SHORT_TIMES,
   )
+
   let current: { readonly step: ConsensusStep; readonly since: number } | undefined
   return {
-    consensus: (step) => {
+    enterConsensusStep: (step) => {
       if (step === current?.step) return
       const at = now()
-      if (current !== undefined) steps.observe({ step: current.step }, (at - current.since) / MS)
+      if (current !== undefined) steps.observe({ step: current.step }, (at - current.since) / MS_PER_SECOND)
       current = step && { step, since: at }
     },
-    lateVote: (kind) => lateVotes.inc({ kind }),
-    offered: (outcome) => offered.inc({ outcome }),
-    verified: ({ ballots: count, urgency, waitedMs, tookMs }) => {
+    countLateVote: (kind) => lateVotes.inc({ kind }),
+    countOfferedTransaction: (outcome) => offered.inc({ outcome }),
+    recordVerifiedBatch: ({ ballots: count, urgency, waitedMs, tookMs }) => {
       ballots.inc(count)
-      waits.observe({ urgency }, waitedMs / MS)
-      jobs.observe(tookMs / MS)
+      waits.observe({ urgency }, waitedMs / MS_PER_SECOND)
+      jobs.observe(tookMs / MS_PER_SECOND)
     },
-    turnedAway: (count) => refused.inc(count),
+    countRefusedBallots: (count) => refused.inc(count),
   }
 }
 
@@ -82,10 +83,11 @@ export function watchBlocks(chain: Chain, instruments: Instruments): void {
     'Blocks that became final here. Bad: no growth.',
   )
   const transactions = instruments.counter('consensus_transactions_total', 'Transactions in final blocks.')
+
   let { time } = chain.state().head
   chain.onCommit(({ block, round }) => {
     // Skip the first block's interval, because weeks may pass between the genesis and the first block.
-    if (block.header.height > 1) intervals.observe((block.header.time - time) / MS)
+    if (block.header.height > 1) intervals.observe((block.header.time - time) / MS_PER_SECOND)
     time = block.header.time
     size.set(block.bytes.length)
     rounds.inc(round + 1)
@@ -109,29 +111,30 @@ export function meteredDatabase(database: Database, instruments: Instruments): D
     'Time to write and sync a batch. Bad: above 0.1, the disk delays every block.',
     SHORT_TIMES,
   )
-  const noteRead = (value: Uint8Array | undefined): void => {
+
+  const countRead = (value: Uint8Array | undefined): void => {
     reads.inc()
     readBytes.inc(value?.length ?? 0)
   }
   return {
     get: async (key) => {
-      const stop = readSeconds.startTimer()
+      const stopTimer = readSeconds.startTimer()
       const value = await database.get(key)
-      stop()
-      noteRead(value)
+      stopTimer()
+      countRead(value)
       return value
     },
     write: async (batch) => {
-      const stop = writeSeconds.startTimer()
+      const stopTimer = writeSeconds.startTimer()
       await database.write(batch)
-      stop()
+      stopTimer()
       writes.inc()
       for (const operation of batch)
         writtenBytes.inc(operation.key.length + (operation.type === 'put' ? operation.value.length : 0))
     },
     entries: async function* (range) {
       for await (const entry of database.entries(range)) {
-        noteRead(entry[1])
+        countRead(entry[1])
         yield entry
       }
     },
@@ -140,21 +143,29 @@ export function meteredDatabase(database: Database, instruments: Instruments): D
 }
 
 export function meteredTransport(transport: Transport, instruments: Instruments): Transport {
-  const heard = instruments.counter(
+  const received = instruments.counter(
     'gossip_messages_total',
     'Gossiped messages that were judged here, by verdict. Bad: many reject mean that a peer sends what ' +
       'no honest node forwards.',
     'topic',
     'verdict',
   )
-  const heardBytes = instruments.counter('gossip_received_bytes_total', 'Bytes of gossip received.', 'topic')
-  const said = instruments.counter(
+  const receivedBytes = instruments.counter(
+    'gossip_received_bytes_total',
+    'Bytes of gossip received.',
+    'topic',
+  )
+  const published = instruments.counter(
     'gossip_published_total',
     'Messages that this node gossiped itself.',
     'topic',
   )
-  const saidBytes = instruments.counter('gossip_published_bytes_total', 'Bytes of gossip published.', 'topic')
-  const asked = instruments.counter(
+  const publishedBytes = instruments.counter(
+    'gossip_published_bytes_total',
+    'Bytes of gossip published.',
+    'topic',
+  )
+  const requested = instruments.counter(
     'network_requests_total',
     'Requests to peers, by protocol and outcome: done, or the code of the error. Bad: many timeout or ' +
       'unreachable.',
@@ -168,6 +179,7 @@ export function meteredTransport(transport: Transport, instruments: Instruments)
     'protocol',
     'outcome',
   )
+
   return {
     self: transport.self,
     addresses: () => transport.addresses(),
@@ -180,15 +192,15 @@ export function meteredTransport(transport: Transport, instruments: Instruments)
     penalise: (peer, points, reason) => transport.penalise(peer, points, reason),
     subscribe: (topic, handler) =>
       transport.subscribe(topic, async (from, payload) => {
-        heardBytes.inc({ topic }, payload.length)
+        receivedBytes.inc({ topic }, payload.length)
         const verdict = await handler(from, payload)
-        heard.inc({ topic, verdict })
+        received.inc({ topic, verdict })
         return verdict
       }),
     publish: async (topic, payload) => {
       await transport.publish(topic, payload)
-      said.inc({ topic })
-      saidBytes.inc({ topic }, payload.length)
+      published.inc({ topic })
+      publishedBytes.inc({ topic }, payload.length)
     },
     handle: (protocol, handler) =>
       transport.handle(protocol, async function* (...request) {
@@ -210,7 +222,7 @@ export function meteredTransport(transport: Transport, instruments: Instruments)
         outcome = error instanceof NetworkError ? error.code : 'failed'
         throw error
       } finally {
-        asked.inc({ protocol, outcome })
+        requested.inc({ protocol, outcome })
       }
     },
   }

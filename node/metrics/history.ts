@@ -29,25 +29,26 @@ interface Sources {
 /** Takes a sample now and then at each interval, until it is stopped. */
 export function startHistory(sources: Sources): RunningHistory {
   const { clock } = sources
-  const [startedAt, origin] = [clock.now(), clock.monotonic()]
+  const startedAt = clock.now()
+  const origin = clock.monotonic()
   const uptimeMs = (): number => Math.round(clock.monotonic() - origin)
   const samples: HistorySample[] = []
   let timer: Timer
 
   const takeSample = async (): Promise<void> => {
     timer = clock.setTimer(HISTORY_INTERVAL_MS, () => void takeSample())
-    samples.push({ uptimeMs: uptimeMs(), ...(await measure(sources)) })
+    samples.push({ uptimeMs: uptimeMs(), ...(await readSample(sources)) })
     if (samples.length > MAX_HISTORY_SAMPLES) samples.shift()
   }
   void takeSample()
 
   const answer: OperatorEndpoint['answer'] = ({ after }) => {
     // A missing or malformed value selects all samples.
-    const known = typeof after === 'string' && /^\d+$/.test(after) ? Number(after) : -1
+    const lastKnownMs = typeof after === 'string' && /^\d+$/.test(after) ? Number(after) : -1
     const history: MetricsHistory = {
       startedAt,
       uptimeMs: uptimeMs(),
-      samples: samples.filter((sample) => sample.uptimeMs > known),
+      samples: samples.filter((sample) => sample.uptimeMs > lastKnownMs),
     }
     return jsonResponse(history)
   }
@@ -55,13 +56,17 @@ export function startHistory(sources: Sources): RunningHistory {
 }
 
 /** A resting node keeps its state, so it need not visit all elections for each sample. */
-const ballotsIn = memoize((state: State) => countBallots(electionBriefs(state)))
+const countAllBallots = memoize((state: State) => countBallots(electionBriefs(state)))
 
-async function measure({ node, registry, hostRegistry }: Sources): Promise<Omit<HistorySample, 'uptimeMs'>> {
+async function readSample({
+  node,
+  registry,
+  hostRegistry,
+}: Sources): Promise<Omit<HistorySample, 'uptimeMs'>> {
   const { diskFreeBytes, isCatchingUp } = node.vitals()
   const gauges = {
     isCatchingUp,
-    ballots: ballotsIn(node.chain.state()),
+    ballots: countAllBallots(node.chain.state()),
     mempool: node.mempool.size,
     ...present({ memoryBytes: readResidentBytes(), diskFreeBytes }),
   }

@@ -22,11 +22,11 @@ export class Instruments {
   readonly registry: Registry = new Registry()
 
   counter<L extends string>(name: string, help: string, ...labels: readonly L[]): Counter<L> {
-    return new Counter(this.#optionsOf(name, help, labels))
+    return new Counter(this.#createOptions(name, help, labels))
   }
 
   gauge<L extends string>(name: string, help: string, ...labels: readonly L[]): Gauge<L> {
-    return new Gauge(this.#optionsOf(name, help, labels))
+    return new Gauge(this.#createOptions(name, help, labels))
   }
 
   histogram<L extends string>(
@@ -35,10 +35,10 @@ export class Instruments {
     buckets: readonly number[],
     ...labels: readonly L[]
   ): Histogram<L> {
-    return new Histogram({ ...this.#optionsOf(name, help, labels), buckets: [...buckets] })
+    return new Histogram({ ...this.#createOptions(name, help, labels), buckets: [...buckets] })
   }
 
-  #optionsOf<L extends string>(name: string, help: string, labels: readonly L[]) {
+  #createOptions<L extends string>(name: string, help: string, labels: readonly L[]) {
     return { name: PREFIX + name, help, labelNames: [...labels], registers: [this.registry] }
   }
 }

@@ -28,20 +28,20 @@ export interface QueueFill {
 /** Receives events of a node. Never throws. */
 export interface Meter {
   /** Reports the step that consensus has reached, or `undefined` if this node is not taking part. */
-  consensus(step: ConsensusStep | undefined): void
-  lateVote(kind: StatementKind): void
-  offered(code: MempoolOutcome['code']): void
-  verified(batch: VerifiedBatch): void
+  enterConsensusStep(step: ConsensusStep | undefined): void
+  countLateVote(kind: StatementKind): void
+  countOfferedTransaction(code: MempoolOutcome['code']): void
+  recordVerifiedBatch(batch: VerifiedBatch): void
   /** Reports ballots that were refused because the queue for verification is full. */
-  turnedAway(ballots: number): void
+  countRefusedBallots(ballots: number): void
 }
 
-const nothing = (): void => {}
+const ignore = (): void => {}
 
 export const NO_METER: Meter = {
-  consensus: nothing,
-  lateVote: nothing,
-  offered: nothing,
-  verified: nothing,
-  turnedAway: nothing,
+  enterConsensusStep: ignore,
+  countLateVote: ignore,
+  countOfferedTransaction: ignore,
+  recordVerifiedBatch: ignore,
+  countRefusedBallots: ignore,
 }

@@ -17,15 +17,18 @@ import { createMeter, meteredDatabase, meteredTransport, watchBlocks } from './e
 import { type RunningHistory, startHistory } from './history.ts'
 import { Instruments } from './instruments.ts'
 import type { Meter } from './meter.ts'
-import { createMissedBlocks, createReadings } from './readings.ts'
+import { createGaugeUpdater, createMissedBlockCounter } from './readings.ts'
 
 export interface Metrics {
   readonly meter: Meter
   readonly registry: Registry
   readonly host: Required<Pick<Libp2pOptions, 'metrics' | 'onOverflow'>>
-  over(ports: Pick<NodePorts, 'database' | 'transport'>): Pick<NodePorts, 'database' | 'transport' | 'meter'>
+  /** Wraps the ports, so that their use is counted. */
+  instrumentPorts(
+    ports: Pick<NodePorts, 'database' | 'transport'>,
+  ): Pick<NodePorts, 'database' | 'transport' | 'meter'>
   /** Creates the HTTP endpoint `/metrics` for a running node. It calls `loadHome` at each request. */
-  endpointOf(
+  createEndpoint(
     node: RunningNode,
     ports: Pick<NodePorts, 'lastSigned'>,
     loadHome?: () => Promise<HomeFacts>,
@@ -39,6 +42,7 @@ export function createMetrics(): Metrics {
   const { registry } = instruments
   // By default, prom-client would wake the process 100 times a second to sample the event loop.
   collectDefaultMetrics({ register: registry, eventLoopMonitoringPrecision: LAG_SAMPLE_MS })
+
   const hostRegistry = new Registry()
   const dropped = instruments.counter(
     'gossip_dropped_total',
@@ -47,6 +51,7 @@ export function createMetrics(): Metrics {
     'topic',
   )
   const meter = createMeter(instruments, () => performance.now())
+
   return {
     meter,
     registry,
@@ -54,22 +59,22 @@ export function createMetrics(): Metrics {
       metrics: prometheusMetrics({ registry: hostRegistry, collectDefaultMetrics: false }),
       onOverflow: (topic) => dropped.inc({ topic }),
     },
-    over: (ports) => ({
+    instrumentPorts: (ports) => ({
       meter,
       database: meteredDatabase(ports.database, instruments),
       transport: meteredTransport(ports.transport, instruments),
     }),
     startHistory: (node, clock) => startHistory({ node, registry, hostRegistry, clock }),
-    endpointOf: (node, { lastSigned }, loadHome) => {
-      const read = createReadings(instruments)
-      const countMissed = createMissedBlocks(instruments)
+    createEndpoint: (node, { lastSigned }, loadHome) => {
+      const updateGauges = createGaugeUpdater(instruments)
+      const countMissed = createMissedBlockCounter(instruments)
       watchBlocks(node.chain, instruments)
       return {
         path: '/metrics',
         answer: async () => {
           const home = await loadHome?.()
           const signedHeight = lastSigned.last()?.height
-          const moment = {
+          const snapshot = {
             home,
             report: node.diagnostics(),
             vitals: node.vitals(),
@@ -79,9 +84,10 @@ export function createMetrics(): Metrics {
             // (`../repair/signing-recovery.ts`). The real height is then unknown.
             signedHeight: signedHeight === MAX_HEIGHT ? undefined : signedHeight,
           }
-          read(moment)
-          countMissed(moment)
-          const body = `${await registry.metrics()}\n${await hostText(hostRegistry)}`
+
+          updateGauges(snapshot)
+          countMissed(snapshot)
+          const body = `${await registry.metrics()}\n${await renderLibp2pMetrics(hostRegistry)}`
           return { status: 200, contentType: registry.contentType, body }
         },
       }
@@ -112,8 +118,10 @@ export const LIBP2P_METRICS: Readonly<Record<string, string>> = {
   libp2p_websockets_listener_errors_total: 'Errors at the WebSocket ports. Bad: grows.',
 }
 
-async function hostText(registry: Registry): Promise<string> {
-  const there = Object.keys(LIBP2P_METRICS).filter((name) => registry.getSingleMetric(name) !== undefined)
-  const texts = await Promise.all(there.map((name) => registry.getSingleMetricAsString(name)))
+async function renderLibp2pMetrics(registry: Registry): Promise<string> {
+  const registered = Object.keys(LIBP2P_METRICS).filter(
+    (name) => registry.getSingleMetric(name) !== undefined,
+  )
+  const texts = await Promise.all(registered.map((name) => registry.getSingleMetricAsString(name)))
   return texts.map((text) => `${text}\n`).join('\n')
 }

@@ -7,7 +7,7 @@
 import type { ElectionBrief } from '../../core/ledger/index.ts'
 import { CONDITION_CODES } from '../health/conditions.ts'
 import type { Diagnostics } from '../health/diagnostics.ts'
-import { type HomeFacts, TASK_CODES, tasksOf, URGENCIES } from '../health/operator-tasks.ts'
+import { type HomeFacts, listOperatorTasks, TASK_CODES, URGENCIES } from '../health/operator-tasks.ts'
 import type { ValidatorPresence, Vitals } from '../health/vitals.ts'
 import type { Instruments } from './instruments.ts'
 import type { QueueFill } from './meter.ts'
@@ -29,35 +29,37 @@ interface Reading {
    * Returns pairs of the form `[label value, metric value]`. If the metric has no label, the label value is
    * empty.
    */
-  readonly read: (moment: MetricsSnapshot) => Iterable<readonly [string, number | undefined]>
+  readonly read: (snapshot: MetricsSnapshot) => Iterable<readonly [string, number | undefined]>
 }
 
-const one = (help: string, read: (moment: MetricsSnapshot) => number | undefined): Reading => ({
+const single = (help: string, read: (snapshot: MetricsSnapshot) => number | undefined): Reading => ({
   help,
-  read: (moment) => [['', read(moment)]],
+  read: (snapshot) => [['', read(snapshot)]],
 })
 
 /**
  * Defines a metric with a value for each validator. The metric is omitted while the node catches up, because
  * a node that is behind does not track the consensus in progress.
  */
-const each = (
+const perValidator = (
   help: string,
-  read: (validator: ValidatorPresence, moment: MetricsSnapshot) => number | undefined,
+  read: (validator: ValidatorPresence, snapshot: MetricsSnapshot) => number | undefined,
 ): Reading => ({
   help,
   label: 'validator',
-  read: (moment) =>
-    moment.vitals.isCatchingUp ? [] : moment.vitals.validators.map((one) => [one.name, read(one, moment)]),
+  read: (snapshot) =>
+    snapshot.vitals.isCatchingUp
+      ? []
+      : snapshot.vitals.validators.map((validator) => [validator.name, read(validator, snapshot)]),
 })
 
-const queue = (help: string, read: (fill: QueueFill) => number): Reading => ({
+const perQueue = (help: string, read: (fill: QueueFill) => number): Reading => ({
   help,
   label: 'queue',
   read: ({ queues }) => queues.map((fill) => [fill.queue, read(fill)]),
 })
 
-const peerHeight = (
+const pickPeerHeight = (
   { report }: MetricsSnapshot,
   pick: (...heights: number[]) => number,
 ): number | undefined => {
@@ -73,50 +75,50 @@ export function countBallots(elections: readonly ElectionBrief[]): number {
 }
 
 const READINGS: Readonly<Record<string, Reading>> = {
-  consensus_height: one(
+  consensus_height: single(
     'Height of the last block that is final here. Bad: stands still, or is below that of the other ' +
       'nodes.',
     ({ report }) => report.height,
   ),
-  consensus_head_age_seconds: one(
+  consensus_head_age_seconds: single(
     'Time since the last block became final here. Bad: above its limit, the network or this node stands ' +
       'still.',
     ({ vitals }) => vitals.progressAgeMs / 1000,
   ),
-  consensus_head_age_limit_seconds: one(
+  consensus_head_age_limit_seconds: single(
     "The limit of the last block's age by the genesis file, plus the time at rest.",
     ({ vitals }) => vitals.progressLimitMs / 1000,
   ),
-  consensus_resting: one('1 while the node rests because nothing is due.', ({ vitals }) =>
+  consensus_resting: single('1 while the node rests because nothing is due.', ({ vitals }) =>
     Number(vitals.isResting),
   ),
-  consensus_round: one(
+  consensus_round: single(
     'Round of the current height, from 0. Bad: above 0 for long means that proposals do not arrive.',
     ({ report }) => report.consensus?.round,
   ),
-  consensus_validators: one('Validators of the network.', ({ vitals }) => vitals.validators.length),
-  consensus_quorum: one('Validators that are needed to finalise a block.', ({ vitals }) => vitals.quorum),
-  consensus_missing_validators: one(
+  consensus_validators: single('Validators of the network.', ({ vitals }) => vitals.validators.length),
+  consensus_quorum: single('Validators that are needed to finalise a block.', ({ vitals }) => vitals.quorum),
+  consensus_missing_validators: single(
     'Validators that are silent for longer than an honest one. Bad: above 0; if the others are fewer ' +
       'than the quorum, nothing becomes final.',
     ({ vitals }) =>
       vitals.isCatchingUp ? undefined : vitals.validators.filter(({ isSilent }) => isSilent).length,
   ),
-  consensus_byzantine_validators: one(
+  consensus_byzantine_validators: single(
     'Validators that contradicted themselves, with evidence on the chain. Bad: above 0 means a stolen ' +
       'or copied key, or a manipulated node.',
     ({ report }) => report.validators.filter(({ contradiction }) => contradiction !== undefined).length,
   ),
-  consensus_validator_silent_seconds: each(
+  consensus_validator_silent_seconds: perValidator(
     'Time since a validator was last heard.',
     ({ silentMs }) => silentMs / 1000,
   ),
-  consensus_validator_up: each(
+  consensus_validator_up: perValidator(
     '1 for a validator that is heard, 0 for a missing one. Bad: 0 means that it is down, or cut off ' +
       'from this node.',
     ({ isSilent }) => Number(!isSilent),
   ),
-  consensus_validator_last_signed_height: each(
+  consensus_validator_last_signed_height: perValidator(
     'Height of the last statement that was heard of a validator. Bad: behind the others.',
     ({ isSelf, lastHeard }, { signedHeight }) => (isSelf ? signedHeight : lastHeard?.height),
   ),
@@ -126,53 +128,55 @@ const READINGS: Readonly<Record<string, Reading>> = {
     label: 'release',
     read: ({ report }) => [[report.release ?? '', 1]],
   },
-  protocol_version: one('Protocol version of the next block.', ({ report }) => report.protocol.version),
-  protocol_decided_version: one(
+  protocol_version: single('Protocol version of the next block.', ({ report }) => report.protocol.version),
+  protocol_decided_version: single(
     'Version that the validators have decided on, otherwise the present one. Bad: above the known ' +
       'version, this node will stop.',
     ({ report: { protocol } }) => protocol.upgrade?.version ?? protocol.version,
   ),
-  protocol_known_version: one(
+  protocol_known_version: single(
     'Newest version that this release knows.',
     ({ report }) => report.protocol.knownTo,
   ),
-  protocol_upgrade_seconds: one(
+  protocol_upgrade_seconds: single(
     'Estimated time until the decided version holds.',
     ({ report: { protocol } }) => protocol.upgrade && protocol.upgrade.aboutMs / 1000,
   ),
 
-  pool_size: one(
+  pool_size: single(
     'Transactions that wait for a block. Bad: if it grows for minutes, more comes in than the network ' +
       'can take.',
     ({ report }) => report.pool.transactions,
   ),
-  pool_size_bytes: one('Bytes of the transactions that wait.', ({ report }) => report.pool.bytes),
-  verification_queue_length: one(
+  pool_size_bytes: single('Bytes of the transactions that wait.', ({ report }) => report.pool.bytes),
+  verification_queue_length: single(
     'Transactions whose proofs are being verified or wait for it. Bad: above 256 for long; from about ' +
       '450 on, clients must retry.',
     ({ report }) => report.pool.verifying,
   ),
-  queue_length: queue('Entries of a queue of this node. Bad: at its limit.', ({ length }) => length),
-  queue_limit: queue('Most entries of this queue.', ({ limit }) => limit),
+  queue_length: perQueue('Entries of a queue of this node. Bad: at its limit.', ({ length }) => length),
+  queue_limit: perQueue('Most entries of this queue.', ({ limit }) => limit),
 
-  network_peers: one(
+  network_peers: single(
     'Connected nodes. Bad: fewer than the other validators; at 0 the node is cut off.',
     ({ report }) => report.peers.length,
   ),
-  network_clients: one('Other connections: voters, auditors, commands.', ({ report }) => report.clients),
+  network_clients: single('Other connections: voters, auditors, commands.', ({ report }) => report.clients),
 
-  sync_catching_up: one('1 while this node fetches missing blocks. Bad: 1 for long.', ({ report }) =>
+  sync_catching_up: single('1 while this node fetches missing blocks. Bad: 1 for long.', ({ report }) =>
     Number(report.isCatchingUp),
   ),
-  sync_blocks_behind: one(
+  sync_blocks_behind: single(
     'Blocks that others have and this node has not. Bad: above 32.',
     ({ vitals: { othersHeight, height } }) => othersHeight && Math.max(0, othersHeight - height),
   ),
-  sync_lowest_peer_height: one('Lowest height of a peer. Bad: far below the highest.', (moment) =>
-    peerHeight(moment, Math.min),
+  sync_lowest_peer_height: single('Lowest height of a peer. Bad: far below the highest.', (snapshot) =>
+    pickPeerHeight(snapshot, Math.min),
   ),
-  sync_highest_peer_height: one('Highest height of a peer.', (moment) => peerHeight(moment, Math.max)),
-  sync_proofs_verified_height: one(
+  sync_highest_peer_height: single('Highest height of a peer.', (snapshot) =>
+    pickPeerHeight(snapshot, Math.max),
+  ),
+  sync_proofs_verified_height: single(
     'Height up to which this node has verified the proofs of all ballots itself. Bad: far below the ' +
       'height for long.',
     ({ report }) => report.proofsVerifiedTo,
@@ -189,19 +193,22 @@ const READINGS: Readonly<Record<string, Reading>> = {
     help: '1 for each situation that the node has diagnosed, such as cut-off. Bad: 1; see psephos status.',
     label: 'code',
     read: ({ report }) =>
-      CONDITION_CODES.map((code) => [code, Number(report.situations.some((one) => one.code === code))]),
+      CONDITION_CODES.map((code) => [
+        code,
+        Number(report.situations.some((situation) => situation.code === code)),
+      ]),
   },
-  process_disk_free_bytes: one(
+  process_disk_free_bytes: single(
     'Bytes that the node can still write. Bad: below 2 GiB.',
     ({ vitals }) => vitals.diskFreeBytes,
   ),
-  process_disk_bytes: one("Size of the home's disk.", ({ vitals }) => vitals.diskBytes),
-  process_clock_offset_seconds: one(
+  process_disk_bytes: single("Size of the home's disk.", ({ vitals }) => vitals.diskBytes),
+  process_clock_offset_seconds: single(
     "How far this machine's clock is ahead of those of the others. Bad: beyond 0.5 either way; beyond " +
       '2, its proposals are refused.',
     ({ vitals: { clockOffsetMs } }) => clockOffsetMs && clockOffsetMs / 1000,
   ),
-  process_event_loop_lag_seconds: one(
+  process_event_loop_lag_seconds: single(
     'The longest recent delay of the event loop. It is up to 0.1 too low, and during a rest up to 1. ' +
       'Bad: above 0.5 means that the machine is too slow or shared.',
     ({ vitals: { eventLoopLagMs } }) => eventLoopLagMs && eventLoopLagMs / 1000,
@@ -220,39 +227,41 @@ const READINGS: Readonly<Record<string, Reading>> = {
     label: 'status',
     read: ({ report }) => Object.entries(report.statuses ?? {}),
   },
-  elections_waiting_for_trustees: one(
+  elections_waiting_for_trustees: single(
     'Elections whose key or result waits for trustees. Bad: above 0 for long; psephos status names the ' +
       'trustees.',
     ({ report }) => report.waitingElections.length,
   ),
-  elections_ballots: one(
+  elections_ballots: single(
     'Ballots on the boards of all elections, replaced ones included. Bad: no growth while people vote.',
     ({ elections }) => countBallots(elections),
   ),
-  elections_voted: one('Voters with a ballot that counts, in all elections.', ({ elections }) =>
+  elections_voted: single('Voters with a ballot that counts, in all elections.', ({ elections }) =>
     sum(elections.map(({ voted }) => voted)),
   ),
 }
 
-export function createReadings(instruments: Instruments): (moment: MetricsSnapshot) => void {
+export function createGaugeUpdater(instruments: Instruments): (snapshot: MetricsSnapshot) => void {
   const gauges = Object.entries(READINGS).map(([name, { help, label, read }]) => ({
     gauge: instruments.gauge(name, help, ...(label === undefined ? [] : [label])),
     label,
     read,
   }))
-  const countTasks = createTaskCounts(instruments)
+  const countTasks = createTaskCounter(instruments)
   const dropped = instruments.counter(
     'log_lines_dropped_total',
     "Log lines that could not be written. Bad: if it grows, the log's disk is full, or its reader hangs.",
   )
-  return (moment) => {
-    countTasks(moment)
+
+  return (snapshot) => {
+    countTasks(snapshot)
     dropped.reset()
-    dropped.inc(moment.vitals.droppedLogLines ?? 0)
+    dropped.inc(snapshot.vitals.droppedLogLines ?? 0)
+
     for (const { gauge, label, read } of gauges) {
       gauge.reset()
-      for (const [of, value] of read(moment)) {
-        if (label !== undefined && value !== undefined) gauge.set({ [label]: of }, value)
+      for (const [labelValue, value] of read(snapshot)) {
+        if (label !== undefined && value !== undefined) gauge.set({ [label]: labelValue }, value)
         else if (value !== undefined) gauge.set(value)
         // The value is unknown, so remove it. Otherwise a gauge without labels would show 0.
         else if (label === undefined) gauge.remove()
@@ -262,7 +271,7 @@ export function createReadings(instruments: Instruments): (moment: MetricsSnapsh
 }
 
 /** Counts the operator's tasks. Each code and urgency has a series, so that an alert ends with its task. */
-function createTaskCounts(instruments: Instruments): (moment: MetricsSnapshot) => void {
+function createTaskCounter(instruments: Instruments): (snapshot: MetricsSnapshot) => void {
   const gauge = instruments.gauge(
     'operator_tasks',
     'Tasks that psephos status lists. Bad: above 0.',
@@ -271,7 +280,7 @@ function createTaskCounts(instruments: Instruments): (moment: MetricsSnapshot) =
   )
   return ({ report, home }) => {
     for (const code of TASK_CODES) for (const urgency of URGENCIES) gauge.set({ code, urgency }, 0)
-    for (const { code, urgency } of tasksOf(report, home, report.now)) gauge.inc({ code, urgency })
+    for (const { code, urgency } of listOperatorTasks(report, home, report.now)) gauge.inc({ code, urgency })
   }
 }
 
@@ -280,22 +289,22 @@ function createTaskCounts(instruments: Instruments): (moment: MetricsSnapshot) =
  * vote from it for that height or a later one. The block's certificate does not show who missed the block,
  * because it holds only enough commit votes for a quorum.
  */
-export function createMissedBlocks(instruments: Instruments): (moment: MetricsSnapshot) => void {
+export function createMissedBlockCounter(instruments: Instruments): (snapshot: MetricsSnapshot) => void {
   const missed = instruments.counter(
     'consensus_validator_missed_blocks_total',
     'Blocks that became final without a vote of a validator. Bad: grows.',
     'validator',
   )
   /** The height up to which blocks are counted. If undefined, counting starts at the next reading. */
-  let counted: number | undefined
+  let countedTo: number | undefined
   return ({ vitals }) => {
     // Stay one block behind, because slow validators may still vote for the latest block.
     const height = vitals.height - 1
-    if (!vitals.isCatchingUp && counted !== undefined && height > counted)
+    if (!vitals.isCatchingUp && countedTo !== undefined && height > countedTo)
       for (const { name, isSelf, lastHeard } of vitals.validators) {
         const heardTo = isSelf ? height : (lastHeard?.height ?? 0)
-        missed.inc({ validator: name }, Math.max(0, height - Math.max(counted, heardTo)))
+        missed.inc({ validator: name }, Math.max(0, height - Math.max(countedTo, heardTo)))
       }
-    counted = vitals.isCatchingUp ? undefined : Math.max(height, counted ?? 0)
+    countedTo = vitals.isCatchingUp ? undefined : Math.max(height, countedTo ?? 0)
   }
 }

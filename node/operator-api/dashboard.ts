@@ -4,23 +4,23 @@ import { readFile } from 'node:fs/promises'
 import type { EndpointResponse, OperatorEndpoint } from './server.ts'
 
 /** Where the page is: next to the built `psephos` command, or in a checkout's `dist/`. */
-const PLACES = ['../operator/index.html', '../../dist/operator/index.html'] as const
+const PAGE_PATHS = ['../operator/index.html', '../../dist/operator/index.html'] as const
 
 export const DASHBOARD: OperatorEndpoint = { path: '/', answer: loadDashboard }
 
 /** Reads the page. Its policy allows only its own script and style, and requests only to this port. */
 async function loadDashboard(): Promise<EndpointResponse> {
-  const read = (place: string): Promise<string> => readFile(new URL(place, import.meta.url), 'utf8')
-  const body = await read(PLACES[0]).catch(() => read(PLACES[1]))
-  const hashOf = (tag: string): string => {
+  const readPage = (path: string): Promise<string> => readFile(new URL(path, import.meta.url), 'utf8')
+  const body = await readPage(PAGE_PATHS[0]).catch(() => readPage(PAGE_PATHS[1]))
+  const hashInlineElement = (tag: string): string => {
     const [, text = ''] = new RegExp(`<${tag}[^>]*>(.*?)</${tag}>`, 's').exec(body) ?? []
     return `'sha256-${createHash('sha256').update(text).digest('base64')}'`
   }
 
   const policy = [
     "default-src 'none'",
-    `script-src ${hashOf('script')}`,
-    `style-src ${hashOf('style')}`,
+    `script-src ${hashInlineElement('script')}`,
+    `style-src ${hashInlineElement('style')}`,
     'img-src data:',
     "connect-src 'self'",
     "base-uri 'none'",

@@ -64,21 +64,23 @@ export async function startHttpServer(
 ): Promise<HttpServer> {
   // Start one server for each IP address that `localhost` resolves to. Fastify would add a server for the
   // second address by itself, but that server would not have our connection limits.
-  const found = address.host === 'localhost' ? await lookup(address.host, { all: true }).catch(() => []) : []
-  const [host = address.host, ...others] = found.map((one) => one.address)
-  const first = await serve({ ...address, host }, token, endpoints)
+  const resolved =
+    address.host === 'localhost' ? await lookup(address.host, { all: true }).catch(() => []) : []
+  const [host = address.host, ...others] = resolved.map((entry) => entry.address)
+  const first = await listenAt({ ...address, host }, token, endpoints)
   const port = Number(new URL(first.url).port || 80)
+
   const servers: (HttpServer | undefined)[] = [first]
   // Ignore failures on the other addresses, because `localhost` may resolve to ::1 on a machine without IPv6.
   for (const other of others)
-    servers.push(await serve({ ...address, host: other, port }, token, endpoints).catch(() => undefined))
+    servers.push(await listenAt({ ...address, host: other, port }, token, endpoints).catch(() => undefined))
   return {
     url: first.url,
-    stop: async (graceMs) => void (await Promise.all(servers.map((one) => one?.stop(graceMs)))),
+    stop: async (graceMs) => void (await Promise.all(servers.map((server) => server?.stop(graceMs)))),
   }
 }
 
-async function serve(
+async function listenAt(
   address: HttpAddress,
   token: string | undefined,
   endpoints: readonly OperatorEndpoint[],
@@ -89,15 +91,17 @@ async function serve(
   })
   guardHttp(server.server, MAX_HTTP_CONNECTIONS)
   const closer = new ServerCloser(server.server)
+
   server.addHook('onRequest', async (request, reply) => {
     if (token === undefined) {
       const host = request.host.toLowerCase()
       if (parseHttpListen(/:\d+$/.test(host) ? host : `${host}:80`)?.isLoopback === true) return
       await reply.code(403).send({ error: 'ask for 127.0.0.1 or localhost, or set httpTokenFile' })
-    } else if (!isToken(request.headers.authorization, token)) {
+    } else if (!hasToken(request.headers.authorization, token)) {
       await reply.code(401).header('www-authenticate', CHALLENGES).send({ error: 'a token is needed' })
     }
   })
+
   for (const { path, answer } of endpoints)
     server.get(path, async (request, reply) => {
       const { status, contentType, headers, body } = await answer(request.query as Record<string, unknown>)
@@ -107,6 +111,7 @@ async function serve(
         .type(contentType)
         .send(body)
     })
+
   try {
     const url = await server.listen({ host: address.host, port: address.port })
     return { url, stop: (graceMs) => closer.close(graceMs) }
@@ -122,14 +127,13 @@ async function serve(
 }
 
 /** Whether an `Authorization` header has the token. The comparison takes constant time. */
-function isToken(header: string | undefined, token: string): boolean {
+function hasToken(header: string | undefined, token: string): boolean {
   const [, scheme, value = ''] = /^(Bearer|Basic) (.+)$/.exec(header ?? '') ?? []
-  const given = scheme === 'Basic' ? passwordIn(value) : value
+  const given = scheme === 'Basic' ? decodeBasicPassword(value) : value
   return timingSafeEqual(sha256(utf8(given)), sha256(utf8(token)))
 }
 
-/** Returns the password of Basic credentials. The user's name is ignored. */
-function passwordIn(credentials: string): string {
+function decodeBasicPassword(credentials: string): string {
   const [, ...parts] = Buffer.from(credentials, 'base64').toString().split(':')
   return parts.join(':')
 }

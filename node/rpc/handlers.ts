@@ -31,7 +31,7 @@ import { unlessDamaged } from '../chain/damaged-block.ts'
 import type { StoredBlocks } from '../chain/stored-blocks.ts'
 import type { ConsensusReactor } from '../consensus/reactor.ts'
 import type { ValidatorSets } from '../consensus/validator-sets.ts'
-import { type Diagnostics, reportForPeers } from '../health/diagnostics.ts'
+import { type Diagnostics, redactForPeers } from '../health/diagnostics.ts'
 import type { Mempool } from '../mempool/mempool.ts'
 import { SubmissionQueue } from '../mempool/submission-queue.ts'
 import type { LiveCopies } from '../repair/live-copies.ts'
@@ -226,6 +226,6 @@ function serveNode(dependencies: RpcDependencies): void {
 
   transport.handle('around', createAroundHandler(dependencies))
   transport.handle('diagnostics', async function* () {
-    yield new TextEncoder().encode(JSON.stringify(reportForPeers(diagnostics())))
+    yield new TextEncoder().encode(JSON.stringify(redactForPeers(diagnostics())))
   })
 }

@@ -147,7 +147,7 @@ class VerifierPool implements BallotVerifier {
     urgency: VerificationPriority,
   ): Promise<readonly BallotOutcome[] | 'busy'> {
     const isFull = urgency !== 'urgent' && this.#queues[urgency].length + jobs.length > this.#maxJobs
-    if (isFull) this.#meter.turnedAway(jobs.length)
+    if (isFull) this.#meter.countRefusedBallots(jobs.length)
     if (this.#isStopped || isFull) return Promise.resolve('busy')
     if (jobs.length === 0) return Promise.resolve([])
 
@@ -361,7 +361,7 @@ class VerifierPool implements BallotVerifier {
     const [first] = ballots
     assert(first !== undefined, 'a batch has a ballot')
     const waitedMs = thread.batchStartedAt - first.requestedAt
-    this.#meter.verified({ ballots: ballots.length, urgency: first.urgency, waitedMs, tookMs })
+    this.#meter.recordVerifiedBatch({ ballots: ballots.length, urgency: first.urgency, waitedMs, tookMs })
     thread.batchStartedAt = now
   }
 

@@ -3,7 +3,7 @@ import { type TrustRoot, validatorPages } from '../../../client/index.ts'
 import { reasonOf } from '../../../core/base/index.ts'
 import type { Genesis } from '../../../core/ledger/index.ts'
 import { peerAt, usableAddresses, withoutWebSockets } from '../../../network/multiaddrs.ts'
-import { HIGH_CLOCK_OFFSET_MS, timeText } from '../../../node/health/index.ts'
+import { HIGH_CLOCK_OFFSET_MS, shortDurationText } from '../../../node/health/index.ts'
 import { MAX_CLOCK_LEAD_MS } from '../../../node/index.ts'
 import { fetchNtpState, type NtpState } from '../../../node/system/index.ts'
 import { withClient } from '../../office/network/connection.ts'
@@ -101,12 +101,12 @@ export function checkNtp(state: NtpState): DoctorResult {
 export function checkClock(nodeTime: number, askedAt: number, answeredAt: number): DoctorResult {
   const leastMs = Math.max(nodeTime - answeredAt, askedAt - nodeTime)
   const mostMs = Math.max(nodeTime - askedAt, answeredAt - nodeTime)
-  const text = `its clock differs from this machine's by at least ${timeText(leastMs)}`
+  const text = `its clock differs from this machine's by at least ${shortDurationText(leastMs)}`
   const advice = 'set both clocks by NTP: timedatectl set-ntp true'
   if (leastMs > MAX_CLOCK_LEAD_MS) return CLOCK.fail(text, advice)
   if (leastMs > HIGH_CLOCK_OFFSET_MS) return CLOCK.warn(text, advice)
   if (mostMs > MAX_CLOCK_LEAD_MS) return CLOCK.notChecked('the answer took too long to tell', 'try again')
-  return CLOCK.ok(`its clock is within ${timeText(mostMs)} of this machine's`)
+  return CLOCK.ok(`its clock is within ${shortDurationText(mostMs)} of this machine's`)
 }
 
 function upgradeFindings({ protocol: { upgrade } }: StatusReport): readonly DoctorResult[] {

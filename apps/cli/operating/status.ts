@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { asResult, type Client, type TrustRoot } from '../../../client/index.ts'
 import { shell } from '../../../core/base/index.ts'
 import { isWebAddress, type Transport } from '../../../network/index.ts'
-import { loadHomeFacts, type OperatorTask, tasksOf } from '../../../node/health/index.ts'
+import { listOperatorTasks, loadHomeFacts, type OperatorTask } from '../../../node/health/index.ts'
 import { readHome, serviceCommands } from '../../../node/home/index.ts'
 import { risksOf } from '../../office/diagnostics/protocol-risks.ts'
 import { OfficeError } from '../../office/error.ts'
@@ -57,7 +57,7 @@ export async function loadTasks(
   { home }: Pick<ConnectionOptions, 'home'>,
 ): Promise<readonly OperatorTask[]> {
   const facts = home === undefined ? undefined : await readHome(home).then(loadHomeFacts, () => undefined)
-  return tasksOf(report, facts, Date.now())
+  return listOperatorTasks(report, facts, Date.now())
 }
 
 /**

@@ -23,7 +23,7 @@ import { backupHome } from '../../../node/backup/backup.ts'
 import { encodeManifest, loadManifest, syncAndHashFiles } from '../../../node/backup/manifest.ts'
 import { datedName } from '../../../node/backup/rotation.ts'
 import { loadHomeFacts } from '../../../node/health/home-facts.ts'
-import { tasksOf } from '../../../node/health/operator-tasks.ts'
+import { listOperatorTasks } from '../../../node/health/operator-tasks.ts'
 import { dataPaths, readHome } from '../../../node/home/home.ts'
 import { loadNote } from '../../../node/home/notes.ts'
 import { openDecryptions } from '../../../node/home/trustee-decryptions.ts'
@@ -153,7 +153,7 @@ describe('the check of a home', () => {
   it('makes a task of a backup that is deleted, but not of one whose disk is replaced or hidden', () =>
     withScene(1, async ({ at, done }) => {
       const texts = async (): Promise<string> =>
-        tasksOf(undefined, await loadHomeFacts(await readHome(at('home'))), Date.now())
+        listOperatorTasks(undefined, await loadHomeFacts(await readHome(at('home'))), Date.now())
           .map(({ text }) => text)
           .join()
       mkdirSync(at('disk/backups'), { recursive: true })
@@ -318,7 +318,7 @@ describe('a backup', () => {
   it('stays the good one after a copy without a key, and the operator is told to take the key from it', () =>
     withScene(4, async ({ at, run, done }) => {
       const commands = async (): Promise<string> =>
-        tasksOf(undefined, await loadHomeFacts(await readHome(at('home'))), Date.now())
+        listOperatorTasks(undefined, await loadHomeFacts(await readHome(at('home'))), Date.now())
           .map(({ command }) => command)
           .join()
       await done('backup --home ./home --out ./good')

@@ -73,7 +73,7 @@ describe('threads that verify ballots', () => {
 
   it('get ballots with accelerators in large batches however slow they seem, and those that come singly together', async () => {
     const sizes: number[] = []
-    const meter: Meter = { ...NO_METER, verified: ({ ballots }) => void sizes.push(ballots) }
+    const meter: Meter = { ...NO_METER, recordVerifiedBatch: ({ ballots }) => void sizes.push(ballots) }
     const pool = createVerifierPool({ threads: 1, logger, onFailure, meter })
     const election = anElectionNamed('together')
     const jobs = accelerated(jobsOf(election, ballotsOf(election, 41)))

@@ -16,7 +16,7 @@ import { decodeTransaction, genesisFile, identified } from '../../../core/ledger
 import { encodeUuid, PROTOCOL_LIMITS, webPath } from '../../../network/index.ts'
 import { SILENT } from '../../../node/index.ts'
 import { createMetrics } from '../../../node/metrics/metrics.ts'
-import { endpointsOf } from '../../../node/operator-api/endpoints.ts'
+import { createNodeEndpoints } from '../../../node/operator-api/endpoints.ts'
 import { startHttpServer } from '../../../node/operator-api/server.ts'
 import { startThread } from '../../../node/system/threads/start-thread.ts'
 import { systemClock } from '../../../node/system/time/clock.ts'
@@ -160,7 +160,11 @@ describe('the OpenAPI document', () => {
     const { node } = await network.start(0)
     const metrics = createMetrics()
     const history = metrics.startHistory(node, network.clock)
-    const endpoints = [...endpointsOf(node), metrics.endpointOf(node, network.disks[0]!), history.endpoint]
+    const endpoints = [
+      ...createNodeEndpoints(node),
+      metrics.createEndpoint(node, network.disks[0]!),
+      history.endpoint,
+    ]
     const address = parseHttpListen('127.0.0.1:0')!
     const open = await startHttpServer({ address }, endpoints)
     const guarded = await startHttpServer({ address, token: 'a token' }, endpoints)

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { isBeforeClosing } from '../../../core/ledger/index.ts'
 import { peerNameOf } from '../../../network/index.ts'
-import { tasksOf } from '../../../node/health/index.ts'
+import { listOperatorTasks } from '../../../node/health/index.ts'
 import { NTP_WAIT_MS, RECENT_BOOT_MS } from '../../../node/health/limits.ts'
 import { type Diagnostics, SILENT } from '../../../node/index.ts'
 import type { NtpState } from '../../../node/system/index.ts'
@@ -71,7 +71,7 @@ class Machine {
   /** Returns what the status says about clocks. */
   get said(): readonly string[] {
     const { report } = this
-    const tasks = tasksOf(report, undefined, 0).filter(({ code }) => code === 'clock')
+    const tasks = listOperatorTasks(report, undefined, 0).filter(({ code }) => code === 'clock')
     const texts = report.situations.map(({ text }) => text).filter((text) => text.includes('clock'))
     return [...texts, ...tasks.map(({ urgency, command }) => `${urgency}: ${command}`)]
   }

@@ -35,9 +35,9 @@ export async function startMetered(
   metrics: Metrics = createMetrics(),
 ): Promise<() => Promise<string>> {
   const { database, lastSigned } = network.disks[index]!
-  const ports = metrics.over({ database, transport: network.hub.transport(nameOf(index)) })
+  const ports = metrics.instrumentPorts({ database, transport: network.hub.transport(nameOf(index)) })
   const { node } = await network.start(index, ports)
-  const endpoint = metrics.endpointOf(node, { lastSigned })
+  const endpoint = metrics.createEndpoint(node, { lastSigned })
   return async () => (await endpoint.answer({})).body
 }
 

@@ -32,7 +32,7 @@ import { encodeTransaction, genesisFile } from '../../../../core/ledger/index.ts
 import { decodeForm, encodeForm, type OfferedTransaction } from '../../../../network/index.ts'
 import { type BackupManifest, decodeManifest, encodeManifest } from '../../../../node/backup/manifest.ts'
 import { NodeError } from '../../../../node/error.ts'
-import { tasksOf } from '../../../../node/health/operator-tasks.ts'
+import { listOperatorTasks } from '../../../../node/health/operator-tasks.ts'
 import { decodeCard, decodeTrusteeCard, encodeCard, trusteeCard } from '../../../../node/home/card.ts'
 import { parseSettings } from '../../../../node/home/settings.ts'
 import { openKey } from '../../../../node/keys/keys.ts'
@@ -242,7 +242,7 @@ export async function reports(): Promise<readonly FuzzTarget[]> {
       take: (input) => {
         try {
           const report = readReport(input)
-          reportText(report, tasksOf(report, undefined, report.now))
+          reportText(report, listOperatorTasks(report, undefined, report.now))
           return { isTaken: true }
         } catch (error) {
           // The two things that it says of a report that it cannot read.

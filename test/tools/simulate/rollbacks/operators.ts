@@ -1,6 +1,6 @@
 /** Operators who do only what their nodes print, by the functions behind the commands. */
 import { releaseFigures, statusOf } from '../../../../core/ledger/index.ts'
-import { type OperatorTask, tasksOf } from '../../../../node/health/operator-tasks.ts'
+import { listOperatorTasks, type OperatorTask } from '../../../../node/health/operator-tasks.ts'
 import { dataPaths } from '../../../../node/home/home.ts'
 import { openDecryptions } from '../../../../node/home/trustee-decryptions.ts'
 import { NodeError } from '../../../../node/index.ts'
@@ -11,7 +11,7 @@ import { HOME, type RollbackMachine, type RollbackWorld } from './world.ts'
 
 export function tasksAt({ node }: RollbackMachine): readonly OperatorTask[] {
   const report = node?.diagnostics()
-  return report === undefined ? [] : tasksOf(report, undefined, report.now)
+  return report === undefined ? [] : listOperatorTasks(report, undefined, report.now)
 }
 
 /** Returns the block in the printed `repair --confirm-block`, if the status prints that command. */

@@ -1,6 +1,11 @@
 import { strict as assert } from 'node:assert'
 import { MAX_CLOCK_LEAD_MS } from '../../../../node/consensus/limits.ts'
-import { checksOf, type HealthCheck, type HealthCheckName, isReady } from '../../../../node/health/checks.ts'
+import {
+  type HealthCheck,
+  type HealthCheckName,
+  isReady,
+  runHealthChecks,
+} from '../../../../node/health/checks.ts'
 import {
   HIGH_CLOCK_OFFSET_MS,
   HIGH_LAG_MS,
@@ -9,16 +14,16 @@ import {
   MAX_LAG_MS,
   MIN_DISK_BYTES,
 } from '../../../../node/health/limits.ts'
-import { honestHeight } from '../../../../node/health/vitals.ts'
+import { findHonestHeight } from '../../../../node/health/vitals.ts'
 import { MAX_SUBMITTED_JOBS } from '../../../../node/verifier/limits.ts'
 import { someVitals, type VitalsOverrides } from '../../../support/node/vitals.ts'
 
 const stateOf = (name: HealthCheckName, vitals: VitalsOverrides): HealthCheck['state'] | undefined =>
-  checksOf(someVitals(vitals)).find((check) => check.name === name)?.state
+  runHealthChecks(someVitals(vitals)).find((check) => check.name === name)?.state
 
 describe('the checks of a node', () => {
   it('find nothing in a network that is idle and beats', () => {
-    const checks = checksOf(someVitals())
+    const checks = runHealthChecks(someVitals())
     assert.ok(isReady(checks))
     assert.deepEqual(new Set(checks.map(({ state }) => state)), new Set(['ok']))
     assert.ok(checks.every(({ advice }) => advice === undefined))
@@ -57,7 +62,7 @@ describe('the checks of a node', () => {
   })
 
   it('say what to do for whatever is not well', () => {
-    const checks = checksOf(someVitals({ silent: [2, 3], progressAgeMs: 60_000, diskFreeBytes: 0 }))
+    const checks = runHealthChecks(someVitals({ silent: [2, 3], progressAgeMs: 60_000, diskFreeBytes: 0 }))
     const bad = checks.filter(({ state }) => state !== 'ok')
     assert.deepEqual(
       bad.map(({ name }) => name),
@@ -80,7 +85,7 @@ describe('the checks of a node', () => {
 
   it('take what could not be measured for no failure', () => {
     const unknown = { diskFreeBytes: undefined, eventLoopLagMs: undefined, clockOffsetMs: undefined }
-    const checks = checksOf(someVitals({ ...unknown, othersHeight: undefined }))
+    const checks = runHealthChecks(someVitals({ ...unknown, othersHeight: undefined }))
     assert.ok(isReady(checks))
     assert.equal(checks.find(({ name }) => name === 'disk')?.value, undefined)
   })
@@ -93,9 +98,9 @@ describe('the checks of a node', () => {
 describe('where the others stand', () => {
   it('is what more than the faulty ones claim, so that a liar alone makes nobody late', () => {
     const claims = (...heights: readonly number[]) => heights.map((height) => ({ height }))
-    assert.equal(honestHeight(claims(7, 1_000_000, 6), 1), 7)
-    assert.equal(honestHeight(claims(7), 1), 7)
-    assert.equal(honestHeight([], 1), undefined)
-    assert.equal(honestHeight(claims(3, 9), 0), 9)
+    assert.equal(findHonestHeight(claims(7, 1_000_000, 6), 1), 7)
+    assert.equal(findHonestHeight(claims(7), 1), 7)
+    assert.equal(findHonestHeight([], 1), undefined)
+    assert.equal(findHonestHeight(claims(3, 9), 0), 9)
   })
 })

@@ -1,7 +1,11 @@
 import { strict as assert } from 'node:assert'
 import type { HeightReport } from '../../../../consensus/index.ts'
-import { type ConditionInputs, conditionsOf, type NodeCondition } from '../../../../node/health/conditions.ts'
-import { lateIn } from '../../../../node/health/heights.ts'
+import {
+  type ConditionInputs,
+  listConditions,
+  type NodeCondition,
+} from '../../../../node/health/conditions.ts'
+import { findLateValidators } from '../../../../node/health/heights.ts'
 import { SLOW_HEIGHT_MEMORY_MS } from '../../../../node/health/limits.ts'
 import { someVitals, type VitalsOverrides } from '../../../support/node/vitals.ts'
 
@@ -21,7 +25,7 @@ function situations(
   ailments: VitalsOverrides,
   scene: Partial<ConditionInputs> = {},
 ): readonly NodeCondition[] {
-  return conditionsOf({ timing: TIMING, vitals: someVitals(ailments), report: aReport(), ...scene })
+  return listConditions({ timing: TIMING, vitals: someVitals(ailments), report: aReport(), ...scene })
 }
 
 const texts = (found: readonly NodeCondition[]): readonly string[] => found.map(({ text }) => text)
@@ -59,7 +63,8 @@ describe('why a node waits, in words', () => {
         one.index === 3 ? { ...one, standsAt: 7, ...(answersForMs && { answersForMs }) } : one,
       )
       return (
-        texts(conditionsOf({ timing: TIMING, vitals: { ...vitals, validators }, report: aReport() }))[0] ?? ''
+        texts(listConditions({ timing: TIMING, vitals: { ...vitals, validators }, report: aReport() }))[0] ??
+        ''
       )
     }
 
@@ -85,7 +90,9 @@ describe('why a node waits, in words', () => {
   it('without a vote of its own says whom it waits for, and not that the network goes on', () => {
     const restored = 'this home was restored from a backup'
     const vitals = someVitals({ silent: [3] })
-    assert.deepEqual(texts(conditionsOf({ timing: TIMING, vitals, report: aReport(), restored })), [restored])
+    assert.deepEqual(texts(listConditions({ timing: TIMING, vitals, report: aReport(), restored })), [
+      restored,
+    ])
   })
 
   it('says that this node is cut off where nobody at all is connected or heard', () => {
@@ -163,20 +170,23 @@ describe('who was late at a height', () => {
   const votes = { round: 0, proposal: ID, prepares: [], commits: [], roundChanges: [] }
 
   it('is the proposer of each lost round that had no proposal, or one that hardly anybody could prepare in time', () => {
-    assert.deepEqual(lateIn(aReport(), 0, 4), [])
-    assert.deepEqual(lateIn(aReport(), 2, 4), [1, 2])
-    assert.deepEqual(lateIn(aReport({ rounds: [{ ...votes, prepares: [1] }] }), 1, 4), [1])
+    assert.deepEqual(findLateValidators(aReport(), 0, 4), [])
+    assert.deepEqual(findLateValidators(aReport(), 2, 4), [1, 2])
+    assert.deepEqual(findLateValidators(aReport({ rounds: [{ ...votes, prepares: [1] }] }), 1, 4), [1])
   })
 
   it('is a proposer whose proposal came too late for the commits of validators that were there', () => {
     const lost = { ...votes, prepares: [0, 1, 2, 3], commits: [1] }
     const next = { ...votes, round: 1, roundChanges: [0, 2, 3] }
-    assert.deepEqual(lateIn(aReport({ rounds: [lost, next] }), 1, 4), [1])
+    assert.deepEqual(findLateValidators(aReport({ rounds: [lost, next] }), 1, 4), [1])
   })
 
   it('is whoever did not prepare or, after a quorum of prepares, did not commit', () => {
-    assert.deepEqual(lateIn(aReport({ rounds: [{ ...votes, prepares: [0, 1] }] }), 1, 4), [2, 3])
+    assert.deepEqual(findLateValidators(aReport({ rounds: [{ ...votes, prepares: [0, 1] }] }), 1, 4), [2, 3])
     const prepares = [0, 1, 2]
-    assert.deepEqual(lateIn(aReport({ rounds: [{ ...votes, prepares, commits: [0, 2] }] }), 1, 4), [1, 3])
+    assert.deepEqual(
+      findLateValidators(aReport({ rounds: [{ ...votes, prepares, commits: [0, 2] }] }), 1, 4),
+      [1, 3],
+    )
   })
 })

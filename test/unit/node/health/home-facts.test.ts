@@ -5,7 +5,7 @@ import { genesisFile } from '../../../../core/ledger/index.ts'
 import { MAX_DAMAGED_BLOCKS } from '../../../../node/chain/limits.ts'
 import { loadHomeFacts } from '../../../../node/health/home-facts.ts'
 import { MAX_TASKS_OF_A_KIND } from '../../../../node/health/limits.ts'
-import { tasksOf } from '../../../../node/health/operator-tasks.ts'
+import { listOperatorTasks } from '../../../../node/health/operator-tasks.ts'
 import { createHome, type Home, homeKeyFiles, type PublicHome } from '../../../../node/home/home.ts'
 import { createDamageNote, type DamageNote, NOTE_FILES, saveNote } from '../../../../node/home/notes.ts'
 import { openDecryptions, type WaitingDecryption } from '../../../../node/home/trustee-decryptions.ts'
@@ -24,7 +24,7 @@ function withHome(isValidator: boolean, use: (home: Home) => Promise<void>): Pro
 }
 
 async function codesOf(home: PublicHome): Promise<readonly string[]> {
-  return tasksOf(undefined, await loadHomeFacts(home), Date.now()).map(({ code }) => code)
+  return listOperatorTasks(undefined, await loadHomeFacts(home), Date.now()).map(({ code }) => code)
 }
 
 function aWaitingTally(election: string): WaitingDecryption {
@@ -66,7 +66,7 @@ describe('the files of a home', () => {
         const note = await createDamageNote(directory, Date)
         change(note)
         await note.close()
-        const tasks = tasksOf(undefined, await loadHomeFacts(home), Date.now())
+        const tasks = listOperatorTasks(undefined, await loadHomeFacts(home), Date.now())
         return tasks.map(({ text, command }) => `${text} ${command}`).join()
       }
       await saveNote(directory, 'backup', { good: { at: 0, height: 9, place: '/mnt/one' } })

@@ -10,9 +10,9 @@ import {
 } from '../../../../node/health/limits.ts'
 import {
   type HomeFacts,
+  listOperatorTasks,
   type NodeFacts,
   type OperatorTask,
-  tasksOf,
 } from '../../../../node/health/operator-tasks.ts'
 import { installCommand } from '../../../../node/home/service.ts'
 import { aPresence } from '../../../support/node/vitals.ts'
@@ -48,7 +48,7 @@ const HOME: HomeFacts = {
 type Changes = Partial<NodeFacts> & { readonly home?: Partial<HomeFacts> }
 
 const tasks = ({ home, ...node }: Changes): readonly OperatorTask[] =>
-  tasksOf({ ...NODE, ...node }, { ...HOME, ...home }, NOW)
+  listOperatorTasks({ ...NODE, ...node }, { ...HOME, ...home }, NOW)
 
 const waiting = (reason: 'restored' | 'few-voters' | 'no-copy', name = 'The bridge'): Changes => ({
   home: { waiting: [{ election: 'TheBridgeVote27', name, kind: 'tally', reason }] },

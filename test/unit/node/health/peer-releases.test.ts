@@ -40,7 +40,7 @@ async function aScene(reports: Readonly<Record<string, unknown>>): Promise<Scene
   const releases = new PeerReleases({ transport, clock })
   const lookAfter = async (ms: number): Promise<void> => {
     await clock.advance(ms)
-    releases.look()
+    releases.queryNewPeers()
     await clock.settle()
   }
   await lookAfter(0)
@@ -55,7 +55,7 @@ describe('the releases of peers', () => {
     await lookAfter(100 * RELEASE_RETRY_MS)
     assert.deepEqual(asked, ['new', 'old'])
     assert.deepEqual(
-      Object.keys(reports).map((peer) => releases.of(peer)),
+      Object.keys(reports).map((peer) => releases.releaseOf(peer)),
       [{ release: '0.6.0', knownTo: 5 }, { knownTo: 3 }, undefined],
     )
   })
@@ -71,7 +71,7 @@ describe('the releases of peers', () => {
     assert.deepEqual(asked, ['mute', 'long', 'odd', 'none'])
     await lookAfter(1)
     assert.deepEqual(asked.slice(4), ['mute'])
-    for (const peer of asked) assert.equal(releases.of(peer), undefined)
+    for (const peer of asked) assert.equal(releases.releaseOf(peer), undefined)
   })
 
   it('are asked at once after a new connection in a rest, and stay known meanwhile', async () => {
@@ -85,7 +85,7 @@ describe('the releases of peers', () => {
         peers: () => own.peers().map((peer) => ({ ...peer, connectedAt })),
         isPersistent: () => true,
         request: (peer, ...request) => {
-          knownAtRequests.push(releases.of(peer)?.release)
+          knownAtRequests.push(releases.releaseOf(peer)?.release)
           return own.request(peer, ...request)
         },
       },

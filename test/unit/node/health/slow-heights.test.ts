@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { type SlowHeightLevel, SlowHeights } from '../../../../node/health/heights.ts'
+import { type SlowHeightLevel, SlowHeightLog } from '../../../../node/health/heights.ts'
 import { SLOW_HEIGHTS_OVER_MS } from '../../../../node/health/limits.ts'
 import { aCollectedLog } from '../../../support/node/collected-log.ts'
 
@@ -15,7 +15,7 @@ function aTelling(): {
   readonly told: () => readonly string[]
 } {
   const log = aCollectedLog()
-  const slow = new SlowHeights(log.logger)
+  const slow = new SlowHeightLog(log.logger)
   let height = 0
   let read = 0
   return {
@@ -23,7 +23,7 @@ function aTelling(): {
       for (let i = 0; i < heights; i++) {
         height++
         const isSlow = slowness !== 'none'
-        slow.take(
+        slow.record(
           { height, tookMs: isSlow ? 4000 : 100, rounds: isSlow ? 2 : 1, late },
           slowness,
           height * 1000,

@@ -310,7 +310,7 @@ describe('the mempool', () => {
     let turnedAway = 0
     const meter = {
       ...NO_METER,
-      turnedAway: (count: number): void => {
+      countRefusedBallots: (count: number): void => {
         turnedAway += count
       },
     }

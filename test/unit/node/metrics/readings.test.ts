@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import type { ProtocolStatus } from '../../../../node/chain/protocol-upgrade.ts'
 import { Instruments } from '../../../../node/metrics/instruments.ts'
-import { createReadings } from '../../../../node/metrics/readings.ts'
+import { createGaugeUpdater } from '../../../../node/metrics/readings.ts'
 import { readSamples } from '../../../support/node/metrics.ts'
 import { aRunningNetwork } from '../../../support/node/node-network.ts'
 
@@ -10,7 +10,7 @@ describe('what is read of a node', () => {
     const network = await aRunningNetwork(1)
     const { node } = network.running.get(0)!
     const instruments = new Instruments()
-    const read = createReadings(instruments)
+    const read = createGaugeUpdater(instruments)
     const protocolAt = async (protocol: ProtocolStatus): Promise<Readonly<Record<string, number>>> => {
       read({
         report: { ...node.diagnostics(), protocol },

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { endpointsOf } from '../../../../node/operator-api/endpoints.ts'
+import { createNodeEndpoints } from '../../../../node/operator-api/endpoints.ts'
 import { aRunningNetwork, type NodeNetwork } from '../../../support/node/node-network.ts'
 
 /** What the first node answers at a path. */
@@ -9,7 +9,10 @@ async function ask(
   query: object = {},
 ): Promise<{ readonly status: number; readonly body: string; readonly json: Record<string, unknown> }> {
   const { node } = network.running.get(0)!
-  const endpoints = endpointsOf({ diagnostics: () => node.diagnostics(), vitals: () => node.vitals() })
+  const endpoints = createNodeEndpoints({
+    diagnostics: () => node.diagnostics(),
+    vitals: () => node.vitals(),
+  })
   const answer = await endpoints.find((one) => one.path === path)!.answer({ ...query })
   return { status: answer.status, body: answer.body, json: JSON.parse(answer.body) }
 }

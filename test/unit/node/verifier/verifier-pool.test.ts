@@ -10,7 +10,7 @@ import { accelerated, anElectionNamed, ballotsOf, jobsOf } from '../../../suppor
 describe('the threads that verify ballots', () => {
   const election = anElectionNamed('The ferry')
   const sizes: number[] = []
-  const meter: Meter = { ...NO_METER, verified: ({ ballots }) => void sizes.push(ballots) }
+  const meter: Meter = { ...NO_METER, recordVerifiedBatch: ({ ballots }) => void sizes.push(ballots) }
   let pool: BallotVerifier
   beforeEach(() => {
     sizes.length = 0

@@ -19,7 +19,7 @@ import { genesisFile } from '../../../../core/ledger/index.ts'
 import { MAX_TEXT_BYTES, MAX_TOTAL_WEIGHT } from '../../../../core/ledger/limits.ts'
 import type { HttpResponder } from '../../../../network/index.ts'
 import { createMetrics } from '../../../../node/metrics/metrics.ts'
-import { endpointsOf } from '../../../../node/operator-api/endpoints.ts'
+import { createNodeEndpoints } from '../../../../node/operator-api/endpoints.ts'
 import { openApiReader } from '../../../../node/web/api/chain-reader.ts'
 import { type ApiResponse, createApi } from '../../../../node/web/api/routes.ts'
 import { type ChainCommands, withChainCommands } from '../../../support/client/chain-commands.ts'
@@ -212,8 +212,8 @@ describe('a draft with the time 9e15', () => {
     const { network } = await aNetworkWithFarDraft()
     const { node, failures } = network.running.get(0)!
     const endpoints = [
-      ...endpointsOf({ diagnostics: () => node.diagnostics(), vitals: () => node.vitals() }),
-      createMetrics().endpointOf(node, network.disks[0]!),
+      ...createNodeEndpoints({ diagnostics: () => node.diagnostics(), vitals: () => node.vitals() }),
+      createMetrics().createEndpoint(node, network.disks[0]!),
     ]
     for (const { path, answer } of endpoints) assert.equal((await answer({})).status, 200, path)
     assert.deepEqual(failures, [])

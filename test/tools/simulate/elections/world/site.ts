@@ -28,9 +28,9 @@ import {
 } from '../../../../../network/index.ts'
 import { type Clock, SILENT } from '../../../../../node/index.ts'
 import { Instruments } from '../../../../../node/metrics/instruments.ts'
-import { createReadings } from '../../../../../node/metrics/readings.ts'
+import { createGaugeUpdater } from '../../../../../node/metrics/readings.ts'
 import { type RunningNode, startNode } from '../../../../../node/node.ts'
-import { endpointsOf } from '../../../../../node/operator-api/endpoints.ts'
+import { createNodeEndpoints } from '../../../../../node/operator-api/endpoints.ts'
 import { ApiError, type ApiReader } from '../../../../../node/web/api/chain-reader.ts'
 import { type ApiResponse, createApi } from '../../../../../node/web/api/routes.ts'
 import { memoryLastSigned, memoryWal, openChainStore } from '../../../../../storage/index.ts'
@@ -122,7 +122,7 @@ function readingOf(trust: TrustRoot, answer: HttpResponder): ApiReader {
 }
 
 const INSTRUMENTS = new Instruments()
-const readMetrics = createReadings(INSTRUMENTS)
+const readMetrics = createGaugeUpdater(INSTRUMENTS)
 
 async function ask(node: RunningNode, reading: ApiReader, address: string): ReturnType<HttpGet> {
   if (address.startsWith('/api/')) {
@@ -130,7 +130,7 @@ async function ask(node: RunningNode, reading: ApiReader, address: string): Retu
     return { status, body: fromUtf8(file.content) ?? '' }
   }
   if (address !== '/metrics')
-    return endpointsOf(node)
+    return createNodeEndpoints(node)
       .find(({ path }) => path === address)!
       .answer({})
   readMetrics({
